@@ -14,6 +14,7 @@
 #include "fhir/fhir_invoice.h"
 #include "fhir/fhir_person.h"
 #include "fhir/fhir_stays.h"
+#include "fhir/national_bundle.h"
 #include "fhir/person_number.h"
 
 namespace baolian::fhir {
@@ -364,21 +365,7 @@ Result<void> check_count(const FoundStays& found, const FhirOptions& options) {
   return fail(Errc::fhir_no_encounter, std::move(what));
 }
 
-}  // namespace
-
-std::vector<std::string> default_person_id_systems() {
-  return {"urn:oid:2.16.156.10011.1.3", "http://hl7.org/fhir/sid/us-ssn",
-          "https://github.com/synthetichealth/synthea"};
-}
-
-Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& options) {
-  TRY(check_options(options));
-  if (file.size() > std::min(options.bytes_max, std::size_t{UINT32_MAX})) {
-    return fail(Errc::fhir_too_large, "the bundle has " + std::to_string(file.size()) +
-                                          " bytes; at most " + std::to_string(options.bytes_max) +
-                                          " are read; split it");
-  }
-  TRY(const std::string text, read_fhir_file(file));
+Result<DischargeFile> read_bundle(std::string_view text, const FhirOptions& options) {
   TRY(const Bundle bundle, Bundle::parse(text));
   FoundStays found = find_stays(bundle, options);
   TRY(check_count(found, options));
@@ -409,6 +396,66 @@ Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& 
   }
   if (out.discharges.empty()) return out.skipped.front().error;
   return out;
+}
+
+Result<Discharge> read_national_stay(const StayCalls& calls, const FhirOptions& options,
+                                     std::vector<std::string>& notes) {
+  TRY(NationalStay stay, replay_calls(calls, options.is_draft));
+  TRY(const std::string bundle, national_bundle(calls.number, stay, options));
+  const std::string place = stay.invoices.back().call->place();
+  TRY(DischargeFile file, with_place(place + ", as FHIR", read_bundle(bundle, options)));
+  Discharge out = std::move(file.discharges.front());
+  out.void_invoices = std::move(stay.void_numbers);
+  out.calls = std::move(stay.history);
+  if (out.payload.invoices.size() > 1) {
+    notes.push_back(place + ": the stay has several settlements, so no bureau confirms its bill");
+  }
+  if (stay.unbilled_lines > 0) {
+    notes.push_back(place +
+                    ": open lines that are not billed yet: " + std::to_string(stay.unbilled_lines));
+  }
+  return out;
+}
+
+Result<DischargeFile> read_national_calls(std::string_view text, const FhirOptions& options) {
+  TRY(const JsonNode tree, parse_national_calls(text));
+  DischargeFile out;
+  TRY(const std::vector<StayCalls> stays, calls_by_stay(tree, out.passed_over));
+  if (stays.size() > kDischargesMax) {
+    return fail(Errc::limit_exceeded,
+                "a file has at most " + std::to_string(kDischargesMax) + " stays; split it");
+  }
+  if (stays.empty()) {
+    return fail(Errc::fhir_no_encounter,
+                "the file has no successful call of a stay (2401, 2301, 2402, 2304)");
+  }
+  for (const StayCalls& stay : stays) {
+    if (auto discharge = read_national_stay(stay, options, out.passed_over)) {
+      out.discharges.push_back(*std::move(discharge));
+    } else {
+      out.skipped.push_back({stay.number, discharge.error(), /*has_bill=*/true});
+    }
+  }
+  if (out.discharges.empty()) return out.skipped.front().error;
+  return out;
+}
+
+}  // namespace
+
+std::vector<std::string> default_person_id_systems() {
+  return {"urn:oid:2.16.156.10011.1.3", "http://hl7.org/fhir/sid/us-ssn",
+          "https://github.com/synthetichealth/synthea"};
+}
+
+Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& options) {
+  TRY(check_options(options));
+  if (file.size() > std::min(options.bytes_max, std::size_t{UINT32_MAX})) {
+    return fail(Errc::fhir_too_large, "the bundle has " + std::to_string(file.size()) +
+                                          " bytes; at most " + std::to_string(options.bytes_max) +
+                                          " are read; split it");
+  }
+  TRY(const std::string text, read_fhir_file(file));
+  return has_national_calls(text) ? read_national_calls(text, options) : read_bundle(text, options);
 }
 
 Result<std::string> read_bundle_file(const std::string& path, std::size_t bytes_max) {

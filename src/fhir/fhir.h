@@ -1,6 +1,8 @@
 /// Reads FHIR R4: a Bundle gives one Discharge for each stay, special visit or sale.
 /// docs/fhir-profile.md defines the mapping; section numbers in fhir*.cpp refer to that page.
 ///
+/// Calls of the national interface become a Bundle first (docs/national-interface.md).
+///
 /// Threads: all functions can be called from any thread. They are pure, except read_bundle_file().
 /// Errors name the entry of the Bundle by its index and never contain a value from it. If one stay
 /// cannot be read, the others still are.
@@ -19,6 +21,7 @@
 namespace baolian::fhir {
 
 inline constexpr std::size_t kBundleBytesMax = std::size_t{16} << 20;
+inline constexpr std::uint32_t kCallsOfStayMax = 256;  ///< of Discharge::calls
 
 /// The systems of person identifiers to use without a genesis, in a dry run.
 std::vector<std::string> default_person_id_systems();
@@ -45,7 +48,8 @@ struct FhirOptions {
   BaseCostItem base_cost_item = BaseCostItem::leave_out;
   /// Whether bills may have format 3: all kinds, interim and reversed ones. Protocol version 3.
   bool has_settlement = false;
-  bool may_sell = true;  ///< false: pharmacy sales are passed over, as in a hospital's export
+  bool may_sell = true;   ///< false: pharmacy sales are passed over, as in a hospital's export
+  bool is_draft = false;  ///< a 2303 (预结算) counts as the last settlement
 };
 
 /// An inpatient stay that has ended; with has_settlement, a bill of any kind.
@@ -64,6 +68,9 @@ struct Discharge {
   bool is_reversed = false;              ///< all its bills are cancelled; only with has_settlement
   /// Numbers of the invoices that the file has as cancelled, credited or replaced.
   std::vector<std::string> void_invoices = {};
+  /// Of a stay from the national interface: the calls that made its bill, such as "2305 SETL_ID",
+  /// sorted. A newer file has all those of an older one.
+  std::vector<std::string> calls = {};
 };
 
 /// A stay that cannot be reported.

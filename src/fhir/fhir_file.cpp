@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "fhir/fhir_xml.h"
+#include "fhir/national_calls.h"
 #include "fhir/text_encoding.h"
 
 namespace baolian::fhir {
@@ -84,7 +85,7 @@ Result<std::string> read_fhir_file(std::string_view bytes) {
     return fail(Errc::bad_json, "the file is damaged: a zero byte at " + place_in_text(text, zero));
   }
   if (text[first] == '<') return fhir_xml_to_json(text);
-  if (text[first] != '{') return text;
+  if (text[first] != '{' || has_national_calls(text)) return text;
   const std::vector<std::string_view> lines = lines_of(text);
   return is_one_a_line(lines) ? joined(lines) : Result<std::string>(std::move(text));
 }

@@ -11,7 +11,7 @@ namespace baolian::fhir {
 
 /// Returns a Bundle in JSON unchanged. Resources in lines (NDJSON, the format of FHIR Bulk Data)
 /// become a Bundle, with unchanged bytes. XML is converted to JSON. Accepts the encodings of
-/// to_utf8().
+/// to_utf8(). Calls of the national interface stay as they are.
 /// Returns: Errc::bad_json, naming the format, for other files.
 Result<std::string> read_fhir_file(std::string_view bytes);
 

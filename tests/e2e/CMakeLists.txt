@@ -30,6 +30,7 @@ endfunction()
 
 baolian_e2e(bad_input)
 baolian_e2e(real_bills)
+baolian_e2e(national_interface)
 baolian_e2e(user_files)
 baolian_e2e(policy_import)
 baolian_e2e(policy_import_version2 SCRIPT policy_import ARGUMENTS --protocol-version 2)

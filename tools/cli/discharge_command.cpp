@@ -278,7 +278,8 @@ void print_discharges(const json& answer) {
 }  // namespace
 
 void add_discharge_command(CLI::App& app, Context& context) {
-  auto* command = app.add_subcommand("discharge", "Report the discharges of a FHIR R4 bundle");
+  auto* command =
+      app.add_subcommand("discharge", "Report the discharges of a file of the hospital system");
   command->footer(
       "Each finished inpatient stay, special outpatient visit, therapy course, interim bill or\n"
       "pharmacy sale becomes one report. Where a policy and an effective consent exist, a claim\n"
@@ -289,14 +290,15 @@ void add_discharge_command(CLI::App& app, Context& context) {
       "the exit code is 3. If it is right all the same, send it again with --anyway-for.\n\n"
       "A stay that cannot be read is listed with the reason, the others are reported, and the\n"
       "exit code is 1. Files: Bundles in JSON or XML, or one resource a line (NDJSON), also in\n"
-      "several files; in UTF-8, UTF-16 or GB18030.\n\n"
+      "several files; or the calls of the national insurance interface\n"
+      "(docs/national-interface.md); in UTF-8, UTF-16 or GB18030.\n\n"
       "Chains of protocol versions 1 and 2 take only finished inpatient stays, and no correction\n"
       "after a decision (docs/fhir-profile.md).\n\nExamples:\n"
       "  baolian discharge examples/discharges/published_case.json\n"
       "  baolian discharge Patient.ndjson Encounter.ndjson Claim.ndjson Condition.ndjson\n"
       "  baolian --json discharge bundle.json --dry-run --currency USD --base-cost-item");
   auto options = std::make_shared<DischargeOptions>();
-  command->add_option("file", options->files, "files of FHIR resources; '-' reads standard input")
+  command->add_option("file", options->files, "FHIR, or national calls; '-' reads standard input")
       ->required();
   command->add_flag("--dry-run", options->dry_run, "read the file only; no node is needed");
   command->add_flag("--anyway", options->anyway, "report all bills, also those with faults");

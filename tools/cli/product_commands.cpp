@@ -415,7 +415,7 @@ void add_policy_options(CLI::App& command, ExplainOptions& options) {
 }
 
 void add_product_explain(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand("explain", "Decide a FHIR bundle's bills under a product");
+  auto* command = group.add_subcommand("explain", "Decide the bills of a file under a product");
   command->footer(
       "Needs no node and changes nothing: what the program would decide, and why. The stays of a\n"
       "bundle follow each other in one policy year. Without --expense and --paid the year begins\n"
@@ -429,7 +429,8 @@ void add_product_explain(CLI::App& group, Context& context) {
       "    --bill examples/discharges/counter_bill.json");
   auto* options = add_action<ExplainOptions>(*command, context, explain, print_explained);
   command->add_option("file", options->file, "product (JSON)")->required();
-  command->add_option("--bill", options->bill, "FHIR R4 bundle (JSON)")->required();
+  command->add_option("--bill", options->bill, "FHIR, or calls of the national interface")
+      ->required();
   command->add_option("--map", options->map, "code map (JSON); without it codes are as written");
   command->add_option("--supplement", options->supplements,
                       "supplement to the bill (JSON); may be repeated");

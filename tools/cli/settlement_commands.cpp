@@ -235,7 +235,9 @@ void print_printout(const json& answer) {
 }
 
 void add_bill_options(CLI::App& command, SettleOptions& options) {
-  command.add_option("file", options.file, "FHIR bundle with one stay; '-' reads standard input")
+  command
+      .add_option("file", options.file,
+                  "one stay, as FHIR or national calls; '-' reads standard input")
       ->required();
   command.add_flag("--base-cost-item", options.base_cost_item, "as for 'baolian discharge'");
 }

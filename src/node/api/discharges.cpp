@@ -126,7 +126,8 @@ std::vector<ApiRoute> discharge_routes() {
   return {
       {.method = "POST",
        .path = "/v1/discharges",
-       .summary = "Reports the stays of a FHIR file and files their claims.",
+       .summary = "Reports the stays of a file (FHIR, or calls of the national interface) and "
+                  "files their claims.",
        .roles = {Role::clinician, Role::data_officer},
        .parameters = {{"base_cost_item", Field::flag},
                       {"paid", Field::number},

@@ -103,7 +103,9 @@ class InvoiceSearch {
     }
     for (std::size_t i = 1; i < stays_.size(); ++i) out["others"].push_back(facts_of(stays_[i]));
     out.update(facts_of(stays_.empty() ? first_taken_back() : stays_.front()));
-    if (invoice_.hospitals.empty() && stays_.size() > 1) out["doubled"] = reports_that_stand();
+    const bool is_unique =
+        invoice_.hospitals.empty() || is_digital_invoice(invoice_.code, invoice_.number);
+    if (is_unique && stays_.size() > 1) out["doubled"] = reports_that_stand();
     return out;
   }
 

@@ -7,6 +7,7 @@
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
 #include "node/discharges/bill_versions.h"
+#include "node/discharges/call_history.h"
 #include "node/discharges/other_stays.h"
 #include "node/store/bill_checks.h"
 
@@ -156,10 +157,14 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
                      "该次就诊已更正为他人；请先将他人的账单冲红，否则会重复赔付"});
     }
   }
-  TRY(const auto reversed, reversed_invoice(services, reported, stay, discharge));
-  if (auto outdated = outdated_fault(services, stay, discharge, reversed)) {
-    out.push_back(*std::move(outdated));
+  TRY(auto outdated, missing_call_fault(services, discharge));
+  TRY(const bool is_newer,
+      continues_calls(services, discharge, earlier ? earlier->state.record_list : Commitment{}));
+  if (!outdated && !is_newer) {
+    TRY(const auto reversed, reversed_invoice(services, reported, stay, discharge));
+    outdated = outdated_fault(services, stay, discharge, reversed);
   }
+  if (outdated) out.push_back(*std::move(outdated));
   if (!stay || !stay->totals) return out;
   for (const std::string& number : dropped_invoices(*stay->totals, discharge)) {
     out.push_back(
@@ -238,6 +243,8 @@ void BillGate::keep_overtaken(const Locked&, const contracts::ClaimPayload& bill
 }
 
 void BillGate::keep_cancelled(const Locked&, const fhir::Discharge& cancellation) const {
+  // The calls show an older file, and the next settlement may have the same invoice number.
+  if (!cancellation.calls.empty()) return;
   Changes changes;
   for (const std::string& number : cancellation.void_invoices) {
     const auto is_issued_again = [&](const contracts::Invoice& one) {

@@ -13,6 +13,7 @@
 #include "crypto/random.h"
 #include "fhir/person_number.h"
 #include "node/claims/stay_ledger.h"
+#include "node/discharges/call_history.h"
 #include "node/discharges/old_reports.h"
 #include "node/discharges/other_stays.h"
 #include "node/discharges/prepared_report.h"
@@ -343,10 +344,12 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
   Open out;
   out.outcome.encounter_number = bill.encounter_number;
   out.is_settled = true;
+  TRY(keep_seen_calls(services_, discharge, /*is_accepted=*/false));
   // Calls that wait do not go on in their order of arrival. An arrival after the present time
   // only shows that the clock was set back.
   const TimeMs latest = source.was_kept ? ReportedStays::kForEver : services_.clock();
-  if (!earlier && refuse_cancelled(stores_.reported, bill, source.arrived, latest, out.outcome)) {
+  if (!earlier && (discharge.calls.empty() || discharge.is_reversed) &&
+      refuse_cancelled(stores_.reported, bill, source.arrived, latest, out.outcome)) {
     if (bill.invoices.empty()) gate_.keep_cancelled(locked, discharge);
     stores_.reported.forget_refused(hashes.stripped,
                                     contracts::encounter_id(services_.self, place.tag));
@@ -357,7 +360,10 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
     return out;
   }
   stores_.reported.keep_identifiers(discharge, place.tag);
-  const bool is_newer = earlier && earlier->arrived > source.arrived && earlier->arrived <= latest;
+  TRY(const bool has_newer_calls,
+      continues_calls(services_, discharge, earlier ? earlier->state.record_list : Commitment{}));
+  const bool is_newer = earlier && earlier->arrived > source.arrived &&
+                        earlier->arrived <= latest && !has_newer_calls;
   // A reversal is repeated if the clerk learns only afterwards that the person was wrong.
   const bool is_same =
       earlier && is_repetition(*earlier, bill) && !source.counter.is_of_other_person;
@@ -380,6 +386,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
   }
   TRY(const bool has_passed, pass_gate(locked, discharge, place, source, others, out));
   if (!has_passed) return out;
+  TRY(keep_seen_calls(services_, discharge, /*is_accepted=*/true));
   if (source.counter.refund && !earlier && !source.was_kept) {
     return fail(
         Errc::bad_argument,
@@ -544,6 +551,7 @@ Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
   if (!can_report()) return fail(Errc::not_authorized, "this node cannot report discharges");
   fhir::FhirOptions options = fhir_options(services_, base_cost_item);
   *options.today += days_ahead;
+  options.is_draft = days_ahead > 0;
   TRY(auto read, fhir::read_discharges(file, options));
   TRY(ask_for_stays(services_, read.discharges, tags));
   DischargeReport out;

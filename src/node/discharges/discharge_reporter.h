@@ -133,7 +133,7 @@ class DischargeReporter {
                                        const Result<void>& network, const CounterOptions& counter);
 
   /// The stays of a file that report() would take, and those that it would skip. Stores no bill.
-  /// `days_ahead`: how far a discharge may lie in the future, for a draft.
+  /// `days_ahead`: how far a discharge may lie in the future; above 0, the file is a draft.
   Result<fhir::DischargeFile> check(std::string_view file, fhir::BaseCostItem base_cost_item,
                                     TagScope& tags, std::uint32_t days_ahead = 0);
 

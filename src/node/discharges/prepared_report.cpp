@@ -10,6 +10,7 @@
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
 #include "node/claims/stay_ledger.h"
+#include "node/discharges/call_history.h"
 #include "node/discharges/other_stays.h"
 #include "node/discharges/stated_receipts.h"
 #include "node/pseudonyms/pseudonyms.h"
@@ -41,6 +42,18 @@ Result<std::vector<contracts::InvoiceLine>> invoice_lines(const Services& servic
   // This node countersigns payouts later and then needs the openings of these balances.
   services.openings.keep(balances);
   return lines;
+}
+
+Result<contracts::ClaimsReport> unsealed_report(const Services& services, const EncounterTag& stay,
+                                                const std::vector<InvoiceTag>& tags,
+                                                contracts::ClaimPayload& payload) {
+  contracts::ClaimsReport out;
+  out.kind = payload.details.kind;
+  out.encounter = stay;
+  out.first_month = static_cast<std::uint16_t>(contracts::civil_month(payload.admitted_day));
+  out.last_month = static_cast<std::uint16_t>(contracts::civil_month(payload.discharged_day));
+  TRY(out.invoices, invoice_lines(services, tags, payload));
+  return out;
 }
 
 void note_dropped_invoices(const Services& services, const contracts::EncounterState& amended,
@@ -156,20 +169,20 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
                 "what it kept of the bill. Speak with the insurer");
   }
   std::optional<StatedReceipt> receipt;
+  Changes changes;
   if (services_.rules().has_settlement) {
     CounterOptions counter = source.counter;
     // The refund of a kept file went with the reversal of a wrong person's stay.
     if (source.was_kept && !out.amends) counter.refund.reset();
     TRY(out.totals, add_version(services_, out.amends, counter, payload));
     out.totals->bills.push_back(hashes.bill);
+    if (!discharge.calls.empty() && !counter.paid) {
+      counter.paid_at = source.arrived;
+      TRY(counter.paid, receipt_of_calls(services_, out.amends, *out.totals, payload, changes));
+    }
     TRY(receipt, next_receipt(services_, out.amends, *out.totals, counter, source.was_kept));
   }
-  contracts::ClaimsReport& report = out.report;
-  report.kind = payload.details.kind;
-  report.encounter = place.tag;
-  report.first_month = static_cast<std::uint16_t>(contracts::civil_month(out.stay.admitted_day));
-  report.last_month = static_cast<std::uint16_t>(contracts::civil_month(out.stay.discharged_day));
-  TRY(report.invoices, invoice_lines(services_, tags, payload));
+  TRY(out.report, unsealed_report(services_, place.tag, tags, payload));
   TRY(seal(discharge, amended, out));
   if (out.amends) {
     // A stay that was given to another person by mistake is this person's again.
@@ -182,7 +195,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   add_report(payload, out.amends.has_value(), out);
   if (amended != nullptr) note_dropped_invoices(services_, *amended, discharge, out.note);
 
-  Changes changes;
+  add_reported_calls(services_, discharge, out.stay.list(), changes);
   if (out.totals) index_invoices(services_, discharge, out.stay.encounter, changes);
   if (out.totals) changes.put(kBillTotals, out.stay.list(), *out.totals);
   if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);

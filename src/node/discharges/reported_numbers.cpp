@@ -98,13 +98,17 @@ EncounterTag own_stay_tag(const Services& services, std::string_view number,
                                      {services.keys.keyed_hash("stay", as_bytes(further)).view()});
 }
 
-/// The tag for a new report, then the one under the old key.
+/// The tag for a new report, then those of earlier ones.
 std::vector<InvoiceTag> tags_of_invoice(const Services& services, const InstitutionId& hospital,
                                         std::string_view code, std::string_view number) {
   std::vector<InvoiceTag> out;
   const auto secret = TagScope::of_invoice(code, number);
   // Equal numbers without a code at two hospitals are no doubled invoice.
   const BytesView place = normalized(code).empty() ? hospital.view() : BytesView();
+  // Released programs reported a fully digital invoice under the tag of its hospital.
+  if (secret && is_digital_invoice(code, number)) {
+    out.push_back(evaluated_tag<InvoiceTag>(*secret, {BytesView()}));
+  }
   if (secret) out.push_back(evaluated_tag<InvoiceTag>(*secret, {place}));
   if (!secret || services.subjects.can_tag()) {
     out.push_back(services.subjects.invoice_tag(normalized(code), normalized(number)));
@@ -113,6 +117,14 @@ std::vector<InvoiceTag> tags_of_invoice(const Services& services, const Institut
 }
 
 }  // namespace
+
+bool is_digital_invoice(std::string_view code, std::string_view number) {
+  constexpr std::size_t kDigits = 20;
+  const std::string digits = normalized(number);
+  // It begins with the year. A hospital's own number may be padded with zeros.
+  return normalized(code).empty() && digits.size() == kDigits && digits.front() != '0' &&
+         digits.find_first_not_of("0123456789") == std::string::npos;
+}
 
 EncounterTag stay_tag(const Services& services, std::string_view number) {
   return own_stay_tag(services, number, "");
@@ -135,6 +147,7 @@ InvoiceTag invoice_tag(const Services& services, std::string_view code, std::str
 std::vector<InvoiceTag> invoice_spellings(const Services& services, std::string_view code,
                                           std::string_view number) {
   std::vector<InvoiceTag> out;
+  if (is_digital_invoice(code, number)) out.push_back(invoice_tag(services, code, number));
   if (normalized(code).empty()) return out;
   if (TagScope::of_invoice(code, number)) out.push_back(invoice_tag(services, code, number));
   if (!services.subjects.can_tag()) return out;

@@ -17,6 +17,9 @@
 
 namespace baolian::node {
 
+/// A fully digital invoice (数电票) has no code, and its number is unique in the country.
+bool is_digital_invoice(std::string_view code, std::string_view number);
+
 /// Tag of a stay at this institution.
 EncounterTag stay_tag(const Services& services, std::string_view number);
 /// The tags that the first stay with this number can have at any hospital.

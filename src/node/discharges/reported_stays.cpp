@@ -707,7 +707,7 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
                                  const contracts::Invoice& invoice, bool is_id,
                                  const EncounterId& stay, const StaysOfFile& file) const {
   const std::string code = is_id ? services_.self.hex() : invoice.code;
-  const bool is_local = code.empty() || is_id;
+  const bool is_local = (code.empty() && !is_digital_invoice(code, invoice.number)) || is_id;
   // Use the tag of an earlier report if there is one, so that the chain refuses the duplicate.
   const auto reported = reported_invoice(services_, code, invoice.number);
   const InvoiceTag tag = reported.value_or(invoice_tag(services_, code, invoice.number));

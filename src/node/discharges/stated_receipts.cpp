@@ -1,6 +1,7 @@
 #include "node/discharges/stated_receipts.h"
 
 #include <algorithm>
+#include <span>
 
 #include "node/claims/stay_ledger.h"
 #include "node/store/tables.h"
@@ -76,6 +77,29 @@ Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
   return std::optional(StatedReceipt{{},
                                      static_cast<std::int64_t>(*counter.paid) + totals.never_paid,
                                      std::max(counter.paid_at, last + 1)});
+}
+
+Result<std::optional<std::uint64_t>> receipt_of_calls(const Services& services,
+                                                      const std::optional<EarlierReport>& earlier,
+                                                      const BillTotals& totals,
+                                                      const contracts::ClaimPayload& bill,
+                                                      Changes& changes) {
+  const std::optional<std::uint64_t> none;
+  std::uint64_t paid = 0;
+  for (const auto& one : bill.invoices) paid += one.account.value_or(0) + one.cash.value_or(0);
+  if (totals.was_at_counter || paid != totals.versions.back().open) return none;
+  if (!earlier) return std::optional(paid);
+  const auto before = std::span(totals.versions).first(totals.versions.size() - 1);
+  if (paid <= before.back().open) return none;
+  const std::uint64_t highest = std::ranges::max(before, {}, &claims::BillVersion::open).open;
+  TRY(const auto receipt, find_receipt(services, earlier->encounter));
+  TRY(const bool may_be_lost, may_have_left(services, earlier->state));
+  if (!may_be_lost && totals.never_paid == 0 &&
+      (!receipt || receipt->paid == static_cast<std::int64_t>(highest))) {
+    return paid > highest ? std::optional(paid) : none;
+  }
+  changes.put(kUnrecordedStatements, earlier->encounter, services.clock());
+  return none;
 }
 
 Result<void> restate_receipt(const Services& services, const EarlierReport& report,

@@ -23,6 +23,16 @@ Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
                                                   const BillTotals& totals,
                                                   const CounterOptions& counter, bool was_kept);
 
+/// The receipt that the settlements of the national interface state: what they left to the patient.
+/// There is none at the counter, where the patient pays less. There is none for a bill that fell,
+/// because insurers take their part of the refund first. If the bill rose after somebody stated
+/// another receipt, `changes` make the counter ask for it.
+Result<std::optional<std::uint64_t>> receipt_of_calls(const Services& services,
+                                                      const std::optional<EarlierReport>& earlier,
+                                                      const BillTotals& totals,
+                                                      const contracts::ClaimPayload& bill,
+                                                      Changes& changes);
+
 /// Records the receipt that came with a bill which is reported already. Returns: as next_receipt().
 Result<void> restate_receipt(const Services& services, const EarlierReport& report,
                              const CounterOptions& counter, bool was_kept);

@@ -309,7 +309,7 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
   return {
       {.method = "POST",
        .path = "/v1/discharges/check",
-       .summary = "Checks the stays of a FHIR file without reporting them.",
+       .summary = "Checks the stays of a file without reporting them.",
        .roles = {Role::clinician, Role::data_officer},
        .parameters = {{"base_cost_item", Field::flag}},
        .takes_file = true,

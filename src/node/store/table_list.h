@@ -119,6 +119,7 @@ inline constexpr std::array kTables = {
     info_of(kBillNotes, "", true),
     info_of(kStaysOfInvoices, "", true),
     info_of(kSuperseded, "", true),
+    info_of(kCallHistories, "", true),
     info_of(kRejectedStays, "", false),
     info_of(kCounterReceipts, "", false),
     info_of(kCounterStays, "", false),

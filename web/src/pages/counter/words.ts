@@ -165,8 +165,8 @@ export const words = defineWords({
   checkedFirst: ['先核对账单，确认后才上报。', 'The bill is checked first. Nothing is reported until you say so.'],
   selectFiles: ['选择出院文件，或拖到这里', 'Select discharge files, or drop them here'],
   fileAdvice: [
-    '医院系统导出的 FHIR 文件（JSON 或 XML），可一次选多个。更正时上报新文件即可；重复上报不会重复理赔。',
-    'FHIR files of the hospital system, in JSON or XML. To correct a stay, report its new file. A file that is sent twice files no second claim.',
+    '医院系统导出的 FHIR 文件（JSON 或 XML）或医保接口交易报文，可一次选多个。更正时上报新文件即可；重复上报不会重复理赔。',
+    'FHIR files of the hospital system, or its calls of the national interface. To correct a stay, report its new file. A file that is sent twice files no second claim.',
   ],
   otherFile: ['重新选择文件', 'Select another file'],
   hasFaults: (n: number) => [`查出 ${n} 处问题，尚未上报`, `${plural(n, 'fault')} found. Nothing is reported yet`],

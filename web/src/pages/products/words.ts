@@ -146,8 +146,8 @@ export const words = defineWords({
   trial: ['用示例账单试算', 'Try it on a sample bill'],
   selectBill: ['选择账单', 'Select a bill'],
   aboutTrial: [
-    '账单为 FHIR 出院文件。试算与正式理赔使用同一套规则，假定本年度此前没有理赔；不保存，不上链。',
-    'A FHIR discharge file, computed like a real claim, as the first of its year. Nothing is stored.',
+    '账单为 FHIR 出院文件或医保接口交易报文。试算与正式理赔使用同一套规则，假定本年度此前没有理赔；不保存，不上链。',
+    'A FHIR file or calls of the national interface, computed like a real claim, as the first of its year. Nothing is stored.',
   ],
   badBill: ['账单无法读取，请更正后重新选择：', 'The bill cannot be read. Correct it and select it again:'],
   billOf: (stay: string, unit: string) => [`账单 ${stay}（${unit}）`, `Bill ${stay} (${unit})`],

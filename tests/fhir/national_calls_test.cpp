@@ -1,0 +1,153 @@
+// Calls of the national insurance interface as bills.
+#include <nlohmann/json.hpp>
+
+#include "fhir/dates.h"
+#include "fhir/fhir.h"
+#include "support/catch.h"
+
+namespace baolian::fhir::national_test {
+
+using nlohmann::json;
+
+/// The first of: 2401, 2301, 2402, 2304, 2305, 2301 with a return, 2304.
+json calls(std::ptrdiff_t count) {
+  json out = json::parse(
+      *read_bundle_file(BAOLIAN_SOURCE_DIR "/examples/national-interface/corrected.json"));
+  out.erase(out.begin() + count, out.end());
+  return out;
+}
+
+json call(const std::string& infno, json data, const char* member = "data") {
+  data["mdtrt_id"] = "9999992601";
+  return {{"infno", infno}, {"msgid", "M" + infno}, {"input", {{member, data}}}, {"infcode", 0}};
+}
+
+Discharge stay_in(const std::string& text, bool is_draft = false) {
+  const auto file = read_discharges(text, {.has_settlement = true, .is_draft = is_draft});
+  INFO((file ? "" : file.error().context));
+  REQUIRE(file.has_value());
+  REQUIRE(file->discharges.size() == 1);
+  CHECK(file->discharges.front().payload.problems.empty());
+  return file->discharges.front();
+}
+
+void check_refused(const json& file, const std::string& words) {
+  const auto read = read_discharges(file.dump(), {.has_settlement = true});
+  INFO(words << " in " << (read ? "" : read.error().context));
+  REQUIRE_FALSE(read.has_value());
+  CHECK(read.error().context.find(words) != std::string::npos);
+  CHECK(read.error().context.find("19880615") == std::string::npos);
+}
+
+TEST_CASE("national calls: a settled stay", "[national]") {
+  const Discharge stay = stay_in(calls(4).dump());
+  const ClaimPayload& bill = stay.payload;
+  CHECK(stay.admitted_text == "2026-04-13T08:30:00+08:00");
+  CHECK(bill.department == "骨科");
+  CHECK(bill.details.settlement_number == "JS2601");
+  CHECK(bill.invoices.at(0).other_funds == 50'000U);
+  CHECK(bill.invoices.at(0).account == 100'000U);
+  std::string text;
+  for (const Item& one : bill.items) {
+    text.append(enum_name(one.catalogue_class)).append(std::to_string(*one.amount / 100));
+  }
+  for (const Diagnosis& one : bill.diagnoses) text.append(one.code).append(enum_name(one.role));
+  CHECK(text == "A3000B17000C2000C28000M16.900principalE11.900dischargeM25.500admission");
+  CHECK(bill.items.at(0).prescriber == "D999999000002");
+  for (const char* secret : {"TOKEN", "balc", "87.65", "tel"}) {
+    CHECK(stay.source_bundle.find(secret) == std::string::npos);
+  }
+}
+
+TEST_CASE("national calls: other layouts give the same record", "[national]") {
+  const std::string record = stay_in(calls(7).dump()).source_bundle;
+  json texts = calls(7).flatten();
+  for (json& value : texts)
+    value = " " + (value.is_string() ? value.get<std::string>() : value.dump());
+  CHECK(stay_in(texts.unflatten().dump(2)).source_bundle == record);
+  std::string lines;
+  for (json one : calls(7)) {
+    const json answer = {{"infcode", "0"}, {"output", one["output"]}, {"warn_msg", "\"}\\"}};
+    one.erase("infcode");
+    one.erase("output");
+    lines.append("\xEF\xBB\xBF").append(one.dump()).append("\r\n").append(answer.dump(1));
+  }
+  CHECK(stay_in(lines).source_bundle == record);
+  CHECK(stay_in(lines + lines).source_bundle == record);
+}
+
+TEST_CASE("national calls: cancellations and new numbers", "[national]") {
+  CHECK(stay_in(calls(5).dump()).is_reversed);
+  json file = calls(7);
+  file.push_back(
+      call("4101A", {{"setl_id", "JS2603"}, {"bill_code", "9906"}, {"bill_no", "77"}}, "setlinfo"));
+  file.push_back(call("2403", {{"begntime", "2026-04-12 08:00:00"}}, "adminfo"));
+  const Discharge stay = stay_in(file.dump());
+  CHECK(stay.payload.invoices.at(0).number == "77");
+  CHECK(stay.void_invoices == std::vector<std::string>{"0000260102", "0000260101"});
+  CHECK(format_civil_day(*stay.payload.items.back().day) == "2026-04-14");
+  CHECK(format_civil_day(stay.payload.admitted_day) == "2026-04-12");
+  file.push_back(call("2405", {}));
+  check_refused(file, "needs its 2402");
+}
+
+TEST_CASE("national calls: a 2601 revokes a call only with success", "[national]") {
+  json file = calls(4);
+  file.push_back(call("2601", {{"omsgid", file[3]["msgid"]}}));
+  CHECK(stay_in(file.dump()).is_reversed);
+  file[4]["infcode"] = -1;
+  CHECK_FALSE(stay_in(file.dump()).is_reversed);
+  file[4].erase("infcode");
+  check_refused(file, "no answer");
+  file = calls(5);
+  file[4].erase("infcode");
+  check_refused(file, "call 5 (2305");
+  file.push_back(call("2601", {{"omsgid", file[4]["msgid"]}}));
+  CHECK_FALSE(stay_in(file.dump()).is_reversed);
+}
+
+TEST_CASE("national calls: drafts, removed lines and the lines of a 5204", "[national]") {
+  json file = calls(4);
+  file[3]["infno"] = "2303";
+  check_refused(file, "no 2304");
+  CHECK(stay_in(file.dump(), /*is_draft=*/true).payload.invoices.at(0).total == 5'000'000U);
+  file = calls(4);
+  file.insert(file.begin() + 2, call("2302", {{"feedetl_sn", "3"}}));
+  check_refused(file, "add the 5204");
+  file[2] = call("2302", {{"feedetl_sn", "0000"}});
+  check_refused(file, "no line");
+  file.push_back(call("5204", {{"setl_id", "JS2601"}}));
+  file.back()["output"] =
+      json::parse(R"([{"feedetl_sn":1,"fee_ocur_time":"2026-04-14","chrgitm_lv":2,
+      "det_item_fee_sumamt":50000,"fulamt_ownpay_amt":30000,"medins_list_name":"人工髋关节"}])");
+  CHECK(stay_in(file.dump()).payload.items.at(1).name == "人工髋关节");
+}
+
+TEST_CASE("national calls: a wrong or missing field is named", "[national]") {
+  const std::vector<std::pair<std::string, json>> wrong = {
+      {"/0/input/mdtrtinfo/begntime", "13/04/2026"},
+      {"/1/input/feedetail/1/feedetl_sn", "1"},
+      {"/1/input/feedetail/1/det_item_fee_sumamt", "1.005"},
+      {"/1/output/result/0/feedetl_sn", "9"},
+      {"/1/output/result/0/chrgitm_lv", "04"},
+      {"/1/output/result/0/fulamt_ownpay_amt", 3001},
+      {"/2/input/diseinfo/0/diag_type", "西医"},
+      {"/4/input/data/setl_id", "JS2602"},
+      {"/4/infcode", "ok"},
+      {"/6/output/setlinfo/certno", "99999919880615****"},
+      {"/6/output/setlinfo/certno", "999999197501200028"},
+      {"/6/output/setlinfo/psn_cert_type", "08"},
+      {"/6/output/setlinfo/med_type", "11"},
+      {"/6/output/setlinfo/maf_pay", -1},
+      {"/6/output/setlinfo/fund_pay_sumamt", 13000}};
+  for (const auto& [path, value] : wrong) {
+    const json::json_pointer field(path);
+    json file = calls(7);
+    file[field] = value;
+    check_refused(file, field.back());
+    file[field.parent_pointer()].erase(field.back());
+    check_refused(file, field.back());
+  }
+}
+
+}  // namespace baolian::fhir::national_test
