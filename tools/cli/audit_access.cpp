@@ -159,6 +159,17 @@ void print_refused(const json& answer) {
              short_id(answer.value("record", json())));
 }
 
+/// An empty list means "none" only if the node has seen everything. No node knows that of the log
+/// of a hospital's own system.
+const char* empty_list_text(const json& answer, const char* none) {
+  for (const char* gap : {"left_out", "systems", "missing", "unreadable", "consents_left_out",
+                          "more_from_ms", "reported_more_from_ms"}) {
+    const json value = answer.value(gap, json());
+    if (!value.empty() && value != 0) return "none found in what this node can see";
+  }
+  return none;
+}
+
 /// `none` is what an empty list means.
 void print_accesses(const json& answer, const char* none) {
   const json& accesses = answer["accesses"];
@@ -184,7 +195,8 @@ void print_accesses(const json& answer, const char* none) {
     fmt::print("{}{} enforced and {} refused {}\n", table.text(),
                counted(opened, "access", "accesses"), denied, period_text(answer));
   } else if (accesses.empty()) {
-    fmt::print("{}{} {}\n", keys.empty() ? "" : table.text(), none, period_text(answer));
+    fmt::print("{}{} {}\n", keys.empty() ? "" : table.text(), empty_list_text(answer, none),
+               period_text(answer));
   } else if (answer.contains("record") && denied == 0) {
     fmt::print("{}{} {}\n", table.text(), counted(opened, "access", "accesses"),
                period_text(answer));
@@ -306,7 +318,7 @@ void add_person(CLI::App& group, Context& context) {
 using AccessPlaces = std::set<std::pair<std::uint64_t, std::uint64_t>>;
 
 /// A consent that was revoked or expired, with what its grantee accessed afterwards.
-void print_ended_consent(const json& consent, AccessPlaces& all) {
+void print_ended_consent(const json& consent, const char* none, AccessPlaces& all) {
   const bool is_revoked = consent.contains("revoked_ms");
   fmt::print("{}: consent of {} {} {}\n", text_at(consent, "grantee_name"),
              table_time(number_at(consent, "given_ms")), is_revoked ? "revoked" : "expired",
@@ -325,7 +337,7 @@ void print_ended_consent(const json& consent, AccessPlaces& all) {
     table.add_row(reported_cells(row));
     reported += number_at(row, "count");
   }
-  if (consent["accesses"].empty() && reported == 0) return fmt::print("  nothing afterwards\n\n");
+  if (consent["accesses"].empty() && reported == 0) return fmt::print("  {}\n\n", none);
   fmt::print("{}  {} afterwards, {} of them under this consent; {} refused{}\n\n", table.text(),
              counted(opened, "access", "accesses"), under_it, consent["accesses"].size() - opened,
              reported > 0 ? fmt::format("; also {} reported", reported) : "");
@@ -334,8 +346,9 @@ void print_ended_consent(const json& consent, AccessPlaces& all) {
 void print_revocations(const json& answer) {
   AccessPlaces found;
   const json expired = answer.value("expired", json::array());
-  for (const json& consent : answer["revocations"]) print_ended_consent(consent, found);
-  for (const json& consent : expired) print_ended_consent(consent, found);
+  const char* const none = empty_list_text(answer, "nothing afterwards");
+  for (const json& consent : answer["revocations"]) print_ended_consent(consent, none, found);
+  for (const json& consent : expired) print_ended_consent(consent, none, found);
   if (answer["revocations"].empty() && expired.empty()) {
     fmt::print("no consent of this person was revoked or expired ({})\n", period_text(answer));
   } else {

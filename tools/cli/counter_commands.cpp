@@ -63,7 +63,7 @@ std::function<void(const json&)> counter_table(const char* list, std::vector<std
       }
       table.add_row(cells);
     }
-    fmt::print("{}", answer[list].empty() ? fmt::format("no {}\n", list) : table.text());
+    fmt::print("{}", answer[list].empty() ? fmt::format("no {} found\n", list) : table.text());
     for (const json& gap : answer.value("left_out", json::array())) {
       const std::string name = exact_text_at(gap, "institution_name");
       fmt::print("NOT INCLUDED: {}; ask at the counter of {}\n", gap_words(text_at(gap, "what")),

@@ -14,6 +14,32 @@ namespace baolian::cli {
 
 using nlohmann::json;
 
+namespace {
+
+/// The logs that end before the period does, the earliest first. A city has hundreds.
+void print_unreported(const json& answer) {
+  constexpr std::size_t kNamedMax = 3;
+  const std::uint64_t to = number_at(answer, "to_ms");
+  std::multimap<std::uint64_t, std::string> ends;
+  for (const json& system : answer.value("systems", json::array())) {
+    const std::uint64_t until = number_at(system, "complete_until_ms");
+    if (system["state"] == "ended" || (to != 0 && until >= to)) continue;
+    ends.emplace(
+        until,
+        fmt::format("{} {} {}", text_at(system, "institution_name"), text_at(system, "system"),
+                    until == 0 ? "at all" : "after " + complete_until_text(system)));
+  }
+  std::vector<std::string> named;
+  for (const auto& [until, text] : ends) {
+    if (named.size() < kNamedMax) named.push_back(text);
+  }
+  if (named.empty()) return;
+  if (ends.size() > kNamedMax) named.push_back(fmt::format("{} more", ends.size() - kNamedMax));
+  fmt::print("NOT INCLUDED: accesses that are not reported yet: {}\n", fmt::join(named, "; "));
+}
+
+}  // namespace
+
 std::string named_member(const json& row, const char* name) {
   const std::string id = short_id(row.value(name, json()));
   return row.contains("member_name") ? id + " " + text_at(row, "member_name") : id;
@@ -85,6 +111,7 @@ std::size_t print_reporters(const json& answer) {
     fmt::print("{} only reported by {} ({})\n", count, name, fmt::join(systems[name], "; "));
     systems.erase(name);
   }
+  print_unreported(answer);
   return systems.size();
 }
 

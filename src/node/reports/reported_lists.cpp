@@ -51,6 +51,20 @@ json reader_json(const Services& services, const FoundRow& found) {
   return out;
 }
 
+/// Those on the chain, and this node's own whose first report still waits.
+Result<std::vector<contracts::AccessSourceState>> known_sources(const Services& services) {
+  auto out = contracts::stored_access_sources(services.state());
+  TRY(const auto own, services.store.scan(kLogSystems, std::nullopt, LocalStore::kAllRows));
+  for (const auto& row : own) {
+    if (contracts::find_access_source(services.state(), services.self, row.value.name)) continue;
+    contracts::AccessSourceState& source = out.emplace_back();
+    source.institution = services.self;
+    source.system = row.value.name;
+    source.is_ended = row.value.is_ended;
+  }
+  return out;
+}
+
 }  // namespace
 
 json system_json(const Services& services, const contracts::AccessSourceState& source) {
@@ -178,7 +192,7 @@ void ReportedLists::add_to(json& answer, const List& list, bool with_listed) con
   answer["reported_listed"] = listed;
   if (list.found.more_from) answer["reported_more_from_ms"] = list.found.more_from->value;
   answer["systems"] = json::array();
-  for (auto source : contracts::stored_access_sources(services_.state())) {
+  for (auto source : or_throw(known_sources(services_))) {
     if (source.institution == services_.self) {
       const auto queued =
           or_throw(services_.store.scan_of(kQueuedLogParts, system_id(source.system), 1));

@@ -32,7 +32,7 @@ export const accessWords = defineWords({
   revokedOn: (date: string) => [`${date} 撤回`, `revoked on ${date}`],
   consentRevoked: (time: string) => [`同意已于 ${time} 撤回`, `consent revoked on ${time}`],
   endedOn: (date: string) => [`${date} 终止`, `ended on ${date}`],
-  none: ['此期间没有访问记录。', 'No access in this period.'],
+  none: ['未查到此期间的访问记录。', 'No access was found in this period.'],
   summary: (opened: number, refused: number) => [
     `${opened} 次访问，${refused ? `另有 ${refused} 次被拒绝` : '没有被拒绝的访问'}。`,
     `${plural(opened, 'access', 'accesses')}, ${refused || 'none'} refused.`,

@@ -42,6 +42,10 @@ export const reportWords = defineWords({
     `${name}：已上报 ${from} 至 ${until} 的日志，${missing ? `至少缺失 ${missing} 条` : '是否有缺失不详'}。`,
     `${name}: log from ${from} until ${until}, ${missing ? `at least ${plural(missing, 'line')} missing` : 'not known whether lines are missing'}.`,
   ],
+  notYet: (count: number, until: string) => [
+    `不含尚未上报的访问。另有 ${count} 个系统上报日志，其中进度最慢的上报至 ${until}。`,
+    `Accesses that are not reported yet are not included. Of ${plural(count, 'further log')}, the earliest ends at ${until}.`,
+  ],
   reported_elsewhere: [
     '其他机构上报的访问。医保局节点未响应，请稍后再查，或向医保局查询。',
     "What other institutions reported. No bureau's node answered; ask again later, or at the bureau.",

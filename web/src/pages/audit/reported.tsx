@@ -25,7 +25,9 @@ export function useReported({ reported, systems = [] }: WithReported) {
   const listed = countOf(all.filter(isListed));
   // A missing line may be about this person.
   const named = systems.filter((one) => one.missing > 0 || all.some((row) => row.reader === one.institution));
-  const note = (all.length > 0 || named.length > 0) && (
+  const others = systems.filter((one) => one.state !== 'ended' && !named.includes(one));
+  const [earliest] = others.sort((a, b) => a.complete_until_ms - b.complete_until_ms);
+  const note = (all.length > 0 || systems.length > 0) && (
     <div class="soft small">
       {listed > 0 && <Checkbox label={reportWords.showListed(listed)} value={withListed} onChange={setWithListed} />}
       <p>{reportWords.stated}</p>
@@ -34,6 +36,7 @@ export function useReported({ reported, systems = [] }: WithReported) {
           {reportWords.standing(`${one.institution_name} ${one.system}`, completeFrom(one), completeUntil(one), one.missing)}
         </p>
       ))}
+      {earliest && <p>{reportWords.notYet(others.length, completeUntil(earliest))}</p>}
     </div>
   );
   return { rows, note };

@@ -70,7 +70,7 @@ export const words = defineWords({
     `${list}: ${hasMore ? 'at least ' : ''}${plural(n, 'entry', 'entries')}.`,
   ],
   noEntry: ['此期间没有记录，可换一个期间再查。', 'No entry in this period. Try another one.'],
-  noneRefused: ['此期间没有被拒绝的访问。', 'No access was refused in this period.'],
+  noneRefused: ['未查到此期间被拒绝的访问。', 'No refused access was found in this period.'],
   openQuestion: ['查看查询内容', 'What was asked'],
   searchClaims: ['证件号码、住院号、保单号、理赔号或金额', "Person's number, stay number, policy, claim or amount"],
   filterAccesses: ['机构、成员、用途、病历、理赔号或结果', 'Institution, member, purpose, record, claim or outcome'],

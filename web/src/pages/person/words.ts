@@ -47,8 +47,8 @@ export const words = defineWords({
   register: ['是我，登记这部手机', 'Yes, register this phone'],
 
   summary: (days: number, read: number, refused: number) => [
-    `最近 ${days} 天：${read ? `${read} 家机构看过` : '没有机构看过'}${refused ? `，${refused} 家被拒绝` : '您的资料'}`,
-    `Last ${days} days: ${read ? plural(read, 'institution') : 'nobody'} read your data${refused ? `, ${plural(refused, 'was', 'were')} refused` : ''}`,
+    `最近 ${days} 天：${read ? `${read} 家机构看过` : '未查到有机构看过'}${refused ? `，${refused} 家被拒绝` : '您的资料'}`,
+    `Last ${days} days: ${read ? `${plural(read, 'institution')} read your data` : 'no access to your data was found'}${refused ? `, ${plural(refused, 'was', 'were')} refused` : ''}`,
   ],
   complete: ['记录是完整的，任何人都无法删改。', 'The list is complete. Nobody can change it.'],
   unchangeable: ['链上的记录，任何人都无法删改。', 'Nobody can change what the chain recorded.'],
