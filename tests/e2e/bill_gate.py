@@ -90,6 +90,7 @@ def old_file(net):
     settled(first)
     split = settled(second)
     is_stopped(net, first, "earlier_version")
+    is_stopped(net, stay(person, "A", {"101": 9000}, **(today | {"last": (0, "00:03")})), "earlier_version")
     file = net.root / "first.json"
     file.write_text(json.dumps(first), encoding="utf-8")
     check(codes(net.cli(CLERK, "discharge", file, fine=(3,))["discharges"][0]) == ["earlier_version"], "the command has exit code 3")
@@ -231,6 +232,8 @@ def kept_files(net):
     corrected, doubled = new_person(), new_person()
     first, second = (stay(corrected, "M", {"1201": yuan}) for yuan in (9000, 900))
     files = first, second, first, *(stay(doubled, number, {f"130{yuan}": yuan}) for number, yuan in (("N", 500), ("N3", 480), ("N2", 490)))
+    added = new_person()
+    files += stay(added, "P", {"1401": 30000}), stay(added, "P", {"1402": 500})
     away = "hospital-b", "insurer-b"
     evaluators.stop(net, "hospital-a", *away)
     net.start("hospital-a")  # a node that has just seen blocks would wait for the next one
@@ -250,6 +253,8 @@ def kept_files(net):
     def is_warned():
         return any("stay rejected" in text for text in net.status("hospital-a")["warnings"])
 
+    check(("P", "files_conflict") in rejected(), f"a later file with another invoice replaces no bill silently: {rejected()}")
+    rejected("--close", "P")
     check(rejected() == [("N", "second_stay"), ("N3", "second_stay")], f"their senders do not know it, so they are listed: {rejected()}")
     network.wait_for("the node warns", 10, is_warned)
     is_stopped(net, files[3], "second_stay")

@@ -20,6 +20,23 @@ Salt overtaken_name(const Services& services, const Hash& bill) {
   return name_of(services, "", "overtaken\n" + bill.hex());
 }
 
+/// A system that exports an old bill again may add today's department, times or diagnoses.
+Hash charges_hash(contracts::ClaimPayload bill) {
+  bill.admitted = bill.discharged = TimeMs{};
+  bill.department.clear();
+  bill.diagnoses.clear();
+  bill.details = {};
+  for (contracts::Item& item : bill.items) {
+    if (!item.code.empty()) item.name.clear();
+    item.prescriber.clear();
+  }
+  return hashes_of(bill).bill;
+}
+
+Salt charges_name(const Services& services, const Hash& version, const Hash& charges) {
+  return name_of(services, "", "charges\n" + version.hex() + charges.hex());
+}
+
 Salt cancelled_invoice_name(const Services& services, const contracts::ClaimPayload& bill,
                             const std::string& bare) {
   return name_of(services, bill.encounter_number, "cancelled\n" + identifier_key(bill, bare));
@@ -39,6 +56,19 @@ bool is_earlier_version(const StayHistory& stay, const contracts::ClaimPayload& 
   // Each interim bill goes further than the one before it.
   return bill.details.is_interim && stay.totals->is_interim && stay.facts.times &&
          bill.discharged < stay.facts.times->discharged;
+}
+
+/// Whether a correction has replaced these very invoices and items.
+bool has_replaced_charges(const Services& services, const StayHistory& stay,
+                          const contracts::ClaimPayload& bill) {
+  if (!stay.totals || stay.totals->bills.empty()) return false;
+  const Hash charges = charges_hash(bill);
+  const auto has_them = [&](const Hash& version) {
+    return services.store.has(kSuperseded, charges_name(services, version, charges));
+  };
+  return !has_them(stay.totals->bills.back()) &&
+         (std::ranges::any_of(stay.totals->bills, has_them) ||
+          services.store.has(kSuperseded, overtaken_name(services, charges)));
 }
 
 /// Whether the bill may be a version that the chain has had and that this node does not know. The
@@ -106,6 +136,7 @@ std::optional<BillFault> outdated_fault(const Services& services,
   const bool is_reversal = bill.invoices.empty();
   if (stay && !is_reversal &&
       (is_earlier_version(*stay, bill, hash) ||
+       (!reversed && has_replaced_charges(services, *stay, bill)) ||
        services.store.has(kSuperseded, overtaken_name(services, hash)))) {
     return BillFault{"earlier_version",
                      "this is an earlier version of the bill, and it was corrected or reversed",
@@ -185,6 +216,11 @@ std::string faults_message(const std::vector<BillFault>& faults) {
   return text;
 }
 
+void index_charges(const Services& services, const contracts::ClaimPayload& bill,
+                   const Hash& version, Changes& changes) {
+  changes.put(kSuperseded, charges_name(services, version, charges_hash(bill)), Mark());
+}
+
 Result<void> BillGate::index_once() {
   const MutexLock hold(indexing_);
   return index_earlier_invoices(services_);
@@ -233,8 +269,43 @@ Result<BillGate::Findings> BillGate::check(const Locked&, const fhir::Discharge&
   return out;
 }
 
-void BillGate::keep_overtaken(const Locked&, const contracts::ClaimPayload& bill) const {
-  services_.store.put(kSuperseded, overtaken_name(services_, hashes_of(bill).bill), Mark());
+Result<std::optional<BillFault>> BillGate::check_overtaken(const Locked&,
+                                                           const fhir::Discharge& discharge,
+                                                           const EarlierReport& newer) const {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  TRY(const auto totals, services_.store.get(kBillTotals, newer.state.record_list));
+  if (totals && !totals->invoices.empty()) {
+    const auto is_reported = [&](const std::string& number) {
+      return std::ranges::count(totals->invoices, bare_number(number), bare_number) > 0;
+    };
+    const auto is_dropped = [&](const contracts::Invoice& one) {
+      return !is_reported(one.number) &&
+             !services_.store.has(kSuperseded,
+                                  cancelled_invoice_name(services_, bill, bare_number(one.number)));
+    };
+    const auto times = reported_.facts_of_report(newer.encounter, newer.state).times;
+    const bool goes_further =
+        totals->is_interim && !bill.invoices.empty() &&
+        (!bill.details.is_interim || (times && times->discharged < bill.discharged));
+    const auto is_revived = [&](const std::string& number) {
+      return is_reported(number) && !bare_numbers(bill).contains(bare_number(number));
+    };
+    if (goes_further || std::ranges::any_of(bill.invoices, is_dropped) ||
+        std::ranges::any_of(discharge.void_invoices, is_revived)) {
+      return std::optional(BillFault{
+          "files_conflict",
+          "a later file of this stay was reported first, and it is no correction of this one. Send "
+          "the right bill again, with all its invoices",
+          "该次就诊另有一份后到的文件已先行上报，且并非本账单的更正；请重新发送含全部票据的正确账"
+          "单"});
+    }
+  }
+  Changes changes;
+  for (const Hash& hash : {hashes_of(bill).bill, charges_hash(bill)}) {
+    changes.put(kSuperseded, overtaken_name(services_, hash), Mark());
+  }
+  services_.store.commit(std::move(changes));
+  return std::optional<BillFault>();
 }
 
 void BillGate::keep_cancelled(const Locked&, const fhir::Discharge& cancellation) const {

@@ -35,6 +35,10 @@ inline constexpr const char* kBillHasFaults = "bill_has_faults";
 /// The message of that rejection. It quotes the bill, so it is only for the client that sent it.
 std::string faults_message(const std::vector<BillFault>& faults);
 
+/// Keeps the invoices and items of this version, by which the gate knows it when it comes again.
+void index_charges(const Services& services, const contracts::ClaimPayload& bill,
+                   const Hash& version, Changes& changes);
+
 class BillGate {
  public:
   using Locked = KeyLocks<Hash>::Locked;
@@ -58,8 +62,11 @@ class BillGate {
   Result<Findings> check(const Locked& locked, const fhir::Discharge& discharge,
                          const ReportedStays::Place& place, const StaysOfFile& file) const;
 
-  /// A newer file has replaced this bill before it was reported.
-  void keep_overtaken(const Locked& locked, const contracts::ClaimPayload& bill) const;
+  /// For a bill whose stay a newer file has reported first. That file replaces it only if it would
+  /// have passed the checks after this one. Otherwise there is a fault.
+  Result<std::optional<BillFault>> check_overtaken(const Locked& locked,
+                                                   const fhir::Discharge& discharge,
+                                                   const EarlierReport& newer) const;
   /// This file may cancel invoices that were never reported, and whose file is still to come.
   void keep_cancelled(const Locked& locked, const fhir::Discharge& cancellation) const;
 

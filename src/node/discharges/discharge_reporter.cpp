@@ -362,20 +362,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
   const bool is_same =
       earlier && is_repetition(*earlier, bill) && !source.counter.is_of_other_person;
   if (is_same || is_newer) {
-    // Yet older files may share more with this version than with the newest one.
-    if (!is_same) stores_.reported.keep_version(place, bill, source.arrived + 1);
-    if (!is_same) gate_.keep_overtaken(locked, bill);
-    // A file that is only sent again must not overtake its correction, which may still be kept.
-    if (source.gate.anyway || !services_.rules().has_settlement) {
-      stores_.reported.keep_repeated(*earlier, source.arrived);
-    }
-    if (!is_newer) TRY(confirm_report(*earlier, bill));
-    TRY(check_repeated(*earlier, source));
-    TRY(restate_receipt(services_, *earlier, source.counter, source.was_kept || is_newer));
-    out.outcome = first_result(*earlier, bill);
-    if (is_same) return out;
-    out.outcome.message = "a newer file has this stay; this is its result";
-    out.outcome.problems.clear();
+    TRY(out.outcome, answer_again(locked, discharge, place, source, is_same, is_newer));
     return out;
   }
   TRY(const bool has_passed, pass_gate(locked, discharge, place, source, others, out));
@@ -385,7 +372,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
         Errc::bad_argument,
         "a refund goes with a corrected bill, and this stay is new or still waits for the network");
   }
-  if (!earlier) gate_.keep_cancelled(locked, discharge);
+  gate_.keep_cancelled(locked, discharge);
   const bool can_correct = earlier && takes_corrections(services_, *earlier);
   // A decision may come before the correction. If the chain takes it, this row has no effect.
   if (earlier) stores_.reported.keep_version(place, bill, ReportedStays::kForEver);

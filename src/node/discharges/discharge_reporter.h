@@ -198,6 +198,9 @@ class DischargeReporter {
   Result<bool> pass_gate(const Locked& locked, const fhir::Discharge& discharge,
                          const ReportedStays::Place& place, const Source& source,
                          const StaysOfFile& others, Open& out) const;
+  Result<DischargeOutcome> answer_again(const Locked& locked, const fhir::Discharge& discharge,
+                                        const ReportedStays::Place& place, const Source& source,
+                                        bool is_same, bool is_newer);
   Result<Open> open_one(const Locked& locked, fhir::Discharge discharge,
                         const fhir::NamedCodes& named, const Source& source, StaysOfFile& others);
   Result<Open> open_new_bill(Open out, fhir::Discharge discharge, const ReportedStays::Place& place,

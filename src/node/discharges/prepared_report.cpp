@@ -184,6 +184,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
 
   Changes changes;
   if (out.totals) index_invoices(services_, discharge, out.stay.encounter, changes);
+  if (out.totals) index_charges(services_, payload, hashes.bill, changes);
   if (out.totals) changes.put(kBillTotals, out.stay.list(), *out.totals);
   if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
   if (!earlier && payload.details.is_at_counter) {

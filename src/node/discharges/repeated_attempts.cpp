@@ -62,6 +62,43 @@ bool is_freed(const Services& services, const DischargeOutcome& outcome) {
 
 }  // namespace
 
+/// For a bill that is the reported one, or whose stay a newer file has reported.
+Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
+                                                         const fhir::Discharge& discharge,
+                                                         const ReportedStays::Place& place,
+                                                         const Source& source, bool is_same,
+                                                         bool is_newer) {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  const EarlierReport& earlier = *place.earlier;
+  DischargeOutcome out;
+  if (!is_same) {
+    // Yet older files may share more with this version than with the newest one.
+    stores_.reported.keep_version(place, bill, source.arrived + 1);
+    TRY(const auto conflict, gate_.check_overtaken(locked, discharge, earlier));
+    if (conflict) {
+      out.encounter_number = bill.encounter_number;
+      out.outcome = "rejected";
+      out.code = kBillHasFaults;
+      out.faults = {*conflict};
+      out.message = faults_message(out.faults);
+      return out;
+    }
+    gate_.keep_cancelled(locked, discharge);
+  }
+  // A file that is only sent again must not overtake its correction, which may still be kept.
+  if (source.gate.anyway || !services_.rules().has_settlement) {
+    stores_.reported.keep_repeated(earlier, source.arrived);
+  }
+  if (!is_newer) TRY(confirm_report(earlier, bill));
+  TRY(check_repeated(earlier, source));
+  TRY(restate_receipt(services_, earlier, source.counter, source.was_kept || is_newer));
+  out = first_result(earlier, bill);
+  if (is_same) return out;
+  out.message = "a newer file has this stay; this is its result";
+  out.problems.clear();
+  return out;
+}
+
 void DischargeReporter::wait_for_invoices(const DischargeReport& report) const {
   const auto end = std::chrono::steady_clock::now() + kInvoicesFreeAfter;
   for (const DischargeOutcome& one : report.outcomes) {
