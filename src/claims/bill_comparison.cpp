@@ -84,10 +84,12 @@ bool inpatient_stays_overlap(const BillOutline& a, const BillOutline& b) {
 }
 
 /// A person can have visits, courses and sales beside each other and beside a stay. But one
-/// hospital does not give two of them the same beginning and end.
+/// hospital does not give two of them the same beginning and end, and two of one kind seldom run
+/// together for days.
 bool is_same_period(const BillOutline& a, const BillOutline& b) {
+  if (a.kind == b.kind && common_days(a, b) >= kOverlapDaysMin) return true;
   return a.reporter == b.reporter && a.kind == b.kind && a.from == b.from && a.to == b.to &&
-         a.from < a.to && (a.has_times || !is_one_day(a));
+         a.from < a.to && a.has_times;
 }
 
 }  // namespace
@@ -132,7 +134,9 @@ std::vector<CopySign> signs_of_copy(const BillOutline& a, const BillOutline& b) 
   // Equal items alone are no sign: the cycles of a therapy cost the same. Nor is the stay number
   // alone: many hospitals keep it for the patient's next stay.
   if (a.items != b.items) return out;
-  if (share_time(a, b)) out.push_back(CopySign::items_and_time);
+  if (share_time(a, b) || (are_inpatient && a.first_day == b.first_day)) {
+    out.push_back(CopySign::items_and_time);
+  }
   if (a.reporter == b.reporter && a.stay_number == b.stay_number) {
     out.push_back(CopySign::items_and_number);
   }
@@ -153,7 +157,7 @@ std::uint32_t common_days(const contracts::EncounterState& a, const contracts::E
 }
 
 bool stays_overlap(const contracts::EncounterState& a, const contracts::EncounterState& b) {
-  return is_inpatient(a.kind) && is_inpatient(b.kind) && common_days(a, b) >= kOverlapDaysMin;
+  return a.kind == b.kind && common_days(a, b) >= kOverlapDaysMin;
 }
 
 }  // namespace baolian::claims

@@ -249,6 +249,16 @@ TEST_CASE("visits and sales may lie beside a stay and beside each other") {
   CHECK(signs(visit, second).empty());
 }
 
+TEST_CASE("other hours or another hospital hide no copy") {
+  Bill copy = other(4, 6, 1);
+  copy.amount = Bill{}.amount;
+  CHECK(signs({.from = 1, .to = 3}, copy) == Signs{CopySign::items_and_time});
+  Bill course = other(9, at(5, 10));
+  course.kind = ReportKind::therapy_course;
+  CHECK(signs({.kind = ReportKind::therapy_course}, course) == Signs{CopySign::overlap});
+  CHECK(signs({}, course).empty());
+}
+
 TEST_CASE("day tags show an overlap of inpatient stays from two common days on") {
   const auto stay = [](std::uint8_t first, std::uint8_t last) {
     contracts::EncounterState out;
@@ -261,6 +271,7 @@ TEST_CASE("day tags show an overlap of inpatient stays from two common days on")
   contracts::EncounterState course = stay(1, 30);
   course.kind = ReportKind::therapy_course;
   CHECK_FALSE(stays_overlap(stay(1, 5), course));
+  CHECK(stays_overlap(course, course));
 }
 
 }  // namespace
