@@ -17,7 +17,7 @@ OFFICER, REGISTRAR, ADJUSTER = "bureau-officer", f"{TOWN}-registrar", f"{TOWN}-a
 TERMS = {"purposes": ["HPAYMT"], "classes": ["bill", "clinical_summary", "document"], "level_max": 3}
 FIRST, LAST, TODAY = "2027-01-01", "2027-12-31", "2027-03-10"
 NUMBERS = itertools.count(1)
-PERSONS = ["honest", "late", "reversed", "lowered", "limit", "kept", "dead", "dying", "renewed", "gap", "lapsed", "again", "unused", "own",
+PERSONS = ["honest", "late", "late twice", "reversed", "lowered", "limit", "kept", "dead", "dying", "renewed", "gap", "lapsed", "again", "unused", "own",
            "twice", "both"]
 
 
@@ -52,14 +52,14 @@ class Scene:
         self.policy = {}
         self.town, self.waiting = (city.publish(TOWN, self.file(json.dumps(one))) for one in (CITY, WAITING))
         self.rest = city.publish(PRIVATE, self.file(json.dumps(rest_product())))
-        self.agree(TOWN, [name for name in PERSONS if name != "late"])
+        self.agree(TOWN, [name for name in PERSONS if not name.startswith("late")])
         self.agree(PRIVATE, PERSONS)
         self.enrol(TOWN, self.town, [name for name in PERSONS if name not in ("renewed", "gap", "lapsed")])
         self.enrol(TOWN, self.town, ["renewed"], last="2027-02-28")
         self.enrol(TOWN, self.waiting, ["gap", "lapsed"], last="2027-01-31")
         self.enrol(TOWN, self.waiting, ["gap"], first="2027-03-01")
         self.enrol(TOWN, self.waiting, ["lapsed"], first="2027-02-01")
-        self.enrol(PRIVATE, self.rest, ["honest", "late", "limit", "own", "both"])
+        self.enrol(PRIVATE, self.rest, ["honest", "late", "late twice", "limit", "own", "both"])
 
     def file(self, text):
         path = self.net.root / f"file-{next(NUMBERS)}.csv"
@@ -159,6 +159,19 @@ def own_stay(scene):
     scene.city.wait("the other insurer does not wait", lambda: scene.city.claim(PRIVATE, sent["claims"][0]["claim"]).get("state") in ("paid", "closed"))
     scene.expect(TOWN, "own", ("own_stay",))
     check(len(scene.settle("own", 2, 20000)) == 2, "a stay at another hospital gets its claim")
+
+
+def late_share_of_a_changed_year(scene):
+    claims = [scene.settle("late twice", number, 5000)[0] for number in (1, 2)]
+    scene.agree(TOWN, ["late twice"])
+    scene.net.cli(REGISTRAR, "policy", "confirm")
+    scene.expect(TOWN, "late twice", ("decided_late", 0, 800))
+    case, = (one for one in scene.net.cli(ADJUSTER, "claim", "cases")["cases"] if one["policy"] == scene.policy[TOWN, "late twice"])
+    late = scene.city.claim(TOWN, case["claim"])["encounter"]
+    other = 2 if scene.city.claim(PRIVATE, claims[0])["encounter"] == late else 1
+    scene.settle("late twice", other, 0)
+    scene.expect(TOWN, "late twice")  # one bill of 5,000 is below the deductible
+    scene.settle("late twice", 3 - other, 0)
 
 
 def late_consent(scene):
@@ -307,8 +320,8 @@ def pages_and_own_stay(scene):
     check(not scene.cases(TOWN, "own"), "it is closed by its stay")
 
 
-STORIES = [honest_year, released_limit, kept_at_both, own_stay, late_consent, changed_year, kept_part, ends_of_cover, unbroken_cover, second_policy,
-           snapshot_and_reindex, pages_and_own_stay]
+STORIES = [honest_year, released_limit, kept_at_both, own_stay, late_share_of_a_changed_year, late_consent, changed_year, kept_part, ends_of_cover,
+           unbroken_cover, second_policy, snapshot_and_reindex, pages_and_own_stay]
 
 
 def test(_make, options):

@@ -324,6 +324,20 @@ bool is_being_decided_again(const PolicyYear& year) {
   });
 }
 
+/// The share of a late decision follows from the year's bills at that time. `unpaid`: what the
+/// terms grant for today's bills, less the payouts.
+void limit_late_shares(const PolicyYear& year, std::uint64_t unpaid, PolicyCases& out) {
+  for (const PaidClaim& claim : year.paid) {
+    std::vector<PayoutCase>& cases = out.of_claims[claim.own.id];
+    const auto late = std::ranges::find(cases, PayoutCaseKind::decided_late, &PayoutCase::kind);
+    if (late == cases.end()) continue;
+    const std::uint64_t lacking = std::min(*late->due - late->paid, unpaid);
+    unpaid -= lacking;
+    late->due = late->paid + lacking;
+    if (*late->due == 0) cases.erase(late);
+  }
+}
+
 /// Kept parts, and what later payers took of an invoice, have cases of their own. So a year pays
 /// too much or too little only if it does so whichever way these two are counted.
 Result<void> check_year(const PolicyYear& year, PolicyCases& out) {
@@ -351,6 +365,7 @@ Result<void> check_year(const PolicyYear& year, PolicyCases& out) {
   const std::uint16_t engine = year.paid.front().decision.engine;
   TRY(auto grants, claims::replay_year(year.product, engine, opening, whole));
   const bool is_overpaid = paid > sum_of(grants);
+  limit_late_shares(year, is_overpaid ? 0 : sum_of(grants) - paid, out);
   if (!is_overpaid) {
     TRY(grants, claims::replay_year(year.product, engine, opening, as_left));
     if (paid + kept >= sum_of(grants)) return ok();
