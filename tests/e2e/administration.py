@@ -108,6 +108,11 @@ def backups(net):
     pathlib.Path(made["backup"], "config", "node.toml").write_text("changed")
     net.cli(SYSTEM, "restore", made["backup"], "--check", fine=(5,))
     check("damaged" in finding()["found"]["en"] and not doctor()["ok"], "a damaged backup is a problem")
+    folder = net.data("insurer-a").parent
+    made = net.cli(SYSTEM, "backup", "--config", folder / "node.toml", "--to", net.root / "backups")
+    check(not net.cli(SYSTEM, "restore", made["backup"], "--check")["opened"] and not doctor()["ok"], "the next one may have the same damage")
+    net.cli(SYSTEM, "restore", made["backup"], "--check", "--passphrase-file", folder / "passphrase")
+    check(doctor()["ok"], "until its files have opened")
 
 
 def administrators(net):

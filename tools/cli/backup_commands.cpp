@@ -203,8 +203,8 @@ void run_check(Context& context, const RestoreArguments& arguments) {
   const bool is_whole = report.damage_count() == 0;
   const bool is_locked = is_only_locked(report);
   if (!is_locked) {
-    warn_if_unlisted(
-        node::note_backup_check(info->data_directory, TimeMs{info->finished_ms}, is_whole));
+    warn_if_unlisted(node::note_backup_check(info->data_directory, TimeMs{info->finished_ms},
+                                             is_whole, passphrase->has_value()));
   }
   if (!is_whole) context.exit = Exit::invalid;
   if (context.json) {

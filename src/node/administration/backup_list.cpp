@@ -85,14 +85,18 @@ Result<std::vector<ListedBackup>> read_backup_list(const std::string& data_direc
 
 Result<void> note_backup(const std::string& data_directory, TimeMs made, std::uint64_t bytes,
                          const Hash& key_parts) {
-  return append_backup(data_directory, {made, bytes, {}, false, key_parts});
+  // The damage may be in the node's own file, which this backup has copied again.
+  TRY(const auto backups, read_backup_list(data_directory));
+  const bool is_suspect = !backups.empty() && backups.front().damaged;
+  return append_backup(data_directory, {made, bytes, {}, is_suspect, key_parts});
 }
 
-Result<void> note_backup_check(const std::string& data_directory, TimeMs made, bool is_whole) {
+Result<void> note_backup_check(const std::string& data_directory, TimeMs made, bool is_whole,
+                               bool has_opened) {
   if (data_directory.empty()) return ok();
   TRY(const auto backups, read_backup_list(data_directory));
   const auto found = std::ranges::find(backups, made, &ListedBackup::time_ms);
-  if (found == backups.end()) return ok();
+  if (found == backups.end() || (found->damaged && is_whole && !has_opened)) return ok();
   return append_backup(data_directory, {made, found->size_bytes, wall_clock(), !is_whole});
 }
 
@@ -139,8 +143,11 @@ Finding examine_newest_backup(const ListedBackup* newest, bool lacks_parts, Time
   const ListedBackup& last = *newest;
   if (last.damaged) {
     return {"backup",
-            {"the newest backup is damaged", "最近一次备份已损坏"},
-            {"run 'baolian backup --full' now", "请立即运行 baolian backup --full"}};
+            {"the last backup that was checked is damaged", "最近一次校验的备份已损坏"},
+            {"run 'baolian backup --full' now, then 'baolian restore --check' with the passphrase. "
+             "If the damage stays, run 'baolian audit verify-node'",
+             "请立即运行 baolian backup --full，再带口令运行 baolian restore --check；"
+             "如仍有损坏，请运行 baolian audit verify-node"}};
   }
   if (last.time_ms > now + kAheadMaxMs) {
     return {"backup",

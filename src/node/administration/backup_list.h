@@ -29,7 +29,7 @@ struct ListedBackup {
       FIELD(time_ms, "when it was complete"),
       FIELD(size_bytes, "of all its files"),
       FIELD(checked_ms, "its last check"),
-      FIELD(damaged, "whether that check found damage"),
+      FIELD(damaged, "whether that check found damage; without a check, as the backup before"),
       FIELD(key_parts, "hash of the names of an evaluator's key parts in it; zeros: none"),
   };
 };
@@ -39,8 +39,10 @@ Result<std::vector<ListedBackup>> read_backup_list(const std::string& data_direc
 /// The file belongs to the owner of the directory, also if root calls. Returns: Errc::io_failed.
 Result<void> note_backup(const std::string& data_directory, TimeMs made, std::uint64_t bytes,
                          const Hash& key_parts = {});
-/// Does nothing if the list there lacks the backup, as on another machine.
-Result<void> note_backup_check(const std::string& data_directory, TimeMs made, bool is_whole);
+/// Does nothing if the list there lacks the backup, as on another machine. Only a check that
+/// `has_opened` the files ends a finding of damage.
+Result<void> note_backup_check(const std::string& data_directory, TimeMs made, bool is_whole,
+                               bool has_opened = false);
 
 /// As ListedBackup::key_parts. Returns: as RowStore::scan().
 Result<Hash> hash_of_key_parts(const ledger::RowStore& store);
