@@ -314,6 +314,27 @@ def restored_insurer(net):
     check(by_bank(net, stay.person) == 80_000, "the order that came back with its first amount was held")
 
 
+def death_after_a_restore(net):
+    """The disk is full too."""
+    stay, file = Stay(net), net.root / "death.json"
+    end = ("insurer-a-registrar", "policy", "end", stay.policy, "--reason", "death", "--last-day", bundles.today(), "--form", "S-3", "--output")
+    restore = back_up(net, stay.insurer)
+    evaluators.stop(net, stay.insurer)
+    net.configure(stay.insurer, disk_reserve_mib=100_000_000)
+    net.start(stay.insurer)
+    wait_for("a full disk", 60, lambda: "refuses new work" in str(net.status(stay.insurer)["warnings"]))
+    net.cli(*end, file)
+    net.cli("bureau-officer", "policy", "approve", file)
+    net.cli("insurer-a-registrar", "policy", "send", file)
+    net.configure(stay.insurer, disk_reserve_mib=100)
+    restore()
+    check("policy end" in net.cli("insurer-a-registrar", "policy", "send", file, fine=(1,))["message"], "the file does not bring the death back")
+    net.cli(*end, net.root / "death-again.json")
+    stay.adjuster("payment", "resume")
+    stay.report(50000)
+    stay.order(held="payee_dead")
+
+
 def test(make, _options):
     net = make(protocol_version=3)
     for folder in ("paid", "modes"):
@@ -326,11 +347,11 @@ def test(make, _options):
     net.configure("hospital-b", refund_assumed_receipts=1)
     net.start()
     net.insured = {}
-    for insurer, serials in (("insurer-a", range(19)), ("insurer-b", range(20, 22))):
+    for insurer, serials in (("insurer-a", range(20)), ("insurer-b", range(20, 22))):
         persons = [person_number(one) for one in serials]
         net.insured[insurer] = list(zip(persons, net.enrol(persons, insurer, insured_stays.publish(net, "tyynb-demo-2026", insurer))))
     for story in (assumed_receipts, funds_stated_later, stated_receipts, interim_receipts, wrong_person, inquiries, dead_payee, order_without_cover,
-                  kept_files, restored_hospital, restored_insurer):
+                  kept_files, restored_hospital, restored_insurer, death_after_a_restore):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

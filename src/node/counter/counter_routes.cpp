@@ -528,6 +528,7 @@ std::vector<ApiRoute> Counter::routes() {
        .parameters = {number_up_to("wait_ms", kSplitWaitMaxMs)},
        .members = {{"refund_fen", Field::number}, {"wrong_person", Field::flag}},
        .is_known_by_content = true,
+       .withdraws_right = true,
        .allows_token = true,
        .answer = reported,
        .handler = std::bind_front(&Counter::reverse, this)},

@@ -181,6 +181,25 @@ void note_deaths(const Services& services, EndReason reason, const PolicyChoice&
   if (changes.size() > 0) services.store.commit(std::move(changes));
 }
 
+/// The chain has an end, but not its reason: the note of a death may be lost with local/, or the
+/// policy ended before the death.
+Result<void> note_deaths_of_ended(const ApiCall& call, const PolicyChoice& choice) {
+  const Services& services = call.services;
+  for (const ChosenPolicy& one : choice.done) {
+    if (one.state.life.ended_at == TimeMs{}) continue;
+    TRY(const auto row, services.store.get(kEnrolledPolicies, one.id));
+    if (!row) {
+      return fail(Errc::not_found, "the death is not recorded: the person of policy " +
+                                       one.id.hex() + " is not kept here; restore local/");
+    }
+    TRY(const bool is_noted, is_dead(services, row->person));
+    if (is_noted) continue;
+    TRY(api::log_action(services, call.member, "policy end", one.id.hex(), "death"));
+    services.store.put(kReportedDeaths, death_key(services, row->person), one.id);
+  }
+  return ok();
+}
+
 Result<api::json> write_end(const ApiCall& call, const RequestId& id, const EndRequest& end,
                             const PolicyChoice& choice) {
   if (choice.policies.empty()) return changed_json(choice);
@@ -238,6 +257,7 @@ Result<std::string> end_policies_early(const ApiCall& call) {
   if (end.officer_signs) {
     TRY(refuse_without_forms(call.services, choice));
   }
+  if (end.reason == EndReason::death) TRY(note_deaths_of_ended(call, choice));
   TRY(api::json out, write_end(call, id, end, choice));
   if (end.takes_all) out["next"] = next;
   return out.dump();
@@ -261,6 +281,7 @@ std::vector<ApiRoute> policy_end_routes() {
                    {"code"},
                    {"person_signs", Field::flag},
                    {"officer_signs", Field::flag}},
+       .withdraws_right = true,
        .answer = std::string(kChangedShape) + kForOfficerShape + "next?:text|null to_sign?:ToSign",
        .handler = end_policies_early}};
 }

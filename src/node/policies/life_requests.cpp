@@ -157,6 +157,7 @@ Result<PolicyChoice> choose_policies(const ApiCall& call, std::size_t lines_max,
     if (fitting.size() > 1 && !takes_several) {
       return api::bad_body("the person has several such policies; name the product or the policy");
     }
+    if (fitting.empty()) out.done.insert(out.done.end(), all.begin(), all.end());
     const std::size_t before = out.policies.size();
     for (const ChosenPolicy& one : fitting) {
       const bool is_new = seen.insert(one.id).second;

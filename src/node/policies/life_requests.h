@@ -35,6 +35,7 @@ struct PolicyChoice {
   std::vector<ChosenPolicy> policies;
   std::size_t unchanged = 0;
   api::json refused = api::json::array();
+  std::vector<ChosenPolicy> done{};  ///< all policies of the lines that were done before
 
   void refuse(std::size_t index, const Error& why);
 };

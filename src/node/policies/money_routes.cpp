@@ -159,6 +159,7 @@ std::vector<ApiRoute> policy_money_routes() {
        .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
        .members = {required(api::person_field()), {"form"}},
        .is_known_by_content = true,
+       .withdraws_right = true,
        .answer = "policy policies:[text] state:'proposed'|'set' payee orders_changed:int",
        .handler = set_payee},
   };

@@ -178,6 +178,13 @@ Result<std::string> send_change(const ApiCall& call) {
   if (balances) {
     TRY(choice.unchanged, keep_balances(call, *balances));
   }
+  // The file does not say whether an end is a death, and payouts depend on that.
+  const auto end = contracts::content_of<contracts::PoliciesEnd>(operation);
+  if (end && !end->lines.empty() && !call.services.forms.find(end->lines.front().evidence)) {
+    return fail(Errc::not_found,
+                "this node lacks the reasons of these ends, as after a restore; run 'baolian "
+                "policy end' again");
+  }
   TRY(const auto before, changed_before(call, id));
   if (before) return before->dump();
   if (balances && choice.unchanged == balances->lines.size()) return changed_json(choice).dump();
@@ -208,6 +215,7 @@ std::vector<ApiRoute> policy_officer_routes() {
                    required({"content_base64"}),
                    {"own_base64"},
                    required({"cosignature"})},
+       .withdraws_right = true,
        .answer = kChangedShape,
        .handler = send_change},
   };

@@ -13,6 +13,7 @@ bool withdraws_right(const ledger::Operation& operation) {
     case Kind::membership_rotate_key:
     case Kind::consent_revoke:
     case Kind::claims_withdraw:
+    case Kind::policies_end:
     // Only a vote suspends an institution, or replaces the stolen keys of a node or an evaluator.
     case Kind::membership_propose:
     case Kind::membership_approve:
