@@ -279,7 +279,8 @@ Result<std::optional<BillFault>> BillGate::check_overtaken(const Locked&,
                                                            const EarlierReport& newer) const {
   const contracts::ClaimPayload& bill = discharge.payload;
   TRY(const auto totals, services_.store.get(kBillTotals, newer.state.record_list));
-  if (totals && !totals->invoices.empty()) {
+  TRY(const auto is_older, missing_call_fault(services_, discharge));
+  if (!is_older && totals && !totals->invoices.empty()) {
     const auto is_reported = [&](const std::string& number) {
       return std::ranges::count(totals->invoices, bare_number(number), bare_number) > 0;
     };
