@@ -190,7 +190,7 @@ Result<std::string> amount_members(const NationalInvoice& invoice, int zone) {
     return call.refuse("med_type is not that of a stay (21..., 22, 28, 52); send the bill as FHIR");
   }
   TRY(const std::int64_t total, settled_fen(invoice, "medfee_sumamt"));
-  TRY(const std::int64_t own, settled_fen(invoice, "fulamt_ownpay_amt"));
+  TRY(const std::int64_t own, fen_of(invoice.settlement, "fulamt_ownpay_amt", call.place()));
   TRY(const std::string extensions, payment_extensions(invoice));
   if (invoice.lines.empty()) {
     return call.refuse("the settlement has no line; add its calls 2301, or its 5204");

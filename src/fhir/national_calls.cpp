@@ -136,6 +136,14 @@ std::map<std::string, std::string> stay_numbers(const NationalCall& call) {
   return out;
 }
 
+/// Whether the first attempt counted or not, the second one leaves the same state. But each 2304
+/// makes a settlement of its own.
+bool is_retry(const NationalCall& first, const NationalCall& second) {
+  const bool may_repeat = first.infcode.empty() ? first.infno != "2304" : first.infno == "2301";
+  return may_repeat && first.infno == second.infno && !second.is_revoked &&
+         is_same_node(first.input, second.input);
+}
+
 void add_to_stay(const NationalCall& call, bool names_others, StayCalls& stay) {
   if (stay.refused) return;
   if (stay.number.size() > kIdentifierBytesMax) {
@@ -144,10 +152,8 @@ void add_to_stay(const NationalCall& call, bool names_others, StayCalls& stay) {
   } else if (names_others) {
     stay.refused =
         call.refuse("it has several mdtrt_id; check that the answer is that of this call");
-  } else if (call.infcode.empty()) {
-    stay.refused = call.refuse(
-        "it has no answer (infcode), or its 2601 has none, so it may or may not count; add the "
-        "answer, or a 2601 that revoked it");
+  } else if (!stay.calls.empty() && is_retry(stay.calls.back(), call)) {
+    stay.calls.back() = call;
   } else {
     stay.calls.push_back(call);
   }

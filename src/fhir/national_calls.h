@@ -29,7 +29,7 @@ struct NationalCall {
 
 struct StayCalls {
   std::string number;               ///< mdtrt_id
-  std::vector<NationalCall> calls;  ///< the successful ones, in the order of the file
+  std::vector<NationalCall> calls;  ///< without failed ones, in the order of the file
   std::optional<Error> refused;
 };
 

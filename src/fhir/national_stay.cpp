@@ -6,6 +6,7 @@
 
 #include "core/normalized_text.h"
 #include "fhir/fhir.h"
+#include "fhir/money.h"
 
 namespace baolian::fhir {
 namespace {
@@ -14,11 +15,46 @@ const std::string kSendAllCalls = "; send all calls of the stay, in their order"
 
 std::string line_number(const JsonNode& row) { return normalized(field_of(&row, "feedetl_sn")); }
 
+/// If the log lacks a 2305, two valid invoices have the same costs, and both would be paid.
+Result<void> check_separate(const std::vector<NationalInvoice>& invoices) {
+  const auto charge_of = [](const FeeLine& line) {
+    return field_of(line.request, "fee_ocur_time") + '\n' + field_of(line.request, "med_list_codg");
+  };
+  std::set<std::string> numbers;
+  const NationalInvoice* before = nullptr;
+  for (const NationalInvoice& one : invoices) {
+    if (one.is_cancelled) continue;
+    std::set<std::string> charges;
+    for (const FeeLine& line : one.lines) {
+      if (!field_of(line.request, "det_item_fee_sumamt").starts_with('-')) {
+        charges.insert(charge_of(line));
+      }
+      if (numbers.insert(line_number(*line.request)).second) continue;
+      return line.call->refuse("two billed lines have the same feedetl_sn" + kSendAllCalls);
+    }
+    const auto is_repeated = [&](const FeeLine& line) { return charges.contains(charge_of(line)); };
+    if (before != nullptr &&
+        (!before->is_interim ||
+         2 * std::ranges::count_if(before->lines, is_repeated) > std::ssize(before->lines))) {
+      return one.call->refuse("the 2304 before it " +
+                              std::string(before->is_interim ? "has the same costs" : "is final") +
+                              ", and no 2305 cancels it" + kSendAllCalls);
+    }
+    before = &one;
+  }
+  return ok();
+}
+
 class CallReplay {
  public:
   /// `draft`: the 2303 that counts as a settlement; may be null.
   Result<void> apply(const NationalCall& call, const NationalCall* draft) {
     const std::string& kind = call.infno;
+    if (call.infcode.empty()) {
+      return call.refuse(
+          "it has no answer (infcode), or its 2601 has none, so it may or may not count; add the "
+          "answer, or a 2601 that revoked it");
+    }
     TRY(add_to_history(call));
     // A settlement may have been reported before it was revoked.
     if (kind == "2304" || (&call == draft && !open_.empty())) return settle(call);
@@ -50,13 +86,9 @@ class CallReplay {
     for (const NationalInvoice& one : out_.invoices) {
       if (one.is_cancelled) out_.void_numbers.push_back(one.number);
     }
-    std::set<std::string> numbers;
+    TRY(check_separate(out_.invoices));
     for (const NationalInvoice& one : out_.invoices) {
       if (one.is_cancelled) continue;
-      for (const FeeLine& line : one.lines) {
-        if (numbers.insert(line_number(*line.request)).second) continue;
-        return refuse_line(line, "another billed line has the same feedetl_sn" + kSendAllCalls);
-      }
       if (withdrawal_ != nullptr) {
         return withdrawal_->refuse("it cancels the admission, but a 2305 is missing" +
                                    kSendAllCalls);
@@ -176,17 +208,18 @@ class CallReplay {
     invoice.is_interim = flag == "1";
     invoice.is_cancelled = call.is_revoked;
     if (!call.is_revoked) {
-      // With a 5204, the same costs would be on two invoices.
-      const auto is_final = [](const NationalInvoice& one) {
-        return !one.is_cancelled && !one.is_interim;
-      };
-      if (open_.empty() && std::ranges::any_of(out_.invoices, is_final)) {
-        return call.refuse("the stay has a final 2304 already, and no 2305 for it" + kSendAllCalls);
-      }
       for (const auto& [i, line] : open_) invoice.lines.push_back(line);
       billed_[invoice.setl_id].swap(open_);
     }
     out_.invoices.push_back(std::move(invoice));
+    std::uint64_t paid = 0;
+    for (const NationalInvoice& one : out_.invoices) {
+      for (const char* key : {"acct_pay", "psn_cash_pay"}) {
+        const auto fen = parse_amount(field_of(one.settlement, key), 2);
+        if (fen && !one.is_cancelled) paid += std::min(*fen, kAmountMax - paid);
+      }
+    }
+    out_.highest_receipt = std::max(out_.highest_receipt, paid);
     return ok();
   }
 

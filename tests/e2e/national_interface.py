@@ -78,7 +78,7 @@ def corrections(net):
     stay.send(CORRECTED + 1)
     stay.expect(bill_version=4, pays_fen=760_000, due_now_fen=-80_000)
     net.cli(CLERK, "counter", "reverse", stay.number)
-    stay.calls.append(stay.calls[-1] | {"msgid": "list again"})
+    stay.calls.append(stay.calls[-1] | {"msgid": "list again", "input": {"setlinfo": list_of_settlement | {"bill_no": "556"}}})
     stay.check_outdated(CORRECTED + 2)
 
 
@@ -87,7 +87,7 @@ def newest_file_first(net):
     check(stay.send(CANCELLED, fine=(3,))["code"] == "encounter_unknown", "nothing is there to reverse")
     stay.check_outdated(SETTLED)
     stay.send(CORRECTED)
-    stay.expect(pays_fen=760_000, due_now_fen=0)
+    stay.expect(pays_fen=760_000, due_now_fen=0, receipt_missing=True)  # nothing shows whether the patient got the 4,000.00 back
 
 
 def other_receipts(net):

@@ -106,6 +106,25 @@ TEST_CASE("national calls: a 2601 revokes a call only with success", "[national]
   CHECK_FALSE(stay_in(file.dump()).is_reversed);
 }
 
+TEST_CASE("national calls: a lost 2305 doubles no bill, and a retry counts", "[national]") {
+  json file = calls(4);
+  json lines = file[1];
+  for (const char* list : {"/input/feedetail", "/output/result"}) {
+    for (json& row : lines[json::json_pointer(list)]) row["feedetl_sn"] = row["feedetl_sn"].dump();
+  }
+  file.push_back(lines);
+  file.push_back(file[3]);
+  file[5]["output"]["setlinfo"]["setl_id"] = "JS2609";
+  check_refused(file, "is final, and no 2305");
+  file[3]["input"]["data"]["mid_setl_flag"] = 1;
+  check_refused(file, "same costs, and no 2305");
+  file = calls(5);
+  file.push_back(file[4]);
+  file[4].erase("infcode");
+  file[4]["msgid"] = "first attempt";
+  CHECK(stay_in(file.dump()).is_reversed);
+}
+
 TEST_CASE("national calls: drafts, removed lines and the lines of a 5204", "[national]") {
   json file = calls(4);
   file[3]["infno"] = "2303";

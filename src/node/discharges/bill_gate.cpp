@@ -126,6 +126,12 @@ Result<std::optional<std::string>> reversed_invoice(const Services& services,
   return std::optional<std::string>();
 }
 
+BillFault earlier_version_fault() {
+  return {"earlier_version",
+          "this is an earlier version of the bill, and it was corrected or reversed",
+          "这是该账单的旧版本，此后已被更正或冲红"};
+}
+
 /// The best reason to think that a newer file has replaced this one.
 std::optional<BillFault> outdated_fault(const Services& services,
                                         const std::optional<StayHistory>& stay,
@@ -139,9 +145,7 @@ std::optional<BillFault> outdated_fault(const Services& services,
       (is_earlier_version(*stay, bill, hash) ||
        (!reversed && has_replaced_charges(services, *stay, bill)) ||
        services.store.has(kSuperseded, overtaken_name(services, hash)))) {
-    return BillFault{"earlier_version",
-                     "this is an earlier version of the bill, and it was corrected or reversed",
-                     "这是该账单的旧版本，此后已被更正或冲红"};
+    return earlier_version_fault();
   }
   if (stay && stay->totals && !is_reversal && bill.details.is_interim &&
       !stay->totals->is_interim && stay->totals->versions.back().total > 0) {
@@ -194,6 +198,11 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
   if (!outdated && !is_newer) {
     TRY(const auto reversed, reversed_invoice(services, reported, stay, discharge));
     outdated = outdated_fault(services, stay, discharge, reversed);
+  }
+  if (!outdated && earlier) {
+    TRY(const bool is_replaced,
+        are_calls_replaced(services, discharge, earlier->state.record_list));
+    if (is_replaced) outdated = earlier_version_fault();
   }
   if (outdated) out.push_back(*std::move(outdated));
   if (!stay || !stay->totals) return out;

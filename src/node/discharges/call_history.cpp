@@ -18,6 +18,10 @@ Salt reported_calls_name(const Services& services, const Commitment& list) {
   return name_of(services, "", "calls\n" + list.hex());
 }
 
+Salt last_reported_name(const Services& services, const contracts::ClaimPayload& bill) {
+  return name_of(services, bill.encounter_number, "reported calls");
+}
+
 CallHistory history_of(const fhir::Discharge& discharge) {
   CallHistory out;
   for (const std::string& call : discharge.calls) out.calls.push_back({call});
@@ -63,6 +67,23 @@ void add_reported_calls(const Services& services, const fhir::Discharge& dischar
                         const Commitment& list, Changes& changes) {
   if (discharge.calls.empty()) return;
   changes.put(kCallHistories, reported_calls_name(services, list), history_of(discharge));
+  changes.put(kCallHistories, last_reported_name(services, discharge.payload),
+              history_of(discharge));
+}
+
+Result<bool> are_calls_replaced(const Services& services, const fhir::Discharge& discharge,
+                                const Commitment& list) {
+  if (discharge.calls.empty() || discharge.is_reversed ||
+      services.store.has(kCallHistories, reported_calls_name(services, list))) {
+    return false;
+  }
+  TRY(const auto last, kept_calls(services, last_reported_name(services, discharge.payload)));
+  return std::ranges::none_of(discharge.calls,
+                              [&](const std::string& call) {
+                                return call.starts_with("2304") &&
+                                       !std::ranges::binary_search(last, call);
+                              }) &&
+         !last.empty();
 }
 
 Result<bool> continues_calls(const Services& services, const fhir::Discharge& discharge,

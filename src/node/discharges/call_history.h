@@ -21,6 +21,11 @@ Result<void> keep_seen_calls(const Services& services, const fhir::Discharge& di
 void add_reported_calls(const Services& services, const fhir::Discharge& discharge,
                         const Commitment& list, Changes& changes);
 
+/// Whether a clerk or a FHIR file has replaced the bill of these calls with the version `list`,
+/// and no settlement was made since.
+Result<bool> are_calls_replaced(const Services& services, const fhir::Discharge& discharge,
+                                const Commitment& list);
+
 /// Whether the file has the calls of the reported version, and further ones.
 Result<bool> continues_calls(const Services& services, const fhir::Discharge& discharge,
                              const Commitment& list);

@@ -56,6 +56,17 @@ Result<contracts::ClaimsReport> unsealed_report(const Services& services, const 
   return out;
 }
 
+/// What later bills are checked against.
+Changes rows_of_version(const Services& services, const fhir::Discharge& discharge,
+                        const UnfiledEncounter& stay, const BillTotals& totals) {
+  Changes out;
+  add_reported_calls(services, discharge, stay.list(), out);
+  index_invoices(services, discharge, stay.encounter, out);
+  index_charges(services, discharge.payload, totals.bills.back(), out);
+  out.put(kBillTotals, stay.list(), totals);
+  return out;
+}
+
 void note_dropped_invoices(const Services& services, const contracts::EncounterState& amended,
                            const fhir::Discharge& next, std::string& note) {
   const auto reported = or_throw(services.store.get(kBillTotals, amended.record_list));
@@ -169,16 +180,17 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
                 "what it kept of the bill. Speak with the insurer");
   }
   std::optional<StatedReceipt> receipt;
-  Changes changes;
+  ReceiptOfCalls of_calls;
   if (services_.rules().has_settlement) {
     CounterOptions counter = source.counter;
     // The refund of a kept file went with the reversal of a wrong person's stay.
     if (source.was_kept && !out.amends) counter.refund.reset();
     TRY(out.totals, add_version(services_, out.amends, counter, payload));
     out.totals->bills.push_back(hashes.bill);
-    if (!discharge.calls.empty() && !counter.paid) {
+    if (!discharge.calls.empty() && !counter.paid && !counter.is_present) {
+      TRY(of_calls, receipt_of_calls(services_, out.amends, *out.totals, discharge));
+      counter.paid = of_calls.paid;
       counter.paid_at = source.arrived;
-      TRY(counter.paid, receipt_of_calls(services_, out.amends, *out.totals, payload, changes));
     }
     TRY(receipt, next_receipt(services_, out.amends, *out.totals, counter, source.was_kept));
   }
@@ -195,10 +207,9 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   add_report(payload, out.amends.has_value(), out);
   if (amended != nullptr) note_dropped_invoices(services_, *amended, discharge, out.note);
 
-  add_reported_calls(services_, discharge, out.stay.list(), changes);
-  if (out.totals) index_invoices(services_, discharge, out.stay.encounter, changes);
-  if (out.totals) index_charges(services_, payload, hashes.bill, changes);
-  if (out.totals) changes.put(kBillTotals, out.stay.list(), *out.totals);
+  Changes changes =
+      out.totals ? rows_of_version(services_, discharge, out.stay, *out.totals) : Changes();
+  if (of_calls.is_in_doubt) changes.put(kUnrecordedStatements, out.stay.encounter, source.arrived);
   if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
   if (!earlier && payload.details.is_at_counter) {
     changes.put(kCounterReceipts, out.stay.encounter,
@@ -210,7 +221,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
     TRY(keep_assumed_receipt(services_, *out.amends, changes));
   }
   if (receipt) changes.put(kStatedReceipts, out.stay.list(), *receipt);
-  if (out.amends || payload.details.is_at_counter || receipt)
+  if (out.amends || payload.details.is_at_counter || receipt || of_calls.is_in_doubt)
     changes.put(kCounterStays, out.stay.encounter, Mark());
   if (out.totals) services_.store.commit_later(std::move(changes));  // durable with the next line
   stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, source.arrived);

@@ -79,27 +79,31 @@ Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
                                      std::max(counter.paid_at, last + 1)});
 }
 
-Result<std::optional<std::uint64_t>> receipt_of_calls(const Services& services,
-                                                      const std::optional<EarlierReport>& earlier,
-                                                      const BillTotals& totals,
-                                                      const contracts::ClaimPayload& bill,
-                                                      Changes& changes) {
-  const std::optional<std::uint64_t> none;
+Result<ReceiptOfCalls> receipt_of_calls(const Services& services,
+                                        const std::optional<EarlierReport>& earlier,
+                                        const BillTotals& totals,
+                                        const fhir::Discharge& discharge) {
   std::uint64_t paid = 0;
-  for (const auto& one : bill.invoices) paid += one.account.value_or(0) + one.cash.value_or(0);
-  if (totals.was_at_counter || paid != totals.versions.back().open) return none;
-  if (!earlier) return std::optional(paid);
+  for (const contracts::Invoice& one : discharge.payload.invoices) {
+    paid += one.account.value_or(0) + one.cash.value_or(0);
+  }
+  if (discharge.payload.details.is_at_counter || paid != totals.versions.back().open) {
+    return ReceiptOfCalls{};
+  }
   const auto before = std::span(totals.versions).first(totals.versions.size() - 1);
-  if (paid <= before.back().open) return none;
-  const std::uint64_t highest = std::ranges::max(before, {}, &claims::BillVersion::open).open;
+  std::uint64_t highest = 0;
+  for (const claims::BillVersion& one : before) highest = std::max(highest, one.open);
+  const ReceiptOfCalls in_doubt{std::nullopt, true};
+  if (discharge.highest_receipt > std::max(highest, paid)) return in_doubt;
+  if (!earlier) return ReceiptOfCalls{paid};
+  if (paid <= before.back().open) return ReceiptOfCalls{};
   TRY(const auto receipt, find_receipt(services, earlier->encounter));
   TRY(const bool may_be_lost, may_have_left(services, earlier->state));
-  if (!may_be_lost && totals.never_paid == 0 &&
-      (!receipt || receipt->paid == static_cast<std::int64_t>(highest))) {
-    return paid > highest ? std::optional(paid) : none;
+  if (may_be_lost || totals.never_paid != 0 ||
+      (receipt && receipt->paid != static_cast<std::int64_t>(highest))) {
+    return in_doubt;
   }
-  changes.put(kUnrecordedStatements, earlier->encounter, services.clock());
-  return none;
+  return paid > highest ? ReceiptOfCalls{paid} : ReceiptOfCalls{};
 }
 
 Result<void> restate_receipt(const Services& services, const EarlierReport& report,

@@ -23,15 +23,17 @@ Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
                                                   const BillTotals& totals,
                                                   const CounterOptions& counter, bool was_kept);
 
-/// The receipt that the settlements of the national interface state: what they left to the patient.
-/// There is none at the counter, where the patient pays less. There is none for a bill that fell,
-/// because insurers take their part of the refund first. If the bill rose after somebody stated
-/// another receipt, `changes` make the counter ask for it.
-Result<std::optional<std::uint64_t>> receipt_of_calls(const Services& services,
-                                                      const std::optional<EarlierReport>& earlier,
-                                                      const BillTotals& totals,
-                                                      const contracts::ClaimPayload& bill,
-                                                      Changes& changes);
+struct ReceiptOfCalls {
+  std::optional<std::uint64_t> paid{};  ///< none: the earlier receipt stands
+  bool is_in_doubt = false;             ///< the counter must ask for it
+};
+/// For calls of the national interface that do not come from the counter: what their settlements
+/// left to the patient. A bill that fell keeps its receipt, because insurers take their part of
+/// the refund first. The calls do not show which money moved if this node has missed a higher
+/// settlement, or if the bill rose after somebody recorded another receipt.
+Result<ReceiptOfCalls> receipt_of_calls(const Services& services,
+                                        const std::optional<EarlierReport>& earlier,
+                                        const BillTotals& totals, const fhir::Discharge& discharge);
 
 /// Records the receipt that came with a bill which is reported already. Returns: as next_receipt().
 Result<void> restate_receipt(const Services& services, const EarlierReport& report,
