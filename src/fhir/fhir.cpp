@@ -14,7 +14,7 @@
 #include "fhir/fhir_invoice.h"
 #include "fhir/fhir_person.h"
 #include "fhir/fhir_stays.h"
-#include "fhir/national_bundle.h"
+#include "fhir/national/bundle.h"
 #include "fhir/person_number.h"
 
 namespace baolian::fhir {

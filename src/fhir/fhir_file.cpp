@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "fhir/fhir_xml.h"
-#include "fhir/national_calls.h"
+#include "fhir/national/calls.h"
 #include "fhir/text_encoding.h"
 
 namespace baolian::fhir {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "fhir/fhir.h"
-#include "fhir/national_stay.h"
+#include "fhir/national/stay.h"
 
 namespace baolian::fhir {
 

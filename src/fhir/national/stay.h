@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "fhir/national_calls.h"
+#include "fhir/national/calls.h"
 
 namespace baolian::fhir {
 

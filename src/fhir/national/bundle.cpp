@@ -1,4 +1,4 @@
-#include "fhir/national_bundle.h"
+#include "fhir/national/bundle.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

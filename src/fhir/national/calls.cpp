@@ -1,4 +1,4 @@
-#include "fhir/national_calls.h"
+#include "fhir/national/calls.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "fhir/national_stay.h"
+#include "fhir/national/stay.h"
 
 #include <algorithm>
 #include <map>
