@@ -251,10 +251,10 @@ def withdrawn_then_corrected(net):
 
 def corrected_after_an_adjuster_acted(net, number, step, right_person):
     """A new bill does not take the stay away from the adjuster."""
-    claim = insured_stays.report(net, number, RIGHT, [("surgery", 42000.0, "A")])["claims"][0]["claim"]
+    claim = insured_stays.report(net, number, RIGHT, [("surgery", 42000.0, "A", f"S{number}")])["claims"][0]["claim"]
     network.wait_for("a large bill lies with a person", 60, lambda: state(net, claim) == "in_review")
     net.cli(ADJUSTER, "claim", *step[:1], claim, *step[1:], "--reason", "a doubt")
-    corrected = insured_stays.report(net, number, right_person, [("surgery", 420.0, "A")])["claims"][0]["claim"]
+    corrected = insured_stays.report(net, number, right_person, [("surgery", 420.0, "A", f"S{number}")])["claims"][0]["claim"]
     network.wait_for("an adjuster has the small bill", 60, lambda: state(net, corrected) == "in_review")
 
 

@@ -213,7 +213,7 @@ def repeated_letter(net):
 
 def outdated_answers(net):
     """An answer overrides an expense that contradicts it, and a colleague is not offered what can no longer be signed."""
-    first, second = (report(net, number, PERSONS[0], [("drug", 90000.0, "C", "XL01EB")], "in_review") for number in (20, 21))
+    first, second = (report(net, number, PERSONS[0], [("drug", 90000.0, "C", f"XL01EB{number}")], "in_review") for number in (20, 21))
     entered = {"expenses": [{"liability": 2, "amount_fen": 5000000}]}
     (question,) = post(net, f"/v1/claims/{first}/options", entered)["questions"]
     check(payouts(question)["refuse"] == 0 < payouts(question)["belongs"], question)

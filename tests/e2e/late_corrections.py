@@ -17,7 +17,7 @@ SNAPSHOT_HEIGHTS = 8
 
 
 def stay(number, invoice, amount=1000.0, person=PERSON, has_code=True, copy_of=None):
-    bundle = bundles.at_time_of(copy_of or number, bundles.stay(number, person, [("surgery", amount, "A")]))
+    bundle = bundles.at_time_of(copy_of or number, bundles.stay(number, person, [("surgery", amount, "A", f"S{copy_of or number}")]))
     claim = bundles.resources(bundle, "Claim")[0]
     claim["identifier"][1]["value"] = invoice
     claim["identifier"] = claim["identifier"][0 if has_code else 1:]

@@ -107,7 +107,7 @@ def check_unusable_answer(net):
     Bank.garbled_fen = 77700
     insured_stays.report(net, 10, PERSON, [("surgery", 777.0, "A")])
     wait_for("the warning", 60, warnings, 0.5)
-    claim = insured_stays.report(net, 11, PERSON, [("surgery", 300.0, "A")])["claims"][0]["claim"]
+    claim = insured_stays.report(net, 11, PERSON, [("surgery", 300.0, "A", "S11")])["claims"][0]["claim"]
     wait_for("the next payment", 60, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] == "closed", 0.5)
     check("without a usable answer: 1" in str(warnings()), f"the warning: {warnings()}")
 

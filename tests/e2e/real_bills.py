@@ -73,7 +73,7 @@ def pay_in_order(net):
         product = net.publish(bundles.product("full-indemnity") | {"payer_rank": rank}, insurer)
         insured_stays.insure(net, person, product, insurer)
     for number in range(10, 13):
-        stay = bundles.as_of_today(bundles.stay(number, person, [("surgery", 1000.0, "A")]))
+        stay = bundles.as_of_today(bundles.stay(number, person, [("surgery", 1000.0, "A", f"S{number}")]))
         claims = net.cli("hospital-a-registrar", "discharge", saved(net, f"ranked-{number}", stay))["discharges"][0]["claims"]
         network.check(len(claims) == 2, f"both insurers have a claim: {claims}")
 

@@ -19,7 +19,7 @@ def wait(net, claim, wanted):
 
 
 def report(net, number, diagnosis=None):
-    return insured_stays.report(net, number, PERSON, [("surgery", 4200.0, "A")], diagnosis)["claims"][0]["claim"]
+    return insured_stays.report(net, number, PERSON, [("surgery", 4200.0, "A", f"S{number}")], diagnosis)["claims"][0]["claim"]
 
 
 def payable(net, claim):
