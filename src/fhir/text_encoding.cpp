@@ -36,18 +36,9 @@ std::string_view looks_like(std::string_view bytes) {
 Result<std::string> converted(std::string_view bytes, const char* encoding) {
   const Error unreadable = fail(Errc::bad_json, "the file is neither UTF-8 nor " +
                                                     std::string(encoding) + "; save it as UTF-8");
-  iconv_t converter = iconv_open("UTF-8", encoding);
-  if (converter == iconv_t(-1)) return unreadable;
-  std::string input(bytes);
-  std::string out(bytes.size() * 2 + 16, '\0');
-  char* from = input.data();
-  std::size_t from_left = input.size();
-  char* to = out.data();
-  std::size_t to_left = out.size();
-  const std::size_t result = iconv(converter, &from, &from_left, &to, &to_left);
-  iconv_close(converter);
-  if (result == static_cast<std::size_t>(-1)) return unreadable;
-  out.resize(out.size() - to_left);
+  std::string rest(bytes);
+  std::string out = Converter(encoding).take(rest);
+  if (!rest.empty()) return unreadable;
   if (out.starts_with(kByteOrderMark)) out.erase(0, kByteOrderMark.size());
   return out;
 }
@@ -172,6 +163,25 @@ constexpr std::array<std::pair<char32_t, char32_t>, 20> kInvisible{
      {0xFFF0, 0xFFFC}, {0x1BCA0, 0x1BCA3}, {0x1D173, 0x1D17A}, {0xE0000, 0xE0FFF}}};
 
 }  // namespace
+
+Converter::Converter(const char* from) : handle_(iconv_open("UTF-8", from)) {}
+
+Converter::~Converter() {
+  if (handle_ != iconv_t(-1)) iconv_close(handle_);
+}
+
+std::string Converter::take(std::string& bytes) const {
+  if (handle_ == iconv_t(-1)) return {};
+  std::string out(bytes.size() * 2, '\0');  // two bytes become three at most
+  char* from = bytes.data();
+  std::size_t from_left = bytes.size();
+  char* to = out.data();
+  std::size_t to_left = out.size();
+  iconv(handle_, &from, &from_left, &to, &to_left);
+  bytes.erase(0, bytes.size() - from_left);
+  out.resize(out.size() - to_left);
+  return out;
+}
 
 bool has_three_bytes(std::string_view utf8) {
   return std::any_of(utf8.begin(), utf8.end(),

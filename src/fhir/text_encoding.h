@@ -9,6 +9,21 @@
 
 namespace baolian::fhir {
 
+/// Converts a stream of UTF-16 or GB18030 to UTF-8.
+class Converter {
+ public:
+  explicit Converter(const char* from);
+  ~Converter();
+  Converter(const Converter&) = delete;
+  Converter& operator=(const Converter&) = delete;
+
+  /// Leaves in `bytes` what it cannot convert.
+  std::string take(std::string& bytes) const;
+
+ private:
+  void* handle_;
+};
+
 /// Converts text in UTF-8 or UTF-16, with or without byte-order mark, or in GB18030, which includes
 /// GBK. An XML declaration determines the encoding, unless the file is valid UTF-8 in spite of it.
 /// Returns: Errc::bad_json for an empty file, for a file that is not text (the error names its

@@ -1,5 +1,6 @@
 // Days and amounts as people write them in tables.
 #include <algorithm>
+#include <charconv>
 #include <chrono>
 
 #include "core/normalized_text.h"
@@ -48,9 +49,39 @@ Result<std::int32_t> day_of_date(int year, int month, int day) {
   return static_cast<std::int32_t>(std::chrono::sys_days{date}.time_since_epoch().count());
 }
 
-}  // namespace
+/// By how many days the time behind a date moves it, if that time is of another zone.
+Result<int> days_by_zone(std::string_view cell, int utc_offset_minutes) {
+  constexpr int kDayMinutes = 24 * 60;
+  const std::size_t colon = cell.find(':');
+  const std::size_t begin = cell.find_last_of(" T", colon);
+  if (colon == std::string_view::npos || begin == std::string_view::npos) return 0;
+  const std::string time = normalized(cell.substr(begin + 1));
+  std::string zone =
+      time.substr(std::min(time.size(), time.find_first_not_of("0123456789:.,", time.find(':'))));
+  if (is_any(zone, {"", "AM", "PM", "上午", "下午", "时", "起", "止", "CST"})) return 0;
+  for (const std::string_view word : {"UTC", "GMT", "Z", ":"}) replace_all(zone, word, "");
+  const auto number = [](std::string_view digits) {
+    int out = 0;
+    std::from_chars(digits.data(), digits.data() + std::min<std::size_t>(digits.size(), 4), out);
+    return out;
+  };
+  int offset = 0;
+  if (!zone.empty()) {
+    if ((zone[0] != '+' && zone[0] != '-') || zone.size() > 5 ||
+        longest_run_of_digits(zone) + 1 != zone.size()) {
+      return fail(Errc::bad_argument, "its time zone is not known; write it as 2027-01-31");
+    }
+    const int value = number(zone.substr(1));
+    offset = (zone.size() <= 3 ? value * 60 : value / 100 * 60 + value % 100) *
+             (zone[0] == '-' ? -1 : 1);
+  }
+  if (offset == utc_offset_minutes) return 0;
+  const int minutes =
+      number(time) * 60 + number(time.substr(time.find(':') + 1)) - offset + utc_offset_minutes;
+  return minutes < 0 ? -1 : minutes / kDayMinutes;
+}
 
-Result<std::int32_t> read_day(std::string_view cell) {
+Result<std::int32_t> written_day(std::string_view cell) {
   constexpr int kNumberOf1970 = 25'569;
   const std::vector<DigitGroup> groups = groups_of_date(cell);
   const std::size_t first = groups.empty() ? 0 : groups[0].size;
@@ -68,8 +99,16 @@ Result<std::int32_t> read_day(std::string_view cell) {
   return fail(Errc::bad_argument, "it is no day; write it as 2027-01-31");
 }
 
-bool may_mean_day(std::string_view cell, std::int32_t day) {
-  if (const auto read = read_day(cell)) return *read == day;
+}  // namespace
+
+Result<std::int32_t> read_day(std::string_view cell, int utc_offset_minutes) {
+  TRY(const std::int32_t day, written_day(cell));
+  TRY(const int more, days_by_zone(cell, utc_offset_minutes));
+  return day + more;
+}
+
+bool may_mean_day(std::string_view cell, std::int32_t day, int utc_offset_minutes) {
+  if (const auto read = read_day(cell, utc_offset_minutes)) return *read == day;
   const std::chrono::year_month_day date{std::chrono::sys_days{std::chrono::days{day}}};
   const auto month = static_cast<int>(static_cast<unsigned>(date.month()));
   const auto of_month = static_cast<int>(static_cast<unsigned>(date.day()));

@@ -11,6 +11,16 @@
 namespace baolian::input {
 
 inline constexpr std::size_t kRowBytesMax = 64 * 1024;
+inline constexpr std::size_t kSheetColumnsMax = 1'024;
+
+struct TableSize {
+  std::size_t lines = 0;
+  std::size_t cells = 0;
+  std::size_t text_bytes = 0;
+};
+/// Returns: Errc::limit_exceeded.
+Result<void> check_limits(const std::string& name, const TableSize& size,
+                          const TableLimits& limits);
 
 struct CloseFile {
   void operator()(std::FILE* file) const {
@@ -24,13 +34,15 @@ Result<bool> read_piece(std::FILE* file, const std::string& name, std::string& o
 
 /// `begin`: the first piece of the file. `size`: of the whole file; 0 if it is not known.
 std::unique_ptr<RowSource> text_rows(OpenFile file, std::string begin, std::size_t size,
-                                     std::string name);
+                                     std::string name, bool is_log);
 
 struct WorkbookSheet {
   std::string title;
   std::unique_ptr<RowSource> rows;
+  bool is_hidden = false;
 };
-/// The visible sheets, at least one. Returns: Errc::bad_utf8, Errc::limit_exceeded.
-Result<std::vector<WorkbookSheet>> workbook_sheets(std::string bytes, std::string name);
+/// At least one is visible. Returns: Errc::bad_utf8, Errc::limit_exceeded.
+Result<std::vector<WorkbookSheet>> workbook_sheets(std::string bytes, std::string name,
+                                                   const TableRules& rules);
 
 }  // namespace baolian::input

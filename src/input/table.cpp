@@ -37,15 +37,16 @@ constexpr std::array<Range, 6> kCombining{{{0x0300, 0x036F},
                                            {0x200D, 0x200D},
                                            {0x20D0, 0x20FF},
                                            {0xFE00, 0xFE0F}}};
-// Control characters, and characters that are invisible or change the writing direction.
-constexpr std::array<Range, 8> kUnprintable{{{0x00, 0x1F},
+// Control characters, and characters that are invisible, change the writing direction, or that XML forbids.
+constexpr std::array<Range, 9> kUnprintable{{{0x00, 0x1F},
                                              {0x7F, 0x9F},
                                              {0x061C, 0x061C},
                                              {0x200B, 0x200C},
                                              {0x200E, 0x200F},
                                              {0x2028, 0x202E},
                                              {0x2060, 0x2069},
-                                             {0xFEFF, 0xFEFF}}};
+                                             {0xFEFF, 0xFEFF},
+                                             {0xFFFE, 0xFFFF}}};
 
 template <std::size_t N>
 bool is_in(const std::array<Range, N>& ranges, char32_t c) {

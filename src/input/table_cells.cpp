@@ -1,8 +1,10 @@
 #include "input/table_cells.h"
 
+#include <algorithm>
 #include <array>
 
 #include "core/normalized_text.h"
+#include "input/table.h"
 
 namespace baolian::input {
 
@@ -18,6 +20,29 @@ void replace_all(std::string& text, std::string_view from, std::string_view to) 
        at = text.find(from, at + to.size())) {
     text.replace(at, from.size(), to);
   }
+}
+
+std::size_t longest_run_of_digits(std::string_view text) {
+  std::size_t out = 0;
+  std::size_t run = 0;
+  for (const char c : text) {
+    run = c >= '0' && c <= '9' ? run + 1 : 0;
+    out = std::max(out, run);
+  }
+  return out;
+}
+
+bool has_digit(const std::vector<std::string>& cells) {
+  return std::ranges::any_of(
+      cells, [](const std::string& cell) { return longest_run_of_digits(normalized(cell)) > 0; });
+}
+
+std::string shown_title(std::string_view title) {
+  constexpr std::size_t kShownBytes = 90;
+  if (title.empty() || longest_run_of_digits(title) >= kLongNumber) return {};
+  std::string out = " " + printable(title.substr(0, kShownBytes));
+  std::ranges::replace(out, ';', ',');  // it separates the parts of a message
+  return out;
 }
 
 TableCells split_row(std::string_view row, std::string_view separators) {

@@ -18,6 +18,12 @@ struct TableCells {
 std::string bare_cell(std::string_view cell);
 void replace_all(std::string& text, std::string_view from, std::string_view to);
 
+inline constexpr std::size_t kLongNumber = 15;  ///< more digits than a telephone number has
+std::size_t longest_run_of_digits(std::string_view text);
+bool has_digit(const std::vector<std::string>& cells);
+/// A space and the title of a column or sheet, for messages; empty if it may be personal data.
+std::string shown_title(std::string_view title);
+
 constexpr std::string_view kTableSeparators = ",;\t|";
 TableCells split_row(std::string_view row, std::string_view separators);
 

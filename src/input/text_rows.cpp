@@ -1,6 +1,5 @@
 // The rows of a table that was saved as text.
 #include <fmt/format.h>
-#include <iconv.h>
 
 #include <algorithm>
 #include <deque>
@@ -9,39 +8,19 @@
 #include "core/bytes.h"
 #include "fhir/text_encoding.h"
 #include "input/row_sources.h"
+#include "input/table.h"
 #include "input/table_cells.h"
 
 namespace baolian::input {
 namespace {
 
 constexpr std::size_t kLinesOfRow = 100;
+constexpr std::size_t kLogRowBytesMax = 1024 * 1024;
 
-/// Converts to UTF-8.
-class Converter {
- public:
-  explicit Converter(const char* from) : handle_(iconv_open("UTF-8", from)) {}
-  ~Converter() {
-    if (handle_ != iconv_t(-1)) iconv_close(handle_);
-  }
-  Converter(const Converter&) = delete;
-  Converter& operator=(const Converter&) = delete;
-
-  /// Leaves in `bytes` what it cannot convert.
-  std::string take(std::string& bytes) const {
-    if (handle_ == iconv_t(-1)) return {};
-    std::string out(bytes.size() * 2, '\0');  // two bytes become three at most
-    char* from = bytes.data();
-    std::size_t from_left = bytes.size();
-    char* to = out.data();
-    std::size_t to_left = out.size();
-    iconv(handle_, &from, &from_left, &to, &to_left);
-    bytes.erase(0, bytes.size() - from_left);
-    out.resize(out.size() - to_left);
-    return out;
-  }
-
- private:
-  iconv_t handle_;
+struct TextLine {
+  std::string text{};
+  std::string_view end_before{};  ///< of the line above
+  std::string_view fault{};
 };
 
 /// The lines of a file as UTF-8.
@@ -57,20 +36,27 @@ class TextLines {
   }
 
   /// nullopt at the end.
-  Result<std::optional<std::string>> next() {
-    std::string line;
+  Result<std::optional<TextLine>> next(bool is_log) {
+    TextLine out{.end_before = after_return_ ? "\r" : "\n"};
+    std::string& line = out.text;
     while (true) {
       if (at_ == text_.size()) {
         TRY(const bool has_more, fill());
-        if (!has_more && line.empty()) return std::optional<std::string>{};
+        if (!has_more && line.empty()) return std::optional<TextLine>{};
         if (!has_more) break;
         continue;
       }
-      if (std::exchange(after_return_, false) && text_[at_] == '\n') ++at_;
+      if (std::exchange(after_return_, false) && text_[at_] == '\n') {
+        ++at_;
+        out.end_before = "\r\n";
+      }
       const std::size_t begin = at_;
       while (at_ < text_.size() && text_[at_] != '\n' && text_[at_] != '\r') ++at_;
       line.append(text_, begin, at_ - begin);
-      if (line.size() > kRowBytesMax) {
+      if (line.size() > kLogRowBytesMax && is_log) {
+        line.resize(kLogRowBytesMax);
+        out.fault = "the line is longer than 1 MiB";
+      } else if (line.size() > kRowBytesMax && !is_log) {
         return fail(Errc::limit_exceeded,
                     fmt::format("{}: line {} is longer than 64 KiB", name_, number_ + 1));
       }
@@ -79,9 +65,20 @@ class TextLines {
       break;
     }
     ++number_;
-    TRY(std::string text, as_utf8(std::move(line)));
-    return std::optional(std::move(text));
+    if (!is_log && line.find('\0') != std::string::npos) {
+      return fail(Errc::bad_utf8,
+                  name_ + " is no text, or UTF-16 without its mark; save it as UTF-8");
+    }
+    if (out.fault.empty() && !make_utf8(line)) out.fault = "the line is neither UTF-8 nor GB18030";
+    if (!out.fault.empty() && !is_log) {
+      return fail(Errc::bad_utf8,
+                  fmt::format("{}: line {} is neither UTF-8 nor GB18030; save the file as UTF-8",
+                              name_, number_));
+    }
+    if (!out.fault.empty()) line = printable(line);
+    return std::optional(std::move(out));
   }
+  const std::string& name() const { return name_; }
   std::size_t number() const { return number_; }  ///< of the newest line, from 1
   std::size_t bytes_read() const { return read_; }
 
@@ -99,19 +96,15 @@ class TextLines {
     return !text_.empty();
   }
 
-  Result<std::string> as_utf8(std::string line) {
-    if (line.find('\0') != std::string::npos) {
-      return fail(Errc::bad_utf8,
-                  name_ + " is no text, or UTF-16 without its mark; save it as UTF-8");
-    }
+  bool make_utf8(std::string& line) {
     // A short name in GB18030 can happen to be valid UTF-8.
-    if (is_utf8(line) && (!has_gb18030_ || fhir::has_three_bytes(line))) return line;
+    if (is_utf8(line) && (!has_gb18030_ || fhir::has_three_bytes(line))) return true;
+    std::string rest = line;
+    std::string text = gb18030_.take(rest);
+    if (!rest.empty()) return false;
     has_gb18030_ = true;
-    std::string out = gb18030_.take(line);
-    if (line.empty()) return out;
-    return fail(Errc::bad_utf8,
-                fmt::format("{}: line {} is neither UTF-8 nor GB18030; save the file as UTF-8",
-                            name_, number_));
+    line = std::move(text);
+    return true;
   }
 
   OpenFile file_;
@@ -120,8 +113,8 @@ class TextLines {
   std::size_t read_;
   std::string text_;
   std::size_t at_ = 0;
-  std::optional<Converter> utf16_;
-  Converter gb18030_{"GB18030"};
+  std::optional<fhir::Converter> utf16_;
+  fhir::Converter gb18030_{"GB18030"};
   bool has_gb18030_ = false;
   std::size_t number_ = 0;
   bool after_return_ = false;
@@ -135,34 +128,41 @@ std::string narrow_separators(std::string text) {
 
 class TextRows final : public RowSource {
  public:
-  TextRows(OpenFile file, std::string begin, std::size_t size, std::string name)
-      : lines_(std::move(file), std::move(begin), std::move(name)), size_(size) {}
+  TextRows(OpenFile file, std::string begin, std::size_t size, std::string name, bool is_log)
+      : lines_(std::move(file), std::move(begin), std::move(name)), size_(size), is_log_(is_log) {}
 
   Result<std::optional<SheetRow>> next() override {
     TRY(const bool has_line, has_ahead(0));
     if (!has_line) return std::optional<SheetRow>{};
     SheetRow row{.line = lines_.number() - ahead_.size() + 1};
-    text_ = ahead_.front();
-    TableCells split = split_text();
+    row.fault = ahead_.front().fault;
+    text_ = ahead_.front().text;
+    TableCells split = split_text(text_);
     std::size_t count = 1;
     while (split.is_open && row.fault.empty()) {
       TRY(const bool has_more, has_ahead(count));
-      if (!has_more || count == kLinesOfRow || text_.size() > kRowBytesMax) {
+      if (!has_more || count == kLinesOfRow ||
+          text_.size() > (is_log_ ? kLogRowBytesMax : kRowBytesMax)) {
         row.fault = "a quotation mark opens here and does not close";
         break;
       }
-      text_ += " " + ahead_[count++];
-      split = split_text();
-      if (split.has_loose_text) row.fault = "a quotation mark is missing in this line";
+      const TextLine& more = ahead_[count++];
+      text_.append(is_log_ ? more.end_before : " ").append(more.text);
+      split = split_text('"' + more.text);  // only this line, or the time grows with the square
+      if (split.has_loose_text || (is_whole_row(ahead_[0]) && is_whole_row(ahead_[1]))) {
+        row.fault = "a quotation mark is missing in this line";
+      }
     }
+    if (is_log_) row.text = row.fault.empty() ? text_ : ahead_.front().text;
     if (!row.fault.empty()) {  // the lines behind it are rows of their own
       count = 1;
-      text_ = ahead_.front();
+      text_ = ahead_.front().text;
       std::erase(text_, '"');
-      split = split_text();
     }
+    if (count > 1 || !row.fault.empty()) split = split_text(text_);
     ahead_.erase(ahead_.begin(), ahead_.begin() + static_cast<std::ptrdiff_t>(count));
     row.cells = std::move(split.cells);
+    TRY(fit_width(row));
     return std::optional(std::move(row));
   }
 
@@ -179,7 +179,9 @@ class TextRows final : public RowSource {
       cells = std::move(split.cells);
       best = {&separator, 1};
     }
+    cells.resize(std::min(cells.size(), kSheetColumnsMax));
     if (!is_heading(cells)) return false;
+    width_ = cells.size();
     separators_ = best;
     has_wide_separators_ = text != text_;
     row.cells = std::move(cells);
@@ -193,20 +195,48 @@ class TextRows final : public RowSource {
  private:
   Result<bool> has_ahead(std::size_t index) {
     if (index < ahead_.size()) return true;
-    TRY(std::optional<std::string> line, lines_.next());
+    TRY(std::optional<TextLine> line, lines_.next(is_log_));
     if (!line) return false;
-    for (const std::string_view space : {"\u3000", "\u00A0"}) replace_all(*line, space, " ");
+    for (const std::string_view space : {"\u3000", "\u00A0"}) {
+      if (!is_log_) replace_all(line->text, space, " ");
+    }
     ahead_.push_back(*std::move(line));
     return true;
   }
-  TableCells split_text() const {
-    return has_wide_separators_ ? split_row(narrow_separators(text_), separators_)
-                                : split_row(text_, separators_);
+  /// Two stray quotation marks must not join the rows between them.
+  bool is_whole_row(const TextLine& line) const {
+    return width_ > 2 &&
+           static_cast<std::size_t>(std::ranges::count(line.text, separators_[0])) + 1 == width_;
+  }
+  Result<void> fit_width(SheetRow& row) const {
+    std::vector<std::string>& cells = row.cells;
+    if (is_log_) {
+      for (std::string& cell : cells) std::erase(cell, '\0');
+    }
+    const std::size_t most = is_log_ && width_ > 0 ? width_ : kSheetColumnsMax;
+    if (cells.size() <= most) return ok();
+    while (cells.size() > most && cells.back().empty()) cells.pop_back();
+    if (cells.size() > most && !is_log_) {
+      return fail(Errc::limit_exceeded,
+                  fmt::format("{}: line {} has more than 1,024 cells; are its line ends lost?",
+                              lines_.name(), row.line));
+    }
+    if (cells.size() > most && row.fault.empty())
+      row.fault = "it has more cells than the heading; put texts in quotation marks";
+    cells.resize(most);
+    cells.shrink_to_fit();
+    return ok();
+  }
+  TableCells split_text(const std::string& text) const {
+    return has_wide_separators_ ? split_row(narrow_separators(text), separators_)
+                                : split_row(text, separators_);
   }
 
   TextLines lines_;
   std::size_t size_;
-  std::deque<std::string> ahead_;
+  bool is_log_;
+  std::size_t width_ = 0;  ///< of the heading
+  std::deque<TextLine> ahead_;
   std::string text_;  ///< of the newest row
   std::string_view separators_ = kTableSeparators;
   bool has_wide_separators_ = true;
@@ -224,8 +254,9 @@ Result<bool> read_piece(std::FILE* file, const std::string& name, std::string& o
 }
 
 std::unique_ptr<RowSource> text_rows(OpenFile file, std::string begin, std::size_t size,
-                                     std::string name) {
-  return std::make_unique<TextRows>(std::move(file), std::move(begin), size, std::move(name));
+                                     std::string name, bool is_log) {
+  return std::make_unique<TextRows>(std::move(file), std::move(begin), size, std::move(name),
+                                    is_log);
 }
 
 }  // namespace baolian::input

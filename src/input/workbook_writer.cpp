@@ -1,6 +1,8 @@
 #include "input/workbook_writer.h"
 
 #include <sys/mman.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
 #include <xlsxwriter.h>
 
 #include <algorithm>
@@ -12,6 +14,7 @@ namespace baolian::input {
 namespace {
 
 constexpr std::size_t kCellBytesMax = 32'000;  // a cell has at most 32,767 characters
+constexpr std::size_t kBytesAroundCell = 80;
 
 class SheetWriter {
  public:
@@ -26,6 +29,7 @@ class SheetWriter {
     for (std::size_t i = 0; i < cells.size() && !has_failed_; ++i) {
       if (cells[i].empty()) continue;
       const std::string text = printable(std::string_view(cells[i]).substr(0, kCellBytesMax));
+      bytes_ += text.size() + kBytesAroundCell;
       has_failed_ =
           i >= LXW_COL_MAX || worksheet_write_string(sheet_, row_, static_cast<lxw_col_t>(i),
                                                      text.c_str(), text_) != LXW_NO_ERROR;
@@ -33,6 +37,7 @@ class SheetWriter {
     ++row_;
   }
   bool has_failed() const { return has_failed_; }
+  std::size_t bytes() const { return bytes_; }  ///< about the size of the XML
 
  private:
   void begin_sheet() {
@@ -53,6 +58,7 @@ class SheetWriter {
   lxw_format* text_;
   lxw_worksheet* sheet_ = nullptr;
   lxw_row_t row_ = 0;
+  std::size_t bytes_ = 0;
   bool has_failed_ = false;
 };
 
@@ -61,19 +67,26 @@ class SheetWriter {
 Result<std::string> make_workbook(const std::vector<std::string>& heading,
                                   const std::function<Result<void>(const AddRow&)>& fill) {
   const Error failed =
-      fail(Errc::io_failed, "cannot make the workbook; is there room for temporary files?");
+      fail(Errc::io_failed, "cannot make the workbook; is there room in /dev/shm?");
   // The library writes only to a path. This one is in memory, and no other user can open it.
   const files::Descriptor file(::memfd_create("workbook", MFD_CLOEXEC));
   const std::string path = "/proc/self/fd/" + std::to_string(file.value());
   lxw_workbook_options options{};
   options.constant_memory = LXW_TRUE;
+  // Its temporary files have persons' numbers, which must not reach a disk.
+  std::string folder = ::access("/dev/shm", W_OK) == 0 ? "/dev/shm" : P_tmpdir;
+  options.tmpdir = folder.data();
   lxw_workbook* const book = file.is_open() ? workbook_new_opt(path.c_str(), &options) : nullptr;
   if (book == nullptr) return failed;
   SheetWriter writer(book, heading);
   const Result<void> filled = fill([&](const auto& cells) { writer.add(cells); });
+  // The library copies its rows once more, and does not notice a write that fails.
+  struct statvfs room {};
+  const bool has_room = ::statvfs(folder.c_str(), &room) != 0 || room.f_blocks == 0 ||
+                        room.f_bavail * room.f_frsize > writer.bytes();
   const bool is_closed = workbook_close(book) == LXW_NO_ERROR;
   if (!filled) return filled.error();
-  if (!is_closed || writer.has_failed()) return failed;
+  if (!is_closed || !has_room || writer.has_failed()) return failed;
   TRY(const Bytes bytes, files::read_all(file.value(), "the workbook"));
   return std::string(as_text(bytes));
 }

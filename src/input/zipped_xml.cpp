@@ -15,6 +15,7 @@ constexpr std::uint64_t kUnpackedTimesMax = 100;
 constexpr std::uint64_t kUnpackedAlways = 16 * 1024 * 1024;
 constexpr std::uint64_t kBytesBetweenTagsMax = 256 * 1024;
 constexpr std::size_t kXmlDepthMax = 64;
+constexpr std::string_view kUnpacksTooFar = "it unpacks to far more than a table of its size";
 
 std::string_view without_prefix(std::string_view name) {
   return name.substr(name.rfind(':') + 1);  // npos + 1 is 0
@@ -44,6 +45,38 @@ Error ZipArchive::too_large(std::string_view what) const {
               fmt::format("{}: {}; save only the list, as CSV or .xlsx", name_, what));
 }
 
+Result<zip_file*> ZipArchive::open(std::string path, std::uint64_t& size) {
+  constexpr std::uint64_t kReadingsOfFile = 3;
+  zip_stat_t stat{};
+  if (zip_ == nullptr) return damaged();
+  if (zip_stat(zip_, path.c_str(), ZIP_FL_NOCASE, &stat) != 0) {
+    std::ranges::replace(path, '/', '\\');
+    if (zip_stat(zip_, path.c_str(), ZIP_FL_NOCASE, &stat) != 0) return damaged();
+  }
+  size = stat.size;
+  unpacked_ += size;
+  const std::uint64_t most = kUnpackedAlways + kUnpackedTimesMax * bytes_.size();
+  if (size > most || unpacked_ > kReadingsOfFile * most) return too_large(kUnpacksTooFar);
+  zip_file* const out = zip_fopen_index(zip_, stat.index, 0);
+  if (out == nullptr) return damaged();
+  return out;
+}
+
+Result<void> ZipArchive::scan(const std::string& path,
+                              const std::function<Result<void>(std::string_view)>& take) {
+  std::uint64_t left = 0;
+  TRY(zip_file* const opened, open(path, left));
+  const std::unique_ptr<zip_file, int (*)(zip_file*)> file(opened, zip_fclose);
+  std::array<char, 16 * 1024> piece{};
+  while (true) {
+    const zip_int64_t count = zip_fread(file.get(), piece.data(), piece.size());
+    if (count == 0) return ok();
+    if (count < 0 || static_cast<std::uint64_t>(count) > left) return damaged();
+    left -= static_cast<std::uint64_t>(count);
+    TRY(take({piece.data(), static_cast<std::size_t>(count)}));
+  }
+}
+
 std::string_view XmlElement::operator[](std::string_view attribute) const {
   for (const char** at = attributes_; *at != nullptr; at += 2) {
     if (without_prefix(at[0]) == attribute) return at[1];
@@ -56,13 +89,10 @@ ZippedXml::ZippedXml(ZipArchive& archive, const std::string& path, Begin begin, 
       begin_(std::move(begin)),
       end_(std::move(end)),
       parser_(XML_ParserCreate(nullptr)) {
-  zip_stat_t stat{};
-  if (archive.zip_ != nullptr && zip_stat(archive.zip_, path.c_str(), ZIP_FL_NOCASE, &stat) == 0) {
-    size_ = stat.size;
-    file_ = zip_fopen_index(archive.zip_, stat.index, 0);
-  }
-  if (file_ == nullptr || parser_ == nullptr) {
-    state_ = archive.damaged();
+  const auto file = archive.open(path, size_);
+  if (file) file_ = *file;
+  if (!file || parser_ == nullptr) {
+    state_ = file ? archive.damaged() : file.error();
     return;
   }
   XML_SetUserData(parser_, this);
@@ -113,15 +143,12 @@ void ZippedXml::on_text(std::string_view text) { text_ += text; }
 Result<bool> ZippedXml::read_some() {
   if (!state_) return state_.error();
   if (is_done_) return false;
-  std::array<char, 16 * 1024> piece{};
+  std::array<char, 2 * 1024> piece{};  // a few bytes can stand for a long row
   const zip_int64_t count = zip_fread(file_, piece.data(), piece.size());
   if (count < 0) return archive_.damaged();
   read_ += static_cast<std::uint64_t>(count);
-  archive_.unpacked_ += static_cast<std::uint64_t>(count);
-  if (archive_.unpacked_ > kUnpackedAlways + kUnpackedTimesMax * archive_.size() ||
-      read_ - read_at_tag_ > kBytesBetweenTagsMax) {
-    return archive_.too_large("it unpacks to far more than a table of its size");
-  }
+  if (read_ > size_) return archive_.damaged();
+  if (read_ - read_at_tag_ > kBytesBetweenTagsMax) return archive_.too_large(kUnpacksTooFar);
   is_done_ = count == 0;
   const auto status = XML_Parse(parser_, piece.data(), static_cast<int>(count), is_done_ ? 1 : 0);
   if (!state_) return state_.error();

@@ -25,11 +25,18 @@ class ZipArchive {
   ZipArchive& operator=(const ZipArchive&) = delete;
 
   std::size_t size() const { return bytes_.size(); }
+  const std::string& name() const { return name_; }
+  /// Calls `take` with each piece of a file, which is far quicker than reading it as XML.
+  Result<void> scan(const std::string& path,
+                    const std::function<Result<void>(std::string_view)>& take);
   Error damaged() const;
   Error too_large(std::string_view what) const;
 
  private:
   friend class ZippedXml;
+  /// Also finds a path that is written with backslashes. Sets `size`, and counts it against the limit.
+  Result<zip_file*> open(std::string path, std::uint64_t& size);
+
   std::string bytes_;
   std::string name_;
   zip* zip_ = nullptr;  ///< null: it is no archive

@@ -129,7 +129,9 @@ Result<input::ListOptions> list_options(const Context& context, ImportOptions& o
 Result<input::PersonList::Open> opener_of(const std::string& path) {
   std::error_code ignored;
   if (path != "-" && !std::filesystem::is_fifo(path, ignored)) {
-    return input::PersonList::Open(std::bind_front(&input::Sheet::open, path));
+    return input::PersonList::Open([path](const input::IsHeading& is_heading) {
+      return input::Sheet::open(path, is_heading);
+    });
   }
   const std::string name = path == "-" ? "standard input" : path;
   const input::OpenFile file(path == "-" ? stdin : std::fopen(path.c_str(), "rb"));

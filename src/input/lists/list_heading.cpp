@@ -14,15 +14,6 @@
 namespace baolian::input {
 namespace {
 
-using Words = std::initializer_list<std::string_view>;
-
-bool has_any(std::string_view text, Words words) {
-  return std::ranges::any_of(
-      words, [&](std::string_view word) { return text.find(word) != std::string_view::npos; });
-}
-
-bool is_any(std::string_view text, Words words) { return std::ranges::count(words, text) > 0; }
-
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
 /// "证件号码", but not "证件类型". Requires: normalized text, here and below.

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "core/result.h"
+#include "input/table_cells.h"
 
 namespace baolian::input {
 
@@ -114,7 +115,6 @@ ListedChange listed_change(std::string_view change);
 bool says_account(std::string_view source);
 bool says_relative(std::string_view source);
 
-inline constexpr std::size_t kLongNumber = 15;  ///< more digits than a telephone number has
 std::size_t count_digits(std::string_view text);
 /// "2026-12-01 - 2027-11-30" has as many digits as a number may have.
 std::string without_dates(std::string_view cell);

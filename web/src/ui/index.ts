@@ -5,4 +5,6 @@ export * from './list';
 export * from './print';
 export * from './problem_words';
 export * from './states';
+export * from './table_choices';
+export * from './table_doubts';
 export * from './words';

@@ -1,0 +1,74 @@
+// Finds the places and the ways on in a message about a table (src/input/table_notes.cpp).
+
+export type Choices = { columns: string; rows: string; sheet: string };
+export type Way = { field: keyof Choices; value: string };
+export type Doubt = { text: string; ways: Way[] };
+
+export const NO_CHOICES: Choices = { columns: '', rows: '', sheet: '' };
+
+/** An older node refuses fields that it does not know, so empty ones are not sent. */
+export const givenChoices = (choices: Choices): Partial<Choices> =>
+  Object.fromEntries(Object.entries(choices).filter(([, value]) => value.trim()));
+
+export const withWay = (choices: Choices, { field, value }: Way): Choices => ({
+  ...choices,
+  [field]: field === 'sheet' || !choices[field].trim() ? value : `${choices[field]},${value}`,
+});
+
+function waysIn(advice: string): Way[] {
+  return [...advice.matchAll(/--(columns|rows|sheet) ([^ )]+(?: or \w+=\w+)*)/g)]
+    .flatMap(([, field, values = '']) =>
+      values.split(' or ').map((value) => ({ field: field as keyof Choices, value: value.replace(/,$/, '') })),
+    )
+    .filter(({ value }) => !value.endsWith('=TEXT'));
+}
+
+/** None if the message is about something else. */
+export function doubtsIn(message = ''): Doubt[] {
+  const all = /the table may mean something else than is read; (.*?)(?:\. To leave [a-z ]+ out: --columns \S+)?$/s.exec(message)?.[1];
+  return (all?.split('; ') ?? []).map((part) => {
+    const [, text = part, advice = ''] = /^(column .* in line \d+)(.*)$/.exec(part) ?? /^(.*) \((.*)\)$/.exec(part) ?? [];
+    const column = /^column ([A-Z]+)/.exec(text)?.[1];
+    return { text, ways: waysIn(column ? `${advice} --columns ignore=${column}` : advice) };
+  });
+}
+
+/** In this order. What a newer node says besides stays English. */
+const CHINESE: [RegExp, string][] = [
+  [/^column (.*) has (.*) in line (\d+)$/, 'column $1: line $3$2'],
+  [/below the title in line (\d+)/, '位于第 $1 行的标题之下，该标题可能改变其含义'],
+  [/lines? (\d+(?:(?:-|, )\d+)*)/g, '第 $1 行'],
+  [/ and (\d+) more/, '及另外 $1 行'],
+  [/a masked number in (.*)/, '$1 的号码已脱敏，请导出完整号码'],
+  [/one amount for several rows in (.*)/, '$1 的金额跨行合并，请逐行填写'],
+  [/another unit(?: in (.*))?/, '$1 金额单位不是“元”，请换算后再提交'],
+  [/by column ([A-Z]+)/, '按 $1 列筛除'],
+  [/column ([A-Z]+)/g, '$1 列'],
+  [/ and sheet/, ' 与sheet'],
+  [/sheet (\d+)/g, '工作表 $1'],
+  [/both have such a table/, '均有数据，请逐个读取'],
+  [/its title says something else/, '表名与本次操作不符'],
+  [/a status/, '的状态可能表示该行不应办理'],
+  [/no status/, '未填写状态'],
+  [/a day/, '含有其他日期'],
+  [/a word for joining or leaving/, '含有增减员字样'],
+  [/an amount that is not paid/, '的金额为空、为零或为负数'],
+  [/an amount(?: of a fund)?/, '含有未读取的金额'],
+  [/no change below a person who leaves/, '紧接减员且未填增减类型，可能原为合并单元格'],
+  [/a formula without a stored value/, '公式没有计算结果，请用表格软件打开并重新保存'],
+  [/a heading of two rows/, '表头有两行，无法确定对应关系'],
+  [/another heading/, '出现另一个表头，请将各表分别保存'],
+  [/above the heading/, '表头上方'],
+  [/an example/, '疑似模板中的示例'],
+  [/struck out/, '带删除线'],
+  [/hidden/, '已隐藏'],
+  [/title or note/, '标题或说明'],
+  [/as chosen/, '按设置忽略'],
+  [/no person/, '非人员行'],
+  [/\(heading\)/, '(重复的表头)'],
+  [/\(total\)/, '(合计)'],
+  [/ \((.*)\)$/, '（$1）'],
+  [/: +/, '：'],
+];
+
+export const noteInChinese = (text: string) => CHINESE.reduce((out, [english, chinese]) => out.replace(english, chinese), text);
