@@ -212,10 +212,7 @@ Result<Sheet> Sheet::of_file(std::FILE* file, std::size_t size, const std::strin
   out.named_ = std::move(named);
   out.join_heading();
   TableNotes& notes = out.notes_;
-  if (out.heading_) notes.titles_ = out.heading_->cells;
-  for (const std::string& title : notes.titles_) {
-    notes.asks_.push_back(asked_by(notes.texts_.emplace_back(normalized(title))));
-  }
+  if (out.heading_) notes.set_titles(out.heading_->cells);
   for (const NamedColumn& one : out.named_) {
     if (one.meaning == "ignore" && one.column) notes.ignore(*one.column);
   }

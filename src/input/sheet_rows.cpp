@@ -24,12 +24,22 @@ std::vector<std::size_t> own_columns(const SheetRow& row) {
   return out;
 }
 
+/// Of a person, however it is spaced. Such a row is never a title or a total.
+bool has_own_number(const SheetRow& row) {
+  return std::ranges::any_of(own_columns(row), [&](std::size_t column) {
+    const std::string& cell = row.cells[column];
+    if (longest_run_of_digits(cell) >= kLongNumber || is_rounded(cell)) return true;
+    if (cell.size() < kLongNumber) return false;
+    std::string text = normalized(cell);
+    std::erase(text, '-');
+    return longest_run_of_digits(text) >= kLongNumber;
+  });
+}
+
 bool is_total_row(const SheetRow& row) {
   bool says_total = false;
   bool is_first = true;
   for (const std::size_t column : own_columns(row)) {
-    if (longest_run_of_digits(row.cells[column]) >= kLongNumber || is_rounded(row.cells[column]))
-      return false;
     const std::string text = normalized(row.cells[column]);
     const Words kTotals{"合计", "总计", "小计", "共计", "总人数"};
     says_total = says_total || is_any(text, kTotals) ||
@@ -54,10 +64,7 @@ std::string title_in(const SheetRow& row) {
 /// A row of a form that has only its serial number, a date or a signature.
 bool is_part_of_form(const SheetRow& row) {
   constexpr std::size_t kSerialDigits = 4;
-  const auto has_number = [](const std::string& cell) {
-    return longest_run_of_digits(cell) >= kLongNumber;
-  };
-  if (std::ranges::any_of(row.cells, has_number)) return false;
+  if (has_own_number(row)) return false;
   const std::vector<std::size_t> own = own_columns(row);
   if (own.empty()) return false;
   const std::string first = normalized(row.cells[own[0]]);
@@ -125,17 +132,22 @@ void Sheet::judge_heading() {
 
 bool Sheet::is_section_title(const SheetRow& row) {
   const std::vector<std::size_t> own = own_columns(row);
-  if (own.empty() || own.size() > 2) return false;
+  if (own.empty()) return false;
   const std::string first = normalized(row.cells[own[0]]);
-  if (own.size() == 2) {  // "二 | 减员", "减员 | 3人"
+  if (longest_run_of_digits(first) == first.size()) return false;
+  if (own.size() > 1) {  // "二 | 减员", "减员 | 3人", "减员名单 | 3月 | 装配车间"
     const std::string& second = row.cells[own[1]];
     const bool is_count = second.ends_with("人") && longest_run_of_digits(second) > 0;
-    if (!is_count && !is_any(first, {"一", "二", "三", "四", "五"})) return false;
+    const bool is_pair =
+        own.size() == 2 && (is_count || is_any(first, {"一", "二", "三", "四", "五"}));
+    const bool may_be_title = notes_.title(own[0]) == "序号" ||
+                              ends_with_any(first, {"名单", "人员"}) ||
+                              starts_with_any(first, {"一、", "二、", "三、"});
+    if (!is_pair &&
+        (!may_be_title || says_example(first) || rules_.judge_title(first) == Fit::neutral))
+      return false;
   }
   const std::string title = title_in(row);
-  if (longest_run_of_digits(first) >= std::min(first.size(), kLongNumber) ||
-      longest_run_of_digits(title) >= kLongNumber)
-    return false;
   const Fit fit = rules_.judge_title(title);
   const auto is_same = [&](const SheetRow& above) { return has_cells(row, above.cells); };
   const bool is_repeated = std::ranges::any_of(above_, is_same);
@@ -191,7 +203,7 @@ bool Sheet::is_wanted(const SheetRow& row) {
   const auto is_example = [](const std::string& cell) {
     return has_any(cell, {"例", "ample", "AMPLE"}) && says_example(normalized(cell));
   };
-  if (!rules_.is_log && std::ranges::any_of(row.cells, is_example))
+  if (!rules_.is_log && (row.cell(0) == "例" || std::ranges::any_of(row.cells, is_example)))
     notes_.doubt_line(row.line, "an example", kIgnoreOrUse);
   return true;
 }
@@ -243,7 +255,7 @@ bool Sheet::has_data(const SheetRow& row) {
       return false;
     }
   }
-  if (!rules_.is_log && row.fault.empty()) {
+  if (!rules_.is_log && row.fault.empty() && !has_own_number(row)) {
     if (is_total_row(row)) return left_out("total");
     if (is_whole && is_section_title(row)) return left_out("title or note");
   }

@@ -46,6 +46,14 @@ std::string TableNotes::Lines::text() const {
          (more == 0 ? "" : fmt::format(" and {} more", more));
 }
 
+void TableNotes::set_titles(const std::vector<std::string>& titles) {
+  titles_ = titles;
+  texts_.clear();
+  asks_.clear();
+  for (const std::string& one : titles)
+    asks_.push_back(asked_by(texts_.emplace_back(normalized(one))));
+}
+
 void TableNotes::use(std::size_t column, std::string_view meaning, Holds holds) {
   used_.insert({column, {std::string(meaning), holds}});
 }
@@ -73,7 +81,8 @@ void TableNotes::look_at(std::size_t line, const std::vector<std::string>& cells
 void TableNotes::note_status(std::size_t line, std::size_t column, std::string_view text, Fit fit) {
   constexpr std::size_t kWordBytesMax = 15;
   if (fit == Fit::contrary || fit == Fit::unknown) return doubt_column(line, column, "a status");
-  if (asks(column) < Asks::state && !is_yes(text)) return;
+  if (asks(column) < Asks::state && !text.empty() && !is_any(text, {"√", "✓", "✔", "☑"})) return;
+  if (asks(column) == Asks::attribute) return;
   Status& status = states_[column];
   if ((fit == Fit::agrees || is_yes(text)) && status.yes.empty() && text.size() <= kWordBytesMax)
     status.yes = text;

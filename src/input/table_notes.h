@@ -22,13 +22,15 @@ enum class Holds : std::uint8_t {
 
 class TableNotes {
  public:
+  void set_titles(const std::vector<std::string>& titles);
   /// Call it for each column that is read, before the first row.
   void use(std::size_t column, std::string_view meaning, Holds holds = Holds::text);
   void ignore(std::size_t column) { ignored_.insert(column); }
   bool is_ignored(std::size_t column) const { return ignored_.contains(column); }
   /// Neither used nor left out by the user.
   bool is_unread(std::size_t column) const;
-  std::string_view title(std::size_t column) const;  ///< normalized
+  std::string_view title(std::size_t column) const;     ///< normalized
+  std::size_t width() const { return titles_.size(); }  ///< of the heading
   Asks asks(std::size_t column) const;
 
   /// Doubts the unread columns that look like a status and do not say yes in this row.

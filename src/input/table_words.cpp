@@ -127,11 +127,11 @@ bool names_group(std::string_view title) {
 
 bool is_instruction(std::string_view text) {
   return starts_with_any(text, {"注:", "注意", "备注", "说明", "填表说明", "填写说明", "NOTE"}) &&
-         !has_any(text, {"以下", "下列"});
+         !has_any(text, {"以下人", "下列人", "以下为", "本表为", "均为", "均已"});
 }
 
 bool says_example(std::string_view text) {
-  return is_any(text, {"例", "示例", "样例", "范例", "举例", "例如", "例子", "示例行", "示例数据",
+  return is_any(text, {"示例", "样例", "范例", "举例", "例如", "例子", "示例行", "示例数据",
                        "填写示例", "EXAMPLE", "SAMPLE"}) ||
          starts_with_any(
              text, {"例:", "示例:", "样例:", "例如:", "(示例)", "此行为示例", "本行为示例"}) ||

@@ -74,7 +74,7 @@ def check_workbooks(options, folder):
     days = (datetime.date(2027, 1, 1) - datetime.date(1904, 1, 1)).days
     table = row("身份证号", "生效日期") + row(number(19800105, 1), f'<c s="1"><v>{days}</v></c>') + row("<c><v>9.99999198001050E+17</v></c>")
     for sheets, wanted in (([('name="说明"', row("请填写下一页")), ('name="名单"', table), ('name="旧" state="hidden"', table)], "-ir"),
-                           ([('name="甲"', table), ('name="乙"', table)], "the sheets '甲' and '乙' both"),
+                           ([('name="甲"', table), ('name="乙"', table)], "sheet 1 甲 and sheet 2 乙: both"),
                            ([('name="甲"', table + f"<row><c>{' ' * 200_000}</c></row>" * 500)], "unpacks to far more"),
                            ([('name="甲"', table + "<row>")], "damaged")):
         write_workbook(file, sheets, 'date1904="1"')
@@ -219,6 +219,15 @@ def renew(office, file, clock):
     check(said.startswith("1100 consents have effect"), f"all are confirmed: {said}")
 
 
+def say_no(office: Office) -> None:
+    net = office.net
+    file = office.write("no.csv", ["号码,是否同意", f"{number(19610101, 1)},1", f"{number(19610101, 2)},0"])
+    agreed = ["bureau-officer", "consent", "agreed", "--grantee", net.institution("insurer-a"), "--to", "2031-01-01"]
+    for command in (agreed, [OFFICE, "policy", "received"], [OFFICE, "policy", "enrol", "--product", office.product, *YEAR, "--person-file"]):
+        check("--rows B=1" in net.cli(*command, file, fine=(2,))["message"], f"a row that says no stops {command[2]}")
+    check(net.cli(*agreed, file, "--rows", "B=1")["taken"] == 1, "only the person who agreed is taken")
+
+
 def upload(office):
     payer = number(19700707, 1)
     lines = ["姓名;证件号码;缴费方式;缴费人证件号", f"司马甲;{payer};个人账户;", f"司马乙;{number(19720202, 2)};微信;", "司马丙;不详;;"]
@@ -230,8 +239,10 @@ def upload(office):
         check(answer["lines"][3]["cells"][0] == "司马丙" and base64.b64decode(answer["refused_base64"])[:2] == b"PK", f"its cells: {answer}")
     waiting = office.listed("--state", "pending")
     check([one["waits_since_ms"] > 0 for one in waiting] == [True] * office.is_new, f"one waits for its premium: {waiting}")
+    _, answer = office.net.post(OFFICE, "/v1/policies/import", body | {"check": True, "rows": "C=微信"})
+    check(letters(answer) == "--i-" and answer["left_out"] == ["lines 2, 4 (by column C)"], f"chosen rows: {answer}")
     _, answer = office.net.post(OFFICE, "/v1/policies/import", body | {"file_base64": base64.b64encode((lines[0] + "\n" * 10_002).encode()).decode()})
-    check("10,000 rows" in answer["message"], f"a long list is refused: {answer}")
+    check("10000 lines" in answer["message"], f"a long list is refused: {answer}")
 
     # Other programs send lines that no list would.
     def line(born, **more):
@@ -299,6 +310,7 @@ def test(make, options):
         office = Office(net)
         file, policies = import_school(office)
         upload(office)
+        say_no(office)
         if has_samples:
             import_samples(office, samples)
         interrupt(office, options.persons)

@@ -108,21 +108,19 @@ TEST_CASE("numbers that a spreadsheet rounded enrol nobody") {
 }
 
 TEST_CASE("passport numbers are read where the chain has them") {
-  const auto persons = [](std::string_view content, PersonFile::Content kind) {
+  const auto persons = [](std::string_view content, bool has_codes) {
     const ListFile file(content);
     const std::vector<std::string> systems = {"urn:oid:2.16.156.10011.1.3", "urn:passports"};
-    auto list = PersonFile::open(file.path(), systems, kind);
+    auto list = PersonFile::open(file.path(), systems, {.has_codes = has_codes});
     std::vector<std::string> out;
     while (auto line = list->next().value()) out.push_back(line->person);
     return out;
   };
   const std::vector<std::string> both = {"DEUC01X00T47", kA};
-  CHECK(persons("姓名,证件号码\nErika,DEU C01X00T47\n甲," + kA + "\n",
-                PersonFile::Content::persons) == both);
-  CHECK(persons("DEUC01X00T47\n" + kA + "\n", PersonFile::Content::persons) == both);
+  CHECK(persons("姓名,证件号码\nErika,DEU C01X00T47\n甲," + kA + "\n", false) == both);
+  CHECK(persons("DEUC01X00T47\n" + kA + "\n", false) == both);
   const std::string code = node::new_code(3);
-  CHECK(persons("DEUC01X00T47," + code + "\n" + kA + "," + code + "\n",
-                PersonFile::Content::persons_and_codes) == both);
+  CHECK(persons("DEUC01X00T47," + code + "\n" + kA + "," + code + "\n", true) == both);
   check_refused("DEUC01X00T47\n", "no person's number");
 }
 

@@ -47,7 +47,9 @@ struct Imported {
 Imported import_of(const std::string& file, const ListOptions& options = options_2027(),
                    const PersonList::Enrol& enrol = nullptr) {
   const auto list = PersonList::check(
-      [&](const IsHeading& is_heading) { return Sheet::of_bytes(file, "list", is_heading); },
+      [&](const IsHeading& is_heading, const TableRules& rules) {
+        return Sheet::of_bytes(file, "list", is_heading, rules);
+      },
       options, [](const SheetRow&, unsigned) { return ok(); });
   if (!list) return {list.error().context, ""};
   Imported out;
@@ -149,9 +151,9 @@ TEST_CASE("no column is guessed") {
   CHECK(import_of("姓名,监护人证件号\n丙," + kAdult).results.find("--columns") !=
         std::string::npos);
   ListOptions options = options_2027();
-  options.columns = "number=c, name=A";
+  options.choices.columns = "number=c, name=A";
   CHECK(import_of(list, options).results == "row row insured");
-  options.columns = "id=C";
+  options.choices.columns = "id=C";
   CHECK(import_of(list, options).results.starts_with("name columns as in"));
   CHECK(import_of("").results == "the list names no person");
 }
@@ -160,7 +162,7 @@ TEST_CASE("a column that is not read stops the list if it may change the meaning
   const auto result = [](const std::string& title, const std::string& cell,
                          const std::string& columns = "") {
     ListOptions options = options_2027();
-    options.columns = columns;
+    options.choices.columns = columns;
     return import_of("身份证号," + title + "\n" + kAdult + "," + cell + "\n", options).results;
   };
   using Cases = std::vector<std::pair<std::string, std::string>>;

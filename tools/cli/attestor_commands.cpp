@@ -8,6 +8,7 @@
 #include "cli/output.h"
 #include "cli/person_file.h"
 #include "cli/reported_rows.h"
+#include "cli/table_options.h"
 #include "input/table.h"
 #include "progress_bar.h"
 
@@ -178,13 +179,33 @@ struct AgreedOptions {
   ScopeOptions scope;
   std::string file;
   std::string agreed_on;
+  input::TableChoices choices;
 };
+
+/// The list is sent in parts, so all of it is checked in a reading of its own.
+Result<PersonFile> checked_agreements(const Context& context, const AgreedOptions& options) {
+  constexpr std::size_t kLinesOfProgress = 20'000;
+  TRY(const std::vector<std::string> systems, person_systems(context));
+  TRY(const auto opener, opener_of(options.file));
+  const ListUse use{.choices = options.choices, .columns = {input::ListColumn::guardian}};
+  TRY(PersonFile file, PersonFile::open(opener, systems, use));
+  const bool shows = tools::ProgressBar::is_wanted();
+  while (true) {
+    TRY(const std::optional<PersonFile::Line> line, file.next());
+    if (!line) break;
+    if (!line->person.empty()) file.look_at(*line, {use.kind});
+    if (shows && line->line % kLinesOfProgress == 0)
+      tools::ProgressBar().show("lines checked", line->line, 0);
+  }
+  if (shows) tools::ProgressBar().clear();
+  TRY(report_table(file.notes()));
+  return PersonFile::open(opener, systems, use);
+}
 
 Result<json> take_list(Context& context, const AgreedOptions& options) {
   json body = options.scope.body();
   if (!options.agreed_on.empty()) body["agreed_on"] = options.agreed_on;
-  TRY(std::vector<std::string> systems, person_systems(context));
-  TRY(PersonFile file, PersonFile::open(options.file, std::move(systems)));
+  TRY(PersonFile file, checked_agreements(context, options));
   TRY(ApiClient client, context.connect());
   ListImport list(std::move(client), std::move(body));
   while (true) {
@@ -227,6 +248,7 @@ void add_agreed(CLI::App& group, Context& context) {
   command->add_option("file", options->file, "the list; - = stdin")->required();
   options->scope.add_to(*command);
   command->add_option("--agreed-on", options->agreed_on, "day on which the list was drawn up");
+  add_table_options(*command, options->choices, {"number", "guardian"});
 }
 
 void print_keys(const json& answer) {

@@ -20,6 +20,7 @@ struct EnrolOptions {
   static constexpr std::size_t kPersonsOfCall = 1000;
   std::vector<std::string> persons;
   std::string person_file;
+  input::TableChoices choices;
   std::string codes_file;
   std::string product;
   std::string from;

@@ -5,13 +5,14 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
-#include <filesystem>
 #include <map>
 #include <optional>
 #include <thread>
 
 #include "cli/commands.h"
 #include "cli/enrolment.h"
+#include "cli/person_file.h"
+#include "cli/table_options.h"
 #include "contracts/calendar.h"
 #include "contracts/policies/policies.h"
 #include "core/clock.h"
@@ -41,7 +42,7 @@ struct ImportOptions {
   std::string to;
   std::string consent_to;
   std::string premium_class;
-  std::string columns;
+  input::TableChoices choices;
   std::string holder;
   std::string refused_file;
   bool is_check = false;
@@ -92,7 +93,7 @@ Result<input::EnrolmentTerms> published_terms(const Context& context, ImportOpti
 
 Result<input::ListOptions> list_options(const Context& context, ImportOptions& options) {
   input::ListOptions out{.premium_class = options.premium_class,
-                         .columns = options.columns,
+                         .choices = options.choices,
                          .has_holder = !options.holder.empty()};
   if (!options.from.empty()) {
     TRY(out.from, day_of_option(options.from, "--from"));
@@ -111,6 +112,7 @@ Result<input::ListOptions> list_options(const Context& context, ImportOptions& o
     TRY(genesis, context.genesis());
   }
   out.systems = genesis.person_id_systems;
+  out.utc_offset_minutes = genesis.utc_offset_minutes;
   out.today = contracts::civil_day(now_ms(), genesis.utc_offset_minutes);
   if (is_file) {
     TRY(const std::string text, read_json_file(options.product, input::kProductBytesMax));
@@ -123,26 +125,6 @@ Result<input::ListOptions> list_options(const Context& context, ImportOptions& o
     out.terms.earliest_day = out.today;
   }
   return out;
-}
-
-/// The list is read twice, so what comes through a pipe is kept in memory.
-Result<input::PersonList::Open> opener_of(const std::string& path) {
-  std::error_code ignored;
-  if (path != "-" && !std::filesystem::is_fifo(path, ignored)) {
-    return input::PersonList::Open([path](const input::IsHeading& is_heading) {
-      return input::Sheet::open(path, is_heading);
-    });
-  }
-  const std::string name = path == "-" ? "standard input" : path;
-  const input::OpenFile file(path == "-" ? stdin : std::fopen(path.c_str(), "rb"));
-  if (!file) return fail(Errc::io_failed, "cannot open " + path);
-  const auto bytes = std::make_shared<std::string>();
-  for (bool has_more = true; has_more;) {
-    TRY(has_more, input::read_piece(file.get(), name, *bytes));
-  }
-  return input::PersonList::Open([bytes, name](const input::IsHeading& is_heading) {
-    return input::Sheet::of_bytes(*bytes, name, is_heading);
-  });
 }
 
 /// Sends the parts of a list and shows the progress.
@@ -304,7 +286,7 @@ Result<input::ListOutcome> run_list(const Context& context, ImportOptions& optio
   TRY(const input::PersonList list,
       input::PersonList::check(std::move(open), std::move(rules), watch));
   if (shows) tools::ProgressBar().clear();
-  fmt::print(stderr, "{}", list.unread().summary());
+  fmt::print(stderr, "{}", list.notes().summary());
   const auto show_line = [&](const input::ListLine& line) {
     report.add(line);
     advice.add_line(line);
@@ -333,9 +315,10 @@ Result<void> import_list(Context& context, ImportOptions options) {
   if (context.json) {
     advice.print(stderr, outcome->counts);
     const json refused_file = path.empty() ? json() : json(path);
-    fmt::print(R"({{"checked":{},"counts":{},"refused_file":{},"lines":[)", options.is_check,
-               node::api::answer_json(outcome->counts).dump(),
-               refused_file.dump(-1, ' ', false, json::error_handler_t::replace));
+    fmt::print(R"({{"checked":{},"counts":{},"refused_file":{},"left_out":{},"lines":[)",
+               options.is_check, node::api::answer_json(outcome->counts).dump(),
+               refused_file.dump(-1, ' ', false, json::error_handler_t::replace),
+               json(outcome->left_out).dump(-1, ' ', false, json::error_handler_t::replace));
     TRY(report.spool().print());
     fmt::print("\n]}}\n");
     return ok();
@@ -398,10 +381,8 @@ void add_import_command(CLI::App& policy_group, Context& context) {
                       "last day of the consents; default two years after the cover");
   command->add_option("--premium-class", options->premium_class,
                       "of lines that name none; default the only one that fits the age");
-  command->add_option(
-      "--columns", options->columns,
-      "columns with other headings: number=C,class=F; ignore=D leaves one out.\n"
-      "Also name, birth, amount, from, to, guardian, source, payer, change, county");
+  add_table_options(*command, options->choices,
+                    {input::kListColumnNames.begin(), input::kListColumnNames.end()});
   command->add_option("--holder", options->holder,
                       "the employer or school that takes out the policies");
   command->add_option("--refused", options->refused_file,

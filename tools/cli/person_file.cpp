@@ -4,8 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <filesystem>
 
 #include "attestation/person_number.h"
+#include "input/row_sources.h"
 #include "input/table_cells.h"
 #include "ledger/genesis.h"
 #include "node/attestation/authorization_codes.h"
@@ -66,9 +68,10 @@ class PersonFinder {
     if (person) {
       add(*person);
     } else if (!look_at_words(cell)) {
-      const std::string reason(fhir::has_resident_form(number) && is_cut(number)
-                                   ? kRounded
-                                   : std::string_view(person.error().context));
+      const std::string reason(
+          fhir::has_resident_form(number) && is_cut(number)
+              ? std::string(kRounded)
+              : input::cause_of_wrong_number(cell, person.error().context, systems_));
       // One digit short or wrong: not to be replaced by the number of a parent beside it.
       const bool has_letter = number.size() == 18 && count_digits(number) >= kLongNumber;
       if (digits.size() == 17 || digits.size() == 18 || has_letter) wrong_ = reason;
@@ -192,36 +195,73 @@ CodeLine find_code(PersonFile::Line line) {
   return out;
 }
 
+/// For a file whose command has no options for tables.
+Error without_options(Error error, const std::string& path) {
+  if (input::has_any(error.context, {"--rows", "--sheet", "--columns"})) {
+    error.context +=
+        fmt::format(". These options do not apply to {}: remove from it what is not meant", path);
+  }
+  return error;
+}
+
 }  // namespace
 
+Result<input::PersonList::Open> opener_of(const std::string& path) {
+  std::error_code ignored;
+  if (path != "-" && !std::filesystem::is_fifo(path, ignored)) {
+    return input::PersonList::Open(
+        [path](const input::IsHeading& is_heading, const input::TableRules& rules) {
+          return input::Sheet::open(path, is_heading, rules);
+        });
+  }
+  const std::string name = path == "-" ? "standard input" : path;
+  const input::OpenFile file(path == "-" ? stdin : std::fopen(path.c_str(), "rb"));
+  if (!file) return fail(Errc::io_failed, "cannot open " + path);
+  const auto bytes = std::make_shared<std::string>();
+  for (bool has_more = true; has_more;) {
+    TRY(has_more, input::read_piece(file.get(), name, *bytes));
+  }
+  return input::PersonList::Open(
+      [bytes, name](const input::IsHeading& is_heading, const input::TableRules& rules) {
+        return input::Sheet::of_bytes(*bytes, name, is_heading, rules);
+      });
+}
+
+Result<void> report_table(const input::TableNotes& notes) {
+  TRY(notes.check());
+  fmt::print(stderr, "{}", notes.summary());
+  return ok();
+}
+
 Result<PersonFile> PersonFile::open(const std::string& path, std::vector<std::string> systems,
-                                    Content content) {
+                                    const ListUse& use) {
+  return open(std::bind_front(&input::Sheet::open, path), std::move(systems), use);
+}
+
+Result<PersonFile> PersonFile::open(const input::PersonList::Open& opener,
+                                    std::vector<std::string> systems, const ListUse& use) {
   const auto is_heading = [](const input::Cells& cells) {
     const auto named = std::ranges::count_if(cells, [](const auto& one) { return !one.empty(); });
     return named > 1 && !has_long_number(cells) &&
            !input::read_heading(cells).of(ListColumn::number).empty();
   };
-  TRY(input::Sheet sheet, input::Sheet::open(path, is_heading));
-  PersonFile out(std::move(sheet), std::move(systems), content);
-  if (out.sheet_.heading()) out.heading_ = input::read_heading(out.sheet_.heading()->cells);
+  TRY(input::Sheet sheet, opener(is_heading, input::list_rules(use.choices, use.kind)));
+  PersonFile out(std::move(sheet), std::move(systems), use.has_codes);
+  out.opener_ = opener;
+  out.heading_ =
+      input::read_heading(out.sheet_.heading().value_or(SheetRow()).cells, ListColumn::to);
+  TRY(out.heading_.name_columns(use.choices.columns));
+  std::vector<ListColumn> read = out.options_ = use.columns;
+  read.push_back(ListColumn::number);
+  out.heading_.keep_only(read);
+  input::note_columns(out.sheet_, out.heading_, use.kind);
   for (SheetRow row : out.sheet_.above_heading()) {
-    if (row.fault.empty() &&
-        !find_person(row.cells, out.systems_, out.has_codes()).person.empty()) {
+    if (row.fault.empty() && !find_person(row.cells, out.systems_, out.has_codes_).person.empty()) {
       row.fault = "a person's number stands above the table's heading";
     }
     if (!row.fault.empty()) out.above_.push_back(std::move(row));
   }
   return out;
-}
-
-Result<input::UnreadColumns> PersonFile::use_columns(std::vector<ListColumn> read,
-                                                     std::string_view columns) {
-  heading_ = input::read_heading(heading_.titles, ListColumn::to);
-  TRY(heading_.name_columns(columns));
-  const std::vector<ListColumn> options = read;
-  read.push_back(ListColumn::number);
-  heading_.keep_only(read);
-  return input::UnreadColumns(heading_, options);
 }
 
 Result<std::optional<SheetRow>> PersonFile::take_row() {
@@ -235,21 +275,29 @@ Result<std::optional<PersonFile::Line>> PersonFile::next() {
   while (true) {
     TRY(std::optional<SheetRow> row, take_row());
     if (!row) return std::optional<Line>{};
+    if (!row->is_data) continue;
     if (!row->fault.empty()) {
       return std::optional(Line{row->line, "", std::move(row->fault), false, {}});
     }
     input::Cells& cells = row->cells;
-    if (row->is_blank() || (sheet_.heading() && cells == sheet_.heading()->cells)) continue;
+    if (row->is_blank()) continue;
     if (const std::size_t space = cells[0].find(' ');
-        has_codes() && cells.size() == 1 && space != std::string::npos) {
+        has_codes_ && cells.size() == 1 && space != std::string::npos) {
       cells = {cells[0].substr(0, space), cells[0].substr(space + 1)};
     }
-    if (input::is_about_list(cells) && !has_long_number(cells)) continue;
     FoundPerson found = heading_.of(ListColumn::number).empty()
-                            ? find_person(cells, systems_, has_codes())
+                            ? find_person(cells, systems_, has_codes_)
                             : find_insured(cells, heading_, systems_);
     // Without a heading, titles stand above the first number.
-    if (!sheet_.heading() && !has_begun_ && found.person.empty() && !found.has_number) continue;
+    const bool is_title =
+        !sheet_.heading() && !has_begun_ && found.person.empty() && !found.has_number;
+    // A heading that does not name the numbers can still name a status.
+    if (is_title && cells.size() > 1 && !cells[1].empty() && !input::has_digit(cells))
+      notes().set_titles(cells);
+    if (is_title || (input::is_about_list(cells) && !has_long_number(cells))) {
+      notes().leave_out(row->line, "no person");
+      continue;
+    }
     has_begun_ = true;
     if (const std::string mark = input::leaving_mark(cells); !mark.empty()) {
       found.reason = "the list reports that this person leaves (" + mark + ")";
@@ -263,12 +311,6 @@ Result<std::optional<PersonFile::Line>> PersonFile::next() {
 Result<std::vector<std::string>> person_systems(const Context& context) {
   TRY(ledger::Genesis genesis, context.genesis());
   return std::move(genesis.person_id_systems);
-}
-
-Result<std::vector<std::string>> read_persons(const Context& context, const std::string& path) {
-  TRY(std::vector<std::string> systems, person_systems(context));
-  TRY(PersonFile file, PersonFile::open(path, std::move(systems)));
-  return persons_to_enrol(file, path);
 }
 
 Result<std::vector<std::string>> persons_to_enrol(
@@ -320,7 +362,12 @@ Result<std::string> read_one_person(const Context& context, const std::string& n
     return fail(Errc::bad_argument, "name the person with --person or --person-file");
   }
   if (path.empty()) return number;  // the node checks it
-  TRY(const std::vector<std::string> persons, read_persons(context, path));
+  TRY(std::vector<std::string> systems, person_systems(context));
+  TRY(PersonFile file, PersonFile::open(path, std::move(systems)));
+  const auto read = persons_to_enrol(file, path);
+  if (!read) return without_options(read.error(), path);
+  TRY(report_table(file.notes()));
+  const std::vector<std::string>& persons = *read;
   if (persons.size() != 1) {
     return fail(Errc::bad_argument,
                 fmt::format("{}: one person is needed, there are {}", path, persons.size()));
@@ -331,11 +378,12 @@ Result<std::string> read_one_person(const Context& context, const std::string& n
 Result<std::map<std::string, std::string>> read_codes(const Context& context,
                                                       const std::string& path) {
   TRY(std::vector<std::string> systems, person_systems(context));
-  TRY(PersonFile file,
-      PersonFile::open(path, std::move(systems), PersonFile::Content::persons_and_codes));
+  TRY(PersonFile file, PersonFile::open(path, std::move(systems), {.has_codes = true}));
   std::map<std::string, std::string> out;
   while (true) {
-    TRY(std::optional<PersonFile::Line> line, file.next());
+    auto next = file.next();
+    if (!next) return without_options(next.error(), path);
+    std::optional<PersonFile::Line>& line = *next;
     if (!line) break;
     const std::size_t number = line->line;
     const CodeLine found = find_code(*std::move(line));
@@ -346,6 +394,8 @@ Result<std::map<std::string, std::string>> read_codes(const Context& context,
     out[found.person] = found.code;
   }
   if (out.empty()) return fail(Errc::bad_argument, path + ": there is no code in it");
+  for (const std::string& note : file.notes().left_out())
+    fmt::print(stderr, "{}: left out: {}\n", path, note);
   return out;
 }
 

@@ -11,24 +11,32 @@
 #include <vector>
 
 #include "cli/client.h"
-#include "input/lists/list_heading.h"
+#include "input/lists/list_doubts.h"
+#include "input/lists/person_list.h"
 #include "input/sheet.h"
 
 namespace baolian::cli {
+
+/// For a list that is read twice: what comes through a pipe is kept in memory.
+Result<input::PersonList::Open> opener_of(const std::string& path);
+
+/// What a command reads of a list, and what for.
+struct ListUse {
+  input::TableChoices choices{};
+  input::LineAction::Kind kind = input::LineAction::Kind::takes;
+  std::vector<input::ListColumn> columns{};  ///< besides the numbers
+  bool has_codes = false;
+};
 
 /// The numbers of persons in the rows of a file. Under a heading only the insured persons' column
 /// counts. Without one a row may have one person's number, in any cell.
 class PersonFile {
  public:
-  enum class Content { persons, persons_and_codes };
   /// `systems`: genesis `person_id_systems`.
   static Result<PersonFile> open(const std::string& path, std::vector<std::string> systems,
-                                 Content content = Content::persons);
-
-  /// For a command that reads only the numbers and the columns `read`. `columns`: its --columns.
-  /// Call it before next().
-  Result<input::UnreadColumns> use_columns(std::vector<input::ListColumn> read,
-                                           std::string_view columns);
+                                 const ListUse& use = {});
+  static Result<PersonFile> open(const input::PersonList::Open& opener,
+                                 std::vector<std::string> systems, const ListUse& use);
 
   struct Line {
     std::size_t line = 0;
@@ -41,8 +49,13 @@ class PersonFile {
     std::string guardian{};  ///< the text of that column, not checked
   };
   /// The next line about a person; nullopt at the end. Titles, headings, empty rows and totals are
-  /// left out.
+  /// left out. Returns: as Sheet::next().
   Result<std::optional<Line>> next();
+  /// For each line on which the command acts.
+  void look_at(const Line& line, const input::LineAction& action) {
+    input::look_at_unread(notes(), line.line, line.cells, action, options_);
+  }
+  input::TableNotes& notes() { return sheet_.notes(); }
   /// nullopt if the list has no such column.
   std::optional<std::string_view> cell(const Line& line, input::ListColumn column) const {
     if (heading_.of(column).empty()) return std::nullopt;
@@ -50,24 +63,27 @@ class PersonFile {
   }
 
  private:
-  PersonFile(input::Sheet sheet, std::vector<std::string> systems, Content content)
-      : sheet_(std::move(sheet)), systems_(std::move(systems)), content_(content) {}
-  bool has_codes() const { return content_ == Content::persons_and_codes; }
+  PersonFile(input::Sheet sheet, std::vector<std::string> systems, bool has_codes)
+      : sheet_(std::move(sheet)), systems_(std::move(systems)), has_codes_(has_codes) {}
   Result<std::optional<input::SheetRow>> take_row();
 
+  input::PersonList::Open opener_;  ///< keeps the bytes of a pipe
   input::Sheet sheet_;
   std::vector<std::string> systems_;
-  Content content_;
+  bool has_codes_;
+  std::vector<input::ListColumn> options_;
   input::ListHeading heading_;
   std::deque<input::SheetRow> above_;  ///< refused rows above the heading
   bool has_begun_ = false;
 };
 
+/// Prints what was used and left out. Returns: as TableNotes::check().
+Result<void> report_table(const input::TableNotes& notes);
+
 /// How this chain numbers persons, from the profile's genesis.
 Result<std::vector<std::string>> person_systems(const Context& context);
 
 /// Every person whom a file enrols; Errc::bad_argument names the first bad lines and takes none.
-Result<std::vector<std::string>> read_persons(const Context& context, const std::string& path);
 Result<std::vector<std::string>> persons_to_enrol(
     PersonFile& file, const std::string& path,
     const std::function<void(const PersonFile::Line&)>& watch = {});

@@ -11,6 +11,7 @@
 #include "cli/person_file.h"
 #include "cli/policy_life_commands.h"
 #include "cli/simulate_command.h"
+#include "cli/table_options.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
 #include "input/table.h"
@@ -23,24 +24,26 @@ using nlohmann::json;
 
 namespace {
 
-/// Scripts rely on it that `policy enrol` reads only the numbers, so other columns do not stop it.
+/// Scripts rely on it that `policy enrol` reads only the numbers, so other days do not stop it.
 Result<std::vector<std::string>> read_enrolled(const Context& context,
                                                const EnrolOptions& options) {
   TRY(std::vector<std::string> systems, person_systems(context));
-  TRY(PersonFile file, PersonFile::open(options.person_file, std::move(systems)));
-  TRY(input::UnreadColumns unread, file.use_columns({}, ""));
+  TRY(PersonFile file,
+      PersonFile::open(options.person_file, std::move(systems), {options.choices}));
+  input::TableNotes days = file.notes();
   const auto first = input::read_day(options.from);
   const auto last = input::read_day(options.to);
   const auto watch = [&](const PersonFile::Line& line) {
+    if (line.reason.empty()) file.look_at(line, {input::LineAction::Kind::takes});
     if (!first || !last) return;
-    unread.look_at(line.line, line.cells,
-                   {input::LineAction::Kind::insures, *first, *last, *first});
+    input::look_at_unread(days, line.line, line.cells,
+                          {input::LineAction::Kind::insures, *first, *last, *first});
   };
   TRY(std::vector<std::string> out, persons_to_enrol(file, options.person_file, watch));
-  fmt::print(stderr, "{}", unread.summary());
-  if (!unread.check()) {
+  TRY(report_table(file.notes()));
+  if (!days.check()) {
     fmt::print(stderr,
-               "warning: the list has days or changes of its own, which this command does "
+               "warning: the list has days of its own, which this command does "
                "not read; baolian policy import does\n");
   }
   return out;
@@ -72,6 +75,7 @@ void EnrolOptions::add_to(CLI::App& command) {
   command.add_option("--person", persons, "number of a person; may be repeated");
   command.add_option("--person-file", person_file,
                      "file of numbers, one a line or a table; - = stdin");
+  add_table_options(command, choices, {"number"});
   command.add_option("--codes", codes_file,
                      "file of one-time codes, lines of person number and code; - = stdin");
   command.add_option("--from", from, "first day of cover")->required();

@@ -10,6 +10,7 @@
 
 #include "cli/person_file.h"
 #include "cli/person_key.h"
+#include "cli/table_options.h"
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
 #include "input/lists/list_heading.h"
@@ -25,8 +26,6 @@ using nlohmann::json;
 
 constexpr std::size_t kLifeLinesOfCall = 200;
 constexpr std::size_t kLifeRefusalsShown = 20;
-constexpr const char* kColumnsHelp =
-    "number=C names the column of numbers; ignore=D leaves one out";
 
 using input::LineAction;
 using input::ListColumn;
@@ -53,7 +52,7 @@ struct NamedList {
 
 struct LifeListOptions {
   std::string file;
-  std::string columns;
+  input::TableChoices choices;
   std::string product;
   std::string output;
 
@@ -72,21 +71,15 @@ std::int32_t today_on(const ledger::Genesis& genesis) {
   return static_cast<std::int32_t>(contracts::civil_day(now_ms(), genesis.utc_offset_minutes));
 }
 
-Result<void> report_columns(const input::UnreadColumns& unread) {
-  TRY(unread.check());
-  fmt::print(stderr, "{}", unread.summary());
-  return ok();
-}
-
 Error no_number_in(const std::string& path) {
   return fail(Errc::bad_argument, path + ": there is no person's number in it");
 }
 
 Result<NamedList> read_payers(const Context& context, const LifeListOptions& options) {
   TRY(const ledger::Genesis genesis, context.genesis());
-  TRY(PersonFile file, PersonFile::open(options.file, genesis.person_id_systems));
-  TRY(input::UnreadColumns unread, file.use_columns({}, options.columns));
-  const auto action = LineAction::on(LineAction::Kind::insures, today_on(genesis));
+  TRY(PersonFile file,
+      PersonFile::open(options.file, genesis.person_id_systems, {options.choices}));
+  const auto action = LineAction::on(LineAction::Kind::takes_premium, today_on(genesis));
   NamedList out;
   while (true) {
     TRY(const std::optional<PersonFile::Line> line, file.next());
@@ -95,33 +88,40 @@ Result<NamedList> read_payers(const Context& context, const LifeListOptions& opt
       out.refuse(line->line, line->reason);
       continue;
     }
-    unread.look_at(line->line, line->cells, action);
+    file.look_at(*line, action);
     out.by_last_day[""].add_person(line->line, line->person);
   }
   if (out.by_last_day.empty() && out.refused.empty()) return no_number_in(options.file);
-  TRY(report_columns(unread));
+  TRY(report_table(file.notes()));
   return out;
 }
 
 /// An employer's list of changes also has persons who join or stay. They are left out of an end.
 class LeaverList {
  public:
-  LeaverList(PersonFile& file, const EndOptions& options, std::int32_t today)
-      : file_(file), options_(options), today_(today) {}
+  LeaverList(PersonFile& file, const EndOptions& options, const ledger::Genesis& genesis)
+      : file_(file),
+        options_(options),
+        today_(today_on(genesis)),
+        utc_offset_(genesis.utc_offset_minutes) {}
+
+  static ListUse use_of(const EndOptions& options) {
+    if (options.reason == "unpaid" || options.reason == "no_consent") {
+      return {options.choices, LineAction::Kind::voids, {ListColumn::change}};
+    }
+    return {options.choices, LineAction::Kind::ends, {ListColumn::change, ListColumn::to}};
+  }
 
   Result<NamedList> read() {
-    std::vector<ListColumn> columns = {ListColumn::change};
-    if (options_.reason != "unpaid" && options_.reason != "no_consent") {
-      columns.push_back(ListColumn::to);
-    }
-    TRY(input::UnreadColumns unread, file_.use_columns(columns, options_.columns));
+    const LineAction::Kind kind = use_of(options_).kind;
     TRY(read_lines());
     NamedList out;
     for (const PersonFile::Line& line : lines_) {
       if (has_changes_ && change_of(line) == input::ListedChange::joins_or_stays) {
+        file_.notes().leave_out(line.line, "joins or stays");
         // A line that the column of changes decides cannot be missed.
         if (file_.cell(line, ListColumn::change).value_or("").empty()) {
-          unread.look_at(line.line, line.cells, {LineAction::Kind::leaves_alone});
+          file_.look_at(line, {LineAction::Kind::leaves_alone});
         }
         continue;
       }
@@ -130,11 +130,11 @@ class LeaverList {
         out.refuse(line.line, day.error().context);
         continue;
       }
-      unread.look_at(line.line, line.cells, LineAction::on(LineAction::Kind::ends, *day));
+      file_.look_at(line, LineAction::on(kind, *day));
       const auto text = contracts::civil_date_text(static_cast<std::uint32_t>(*day));
       out.by_last_day[own_day(line).empty() ? "" : text].add_person(line.line, line.person);
     }
-    TRY(report_columns(unread));
+    TRY(report_table(file_.notes()));
     if (!out.by_last_day.empty() || !out.refused.empty()) return out;
     return fail(Errc::bad_argument,
                 options_.file + ": its column of changes names no person who leaves");
@@ -142,14 +142,18 @@ class LeaverList {
 
  private:
   Result<void> read_lines() {
+    input::EmptyChanges changes;
     while (true) {
       TRY(std::optional<PersonFile::Line> line, file_.next());
       if (!line) break;
       has_changes_ |=
           file_.cell(*line, ListColumn::change) || change_of(*line) == input::ListedChange::leaves;
       has_days_ |= !own_day(*line).empty();
+      if (!line->person.empty())
+        changes.look_at(line->line, file_.cell(*line, ListColumn::change).value_or(""));
       lines_.push_back(*std::move(line));
     }
+    changes.report(file_.notes(), options_.choices);
     if (lines_.empty()) return no_number_in(options_.file);
     return ok();
   }
@@ -184,10 +188,10 @@ class LeaverList {
       if (is_death && !named) return refused("name the day of death with --last-day");
       return named ? *named : today_;
     }
-    if (named && !input::may_mean_day(own, *named)) {
+    if (named && !input::may_mean_day(own, *named, utc_offset_)) {
       return refused("the line has another last day than --last-day; leave that option out");
     }
-    const auto day = named ? named : input::read_day(own);
+    const auto day = named ? named : input::read_day(own, utc_offset_);
     if (!day) return refused("its last day: " + day.error().context);
     if (is_death && (*day > today_ || *day < 0)) return refused("the day of death is not possible");
     if (is_death || *day >= today_) return *day;
@@ -199,6 +203,7 @@ class LeaverList {
   PersonFile& file_;
   const EndOptions& options_;
   const std::int32_t today_;
+  const int utc_offset_;
   std::vector<PersonFile::Line> lines_;
   bool has_changes_ = false;
   bool has_days_ = false;
@@ -321,8 +326,9 @@ Result<json> end_named(Context& context, const EndOptions& options) {
   if (!options.evidence.key.file.empty()) return end_with_key(context, options, std::move(body));
   if (options.policy.empty()) {
     TRY(const ledger::Genesis genesis, context.genesis());
-    TRY(PersonFile file, PersonFile::open(options.file, genesis.person_id_systems));
-    TRY(const NamedList leavers, LeaverList(file, options, today_on(genesis)).read());
+    TRY(PersonFile file,
+        PersonFile::open(options.file, genesis.person_id_systems, LeaverList::use_of(options)));
+    TRY(const NamedList leavers, LeaverList(file, options, genesis).read());
     return send_named(context, "/v1/policies/end", body, leavers, options.output);
   }
   NamedList named;
@@ -356,6 +362,28 @@ std::map<std::string, std::size_t> balance_columns(const std::vector<std::string
   return out;
 }
 
+constexpr std::array<std::string_view, 5> kBalanceMeanings{"person", "liability", "expense", "paid",
+                                                           "pre_existing"};
+
+bool has_balances(const std::map<std::string, std::size_t>& columns) {
+  return columns.contains("person") && columns.contains("expense_fen") &&
+         columns.contains("paid_fen");
+}
+
+std::map<std::string, std::size_t> use_balance_columns(input::Sheet& sheet) {
+  auto out = balance_columns(sheet.heading().value_or(input::SheetRow()).cells);
+  for (const std::string_view meaning : kBalanceMeanings) {
+    const bool is_amount = meaning != "person" && meaning != "liability";
+    const std::string member = fmt::format("{}{}", meaning, is_amount ? "_fen" : "");
+    std::vector<std::size_t> found;
+    if (const auto known = out.extract(member)) found.push_back(known.mapped());
+    found = sheet.use(meaning, found, is_amount ? input::Holds::amount : input::Holds::text);
+    if (found.size() > 1) return {};
+    if (!found.empty()) out[member] = found[0];
+  }
+  return out;
+}
+
 Result<json> read_balance_row(const input::SheetRow& row,
                               const std::map<std::string, std::size_t>& columns,
                               unsigned minor_digits) {
@@ -380,24 +408,16 @@ Result<NamedList> read_balances(const Context& context, const LifeListOptions& o
   const std::string& path = options.file;
   TRY(const ledger::Genesis genesis, context.genesis());
   const auto is_heading = [](const std::vector<std::string>& cells) {
-    const auto found = balance_columns(cells);
-    return found.contains("person") && found.contains("expense_fen") && found.contains("paid_fen");
+    return has_balances(balance_columns(cells));
   };
-  TRY(input::Sheet sheet, input::Sheet::open(path, is_heading));
-  if (!sheet.heading()) {
-    return fail(Errc::bad_argument, path + " needs the columns person, expense and paid");
-  }
-  const auto columns = balance_columns(sheet.heading()->cells);
-  input::ListHeading heading{.titles = sheet.heading()->cells};
-  TRY(heading.name_columns(options.columns));
-  const auto is_ignored = [&](const auto& one) { return heading.ignored.contains(one.second); };
-  if (heading.columns != input::ListHeading().columns || std::ranges::any_of(columns, is_ignored)) {
-    return fail(Errc::bad_argument,
-                "here --columns only ignores columns with other headings: ignore=D");
-  }
-  input::UnreadColumns unread(heading, {});
-  for (const auto& [member, column] : columns) {
-    unread.note_read(column, member.substr(0, member.find("_fen")));
+  input::TableRules rules = input::list_rules(options.choices, LineAction::Kind::sets_sums);
+  rules.meanings = {kBalanceMeanings.begin(), kBalanceMeanings.end()};
+  TRY(input::Sheet sheet, input::Sheet::open(path, is_heading, rules));
+  const auto columns = use_balance_columns(sheet);
+  if (!has_balances(columns)) {
+    return fail(Errc::bad_argument, path +
+                                        " needs the columns person, expense and paid; name others "
+                                        "as in --rows heading=1 --columns paid=C");
   }
   const auto action = LineAction::on(LineAction::Kind::sets_sums, today_on(genesis));
   NamedList list;
@@ -406,23 +426,26 @@ Result<NamedList> read_balances(const Context& context, const LifeListOptions& o
   while (true) {
     TRY(const std::optional<input::SheetRow> row, sheet.next());
     if (!row) break;
-    if (row->fault.empty() && row->is_blank()) continue;
+    if (!row->is_data) continue;
     const std::string place = fmt::format("{}: line {}", path, row->line);
     const auto person = check_person(genesis.person_id_systems,
                                      std::string(row->cell(columns.at("person"))), place);
-    if (!person && input::is_about_list(row->cells)) continue;
+    if (!person && input::is_about_list(row->cells)) {
+      sheet.notes().leave_out(row->line, "no person");
+      continue;
+    }
     auto sums = read_balance_row(*row, columns, genesis.minor_digits);
     if (!sums) {
       return fail(Errc::bad_argument, place + ": " + sums.error().context + "; nothing was sent");
     }
     if (!person) return person.error();
-    unread.look_at(row->line, row->cells, action);
+    input::look_at_unread(sheet.notes(), row->line, row->cells, action);
     const auto [at, is_new] = lines_of_persons.emplace(*person, out.lines.size());
     if (is_new) out.add_person(row->line, *person);
     out.lines[at->second]["sums"].push_back(*std::move(sums));
   }
   if (out.lines.empty()) return fail(Errc::bad_argument, path + ": there is no balance in it");
-  TRY(report_columns(unread));
+  TRY(report_table(sheet.notes()));
   return list;
 }
 
@@ -435,24 +458,23 @@ Result<json> prepare_balance_file(Context& context, const LifeListOptions& optio
 struct PayeeOptions {
   std::string policy;
   std::string file;
-  std::string columns;
+  input::TableChoices choices;
   std::string form;
 };
 
 Result<json> name_payee(Context& context, const PayeeOptions& options) {
   TRY(const ledger::Genesis genesis, context.genesis());
-  TRY(PersonFile file, PersonFile::open(options.file, genesis.person_id_systems));
-  TRY(input::UnreadColumns unread, file.use_columns({}, options.columns));
+  TRY(PersonFile file,
+      PersonFile::open(options.file, genesis.person_id_systems, {options.choices}));
   const auto watch = [&](const PersonFile::Line& line) {
-    unread.look_at(line.line, line.cells,
-                   LineAction::on(LineAction::Kind::insures, today_on(genesis)));
+    file.look_at(line, LineAction::on(LineAction::Kind::insures, today_on(genesis)));
   };
   TRY(const std::vector<std::string> persons, persons_to_enrol(file, options.file, watch));
   if (persons.size() != 1) {
     return fail(Errc::bad_argument, fmt::format("{}: one person is needed, there are {}",
                                                 options.file, persons.size()));
   }
-  TRY(report_columns(unread));
+  TRY(report_table(file.notes()));
   json body = {{"person", json::object({{"value", persons.front()}})}};
   if (!options.form.empty()) body["form"] = options.form;
   return context.post("/v1/policies/" + options.policy + "/payee", body);
@@ -485,9 +507,7 @@ void add_end_command(CLI::App& group, Context& context) {
   auto* options = add_action<EndOptions>(*command, context, end_named, print_changed);
   command->add_option("policy", options->policy, "its id");
   command->add_option("--person-file", options->file, "list of persons; - = stdin");
-  command->add_option(
-      "--columns", options->columns,
-      "columns with other headings: number=C,to=D,change=E; ignore=F leaves one out");
+  add_table_options(*command, options->choices, {"number", "to", "change"});
   command->add_flag("--all", options->all, "all whose time to pay or to consent is over");
   command->add_option("--reason", options->reason, "why")
       ->required()
@@ -509,7 +529,7 @@ void add_payee_command(CLI::App& group, Context& context) {
   command->add_option("policy", options->policy, "its id")->required();
   command->add_option("--person-file", options->file, "file with the payee's number; - = stdin")
       ->required();
-  command->add_option("--columns", options->columns, kColumnsHelp);
+  add_table_options(*command, options->choices, {"number"});
   command->add_option("--form", options->form, "number of the paper that names the payee");
 }
 
@@ -572,7 +592,7 @@ void add_policy_life_commands(CLI::App& policy_group, Context& context) {
       "Example:\n  baolian policy received paid.csv");
   auto* paid = add_action<LifeListOptions>(*received, context, receive_list, print_changed);
   received->add_option("file", paid->file, "list of the insured persons; - = stdin")->required();
-  received->add_option("--columns", paid->columns, kColumnsHelp);
+  add_table_options(*received, paid->choices, {"number"});
   received->add_option("--product", paid->product, "only policies of this product");
 
   add_end_command(policy_group, context);
@@ -586,7 +606,7 @@ void add_policy_life_commands(CLI::App& policy_group, Context& context) {
       "balances.json");
   auto* sums = add_action<LifeListOptions>(*balances, context, prepare_balance_file, print_changed);
   balances->add_option("file", sums->file, "the table; - = stdin")->required();
-  balances->add_option("--columns", sums->columns, "ignore=D leaves a column out");
+  add_table_options(*balances, sums->choices, {kBalanceMeanings.begin(), kBalanceMeanings.end()});
   balances->add_option("--product", sums->product, "only policies of this product");
   balances->add_option("--output", sums->output, "the file to write")->required();
 

@@ -1,13 +1,9 @@
 #include "input/lists/list_heading.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 
 #include "core/normalized_text.h"
 #include "input/sheet.h"
-#include "input/table.h"
 #include "input/table_cells.h"
 #include "vault/subject_keys.h"
 
@@ -35,10 +31,15 @@ bool names_payer(std::string_view cell) {
   return has_any(cell, {"缴费", "付款", "扣款", "授权", "PAYER"});
 }
 
+/// The employee, in a list that also insures relatives.
+bool names_main_insured(std::string_view cell) {
+  return has_any(cell, {"主被保", "主参保", "主险被保", "MAININSURED", "PRIMARYINSURED"});
+}
+
 bool names_insured(std::string_view cell) {
   const Words kInsured{"被保",   "参保人",  "投保人员", "学生",  "子女",  "儿童",
                        "新生儿", "INSURED", "STUDENT",  "CHILD", "被监护"};
-  return has_any(cell, kInsured) && !names_guardian(cell);
+  return has_any(cell, kInsured) && !names_guardian(cell) && !names_main_insured(cell);
 }
 
 bool names_other_person(std::string_view cell) {
@@ -46,7 +47,8 @@ bool names_other_person(std::string_view cell) {
                       "配偶",    "联系",        "户主",     "受益",   "经办",         "代办",
                       "申请",    "负责",        "PAYER",    "PARENT", "POLICYHOLDER", "GUARDIAN",
                       "CONTACT", "BENEFICIARY", "APPLICANT"};
-  return (has_any(cell, kOthers) || names_payer(cell)) && !names_insured(cell);
+  return (has_any(cell, kOthers) || names_payer(cell) || names_main_insured(cell)) &&
+         !names_insured(cell);
 }
 
 /// "被保险人号码": persons' numbers in a table that does not name the document.
@@ -62,13 +64,9 @@ bool names_name(std::string_view cell) {
          is_any(cell, {"参保人", "参保人员", "被保险人", "被保人", "学生", "NAME", "FULLNAME"});
 }
 
-bool names_day(std::string_view cell) {
-  return has_any(cell, {"日期", "时间", "年月", "月份", "期间", "期限", "起期", "止期", "DATE"}) ||
-         cell.ends_with("日") || cell.ends_with("DAY");
-}
-
 std::optional<ListColumn> other_column(std::string_view cell) {
   if (names_name(cell)) return ListColumn::name;
+  if (names_status(cell) && !has_any(cell, {"增减", "变动", "CHANGE"})) return std::nullopt;
   if (has_any(cell, {"出生日", "出生年", "出生时", "生日", "BIRTH"})) {
     return names_other_person(cell) ? std::nullopt : std::optional(ListColumn::birth);
   }
@@ -103,116 +101,12 @@ std::optional<ListColumn> other_column(std::string_view cell) {
   return std::nullopt;
 }
 
-/// Days that never say when cover begins or ends.
-bool names_harmless_day(std::string_view title) {
-  return has_any(title, {"出生", "生日", "入职", "入司", "入学", "参加工作", "证件", "身份证",
-                         "护照", "BIRTH", "HIRE"});
-}
-
-/// Words of two characters: one alone is also part of names and places.
-bool says_leaving(std::string_view text) {
-  return has_any(text, {"减员", "减少", "减保", "离职",   "离校",   "退保", "停保", "停缴",
-                        "身故", "死亡", "去世", "转出",   "转学",   "休学", "退学", "辞职",
-                        "辞退", "终止", "解除", "取消",   "删除",   "注销", "退费", "退款",
-                        "作废", "暂停", "放弃", "不参保", "不续保", "未缴"}) ||
-         is_any(text, {"减", "LEAVE", "LEAVES", "LEFT", "REMOVE", "REMOVED", "DELETE", "DIED",
-                       "CANCEL", "CANCELLED", "TERMINATED"});
-}
-
-bool says_joining(std::string_view text) {
-  return has_any(text, {"增员", "新增", "增加", "加保", "转入"}) ||
-         is_any(text, {"增", "续保", "参保", "在职", "在读", "不变", "ADD", "JOIN", "NEW"});
-}
-
-/// Also "是" under "是否离职", and "否" under "是否参保".
-ListedChange change_in(std::string_view title, std::string_view text) {
-  const bool is_yes = is_any(text, {"是", "√", "Y", "YES"});
-  if (is_yes || is_any(text, {"否", "×", "N", "NO"})) {
-    const bool asks_to_stay = has_any(title, {"参保", "投保", "续保", "缴费", "在职", "在读"});
-    if (!says_leaving(title) && !asks_to_stay) return ListedChange::unknown;
-    return is_yes == says_leaving(title) ? ListedChange::leaves : ListedChange::joins_or_stays;
-  }
-  if (says_leaving(text)) return ListedChange::leaves;
-  return says_joining(text) ? ListedChange::joins_or_stays : ListedChange::unknown;
-}
-
-struct DigitsInText {
-  std::string_view digits{};
-  std::string_view behind{};  ///< up to the next digit
-
-  bool is_year() const { return digits.size() == 4 && digits.starts_with("20"); }
-  bool is_short() const { return digits.size() == 1 || digits.size() == 2; }
-};
-
-std::vector<DigitsInText> digits_in(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789";
-  std::vector<DigitsInText> out;
-  for (std::size_t at = text.find_first_of(kDigits); at < text.size();) {
-    const std::size_t end = std::min(text.find_first_not_of(kDigits, at), text.size());
-    const std::size_t next = std::min(text.find_first_of(kDigits, end), text.size());
-    out.push_back({text.substr(at, end - at), text.substr(end, next - end)});
-    at = next;
-  }
-  return out;
-}
-
-/// Also within a remark, or only a month. Bare digits need a title that fits: 46388 is a day for a
-/// spreadsheet, and the serial number of a line.
-bool has_day(std::string_view title, std::vector<DigitsInText> found) {
-  if (found.empty() || names_day(title)) return !found.empty();
-  found.resize(found.size() + 2);
-  for (std::size_t i = 0; i + 2 < found.size(); ++i) {
-    const DigitsInText& one = found[i];
-    const DigitsInText& next = found[i + 1];
-    if (one.is_short() && one.behind.starts_with("月")) return true;
-    if (one.digits.size() == 8 && one.digits.starts_with("20") && read_day(one.digits) &&
-        !has_any(title, {"号", "电话", "NUMBER", "PHONE"})) {
-      return true;
-    }
-    if (!next.is_short() || !is_any(one.behind, {"-", "/", "."})) continue;
-    const bool has_three = next.behind == one.behind;
-    if (one.is_year() && (has_three || one.behind != ".")) return true;
-    if (one.is_short() && has_three && (found[i + 2].is_year() || one.behind == "/")) return true;
-  }
-  return false;
-}
-
-bool has_other_day(std::string_view title, std::string_view cell, std::string_view text,
-                   const LineAction& action) {
-  const std::vector<DigitsInText> found = digits_in(text);
-  if (!has_day(title, found) || names_harmless_day(title) || may_mean_day(cell, action.first_day) ||
-      may_mean_day(cell, action.last_day)) {
-    return false;
-  }
-  if (says_leaving(title)) return true;  // also long ago
-  if (const auto day = read_day(cell)) return *day >= action.history_before;
-  std::string_view year;
-  for (const DigitsInText& one : found) {
-    if (one.digits.size() == 4) year = std::max(year, one.digits);
-  }
-  const auto latest = read_day(std::string(year) + "-12-31");
-  return !latest || *latest >= action.history_before;
-}
-
-constexpr std::string_view kDoubtfulDay = "a day";
-constexpr std::string_view kDoubtfulChange = "a word for joining or leaving";
-
-/// What the cell has that does not fit the action; empty if it is harmless.
-std::string_view doubt_in(std::string_view title, std::string_view cell, const LineAction& action) {
-  using Kind = LineAction::Kind;
-  const std::string text = normalized(cell);
-  const ListedChange contrary =
-      action.kind == Kind::ends ? ListedChange::joins_or_stays : ListedChange::leaves;
-  if (change_in(title, text) == contrary) return kDoubtfulChange;
-  if (action.kind == Kind::leaves_alone) return {};
-  if (has_other_day(title, cell, text, action)) return kDoubtfulDay;
-  const Words kOfSums{"费", "赔", "额", "既往", "责任", "EXPENSE", "PAID", "EXISTING", "LIABILIT"};
-  const bool is_sum = action.kind == Kind::sets_sums && has_any(title, kOfSums) &&
-                      text.find_first_of("123456789") != std::string::npos;
-  return is_sum ? "an amount" : "";
-}
-
 }  // namespace
+
+bool names_day(std::string_view cell) {
+  return has_any(cell, {"日期", "时间", "年月", "月份", "期间", "期限", "起期", "止期", "DATE"}) ||
+         cell.ends_with("日") || cell.ends_with("DAY");
+}
 
 ListHeading read_heading(const Cells& cells, ListColumn day_of_change) {
   Cells texts;
@@ -251,6 +145,14 @@ ListHeading read_heading(const Cells& cells, ListColumn day_of_change) {
   if (insured.empty()) insured = columns(names_insured);
   if (insured.empty()) insured = numbers;
   if (insured != numbers) out.width = cells.size();
+  for (const std::size_t column : insured) {
+    const std::string text = normalized(cells[column]);
+    const auto name = std::ranges::find(
+        texts, text.substr(0, std::min(text.find("身份"), text.find("证件"))) + "姓名");
+    if (name == texts.end()) continue;
+    out.names.emplace_back(column, name - texts.begin());
+    name->clear();  // a second 身份证号 belongs to a second 姓名
+  }
   return out;
 }
 
@@ -270,24 +172,29 @@ bool ListHeading::is_shifted(const Cells& cells) const {
   return false;
 }
 
+bool ListHeading::lacks_a_number(const Cells& cells) const {
+  if (names.size() < 2) return false;
+  const auto at = [&](std::size_t i) { return i < cells.size() ? normalized(cells[i]) : ""; };
+  std::set<std::string> without;
+  std::set<std::string> with{"", "无", "/", "-"};
+  for (const auto& [number, name] : names) {
+    if (std::ranges::count(of(ListColumn::number), number) == 0) continue;
+    (count_digits(at(number)) == 0 ? without : with).insert(at(name));
+  }
+  return !std::ranges::includes(with, without);
+}
+
 Result<void> ListHeading::name_columns(std::string_view text) {
-  if (text.empty()) return ok();
-  for (const std::string& pair : split_row(text, ",").cells) {
-    const Cells parts = split_row(pair, "=").cells;
-    const auto name = std::ranges::find(kListColumnNames, parts.front());
-    const auto column = column_of(parts.back());
-    if (parts.size() == 2 && parts[0] == "ignore" && column) {
-      for (auto& others : columns) std::erase(others, *column);
-      ignored.insert(*column);
-      continue;
-    }
-    if (parts.size() != 2 || name == kListColumnNames.end() || (!column && parts[1] != "-")) {
-      return fail(Errc::bad_argument,
-                  fmt::format("name columns as in number=C,class=F; there are {}, ignore",
-                              fmt::join(kListColumnNames, ", ")));
-    }
+  TRY(const auto choices,
+      read_named_columns(text, {kListColumnNames.begin(), kListColumnNames.end()}));
+  for (const auto& [meaning, column] : choices) {
     // A column has one meaning.
     for (auto& others : columns) std::erase(others, column.value_or(SIZE_MAX));
+    const auto name = std::ranges::find(kListColumnNames, meaning);
+    if (name == kListColumnNames.end()) {
+      if (column) ignored.insert(*column);
+      continue;
+    }
     auto& named = columns.at(static_cast<std::size_t>(name - kListColumnNames.begin()));
     if (!column) ignored.insert(named.begin(), named.end());
     named.clear();
@@ -300,66 +207,6 @@ void ListHeading::keep_only(const std::vector<ListColumn>& read) {
   for (std::size_t i = 0; i < columns.size(); ++i) {
     if (std::ranges::count(read, static_cast<ListColumn>(i)) == 0) columns.at(i).clear();
   }
-}
-
-UnreadColumns::UnreadColumns(const ListHeading& heading, std::vector<ListColumn> options)
-    : titles_(heading.titles), ignored_(heading.ignored), options_(std::move(options)) {
-  for (const std::string& title : titles_) texts_.push_back(normalized(title));
-  for (std::size_t i = 0; i < heading.columns.size(); ++i) {
-    for (const std::size_t column : heading.columns.at(i)) {
-      read_.emplace(column, kListColumnNames.at(i));
-    }
-  }
-}
-
-void UnreadColumns::look_at(std::size_t line, const Cells& cells, const LineAction& action) {
-  for (std::size_t i = 0; i < cells.size(); ++i) {
-    if (cells[i].empty() || read_.contains(i) || ignored_.contains(i) || doubts_.contains(i)) {
-      continue;
-    }
-    const std::string_view title = i < texts_.size() ? std::string_view(texts_[i]) : "";
-    const std::string_view what = doubt_in(title, cells[i], action);
-    if (!what.empty()) doubts_[i] = {line, what};
-  }
-}
-
-std::string UnreadColumns::label(std::size_t column) const {
-  const bool has_title = column < titles_.size() && !titles_[column].empty();
-  return column_letters(column) + (has_title ? " " + printable(titles_[column]) : "");
-}
-
-Result<void> UnreadColumns::check() const {
-  if (doubts_.empty()) return ok();
-  std::string text = "nothing was sent: columns that are not read may change what the list means";
-  Cells ignore;
-  for (const auto& [column, doubt] : doubts_) {
-    const std::string letters = column_letters(column);
-    ignore.push_back("ignore=" + letters);
-    Cells uses;
-    for (const ListColumn one : options_) {
-      if (doubt.what != (one == ListColumn::change ? kDoubtfulChange : kDoubtfulDay)) continue;
-      uses.push_back(
-          fmt::format("{}={}", kListColumnNames.at(static_cast<std::size_t>(one)), letters));
-    }
-    text += fmt::format("; column {} has {} in line {}", label(column), doubt.what, doubt.line);
-    if (!uses.empty()) text += fmt::format(" (to use it: --columns {})", fmt::join(uses, " or "));
-  }
-  return fail(Errc::bad_argument,
-              fmt::format("{}. To leave {} out: --columns {}", text,
-                          ignore.size() == 1 ? "it" : "them", fmt::join(ignore, ",")));
-}
-
-std::string UnreadColumns::summary() const {
-  Cells used;
-  Cells left_out;
-  for (const auto& [column, name] : read_) used.push_back(label(column) + " (" + name + ")");
-  for (std::size_t i = 0; i < titles_.size(); ++i) {
-    if (!read_.contains(i) && !titles_[i].empty()) left_out.push_back(label(i));
-  }
-  if (used.size() + left_out.size() < 2) return {};
-  if (left_out.empty()) left_out = {"none"};
-  return fmt::format("columns used: {}; left out: {}\n", fmt::join(used, ", "),
-                     fmt::join(left_out, ", "));
 }
 
 std::string leaving_mark(const std::vector<std::string>& cells) {

@@ -5,14 +5,13 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "core/result.h"
+#include "input/sheet.h"
 #include "input/table_cells.h"
 
 namespace baolian::input {
@@ -46,6 +45,8 @@ struct ListHeading {
   std::optional<std::size_t> width{};
   Cells titles{};
   std::set<std::size_t> ignored{};  ///< by the user
+  /// By a column of numbers, that of the same person's name: 家属证件号码 and 家属姓名.
+  std::vector<std::pair<std::size_t, std::size_t>> names{};
 
   const std::vector<std::size_t>& of(ListColumn column) const {
     return columns.at(static_cast<std::size_t>(column));
@@ -53,6 +54,8 @@ struct ListHeading {
   /// The first cell of these columns that is not empty; for a guardian or payer, that has a digit.
   std::string_view cell(const Cells& cells, ListColumn column) const;
   bool is_shifted(const Cells& cells) const;
+  /// Whether the row names two persons, of whom only one has a number.
+  bool lacks_a_number(const Cells& cells) const;
   /// Takes "number=C,class=F"; "ignore=D" and "class=-" leave a column out.
   /// Returns: Errc::bad_argument.
   Result<void> name_columns(std::string_view text);
@@ -63,47 +66,8 @@ struct ListHeading {
 /// The heading has no column `number` if the row names none. `day_of_change`: what "变动日期" is.
 ListHeading read_heading(const Cells& cells, ListColumn day_of_change = ListColumn::from);
 
-/// What a command does with a line. Cells that say the same are harmless.
-struct LineAction {
-  enum class Kind : std::uint8_t { insures, ends, leaves_alone, sets_sums };
-  Kind kind = Kind::insures;
-  std::int32_t first_day = 0;
-  std::int32_t last_day = 0;
-  std::int32_t history_before = 0;  ///< earlier days do not concern the command
-
-  /// A command that takes effect on one day, and concerns policies of up to a year before it.
-  static LineAction on(Kind kind, std::int32_t day) { return {kind, day, day, day - 366}; }
-};
-
-/// The columns that a command does not read. No list of headings is complete, so their cells are
-/// looked at: a day or a word of change in them may mean something else than the command does.
-class UnreadColumns {
- public:
-  UnreadColumns() = default;
-  /// `options`: what the command could take such a column for.
-  UnreadColumns(const ListHeading& heading, std::vector<ListColumn> options);
-  void note_read(std::size_t column, std::string_view name) { read_[column] = name; }
-
-  void look_at(std::size_t line, const Cells& cells, const LineAction& action);
-  /// Returns: Errc::bad_argument with these columns and the ways out, without a cell.
-  Result<void> check() const;
-  /// One line that names the used columns and the others; empty for a list of bare numbers.
-  std::string summary() const;
-
- private:
-  struct Doubt {
-    std::size_t line = 0;
-    std::string_view what;
-  };
-  std::string label(std::size_t column) const;
-
-  Cells titles_;
-  Cells texts_;  ///< the titles, normalized
-  std::set<std::size_t> ignored_;
-  std::vector<ListColumn> options_;
-  std::map<std::size_t, std::string> read_;
-  std::map<std::size_t, Doubt> doubts_;
-};
+/// A heading that names a day. Requires: a normalized text.
+bool names_day(std::string_view cell);
 
 /// The cell by which an employer reports that the person leaves ("减员"); empty if there is none.
 std::string leaving_mark(const Cells& cells);

@@ -4,6 +4,7 @@
 
 #include "core/normalized_text.h"
 #include "fhir/money.h"
+#include "fhir/text_encoding.h"
 #include "input/table_cells.h"
 #include "vault/subject_keys.h"
 
@@ -65,11 +66,14 @@ class LineReader {
     const std::string_view text = cell(ListColumn::number);
     if (is_rounded(text)) return {LineCode::rounded};
     const std::string number = vault::normalize_person_id(text);
-    if (count_digits(number) == 0) return {LineCode::no_number};
+    if (count_digits(number) == 0 || heading_.lacks_a_number(line_.row.cells))
+      return {LineCode::no_number};
     line_.ends_in_zeros = fhir::has_resident_form(number) && number.ends_with("000");
     auto person = number_in(number);
     if (!person && line_.ends_in_zeros) return {LineCode::rounded};
-    if (!person) return {LineCode::wrong_number, person.error().context};
+    if (!person)
+      return {LineCode::wrong_number,
+              cause_of_wrong_number(text, person.error().context, options_.systems)};
     birth_ = birth_day(*person);
     line_.person = std::move(person->number);
     for (const std::size_t column : heading_.of(ListColumn::number)) {
@@ -87,15 +91,18 @@ class LineReader {
       return {LineCode::leaves};
     if (change == ListedChange::unknown) return {LineCode::unknown_change};
     const std::string_view last = cell(ListColumn::to);
-    const bool fits = last.empty() || may_mean_day(last, static_cast<std::int32_t>(options_.to));
+    const bool fits = last.empty() || may_mean_day(last, static_cast<std::int32_t>(options_.to),
+                                                   options_.utc_offset_minutes);
     return {fits ? LineCode::none : LineCode::other_last_day};
   }
 
   LineNote read_birth() {
     const std::string_view text = cell(ListColumn::birth);
     if (text.empty()) return {};
-    if (birth_) return {may_mean_day(text, *birth_) ? LineCode::none : LineCode::wrong_birth};
-    const auto day = read_day(text);
+    if (birth_)
+      return {may_mean_day(text, *birth_, options_.utc_offset_minutes) ? LineCode::none
+                                                                       : LineCode::wrong_birth};
+    const auto day = read_day(text, options_.utc_offset_minutes);
     if (!day) return {LineCode::wrong_birth};
     line_.birth = birth_ = *day;
     return {};
@@ -106,7 +113,7 @@ class LineReader {
     if (text.empty() && !options_.from) return {LineCode::wrong_day};
     line_.from_day = options_.from.value_or(0);
     if (!text.empty()) {
-      const auto day = read_day(text);
+      const auto day = read_day(text, options_.utc_offset_minutes);
       if (!day && day.error().context == kTwoMeanings) return {LineCode::two_meanings};
       if (!day) return {LineCode::wrong_day};
       line_.from_day = static_cast<std::uint32_t>(std::max(*day, 0));
@@ -171,6 +178,24 @@ class LineReader {
 };
 
 }  // namespace
+
+std::string cause_of_wrong_number(std::string_view cell, const std::string& reason,
+                                  const std::vector<std::string>& systems) {
+  if (const auto visible = fhir::check_visible(cell, "the number"); !visible)
+    return visible.error().context;
+  const std::string text = normalized(cell);
+  if (ends_with_any(text, {".0", ".00"})) {
+    return "a spreadsheet took the number for an amount; give its column the format text and enter "
+           "the number again";
+  }
+  const bool is_other_document =
+      !text.empty() && text[0] >= 'A' && text[0] <= 'Z' && text.size() < kLongNumber;
+  const bool has_only_residents =
+      systems.size() == 1 && same_normalized(systems[0], "urn:oid:2.16.156.10011.1.3");
+  return is_other_document && has_only_residents
+             ? reason + "; this network takes resident numbers only"
+             : reason;
+}
 
 ListLine read_list_line(SheetRow row, const ListHeading& heading, const ListOptions& options) {
   ListLine out{std::move(row)};

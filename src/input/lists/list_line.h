@@ -23,8 +23,10 @@ struct ListOptions {
   std::optional<std::uint32_t> from{};
   std::uint32_t to = 0;
   std::string premium_class{};  ///< of lines that name none
-  std::string columns{};        ///< for ListHeading::name_columns()
+  TableChoices choices{};
   bool has_holder = false;
+  int utc_offset_minutes = kChinaMinutes;
+  TableLimits limits{};
 };
 
 struct ListLine {
@@ -48,6 +50,10 @@ struct ListLine {
            note.code != LineCode::repeated;
   }
 };
+
+/// Says more than `reason`, the error of read_person_number(), if the cell shows the cause.
+std::string cause_of_wrong_number(std::string_view cell, const std::string& reason,
+                                  const std::vector<std::string>& systems);
 
 ListLine read_list_line(SheetRow row, const ListHeading& heading, const ListOptions& options);
 

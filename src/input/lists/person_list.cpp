@@ -11,6 +11,7 @@
 
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
+#include "input/lists/list_doubts.h"
 #include "input/workbook_writer.h"
 
 namespace baolian::input {
@@ -45,6 +46,12 @@ bool has_own_numbers(const ListHeading& heading) {
   return !numbers.empty() &&
          std::ranges::count(heading.of(ListColumn::guardian), numbers[0]) == 0 &&
          std::ranges::count(heading.of(ListColumn::payer), numbers[0]) == 0;
+}
+
+Error no_column_of_numbers() {
+  return fail(Errc::bad_argument,
+              "none of the first 30 rows has a heading for the insured persons' numbers, such "
+              "as 身份证号; name the column, for example number=C with --columns");
 }
 
 nlohmann::json request_line(const ListLine& line, const ListHeading& heading, std::uint32_t to) {
@@ -121,9 +128,9 @@ nlohmann::json PersonList::request_without_lines() {
 
 Result<Sheet> PersonList::open() const {
   ListHeading named;
-  TRY(named.name_columns(options_.columns));
+  TRY(named.name_columns(options_.choices.columns));
   bool has_begun = false;
-  return open_([&](const Cells& cells) {
+  const auto is_heading = [&](const Cells& cells) {
     if (named.of(ListColumn::number).empty()) {
       return !has_long_number(cells) && has_own_numbers(read_heading(cells)) &&
              (cells.size() == 1 || count_filled(cells) > 1) &&
@@ -134,7 +141,10 @@ Result<Sheet> PersonList::open() const {
     has_begun = has_begun || has_long_number(cells);
     const std::string word = normalized(named.cell(cells, ListColumn::number));
     return !has_begun && !word.empty() && count_digits(word) == 0 && count_filled(cells) > 1;
-  });
+  };
+  TableRules rules = list_rules(options_.choices, LineAction::Kind::insures);
+  rules.limits = options_.limits;
+  return open_(is_heading, rules);
 }
 
 Result<void> PersonList::take_heading(const Sheet& sheet) {
@@ -146,8 +156,8 @@ Result<void> PersonList::take_heading(const Sheet& sheet) {
   width_ = cells.size();
   heading_ = read_heading(cells);
   if (!sheet.heading()) heading_.columns.front() = {0};  // one number in each line
-  TRY(heading_.name_columns(options_.columns));
-  unread_ = UnreadColumns(heading_, {ListColumn::from, ListColumn::to, ListColumn::change});
+  TRY(heading_.name_columns(options_.choices.columns));
+  if (sheet.heading() && !has_own_numbers(heading_)) return no_column_of_numbers();
   if (!heading_.of(ListColumn::from).empty()) return ok();
   if (!options_.from) {
     return fail(Errc::bad_argument, "the list has no column of first days; name the first day");
@@ -159,6 +169,7 @@ Result<void> PersonList::take_heading(const Sheet& sheet) {
 
 Result<void> PersonList::read(Sheet& sheet,
                               const std::function<Result<void>(ListLine)>& take) const {
+  note_columns(sheet, heading_, LineAction::Kind::insures);
   const auto is_person = [&](const std::string& cell) {
     const auto person = fhir::read_person_number(cell, options_.systems);
     return person && person->birth;
@@ -176,9 +187,11 @@ Result<void> PersonList::read(Sheet& sheet,
     // Without a heading, titles stand above the first number.
     has_begun = has_begun || count_filled(row->cells) > 1 || has_long_number(row->cells) ||
                 (!row->cells.empty() && fhir::read_person_number(row->cells[0], options_.systems));
-    const bool is_title = !has_begun || row->cells == heading_row_.cells;
-    TRY(take(is_title ? ListLine{*std::move(row)}
-                      : read_list_line(*std::move(row), heading_, options_)));
+    ListLine line = has_begun && row->is_data ? read_list_line(*std::move(row), heading_, options_)
+                                              : ListLine{*std::move(row)};
+    if (line.row.is_data && line.result == LineResult::row)
+      sheet.notes().leave_out(line.row.line, "no person");
+    TRY(take(std::move(line)));
   }
 }
 
@@ -190,25 +203,26 @@ Result<PersonList> PersonList::check(Open open, ListOptions options, const Watch
   TRY(out.take_heading(sheet));
   // Without a heading, a number beside others could be anybody's.
   const bool is_plain =
-      !sheet.heading() && out.options_.columns.find("number") == std::string::npos;
+      !sheet.heading() && !has_any(normalized(out.options_.choices.columns), {"NUMBER"});
   std::size_t persons = 0;
   std::size_t zeros = 0;
+  EmptyChanges changes;
+  const std::vector<ListColumn> meanings{ListColumn::from, ListColumn::to, ListColumn::change};
   const auto take = [&](const ListLine& line) -> Result<void> {
     TRY(watch(line.row, sheet.percent_read()));
     if (line.result == LineResult::row) return ok();
     if (is_plain && count_filled(line.row.cells) > 1) {
-      return fail(Errc::bad_argument,
-                  "none of the first 20 rows has a heading for the insured persons' numbers, such "
-                  "as 身份证号; name the column, for example number=C with --columns");
+      return no_column_of_numbers();
     }
     ++persons;
+    changes.look_at(line.row.line, out.heading_.cell(line.row.cells, ListColumn::change));
     if (line.ends_in_zeros) ++zeros;
     if (line.is_to_enrol()) {
       ++out.lines_to_enrol_;
       const auto first = static_cast<std::int32_t>(line.from_day);
       const auto last = static_cast<std::int32_t>(out.options_.to);
-      out.unread_.look_at(line.row.line, line.row.cells,
-                          {LineAction::Kind::insures, first, last, first});
+      look_at_unread(sheet.notes(), line.row.line, line.row.cells,
+                     {LineAction::Kind::insures, first, last, first}, meanings);
     }
     out.width_ = std::max(out.width_, line.row.cells.size());
     if (line.person.empty()) return ok();
@@ -219,7 +233,9 @@ Result<PersonList> PersonList::check(Open open, ListOptions options, const Watch
   };
   TRY(out.read(sheet, take));
   if (persons == 0) return fail(Errc::bad_argument, "the list names no person");
-  TRY(out.unread_.check());
+  out.notes_ = sheet.notes();
+  changes.report(out.notes_, out.options_.choices);
+  TRY(out.notes_.check());
   out.width_ = std::min(out.width_, kRefusedCellsMax);
   out.refuses_zeros_ = are_rounded(zeros, persons);
   out.compare_lines();
@@ -283,6 +299,7 @@ Cells PersonList::refused_heading() const {
 
 Result<ListOutcome> PersonList::run(const Enrol& enrol, const Show& show) const {
   ListOutcome out;
+  out.left_out = notes_.left_out();
   std::deque<ListLine> part;
   std::vector<ListLine*> sent;
   const auto finish_part = [&](const AddRow& add_refused) -> Result<void> {

@@ -34,12 +34,13 @@ struct ListCounts {
 
 struct ListOutcome {
   ListCounts counts;
-  std::string refused_workbook;  ///< empty if no line is refused
+  std::string refused_workbook;       ///< empty if no line is refused
+  std::vector<std::string> left_out;  ///< TableNotes::left_out()
 };
 
 class PersonList {
  public:
-  using Open = std::function<Result<Sheet>(const IsHeading&)>;
+  using Open = std::function<Result<Sheet>(const IsHeading&, const TableRules&)>;
   /// Sees each row of the first reading. An error ends it.
   using Watch = std::function<Result<void>(const SheetRow& row, unsigned percent)>;
   /// Takes the `lines` of POST /v1/policies and returns its answer.
@@ -47,7 +48,7 @@ class PersonList {
   using Show = std::function<void(const ListLine& line)>;
 
   /// The first reading. Returns: the errors of Sheet::open(); Errc::bad_argument if it has no
-  /// column of numbers or no person, if the options fit no line, or as UnreadColumns::check().
+  /// column of numbers or no person, if the options fit no line, or as TableNotes::check().
   static Result<PersonList> check(Open open, ListOptions options, const Watch& watch);
 
   /// The second reading. Without `enrol` nothing is sent. Shows every row, in order.
@@ -57,7 +58,7 @@ class PersonList {
   static nlohmann::json request_without_lines();
 
   const ListHeading& heading() const { return heading_; }
-  const UnreadColumns& unread() const { return unread_; }
+  const TableNotes& notes() const { return notes_; }
   const SheetRow& heading_row() const { return heading_row_; }  ///< line 0: it has none
   std::size_t lines_to_enrol() const { return lines_to_enrol_; }
 
@@ -82,7 +83,7 @@ class PersonList {
   Open open_;
   ListOptions options_;
   ListHeading heading_;
-  UnreadColumns unread_;
+  TableNotes notes_;
   SheetRow heading_row_;
   std::size_t width_ = 0;
   bool is_of_refused_ = false;  ///< its last columns are those that run() adds

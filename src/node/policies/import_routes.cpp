@@ -11,9 +11,10 @@ namespace {
 
 // The answer has every cell, and the request must end while its client waits.
 constexpr std::size_t kUploadBytesMax = 2 * 1024 * 1024;
-constexpr std::size_t kUploadRowsMax = 10'000;
-constexpr std::size_t kUploadCellsMax = 400'000;
-constexpr std::size_t kUploadTextMax = 8 * 1024 * 1024;
+constexpr input::TableLimits kUploadLimits{.lines = 10'000,
+                                           .cells = 400'000,
+                                           .text_bytes = 8 * 1024 * 1024,
+                                           .advice = "divide it, or use baolian policy import"};
 
 Error upload_too_large() {
   return fail(Errc::limit_exceeded,
@@ -23,12 +24,16 @@ Error upload_too_large() {
 
 Result<input::ListOptions> read_list_options(const ApiCall& call,
                                              const api::EnrolledProduct& product) {
-  input::ListOptions out{.terms = *product.terms,
-                         .systems = call.services.genesis.person_id_systems,
-                         .today = api::civil_today(call.services),
-                         .premium_class = api::text_or(call.body, "class", ""),
-                         .columns = api::text_or(call.body, "columns", ""),
-                         .has_holder = !api::text_or(call.body, "holder", "").empty()};
+  input::ListOptions out{
+      .terms = *product.terms,
+      .systems = call.services.genesis.person_id_systems,
+      .today = api::civil_today(call.services),
+      .premium_class = api::text_or(call.body, "class", ""),
+      .choices = {api::text_or(call.body, "columns", ""), api::text_or(call.body, "rows", ""),
+                  api::text_or(call.body, "sheet", "")},
+      .has_holder = !api::text_or(call.body, "holder", "").empty(),
+      .utc_offset_minutes = call.services.genesis.utc_offset_minutes,
+      .limits = kUploadLimits};
   if (call.body.contains("from")) {
     TRY(out.from, api::civil_day_or(call.body, "from", std::nullopt));
   }
@@ -38,21 +43,11 @@ Result<input::ListOptions> read_list_options(const ApiCall& call,
 
 Result<input::PersonList> check_upload(const Bytes& file, input::ListOptions options) {
   if (file.size() > kUploadBytesMax) return upload_too_large();
-  std::size_t cells = 0;
-  std::size_t text = 0;
-  return input::PersonList::check(
-      [&file](const input::IsHeading& is_heading) {
-        return input::Sheet::of_bytes(as_text(file), "the file", is_heading);
-      },
-      std::move(options),
-      [&](const input::SheetRow& row, unsigned) -> Result<void> {
-        cells += row.cells.size();
-        for (const std::string& cell : row.cells) text += cell.size();
-        if (row.line <= kUploadRowsMax && cells <= kUploadCellsMax && text <= kUploadTextMax) {
-          return ok();
-        }
-        return upload_too_large();
-      });
+  const auto open = [&file](const input::IsHeading& is_heading, const input::TableRules& rules) {
+    return input::Sheet::of_bytes(as_text(file), "the file", is_heading, rules);
+  };
+  return input::PersonList::check(open, std::move(options),
+                                  [](const input::SheetRow&, unsigned) { return ok(); });
 }
 
 api::json found_columns(const input::ListHeading& heading) {
@@ -85,26 +80,31 @@ Result<std::string> import_upload(const ApiCall& call) {
       return api::enrol_list_part(call, part);
     };
   }
-  auto lines = api::json::array();
+  const auto text_of = [](const api::json& value) {
+    return value.dump(-1, ' ', false, api::json::error_handler_t::replace);
+  };
+  std::string lines;  // as text: a tree of all cells takes several times the memory
   const auto show = [&](const input::ListLine& line) {
-    lines.push_back({{"line", line.row.line},
-                     {"cells", line.row.cells},
-                     {"result", enum_name(line.result)},
-                     {"code", input::code_name(line.note.code)},
-                     {"reason", line.note.reason()},
-                     {"reason_zh", line.note.reason_zh()}});
+    if (!lines.empty()) lines += ',';
+    lines += text_of({{"line", line.row.line},
+                      {"cells", line.row.cells},
+                      {"result", enum_name(line.result)},
+                      {"code", input::code_name(line.note.code)},
+                      {"reason", line.note.reason()},
+                      {"reason_zh", line.note.reason_zh()}});
   };
   TRY(const input::ListOutcome outcome, list.run(enrol, show));
   api::json out = {{"checked", is_check},
                    {"heading_line", list.heading_row().line},
                    {"heading", list.heading_row().cells},
                    {"columns", found_columns(list.heading())},
+                   {"left_out", list.notes().left_out()},
                    {"counts", api::answer_json(outcome.counts)}};
-  out["lines"] = std::move(lines);
   if (!outcome.refused_workbook.empty()) {
     out["refused_base64"] = crypto::base64_encode(as_bytes(outcome.refused_workbook));
   }
-  return out.dump(-1, ' ', false, api::json::error_handler_t::replace);
+  lines.insert(0, R"({"lines":[)").append("],").append(text_of(out), 1);
+  return lines;
 }
 
 }  // namespace
@@ -124,6 +124,8 @@ std::vector<ApiRoute> policy_import_routes() {
                    {"holder"},
                    {"class"},
                    {"columns"},
+                   {"rows"},
+                   {"sheet"},
                    {"again", Field::flag},
                    {"new_policy_year", Field::flag},
                    {"check", Field::flag}},
@@ -132,7 +134,7 @@ std::vector<ApiRoute> policy_import_routes() {
        .answer = "checked:bool heading_line:int heading:[text] columns:[{name letter}] "
                  "lines:[{line:int cells:[text] result:" +
                  api::shape_of<input::LineResult>() + " code reason reason_zh}] counts:" +
-                 api::shape_of<input::ListCounts>() + " refused_base64?",
+                 api::shape_of<input::ListCounts>() + " left_out:[text] refused_base64?",
        .handler = import_upload},
   };
 }

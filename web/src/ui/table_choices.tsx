@@ -9,9 +9,15 @@ const words = defineWords({
   choose: ['指定工作表、列和行', 'Choose the sheet, columns and rows'],
   columns: ['指定或忽略列', 'Columns to use or ignore'],
   rows: ['筛选或忽略行', 'Rows to use or ignore'],
-  rowsHint: ['D=成功：只读取 D 列为“成功”的行；ignore=5-9：忽略这些行；heading=3：表头在第 3 行', 'D=paid takes only such rows; ignore=5-9 leaves lines out; heading=3 names the heading'],
+  rowsHint: [
+    'D=成功：只读取 D 列为“成功”的行；ignore=5-9：忽略这些行；heading=3：表头在第 3 行',
+    'D=paid takes only such rows; ignore=5-9 leaves lines out; heading=3 names the heading',
+  ],
   sheet: ['工作表（序号或名称）', 'Sheet (number or title)'],
-  doubts: ['尚未提交任何数据。请确认以下内容如何处理，或修改文件后重新选择。', 'Nothing was sent. Say how to read these parts, or correct the file.'],
+  doubts: [
+    '尚未提交任何数据。请确认以下内容如何处理，或修改文件后重新选择。',
+    'Nothing was sent. Say how to read these parts, or correct the file.',
+  ],
   readSheet: (sheet: string) => [`读取工作表 ${sheet}`, `Read sheet ${sheet}`],
   ignoreColumn: ['此列无关，忽略', 'This column does not matter'],
   takeAs: (meaning: string) => [`作为“${meaning}”读取`, `Read it as: ${meaning}`],
@@ -45,32 +51,46 @@ type Props = {
 
 export function TableChoices({ value, onChange, onAnswer = onChange, problem, meanings = {} }: Props) {
   const isChosen = (way: Way) => `,${value[way.field]},`.includes(`,${way.value},`);
-  const doubts = doubtsIn(problem?.message).filter(({ ways }) => !ways.some(isChosen));
-  const field = (name: keyof Choices) => ({ label: words[name], value: value[name], onChange: (text: string) => onChange({ ...value, [name]: text }) });
+  const doubts = doubtsIn(problem?.message);
+  const field = (name: keyof Choices) => ({
+    label: words[name],
+    value: value[name],
+    onChange: (text: string) => onChange({ ...value, [name]: text }),
+  });
   const names = Object.entries(meanings);
   return (
     <>
       {doubts.length > 0 && (
         <Notice tone="warn">
           <div class="stack">
-          <b>{words.doubts}</b>
-          {doubts.map(({ text, ways }) => (
-            <div class="row" key={text}>
-              <span class="grow">{inLanguage([noteInChinese(text), text])}</span>
-              {ways.map((way) => (
-                <button type="button" class="button small" key={way.value} onClick={() => onAnswer(withWay(value, way))}>
-                  {labelOf(way, meanings)}
-                </button>
-              ))}
-            </div>
-          ))}
+            <b>{words.doubts}</b>
+            {doubts.map(({ text, ways }) => (
+              <div class="row" key={text}>
+                <span class="grow">{inLanguage([noteInChinese(text), text])}</span>
+                {ways.map((way) => (
+                  <button
+                    type="button"
+                    class="button small"
+                    key={way.value}
+                    disabled={isChosen(way)}
+                    onClick={() => onAnswer(withWay(value, way))}
+                  >
+                    {labelOf(way, meanings)}
+                  </button>
+                ))}
+              </div>
+            ))}
           </div>
         </Notice>
       )}
       <details open={doubts.length > 0 || Object.values(value).some(Boolean) || undefined}>
         <summary class="soft">{words.choose}</summary>
         <div class="fields">
-          <TextField {...field('columns')} placeholder={names[0] ? `${names[0][0]}=C,ignore=F` : 'ignore=F'} hint={names.map((one) => one.join(': ')).join(', ')} />
+          <TextField
+            {...field('columns')}
+            placeholder={names[0] ? `${names[0][0]}=C,ignore=F` : 'ignore=F'}
+            hint={names.map((one) => one.join(': ')).join(', ')}
+          />
           <TextField {...field('rows')} hint={words.rowsHint} />
           <TextField {...field('sheet')} />
         </div>
@@ -79,4 +99,5 @@ export function TableChoices({ value, onChange, onAnswer = onChange, problem, me
   );
 }
 
-export const LeftOut = ({ notes }: { notes?: readonly string[] | null }) => (notes?.length ? <p>{words.leftOut(notes)}</p> : null);
+export const LeftOut = ({ notes }: { notes?: readonly string[] | null }) =>
+  notes?.length ? <p>{words.leftOut(notes)}</p> : null;

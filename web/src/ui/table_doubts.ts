@@ -25,7 +25,9 @@ function waysIn(advice: string): Way[] {
 
 /** None if the message is about something else. */
 export function doubtsIn(message = ''): Doubt[] {
-  const all = /the table may mean something else than is read; (.*?)(?:\. To leave [a-z ]+ out: --columns \S+)?$/s.exec(message)?.[1];
+  const all = /the table may mean something else than is read; (.*?)(?:\. To leave [a-z ]+ out: --columns \S+)?$/s.exec(
+    message,
+  )?.[1];
   return (all?.split('; ') ?? []).map((part) => {
     const [, text = part, advice = ''] = /^(column .* in line \d+)(.*)$/.exec(part) ?? /^(.*) \((.*)\)$/.exec(part) ?? [];
     const column = /^column ([A-Z]+)/.exec(text)?.[1];
@@ -42,6 +44,7 @@ const CHINESE: [RegExp, string][] = [
   [/a masked number in (.*)/, '$1 的号码已脱敏，请导出完整号码'],
   [/one amount for several rows in (.*)/, '$1 的金额跨行合并，请逐行填写'],
   [/another unit(?: in (.*))?/, '$1 金额单位不是“元”，请换算后再提交'],
+  [/an amount that is not paid in (.*)/, '$1的金额为空、为零或为负数'],
   [/by column ([A-Z]+)/, '按 $1 列筛除'],
   [/column ([A-Z]+)/g, '$1 列'],
   [/ and sheet/, ' 与sheet'],
@@ -52,7 +55,6 @@ const CHINESE: [RegExp, string][] = [
   [/no status/, '未填写状态'],
   [/a day/, '含有其他日期'],
   [/a word for joining or leaving/, '含有增减员字样'],
-  [/an amount that is not paid/, '的金额为空、为零或为负数'],
   [/an amount(?: of a fund)?/, '含有未读取的金额'],
   [/no change below a person who leaves/, '紧接减员且未填增减类型，可能原为合并单元格'],
   [/a formula without a stored value/, '公式没有计算结果，请用表格软件打开并重新保存'],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, net, type Page, press, saveBy, search, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, net, type Page, press, saveBy, search, see, signIn, story, waitFor } from '../harness';
 
 const OFFICER = 'insurer-a-registrar';
 const ADJUSTER = 'insurer-a-adjuster';
@@ -114,6 +114,12 @@ story("an officer imports an employer's list, and changes its policies", async (
 
   const page = await signIn(OFFICER, `#/import/${product}/1`);
   await fill(page, 'Employer or school (optional)', 'Harbour Works');
+  expectError(page, /400/);
+  await select(page, 'Select and check a list', 'asked.csv', `身份证号,是否参加\n${leaves},是\n${dies},否`);
+  await see(page, 'column B 是否参加 has a status in line 3');
+  await check(page, 'import-doubts');
+  await press(page, 'Only rows that say 是');
+  await see(page, 'Left out: line 3 (by column B)');
   await select(page, 'Select and check a list', 'staff.csv', list);
   await see(page, 'nobody is enrolled yet: 3 persons can be insured, 1 line refused');
   assert.deepEqual((await net.get(OFFICER, `/v1/policies?product=${product}`)).policies, []);

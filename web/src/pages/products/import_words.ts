@@ -3,7 +3,6 @@ import { count, defineWords, plural } from '../../core';
 export const importWords = defineWords({
   holder: ['投保单位或学校（选填）', 'Employer or school (optional)'],
   more: ['更多选项', 'More options'],
-  columns: ['指定或忽略列（--columns）', 'Columns to use or ignore (--columns)'],
   columnsUsed: (used: string, leftOut: string) => [
     `已读取的列：${used}。未读取的列：${leftOut || '无'}。`,
     `Columns used: ${used}. Left out: ${leftOut || 'none'}.`,
@@ -53,4 +52,19 @@ export const resultWords = defineWords({
   already: ['此前已参保', 'was insured'],
   repeated: ['重复', 'listed again'],
   row: ['非人员行', 'no person'],
+});
+
+export const columnWords = defineWords({
+  number: ['证件号码', 'number of the insured person'],
+  name: ['姓名', 'full name'],
+  birth: ['出生日期', 'date of birth'],
+  amount: ['保费', 'premium'],
+  class: ['版本', 'premium class'],
+  from: ['生效日期', 'first day'],
+  to: ['终止日期', 'last day'],
+  guardian: ['监护人证件号码', 'number of the guardian'],
+  source: ['缴费方式', 'source of the premium'],
+  payer: ['缴费人证件号码', 'number of the payer'],
+  change: ['增减类型', 'joins or leaves'],
+  county: ['区县', 'county or district'],
 });

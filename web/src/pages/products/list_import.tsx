@@ -16,14 +16,19 @@ import {
 } from '../../core';
 import {
   Checkbox,
+  doubtsIn,
   Empty,
   FileButton,
+  givenChoices,
   Head,
+  LeftOut,
   Loaded,
+  NO_CHOICES,
   Notice,
   Panel,
   Select,
   Table,
+  TableChoices,
   Tabs,
   TextField,
   WriteButton,
@@ -32,7 +37,7 @@ import {
 import { allProducts, type Choice, choicesOf, keyOf, optionOf } from './data';
 import { endOfYearFrom, firstDayOf } from './enrol_form';
 import { enrolWords } from './enrol_words';
-import { resultWords, importWords as words } from './import_words';
+import { columnWords, resultWords, importWords as words } from './import_words';
 import { words as termWords } from './words';
 
 type Answer = PostAnswer<'/v1/policies/import'>;
@@ -124,6 +129,7 @@ function Result({ file, answer }: { file: File; answer: Answer }) {
         <b>{(answer.checked ? words.checked : words.imported)(newPersons(answer), counts.refused)}</b>
         {counts.without_consent > 0 && <p>{words.withoutConsent(counts.without_consent)}</p>}
         {answer.heading.length > 1 && <p>{words.columnsUsed(titlesOf(answer, true), titlesOf(answer, false))}</p>}
+        <LeftOut notes={answer.left_out} />
         {answer.checked && <p>{words.notChecked}</p>}
       </Notice>
       <Lines key={String(answer.checked)} answer={answer} />
@@ -146,7 +152,7 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
     from,
     to: endOfYearFrom(from),
     holder: '',
-    columns: '',
+    table: NO_CHOICES,
     again: false,
     new_policy_year: false,
   });
@@ -155,18 +161,22 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
   const [imported, setImported] = useState<Answer>();
   const write = useWrite();
   // Sending a list again is safe, so it needs no request id.
-  const send = async ({ file: list, entry: { holder, columns, ...rest } }: NonNullable<typeof asked>, check: boolean) => {
-    const named = { from: rest.from || undefined, holder: holder.trim() || undefined, columns: columns.trim() || undefined };
+  const send = async ({ file: list, entry: { holder, table, ...rest } }: NonNullable<typeof asked>, check: boolean) => {
+    const named = { from: rest.from || undefined, holder: holder.trim() || undefined, ...givenChoices(table) };
     const body = { ...rest, ...named, product: chosen.product, version: chosen.version.version, check };
     return api.post('/v1/policies/import', { body: { ...body, file_base64: await readBase64(list, 2) } });
   };
   const checked = useLoad(asked ? () => send(asked, true) : null, [asked]);
-  const check = (list: File) => {
+  const check = (list: File, table: typeof entry.table) => {
+    const next = { ...entry, table };
+    setEntry(next);
     write.reset();
     setImported(undefined);
     setFile(list);
-    ask({ file: list, entry });
+    ask({ file: list, entry: next });
   };
+  // Lines and columns that were chosen for one file mean something else in the next.
+  const select = (list: File) => check(list, asked?.entry.table === entry.table ? NO_CHOICES : entry.table);
   const field = <K extends keyof typeof entry>(name: K) => ({
     value: entry[name],
     onChange: (value: (typeof entry)[K]) => setEntry({ ...entry, [name]: value }),
@@ -191,14 +201,19 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
         </div>
         <details>
           <summary class="soft">{words.more}</summary>
-          <TextField label={words.columns} placeholder="number=C,from=D,ignore=F" {...field('columns')} />
           <Checkbox label={words.again} {...field('again')} />
           <Checkbox label={enrolWords.newPolicyYear} {...field('new_policy_year')} />
         </details>
+        <TableChoices
+          {...field('table')}
+          onAnswer={(table) => file && check(file, table)}
+          problem={checked.error}
+          meanings={columnWords}
+        />
         <div class="row">
-          <FileButton class={file ? '' : 'main'} label={words.selectList} onFile={check} />
+          <FileButton class={file ? '' : 'main'} label={words.selectList} onFile={select} />
           {file && !isCurrent && (
-            <button type="button" class="button main" onClick={() => check(file)}>
+            <button type="button" class="button main" onClick={() => check(file, entry.table)}>
               {words.checkAgain}
             </button>
           )}
@@ -215,7 +230,9 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
       </fieldset>
       <WriteState write={write} />
       {write.busy && <Progress text={words.enrolling(persons)} />}
-      {asked && <Loaded of={checked}>{(answer) => <Result file={asked.file} answer={imported ?? answer} />}</Loaded>}
+      {asked && doubtsIn(checked.error?.message).length === 0 && (
+        <Loaded of={checked}>{(answer) => <Result file={asked.file} answer={imported ?? answer} />}</Loaded>
+      )}
     </>
   );
 }

@@ -1,0 +1,49 @@
+/// What in a list of persons may mean something else than a command does with it. No list of
+/// headings is complete, so the cells of unread columns are looked at.
+#pragma once
+
+#include "input/lists/list_heading.h"
+
+namespace baolian::input {
+
+/// What a command does with a line. Cells that say the same are harmless.
+struct LineAction {
+  enum class Kind : std::uint8_t {
+    insures,
+    takes,  ///< the person, whatever days the line has
+    takes_premium,
+    ends,
+    voids,  ///< a policy for lack of its premium or consent
+    leaves_alone,
+    sets_sums,
+  };
+  Kind kind = Kind::insures;
+  std::int32_t first_day = 0;
+  std::int32_t last_day = 0;
+  std::int32_t history_before = 0;  ///< earlier days do not concern the command
+
+  /// A command that takes effect on one day, and concerns policies of up to a year before it.
+  static LineAction on(Kind kind, std::int32_t day) { return {kind, day, day, day - 366}; }
+};
+
+TableRules list_rules(const TableChoices& choices, LineAction::Kind kind);
+/// Notes which columns are used, and which the user leaves out.
+void note_columns(Sheet& sheet, const ListHeading& heading, LineAction::Kind kind);
+/// `options`: what the command could take an unread column for.
+void look_at_unread(TableNotes& notes, std::size_t line, const Cells& cells,
+                    const LineAction& action, const std::vector<ListColumn>& options = {});
+
+/// A cell 减员 that was merged over several rows stands only in the first when it is saved as CSV.
+class EmptyChanges {
+ public:
+  void look_at(std::size_t line, std::string_view change);
+  /// After the last line. A list that marks nobody but leavers means what its empty cells say.
+  void report(TableNotes& notes, const TableChoices& choices) const;
+
+ private:
+  bool marks_others_ = false;
+  bool is_below_leaver_ = false;
+  std::vector<std::size_t> lines_;
+};
+
+}  // namespace baolian::input

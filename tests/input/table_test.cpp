@@ -1,0 +1,360 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <random>
+
+#include "input/lists/list_doubts.h"
+#include "input/lists/person_list.h"
+#include "input/test_workbook.h"
+#include "input/workbook_writer.h"
+#include "support/catch.h"
+
+namespace baolian::input {
+namespace {
+
+std::string person(std::size_t serial) {
+  const std::string digits = fmt::format("99999919800105{:03}", serial);
+  int sum = 0;
+  for (const char c : digits) sum = (sum + (c - '0')) * 2 % 11;
+  return digits + "10X98765432"[sum];
+}
+
+/// "#1" stands for the number of the first person.
+std::string with_persons(std::string text) {
+  for (std::size_t i = 1; i < 5; ++i) replace_all(text, fmt::format("#{}", i), person(i));
+  return text;
+}
+
+/// Of lines with commas. "!" before a line hides it, "~" strikes a cell out, "<" begins its XML.
+std::string sheet_xml(const std::string& text, const Cells& merged = {}) {
+  std::string out;
+  for (const std::string& line : split_row(with_persons(text), "\n").cells) {
+    const bool is_hidden = line.starts_with('!');
+    out += is_hidden ? "<row hidden='1'>" : "<row>";
+    for (const std::string& cell : split_row(line.substr(is_hidden ? 1 : 0), ",").cells) {
+      const std::size_t style = cell.starts_with('~') ? 1 : 0;
+      out += cell.starts_with('<') ? cell
+                                   : fmt::format("<c t='inlineStr' s='{}'><is><t>{}</t></is></c>",
+                                                 style, cell.substr(style));
+    }
+    out += "</row>";
+  }
+  for (const std::string& range : merged) out += fmt::format("<mergeCell ref='{}'/>", range);
+  return out;
+}
+
+std::string book(const std::string& text, const Cells& merged = {}) {
+  return workbook_of({{sheet_xml(text, merged)}});
+}
+
+struct Reading {
+  std::string insured{};  ///< the persons' serial numbers, with "+days" if cover begins later
+  std::string said{};     ///< the error, or the reasons and what is left out
+};
+
+Reading import_list(const std::string& content, const TableChoices& choices = {}) {
+  constexpr std::uint32_t kNewYear = 20'819;  // 2027
+  const std::string file = content.starts_with("PK") ? content : with_persons(content);
+  ListOptions options{.systems = {"urn:oid:2.16.156.10011.1.3"},
+                      .today = kNewYear,
+                      .from = kNewYear,
+                      .to = kNewYear + 364,
+                      .choices = choices};
+  options.terms.sources = {contracts::PremiumSource::cash};
+  options.terms.to_day = options.to;
+  const auto list =
+      PersonList::check(std::bind_front(&Sheet::of_bytes, std::string_view(file), "list"), options,
+                        [](const SheetRow&, unsigned) { return ok(); });
+  if (!list) return {"stops", list.error().context};
+  Reading out{.said = list->notes().summary()};
+  const auto show = [&](const ListLine& line) {
+    out.said += line.note.reason();
+    if (!line.is_to_enrol()) return;
+    out.insured +=
+        fmt::format("{}{}", out.insured.empty() ? "" : " ", std::stoi(line.person.substr(14, 3)));
+    if (line.from_day != kNewYear) out.insured += fmt::format("+{}", line.from_day - kNewYear);
+  };
+  REQUIRE(list->run(nullptr, show));
+  return out;
+}
+
+void expect(const Reading& reading, const std::string& insured, std::string_view said = "") {
+  INFO(reading.said << "\nwanted: " << said);
+  CHECK(reading.insured == insured);
+  CHECK(has_any(reading.said, {said}));
+}
+
+/// Of a table whose first two columns are a person and an amount: its rows, or the error.
+std::string rows_or_error(const std::string& file, const TableRules& rules = {}) {
+  auto sheet = Sheet::of_bytes(
+      file, "table", [](const Cells& cells) { return !cells.empty() && cells[0] == "号"; }, rules);
+  if (!sheet) return sheet.error().context;
+  sheet->use("person", {0}, Holds::person);
+  sheet->use("total", {1}, Holds::amount);
+  for (std::string out;;) {
+    const auto next = sheet->next_data();
+    if (!next) return next.error().context;
+    const std::optional<SheetRow>& row = *next;
+    if (!row) return out;
+    out += row->fault.empty() ? fmt::format("{};", fmt::join(row->cells, ",")) : "fault;";
+  }
+}
+
+TEST_CASE("tables: a row that does not say yes does not count as yes") {
+  for (const Cells& one : std::vector<Cells>{{"是否同意授权", "是", "否"},
+                                             {"是否参加", "1", "0"},
+                                             {"是否参保", "TRUE", "FALSE"},
+                                             {"交易状态", "成功", "失败"},
+                                             {"交易状态", "成功", "处理中"},
+                                             {"审核结果", "通过", "不通过"},
+                                             {"是否同意", "是", ""},
+                                             {"勾选", "√", ""},
+                                             {"是否作废", "否", "是"},
+                                             {"保费支付状态", "已支付", "未支付"},
+                                             {"status", "OK", "E51"}}) {
+    const std::string list = fmt::format("身份证号,{}\n#1,{}\n#2,{}\n", one[0], one[1], one[2]);
+    INFO(list);
+    expect(import_list(list), "stops", "--rows B=" + one[1]);
+    expect(import_list(list, {.rows = "B=" + one[1]}), "1", "line 3 (by column B)");
+    expect(import_list(list, {.columns = "ignore=B"}), "1 2", "left out: B");
+  }
+  expect(import_list("身份证号,备注\n#1,\n#2,已撤回"), "stops",
+         "column B 备注 has a status in line 3");
+  expect(import_list(book("身份证号,是否参保\n#1,<c t='b'><v>0</v></c>")), "stops", "column B");
+  expect(import_list("身份证号,婚姻状态,是否党员,状态,是否离职,审核意见\n#1,已婚,否,在职,否\n#2,"
+                     "未婚,是,退休,"),
+         "1 2");
+}
+
+TEST_CASE("tables: what a status means depends on the command") {
+  using Kind = LineAction::Kind;
+  const auto passes = [](Kind kind, const std::string& title, const std::string& cell) {
+    TableNotes notes;
+    notes.set_titles({title});
+    look_at_unread(notes, 2, {cell}, {kind});
+    return notes.check().has_value();
+  };
+  CHECK(passes(Kind::takes_premium, "实扣金额", "260.00"));
+  for (const char* amount : {"0.00", "-260.00", "(260.00)", ""})
+    CHECK_FALSE(passes(Kind::takes_premium, "实扣金额", amount));
+  CHECK(passes(Kind::voids, "交易状态", "失败"));
+  CHECK_FALSE(passes(Kind::voids, "交易状态", "成功"));
+  CHECK(passes(Kind::ends, "状态", "离职"));
+  CHECK_FALSE(passes(Kind::ends, "状态", "正常"));
+  CHECK_FALSE(passes(Kind::ends, "状态", "离职已撤回"));
+  CHECK_FALSE(passes(Kind::ends, "审核结果", "不通过"));
+  CHECK(passes(Kind::takes, "同意日期", "2026-11-30"));
+}
+
+TEST_CASE("tables: a merged cell counts for all its rows") {
+  const std::string list = "增减,身份证号\n增员,#1\n减员,#2\n,#3";
+  expect(import_list(book(list, {"A3:A4"})), "1");
+  expect(import_list(list), "stops", "line 4: no change below");
+  expect(import_list(list, {.rows = "use=4"}), "1 3");
+  expect(import_list("增减,身份证号\n,#1\n减员,#2\n,#3"), "1 3");
+}
+
+TEST_CASE("tables: hidden and struck-out rows wait for a choice") {
+  const std::string file = book("姓名,身份证号\n甲,#1\n!乙,#2\n~丙,#3");
+  expect(import_list(file), "stops", "line 3: hidden");
+  expect(import_list(file, {.rows = "hidden=use"}), "stops", "line 4: struck out");
+  expect(import_list(file, {.rows = "hidden=use，struck=ignore"}), "1 2", "line 4 (struck out)");
+  expect(import_list(file, {.rows = "hidden=no"}), "stops", "choose rows as in");
+  expect(import_list(workbook_of({{sheet_xml("姓名,身份证号\n<c t='s'><v>0</v></c>,#1")}},
+                                 "<si><r><rPr><strike/></rPr><t>甲</t></r></si>")),
+         "stops", "struck out");
+}
+
+TEST_CASE("tables: a title can change what the rows below it mean") {
+  const std::string list =
+      "一、增员\n姓名,身份证号\n甲,#1\n二、减员\n姓名,身份证号\n乙,#2\n（一）装配车间\n丙,#3";
+  expect(import_list(list), "stops", "lines 6, 8: below the title in line 4 (--rows ignore=6-8");
+  expect(import_list(list, {.rows = "ignore=6-8"}), "1");
+  expect(import_list(list, {.rows = "use=4"}), "1 2 3");
+  for (const char* text : {"减员名单\n姓名,身份证号\n甲,#1", "减员名单\n#1",
+                           "序号,姓名,身份证号,部门\n减员,,,装配\n1,甲,#1", "#1\n以下待定\n#2",
+                           "序号,姓名,身份证号\n1,甲,#1\n津贴版\n2,乙,#2"}) {
+    expect(import_list(text), "stops", "below the title");
+  }
+  expect(import_list("序号,身份证号\n示例,#1\n1,#2"), "stops", "line 2: an example");
+  expect(import_list("身份证号,家长证件号\n#1,#2\n家长证件号,身份证号\n#3,#4"), "stops",
+         "another heading");
+  expect(import_list("增减员名单\n序号,姓名,身份证号\n1,甲,#1\n单位盖章：\n2026年12月1日"), "1");
+}
+
+TEST_CASE("tables: nobody is insured in place of another person") {
+  const std::string list = "投保人,,被保险人,\n姓名,身份证号,姓名,身份证号\n甲,#1,乙,\n丙,#2,丁,#3";
+  expect(import_list(book(list, {"A1:B1", "C1:D1"})), "3", "lacks the insured");
+  expect(import_list(list), "stops", "a heading of two rows");
+  expect(import_list(list, {.rows = "heading=1-2"}), "3");
+  expect(import_list(list, {.rows = "heading=2"}), "");
+  expect(import_list(book("身份证号,监护人,\n,姓名,身份证号\n#1,甲,#2", {"A1:A2", "B1:C1"})), "1",
+         "监护人身份证号 (guardian)");
+  expect(import_list(book("增员,,减员,\n姓名,身份证号,姓名,身份证号\n,,乙,#2", {"A1:B1", "C1:D1"})),
+         "stops", "column D");
+  expect(import_list("姓名,证件号码,主被保险人证件号码\n乙,,#1\n丙,#2,#1"), "2");
+  expect(import_list("员工姓名,员工证件号,家属姓名,家属证件号\n甲,#1,乙,\n丙,#2,,"), "2");
+  expect(import_list("投保人,某公司,联系人,某\n序号,姓名,身份证号,电话\n1,甲,#1,"), "1");
+}
+
+TEST_CASE("tables: no sheet and no formula is passed over") {
+  const TestSheet first{sheet_xml("姓名,身份证号\n甲,#1")};
+  const std::string two = workbook_of({first, {sheet_xml("乙,#2"), "name='续'"}});
+  expect(import_list(two), "stops", "--sheet 1 or --sheet 2");
+  expect(import_list(two, {.sheet = "1"}), "1", "left out: sheet 2 续");
+  expect(import_list(two, {.columns = "number=B", .sheet = "续"}), "2");
+  expect(import_list(two, {.sheet = "3"}), "stops", "no such sheet");
+  expect(import_list(workbook_of({{first.xml, "name='减员'"}})), "stops", "its title");
+  expect(import_list(workbook_of({first, {first.xml, "name='旧' state='hidden'"}})), "1",
+         "sheet 2 旧 (hidden)");
+  expect(import_list(book("身份证号,生效日期\n#1,<c><f>A1</f></c>\n<c><f>A1</f><v/></c>")), "stops",
+         "lines 2-3: a formula");
+  expect(import_list(
+             book("身份证号,生效日期,序号\n#1,<c t='str'><f>A1</f><v/></c>,<c><f>ROW()</f></c>")),
+         "1");
+}
+
+TEST_CASE("tables: a time of another zone can be another day") {
+  for (const char* text : {"2027-02-28T16:00:00.000Z", "2027-03-01T15:59Z",
+                           "2027-02-28 11:00:00 -05:00", "2027-03-02T00:30+0900",
+                           "2027-03-01 00:00:00+08", "2027-02-28 16:00 UTC", "2027/3/1 11:00 PM"}) {
+    INFO(text);
+    CHECK(read_day(text).value() == read_day("2027-03-01").value());
+  }
+  CHECK(read_day("2027-02-28T16:00Z", 0).value() == read_day("2027-02-28").value());
+  CHECK_FALSE(read_day("2027-02-28 16:00 EST"));
+}
+
+TEST_CASE("tables: a file is read, or the cause is named") {
+  expect(import_list(workbook_of({{sheet_xml("#1")}}, "", "\\")), "1");
+  expect(import_list("#1\n999999-2018-06-15-001"), "1", "this one has 17");
+  expect(import_list("<html><table><tr><td>#1"), "stops", "a web page");
+  expect(import_list("<?xml version='1.0'?>\n<Workbook>"), "stops", "XML 2003");
+  expect(import_list("身份证号\n\u202D#1\u202C"), "", "U+202D");
+  expect(import_list("身份证号\nH00000001"), "", "resident numbers only");
+  expect(import_list("身份证号\n#1.0"), "", "a spreadsheet");
+  CHECK(rows_or_error(book("号,额\n<c s='3'><v>417</v></c>,<c s='2'><v>46388.4375</v></c>")) ==
+        "0417,2027-01-01 10:30:00;");
+  CHECK(rows_or_error(
+            make_workbook({"a\xEF\xBF\xBF"}, [](const AddRow&) { return ok(); }).value()) == "a?;");
+}
+
+TEST_CASE("tables: units, masks and shared amounts stop") {
+  CHECK(rows_or_error("号,额（元）\nP1,5\n小计,5") == "P1,5;");
+  CHECK(has_any(rows_or_error("号,额（万元）\nP1,5"), {"another unit in column B"}));
+  CHECK(has_any(rows_or_error("单位：分\n号,额\nP1,5"), {"line 1: another unit"}));
+  CHECK(has_any(rows_or_error("号,额\n9999**11,5"), {"line 2: a masked number"}));
+  CHECK(has_any(rows_or_error(book("号,额\nP1,5\nP2,", {"B2:B3"})), {"line 3: one amount"}));
+}
+
+TEST_CASE("tables: a broken line of a log costs only itself") {
+  CHECK(rows_or_error("号,b,c\n1,\"x,y\n2,x\",y\n\xFF\n3,x,y,z\n4,\"x\r\ny\",z",
+                      {.is_log = true}) == "fault;2,x,y;fault;fault;4,x\r\ny,z;");
+}
+
+TEST_CASE("tables: lines, cells and repeated texts are limited") {
+  CHECK(has_any(rows_or_error("1\n2\n3", {.limits = {.lines = 2}}), {"more than 2 lines"}));
+  CHECK(rows_or_error("1\n2\n", {.limits = {.lines = 2}}) == "1;2;");
+  CHECK(has_any(rows_or_error(book("1,2\n3,4"), {.limits = {.cells = 3}}), {"more than 3 cells"}));
+  CHECK(has_any(rows_or_error(std::string(2'000, ',') + "1"), {"1,024 cells"}));
+  std::string rows;
+  for (int i = 0; i < 1'000; ++i) rows += "<row><c t='s'><v>0</v></c></row>";
+  CHECK(has_any(
+      rows_or_error(workbook_of({{rows}}, "<si><t>" + std::string(30'000, '1') + "</t></si>")),
+      {"far more text"}));
+}
+
+/// A list whose result is known, laid out by chance.
+class RandomList {
+ public:
+  explicit RandomList(unsigned seed) : random_(seed), is_workbook_(pick(2) == 0) {
+    for (std::size_t i = 1; i < order_.size(); ++i) std::swap(order_[i], order_[pick(i + 1)]);
+    for (std::size_t i = pick(3); i > 0; --i)
+      lines_.push_back(one_of({"2027年参保名单", "", "单位：某厂,,电话：12345678"}));
+    const Cells heading{one_of({"身份证号", "证件号码", "ID number"}),
+                        "姓名",
+                        one_of({"生效日期", "start date"}),
+                        "审核结果",
+                        "联系人证件号",
+                        "备注"};
+    add(heading);
+    for (std::size_t groups = 1 + pick(4); groups > 0; --groups) {
+      if (pick(3) == 0) lines_.emplace_back("（一）装配车间");
+      add_group();
+      if (pick(3) == 0) add({"", "小计", "", "", "", "3"});
+      if (pick(3) == 0) lines_.emplace_back();
+      if (pick(4) == 0) add(heading);
+    }
+  }
+
+  std::string file() {
+    std::string text = fmt::to_string(fmt::join(lines_, "\n"));
+    if (is_workbook_) return book(text, merged_);
+    replace_all(text, ",", one_of({",", ";", "\t", "|", "，"}));
+    replace_all(text, "\n", one_of({"\n", "\r\n", "\r"}));
+    return one_of({"", "\xEF\xBB\xBF"}) + text;
+  }
+  std::string insured() const { return fmt::to_string(fmt::join(insured_, " ")); }
+  bool has_excluded() const { return insured_.size() < persons_; }
+  TableChoices choices() const {
+    return {.rows = fmt::format("hidden=ignore,struck=ignore,{}=通过", column_letters(order_[3]))};
+  }
+
+ private:
+  std::size_t pick(std::size_t count) { return random_() % count; }
+  std::string one_of(const Cells& texts) { return texts[pick(texts.size())]; }
+  void add(const Cells& cells) {
+    Cells placed(cells.size());
+    for (std::size_t i = 0; i < cells.size(); ++i) placed[order_[i]] = cells[i];
+    lines_.push_back(fmt::to_string(fmt::join(placed, ",")));
+  }
+
+  /// Persons with one first day.
+  void add_group() {
+    const std::size_t later = 1 + pick(20);
+    const std::string day =
+        one_of({fmt::format("2027/1/{}", later + 1), fmt::format("2027年1月{}日", later + 1),
+                std::to_string(46'388 + later), fmt::format("2027-01-{:02}T16:00:00Z", later)});
+    const std::size_t count = 1 + pick(4);
+    const bool merges = is_workbook_ && pick(2) == 0;
+    if (merges)
+      merged_.push_back(fmt::format("{0}{1}:{0}{2}", column_letters(order_[2]), lines_.size() + 1,
+                                    lines_.size() + count));
+    for (std::size_t i = 0; i < count; ++i) {
+      Cells cells{person(++persons_),  "某", merges && i > 0 ? "" : day, "通过", person(999),
+                  one_of({"", "夜班"})};
+      const bool is_excluded = persons_ > 1 && pick(8) == 0;
+      const std::string how = !is_excluded   ? ""
+                              : is_workbook_ ? one_of({"status", "struck", "hidden"})
+                                             : "status";
+      if (how == "status") cells[3] = one_of({"不通过", "再议", "", "0"});
+      if (how == "struck") cells[pick(2)].insert(0, "~");
+      add(cells);
+      if (how == "hidden") lines_.back().insert(0, "!");
+      if (!is_excluded) insured_.push_back(fmt::format("{}+{}", persons_, later));
+    }
+  }
+
+  std::mt19937 random_;
+  bool is_workbook_;
+  std::vector<std::size_t> order_{0, 1, 2, 3, 4, 5};
+  Cells lines_;
+  Cells merged_;
+  Cells insured_;
+  std::size_t persons_ = 0;
+};
+
+TEST_CASE("tables: a known list is read back from random layouts") {
+  for (unsigned seed = 1; seed <= 300; ++seed) {
+    INFO("seed " << seed);
+    RandomList list(seed);
+    const std::string file = list.file();
+    expect(import_list(file), list.has_excluded() ? "stops" : list.insured());
+    expect(import_list(file, list.choices()), list.insured());
+  }
+}
+
+}  // namespace
+}  // namespace baolian::input
