@@ -98,7 +98,8 @@ class Sheet {
   using IsHeading = input::IsHeading;
 
   /// "-" is standard input. Returns: Errc::io_failed; Errc::bad_utf8 for a file that is no table,
-  /// such as an .xls workbook; Errc::bad_argument for wrong choices; Errc::limit_exceeded. Each error names the file and a way out.
+  /// such as an .xls workbook; Errc::bad_argument for wrong choices; Errc::limit_exceeded. Each
+  /// error names the file and a way out.
   static Result<Sheet> open(const std::string& path, const IsHeading& is_heading,
                             const TableRules& rules = {});
   /// The same for a file's content. Requires: `bytes` outlive the sheet.

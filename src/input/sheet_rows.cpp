@@ -217,7 +217,7 @@ void Sheet::judge_cells(const SheetRow& row) {
   }
   for (const auto& [column, use] : notes_.used_) {
     if (use.holds == Holds::person &&
-        has_any(row.cell(column), {"*", "＊", "××", "XXX", "xxx", "##", "●"})) {
+        has_any(row.cell(column), {"*", "＊", "××", "XXXX", "xxxx", "##", "●"})) {
       notes_.doubt_line(row.line, "a masked number in column " + notes_.label(column),
                         "export whole numbers, or --rows ignore={}");
     }

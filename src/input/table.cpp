@@ -37,7 +37,8 @@ constexpr std::array<Range, 6> kCombining{{{0x0300, 0x036F},
                                            {0x200D, 0x200D},
                                            {0x20D0, 0x20FF},
                                            {0xFE00, 0xFE0F}}};
-// Control characters, and characters that are invisible, change the writing direction, or that XML forbids.
+// Control characters, and characters that are invisible, change the writing direction, or that XML
+// forbids.
 constexpr std::array<Range, 9> kUnprintable{{{0x00, 0x1F},
                                              {0x7F, 0x9F},
                                              {0x061C, 0x061C},

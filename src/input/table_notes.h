@@ -40,7 +40,8 @@ class TableNotes {
   /// "column D 备注 has `what` in line 3". `meanings`: for what the user may take the column.
   void doubt_column(std::size_t line, std::size_t column, std::string_view what,
                     const std::vector<std::string_view>& meanings = {});
-  /// "lines 3, 5-9: `what` (`ways`)". Lines with the same `what` are named together. In `ways`, "ignore={}" and "use={}" get these lines, and "{all}" is the range from the first to the last.
+  /// "lines 3, 5-9: `what` (`ways`)". Lines with the same `what` are named together. In `ways`,
+  /// "ignore={}" and "use={}" get these lines, and "{all}" is the range from the first to the last.
   void doubt_line(std::size_t line, std::string_view what, std::string_view ways);
   /// "lines 3, 5-9 (`why`)"
   void leave_out(std::size_t line, std::string_view why);

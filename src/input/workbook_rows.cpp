@@ -280,9 +280,10 @@ class WorkbookRows final : public RowSource {
   void end_row() {
     constexpr std::size_t kGivenAlways = 2 * 1024 * 1024;
     constexpr std::size_t kGivenTimesMax = 100;
+    constexpr std::size_t kCellBytes = 8;  // also an empty cell takes time
     if (cells_.empty() && marks_.without_value.empty()) return;
     fill_merged_cells();
-    book_->bytes_given += row_bytes_ + cells_.size() + marks_.from_left.size();
+    book_->bytes_given += row_bytes_ + kCellBytes * (cells_.size() + marks_.from_left.size());
     if (book_->bytes_given > kGivenAlways + kGivenTimesMax * book_->archive.size()) {
       return xml_->stop(book_->archive.too_large("it has far more text than a table of its size"));
     }

@@ -34,7 +34,8 @@ class ZipArchive {
 
  private:
   friend class ZippedXml;
-  /// Also finds a path that is written with backslashes. Sets `size`, and counts it against the limit.
+  /// Also finds a path that is written with backslashes. Sets `size`, and counts it against the
+  /// limit.
   Result<zip_file*> open(std::string path, std::uint64_t& size);
 
   std::string bytes_;
