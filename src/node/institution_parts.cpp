@@ -36,6 +36,7 @@
 #include "node/policies/enrolment_routes.h"
 #include "node/policies/life_routes.h"
 #include "node/pricing/simulation_routes.h"
+#include "node/products/code_map_routes.h"
 #include "node/products/history_exchange.h"
 #include "node/products/statistics.h"
 #include "node/records/record_access.h"
@@ -439,6 +440,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  administrator_routes(governance),
                  product_terms_routes(),
                  pricing::simulation_routes(),
+                 code_map_routes(),
                  insured_routes(),
                  statistics_routes(),
                  policy_list_routes(),

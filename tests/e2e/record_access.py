@@ -302,6 +302,8 @@ def routes(world):
         "POST /v1/products": Line("/v1/products", {"cover_basis": "discharge", "payer_rank": 10, "premium_sources": ["cash"],
                                                        "per_claim_authorization": False, **cover}),
         "GET /v1/catalog/*": Line(f"/v1/catalog/{'1' * 64}", may_fail=True),
+        "POST /v1/code-maps/lookup": Line("/v1/code-maps/lookup", {}),
+        "POST /v1/code-maps/preview": Line("/v1/code-maps/preview", {"file_base64": "", "name": "x"}, may_fail=True),
         "POST /v1/catalog/check": Line("/v1/catalog/check", {"file_base64": ""}, may_fail=True),
         "POST /v1/catalog": Line("/v1/catalog", {"content_base64": ""}, may_fail=True),
         "POST /v1/policies": Line("/v1/policies", enrol),

@@ -180,6 +180,38 @@ def office_files(actuary):
         check(one["by_age"][2] == {"group": "45-59", "persons": 1, "persons_paid": 1, "paid_fen": 200_00}, f"{file.name}: {one}")
 
 
+def doubtful_tables(actuary: Actuary) -> None:
+    """A bill of 50,000.00, of which funds paid 40,000.00, pays 4,200.00."""
+    def table(titles: str, *lines: str) -> tuple[pathlib.Path, pathlib.Path]:
+        rows = [f"2026-03-01,2026-03-05,K35.8,{one}" for one in lines]
+        text = "\n".join([f"入院日期,出院日期,诊断编码,身份证号,医疗总费用,自费金额,{titles}", *rows])
+        return PRODUCTS / "counter-copayment.json", actuary.file("doubt.csv", text)
+
+    def pays(fen: int, *arguments: object, code: int = 0) -> None:
+        answer = actuary.simulate(*arguments, code=code)
+        check(answer["designs"][0]["paid_fen"] == fen, f"{arguments}: {answer}")
+
+    amounts, funds = "50000,2000,40000", "基金支付总额"
+    bill, parts = f"{ADULT},{amounts}", f"{ADULT},50000,2000,28000,9000,3000"
+    pays(4200_00, *table("统筹基金支付,大病保险支付,医疗救助支付,个人账户支付", parts + ",500"))
+    pays(4200_00, *table(f"统筹基金支付,大病保险支付,医疗救助支付,{funds}", parts + ",40000"))
+    pays(4200_00, *table(funds, f"{ADULT},-50000,(2000),-40000", bill, bill))
+    pays(4200_00, *table(funds, f"{ADULT},48000,,40000"))
+    pays(4200_00, *table(funds, bill, f"无,{amounts}", f"NULL,{amounts}"), code=1)
+    for words, titles, lines, way in [
+            ("大病保险支付", "医保支付,大病保险支付,民政兜底", [parts], ["--columns", "other_fund=H,other_fund=I"]),
+            ("结算状态", f"{funds},结算状态", [f"{bill},已撤销", f"{bill},正常"], ["--rows", "H=正常"]),
+            ("退费标志", f"{funds},退费标志", [f"{bill},1", f"{bill},0"], ["--rows", "H=0"]),
+            ("是否冲正", f"{funds},是否冲正", [f"{bill},是"], ["--columns", "ignore=H"]),
+            ("negative", funds, [bill, f"{ADULT},-100,0,-80"], ["--rows", "ignore=3"]),
+            ("万元", f"{funds}（万元）", [bill], []), ("分", f"{funds}(分)", [bill], []),
+            ("masked", funds, [f"999999**********11,{amounts}"], []), ("rounded", funds, [f"999999198001010000,{amounts}"], []),
+            ("day of birth", f"{funds},出生日期", [f"0011,{amounts},1980-01-01", f"0011,{amounts},1995-07-20"], [])]:
+        actuary.refused(words, *table(titles, *lines), TABLE)
+        if way:
+            pays(4200_00, *table(titles, *lines), *way)
+
+
 def bad_input(actuary):
     wrong = {"person": line(1, "9.99999E+17"), "admitted": line(1, day="2/1/2026"), "class_c": line(-5), "diagnosis": line(1, diagnosis="肺炎"),
              "birth": line(1, birth="2027-01-01"), "pre_existing": line(1, last=",maybe"), "paid_by_basic": f"{ADULT},,20260101,20260102,,5,6,0",
@@ -250,6 +282,7 @@ def test(make, programs):
     published_sums(actuary, programs.data)
     as_explain(actuary)
     office_files(actuary)
+    doubtful_tables(actuary)
     bad_input(actuary)
     products = options(actuary), adjusters(actuary)
     net.start()

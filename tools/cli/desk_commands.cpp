@@ -23,6 +23,9 @@ constexpr std::ptrdiff_t kMailingMax = 50;
 /// A ruling as options of `claim review`.
 std::string review_flags(const json& ruling, const BillMoney& unit) {
   std::string out;
+  for (const json& one : ruling.value("diagnoses", json::array())) {
+    out += fmt::format("--diagnosis '{}' ", one.get<std::string>());
+  }
   for (const json& one : ruling["item_classes"]) {
     out += fmt::format("--item-class {}={} ", number_at(one, "item"), text_at(one, "class"));
   }
@@ -91,12 +94,38 @@ void print_similar_bills(const json& answer, const BillMoney& unit) {
   }
 }
 
+void print_candidates(const json& diagnosis, const BillMoney& unit) {
+  input::Table table({{"candidate"},
+                      {"name"},
+                      {"pays", input::Align::right},
+                      {"options of 'claim review'"},
+                      {"note"}});
+  for (const json& one : diagnosis["candidates"]) {
+    if (!one.contains("payout")) {
+      table.add_row(
+          {text_at(one, "code"), text_at(one, "name"), "-", "", text_at(one, "obstacle")});
+      continue;
+    }
+    json notes = json::array();
+    if (one.value("excluded", false)) notes.push_back("the product excludes it");
+    if (one.value("has_questions", false)) notes.push_back("further questions follow");
+    table.add_row({text_at(one, "code"), text_at(one, "name"),
+                   fhir::format_money(number_at(one["payout"], "payable_fen"), unit.minor_digits,
+                                      unit.currency),
+                   review_flags(one["payout"]["ruling"], unit), listed(notes, "")});
+  }
+  fmt::print("\ndiagnosis: {}\n{}", text_at(diagnosis, "code"), table.text());
+}
+
 void print_claim_options(const json& answer, const BillMoney& unit) {
   print_filled(answer, "claim {claim}: {state}; recorded at height {access_height:d}\n");
   if (answer.contains("obstacle")) print_filled(answer["obstacle"], "{message}\n");
   for (const json& doubt : answer["doubts"]) print_filled(doubt, "- {text_en}\n");
   print_similar_bills(answer, unit);
+  const json ambiguous = answer.value("ambiguous_diagnoses", json::array());
+  for (const json& diagnosis : ambiguous) print_candidates(diagnosis, unit);
   for (const json& question : answer["questions"]) {
+    if (!ambiguous.empty() && question["what"] == "bill") continue;
     json names = json::array();
     for (const json& item : question["items"])
       names.push_back(text_at(answer["bill"]["items"].at(item.get<std::size_t>()), "name"));
@@ -140,8 +169,13 @@ void add_claim_options(CLI::App& group, Context& context) {
   const auto answers = std::make_shared<std::vector<std::string>>();
   options->add_option("--answer", *answers, "to the first question; repeated, to the next ones")
       ->allow_extra_args(false);
-  options->callback([id, answers, &context] {
-    show(context, context.post("/v1/claims/" + *id + "/options", {{"answers", *answers}}),
+  const auto diagnoses = std::make_shared<std::vector<std::string>>();
+  options->add_option("--diagnosis", *diagnoses, "CODE=CANDIDATE: the questions if it means this")
+      ->allow_extra_args(false);
+  options->callback([id, answers, diagnoses, &context] {
+    json body = {{"answers", *answers}};
+    if (!diagnoses->empty()) body["diagnoses"] = *diagnoses;  // older nodes refuse the member
+    show(context, context.post("/v1/claims/" + *id + "/options", body),
          [&](const json& answer) { print_claim_options(answer, bill_money(context)); });
   });
 

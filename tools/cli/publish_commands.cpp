@@ -5,12 +5,14 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "cli/code_map_commands.h"
 #include "cli/commands.h"
 #include "cli/figures_commands.h"
 #include "cli/list_commands.h"
 #include "cli/output.h"
 #include "crypto/base64.h"
 #include "input/code_map_json.h"
+#include "input/code_table.h"
 #include "input/product_file.h"
 #include "input/table.h"
 
@@ -28,6 +30,7 @@ struct PublishOptions {
   std::string output{};
   bool foreign_lists = false;
   bool changes_cover_basis = false;
+  CodeTableOptions table{};
 };
 
 json publish_body(const Bytes& content, const char* id_name, const PublishOptions& options) {
@@ -57,6 +60,8 @@ Result<json> publish_list(Context& context, const input::ListFile& file, Publish
 }
 
 void print_catalog(const json& answer) {
+  if (answer.contains("codes")) print_map_preview(answer);
+  if (!answer.contains("catalog")) return fmt::print("nothing was published\n");
   print_filled(answer,
                answer.contains("unchanged")
                    ? "catalogue {catalog} version {version:d} has this content already\n"
@@ -83,8 +88,15 @@ void print_versions(const json& answer) {
 }
 
 Result<json> publish_catalog(Context& context, const PublishOptions& options) {
-  TRY(const std::string text, read_text_file(options.file, kContentBytesMax));
-  if (input::is_list_json(text)) {
+  TRY(const std::string text, read_text_file(options.file, input::kCodeTableBytesMax));
+  const bool is_json = input::begins_like_json(text) || options.file.ends_with(".json");
+  const bool is_list = is_json && input::is_list_json(text);
+  if (!is_json || options.table.is_preview) {
+    if (is_list) return fail(Errc::bad_argument, "--preview is for code maps, and this is a list");
+    return publish_code_table(context, options.file, text, options.table,
+                              publish_body({}, "catalog", options));
+  }
+  if (is_list) {
     TRY(const input::ListFile file, input::read_list_json(text));
     return publish_list(context, file, options);
   }
@@ -94,7 +106,7 @@ Result<json> publish_catalog(Context& context, const PublishOptions& options) {
 }
 
 void add_options(CLI::App& command, PublishOptions& options, const char* id_name) {
-  command.add_option("file", options.file, "what to publish (JSON)")->required();
+  command.add_option("file", options.file, "what to publish")->required();
   command.add_option(id_name, options.id, "id of an earlier version; without it a new id is made");
   command.add_option("--version-number", options.version, "1, or the next one of that id")
       ->check(CLI::PositiveNumber);
@@ -196,14 +208,19 @@ void add_catalog_commands(CLI::App& app, Context& context) {
       group->add_subcommand("publish", "Publish a code map, or the next version of a list");
   command->footer(
       "For a bureau, regulator or operator; lists also for an insurer. A version of a list counts\n"
-      "for services from tomorrow on, also under policies that exist.\n\nExamples:\n"
+      "for services from tomorrow on, also under policies that exist.\n"
+      "A code map is JSON, or a table (CSV, xlsx) with a pair of codes and the target's name in\n"
+      "each line. It replaces the whole map for its code system at once.\n\nExamples:\n"
+      "  baolian catalog publish examples/catalog/icd10-pairs.csv --preview\n"
       "  baolian catalog publish special-drugs.json\n"
       "  baolian catalog publish examples/catalog/icd10-clinical-to-insurance.json");
   const auto options = std::make_shared<PublishOptions>();
   add_options(*command, *options, "--catalog");
+  add_code_table_options(*command, options->table);
   command->callback(
       [options, &context] { show(context, publish_catalog(context, *options), print_catalog); });
 
+  add_lookup_command(*group, context);
   auto* versions =
       group->add_subcommand("show", "The publisher and the versions of a list or code map");
   versions->footer("Example:\n  baolian catalog show special-drugs.json");

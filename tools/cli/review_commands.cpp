@@ -35,6 +35,7 @@ struct ReviewOptions {
   std::vector<std::string> item_classes;
   std::vector<std::string> refused_items;
   std::vector<std::string> expenses;
+  std::vector<std::string> diagnoses;
   std::string pre_existing;
   std::string proposal;
   std::string language = "zh";
@@ -68,6 +69,7 @@ Result<Entry> read_entry(const std::string& text, const char* option, const char
 Result<json> ruling_body(const ReviewOptions& options, const BillMoney& money) {
   json out = {{"verdict", options.verdict}, {"reason", options.reason}, {"with_bill", true}};
   if (!options.pre_existing.empty()) out["pre_existing"] = options.pre_existing == "yes";
+  if (!options.diagnoses.empty()) out["diagnoses"] = options.diagnoses;
   for (const std::string& text : options.item_classes) {
     TRY(const Entry one, read_entry(text, "--item-class", "ITEM=CLASS, such as 3=C"));
     out["item_classes"].push_back({{"item", one.number}, {"class", one.value}});
@@ -323,6 +325,9 @@ void add_entries(CLI::App& command, ReviewOptions& options) {
   add("--item-class", options.item_classes,
       "ITEM=CLASS: the catalogue class of an item, A, B or C; may be repeated");
   add("--refuse", options.refused_items, "ITEM=REASON: pay nothing for an item; may be repeated");
+  add("--diagnosis", options.diagnoses,
+      "CODE=CANDIDATE: what an ambiguous diagnosis means, as 'claim options' lists\n"
+      "it; may be repeated");
   add("--expense", options.expenses,
       "LIABILITY=AMOUNT: the expense to count for a liability, after what others\n"
       "paid; deductible and limits apply; may be repeated");
@@ -347,7 +352,7 @@ void add_review(CLI::App& group, Context& context) {
       "count from 0, as it shows them.\n\n"
       "Examples:\n"
       "  baolian claim review 41d0… --reason 诊断已人工核对 --preview\n"
-      "  baolian claim review 41d0… --reason 诊断已人工核对\n"
+      "  baolian claim review 41d0… --reason 已核对病历 --diagnosis K80.200=K80.500\n"
       "  baolian claim review 41d0… --reason 已核对发票 --item-class 3=C --refuse 5=整形项目\n"
       "  baolian claim review 41d0… --reason 属于特定药品目录 --expense 2=50000.00\n"
       "  baolian claim review 41d0… --verdict decline --reason 不属于保障范围\n"

@@ -11,6 +11,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "cli/table_options.h"
 #include "core/file.h"
 #include "fhir/money.h"
 #include "fhir/strict_object.h"
@@ -18,6 +19,7 @@
 #include "input/table.h"
 #include "node/api/api_answer.h"
 #include "node/pricing/bill_reader.h"
+#include "node/pricing/bill_table.h"
 #include "node/pricing/chart.h"
 #include "node/pricing/simulation.h"
 
@@ -31,6 +33,7 @@ struct SimulateOptions {
   std::vector<std::string> bills;
   std::vector<std::string> lists;
   pricing::PlanTexts plan;
+  input::TableChoices choices;
   std::string chart;
   std::string language = "en";
   int utc_offset_minutes = 480;
@@ -82,7 +85,7 @@ Result<pricing::Report> run_simulation(const SimulateOptions& options,
   pricing::BillReader reader({.currency = file.product.currency,
                               .minor_digits = file.product.minor_digits,
                               .utc_offset_minutes = options.utc_offset_minutes},
-                             workers);
+                             workers, options.choices);
   for (const std::string& path : options.bills) TRY(reader.add_path(path));
   TRY(const pricing::Bills bills, std::move(reader).finish());
   TRY(pricing::Report report, pricing::simulate(plan, bills, workers));
@@ -191,6 +194,7 @@ class SimulationText {
     if (report_.repeated_bills > 0) {
       out += "Bills that a later copy replaced: " + counted_text(report_.repeated_bills) + "\n";
     }
+    for (const std::string& note : report_.notes) out += input::printable(note) + "\n";
     if (!options.chart.empty()) out += "Chart: " + input::printable(options.chart) + "\n";
     if (report_.unreadable_count == 0) return out;
     out += "Unreadable, and not in these figures: " + counted_text(report_.unreadable_count) + "\n";
@@ -296,7 +300,8 @@ void add_simulate_command(CLI::App& product_group, Context& context) {
       "person,\n"
       "admitted, discharged, diagnosis, total, paid_by_basic, class_c, and optionally birth, "
       "class,\n"
-      "pre_existing; Chinese headings work too. Exit code 1 if some bills cannot be read.\n\n"
+      "pre_existing, other_fund; Chinese headings work too.\nExit code 1 if some bills cannot be "
+      "read.\n\n"
       "Examples:\n"
       "  baolian product simulate examples/products/tyynb-2023.json examples/products/bills.csv\n"
       "  baolian product simulate city.json bills/ --insured adult=2601000,minor=461000 \\\n"
@@ -307,6 +312,7 @@ void add_simulate_command(CLI::App& product_group, Context& context) {
       ->add_option("bills", options->bills,
                    "FHIR bundles (.json, .ndjson), tables (.csv, .xlsx) or folders of them")
       ->required();
+  add_table_options(*command, options->choices, pricing::BillColumns::meanings());
   command->add_option("--insured", options->plan.insured,
                       "CLASS=PERSONS,...: for premium and payout ratio; a class by name or number");
   command->add_option("--weight", options->plan.weight,

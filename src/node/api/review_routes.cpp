@@ -38,7 +38,8 @@ Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) 
     TRY(proposal, adjudicator.proposed(id, content_hash, call.member, Height{access}));
   } else {
     TRY(const contracts::Ruling ruling, read_ruling(call.body));
-    TRY(proposal, adjudicator.propose(id, ruling, call.member, Height{access}));
+    TRY(proposal,
+        adjudicator.propose(id, ruling, call.member, Height{access}, chosen_diagnoses(call.body)));
   }
   return proposal_answer(call, id, proposal);
 }

@@ -62,9 +62,14 @@ Fields ruling_fields() {
       {"verdict"},
       {"reason"},
       {"pre_existing", Field::flag},
+      {"diagnoses", Field::texts},
       {"item_classes", Field::objects, {{"item", Field::number}, {"class"}}},
       {"refused_items", Field::objects, {{"item", Field::number}, {"reason"}}},
       {"expenses", Field::objects, {{"liability", Field::number}, {"amount_fen", Field::number}}}};
+}
+
+std::vector<std::string> chosen_diagnoses(const json& body) {
+  return api::list_member(body, "diagnoses").get<std::vector<std::string>>();
 }
 
 Result<contracts::Ruling> read_ruling(const json& body) {

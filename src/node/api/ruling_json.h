@@ -19,6 +19,8 @@ Fields ruling_fields();
 /// from 0. Requires: the route declares the entries as lists of objects.
 /// Returns: Errc::bad_argument with the wrong member.
 Result<contracts::Ruling> read_ruling(const nlohmann::json& body);
+/// For claims::DiagnosisChoice.
+std::vector<std::string> chosen_diagnoses(const nlohmann::json& body);
 
 // In review_routes.cpp.
 nlohmann::json bill_doubts_json(const std::vector<BillDoubt>& doubts);

@@ -1,5 +1,6 @@
 // Explains the payout of a claim to a regulator: opens the escrow of its decisions, and recomputes
 // the payout from the bill that was ordered (bill_orders.cpp).
+#include "claims/diagnosis_choice.h"
 #include "contracts/adjudication/explain.h"
 #include "contracts/operations.h"
 #include "crypto/base64.h"
@@ -87,7 +88,7 @@ Result<json> recompute_decision(const Services& services, const PublicContents& 
                                 bool is_newest) {
   file.map.reset();
   if (!content.map.is_zero()) {
-    TRY(file.map, contents.code_map(content.map));
+    TRY(file.map, contents.code_map(content.map, file.payload));
   }
   TRY(json out, opened_escrow_json(file.claim.policy, content, kept));
   TRY(const auto decided, decode<contracts::Decision>(kept.file.decision));
@@ -107,7 +108,8 @@ Result<json> recompute_decision(const Services& services, const PublicContents& 
   }
   out["holds"] = out["holds"].get<bool>() && is_reported && is_same && are_terms_right;
   out["recomputed_fen"] = again.payable;
-  const std::string reason = kept.file.ruling ? kept.file.ruling->reason : std::string();
+  const auto ruling = claims::with_named_diagnoses(file.input({}, {}, kept.file.ruling));
+  const std::string reason = ruling ? ruling->reason : std::string();
   const auto explain = [&](contracts::Language language) {
     return contracts::explain(file.product, file.payload, again, language, reason, paid_before);
   };

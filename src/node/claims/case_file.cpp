@@ -4,6 +4,7 @@
 #include <array>
 #include <set>
 
+#include "claims/diagnosis_choice.h"
 #include "contracts/adjudication/explain.h"
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
@@ -24,27 +25,6 @@ template <typename T>
 Result<T> require(std::optional<T> value, const char* what) {
   if (!value) return fail(Errc::not_found, std::string(what) + " is not on the chain");
   return std::move(*value);
-}
-
-/// Published code maps: the bureau's before those of others, then the newest first.
-std::vector<contracts::CatalogState> published_maps(const Services& services) {
-  std::vector<contracts::CatalogState> out;
-  ledger::for_each_row(services.state(), to_bytes("catalog/"), [&](const ledger::KeyValue& row) {
-    const auto state = decode<contracts::CatalogState>(row.value);
-    if (state && state->kind == contracts::CatalogKind::code_map) out.push_back(*state);
-  });
-  std::set<InstitutionId> bureaus;
-  for (const ledger::Institution& one : services.members().institutions()) {
-    const bool is_bureau =
-        std::ranges::count(one.kinds, ledger::InstitutionKind::medical_insurance) > 0;
-    if (is_bureau) bureaus.insert(one.id);
-  }
-  std::stable_sort(out.begin(), out.end(), [&](const auto& a, const auto& b) {
-    const bool a_is_bureaus = bureaus.contains(a.publisher);
-    const bool b_is_bureaus = bureaus.contains(b.publisher);
-    return a_is_bureaus != b_is_bureaus ? a_is_bureaus : a.published_at > b.published_at;
-  });
-  return out;
 }
 
 /// A supplement in another format is a document for persons. It adds no facts for the engine.
@@ -179,11 +159,32 @@ std::pair<std::string, std::string> explanations(const Services& services, const
     if (state && !state->settled)
       paid_before += services.openings.payout(state->decision).value_or(0);
   }
-  const std::string reason = contracts::said_by_person(ruling, file.payload);
+  const std::string reason = contracts::said_by_person(
+      claims::with_named_diagnoses(file.input({}, {}, ruling)), file.payload);
   const auto explain = [&](contracts::Language language) {
     return contracts::explain(file.product, file.payload, decision, language, reason, paid_before);
   };
   return {explain(contracts::Language::zh), explain(contracts::Language::en)};
+}
+
+std::vector<contracts::CatalogState> published_maps(const Services& services) {
+  std::vector<contracts::CatalogState> out;
+  ledger::for_each_row(services.state(), to_bytes("catalog/"), [&](const ledger::KeyValue& row) {
+    const auto state = decode<contracts::CatalogState>(row.value);
+    if (state && state->kind == contracts::CatalogKind::code_map) out.push_back(*state);
+  });
+  std::set<InstitutionId> bureaus;
+  for (const ledger::Institution& one : services.members().institutions()) {
+    const bool is_bureau =
+        std::ranges::count(one.kinds, ledger::InstitutionKind::medical_insurance) > 0;
+    if (is_bureau) bureaus.insert(one.id);
+  }
+  std::stable_sort(out.begin(), out.end(), [&](const auto& a, const auto& b) {
+    const bool a_is_bureaus = bureaus.contains(a.publisher);
+    const bool b_is_bureaus = bureaus.contains(b.publisher);
+    return a_is_bureaus != b_is_bureaus ? a_is_bureaus : a.published_at > b.published_at;
+  });
+  return out;
 }
 
 Result<void> check_maps(const Services& services, const PublicContents& contents, TimeMs opened) {
@@ -218,7 +219,7 @@ void choose_map(const Services& services, const PublicContents& contents, CaseFi
     for (const auto& one : maps) {
       const auto system = contents.source_system(one.content);
       if (!system || !systems.contains(normalized(*system))) continue;
-      auto map = contents.code_map(one.content);
+      auto map = contents.code_map(one.content, file.payload);
       if (!map) continue;
       file.map_hash = one.content;
       file.map = *std::move(map);
@@ -289,7 +290,11 @@ Result<CaseFile> case_as_decided(const Services& services, const PublicContents&
                                  CaseFile file, const DecisionFile& decided,
                                  const contracts::MemberState* person) {
   TRY(const bool is_other_bill, take_decided_facts(contents, decided, file));
-  if (is_other_bill) TRY(add_bill(services, person, {}, file));
+  if (!is_other_bill) return file;
+  TRY(add_bill(services, person, {}, file));
+  if (!file.map_hash.is_zero()) {
+    TRY(file.map, contents.code_map(file.map_hash, file.payload));
+  }
   return file;
 }
 

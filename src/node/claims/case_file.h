@@ -21,8 +21,8 @@ struct CaseFile {
   contracts::EncounterState encounter;
   contracts::PolicyFacts policy;
   contracts::Product product;
-  Hash map_hash;  ///< zeros: no code map
-  std::optional<contracts::CodeMap> map;
+  Hash map_hash;                          ///< zeros: no code map
+  std::optional<contracts::CodeMap> map;  ///< only its entries for `payload`
   contracts::ClaimPayload payload;
   /// By place in claim.supplements. Facts for the program count only from those who may state them:
   /// see states_facts(). Other supplements are empty here, and papers for a person.
@@ -76,6 +76,8 @@ Result<CaseFile> case_as_decided(const Services& services, const PublicContents&
 /// documents for persons, and any institution may bring 64 of them, of up to 64 MB each.
 inline constexpr std::uint64_t kFactsBytesMax = 4 * 1024 * 1024;
 
+/// Published code maps: the bureau's before those of others, then the newest first.
+std::vector<contracts::CatalogState> published_maps(const Services& services);
 /// Returns: Errc::not_found while a recently published code map has not arrived. A bill that is
 /// decided without it could be decided differently. Maps of an institution that never sent an
 /// earlier one are not waited for, and a claim waits at most kMapOnItsWayMs after it was opened:

@@ -542,7 +542,7 @@ Result<contracts::Accumulators> ClaimAdjudicator::open_all(Draft& draft) {
 
 Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
     const ClaimId& id, const std::optional<contracts::Ruling>& ruling,
-    const contracts::MemberState* person, Height look) {
+    const contracts::MemberState* person, Height look, const std::vector<std::string>& diagnoses) {
   using contracts::ReasonCode;
   Draft out;
   const auto claim = contracts::find_claim(services_.state(), id);
@@ -560,7 +560,7 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
   claimants_.keep(id, out.file.payload.person.value);
   TRY(contracts::Accumulators accumulators, open_all(out));
   out.kept.file.ruling = ruling;
-  TRY(add_history(out));
+  TRY(ruling ? add_choice(out, accumulators, diagnoses) : add_history(out));
   TRY(const bool is_outdated, ruling ? Result<bool>(false) : carry_ruling(out, accumulators));
   const contracts::DecisionInput input =
       out.file.input(out.kept.file.standings, std::move(accumulators), out.kept.file.ruling);

@@ -146,7 +146,8 @@ class ClaimAdjudicator {
   /// time that an earlier decision counted; Errc::not_authorized if the adjuster enrolled the
   /// person; the errors of open_case().
   Result<Proposal> propose(const ClaimId& id, const contracts::Ruling& ruling,
-                           const contracts::MemberState& adjuster, Height look = {});
+                           const contracts::MemberState& adjuster, Height look = {},
+                           const std::vector<std::string>& diagnoses = {});
   /// A proposal that another adjuster is to sign too, as this node computed it: a file that the
   /// first one hands on could say something else. The access to the bill is recorded in the name of
   /// `adjuster`. Returns: Errc::not_found if this node has no such proposal for the claim; the
@@ -198,6 +199,7 @@ class ClaimAdjudicator {
     contracts::ClaimsDecide content;
     KeptDecision kept;
     std::optional<DecisionFile> standing;  ///< of the payout that it replaces
+    bool needs_choice = false;             ///< the payout depends on an ambiguous diagnosis
     bool is_at_counter = false;
     bool is_hospital_silent = false;
     std::optional<HistoryRuling> against_bureau{};
@@ -222,7 +224,10 @@ class ClaimAdjudicator {
   void on_answer(const UnsignedPtr& decision, std::optional<CountersignReply> reply);
   Result<Progress> post_answered(Unsigned& decision, std::optional<CountersignReply> reply);
   Result<Draft> draft(const ClaimId& id, const std::optional<contracts::Ruling>& ruling,
-                      const contracts::MemberState* person = nullptr, Height look = {});
+                      const contracts::MemberState* person = nullptr, Height look = {},
+                      const std::vector<std::string>& diagnoses = {});
+  Result<void> add_choice(Draft& draft, const contracts::Accumulators& sums,
+                          const std::vector<std::string>& diagnoses) const;
   Result<contracts::Accumulators> open_all(Draft& draft);
   Result<void> complete(Draft& draft) const;
   Result<void> open_sums(CaseLook& look);

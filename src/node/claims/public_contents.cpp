@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <utility>
 
+#include "claims/indexed_map.h"
 #include "contracts/adjudication/terms.h"
 #include "core/file.h"
 #include "crypto/hash.h"
@@ -99,6 +100,27 @@ Result<std::shared_ptr<const contracts::CodeList>> PublicContents::list(const Ha
   const std::lock_guard lock(mutex_);
   if (lists_.size() >= kListsMax) lists_.erase(lists_.begin());
   return lists_[content] = std::make_shared<const contracts::CodeList>(std::move(read));
+}
+
+Result<std::shared_ptr<const claims::IndexedMap>> PublicContents::indexed_map(
+    const Hash& content) const {
+  constexpr std::size_t kMapsMax = 4;
+  {
+    const std::lock_guard lock(mutex_);
+    const auto known = maps_.find(content);
+    if (known != maps_.end()) return known->second;
+  }
+  TRY(contracts::CodeMap read, code_map(content));
+  auto indexed = std::make_shared<const claims::IndexedMap>(std::move(read));
+  const std::lock_guard lock(mutex_);
+  if (maps_.size() >= kMapsMax) maps_.clear();  // most of them are replaced ones
+  return maps_[content] = std::move(indexed);
+}
+
+Result<contracts::CodeMap> PublicContents::code_map(const Hash& content,
+                                                    const contracts::ClaimPayload& bill) const {
+  TRY(const auto map, indexed_map(content));
+  return map->part_for(bill);
 }
 
 Result<std::string> PublicContents::source_system(const Hash& map) const {

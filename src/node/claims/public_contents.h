@@ -15,6 +15,10 @@
 #include "core/ids.h"
 #include "core/result.h"
 
+namespace baolian::claims {
+class IndexedMap;
+}
+
 namespace baolian::node {
 
 /// H("public" || bytes).
@@ -51,6 +55,10 @@ class PublicContents {
   Result<contracts::CodeMap> code_map(const Hash& content) const;
   /// Keeps the last ones in memory, because each decision needs them. Returns: as product().
   Result<std::shared_ptr<const contracts::CodeList>> list(const Hash& content) const;
+  Result<std::shared_ptr<const claims::IndexedMap>> indexed_map(const Hash& content) const;
+  /// The part of a map that concerns this bill. It gives the same decisions as the whole map.
+  Result<contracts::CodeMap> code_map(const Hash& content,
+                                      const contracts::ClaimPayload& bill) const;
   /// Code system of the map's diagnoses, without decoding a large map each time; empty if the
   /// content is no map. Returns: Errc::not_found.
   Result<std::string> source_system(const Hash& map) const;
@@ -63,6 +71,7 @@ class PublicContents {
   mutable std::mutex mutex_;
   mutable std::map<Hash, std::string> systems_;  ///< by map
   mutable std::map<Hash, std::shared_ptr<const contracts::CodeList>> lists_;
+  mutable std::map<Hash, std::shared_ptr<const claims::IndexedMap>> maps_;
   mutable std::set<Hash> lost_;
 };
 

@@ -140,7 +140,7 @@ Result<Recomputation> recompute(const Services& services, const PublicContents& 
   TRY(file, case_as_decided(services, contents, std::move(file), kept.file, person));
   // Use the code map of the decision, not the newest one.
   if (!content.map.is_zero()) {
-    TRY(file.map, contents.code_map(content.map));
+    TRY(file.map, contents.code_map(content.map, file.payload));
   }
   Recomputation out;
   TRY(const contracts::Decision again, decide_again(file, kept, decided));

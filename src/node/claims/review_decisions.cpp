@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "claims/claim_rows.h"
+#include "claims/diagnosis_choice.h"
 #include "claims/self_pay.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/codes.h"
@@ -266,8 +267,27 @@ Result<CaseLook> ClaimAdjudicator::look_at(const ClaimId& id,
   return out;
 }
 
+/// Completes the draft's ruling by the chosen diagnoses, and by the history if these need it.
+Result<void> ClaimAdjudicator::add_choice(Draft& draft, const contracts::Accumulators& sums,
+                                          const std::vector<std::string>& diagnoses) const {
+  CaseFile& file = draft.file;
+  DecisionFile& kept = draft.kept.file;
+  const auto input = [&] { return file.input(kept.standings, sums, kept.ruling); };
+  TRY(const auto choice, claims::DiagnosisChoice::read(file.input({}, {}, {}), diagnoses));
+  std::optional<contracts::CodeMap> published = file.map;
+  if (!diagnoses.empty()) file.map = *choice.narrowed(input()).map;
+  TRY(add_history(draft));
+  file.map = std::move(published);
+  TRY(const contracts::DecisionInput ruled, choice.ruled(input()));
+  draft.needs_choice = choice.is_incomplete(input());
+  kept.ruling = ruled.ruling;
+  file.settlement.terms.is_pre_existing = ruled.settlement.terms.is_pre_existing;
+  return ok();
+}
+
 Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::Ruling& ruling,
-                                           const contracts::MemberState& adjuster, Height look) {
+                                           const contracts::MemberState& adjuster, Height look,
+                                           const std::vector<std::string>& diagnoses) {
   const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim || claim->insurer() != services_.self) {
     return fail(Errc::not_found, "this insurer has no such claim");
@@ -282,11 +302,12 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
   }
   if (ruling.verdict != contracts::ReviewDecision::ask_paper) TRY(check_turn(services_, id));
   const auto locked = policies_.lock({claim->policy});
-  TRY(Draft drafted, draft(id, ruling, &adjuster, look));
+  TRY(Draft drafted, draft(id, ruling, &adjuster, look, diagnoses));
+  const contracts::Ruling ruled = drafted.kept.file.ruling.value_or(ruling);
   if (contracts::find_claim(services_.state(), id)->phase != ClaimPhase::in_review) {
     return fail(Errc::request_conflict, "the claim was decided meanwhile");
   }
-  if (ruling.verdict == contracts::ReviewDecision::decline) TRY(check_declinable(drafted.file));
+  if (ruled.verdict == contracts::ReviewDecision::decline) TRY(check_declinable(drafted.file));
   if (!drafted.file.differences.empty()) {
     return fail(Errc::request_conflict, "dispute: the bill is not what was reported");
   }
@@ -304,8 +325,13 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
   Proposal out = shown_proposal(pending_.propose(proposal), proposal, drafted.file, drafted.kept,
                                 drafted.decision);
   out.doubts = self_pay_doubts(
-      drafted.file.input(drafted.kept.file.standings, drafted.decision.before, ruling));
-  return with_duplicates(std::move(out), drafted.file, ruling);
+      drafted.file.input(drafted.kept.file.standings, drafted.decision.before, ruled));
+  if (drafted.needs_choice) {
+    out.doubts.push_back(
+        {"diagnosis_not_chosen", "赔付金额取决于有歧义的诊断，请先认定诊断",
+         "the payout depends on an ambiguous diagnosis, and no candidate is chosen"});
+  }
+  return with_duplicates(std::move(out), drafted.file, ruled);
 }
 
 Result<Proposal> ClaimAdjudicator::proposed(const ClaimId& id, const Hash& content_hash,

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "claims/diagnosis_choice.h"
 #include "claims/kept_parts.h"
 #include "claims/stay_money.h"
 #include "contracts/adjudication/terms.h"
@@ -424,6 +425,10 @@ Result<void> ClaimAdjudicator::add_history(Draft& draft) const {
   if (is_entered || (ruling && ruling->verdict != contracts::ReviewDecision::accept)) return ok();
   const bool is_reopened =
       file.settlement.is_corrected || file.claim.phase == contracts::ClaimPhase::in_review;
+  // Only a candidate that the adjuster has rejected may need the history.
+  if (!is_reopened && draft.standing && claims::has_diagnosis_choice(draft.standing->ruling)) {
+    return ok();
+  }
   if (known.has_value() && (!is_reopened || is_history_ruled(*draft.standing->settlement))) {
     return ok();
   }
@@ -465,6 +470,8 @@ Result<bool> ClaimAdjudicator::carry_ruling(Draft& draft,
     return false;
   }
   if (draft.against_bureau) return true;
+  // The expenses that stand for a chosen diagnosis are those of the earlier bill.
+  if (claims::has_diagnosis_choice(draft.standing->ruling)) return true;
   // What papers said about the earlier bill is not known of this one.
   if (!draft.standing->settlement->supplements.empty()) return true;
   const auto earlier = case_as_decided(services_, contents_, file, *draft.standing);
@@ -473,6 +480,10 @@ Result<bool> ClaimAdjudicator::carry_ruling(Draft& draft,
   draft.kept.file.ruling = contracts::carried_ruling(
       earlier->input(draft.standing->standings, sums, draft.standing->ruling),
       file.input(draft.kept.file.standings, sums, std::nullopt));
+  if (claims::DiagnosisChoice().is_incomplete(
+          file.input(draft.kept.file.standings, sums, draft.kept.file.ruling))) {
+    draft.kept.file.ruling.reset();
+  }
   return !draft.kept.file.ruling;
 }
 

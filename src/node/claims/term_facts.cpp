@@ -126,7 +126,7 @@ Result<std::uint64_t> benefit_by_bill(const Services& services, const PublicCont
       public_terms(services, contents, product, policy, bill, claim.reporter, claim.opened_at));
   std::optional<contracts::CodeMap> map;
   if (!content.map.is_zero()) {
-    TRY(map, contents.code_map(content.map));
+    TRY(map, contents.code_map(content.map, bill));
   }
   return contracts::highest_benefit(product, bill, terms, map ? &*map : nullptr);
 }

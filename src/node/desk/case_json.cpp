@@ -4,6 +4,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "claims/diagnosis_choice.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/adjudication/shortfall.h"
 #include "contracts/adjudication/terms.h"
@@ -192,7 +193,7 @@ json payout_json(const CaseFile& file, const contracts::DecisionInput& input,
       decision.outcome == contracts::Outcome::payable && bill_version == file.claim.payload.version;
   json out = payout_change_json(decision, bill_version, payee);
   out.update({{"outcome", enum_name(decision.outcome)},
-              {"ruling", input.ruling ? ruling_json(*input.ruling) : json()},
+              {"ruling", input.ruling ? ruling_json(*claims::with_named_diagnoses(input)) : json()},
               {"paid_before_fen", decision.before.total_paid},
               {"lines", lines_json(decision)},
               {"shares", pays ? shares_json(input, decision) : json::array()},

@@ -27,6 +27,8 @@ struct Question {
   std::vector<Choice> choices = {Choice::accept};
   std::vector<std::uint16_t> items = {};
   std::uint16_t liability = 0;
+
+  friend bool operator==(const Question&, const Question&) = default;
 };
 
 /// All doubts. A decision that asks for papers does not name those that need a person.

@@ -1,6 +1,8 @@
 #include <algorithm>
 #include <set>
 
+#include "claims/diagnosis_choice.h"
+#include "contracts/adjudication/comparable_code.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/claims.h"
 #include "contracts/parameters.h"
@@ -95,29 +97,112 @@ Result<std::vector<desk::Choice>> read_answers(const json& body,
   return out;
 }
 
+/// What an adjuster has selected for a bill that is accepted.
+struct Selection {
+  Ruling entered;
+  std::vector<std::string> diagnoses;
+  claims::DiagnosisChoice choice{};
+  std::vector<desk::Question> questions{};  ///< they depend on the diagnoses
+  std::vector<desk::Choice> answers{};
+
+  Ruling ruling(const CaseLook& look) const {
+    return desk::with_answers(choice.narrowed(input_of(look)), entered, questions, answers);
+  }
+  /// The body for /proposal.
+  json request(const Ruling& answered) const {
+    json out = desk::ruling_json(answered);
+    if (!diagnoses.empty()) out["diagnoses"] = diagnoses;
+    return out;
+  }
+  bool has_open_question() const {
+    const bool is_settled = !diagnoses.empty() && questions.front().topic == desk::Topic::bill;
+    return !is_settled && std::ranges::count(answers, desk::Choice::open) > 0;
+  }
+};
+
+/// Keeps the answers to the questions that remain.
+Result<Selection> with_diagnoses(const Services& services, const CaseLook& look,
+                                 const Selection& before, std::vector<std::string> diagnoses) {
+  Selection out{before.entered, std::move(diagnoses)};
+  TRY(out.choice, claims::DiagnosisChoice::read(input_of(look), out.diagnoses));
+  DecisionInput about = out.choice.narrowed(input_of(look));
+  // A review may overrule the bureau.
+  if (look.file.claim.reviews > 0) about.settlement.terms.is_pre_existing.reset();
+  out.questions = services.rules().has_second_formats && !out.choice.declines()
+                      ? desk::questions_about(about)
+                      : std::vector<desk::Question>(1);
+  for (const desk::Question& one : out.questions) {
+    const auto at = static_cast<std::size_t>(std::ranges::find(before.questions, one) -
+                                             before.questions.begin());
+    out.answers.push_back(at < before.answers.size() ? before.answers[at] : desk::Choice::open);
+  }
+  return out;
+}
+
+Result<json> selection_json(const CaseLook& look, const Selection& selection) {
+  const Ruling ruling = selection.ruling(look);
+  TRY(const DecisionInput input, selection.choice.ruled(input_of(look, ruling)));
+  TRY(const contracts::Decision decision, try_ruling(input));
+  json out =
+      payout_change_json(decision, look.file.claim.payload.version, payee_now(look, decision));
+  out.update({{"ruling", selection.request(ruling)}, {"lines", desk::lines_json(decision)}});
+  return out;
+}
+
 /// Each choice is computed with the answers to the other questions. One that the rules refuse is
 /// left out.
-json question_json(const CaseLook& look, const Ruling& entered,
-                   const std::vector<desk::Question>& questions, std::vector<desk::Choice> answers,
-                   std::size_t index) {
-  const desk::Question& question = questions[index];
+json question_json(const CaseLook& look, Selection selection, std::size_t index) {
+  const desk::Question& question = selection.questions[index];
   json choices = json::array();
   for (const desk::Choice choice : question.choices) {
-    answers[index] = choice;
-    const Ruling ruling = desk::with_answers(input_of(look), entered, questions, answers);
-    const auto decision = try_ruling(input_of(look, ruling));
-    if (!decision) continue;
-    json row =
-        payout_change_json(*decision, look.file.claim.payload.version, payee_now(look, *decision));
-    row.update({{"choice", enum_name(choice)},
-                {"ruling", desk::ruling_json(ruling)},
-                {"lines", desk::lines_json(*decision)}});
-    choices.push_back(std::move(row));
+    selection.answers[index] = choice;
+    auto row = selection_json(look, selection);
+    if (!row) continue;
+    (*row)["choice"] = enum_name(choice);
+    choices.push_back(*std::move(row));
   }
   return {{"what", enum_name(question.topic)},
           {"items", question.items},
           {"liability", question.liability},
           {"choices", choices}};
+}
+
+/// An excluded candidate comes twice, since an adjuster confirms each exclusion.
+json candidates_json(const Services& services, const CaseLook& look, const Selection& selection,
+                     const claims::AmbiguousDiagnosis& diagnosis) {
+  std::vector<std::string> chosen = selection.diagnoses;
+  std::erase_if(chosen, [&](std::string_view one) {
+    return contracts::comparable_code(one.substr(0, one.find('='))) ==
+           contracts::comparable_code(diagnosis.code);
+  });
+  chosen.emplace_back();
+  json out = json::array();
+  for (const contracts::MapTarget& one : diagnosis.candidates) {
+    const bool is_excluded = claims::is_excluded_candidate(input_of(look), diagnosis, one);
+    for (const std::string_view end : {std::string_view(), claims::kPaysExcluded}) {
+      if (!end.empty() && !is_excluded) continue;
+      chosen.back().assign(diagnosis.code).append("=").append(one.code).append(end);
+      const auto tried = with_diagnoses(services, look, selection, chosen);
+      const auto payout = tried ? selection_json(look, *tried) : Result<json>(tried.error());
+      out.push_back({{"choice", chosen.back()},
+                     {"code", one.code},
+                     {"name", one.name},
+                     {"excluded", is_excluded},
+                     {"has_questions", tried && tried->has_open_question()}});
+      out.back()[payout ? "payout" : "obstacle"] = payout ? *payout : json(payout.error().context);
+    }
+  }
+  return out;
+}
+
+Result<void> add_selected(const Services& services, const CaseLook& look,
+                          const DecisionInput& input, json& out) {
+  TRY(const contracts::Decision decision, try_ruling(input));
+  const PayeeKind payee = payee_now(look, decision);
+  out["selected"] =
+      desk::payout_json(look.file, input, decision, look.file.claim.payload.version, payee);
+  add_letter_preview(services, look.file, decision, input.ruling, payee, out["selected"]);
+  return ok();
 }
 
 /// Adds the questions, and the payout of what the adjuster has selected.
@@ -126,34 +211,29 @@ Result<void> add_questions(const ApiCall& call, const CaseLook& look, const Ruli
   const auto may = [&](ReviewDecision verdict) {
     return std::ranges::count(look.verdicts, verdict) > 0;
   };
-  Ruling selected{asked.verdict, asked.reason};
-  bool is_complete = may(asked.verdict);
-  if (may(ReviewDecision::accept)) {
-    const Ruling entered{ReviewDecision::accept, asked.reason, asked.entries,
-                         asked.is_pre_existing};
-    DecisionInput about = input_of(look);
-    // A review may overrule the bureau.
-    if (look.file.claim.reviews > 0) about.settlement.terms.is_pre_existing.reset();
-    const auto questions = call.services.rules().has_second_formats
-                               ? desk::questions_about(about)
-                               : std::vector<desk::Question>(1);
-    TRY(const std::vector<desk::Choice> answers, read_answers(call.body, questions));
-    for (std::size_t i = 0; i < questions.size(); ++i) {
-      out["questions"].push_back(question_json(look, entered, questions, answers, i));
-    }
-    if (asked.verdict == ReviewDecision::accept) {
-      selected = desk::with_answers(input_of(look), entered, questions, answers);
-      TRY(contracts::check_ruling(input_of(look, selected)));
-      is_complete = std::ranges::count(answers, desk::Choice::open) == 0;
-    }
+  if (asked.verdict != ReviewDecision::accept && may(asked.verdict)) {
+    TRY(add_selected(call.services, look, input_of(look, Ruling{asked.verdict, asked.reason}),
+                     out));
   }
-  if (!is_complete) return ok();
-  const DecisionInput input = input_of(look, selected);
-  TRY(const contracts::Decision decision, try_ruling(input));
-  const PayeeKind payee = payee_now(look, decision);
-  out["selected"] =
-      desk::payout_json(look.file, input, decision, look.file.claim.payload.version, payee);
-  add_letter_preview(call.services, look.file, decision, selected, payee, out["selected"]);
+  if (!may(ReviewDecision::accept)) return ok();
+  const Selection entered{
+      {ReviewDecision::accept, asked.reason, asked.entries, asked.is_pre_existing}, {}};
+  TRY(Selection selection,
+      with_diagnoses(call.services, look, entered, chosen_diagnoses(call.body)));
+  TRY(selection.answers, read_answers(call.body, selection.questions));
+  for (std::size_t i = 0; i < selection.questions.size(); ++i) {
+    out["questions"].push_back(question_json(look, selection, i));
+  }
+  for (const claims::AmbiguousDiagnosis& one : claims::ambiguous_diagnoses(input_of(look))) {
+    out["ambiguous_diagnoses"].push_back(
+        {{"code", one.code}, {"candidates", candidates_json(call.services, look, selection, one)}});
+  }
+  if (asked.verdict != ReviewDecision::accept) return ok();
+  const DecisionInput answered = input_of(look, selection.ruling(look));
+  TRY(const DecisionInput ruled, selection.choice.ruled(answered));
+  if (selection.has_open_question() || selection.choice.is_incomplete(answered)) return ok();
+  TRY(add_selected(call.services, look, ruled, out));
+  out["selected"]["ruling"] = selection.request(*answered.ruling);
   return ok();
 }
 
@@ -364,7 +444,10 @@ std::vector<ApiRoute> option_routes(const PendingDecisions& pending) {
            "lines:[PayoutLine={liability:int "
            "expense_fen:int paid_fen:int}] ruling:Ruling={verdict:Verdict reason "
            "item_classes:[{item:int class}] refused_items:[{item:int reason}] "
-           "expenses:[{liability:int amount_fen:int}] pre_existing?:bool}}]}] "
+           "expenses:[{liability:int amount_fen:int}] pre_existing?:bool diagnoses?:[text]}}]}] "
+           "ambiguous_diagnoses?:[{code candidates:[{choice code name excluded:bool "
+           "has_questions:bool obstacle? payout?:{payable_fen:int ...PayoutChange "
+           "lines:[PayoutLine] ruling:Ruling}}]}] "
            "selected?:Preview={...Payout "
            "letter_zh letter_en persons_needed:int} decisions:[{...Payout ...Deciders "
            "number:int payment?:Payment explanation_zh explanation_en}] "

@@ -20,6 +20,7 @@ struct Bill {
   std::string class_name{};  ///< normalized; empty: the age decides
   std::optional<bool> is_pre_existing{};
   Bytes payload{};  ///< encode_bill(), which takes a fraction of the memory of a ClaimPayload
+  bool is_refund = false;  ///< a line with negative amounts; `payload` has them without the sign
 
   bool is_from_table() const { return stay.empty(); }
 };
@@ -41,6 +42,7 @@ struct Bills {
   std::uint64_t repeated = 0;
   std::uint64_t unreadable_count = 0;
   std::vector<UnreadableBill> unreadable;  ///< the first kUnreadableNamed
+  std::vector<std::string> notes;          ///< what was used and left out of the tables
 };
 
 /// The bill of a person with this number. A resident number also tells the day of birth.

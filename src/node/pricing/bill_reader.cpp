@@ -6,17 +6,20 @@
 #include <set>
 #include <sstream>
 #include <tuple>
+#include <utility>
 
 #include "core/normalized_text.h"
 #include "fhir/json_tree.h"
-#include "input/table_cells.h"
 #include "node/pricing/bill_table.h"
+#include "node/pricing/texts.h"
 
 namespace baolian::node::pricing {
 namespace {
 
 constexpr std::size_t kWaitingBytesMax = std::size_t{8} << 20;
 constexpr std::size_t kWaitingBundlesMax = 1024;
+constexpr std::size_t kTableBillsMax = 2'000'000;
+constexpr std::size_t kOtherLinesMax = 1'000;  ///< titles, totals and empty ones
 
 enum class FileKind : std::uint8_t { other, table, bundle, lines };
 
@@ -31,10 +34,6 @@ FileKind kind_of_file(const std::string& name) {
 Error other_kind(const std::string& name) {
   return fail(Errc::bad_argument,
               name + ": the name of a file of bills must end in .csv, .xlsx, .json or .ndjson");
-}
-
-bool is_bill_heading(const std::vector<std::string>& cells) {
-  return BillColumns(cells).is_heading();
 }
 
 /// For persons whose number does not tell it.
@@ -110,9 +109,16 @@ std::size_t remove_repeated(std::vector<Bill>& bills) {
 
 }  // namespace
 
-BillReader::BillReader(fhir::FhirOptions options, Workers workers, std::size_t bills_max)
+BillReader::BillReader(fhir::FhirOptions options, Workers workers,
+                       const input::TableChoices& choices, std::size_t bills_max)
     : options_(std::move(options)), workers_(std::move(workers)), bills_max_(bills_max) {
   options_.has_settlement = true;
+  const std::size_t lines = std::min(bills_max, kTableBillsMax) + kOtherLinesMax;
+  table_rules_ = {.choices = choices,
+                  .meanings = BillColumns::meanings(),
+                  .limits = {.lines = lines, .cells = 100 * lines, .text_bytes = 1024 * lines}};
+  if (bills_max < kTableBillsMax)
+    table_rules_.limits.advice = "use the command baolian product simulate";
 }
 
 Result<void> BillReader::add_path(const std::string& path) {
@@ -128,7 +134,8 @@ Result<void> BillReader::add_path(const std::string& path) {
 Result<void> BillReader::add_file(const std::string& path) {
   const FileKind kind = kind_of_file(path);
   if (kind == FileKind::other) return other_kind(path);
-  if (kind == FileKind::table) return add_table(path, input::Sheet::open(path, is_bill_heading));
+  if (kind == FileKind::table)
+    return add_table(path, input::Sheet::open(path, BillColumns::is_heading, table_rules_));
   if (kind == FileKind::lines) {
     std::ifstream lines(path, std::ios::binary);
     return add_lines(path, lines);
@@ -141,7 +148,8 @@ Result<void> BillReader::add_bytes(const std::string& name, std::string bytes) {
   const FileKind kind = kind_of_file(name);
   if (kind == FileKind::other) return other_kind(name);
   if (kind == FileKind::table) {
-    return add_table(name, input::Sheet::of_bytes(bytes, name, is_bill_heading));
+    return add_table(name,
+                     input::Sheet::of_bytes(bytes, name, BillColumns::is_heading, table_rules_));
   }
   if (kind == FileKind::bundle) return add_bundle({name, std::move(bytes)});
   std::istringstream lines(std::move(bytes));
@@ -150,22 +158,41 @@ Result<void> BillReader::add_bytes(const std::string& name, std::string bytes) {
 
 Result<void> BillReader::add_table(const std::string& name, Result<input::Sheet> sheet) {
   TRY(read_waiting());
+  if (!sheet && sheet.error().code == Errc::limit_exceeded) return sheet.error();
   if (!sheet) return take(name, sheet.error());
-  const BillColumns columns(sheet->heading() ? sheet->heading()->cells
-                                             : std::vector<std::string>());
+  BillColumns columns(*sheet);
   if (const auto checked = columns.check(); !checked) return take(name, checked.error());
   while (true) {
-    const auto next = sheet->next();
-    if (!next) return take(name + ", the remaining lines", next.error());
-    if (!next->has_value()) return ok();
-    const input::SheetRow& row = **next;
-    Result<Bill> bill = columns.read(row, options_);
-    if (!bill && row.fault.empty() &&
-        (row.is_blank() || input::is_about_list(row.cells) || is_bill_heading(row.cells))) {
-      continue;
-    }
-    TRY(take(name + ", line " + std::to_string(row.line), std::move(bill)));
+    TRY(const std::optional<input::SheetRow> row, fhir::with_place(name, sheet->next_data()));
+    if (!row) break;
+    TRY(take(name + ", line " + std::to_string(row->line), columns.read(*row, options_)));
   }
+  for (const std::string& note : parts_of(sheet->notes().summary(), "\n")) {
+    if (!note.empty()) out_.notes.emplace_back(name).append(": ").append(note);
+  }
+  return fhir::with_place(name, columns.check_persons());
+}
+
+/// A refund can be in another file than its bill, such as that of the next month.
+Result<void> BillReader::cancel_refunded() {
+  if (refunds_.empty()) return ok();
+  const std::size_t cancelled = std::erase_if(out_.bills, [&](const Bill& one) {
+    return !refunds_.extract({one.person, one.payload}).empty();
+  });
+  out_.notes.push_back("bills that a negative line cancels: " + std::to_string(cancelled));
+  for (const Bill& one : out_.bills) {
+    const auto refund = refunds_.lower_bound({one.person, {}});
+    if (refund == refunds_.end() || refund->first.first != one.person) continue;
+    return fail(Errc::bad_argument,
+                refund->second +
+                    ": the amounts are negative, but no bill of this person has the same "
+                    "days, diagnoses and amounts; deduct them from their bill, or leave the line "
+                    "out with --rows ignore=LINES");
+  }
+  for (const auto& one : std::exchange(refunds_, {})) {
+    TRY(take(one.second, fail(Errc::bad_amount, "total: a refund without its bill")));
+  }
+  return ok();
 }
 
 /// Each line is a Bundle, or all lines are the resources of one, as in FHIR Bulk Data.
@@ -212,11 +239,13 @@ Result<void> BillReader::read_waiting() {
 }
 
 Result<void> BillReader::take(const std::string& place, Result<Bill> bill) {
-  if (out_.bills.size() + out_.unreadable_count >= bills_max_) {
+  if (out_.bills.size() + refunds_.size() + out_.unreadable_count >= bills_max_) {
     return fail(Errc::limit_exceeded, "there are more than " + std::to_string(bills_max_) +
                                           " bills; use the command baolian product simulate");
   }
-  if (bill) {
+  if (bill && bill->is_refund) {
+    refunds_.emplace(std::pair(std::move(bill->person), std::move(bill->payload)), place);
+  } else if (bill) {
     out_.bills.push_back(*std::move(bill));
   } else if (++out_.unreadable_count <= kUnreadableNamed) {
     out_.unreadable.push_back({place, bill.error().context});
@@ -227,6 +256,7 @@ Result<void> BillReader::take(const std::string& place, Result<Bill> bill) {
 
 Result<Bills> BillReader::finish() && {
   TRY(read_waiting());
+  TRY(cancel_refunded());
   if (out_.bills.empty()) {
     if (out_.unreadable.empty()) return fail(Errc::bad_argument, "the files contain no bill");
     const UnreadableBill& first = out_.unreadable.front();

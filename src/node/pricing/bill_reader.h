@@ -1,9 +1,10 @@
 /// Collects the bills of FHIR files and tables. What cannot be read is counted and named, and the
-/// reading goes on.
+/// reading goes on. A doubt about the meaning of a table ends it.
 #pragma once
 
 #include <cstddef>
 #include <iosfwd>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -18,7 +19,8 @@ namespace baolian::node::pricing {
 /// end, and Errc::limit_exceeded above `bills_max`, which includes the unreadable ones.
 class BillReader {
  public:
-  BillReader(fhir::FhirOptions options, Workers workers, std::size_t bills_max = SIZE_MAX);
+  BillReader(fhir::FhirOptions options, Workers workers, const input::TableChoices& choices,
+             std::size_t bills_max = SIZE_MAX);
 
   /// A file, or a folder with its subfolders. Returns: also Errc::io_failed.
   Result<void> add_path(const std::string& path);
@@ -34,6 +36,7 @@ class BillReader {
 
   Result<void> add_file(const std::string& path);
   Result<void> add_table(const std::string& name, Result<input::Sheet> sheet);
+  Result<void> cancel_refunded();
   Result<void> add_lines(const std::string& name, std::istream& lines);
   Result<void> add_bundle(Bundle bundle);
   Result<void> read_waiting();
@@ -45,6 +48,9 @@ class BillReader {
   std::size_t bills_max_;
   std::vector<Bundle> waiting_;  ///< until there are enough for all threads
   std::size_t waiting_bytes_ = 0;
+  input::TableRules table_rules_;
+  std::multimap<std::pair<std::string, Bytes>, std::string>
+      refunds_;  ///< places, by person and bill
   Bills out_;
 };
 

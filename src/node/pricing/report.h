@@ -129,6 +129,7 @@ struct Report {
   std::uint64_t years = 0;
   std::uint64_t unreadable_count = 0;
   std::vector<UnreadableBill> unreadable;
+  std::vector<std::string> notes;
   std::vector<std::string> changed;
   std::vector<DesignReport> designs;
 
@@ -143,6 +144,7 @@ struct Report {
       FIELD(years, "of premium: the months with a discharge in whole years, at least 1"),
       FIELD(unreadable_count, "bills, and files that could not be read at all"),
       FIELD(unreadable, at_most(kUnreadableNamed), "the first of them"),
+      FIELD(notes, at_most(1'000'000), "what was used and left out of the tables"),
       FIELD(changed, at_most(2), "paths of the changed values"),
       FIELD(designs, at_most(128), "for each product and each combination of values"),
   };

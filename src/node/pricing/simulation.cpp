@@ -141,6 +141,7 @@ Report report_of(const Plan& plan, const Bills& read) {
   out.repeated_bills = read.repeated;
   out.unreadable_count = read.unreadable_count;
   out.unreadable = read.unreadable;
+  out.notes = read.notes;
   out.changed = plan.changed;
   // Not the time from the first bill to the last: one mistyped year would multiply the premium.
   std::set<std::uint32_t> months;

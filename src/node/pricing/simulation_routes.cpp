@@ -53,6 +53,8 @@ Result<Bills> uploaded_bills(const ApiCall& call, const Plan& plan) {
                      .minor_digits = product.minor_digits,
                      .utc_offset_minutes = genesis.utc_offset_minutes},
                     Workers(),
+                    {api::text_or(call.body, "columns", ""), api::text_or(call.body, "rows", ""),
+                     api::text_or(call.body, "sheet", "")},
                     std::min(kUploadedBillsMax, kSimulatedDecisionsMax / plan.designs.size()));
   const nlohmann::json& files = api::list_member(call.body, "bills");
   std::size_t bytes = 0;
@@ -95,6 +97,9 @@ std::vector<ApiRoute> simulation_routes() {
            .roles = kAnyMember,
            .members = {required({"products", Field::objects, {{"file_base64"}, lists_field()}}),
                        required({"bills", Field::objects, {{"name"}, {"file_base64"}}}),
+                       {"columns"},
+                       {"rows"},
+                       {"sheet"},
                        {"insured"},
                        {"weight"},
                        {"growth"},

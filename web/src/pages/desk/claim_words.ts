@@ -87,6 +87,10 @@ export const words = defineWords({
   confirmNote: ['账单已计入保单年度，不能追加赔付', 'The policy year has counted this bill, so nothing can be added'],
   reason: ['理由（本人会在信中读到）', 'Reason (the person reads it in the letter)'],
   whichPaper: ['需要什么材料（本人会在信中读到）', 'Which paper (the person reads it in the letter)'],
+  whichDiagnosis: (code: string) => [`诊断 ${code} 应认定为哪一项？`, `What does the diagnosis ${code} mean?`],
+  excludedCandidate: ['属于责任免除，不予赔付', 'The product excludes it: decline'],
+  paysExcluded: ['属于责任免除，但本次仍予赔付', 'The product excludes it: pay nevertheless'],
+  furtherQuestions: ['金额还取决于其他问题', 'The sum depends on further questions'],
   reasonMissing: ['请填写理由。', 'Write a reason.'],
   reasonTooLong: [
     '理由过长，请缩短到 340 字以内。',

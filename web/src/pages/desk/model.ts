@@ -21,7 +21,7 @@ export type Signable = NonNullable<Look['selected']>;
 export type Payout = Omit<Signable, 'persons_needed' | 'letter_zh' | 'letter_en'>;
 export type Ruling = NonNullable<Payout['ruling']>;
 export type Entries = Pick<Ruling, 'item_classes' | 'refused_items' | 'expenses'>;
-export type Selection = Entries & { verdict: string; answers: string[] };
+export type Selection = Entries & { verdict: string; answers: string[]; diagnoses?: string[] };
 
 export const NOTHING_SELECTED: Selection = { verdict: 'accept', answers: [], item_classes: [], refused_items: [], expenses: [] };
 

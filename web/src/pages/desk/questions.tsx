@@ -87,9 +87,42 @@ function OtherVerdicts({ look, selection, select, group }: Props & { group: numb
   );
 }
 
+function Candidates({ look, selection, select, index, children }: Props & { index: number; children: ComponentChildren }) {
+  const { code = '', candidates = [] } = look.ambiguous_diagnoses?.[index] ?? {};
+  const chosen = selection.diagnoses ?? [];
+  const others = chosen.filter((text) => !candidates.some((one) => one.choice === text));
+  return (
+    <fieldset aria-label={words.whichDiagnosis(code)}>
+      <div class="title">
+        <h2>{words.whichDiagnosis(code)}</h2>
+        <span class="soft small">{words.payoutIn(currency())}</span>
+      </div>
+      {candidates.map(({ choice, payout, ...one }) => (
+        <Option
+          key={choice}
+          group={-1 - index}
+          title={`${one.code} ${one.name}`}
+          sum={payout ? amount(payout.payable_fen) : '–'}
+          checked={selection.verdict === 'accept' && chosen.includes(choice)}
+          // Another diagnosis can have other questions.
+          onSelect={() => select({ ...selection, verdict: 'accept', answers: [], diagnoses: [...others, choice] })}
+        >
+          {one.excluded && <span class="small">{choice.endsWith(':pay') ? words.paysExcluded : words.excludedCandidate}</span>}
+          {one.has_questions && <span class="small">{words.furtherQuestions}</span>}
+          {payout ? <Lines look={look} lines={payout.lines} /> : <span class="soft small">{one.obstacle}</span>}
+        </Option>
+      ))}
+      {children}
+    </fieldset>
+  );
+}
+
 export function Questions(props: Props) {
   const { look, selection, select } = props;
-  const questions: Question[] = look.questions.length ? look.questions : [{ what: 'bill', items: [], liability: 0, choices: [] }];
+  const all: Question[] = look.questions.length ? look.questions : [{ what: 'bill', items: [], liability: 0, choices: [] }];
+  const ambiguous = look.ambiguous_diagnoses ?? [];
+  // Choosing a diagnosis accepts the bill.
+  const questions = all.filter(({ what }) => what !== 'bill' || !ambiguous.length);
   const answer = (index: number, choice: string) =>
     select({
       ...selection,
@@ -98,6 +131,11 @@ export function Questions(props: Props) {
     });
   return (
     <>
+      {ambiguous.map((_, index) => (
+        <Candidates {...props} index={index}>
+          {!questions.length && index === ambiguous.length - 1 && <OtherVerdicts {...props} group={-1 - index} />}
+        </Candidates>
+      ))}
       {questions.map((question, index) => (
         <fieldset aria-label={questionText(look, question)}>
           <div class="title">

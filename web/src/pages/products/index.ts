@@ -1,4 +1,6 @@
 import type { Page } from '../../core';
+import { CodeMaps } from './code_maps';
+import { codeWords } from './code_words';
 import { enrolWords } from './enrol_words';
 import { Enrolment } from './enrolment';
 import { Figures } from './figures';
@@ -36,4 +38,5 @@ export const coverPages: Page[] = [
     kinds: ['insurer', 'medical_insurance', 'regulator'],
     roles: [...insurer.roles, 'attestor', 'auditor'],
   },
+  { path: 'code-maps', title: () => codeWords.title, component: CodeMaps, group: 'checks', roles: insurer.roles },
 ];

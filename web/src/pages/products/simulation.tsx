@@ -2,13 +2,14 @@
 
 import { useState } from 'preact/hooks';
 import { api, count, currency, normalized, type PostAnswer, readBase64, signed, useLoad } from '../../core';
-import { Facts, FileButton, Form, Loaded, Notice, Panel, Tabs, TextField } from '../../ui';
+import { Facts, FileButton, Form, givenChoices, Loaded, NO_CHOICES, Notice, Panel, Tabs, TextField } from '../../ui';
 import { markOf } from './curve';
 import { type ListFile, nameOf, plain, productBytes, rounded, tenthPercent } from './data';
 import { type FileClass, LETTERS, parseRatio } from './design';
 import type { Insured } from './design_classes';
 import { designWords } from './design_words';
-import { simulationWords as words } from './simulation_words';
+import { billColumnWords, simulationWords as words } from './simulation_words';
+import { TableNotes, TableReview } from './table_review';
 
 type Answer = PostAnswer<'/v1/products/simulate'>;
 type Result = Answer['designs'][number];
@@ -114,6 +115,7 @@ function Results({ answer, goal }: { answer: Answer; goal: number }) {
           {a?.is_moved && words.moved(years.join(', '))}
           {a?.payout_ratio_ppm == null && words.forRatio}
         </p>
+        <TableNotes notes={answer.notes} />
       </div>
     </>
   );
@@ -124,6 +126,7 @@ type Props = { files: (string | null)[]; lists: ListFile[]; insured: Insured; cl
 
 export function Simulation({ files, lists, insured, classes }: Props) {
   const [bills, setBills] = useState<File | null>(null);
+  const [choices, setChoices] = useState(NO_CHOICES);
   const [typed, setTyped] = useState({ weight: '1', growth: '0%', goal: '80%' });
   const [, minus = '', rise = ''] = /^([-−]?)(.*)$/.exec(normalized(typed.growth) || '0') ?? [];
   const growth = parseRatio(rise);
@@ -145,11 +148,14 @@ export function Simulation({ files, lists, insured, classes }: Props) {
       (async () => {
         const products = asked.files.map((text) => productBytes(text ?? '', lists));
         const file = { name: asked.bills.name, file_base64: await readBase64(asked.bills, 16) };
-        return api.post('/v1/products/simulate', { body: { products, bills: [file], ...asked.options } });
+        return api.post('/v1/products/simulate', {
+          body: { products, bills: [file], ...asked.options, ...givenChoices(choices) },
+        });
       }),
-    [asked],
+    [asked, choices],
   );
   const run = (file: File | null) => {
+    if (file !== bills) setChoices(NO_CHOICES);
     setBills(file);
     if (file && isReady && !load.loading) ask({ ...now, bills: file });
   };
@@ -172,6 +178,11 @@ export function Simulation({ files, lists, insured, classes }: Props) {
       </Form>
       {isOutdated && load.data && <Notice tone="warn">{words.outdated}</Notice>}
       <Loaded of={load}>{(answer) => <Results answer={answer} goal={Number(parseRatio(typed.goal))} />}</Loaded>
+      {asked && (
+        <div class="padded">
+          <TableReview value={choices} onChange={setChoices} problem={load.error} meanings={{ ...billColumnWords }} />
+        </div>
+      )}
       {!load.data && <p class="footnote small soft">{words.aboutBills}</p>}
     </Panel>
   );

@@ -46,3 +46,17 @@ export const simulationWords = defineWords({
   moved: (years: string) => [`保单年度按账单时间调整为 ${years}。`, ` The policy year is moved to that of the bills: ${years}.`],
   forRatio: ['填写各人群的参保人数和保费后可得赔付率。', ' A payout ratio needs the persons and the premium of each class.'],
 });
+
+export const billColumnWords = defineWords({
+  person: ['人员编号', 'Person'],
+  admitted: ['入院日期', 'Day of admission'],
+  discharged: ['出院日期', 'Day of discharge'],
+  diagnosis: ['诊断编码', 'Diagnosis'],
+  total: ['医疗总费用', 'Total'],
+  paid_by_basic: ['医保支付', 'Paid by basic insurance'],
+  other_fund: ['其他基金支付（另计）', 'Paid by a further fund'],
+  class_c: ['自费金额', 'Outside the catalogue'],
+  birth: ['出生日期', 'Day of birth'],
+  class: ['投保版本', 'Class'],
+  pre_existing: ['既往症', 'Pre-existing disease'],
+});

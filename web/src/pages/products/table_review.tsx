@@ -1,0 +1,36 @@
+// For pages that send a table again when the user has said how to read it.
+
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { defineWords, inLanguage, type Problem } from '../../core';
+import { type Choices, Form, noteInChinese, TableChoices } from '../../ui';
+
+const words = defineWords({ again: ['按此设置重新读取', 'Read the table again'] });
+
+type Props = { value: Choices; onChange: (value: Choices) => void; problem?: Problem | null; meanings: Record<string, string> };
+
+export function TableReview({ value, onChange, ...about }: Props) {
+  const [typed, setTyped] = useState(value);
+  useLayoutEffect(() => setTyped(value), [value]);
+  return (
+    <Form onSubmit={() => onChange(typed)}>
+      <TableChoices value={typed} onChange={setTyped} onAnswer={onChange} {...about} />
+      {typed !== value && (
+        <button type="submit" class="button">
+          {words.again}
+        </button>
+      )}
+    </Form>
+  );
+}
+
+/** The names of the meanings are English, and the headings say the same. */
+const inChinese = (note: string) =>
+  (note.includes('columns used') ? note.replace(/ \([a-z_]+\)/g, '') : note).split('; ').map(noteInChinese).join('；');
+
+export const TableNotes = ({ notes }: { notes: readonly string[] }) => (
+  <>
+    {notes.map((note) => (
+      <p class="small soft">{inLanguage([inChinese(note), note])}</p>
+    ))}
+  </>
+);
