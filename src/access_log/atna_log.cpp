@@ -1,5 +1,4 @@
-// Audit messages of DICOM and RFC 3881, alone or in syslog (RFC 5424).
-#include <charconv>
+// Audit messages of DICOM and RFC 3881.
 #include <pugixml.hpp>
 #include <sstream>
 
@@ -18,41 +17,79 @@ std::string_view code_of(pugi::xml_node node) {
   return node.attribute("csd-code") ? value_of(node, "csd-code") : value_of(node, "code");
 }
 
-void read_participants(pugi::xml_node message, Line& line) {
+bool is_declared_program(pugi::xml_node participant) {
+  return value_of(participant, "UserTypeCode") == "2" ||
+         code_of(participant.child("UserIDTypeCode")) == "110119" ||
+         code_of(participant.child("RoleIDCode")) == "110150";
+}
+
+/// Source and destination of a transfer are programs, unless the message calls them persons.
+bool is_program_participant(pugi::xml_node participant) {
+  if (is_declared_program(participant)) return true;
+  if (value_of(participant, "UserTypeCode") == "1" ||
+      code_of(participant.child("UserIDTypeCode")) == "113871")
+    return false;
+  return is_role_of_program(code_of(participant.child("RoleIDCode")));
+}
+
+bool is_requestor(pugi::xml_node participant) {
+  return participant.attribute("UserIsRequestor").as_bool(true);
+}
+
+/// The login, and whether it is a program's. A person counts before the program that she uses.
+std::pair<std::string, bool> reader_of_message(pugi::xml_node message,
+                                               bool (*is_program)(pugi::xml_node)) {
   // OpenEMR names the user as an object.
   const pugi::xml_node user = message.find_child_by_attribute("ParticipantObjectIdentification",
                                                               "ParticipantObjectTypeCodeRole", "6");
-  line.login = normalized(value_of(user, "ParticipantObjectID"));
+  std::pair out(normalized(value_of(user, "ParticipantObjectID")), false);
   for (const pugi::xml_node one : message.children("ActiveParticipant")) {
-    if (!line.login.empty() && !line.is_program) return;
-    if (!one.attribute("UserIsRequestor").as_bool(true)) continue;
-    line.login = normalized(value_of(one, "UserID"));
-    line.is_program = value_of(one, "UserTypeCode") == "2" ||
-                      code_of(one.child("UserIDTypeCode")) == "110119" ||
-                      code_of(one.child("RoleIDCode")) == "110150";
+    if (!out.first.empty() && !out.second) break;
+    if (is_requestor(one)) out = {normalized(value_of(one, "UserID")), is_program(one)};
   }
+  return out;
+}
+
+/// The role is optional; a person with a "Patient Number" is a patient too.
+bool is_patient_object(pugi::xml_node object) {
+  const std::string_view role = value_of(object, "ParticipantObjectTypeCodeRole");
+  return role == "1" ||
+         (role.empty() && code_of(object.child("ParticipantObjectIDTypeCode")) == "2");
 }
 
 void read_audit_message(pugi::xml_node message, std::int16_t zone, Line& line) {
   std::ostringstream plain;
   message.print(plain, "", pugi::format_raw);
   if (line.text.empty()) line.text = plain.str();
-  line.content = crypto::sha256(as_bytes(plain.str()));
-  line.source = value_of(message.child("AuditSourceIdentification"), "AuditSourceID");
   const pugi::xml_node event = message.child("EventIdentification");
-  const auto kind =
-      kind_of_event(code_of(event.child("EventID")), value_of(event, "EventActionCode"));
-  line.kind = kind.value_or(Kind::opened);
-  const bool is_access = kind && is_one_of(value_of(event, "EventOutcomeIndicator"), {"", "0"});
-  for (const pugi::xml_node one : message.children("ParticipantObjectIdentification")) {
-    if (!is_access || value_of(one, "ParticipantObjectTypeCodeRole") != "1") continue;
-    const std::string_view id = value_of(one, "ParticipantObjectID");
-    line.patients.push_back({normalized(id.substr(0, id.find_first_of("^~"))), {}});
+  EventCodes codes{code_of(event.child("EventID")), value_of(event, "EventActionCode"),
+                   value_of(event, "EventOutcomeIndicator")};
+  for (const pugi::xml_node type : event.children("EventTypeCode"))
+    codes.types.push_back(code_of(type));
+  for (const pugi::xml_node one : message.children("ActiveParticipant")) {
+    if (is_requestor(one) && code_of(one.child("RoleIDCode")) == kSourceRole)
+      codes.is_asked_by_source = true;
   }
-  read_participants(message, line);
-  finish_line(line, value_of(event, "EventDateTime"), zone);
+  for (const pugi::xml_node one : message.children("ParticipantObjectIdentification")) {
+    if (is_patient_object(one))
+      line.patients.push_back(patient_with(ids_of(value_of(one, "ParticipantObjectID"))));
+  }
+  apply_event(codes, line);
+  std::tie(line.login, line.is_program) = reader_of_message(message, is_program_participant);
+  finish_line(line, value_of(event, "EventDateTime"), zone, crypto::sha256(as_bytes(plain.str())));
+  // A message is known by what it declares, so that a better reading does not make it a new one.
+  if (line.time && !line.number.empty()) {
+    line.event = numbered_event(line, reader_of_message(message, is_declared_program).first,
+                                kind_of_action(codes.event, codes.action));
+  }
   if (!event) line.defect = "it has no EventIdentification";
   if (!is_utf8(line.text)) line.defect = "it names a character that does not exist";
+}
+
+/// In the order of the text.
+pugi::xml_node node_behind(pugi::xml_node node) {
+  while (node && !node.next_sibling()) node = node.parent();
+  return node.next_sibling();
 }
 
 /// Some programs write the names of elements with a prefix.
@@ -70,72 +107,21 @@ pugi::xml_parse_result load_without_prefixes(pugi::xml_document& document, std::
 
 }  // namespace
 
-Result<std::optional<std::string_view>> take_syslog_message(std::string_view& stream) {
-  using Message = std::optional<std::string_view>;
-  stream = without_leading(stream, kBlanks);
-  if (stream.empty()) return Message();
-  std::size_t begin = 0;
-  std::size_t size = 0;
-  bool is_framed = true;
-  if (stream[0] == '<') {
-    size = std::min(stream.find('\n'), stream.size() + 1);
-  } else {
-    const auto read = std::from_chars(stream.data(), stream.data() + stream.size(), size);
-    begin = static_cast<std::size_t>(read.ptr - stream.data()) + 1;
-    is_framed =
-        read.ec == std::errc{} && stream[0] != '0' && (begin > stream.size() || *read.ptr == ' ');
-  }
-  if (!is_framed || size > kLineBytesMax) {
-    return fail(Errc::bad_argument,
-                "a syslog message must begin with its length in bytes, at most 1 MiB");
-  }
-  if (begin + size > stream.size()) return Message();
-  const std::string_view out = stream.substr(begin, size);
-  stream.remove_prefix(begin + size);
-  return Message(out);
-}
-
-Line read_syslog_message(std::string_view bytes, std::int16_t utc_offset_minutes) {
-  Line out;
-  auto converted = text_of_file(bytes);
-  if (!converted) {
-    out.defect = "it is neither in UTF-8 nor in GB18030";
-    return out;
-  }
-  out.text = *std::move(converted);
-  const std::string_view text = out.text;
-  const std::size_t name = text.find("AuditMessage");
-  constexpr std::string_view kNumber = "sequenceId=\"";
-  if (const std::size_t at = text.find(kNumber); at < name) {
-    const std::string_view rest = text.substr(at + kNumber.size());
-    out.number = rest.substr(0, rest.find('"'));
-  }
-  if (name == std::string_view::npos) return out;  // syslog carries other messages too
+std::string read_audit_xml(std::string_view xml, std::int16_t utc_offset_minutes, Line& line) {
   pugi::xml_document document;
-  if (load_without_prefixes(document, text.substr(std::min(name, text.rfind('<', name))))) {
-    read_audit_message(document.document_element(), utc_offset_minutes, out);
-  } else {
-    out.defect = "its XML is damaged or cut off; raise the sender's limit for messages";
+  const bool is_whole = check_xml_size(xml) && load_without_prefixes(document, xml);
+  const pugi::xml_node message = document.document_element();
+  const pugi::xml_node source = message.child("AuditSourceIdentification");
+  if (is_whole) read_audit_message(message, utc_offset_minutes, line);
+  if (message.next_sibling("AuditMessage")) line.defect = "it has several audit messages";
+  if (!is_whole) {
+    line.defect = has_text(xml, "</AuditMessage>")
+                      ? "its XML is damaged, or the length before it is not that in bytes"
+                      : "its XML is cut off: by the sender's limit for messages, by a length that "
+                        "is not in bytes, or by the end of the connection or file";
   }
-  return out;
-}
-
-Result<Log> read_syslog_stream(std::string_view bytes, const ReadOptions& options) {
-  Log out{.format = Format::atna};
-  while (!without_leading(bytes, kBlanks).empty()) {
-    const auto message = take_syslog_message(bytes);
-    const std::size_t place = out.lines.size() + 1;
-    if (!message) {
-      return fail(Errc::bad_argument,
-                  "message " + std::to_string(place) + ": " + message.error().context);
-    }
-    out.lines.push_back(read_syslog_message(message->value_or(bytes), options.utc_offset_minutes));
-    out.lines.back().place = place;
-    if (*message) continue;
-    if (bytes[0] != '<') out.lines.back().defect = "the file ends within this message";
-    break;
-  }
-  return out;
+  // The name of the source may itself be cut off.
+  return std::string(is_whole || source.next_sibling() ? value_of(source, "AuditSourceID") : "");
 }
 
 Result<Log> read_atna_log(std::string_view text, const ReadOptions& options) {
@@ -145,15 +131,19 @@ Result<Log> read_atna_log(std::string_view text, const ReadOptions& options) {
                                         ": " + loaded.description());
   }
   Log out{.format = Format::atna};
-  const pugi::xml_node parent =
-      document.child("AuditMessage") ? document.root() : document.document_element();
-  for (const pugi::xml_node message : parent.children("AuditMessage")) {
-    Line& line = out.lines.emplace_back();
-    line.place = out.lines.size();
-    read_audit_message(message, options.utc_offset_minutes, line);
+  std::vector<pugi::xml_node> messages;
+  for (pugi::xml_node node = document.first_child(); node;) {
+    const bool is_message = std::string_view(node.name()) == "AuditMessage";
+    if (is_message) messages.push_back(node);
+    node = is_message || !node.first_child() ? node_behind(node) : node.first_child();
   }
-  if (out.lines.empty() && parent.first_child()) {
-    return fail(Errc::bad_argument, "no AuditMessage is at the top of the XML or directly below");
+  TRY(check_line_count(messages.size()));
+  if (messages.empty() && document.document_element().first_child())
+    return fail(Errc::bad_argument, "the XML has no element AuditMessage");
+  for (const pugi::xml_node message : messages) {
+    Line line;
+    read_audit_message(message, options.utc_offset_minutes, line);
+    if (!add_line(out, std::move(line))) break;
   }
   return out;
 }

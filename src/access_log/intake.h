@@ -35,9 +35,8 @@ struct Counts {
 /// One patient of a line.
 struct Access {
   const Line* line = nullptr;
-  Hash event;           ///< hash of the line without its patient
   Hash identity;        ///< with the patient as the line names it
-  std::string patient;  ///< id, or else the text in place of the number
+  std::string patient;  ///< ids, or else the text in place of the number
   std::string person;   ///< empty: unassigned
 };
 
@@ -50,7 +49,7 @@ struct Surroundings {
   std::vector<std::string> person_id_systems;
   /// Empty for an unknown patient id.
   std::function<std::string(const std::string& patient)> person_of;
-  /// Whether an earlier file had this access.
+  /// Whether an earlier file had this access. Empty: there was none.
   std::function<bool(TimeMs time, const Hash& identity)> is_known;
   TimeMs complete_until{};  ///< by the earlier files; 0: there was none
 };
@@ -58,12 +57,24 @@ struct Surroundings {
 struct Intake {
   Counts counts;
   std::vector<Access> accesses;  ///< new ones, also unassigned and waiting; they point into the log
-  std::vector<NumberRun> numbers;
-  std::uint64_t lost = 0;  ///< too old, and after the end of the earlier files
+  std::vector<NumberRun> numbers;  ///< of a table
+  std::uint64_t lost = 0;          ///< too old, and after the end of the earlier files
   TimeMs complete_until;
   std::vector<std::string> notes;
 };
 Intake take_in(const Log& log, const Surroundings& around);
+/// The same for a part of the lines, which bounds the memory. `out` begins as begin_intake() gives
+/// it; its accesses are replaced. Returns the index of the next line.
+std::size_t take_in_part(const Log& log, std::size_t first, const Surroundings& around,
+                         Intake& out);
+Intake begin_intake(const Log& log, TimeMs now);
+
+/// By Origin::sender. A sender of syslog counts all its messages, of whatever system or content
+/// (RFC 5424, 7.3.1).
+using SenderNumbers = std::map<std::string, std::vector<NumberRun>>;
+SenderNumbers numbers_of_senders(const Log& log, const Surroundings& around);
+/// For Issuers::learn(); they point into the log.
+std::set<std::string_view> patients_of(const Log& log);
 
 struct Row {
   TimeMs first;

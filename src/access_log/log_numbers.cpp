@@ -79,6 +79,24 @@ void LogNumbers::add(const std::vector<NumberRun>& more) {
   if (runs.size() > kRunsMax) runs.erase(runs.begin(), runs.end() - kRunsMax);
 }
 
+bool LogNumbers::fill(const std::vector<NumberRun>& more) {
+  std::vector<NumberRun> within;
+  for (const NumberRun& run : more) {
+    auto next = std::ranges::upper_bound(runs, NumberRun{run.day, run.first, UINT64_MAX});
+    if (next == runs.begin() && next != runs.end()) ++next;
+    for (; next != runs.end(); ++next) {
+      const NumberRun& before = *std::prev(next);
+      if (std::pair(before.day, before.last) >= std::pair(run.day, run.last)) break;
+      if (gap_between(before.last, next->first) == 0) continue;
+      const NumberRun part{run.day, std::max(run.first, before.last + 1),
+                           std::min(run.last, next->first - 1)};
+      if (part.first <= part.last) within.push_back(part);
+    }
+  }
+  if (!within.empty()) add(within);
+  return !within.empty();
+}
+
 std::optional<std::uint64_t> LogNumbers::missing() const {
   if (runs.empty()) return std::nullopt;
   std::uint64_t out = given_up;

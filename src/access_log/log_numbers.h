@@ -27,6 +27,8 @@ struct LogNumbers {
   std::uint64_t given_up = 0;
 
   void add(const std::vector<NumberRun>& more);
+  /// Takes those numbers of another source that lie within a gap. Returns whether there are any.
+  bool fill(const std::vector<NumberRun>& more);
   /// nullopt: the log has no numbers.
   std::optional<std::uint64_t> missing() const;
 

@@ -64,6 +64,9 @@ class TimeText {
   }
 
   std::optional<int> zone(int otherwise) {
+    // Outside of China, CST names other zones.
+    const bool is_china = otherwise == 8 * 60;
+    if (is_china) take({"CST"});
     if (take({"Z", "z", "UTC", "GMT"})) otherwise = 0;
     const int sign = take({"+"}) ? 1 : take({"-"}) ? -1 : 0;
     if (sign == 0) return otherwise;
@@ -71,6 +74,7 @@ class TimeText {
     take({":"});
     const int minutes = std::max(number(2), 0);
     if (hours < 0 || hours > 14 || minutes > 59) return std::nullopt;
+    if (is_china) take({"CST"});
     return sign * (hours * 60 + minutes);
   }
 
@@ -92,10 +96,20 @@ std::string in_narrow_forms(std::string_view text) {
   return out;
 }
 
+/// Java writes "Tue Dec 29 10:01:00 CST 2026".
+std::string with_year_first(std::string text) {
+  constexpr std::string_view kMonths = " Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec ";
+  if (text.size() < 24 || text[3] != ' ') return text;
+  const std::size_t month = kMonths.find(text.substr(3, 5));
+  if (month == std::string_view::npos) return text;
+  const std::size_t year = text.size() - 4;
+  return text.substr(year) + "-" + std::to_string(month / 4 + 1) + "-" + text.substr(8, year - 8);
+}
+
 }  // namespace
 
 std::optional<ZonedTime> read_time(std::string_view text, std::int16_t utc_offset_minutes) {
-  const std::string narrow = in_narrow_forms(text);
+  const std::string narrow = with_year_first(in_narrow_forms(text));
   TimeText in(without_leading(narrow, kBlanks));
   const auto day = in.day();
   const auto ms = in.ms_of_day();

@@ -10,6 +10,8 @@
 namespace baolian::access_log {
 namespace {
 
+constexpr std::uint64_t kNextPage = 1;  ///< as UnreadableLine::beyond
+
 std::uint64_t short_hash(std::string_view text) {
   return text.empty() ? 0 : read_big_endian(crypto::sha256(as_bytes(text)).view().first(8));
 }
@@ -19,7 +21,8 @@ std::uint64_t number_hash(const Line& line) {
   std::string text(without_leading(line.number, "0"));
   if (text.empty()) return 0;
   text += "\n" + line.login;
-  for (const Patient& one : line.patients) text += "\n" + one.id + "\n" + one.number;
+  for (const Patient& one : line.patients)
+    text.append("\n").append(first_id(one.id)).append("\n").append(one.number);
   return short_hash(text);
 }
 
@@ -33,17 +36,22 @@ bool fits_time(const UnreadableLine& line, TimeMs time) {
 bool is_readable(const Line& line) { return line.defect.empty() && line.time; }
 
 /// Equal in another export of the line, also if that has corrected the patient.
-std::uint64_t line_hash(const Line& line) { return short_hash(as_text(event_of(line).view())); }
+std::uint64_t line_hash(const Line& line) { return short_hash(as_text(line.event.view())); }
 
 /// The lines of a file by what unreadable lines know of them.
 class FileLines {
  public:
-  explicit FileLines(const Log& log) : log_(log) {
+  FileLines(const Log& log, const std::vector<UnreadableLine>& lines) : log_(log) {
+    std::set<std::uint64_t> wanted;
+    for (const UnreadableLine& one : lines) wanted.insert({one.number, one.neighbour, one.beyond});
+    wanted.erase(0);
     for (std::size_t i = 0; i < log.lines.size(); ++i) {
       const Line& line = log.lines[i];
-      if (is_readable(line)) by_hash_[line_hash(line)] = i;
-      if (!line.text.empty()) by_hash_[short_hash(line.text)] = i;
-      if (const std::uint64_t number = number_hash(line); number != 0)
+      for (const std::uint64_t hash :
+           {is_readable(line) ? line_hash(line) : 0, short_hash(line.text)}) {
+        if (wanted.contains(hash)) by_hash_[hash] = i;
+      }
+      if (const std::uint64_t number = number_hash(line); wanted.contains(number))
         by_number_.emplace(number, i);
     }
   }
@@ -87,12 +95,46 @@ UnreadableLine describe_line(const Log& log, std::size_t index,
   return out;
 }
 
+/// A server may repeat an address with another host, or its parameters in another order.
+std::uint64_t page_hash(std::string_view address) {
+  if (has_text(address, "?")) take_until(address, "?");
+  std::uint64_t out = 1;
+  while (!address.empty()) out += short_hash(take_until(address, "&"));
+  return out;
+}
+
 }  // namespace
+
+void UnreadableLines::follow_pages(const Log& log, TimeMs now, bool is_repeated) {
+  if (log.pages.empty()) return;
+  UnreadableLine next{now};
+  const auto last = std::find_if(log.lines.rbegin(), log.lines.rend(), is_readable);
+  if (last != log.lines.rend()) next = {*last->time, 0, line_hash(*last), kNextPage, 1};
+  std::set<std::uint64_t> came;
+  std::set<std::uint64_t> awaited;
+  for (const Page& page : log.pages) {
+    came.insert(page_hash(page.self));
+    awaited.erase(page_hash(page.self));
+    // If pages do not have their own addresses, any further page is the next one.
+    const std::uint64_t hash = page_hash(page.self.empty() ? "" : page.next);
+    if (!page.next.empty() && (page.self.empty() || !came.contains(hash))) awaited.insert(hash);
+  }
+  // A search that is run again has new addresses.
+  const auto erased = std::erase_if(lines, [&](const UnreadableLine& line) {
+    return came.contains(line.number) || awaited.contains(line.number) ||
+           (line.beyond == kNextPage && line.neighbour == next.neighbour && !awaited.empty());
+  });
+  if (is_repeated && erased == 0) return;
+  for (const std::uint64_t hash : awaited) {
+    next.number = hash;
+    if (lines.size() < kMax) lines.push_back(next);
+  }
+}
 
 void UnreadableLines::follow(const Log& log, TimeMs now) {
   std::set<std::size_t> counted;
   if (!lines.empty()) {
-    const FileLines file(log);
+    const FileLines file(log, lines);
     std::erase_if(lines, [&](const UnreadableLine& line) {
       const auto place = file.place_of(line);
       if (!place || *place >= log.lines.size()) return false;

@@ -1,7 +1,8 @@
 /// The lines of a system's log that could not be read. They count as missing until they come again.
 ///
 /// A correction changes the line, so it is known by its log number with reader and patient, or by
-/// its place beside a line that could be read.
+/// its place beside a line that could be read. The next page of a search counts as one such line,
+/// and is known by its address.
 #pragma once
 
 #include "access_log/log.h"
@@ -29,12 +30,14 @@ struct UnreadableLine {
 };
 
 struct UnreadableLines {
-  static constexpr std::uint32_t kMax = 10'000;
+  static constexpr std::uint32_t kMax = kUnreadableMax;
   Version<1> version;
   std::vector<UnreadableLine> lines;
 
   /// Removes those that this file has corrected, and adds its own.
   void follow(const Log& log, TimeMs now);
+  /// Call it after follow(). `is_repeated`: the file came before, so its next page may have too.
+  void follow_pages(const Log& log, TimeMs now, bool is_repeated);
 
   FIELDS(UnreadableLines){FIELD(lines, at_most(kMax), "further ones are not counted")};
 };

@@ -70,7 +70,7 @@ struct StreamServer::State {
           std::string_view rest = sender->unread.append(sender->buffer.data(), size);
           bytes += size;
           while (true) {
-            const auto message = config.take_message(rest);
+            const auto message = config.take_message(rest, failure.failed());
             if (!message) return refuse(*sender, message.error().context);
             if (!*message) break;
             messages.emplace_back(**message);

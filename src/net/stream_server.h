@@ -20,7 +20,8 @@ struct StreamServerConfig {
   std::uint16_t listen_port = 0;
   std::string senders_file;  ///< PEM: the certificates of the senders, or of their authorities
   /// Removes the first message; nullopt if it is not complete. An error ends the connection.
-  std::function<Result<std::optional<std::string_view>>(std::string_view&)> take_message;
+  std::function<Result<std::optional<std::string_view>>(std::string_view&, bool is_end)>
+      take_message;
   /// Gets all messages that arrived together.
   std::function<void(const std::vector<std::string>&)> on_messages;
   std::function<void(const Error&)> on_refusal;

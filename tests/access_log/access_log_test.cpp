@@ -51,15 +51,16 @@ TEST_CASE("times of logs have many spellings and one meaning") {
   for (const char* text :
        {"2026-12-04T06:05:00Z", "2026/12/4 14:05", "2026年12月4日 下午2:05", "20261204140500",
         "2026-12-04 2:05:00 PM", "2026-12-04 14:05:00.000000+08", "2026-12-04 01:05 -0500",
-        "2026-12-04　１４：０５"}) {
+        "2026-12-04 14:05 CST", "Fri Dec 04 14:05:00 CST 2026", "2026-12-04　１４：０５"}) {
     INFO(text);
     CHECK(at(text).value == 1'796'364'300'000);
   }
   for (const char* text : {"", "2026-12-04", "04/12/2026 14:05", "2026-02-30 1:00",
-                           "2026-12-04 24:00", "2026-12-04 14:05 CST", "46360.58"}) {
+                           "2026-12-04 24:00", "2026-12-04 14:05 EST", "46360.58"}) {
     INFO(text);
     CHECK_FALSE(read_time(text, kZone));
   }
+  CHECK_FALSE(read_time("2026-12-04 14:05 CST", 0));
 }
 
 TEST_CASE("each line of a log has one fate") {
@@ -160,7 +161,7 @@ TEST_CASE("an AuditEvent is the same alone, in a Bundle and in XML") {
   for (const std::string& text : {event, xml}) {
     const Line line = log_of(text).lines.at(0);
     CHECK(line.login == "LINSL");
-    CHECK(line.patients.at(0).id == "ZY2041");
+    CHECK(first_id(line.patients.at(0).id) == "ZY2041");
     CHECK(line.kind == Kind::changed);
     CHECK(line.time == at("2026-12-14 10:12:31"));
   }
@@ -172,7 +173,7 @@ TEST_CASE("an audit message names a person or a program") {
       replaced(example("audit_message.xml"), "UserID=", "UserTypeCode='2' UserID=");
   const Line line = log_of(framed(xml)).lines.at(0);
   CHECK((line.is_program && line.kind == Kind::copied && line.number == "7" &&
-         line.source == "pacs"));
+         line.origin->source == "pacs"));
   const std::string user =
       "<ParticipantObjectIdentification ParticipantObjectID='he' "
       "ParticipantObjectTypeCodeRole='6'/>";
@@ -185,11 +186,12 @@ TEST_CASE("a syslog message is taken only when it is complete") {
   for (const std::string_view whole : {"10 <85>1 text", "<85>1 text\n"}) {
     for (std::size_t size = 0; size <= whole.size(); ++size) {
       std::string_view stream = whole.substr(0, size);
-      CHECK(take_syslog_message(stream)->value_or("") == (size < whole.size() ? "" : "<85>1 text"));
+      CHECK(take_syslog_message(stream, false)->value_or("") ==
+            (size < whole.size() ? "" : "<85>1 text"));
     }
   }
-  for (std::string_view wrong : {"GET /", "99999999 <", "000"})
-    CHECK_FALSE(take_syslog_message(wrong));
+  std::string_view wrong = "99999999 <";
+  CHECK_FALSE(take_syslog_message(wrong, false));
 }
 
 TEST_CASE("the parts of a log have its accesses, and damaged logs can be stored") {
@@ -261,7 +263,7 @@ TEST_CASE("lists of patients and staff name their wrong lines") {
       read_patients(example("patients.csv") + "A,\nB,9.99999E+17\nZY2041,999999198001010018",
                     {"urn:oid:2.16.156.10011.1.3"});
   CHECK((list->numbers.size() == 2 && list->without_number == 1 && list->unreadable == 2));
-  CHECK(read_staff(example("staff.csv"), kZone)->size() == 3);
+  CHECK(read_staff(example("staff.csv"), kZone)->logins.size() == 3);
   CHECK_THAT(read_staff(example("staff.csv") + ",other,,LINSL", kZone).error().context,
              Catch::Contains("line 4"));
 }

@@ -60,7 +60,7 @@ def check_requests(net):
     check([line["patient"] for line in waiting] == ["ZY2063"], waiting)
     answer = send(net, example("his.csv") + f"7004,{yesterday(9)},linsl,ZY2041,查询,,XN-03\n", "--now")
     check((answer["accesses"], answer["repeated"], answer["reported"]["missing"]) == (1, 4, 0), answer)
-    check(post(net, token, "emr/AuditEvent", example("audit_event.json"), "application/fhir+json")[0] == 200, "a FHIR client")
+    check(post(net, token, "emr/AuditEvent", example("audit_event.json"), "application/fhir+json")[0] == 201, "a FHIR client")
     report(net, "emr")
     for path, text, wanted in (("his", "a,b\n1,2", 400), ("a%20b", "", 400), ("patients", "", 403), ("his/lines", "{}", 403)):
         check(post(net, token, path, text)[0] == wanted, f"{path} is refused")

@@ -348,7 +348,8 @@ def routes(world):
         "GET /v1/audit/reports": Line("/v1/audit/reports", profiles=(COMPLIANCE,)),
         # They need protocol version 3: access_logs.py.
         **{f"POST /v1/accesses/{end}": None
-           for end in ("patients", "staff", "*", "*/AuditEvent", "*/report", "*/check", "*/lines", "*/original", "*/end")},
+           for end in ("patients", "staff", "*", "*/AuditEvent", "*/report", "*/check", "*/lines", "*/original", "*/end", "*/issuers")},
+        "GET /v1/accesses/*/metadata": None,
         "GET /v1/accounts": Line("/v1/accounts"),
         "GET /v1/audit/counter": Line("/v1/audit/counter", profiles=("bureau-compliance",)),
         # They need protocol version 3: accounts.py.

@@ -1,10 +1,12 @@
 """The network that commit b37aa018 left behind opens completely, and that commit's programs work with today's: as peers on one
 chain, and as clients. The network and the programs are in the shared test data."""
 
+import datetime
 import json
 import pathlib
 import time
 
+import log_senders
 import network
 import release
 import release_version3
@@ -67,6 +69,21 @@ class Client:
             self.net.run(program, "verify", file, "--genesis", self.net.genesis)
 
 
+def send_logs(client: Client, *numbers: int) -> list[tuple[int, int, int | None]]:
+    """Logs in which the two nodes see different readers, kinds and ids. Returns new, repeated and missing lines of each."""
+    day = str(bundles.today() - datetime.timedelta(days=1))
+    xml, event = ((log_senders.EXAMPLES / name).read_text().replace("2026-12-14", day) for name in ("audit_message.xml", "audit_event.json"))
+    xml = xml.replace("\n", "").replace("110106", "110102").replace(
+        "<ActiveP", '<ActiveParticipant UserID="viewer"><RoleIDCode code="110153"/></ActiveParticipant><ActiveP')
+    logs = {"old-syslog": "".join(f'<85>1 - host app - - [meta sequenceId="{n}"] {xml}\n' for n in numbers),
+            "old-fhir": event.replace('ZY2041"', '5", "identifier": {"value": "1001"}'),
+            "old-table": f'time,reader,住院号,状态,text\n{day} 08:00,a,1001,成功,"x\r\ny\u3000，z"\n{day} 08:00,a,1002,成功,'}
+    client("hospital-b-registrar", "access", "patients", log_senders.write(client.net, "ids.csv", f"住院号,number\n1001,{PERSONS['hospital-b']}"))
+    answers = [client("hospital-b-registrar", "access", "send", log_senders.write(client.net, name, text), "--system", name)
+               for name, text in logs.items()]
+    return [(one["accesses"] + one["unassigned"], one["repeated"], one["missing"]) for one in answers]
+
+
 def run_together(net, data):
     release.unpack(net, data / "programs.tar.zst")
     net.own_programs = {node: net.root / "baoliand" for node in OLD_NODES}
@@ -79,10 +96,13 @@ def run_together(net, data):
     old.prove("hospital-a-compliance", splits[0]["payers"][0]["claim"], (old.program, new.program))
     new.prove("hospital-a-compliance", splits[0]["payers"][0]["claim"], (old.program,), "--evidence-version", 3)
     new.prove("hospital-b-compliance", splits[1]["payers"][0]["claim"], (old.program, new.program))  # an old node answers
+    check(send_logs(new, 1, 3) == [(2, 0, 1), (1, 0, None), (2, 0, None)], "an old node takes the logs")
 
     net.kill(*OLD_NODES)
     net.own_programs.clear()
     release.start_stored(net, *OLD_NODES)
+    again = send_logs(old, 1, 2, 3)
+    check(again == [(1, 2, 0), (0, 1, None), (0, 2, None)], f"only the line of the gap is new: {again}")
     for payer, insurer in zip(new.settle("hospital-b", 13_000)["payers"], ("insurer-a", "insurer-b")):
         check(new(f"{insurer}-compliance", "audit", "payout", payer["claim"], "--open")["holds"], "old and new decisions recompute")
     release.stop_cleanly(net)

@@ -9,6 +9,7 @@
 #include "access_log/log.h"
 #include "cli/audit_query.h"
 #include "cli/person_file.h"
+#include "cli/table_options.h"
 #include "fhir/json_tree.h"
 #include "input/table.h"
 #include "net/http_target.h"
@@ -26,6 +27,8 @@ struct LogOptions {
   std::string file;
   std::string system;
   std::vector<std::string> columns;
+  input::TableChoices table;
+  std::vector<std::string> issuers;
   bool reports_now = false;
   bool sends = false;
   bool wants_unassigned = false;
@@ -34,8 +37,20 @@ struct LogOptions {
   AuditQuery period;
 
   std::string target(const char* end) const { return "/v1/accesses/" + system + end; }
+  /// Has only what is given, because older nodes refuse the other parameters.
   std::string query() const {
-    return "?columns=" + net::percent_encode(fmt::format("{}", fmt::join(columns, ",")));
+    std::vector<std::string> all = columns;
+    if (!table.columns.empty()) all.push_back(table.columns);
+    std::string out;
+    const auto add = [&](const char* name, const std::string& value) {
+      if (!value.empty())
+        out += fmt::format("{}{}={}", out.empty() ? '?' : '&', name, net::percent_encode(value));
+    };
+    add("columns", fmt::format("{}", fmt::join(all, ",")));
+    add("rows", table.rows);
+    add("sheet", table.sheet);
+    add("send", sends ? "1" : "");
+    return out;
   }
 };
 
@@ -55,6 +70,10 @@ Result<json> post_parts(const Context& context, const std::string& target,
     const json answer = json::parse(*text, nullptr, false);
     if (!answer.is_object()) return fail(Errc::bad_json, "the node's answer is no JSON");
     for (const auto& [name, value] : answer.items()) {
+      if (name == "notes" && sum.contains(name)) {
+        sum[name].insert(sum[name].end(), value.begin(), value.end());
+        continue;
+      }
       const bool adds = value.is_number() && name != "missing";
       sum[name] = adds ? json(number_at(sum, name.c_str()) + value.get<std::uint64_t>()) : value;
     }
@@ -62,8 +81,16 @@ Result<json> post_parts(const Context& context, const std::string& target,
   return sum;
 }
 
+/// Only the command's own notes have the lines of the whole file.
+void put_notes_first(std::vector<std::string> notes, json& answer) {
+  for (const std::string& note : answer.value("notes", std::vector<std::string>())) {
+    if (!note.starts_with("line ") && std::ranges::count(notes, note) == 0) notes.push_back(note);
+  }
+  answer["notes"] = notes;
+}
+
 Result<json> post_file(const Context& context, const std::string& target, const std::string& file) {
-  TRY(std::string bytes, read_text_file(file, kLogFileBytesMax));
+  TRY(std::string bytes, read_text_file(file, access_log::kFileBytesMax));
   return post_parts(context, target, {std::move(bytes)});
 }
 
@@ -72,28 +99,36 @@ Result<json> report_system(const Context& context, const LogOptions& options) {
 }
 
 Result<json> send_log(Context& context, const LogOptions& options) {
-  TRY(const std::string bytes, read_text_file(options.file, kLogFileBytesMax));
-  TRY(auto log,
-      fhir::with_place(options.file, access_log::read_log(bytes, {0, options.columns, true})));
-  const std::string target = options.target("") + options.query();
-  std::vector<std::string> parts =
-      bytes.size() <= kLogPartBytes ? std::vector{bytes} : split_log(log, kLogPartBytes);
+  TRY(const std::string bytes, read_text_file(options.file, access_log::kFileBytesMax));
+  const auto genesis = context.genesis();
+  const std::int16_t zone = genesis ? genesis->utc_offset_minutes : std::int16_t{480};
+  TRY(auto log, fhir::with_place(options.file, access_log::read_log(bytes, {zone, options.columns,
+                                                                            true, options.table})));
+  // Without lines, a part would say that the system was not used.
+  const bool is_whole =
+      log.lines.empty() || (bytes.size() <= kLogPartBytes && !access_log::is_workbook(bytes));
+  LogOptions sent = options;
+  if (!is_whole) {
+    sent.table = {options.table.columns};
+    sent.columns.insert(sent.columns.end(), log.columns_of_parts.begin(),
+                        log.columns_of_parts.end());
+  }
+  const std::string target = sent.target("") + sent.query();
+  std::vector<std::string> parts = is_whole ? std::vector{bytes} : split_log(log, kLogPartBytes);
   // The node gets the unreadable lines too, and counts them as missing.
   if (const auto is_readable = access_log::check_readable(log); !is_readable) {
     for (std::string& part : parts) (void)post_parts(context, target, {std::move(part)});
     return fhir::with_place(options.file, Result<json>(is_readable.error()));
   }
-  // Only here the lines have the numbers of the whole file.
-  std::size_t unreadable = 0;
   for (const access_log::Line& line : log.lines) {
-    if (line.defect.empty()) continue;
-    ++unreadable;
-    access_log::add_note(log.notes, line.place, line.defect);
+    if (!line.defect.empty()) access_log::add_note(log.notes, line.place, line.defect);
   }
   TRY(json out, post_parts(context, target, std::move(parts)));
-  out["unreadable"] = unreadable;
-  out["notes"] = log.notes;
-  if (unreadable > 0) context.exit = Exit::failed;
+  if (!is_whole) out["ignored"] = number_at(out, "ignored") + log.remarks;
+  out["unreadable"] = std::max<std::uint64_t>(log.unreadable, number_at(out, "unreadable"));
+  if (!log.left_out.empty()) out["left_out"] = log.left_out;
+  put_notes_first(log.notes, out);
+  if (out["unreadable"] != 0) context.exit = Exit::failed;
   if (options.reports_now) {
     TRY(out["reported"], report_system(context, options));
   }
@@ -101,34 +136,49 @@ Result<json> send_log(Context& context, const LogOptions& options) {
 }
 
 Result<json> send_patients(Context& context, const LogOptions& options) {
-  TRY(const std::string bytes, read_text_file(options.file, kLogFileBytesMax));
+  TRY(const std::string bytes, read_text_file(options.file, access_log::kFileBytesMax));
   TRY(const auto systems, person_systems(context));
-  TRY(const auto list, fhir::with_place(options.file, access_log::read_patients(bytes, systems)));
-  // The mark tells the encoding, and normalized ids have no tab.
-  const std::string heading = "\xEF\xBB\xBFpatient\tnumber\n";
+  TRY(const auto list,
+      fhir::with_place(options.file, access_log::read_patients(bytes, systems, options.table)));
+  // The mark tells the encoding, and normalized ids have no tab. Older nodes know no issuers, but
+  // these headings.
+  const std::string heading = "\xEF\xBB\xBFpatient\t住院号\t门诊号\tnumber\n";
   std::vector<std::string> parts = {heading};
   for (const auto& [patient, number] : list.numbers) {
     if (parts.back().size() > kLogPartBytes) parts.push_back(heading);
-    parts.back() += fmt::format("{}\t{}\n", patient, number);
+    std::array<std::string_view, 3> cells = {patient};
+    const std::string_view id = access_log::first_id(patient);
+    for (std::size_t i = 0; i < access_log::kIdRanges.size(); ++i) {
+      if (id.find_first_not_of("0123456789") != std::string_view::npos ||
+          patient != fmt::format("{}^^^{}", id, access_log::kIdRanges[i]))
+        continue;
+      cells[0] = {};
+      cells[i + 1] = id;
+    }
+    parts.back() += fmt::format("{}\t{}\n", fmt::join(cells, "\t"), number);
   }
   TRY(json out, post_parts(context, "/v1/accesses/patients", std::move(parts)));
   out.update({{"without_number", list.without_number},
               {"unreadable", list.unreadable},
-              {"notes", list.notes}});
+              {"left_out", list.left_out}});
+  put_notes_first(list.notes, out);
   if (list.unreadable > 0) context.exit = Exit::failed;
   return out;
 }
 
 Result<json> send_staff(const Context& context, const LogOptions& options) {
-  return post_file(context, "/v1/accesses/staff", options.file);
+  return post_file(context, "/v1/accesses/staff" + options.query(), options.file);
 }
 
 Result<json> check_log(Context& context, const LogOptions& options) {
-  const std::string target =
-      options.target("/check") + options.query() + (options.sends ? "&send=1" : "");
+  const std::string target = options.target("/check") + options.query();
   TRY(json out, post_file(context, target, options.file));
   if (out["not_reported"] != out["sent"] || out["unreadable"] != 0) context.exit = Exit::failed;
   return out;
+}
+
+Result<json> send_issuers(const Context& context, const LogOptions& options) {
+  return context.post(options.target("/issuers"), {{"issuers", options.issuers}});
 }
 
 Result<json> ask_system_end(const Context& context, const LogOptions& options) {
@@ -163,6 +213,13 @@ void print_log_notes(const json& answer) {
   for (const json& note : answer.value("notes", json::array())) {
     fmt::print("  {}\n", input::printable(note.get<std::string>()));
   }
+  const auto left_out = answer.value("left_out", std::vector<std::string>());
+  if (!left_out.empty())
+    fmt::print("  left out: {}\n", input::printable(fmt::format("{}", fmt::join(left_out, "; "))));
+}
+
+void print_sent_issuers(const json& answer) {
+  print_filled(answer, "issuers stored; accesses that got their person: {assigned:d}\n");
 }
 
 void print_system(const json& system) {
@@ -183,7 +240,7 @@ void print_sent_patients(const json& answer) {
   print_filled(answer,
                "patients stored: {patients:d}; without a number: {without_number:d}; accesses that "
                "got their person: {assigned:d}\n");
-  if (number_at(answer, "corrected") > 0) {
+  if (number_at(answer, "corrected") + number_at(answer, "moved") > 0) {
     print_filled(
         answer,
         "numbers corrected: {corrected:d}; accesses of the last 31 days that go to the right "
@@ -216,7 +273,8 @@ void print_log_check(const json& answer) {
 }
 
 void print_kept_lines(const json& answer) {
-  for (const json& line : answer["lines"]) {
+  for (json line : answer["lines"]) {
+    if (line.contains("ids")) line["patient"] = line["ids"];
     print_filled(line,
                  "{time_ms:time}  {kind}  patient {patient}  reader {code}: {login} {name} "
                  "{department}\n  {text}\n");
@@ -275,7 +333,8 @@ struct LogCommand {
   CLI::App* command;
   LogOptions* options;
 
-  LogCommand with_file(const char* what) const {
+  LogCommand with_file(const char* what, const std::vector<std::string_view>& meanings) const {
+    add_table_options(*command, options->table, meanings);
     command->add_option("file", options->file, what)->required();
     return *this;
   }
@@ -291,7 +350,7 @@ struct LogCommand {
   }
   LogCommand with_log() const {
     command->add_option("--column", options->columns, kColumnHelp)->allow_extra_args(false);
-    return with_file("CSV, FHIR AuditEvents or ATNA messages").with_system();
+    return with_file("CSV, .xlsx, FHIR AuditEvents or ATNA messages", kLogMeanings).with_system();
   }
 };
 
@@ -334,9 +393,18 @@ void add_access_log_commands(CLI::App& app, Context& context) {
   };
   add("patients", "Tell the node the persons' numbers of patient ids", " patients.csv",
       send_patients, print_sent_patients)
-      .with_file("CSV with the columns patient and number");
+      .with_file("CSV or .xlsx with the columns patient and number",
+                 {"patient", "number", "issuer"});
   add("staff", "Tell the node whose the logins are", " staff.csv", send_staff, print_sent_staff)
-      .with_file("CSV with the columns member, name, department and login");
+      .with_file("CSV or .xlsx with the columns member, name, department and login",
+                 {"member", "name", "department", "login", "since"});
+  const auto issuers =
+      add("issuers", "Name the issuers in a log whose ids the list of patients has",
+          " --system pacs HIS", send_issuers, print_sent_issuers)
+          .with_system();
+  issuers.command
+      ->add_option("issuers", issuers.options->issuers, "all of them, as a note names them")
+      ->required();
   const auto send = add("send", "Send a log; lines that came before count once",
                         " log.csv --system his", send_log, print_sent_log)
                         .with_log();

@@ -5,9 +5,10 @@
 
 namespace baolian::cli {
 
-inline constexpr std::size_t kLogFileBytesMax = std::size_t{1} << 30;
+inline const std::vector<std::string_view> kLogMeanings = {
+    "id", "time", "date", "reader", "person", "patient", "action", "outcome"};
 inline constexpr const char* kColumnHelp =
-    "another heading, as in 账号=reader, or word for an action, as in 审核=changed; repeatable";
+    "another heading, as in 账号=reader, or word, as in 审核=changed and 0=failed; repeatable";
 
 /// Requires: the group `audit`.
 void add_access_log_commands(CLI::App& app, Context& context);

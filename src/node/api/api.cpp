@@ -160,6 +160,16 @@ bool has_readable_type(const ApiRoute& route, const net::HttpRequest& request) {
          type.starts_with(kOctets) || type.starts_with("application/x-www-form-urlencoded");
 }
 
+/// FHIR's answer to a create has the status 201 and the address of the new resource.
+void mark_created(const net::HttpRequest& request, net::HttpResponse& response) {
+  if (response.status != 200) return;
+  const std::string id = json::parse(response.body).value("id", "");
+  if (id.empty()) return;
+  response.status = 201;
+  response.headers.emplace_back("Location",
+                                "/v1/accesses/" + segments(request.path)[2] + "/AuditEvent/" + id);
+}
+
 /// Ends the request ids that api::request_id() began, on every way out of the call.
 class RequestEnd {
  public:
@@ -570,12 +580,16 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call, Job& jo
   if (accepted) accepted = log_token_write(route, call);
   auto body = accepted ? kept_.answer(route, call) : Result<std::string>(accepted.error());
   if (job.is_answered_later) return {};
-  return route_response(route, std::move(body), call.request_id);
+  net::HttpResponse out = route_response(route, std::move(body), call.request_id);
+  if (route.path == "/v1/accesses/*/AuditEvent") mark_created(call.http, out);
+  return out;
 }
 
 net::HttpResponse Api::route_response(const ApiRoute& route, Result<std::string> body,
                                       const std::optional<RequestId>& request_id) const {
   if (!body) return error_response(body.error(), request_id);
+  if (route.path == "/v1/accesses/*" && body->starts_with(R"({"resourceType":"Bundle")"))
+    return {.content_type = "application/fhir+json", .body = *std::move(body)};
   if (description_.check_answer) description_.check_answer(route, *body);
   return {.content_type = std::string(route.content_type), .body = *std::move(body)};
 }

@@ -20,15 +20,32 @@ TimeMs hour_at(const ApiCall& call, TimeMs time) {
                               call.services.genesis.utc_offset_minutes);
 }
 
-/// The lines of these accesses, each with only the patients that the node lacks.
-access_log::Log log_with(const access_log::Log& log,
-                         const std::set<const access_log::Access*>& accesses) {
+/// The lines of these accesses, each with only the patients that the node lacks. Removes them from
+/// `accesses`.
+access_log::Log take_lines_of(const access_log::Log& log,
+                              std::set<const access_log::Access*>& accesses,
+                              std::size_t lines_max) {
   access_log::Log out{.format = log.format, .heading = log.heading, .has_own_numbers = false};
-  for (const access_log::Access* access : accesses) {
-    if (out.lines.empty() || out.lines.back().place != access->line->place) {
-      out.lines.emplace_back(*access->line).patients.clear();
+  for (; !accesses.empty(); accesses.erase(accesses.begin())) {
+    const access_log::Access& access = **accesses.begin();
+    if (out.lines.empty() || out.lines.back().place != access.line->place) {
+      if (out.lines.size() == lines_max) break;
+      out.lines.emplace_back(*access.line).patients.clear();
     }
-    out.lines.back().patients.push_back({access->patient, access->person});
+    out.lines.back().patients.push_back({access.patient, access.person});
+  }
+  return out;
+}
+
+json lacking_lines_json(const access_log::Log& log, std::set<const access_log::Access*> accesses) {
+  json out = json::array();
+  const access_log::Log first = take_lines_of(log, accesses, api::kPageMax);
+  for (const access_log::Line& line : first.lines) {
+    out.push_back({{"line", line.place},
+                   {"number", line.number},
+                   {"time_ms", line.time->value},
+                   {"login", line.login},
+                   {"kind", enum_name(line.kind)}});
   }
   return out;
 }
@@ -38,7 +55,7 @@ Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
   TRY(const std::uint64_t sends, api::query_number(call.http, "send", 0));
   if (sends != 0) TRY(Roles{Role::data_officer}.require(call.member));
   TRY(const access_log::Log log, log_of_request(call));
-  TRY(access_log::Intake intake, logs.read_anew(log));
+  access_log::Intake intake = logs.read_anew(system.name, log);
   TRY(ExportCheck check, compare_export(call.services, logs, system.name, intake.accesses));
   auto& lacking = check.lacking;
   for (const access_log::Access* one : check.unassigned) {
@@ -46,34 +63,29 @@ Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
                          "the node seems to have it under a patient id without a number, and does "
                          "not take it again; see `baolian access lines --unassigned`");
   }
-  const access_log::Log rest = log_with(log, lacking);
   json out = {{"compared", intake.accesses.size()},
               {"not_reported", lacking.size()},
               {"only_at_node", check.only_at_node},
               {"unreadable", intake.counts.unreadable},
               {"notes", intake.notes},
-              {"lines", json::array()},
+              {"left_out", log.left_out},
+              {"lines", lacking_lines_json(log, lacking)},
               {"sent", 0}};
-  for (const auto& line : std::span(rest.lines).first(std::min(rest.lines.size(), api::kPageMax))) {
-    out["lines"].push_back({{"line", line.place},
-                            {"number", line.number},
-                            {"time_ms", line.time->value},
-                            {"login", line.login},
-                            {"kind", enum_name(line.kind)}});
-  }
   TRY(api::log_action(call.services, call.member, "access check", system.name,
                       std::to_string(lacking.size()) + " of " +
                           std::to_string(intake.accesses.size()) + " not reported"));
   for (const access_log::Access* one : check.unassigned) lacking.erase(one);
   bool fills_gaps = sends != 0;
-  if (sends != 0 && !lacking.empty()) {
+  for (std::uint64_t sent = 0; sends != 0 && !lacking.empty();) {
     TRY(const TakenLog taken,
-        logs.take(system.name, log_with(log, lacking), sender_of_request(call)));
-    out["sent"] = taken.counts.accesses + taken.counts.unassigned + taken.counts.waiting;
-    fills_gaps = taken.counts.too_old == 0;
+        logs.take(system.name, take_lines_of(log, lacking, 10'000), sender_of_request(call)));
+    out["sent"] = sent += taken.counts.accesses + taken.counts.unassigned + taken.counts.waiting;
+    fills_gaps = fills_gaps && taken.counts.too_old == 0;
   }
-  if (fills_gaps) logs.fill_gaps(system.name, intake.numbers);
-  if (fills_gaps && intake.counts.unreadable == 0 && !intake.accesses.empty()) {
+  if (fills_gaps) logs.fill_gaps(system.name, log, intake.numbers);
+  const bool is_whole =
+      intake.counts.unreadable == 0 && (log.pages.empty() || log.pages.back().next.empty());
+  if (fills_gaps && is_whole && !intake.accesses.empty()) {
     const auto [first, last] = std::ranges::minmax(
         intake.accesses, {}, [](const access_log::Access& one) { return *one.line->time; });
     logs.forget_unreadable(system.name, *first.line->time, *last.line->time);
@@ -91,7 +103,8 @@ Result<audit::RecordedQuestion> record_look(const ApiCall& call, const char* que
 json kept_line_json(const KeptLogs& logs, const LogPart& part, const KeptAccess& access) {
   const LoginHolder reader = logs.reader_of(access.login).at(access.time);
   return {{"time_ms", access.time.value},
-          {"patient", access.patient},
+          {"patient", access_log::first_id(access.patient)},
+          {"ids", access.patient},
           {"login", access.login},
           {"code", access.reader.hex()},
           {"name", reader.name},
@@ -174,13 +187,13 @@ std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
        .path = "/v1/accesses/*/check",
        .summary = "Compares an export of a system's log with what the node got.",
        .roles = kInspectors,
-       .parameters = {{"columns"}, {"send", Field::flag}},
+       .parameters = {{"columns"}, {"rows"}, {"sheet"}, {"send", Field::flag}},
        .takes_file = true,
        .is_known_by_content = true,
-       .answer =
-           "compared:int not_reported:int only_at_node:int unreadable:int sent:int notes:[text] "
-           "lines:[{line:int number time_ms:int login kind:AccessKind="
-           "'opened'|'listed'|'copied'|'changed'}]",
+       .answer = "compared:int not_reported:int only_at_node:int unreadable:int sent:int "
+                 "notes:[text] left_out:[text] "
+                 "lines:[{line:int number time_ms:int login kind:AccessKind="
+                 "'opened'|'listed'|'copied'|'changed'}]",
        .handler = std::bind_front(check_export, std::ref(logs))},
       {.method = "POST",
        .path = "/v1/accesses/*/lines",
@@ -188,9 +201,9 @@ std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
        .roles = kInspectors,
        .members = api::window_fields() + Fields{api::person_field(), {"unassigned", Field::flag}},
        .records_access = true,
-       .answer =
-           "lines:[{time_ms:int patient login code name department kind:AccessKind heading text "
-           "received_ms:int sender}] more:bool",
+       .answer = "lines:[{time_ms:int patient ids login code name department kind:AccessKind "
+                 "heading text "
+                 "received_ms:int sender}] more:bool",
        .handler = std::bind_front(find_kept_lines, std::cref(logs))},
       {.method = "POST",
        .path = "/v1/accesses/*/original",

@@ -177,6 +177,10 @@ void add_openapi_operation(const ApiRoute& route, const Schemas& schemas, json& 
   answer["content"][std::string(route.content_type)]["schema"] =
       schemas.by_owner.at(route_name(route));
   if (path == "/readyz") out["responses"]["503"] = answer;
+  if (route.path == "/v1/accesses/*/AuditEvent") out["responses"]["201"] = answer;
+  if (route.path == "/v1/accesses/*")
+    answer["description"] =
+        "The answer. A FHIR client's batch gets a Bundle as application/fhir+json.";
   out["responses"]["200"] = std::move(answer);
   out["responses"]["default"]["$ref"] = "#/components/responses/Error";
   paths[path][method] = std::move(out);

@@ -71,6 +71,12 @@ Result<void> Tokens::check_limits(const KeptToken& token, const net::HttpRequest
   if (token.last_day < api::civil_today(services_)) return token_refusal("has expired");
   if (route == nullptr) return ok();
   if (route->allows_token && std::ranges::count(token.routes, route_name(*route)) > 0) return ok();
+  // A FHIR client asks for it before it sends anything.
+  const auto sends_logs = [](const std::string& name) {
+    return name.starts_with("POST /v1/accesses/*");
+  };
+  if (route->path == "/v1/accesses/*/metadata" && std::ranges::any_of(token.routes, sends_logs))
+    return ok();
   return fail(Errc::rejected, "the token does not allow " + route_name(*route));
 }
 

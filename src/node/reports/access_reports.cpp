@@ -159,32 +159,46 @@ Result<void> AccessReports::read_program(const std::string& system, const std::s
   return ok();
 }
 
+void AccessReports::note_lost_message(const Error& why) {
+  bad_message_ms_ = steady_ms();
+  note(kBadSyslogMessage, why);
+}
+
 void AccessReports::take_syslog(const std::vector<std::string>& messages) {
   std::map<std::string, access_log::Log> by_system;
   for (const std::string& message : messages) {
     auto line = access_log::read_syslog_message(message, services_.genesis.utc_offset_minutes);
-    if (line.source.empty() && line.patients.empty()) {
-      if (line.defect.empty()) continue;
-      bad_message_ms_ = steady_ms();
-      note(kBadSyslogMessage, fail(Errc::bad_argument, line.defect));
+    std::string system;
+    if (line.origin && (!line.origin->source.empty() || !line.patients.empty())) {
+      system = system_of_source(line.origin->source);
+    } else if (!line.defect.empty()) {
+      note_lost_message(fail(Errc::bad_argument, line.defect));
+      continue;
+    } else if (line.number.empty()) {
+      // rsyslog writes a line end behind the XML as #012.
+      if (!access_log::is_syslog(message) && !message.starts_with("#01"))
+        note_lost_message(
+            fail(Errc::bad_argument, "it has neither a header of syslog nor an AuditMessage"));
       continue;
     }
-    access_log::Log& log = by_system[system_of_source(line.source)];
-    log.format = access_log::Format::atna;
-    log.lines.push_back(std::move(line));
+    by_system[system].lines.push_back(std::move(line));
   }
+  if (by_system.empty()) return;
   // Syslog has no answers. While the node does not read, senders keep their messages.
   while (!monitor_.accept_work() && pause(1000)) {
   }
-  for (const auto& [system, log] : by_system) {
-    const auto taken = logs_.take(system, log, "syslog");
-    note("access_syslog", taken ? ok() : taken.error());
-  }
+  if (const auto taken = logs_.take_syslog(by_system); !taken) note_lost_message(taken.error());
+  note("access_syslog", ok());
 }
 
 void AccessReports::listen(const net::TlsIdentity& own) {
   const Config& config = services_.config;
   if (config.access_syslog_listen.empty()) return;
+  const auto take_message = [this](std::string_view& stream, bool is_end) {
+    auto out = access_log::take_syslog_message(stream, is_end);
+    if (!out) note_lost_message(out.error());
+    return out;
+  };
   const auto open = [&]() -> Result<void> {
     TRY(const HostPort address, parse_host_port(config.access_syslog_listen));
     std::optional<net::TlsIdentity> issued;
@@ -192,11 +206,10 @@ void AccessReports::listen(const net::TlsIdentity& own) {
       TRY(issued, net::load_pem_identity(config.public_api_certificate, config.public_api_key));
     }
     TRY(syslog_,
-        net::StreamServer::start(
-            {address.host, address.port, config.access_syslog_senders,
-             access_log::take_syslog_message, std::bind_front(&AccessReports::take_syslog, this),
-             [this](const Error& error) { note("access_syslog", error); }},
-            issued ? *issued : own));
+        net::StreamServer::start({address.host, address.port, config.access_syslog_senders,
+                                  take_message, std::bind_front(&AccessReports::take_syslog, this),
+                                  [this](const Error& error) { note("access_syslog", error); }},
+                                 issued ? *issued : own));
     return ok();
   };
   if (const auto opened = open(); !opened) note("access_syslog", opened);

@@ -40,6 +40,7 @@ class AccessReports {
   /// Returns false if the node stops.
   bool pause(std::uint64_t ms);
   void note(const std::string& subject, const Result<void>& result);
+  void note_lost_message(const Error& why);
   void maintain();
   Result<access_log::Log> next_lines(const std::string& path, const SystemView& system);
   Result<void> read_program(const std::string& system, const std::string& path);
@@ -62,7 +63,7 @@ class AccessReports {
 
 /// `reports` must outlive the routes.
 std::vector<ApiRoute> access_report_routes(AccessReports& reports);
-/// The log in the body of a request, with the parameter `columns`.
+/// The log in the body of a request, with the parameters `columns`, `rows` and `sheet`.
 Result<access_log::Log> log_of_request(const ApiCall& call);
 std::string sender_of_request(const ApiCall& call);
 /// The system in the path. Returns: Errc::not_found.

@@ -31,22 +31,41 @@ void remove_pairs(Compared& exported, Compared& kept, std::uint64_t within_ms,
   for (const auto& [key, one] : open) kept.push_back(one);
 }
 
-Result<std::map<LogMark, KeptAccess>> kept_on_day(const LocalStore& store, const KeptLogs& logs,
-                                                  const std::string& system, TimeMs day) {
+struct Exported {
+  LogMark identity;
+  const access_log::Access* access = nullptr;
+  bool is_kept = false;
+};
+
+/// Removes from `exported` the very lines that the node has, and returns the node's others. So the
+/// usual export needs little memory.
+Result<std::map<LogMark, KeptAccess>> others_on_day(const LocalStore& store, const KeptLogs& logs,
+                                                    const std::string& system, TimeMs day,
+                                                    std::vector<Exported>& exported) {
+  std::ranges::sort(exported, {}, &Exported::identity);
+  const auto mark_as_kept = [&](const LogMark& identity) {
+    const auto same = std::ranges::lower_bound(exported, identity, {}, &Exported::identity);
+    if (same == exported.end() || same->identity != identity) return false;
+    same->is_kept = true;
+    return true;
+  };
   std::map<LogMark, KeptAccess> out;
   // In this order, a part that is released meanwhile is not missed.
   for (const auto* table : {&kHeldLogParts, &kLogParts}) {
-    TRY(each_log_part(store, *table, system, day, day + access_log::kDayMs,
-                      [&](const LogPart& part) {
-                        for (const KeptAccess& one : part.accesses) {
-                          if (out.try_emplace(one.identity, one).second) continue;
-                          // It was reported again after a correction of the patient's number.
-                          const auto person = logs.person_of(one.patient);
-                          if (person && *person == one.person) out[one.identity] = one;
-                        }
-                        return true;
-                      }));
+    TRY(each_log_part(
+        store, *table, system, day, day + access_log::kDayMs, [&](const LogPart& part) {
+          for (const KeptAccess& one : part.accesses) {
+            if (mark_as_kept(one.identity) || out.try_emplace(one.identity, one).second) continue;
+            // It was reported again after a correction of the patient's number.
+            if (logs.person_of(system, one.patient) == one.person) out[one.identity] = one;
+          }
+          return true;
+        }));
   }
+  std::erase_if(exported, [](const Exported& one) { return one.is_kept; });
+  std::ranges::sort(exported, {}, [](const Exported& one) {
+    return std::pair(*one.access->line->time, one.access);
+  });
   return out;
 }
 
@@ -72,22 +91,19 @@ Result<ExportCheck> compare_export(const Services& services, const KeptLogs& log
   using access_log::kDayMs, access_log::kMinuteMs;
   ExportCheck out;
   if (accesses.empty()) return out;
-  std::vector<KeptAccess> all;
-  for (const auto& access : accesses) all.push_back(logs.kept_form(system, access));
-  const auto access_of = [&](const KeptAccess* one) {
-    return accesses.data() + (one - all.data());
-  };
+  const auto time_of = [](const access_log::Access& one) { return *one.line->time; };
   const auto day_of = [&](TimeMs time) {
     return access_log::start_of(kDayMs, std::max(time, TimeMs{kDayMs}),
                                 services.genesis.utc_offset_minutes);
   };
-  const TimeMs first = std::ranges::min(all, {}, &KeptAccess::time).time;
-  const TimeMs last = std::ranges::max(all, {}, &KeptAccess::time).time;
-  const bool has_seconds =
-      std::ranges::any_of(all, [](const auto& one) { return one.time.value % kMinuteMs != 0; });
+  const TimeMs first = time_of(*std::ranges::min_element(accesses, {}, time_of));
+  const TimeMs last = time_of(*std::ranges::max_element(accesses, {}, time_of));
+  const bool has_seconds = std::ranges::any_of(
+      accesses, [&](const auto& one) { return time_of(one).value % kMinuteMs != 0; });
   const TimeMs end = last + (has_seconds ? kSameAccessMs : kMinuteMs);
-  std::map<TimeMs, Compared> days;
-  for (const KeptAccess& one : all) days[day_of(one.time)].push_back(&one);
+  std::map<TimeMs, std::vector<Exported>> days;
+  for (const auto& one : accesses)
+    days[day_of(time_of(one))].push_back({logs.kept_form(system, one).identity, &one});
   // Also days without a line, but one wrong date must not make the node read years.
   for (std::uint64_t back = 0; back <= access_log::kDaysBack && first + back * kDayMs < last;
        ++back) {
@@ -99,18 +115,21 @@ Result<ExportCheck> compare_export(const Services& services, const KeptLogs& log
     return readers[one.login].at(one.time).code.hex();
   };
   const auto who = [&](const KeptAccess& one) {
-    return reader(one) + (one.person.empty() ? one.patient : one.person);
+    return reader(one).append(one.person.empty() ? access_log::first_id(one.patient) : one.person);
   };
   const auto who_and_kind = [&](const KeptAccess& one) {
     return who(one).append(enum_name(one.kind));
   };
-  for (auto& [day, exported] : days) {
-    TRY(const auto stored, kept_on_day(services.store, logs, system, day));
+  for (auto& [day, rest] : days) {
+    TRY(const auto stored, others_on_day(services.store, logs, system, day, rest));
+    std::vector<KeptAccess> all;
+    all.reserve(rest.size());
+    Compared exported;
+    for (const Exported& one : rest)
+      exported.push_back(&all.emplace_back(logs.kept_form(system, *one.access)));
+    const auto access_of = [&, at = rest.data()](auto* one) { return at[one - all.data()].access; };
     Compared kept;
     for (const auto& [identity, one] : stored) kept.push_back(&one);
-    std::ranges::stable_sort(exported, {}, &KeptAccess::time);
-    remove_pairs(exported, kept, kMinuteMs,
-                 [](const KeptAccess& one) { return one.identity.hex(); });
     // What happened before or after the export cannot stand for one of its lines.
     std::erase_if(kept, [&](const KeptAccess* one) {
       const bool lacks_seconds = one->time.value % kMinuteMs == 0;

@@ -33,19 +33,72 @@ const char* insert_holder(std::vector<LoginHolder>& holders, LoginHolder holder,
   return is_last ? nullptr : "a later holder keeps this login from that holder's time on";
 }
 
+/// `ids`: without their issuers.
+bool has_id_among(const std::string& patient, const std::set<std::string_view>& ids) {
+  return std::ranges::any_of(access_log::ids_of(patient), [&](const access_log::PatientId& one) {
+    return ids.contains(one.id);
+  });
+}
+
+/// A hospital may have sent one id under the headings patient and 住院号; both entries are wrong then.
+void correct_twins(const std::string& patient, const std::string& number,
+                   const access_log::ListedPerson& list, std::map<std::string, std::string>& out) {
+  const std::string id(access_log::first_id(patient));
+  for (const std::string_view range : access_log::kIdRanges) {
+    const std::string in_range = access_log::PatientId{id, std::string(range)}.text();
+    if ((patient == id || patient == in_range) && list(id) == list(in_range))
+      out.try_emplace(patient == id ? in_range : id, number);
+  }
+}
+
+std::set<std::string_view> bare_ids_of(const auto& numbers) {
+  std::set<std::string_view> out;
+  for (const auto& [patient, number] : numbers) out.insert(access_log::first_id(patient));
+  return out;
+}
+
 }  // namespace
 
-Result<std::string> KeptLogs::person_of(const std::string& patient) const {
-  TRY(const auto number, store_.get(kPatientNumbers, mark_of("#patient", as_bytes(patient))));
-  return number.value_or("");
+access_log::ListedPerson KeptLogs::patient_list() const {
+  return [this](const std::string& id) {
+    return or_throw(store_.get(kPatientNumbers, mark_of("#patient", as_bytes(id)))).value_or("");
+  };
+}
+
+access_log::Issuers KeptLogs::issuers_of(const std::string& system) const {
+  return or_throw(store_.get(kLogIssuers, system_id(system))).value_or(access_log::Issuers{});
+}
+
+std::string KeptLogs::person_of(const std::string& system, const std::string& patient) const {
+  return issuers_of(system).person_of(patient, patient_list());
+}
+
+std::vector<std::string> KeptLogs::learn_issuers(System& system,
+                                                 const std::set<std::string_view>& patients) const {
+  const access_log::Issuers before = system.issuers;
+  std::vector<std::string> notes = system.issuers.learn(patients, patient_list());
+  if (system.issuers != before)
+    store_.put(kLogIssuers, system_id(system.kept.name), system.issuers);
+  if (system.issuers.own != before.own) {
+    for (auto& [key, held] : system.held) held.due = {};
+  }
+  return notes;
+}
+
+Result<std::uint64_t> KeptLogs::set_issuers(const std::string& name,
+                                            const access_log::Issuers& issuers) {
+  const MutexLock lock(mutex_);
+  TRY(check_system(name));
+  store_.put(kLogIssuers, system_id(name), issuers);
+  if (systems_.contains(name)) systems_[name].issuers = issuers;
+  return release_if([](const Held& held) { return !held.patients.empty(); });
 }
 
 Result<std::vector<KeptLogs::FoundPart>> KeptLogs::parts_with(const Corrections& corrections) {
   const TimeMs oldest{day_start(services_.clock()).value -
                       access_log::kDaysBack * access_log::kDayMs};
-  const auto is_corrected = [&](const KeptAccess& one) {
-    return corrections.contains(one.patient);
-  };
+  const auto ids = bare_ids_of(corrections);
+  const auto is_corrected = [&](const KeptAccess& one) { return has_id_among(one.patient, ids); };
   std::vector<FoundPart> out;
   for (auto& [name, system] : systems_) {
     const SystemId id = system_id(name);
@@ -67,18 +120,29 @@ Result<std::vector<KeptLogs::FoundPart>> KeptLogs::parts_with(const Corrections&
 
 /// A reported part stays, because it opens the hash of its report. Its accesses are queued again.
 Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
-  TakenPatients out{.corrected = corrections.size()};
+  TakenPatients out;
   if (corrections.empty()) return out;
   TRY(const std::vector<FoundPart> parts, parts_with(corrections));
-  const auto is_wrong = [&](const KeptAccess& one) {
-    const auto numbers = corrections.find(one.patient);
-    return numbers != corrections.end() && one.person == numbers->second.first;
+  const auto ids = bare_ids_of(corrections);
+  const access_log::ListedPerson before = patient_list();
+  const access_log::ListedPerson after = [&](const std::string& id) {
+    return corrections.contains(id) ? corrections.at(id) : before(id);
+  };
+  const auto is_wrong = [&](const System& system, const KeptAccess& one) {
+    if (one.person.empty() || !has_id_among(one.patient, ids)) return false;
+    const std::string right = system.issuers.person_of(one.patient, after);
+    const std::string listed = system.issuers.person_of(one.patient, before);
+    // Its issuer may have counted as the list's own when the line came.
+    const bool is_from_list =
+        one.person ==
+        (listed.empty() ? before(std::string(access_log::first_id(one.patient))) : listed);
+    return is_from_list && !right.empty() && right != one.person;
   };
   std::map<std::pair<TimeMs, LogMark>, bool> marks;  // as they are afterwards
   for (const auto& [system, key, is_held, part] : parts) {
     if (!is_held && !system->queue.contains(key)) continue;
     for (const KeptAccess& one : part.accesses) {
-      if (is_wrong(one)) marks[person_mark(*system, one)] = false;
+      if (is_wrong(*system, one)) marks[person_mark(*system, one)] = false;
     }
   }
   Changes changes;
@@ -88,9 +152,9 @@ Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
     if (!is_held) changes.erase(kQueuedLogParts, key);
     LogPart again = part.emptied();
     for (KeptAccess one : part.accesses) {
-      if (is_wrong(one)) {
+      if (is_wrong(*system, one)) {
         if (is_reported) ++out.misreported;
-        one.person = corrections.at(one.patient).second;
+        one.person = system->issuers.person_of(one.patient, after);
         // The right person may have it already, as after a correction that undoes another.
         const auto mark = person_mark(*system, one);
         if (std::exchange(marks.try_emplace(mark, store_.has(kLogMarks, mark)).first->second, true))
@@ -110,32 +174,59 @@ Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
       changes.erase(kLogMarks, mark);
     }
   }
-  for (const auto& [patient, numbers] : corrections) {
-    changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), numbers.second);
+  for (const auto& [patient, number] : corrections) {
+    changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), number);
   }
   store_.commit(std::move(changes));
   return out;
 }
 
-Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list) {
+Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list,
+                                             std::vector<std::string>& notes) {
   TRY(check_reporter());
   const MutexLock lock(mutex_);
   Changes changes;
   Corrections corrections;
-  std::set<std::string_view> patients;
+  std::set<std::string_view> corrected;
+  bool has_namesake = false;
+  const access_log::ListedPerson listed = patient_list();
   for (const auto& [patient, number] : list.numbers) {
-    TRY(const std::string before, person_of(patient));
-    if (before.empty()) {
+    const std::string before = listed(patient);
+    if (before == number) continue;
+    // Until now, the same id with another issuer, or with none, may have stood for this one.
+    const std::string other =
+        access_log::Issuers().person_of(std::string(access_log::first_id(patient)), listed);
+    if (before.empty() && (other.empty() || other == number)) {
       changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), number);
-    } else if (before != number) {
-      corrections[patient] = {before, number};
+    } else {
+      corrections[patient] = number;
+      if (!before.empty()) {
+        corrected.insert(patient);
+        correct_twins(patient, number, listed, corrections);
+      }
+      has_namesake = has_namesake || before.empty();
     }
-    patients.insert(patient);
     if (changes.size() > 10'000) store_.commit(std::exchange(changes, {}));
   }
   store_.commit(std::move(changes));
   TRY(TakenPatients out, correct(corrections));
-  const auto is_named = [&](const std::string& id) { return patients.contains(id); };
+  if (list.has_plain_digits)
+    store_.put(kPatientNumbers, mark_of("#patient", as_bytes(access_log::kPlainDigits)), "yes");
+  out.corrected = corrected.size();
+  if (has_namesake) {
+    notes.emplace_back(
+        "some ids stay in the list for another person, with another issuer or none; if that is "
+        "wrong, send them under that issuer too, or under the heading patient");
+  }
+  const auto ids = bare_ids_of(list.numbers);
+  const auto is_named = [&](const std::string& patient) { return has_id_among(patient, ids); };
+  for (auto& [name, system] : systems_) {
+    std::set<std::string_view> waiting;
+    for (const auto& [key, held] : system.held)
+      waiting.insert(held.patients.begin(), held.patients.end());
+    for (const std::string& note : learn_issuers(system, waiting))
+      notes.emplace_back(name).append(": ").append(note);
+  }
   TRY(out.assigned,
       release_if([&](const Held& held) { return std::ranges::any_of(held.patients, is_named); }));
   return out;

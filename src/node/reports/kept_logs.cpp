@@ -66,6 +66,8 @@ Result<void> KeptLogs::load() {
     system.kept = row.value;
     TRY(auto unreadable, store_.get(kUnreadableLines, row.key));
     if (unreadable) system.unreadable_lines = *std::move(unreadable);
+    TRY(auto issuers, store_.get(kLogIssuers, row.key));
+    if (issuers) system.issuers = *std::move(issuers);
     TRY(const auto queued, store_.scan_of(kQueuedLogParts, row.key));
     for (const auto& [key, accesses] : queued) system.queue[key] = accesses;
     // They are due at once: the node may have stopped after it stored new patients.
@@ -74,7 +76,7 @@ Result<void> KeptLogs::load() {
       return key.first != row.key;
     }));
   }
-  return ok();
+  return load_senders();
 }
 
 Result<void> KeptLogs::check_reporter() const {
@@ -93,37 +95,33 @@ bool KeptLogs::has_access(const std::string& person, TimeMs day) const {
   return store_.has(kLogMarks, {day, mark_of("#person", as_bytes(person))});
 }
 
-Result<access_log::Intake> KeptLogs::read(const access_log::Log& log, const std::string* system,
-                                          TimeMs now, TimeMs complete_until) const {
-  std::map<std::string, std::string> persons;
-  std::optional<Error> failure;
-  const auto find_person = [&](const std::string& patient) {
-    if (!persons.contains(patient)) {
-      const auto number = person_of(patient);
-      if (!number) failure = number.error();
-      persons[patient] = number ? *number : "";
-    }
-    return persons[patient];
-  };
-  const auto is_known = [&](TimeMs time, const Hash& identity) {
-    return system != nullptr &&
-           store_.has(kLogMarks, {day_start(time), mark_of(*system, identity.view())});
-  };
-  auto out = take_in(log, {now, zone_, services_.genesis.person_id_systems, find_person, is_known,
-                           complete_until});
-  if (failure) return *failure;
-  return out;
+access_log::Surroundings KeptLogs::surroundings(const access_log::Issuers& issuers,
+                                                TimeMs now) const {
+  auto find_person =
+      [&issuers, list = patient_list(),
+       persons = std::map<std::string, std::string>()](const std::string& patient) mutable {
+        if (persons.size() > 10'000) persons.clear();
+        const auto [known, is_new] = persons.try_emplace(patient);
+        if (is_new) known->second = issuers.person_of(patient, list);
+        return known->second;
+      };
+  return {now, zone_, services_.genesis.person_id_systems, std::move(find_person), {}};
 }
 
 /// Seen from the beginning of time, no line is too old.
-Result<access_log::Intake> KeptLogs::read_anew(const access_log::Log& log) const {
-  return read(log, nullptr, {}, {});
+access_log::Intake KeptLogs::read_anew(const std::string& system,
+                                       const access_log::Log& log) const {
+  access_log::Issuers issuers = issuers_of(system);
+  const auto notes = issuers.learn(patients_of(log), patient_list());
+  access_log::Intake out = take_in(log, surroundings(issuers, {}));
+  out.notes.insert(out.notes.end(), notes.begin(), notes.end());
+  return out;
 }
 
 KeptAccess KeptLogs::kept_form(const std::string& system, const access_log::Access& access) const {
   const access_log::Line& line = *access.line;
   return {*line.time,
-          access.event,
+          line.event,
           mark_of(system, access.identity.view()),
           access.patient,
           access.person,
@@ -178,13 +176,14 @@ void KeptLogs::place(System& system, const LogPart& part, TimeMs now, Changes& c
 }
 
 /// Notes where a program goes on, and what could not be read.
-void KeptLogs::note_lines(System& system, const access_log::Log& log, const std::string& sender,
-                          TimeMs now, Changes& changes) {
+void KeptLogs::note_lines(System& system, const access_log::Log& log, const LogPart& arrival,
+                          bool is_repeated, Changes& changes) {
+  const TimeMs now = arrival.received;
   KeptSystem& kept = system.kept;
   for (const access_log::Line& line : log.lines) {
     const bool has_number =
         line.time && !line.number.empty() && is_text_within(line.number, access_log::kNameBytesMax);
-    if (sender == kProgram && has_number) {
+    if (arrival.sender == kProgram && has_number) {
       kept.last_number = line.number;
       kept.last_time = *line.time;
     }
@@ -194,40 +193,32 @@ void KeptLogs::note_lines(System& system, const access_log::Log& log, const std:
   }
   const auto before = system.unreadable_lines.lines;
   system.unreadable_lines.follow(log, now);
+  system.unreadable_lines.follow_pages(log, now, is_repeated);
   if (system.unreadable_lines.lines != before) {
     changes.put(kUnreadableLines, system_id(kept.name), system.unreadable_lines);
   }
 }
 
-Result<TakenLog> KeptLogs::take(const std::string& name, const access_log::Log& log,
-                                const std::string& sender) {
+Result<void> KeptLogs::check_system(const std::string& name) const {
   TRY(check_reporter());
   if (!contracts::is_system_name(name)) {
     return fail(Errc::bad_argument,
                 "a system's name has 1 to 32 letters, digits, '-', '_' or '.', and is neither "
                 "patients nor staff");
   }
-  const MutexLock lock(mutex_);
   if (!systems_.contains(name) && systems_.size() >= contracts::kSystemsMax) {
     return fail(Errc::limit_exceeded, "an institution has at most 256 systems; use a known name");
   }
-  const TimeMs now = services_.clock();
-  const TimeMs until = systems_.contains(name) ? systems_[name].kept.complete_until : TimeMs{};
-  TRY(access_log::Intake intake, read(log, &name, now, until));
-  System& system = systems_[name];
-  KeptSystem& kept = system.kept;
-  kept.name = name;
-  kept.numbers.add(intake.numbers);
-  kept.never_reported += intake.lost;
-  kept.complete_until = std::max(kept.complete_until, intake.complete_until);
-  kept.is_ended = kept.is_ended && intake.accesses.empty();
-  Changes changes;
-  note_lines(system, log, sender, now, changes);
-  const LogPart empty{{}, now, sender, log.heading, {}, {}};
+  return ok();
+}
+
+void KeptLogs::keep(System& system, const std::vector<access_log::Access>& accesses,
+                    const LogPart& empty, Changes& changes) const {
+  const TimeMs now = empty.received;
   std::map<TimeMs, LogPart> hours;
   std::map<std::string, KeptReader> readers;
-  for (const access_log::Access& access : intake.accesses) {
-    KeptAccess one = kept_form(name, access);
+  for (const access_log::Access& access : accesses) {
+    KeptAccess one = kept_form(system.kept.name, access);
     if (!readers.contains(one.login)) readers[one.login] = reader_of(one.login);
     one.reader = readers[one.login].at(one.time).code;
     changes.put(kLogMarks, {day_start(one.time), one.identity}, {});
@@ -241,9 +232,73 @@ Result<TakenLog> KeptLogs::take(const std::string& name, const access_log::Log& 
     part.add(std::move(one), access.line->text);
   }
   for (const auto& [hour, part] : hours) place(system, part, now, changes);
+}
+
+Result<TakenLog> KeptLogs::take_locked(const std::string& name, const access_log::Log& log,
+                                       const std::string& sender) {
+  TRY(check_system(name));
+  const TimeMs now = services_.clock();
+  const bool is_new = !systems_.contains(name);
+  access_log::Issuers issuers;
+  access_log::Surroundings around = surroundings(issuers, now);
+  if (!is_new) around.complete_until = systems_[name].kept.complete_until;
+  around.is_known = [&](TimeMs time, const Hash& identity) {
+    return store_.has(kLogMarks, {day_start(time), mark_of(name, identity.view())});
+  };
+  const access_log::SenderNumbers of_senders = numbers_of_senders(log, around);
+  TRY(check_senders(of_senders));
+  System& system = systems_[name];
+  KeptSystem& kept = system.kept;
+  kept.name = name;
+  if (is_new) system.issuers = issuers_of(name);
+  access_log::Intake intake = begin_intake(log, now);
+  for (std::string& note : learn_issuers(system, patients_of(log)))
+    intake.notes.push_back(std::move(note));
+  issuers = system.issuers;
+  const LogPart empty{{}, now, sender, log.heading, {}, {}};
+  Changes changes;
+  if (is_new) changes.put(kLogSystems, system_id(name), kept);
+  bool has_new = false;
+  // Only the last commit says how far the log goes.
+  for (std::size_t next = 0; next < log.lines.size();) {
+    if (next > 0) store_.commit(std::exchange(changes, {}));
+    next = take_in_part(log, next, around, intake);
+    keep(system, intake.accesses, empty, changes);
+    has_new = has_new || !intake.accesses.empty();
+  }
+  kept.numbers.add(intake.numbers);
+  if (system.senders.size() == 1) fill_sender(*system.senders.begin(), intake.numbers, changes);
+  count_senders(&system, of_senders, changes);
+  kept.never_reported += intake.lost;
+  kept.complete_until = std::max(kept.complete_until, intake.complete_until);
+  kept.is_ended = kept.is_ended && !has_new;
+  note_lines(system, log, empty, !has_new && intake.counts.repeated > 0, changes);
   changes.put(kLogSystems, system_id(name), kept);
   store_.commit(std::move(changes));
-  return TakenLog{intake.counts, kept.numbers.missing(), std::move(intake.notes)};
+  return TakenLog{intake.counts, gaps_of(system), std::move(intake.notes)};
+}
+
+Result<TakenLog> KeptLogs::take(const std::string& name, const access_log::Log& log,
+                                const std::string& sender) {
+  const MutexLock lock(mutex_);
+  return take_locked(name, log, sender);
+}
+
+Result<void> KeptLogs::take_syslog(const std::map<std::string, access_log::Log>& logs) {
+  TRY(check_reporter());
+  const MutexLock lock(mutex_);
+  Result<void> out;
+  for (const auto& [name, log] : logs) {
+    if (name.empty()) continue;
+    if (const auto taken = take_locked(name, log, "syslog"); !taken) out = taken.error();
+  }
+  if (!logs.contains("")) return out;
+  const auto numbers = numbers_of_senders(logs.at(""), surroundings({}, services_.clock()));
+  TRY(check_senders(numbers));
+  Changes changes;
+  count_senders(nullptr, numbers, changes);
+  if (changes.size() > 0) store_.commit(std::move(changes));
+  return out;
 }
 
 Result<std::uint64_t> KeptLogs::release(System& system, const LogPartKey& key) const {
@@ -258,7 +313,7 @@ Result<std::uint64_t> KeptLogs::release(System& system, const LogPartKey& key) c
   std::set<LogMark> marked;
   for (KeptAccess& access : std::exchange(part->accesses, {})) {
     if (access.person.empty() && !is_over) {
-      TRY(access.person, person_of(access.patient));
+      access.person = system.issuers.person_of(access.patient, patient_list());
       if (!access.person.empty()) {
         ++assigned;
         // It may have come again under another id of this person.
@@ -306,19 +361,13 @@ Result<std::uint64_t> KeptLogs::release_if(const std::function<bool(const Held&)
 
 Result<void> KeptLogs::release_due() {
   const MutexLock lock(mutex_);
-  TRY(release_if([now = services_.clock()](const Held& held) { return held.due <= now; }));
+  // A damaged row of the list of patients is a warning, and does not end the node.
+  try {
+    TRY(release_if([now = services_.clock()](const Held& held) { return held.due <= now; }));
+  } catch (const UnreadableRow& error) {
+    return fail(error.code, error.what());
+  }
   return ok();
-}
-
-void KeptLogs::fill_gaps(const std::string& name,
-                         const std::vector<access_log::NumberRun>& numbers) {
-  const MutexLock lock(mutex_);
-  KeptSystem& kept = systems_.at(name).kept;
-  access_log::LogNumbers both = kept.numbers;
-  both.add(numbers);
-  if (both.missing() > kept.numbers.missing()) return;
-  kept.numbers = std::move(both);
-  store_.put(kLogSystems, system_id(name), kept);
 }
 
 void KeptLogs::forget_unreadable(const std::string& name, TimeMs first, TimeMs last) {
@@ -347,8 +396,9 @@ Result<void> KeptLogs::end(const std::string& name) {
   return ok();
 }
 
-Result<void> KeptLogs::sweep() const {
+Result<void> KeptLogs::sweep() {
   const TimeMs now = safe_now();
+  forget_silent_senders(now);
   const auto is_old = [&](TimeMs hour) {
     return hour + services_.config.access_keep_days * access_log::kDayMs < now;
   };
@@ -374,7 +424,7 @@ Result<void> KeptLogs::sweep() const {
 SystemView KeptLogs::view_of(const System& system) const {
   const KeptSystem& kept = system.kept;
   const TimeMs now = services_.clock();
-  const auto gaps = kept.numbers.missing();
+  const auto gaps = gaps_of(system);
   SystemView out;
   out.name = kept.name;
   out.last_number = kept.last_number;
@@ -386,6 +436,7 @@ SystemView KeptLogs::view_of(const System& system) const {
                   kept.is_ended};
   out.reported = kept.reported;
   out.reports = kept.reports;
+  out.issuers = system.issuers;
   out.has_numbers = gaps.has_value();
   out.fills_report = system.rows.size() >= contracts::kReportRowsMax;
   out.has_late_lines =
@@ -399,6 +450,8 @@ SystemView KeptLogs::view_of(const System& system) const {
     newest = std::max(newest, held.newest);
   }
   if (kept.is_ended) return out;
+  if (!system.issuers.doubted.empty() && !system.held.empty())
+    out.warnings.push_back(system.issuers.question());
   if (newest > now + kHarmlessLeadMs) {
     out.warnings.emplace_back("lines from the future wait; check the system's clock and time zone");
   }

@@ -1,6 +1,6 @@
 /// Takes the access logs of this institution's systems exactly once, and keeps the originals.
 ///
-/// One commit stores the lines of a file, the marks by which they are known, and their place in
+/// One commit stores some lines of a file, the marks by which they are known, and their place in
 /// the queue. Another replaces places in the queue by numbered reports. So a crash loses nothing
 /// and doubles nothing.
 ///
@@ -56,6 +56,7 @@ struct SystemView {
   bool has_late_lines = false;  ///< of an hour that the chain calls complete
   std::uint64_t queued = 0;     ///< accesses for the next report
   std::uint64_t waiting = 0;    ///< accesses from the future
+  access_log::Issuers issuers;
   std::vector<std::string> warnings;
 };
 
@@ -67,12 +68,18 @@ class KeptLogs {
   /// Call it first. Returns: errors of the local store.
   Result<void> load();
 
-  /// All three are durable when they return. Returns: Errc::rejected before protocol version 3;
+  /// All five are durable when they return. Returns: Errc::rejected before protocol version 3;
   /// Errc::bad_argument; errors of the local store.
   Result<TakenLog> take(const std::string& system, const access_log::Log& log,
                         const std::string& sender);
+  /// Messages that arrived together, by system; those of no system under the empty name. No report
+  /// sees the gaps that one of these logs leaves for another.
+  Result<void> take_syslog(const std::map<std::string, access_log::Log>& logs);
+  /// Returns how many accesses got their person.
+  Result<std::uint64_t> set_issuers(const std::string& system, const access_log::Issuers& issuers);
   /// Another number for a known id corrects the accesses that the chain still takes.
-  Result<TakenPatients> add_patients(const access_log::PatientList& list);
+  Result<TakenPatients> add_patients(const access_log::PatientList& list,
+                                     std::vector<std::string>& notes);
   /// Returns notes about members that the institution does not have, and logins that change hands.
   Result<std::vector<std::string>> add_staff(const std::vector<access_log::StaffLogin>& list);
   /// Returns: Errc::not_found.
@@ -81,7 +88,7 @@ class KeptLogs {
   /// Queues accesses whose time has come, and gives up those that became too old.
   Result<void> release_due();
   /// Erases old marks and originals.
-  Result<void> sweep() const;
+  Result<void> sweep();
 
   std::vector<SystemView> systems() const;
   /// The system and its queue at one moment, oldest hour first. Requires: a name of systems(), here
@@ -97,14 +104,16 @@ class KeptLogs {
   /// For a report that the chain no longer takes. Its accesses count as missing from now on.
   void give_up_rows(contracts::RecordsReport& report);
   /// Takes the numbers of an export, unless they open new gaps: it may count in its own way.
-  void fill_gaps(const std::string& system, const std::vector<access_log::NumberRun>& numbers);
+  void fill_gaps(const std::string& system, const access_log::Log& log,
+                 const std::vector<access_log::NumberRun>& numbers);
   /// The node has all lines of an export of this period, so none of it is unreadable any more.
   void forget_unreadable(const std::string& system, TimeMs first, TimeMs last);
 
   /// Reads a log as take() does, but as if all its lines were new.
-  Result<access_log::Intake> read_anew(const access_log::Log& log) const;
+  access_log::Intake read_anew(const std::string& system, const access_log::Log& log) const;
   KeptAccess kept_form(const std::string& system, const access_log::Access& access) const;
-  Result<std::string> person_of(const std::string& patient) const;
+  /// Empty if it is not known.
+  std::string person_of(const std::string& system, const std::string& patient) const;
   KeptReader reader_of(const std::string& login) const;
   /// In any system. Known for 31 days.
   bool has_access(const std::string& person, TimeMs day_start) const;
@@ -120,6 +129,8 @@ class KeptLogs {
   };
   struct System {
     KeptSystem kept;
+    access_log::Issuers issuers;
+    std::set<LogMark> senders;
     std::map<LogPartKey, std::uint64_t> queue;
     std::map<LogPartKey, Held> held;
     std::set<Hash> rows;  ///< of the queue, as far as they fill a report
@@ -128,8 +139,8 @@ class KeptLogs {
     TimeMs unreadable_at;
   };
 
-  /// By patient id: the wrong number and the right one.
-  using Corrections = std::map<std::string, std::pair<std::string, std::string>>;
+  /// The right numbers, by PatientId::text().
+  using Corrections = std::map<std::string, std::string>;
   struct FoundPart {
     System* system = nullptr;
     LogPartKey key;
@@ -147,11 +158,32 @@ class KeptLogs {
   TimeMs day_start(TimeMs time) const;
   TimeMs safe_now() const;
   Result<void> check_reporter() const;
-  Result<access_log::Intake> read(const access_log::Log& log, const std::string* system, TimeMs now,
-                                  TimeMs complete_until) const;
-  static void note_lines(System& system, const access_log::Log& log, const std::string& sender,
-                         TimeMs now, Changes& changes);
-  SystemView view_of(const System& system) const;
+  Result<void> check_system(const std::string& name) const REQUIRES(mutex_);
+  access_log::ListedPerson patient_list() const;
+  access_log::Issuers issuers_of(const std::string& system) const;
+  std::vector<std::string> learn_issuers(System& system,
+                                         const std::set<std::string_view>& patients) const;
+  /// `issuers` must outlive the result.
+  access_log::Surroundings surroundings(const access_log::Issuers& issuers, TimeMs now) const;
+  Result<TakenLog> take_locked(const std::string& name, const access_log::Log& log,
+                               const std::string& sender) REQUIRES(mutex_);
+  void keep(System& system, const std::vector<access_log::Access>& accesses, const LogPart& empty,
+            Changes& changes) const;
+  // kept_senders.cpp
+  Result<void> load_senders() REQUIRES(mutex_);
+  Result<void> check_senders(const access_log::SenderNumbers& numbers) const REQUIRES(mutex_);
+  /// `system` may be null.
+  void count_senders(System* system, const access_log::SenderNumbers& numbers, Changes& changes)
+      REQUIRES(mutex_);
+  void fill_sender(const LogMark& mark, const std::vector<access_log::NumberRun>& numbers,
+                   Changes& changes) REQUIRES(mutex_);
+  void forget_silent_senders(TimeMs now);
+  /// nullopt: the log has no numbers.
+  std::optional<std::uint64_t> gaps_of(const System& system) const REQUIRES(mutex_);
+
+  static void note_lines(System& system, const access_log::Log& log, const LogPart& arrival,
+                         bool is_repeated, Changes& changes);
+  SystemView view_of(const System& system) const REQUIRES(mutex_);
   void place(System& system, const LogPart& part, TimeMs now, Changes& changes) const;
   Held held_of(const LogPart& part, TimeMs now) const;
   Result<std::uint64_t> release(System& system, const LogPartKey& key) const;
@@ -163,6 +195,7 @@ class KeptLogs {
   const Salt key_;
   mutable Mutex mutex_;
   std::map<std::string, System> systems_ GUARDED_BY(mutex_);
+  std::map<LogMark, KeptSender> senders_ GUARDED_BY(mutex_);
 };
 
 }  // namespace baolian::node

@@ -52,6 +52,21 @@ struct KeptSystem {
   };
 };
 
+/// A sender of syslog. Nobody knows to which system a lost message belonged, so its gaps count for
+/// each.
+struct KeptSender {
+  Version<1> version;
+  access_log::LogNumbers numbers;
+  std::uint64_t missing = 0;
+  std::vector<SystemId> systems;
+
+  FIELDS(KeptSender){
+      FIELD(numbers, "of all its messages"),
+      FIELD(missing, "of these"),
+      FIELD(systems, at_most(contracts::kSystemsMax), "that got messages from it"),
+  };
+};
+
 struct LoginHolder {
   TimeMs since;
   contracts::AccessReader code;

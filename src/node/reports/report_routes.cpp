@@ -1,6 +1,4 @@
 // Requests that bring logs and lists to the node, and the state of each system.
-#include <sstream>
-
 #include "access_log/log_time.h"
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
@@ -9,25 +7,30 @@
 #include "node/api/consent_request.h"
 #include "node/discharges/unfiled_encounters.h"
 #include "node/reports/access_reports.h"
+#include "node/reports/fhir_answers.h"
 
 namespace baolian::node {
 namespace {
 
 using api::json;
 
-constexpr Roles kLogSenders = {Role::gateway, Role::agent, Role::data_officer};
+constexpr Roles kLogSenderRoles = {Role::gateway, Role::agent, Role::data_officer};
 
-Result<access_log::Log> lines_of_request(const ApiCall& call) {
-  access_log::ReadOptions options{call.services.genesis.utc_offset_minutes};
-  options.keeps_unreadable_file = true;
-  std::istringstream columns(call.http.query.contains("columns") ? call.http.query.at("columns")
-                                                                 : "");
-  for (std::string one; std::getline(columns, one, ',');) options.columns.push_back(one);
-  return access_log::read_log(call.http.body, options);
+input::TableChoices choices_of_log_request(const ApiCall& call) {
+  const auto given = [&](const char* name) {
+    return call.http.query.contains(name) ? call.http.query.at(name) : "";
+  };
+  return {given("columns"), given("rows"), given("sheet")};
 }
 
-Result<std::string> take_log(KeptLogs& logs, const ApiCall& call) {
-  TRY(const access_log::Log log, lines_of_request(call));
+Result<access_log::Log> lines_of_request(const ApiCall& call) {
+  return access_log::read_log(call.http.body,
+                              {.utc_offset_minutes = call.services.genesis.utc_offset_minutes,
+                               .keeps_unreadable_file = true,
+                               .table = choices_of_log_request(call)});
+}
+
+Result<std::string> take_lines(KeptLogs& logs, const ApiCall& call, const access_log::Log& log) {
   // A failed export leaves such a file too.
   if (log.format == access_log::Format::empty) {
     return api::bad_body(
@@ -42,22 +45,37 @@ Result<std::string> take_log(KeptLogs& logs, const ApiCall& call) {
   json out = api::answer_json(taken.counts);
   out["missing"] = api::answer_json(taken.missing);
   out["notes"] = taken.notes;
+  if (!log.left_out.empty()) out["left_out"] = log.left_out;
   return out.dump();
 }
 
-/// A FHIR client reads the answer as a resource.
+Result<std::string> take_log(KeptLogs& logs, const ApiCall& call) {
+  TRY(const access_log::Log log, lines_of_request(call));
+  if (log.batch.empty() || !is_fhir_client(call.http)) return take_lines(logs, call, log);
+  TRY(std::string response, response_to_batch(call, log));
+  TRY(take_lines(logs, call, log));
+  return response;
+}
+
 Result<std::string> take_audit_event(KeptLogs& logs, const ApiCall& call) {
-  TRY(const std::string counts, take_log(logs, call));
-  const json issue = {
-      {"severity", "information"}, {"code", "informational"}, {"diagnostics", counts}};
-  return json{{"resourceType", "OperationOutcome"}, {"issue", json::array({issue})}}.dump();
+  TRY(const access_log::Log log, lines_of_request(call));
+  TRY(const std::string counts, take_lines(logs, call, log));
+  return outcome_of_create(call, log, counts);
+}
+
+Result<std::string> name_issuers(KeptLogs& logs, const ApiCall& call) {
+  TRY(const auto issuers,
+      access_log::Issuers::named(call.body["issuers"].get<std::vector<std::string>>()));
+  TRY(const std::uint64_t assigned, logs.set_issuers(call.path[2], issuers));
+  TRY(api::log_action(call.services, call.member, "access issuers", call.path[2], ""));
+  return json{{"issuers", issuers.own}, {"assigned", assigned}}.dump();
 }
 
 Result<std::string> take_patients(KeptLogs& logs, const ApiCall& call) {
-  TRY(const auto list,
-      access_log::read_patients(call.http.body, call.services.genesis.person_id_systems));
-  TRY(const TakenPatients taken, logs.add_patients(list));
-  if (taken.corrected > 0) {
+  TRY(auto list, access_log::read_patients(call.http.body, call.services.genesis.person_id_systems,
+                                           choices_of_log_request(call)));
+  TRY(const TakenPatients taken, logs.add_patients(list, list.notes));
+  if (taken.corrected > 0 || taken.moved > 0) {
     TRY(api::log_action(call.services, call.member, "access patients",
                         std::to_string(taken.corrected) + " numbers corrected", ""));
   }
@@ -65,17 +83,19 @@ Result<std::string> take_patients(KeptLogs& logs, const ApiCall& call) {
   out.update({{"patients", list.numbers.size()},
               {"without_number", list.without_number},
               {"unreadable", list.unreadable},
-              {"notes", list.notes}});
+              {"notes", list.notes},
+              {"left_out", list.left_out}});
   return out.dump();
 }
 
 Result<std::string> take_staff(KeptLogs& logs, const ApiCall& call) {
   TRY(const auto list,
-      access_log::read_staff(call.http.body, call.services.genesis.utc_offset_minutes));
-  TRY(const auto notes, logs.add_staff(list));
+      access_log::read_staff(call.http.body, call.services.genesis.utc_offset_minutes,
+                             choices_of_log_request(call)));
+  TRY(const auto notes, logs.add_staff(list.logins));
   TRY(api::log_action(call.services, call.member, "access staff",
-                      std::to_string(list.size()) + " logins", ""));
-  return json{{"logins", list.size()}, {"notes", notes}}.dump();
+                      std::to_string(list.logins.size()) + " logins", ""));
+  return json{{"logins", list.logins.size()}, {"notes", notes}, {"left_out", list.left_out}}.dump();
 }
 
 json own_system_json(const AccessReports& reports, const Services& services,
@@ -91,6 +111,7 @@ json own_system_json(const AccessReports& reports, const Services& services,
                     {"unassigned", view.standing.unassigned},
                     {"queued", view.queued},
                     {"waiting", view.waiting},
+                    {"issuers", view.issuers.own},
                     {"warnings", reports.warnings(view)}};
   return out;
 }
@@ -158,32 +179,38 @@ Result<std::string> list_systems(AccessReports& reports, const ApiCall& call) {
   return out.dump();
 }
 
+/// They change nothing: answers are JSON.
+Fields fhir_client_parameters() { return {{"_format"}, {"_pretty"}}; }
+
 std::vector<ApiRoute> file_routes(KeptLogs& logs) {
   const auto route = [&](const char* path, const char* summary, std::string answer, auto handler) {
     return ApiRoute{.method = "POST",
                     .path = path,
                     .summary = summary,
-                    .roles = kLogSenders,
+                    .roles = kLogSenderRoles,
+                    .parameters = {{"columns"}, {"rows"}, {"sheet"}},
                     .takes_file = true,
                     .is_known_by_content = true,
                     .allows_token = true,
                     .answer = std::move(answer),
                     .handler = std::bind_front(handler, std::ref(logs))};
   };
-  ApiRoute log =
-      route("/v1/accesses/*", "Takes lines of a system's access log.",
-            api::members_of<access_log::Counts>() + "missing:int|null notes:[text]", take_log);
-  log.parameters = {{"columns"}};
+  ApiRoute log = route(
+      "/v1/accesses/*", "Takes lines of a system's access log.",
+      api::members_of<access_log::Counts>() + "missing:int|null notes:[text] left_out?:[text]",
+      take_log);
+  log.parameters = log.parameters + fhir_client_parameters();
   ApiRoute event = route("/v1/accesses/*/AuditEvent", "The same, for a FHIR client.",
-                         "resourceType issue:[{severity code diagnostics}]", take_audit_event);
+                         "resourceType id? issue:[{severity code diagnostics}]", take_audit_event);
+  event.parameters = fhir_client_parameters();
   // The first route that matches counts.
   return {
       route("/v1/accesses/patients", "Takes the persons' numbers of the hospital's patient ids.",
             api::members_of<TakenPatients>() +
-                "patients:int without_number:int unreadable:int notes:[text]",
+                "patients:int without_number:int unreadable:int notes:[text] left_out:[text]",
             take_patients),
-      route("/v1/accesses/staff", "Takes the logins of the staff.", "logins:int notes:[text]",
-            take_staff),
+      route("/v1/accesses/staff", "Takes the logins of the staff.",
+            "logins:int notes:[text] left_out:[text]", take_staff),
       log, event};
 }
 
@@ -208,10 +235,27 @@ Result<SystemView> system_of_request(const KeptLogs& logs, const ApiCall& call) 
 
 std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
   const std::vector<ApiRoute> others = {
+      {.method = "GET",
+       .path = "/v1/accesses/*/metadata",
+       .summary = "The CapabilityStatement for a FHIR client that sends AuditEvents.",
+       .roles = kLogSenderRoles,
+       .parameters = fhir_client_parameters() + Fields{{"mode"}},
+       .allows_token = true,
+       .answer = "resourceType status kind date fhirVersion format:[text] software:object "
+                 "implementation:object rest:[object]",
+       .handler = audit_capabilities},
+      {.method = "POST",
+       .path = "/v1/accesses/*/issuers",
+       .summary = "Names the issuers in a system's log whose ids the list of patients has.",
+       .roles = {Role::data_officer},
+       .members = {required({"issuers", Field::texts})},
+       .is_known_by_content = true,
+       .answer = "issuers:[text] assigned:int",
+       .handler = std::bind_front(name_issuers, std::ref(reports.logs()))},
       {.method = "POST",
        .path = "/v1/accesses/*/report",
        .summary = "Reports the queued accesses of a system at once.",
-       .roles = kLogSenders,
+       .roles = kLogSenderRoles,
        .is_known_by_content = true,
        .allows_token = true,
        .answer = "...ReportingSystem",
@@ -231,7 +275,7 @@ std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
                  "state:'reporting'|'overdue'|'ended' reports:int complete_from_ms:int "
                  "complete_until_ms:int due_ms:int|null "
                  "missing:int unassigned:int at_node?:{complete_until_ms:int missing:int|null "
-                 "unassigned:int queued:int waiting:int warnings:[text]}}] "
+                 "unassigned:int queued:int waiting:int issuers:[text] warnings:[text]}}] "
                  "stays?:{from to claimed:int without_access:int}",
        .handler = std::bind_front(list_systems, std::ref(reports))},
   };

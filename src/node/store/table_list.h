@@ -92,6 +92,8 @@ inline constexpr std::array kTables = {
     info_of(kLogOpenings, "", false),
     info_of(kUnreadableLines, "", false),
     info_of(kForgottenRows, "", false),
+    info_of(kLogSenders, "", false),
+    info_of(kLogIssuers, "", false),
     info_of(kSecrets, "", false),
     info_of(kPersonsOfPseudonyms, "", true),
     info_of(kKeyParts, "", true),

@@ -25,6 +25,16 @@ story('a data officer connects a system and finds a lost line; auditor, counter 
   await check(page, 'access-logs');
   await press(page, 'Send these lines');
   await see(page, '1 sent now');
+  writeFileSync(`${net.root}/refused.csv`, `time,reader,person,action,鉴权状态\n${time},D9,${person},R,拒绝`);
+  expectError(page, /400/);
+  await page.getByLabel('Send a log').setInputFiles(`${net.root}/refused.csv`);
+  await press(page, 'Read it as: Outcome');
+  await check(page, 'access-logs-doubt');
+  await press(page, 'Read the file again');
+  await see(page, '0 new accesses');
+  await page.getByLabel('Issuers of patient ids').fill('HIS');
+  await press(page, 'Save the issuers');
+  await see(page, '0 accesses got a person');
   await press(page, 'End the system');
   await press(page, 'Yes, end it');
   await see(page, 'The report is on the chain');

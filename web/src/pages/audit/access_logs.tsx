@@ -3,41 +3,67 @@
 import { useState } from 'preact/hooks';
 import { api, badInput, type Client, count, hasRole, isKind, type PostAnswer, readBytes, useLoad, useWrite } from '../../core';
 import {
+  type Choices,
   type Column,
   Dialog,
   FileButton,
+  givenChoices,
   Head,
+  LeftOut,
   Loaded,
   Loading,
+  NO_CHOICES,
   Notice,
   Panel,
   Table,
+  TableChoices,
   TextField,
   WriteButton,
   WriteState,
 } from '../../ui';
 import { timeColumn } from './parts';
-import { type System, systemStateWords, reportWords as words } from './report_words';
+import {
+  logColumnWords,
+  patientColumnWords,
+  type System,
+  staffColumnWords,
+  systemStateWords,
+  reportWords as words,
+} from './report_words';
 import { completeFrom, completeUntil } from './reported';
 
 const FILE_MIB_MAX = 32;
 
 type Checked = PostAnswer<'/v1/accesses/{system}/check'>;
-type Done = Partial<Checked> & { text: () => string; file?: File };
+type Done = Partial<Checked> & { text: () => string; sendLacking?: () => void };
+type Reading = { meanings: Readonly<Record<string, string>>; task: (client: Client, choices: Choices) => Promise<Done> };
 
-const postFile = async <T,>(client: Client, path: string, file: File): Promise<T> =>
-  JSON.parse(await client.send({ method: 'POST', target: `/v1/accesses/${path}`, body: await readBytes(file, FILE_MIB_MAX) }));
+async function postFile<T>(client: Client, path: string, file: File, choices: Choices, more = {}): Promise<T> {
+  const query = Object.entries({ ...givenChoices(choices), ...more }).map(
+    ([name, text]) => `${name}=${encodeURIComponent(text)}`,
+  );
+  const target = `/v1/accesses/${path}${query.length ? '?' : ''}${query.join('&')}`;
+  return JSON.parse(await client.send({ method: 'POST', target, body: await readBytes(file, FILE_MIB_MAX) }));
+}
 
 /** A write with the sentence that tells its result. */
 function useTask(onDone: () => void) {
   const write = useWrite();
   const [done, setDone] = useState<Done>();
-  const run = (task: (client: Client) => Promise<Done>) =>
+  const [reading, setReading] = useState<Reading>();
+  const [choices, setChoices] = useState(NO_CHOICES);
+  const run = (task: (client: Client) => Promise<Done>, of?: Reading) =>
     write.run(async (client) => {
+      setReading(of);
       setDone(undefined);
       setDone(await task(client));
       onDone();
     });
+  // Choices name lines and columns, so they hold for one file only.
+  const read = (of: Reading, chosen = NO_CHOICES) => {
+    setChoices(chosen);
+    return run((client) => of.task(client, chosen), of);
+  };
   const result = (
     <>
       <WriteState write={write} />
@@ -50,30 +76,93 @@ function useTask(onDone: () => void) {
               {note}
             </p>
           ))}
+          <LeftOut notes={done.left_out} />
         </Notice>
+      )}
+      {reading && !write.busy && (!done || Boolean(done.unreadable)) && (
+        <>
+          <TableChoices value={choices} onChange={setChoices} problem={write.error} meanings={reading.meanings} />
+          <WriteButton write={write} class="" onClick={() => read(reading, choices)}>
+            {words.readAgain}
+          </WriteButton>
+        </>
       )}
     </>
   );
-  return { write, done, run, result };
+  return { write, done, run, read, result };
+}
+
+const sending = (system: string, file: File): Reading => ({
+  meanings: logColumnWords,
+  async task(client, choices) {
+    if (!/^(?!patients$|staff$|\.)[\w.-]{1,32}$/.test(system)) throw badInput(words.systemHint);
+    const log = await postFile<PostAnswer<'/v1/accesses/{system}'>>(client, system, file, choices);
+    return { ...log, text: () => words.taken(log.accesses, log.repeated, log.unassigned, log.too_old, log.waiting) };
+  },
+});
+
+const storing = (path: 'patients' | 'staff', file: File): Reading => ({
+  meanings: path === 'staff' ? staffColumnWords : patientColumnWords,
+  async task(client, choices) {
+    const answer = await postFile<PostAnswer<'/v1/accesses/patients' | '/v1/accesses/staff'>>(client, path, file, choices);
+    if ('logins' in answer) return { ...answer, text: () => words.stored(answer.logins) };
+    const { patients, corrected, moved, misreported } = answer;
+    return {
+      ...answer,
+      text: () => words.stored(patients) + (corrected || moved ? words.corrected(corrected, moved, misreported) : ''),
+    };
+  },
+});
+
+function IssuersField({ system, own, onChange }: { system: string; own: string[]; onChange: () => void }) {
+  const [text, setText] = useState<string>();
+  const { write, run, result } = useTask(onChange);
+  const shown = text ?? own.join(' ');
+  const save = () =>
+    run(async (client) => {
+      const issuers = shown.split(/[\s,，、]+/).filter(Boolean);
+      if (!issuers.length) throw badInput(words.issuersHint);
+      const { assigned } = await client.post('/v1/accesses/{system}/issuers', { path: { system }, body: { issuers } });
+      return { text: () => words.assigned(assigned) };
+    });
+  return (
+    <>
+      <TextField label={words.issuers} hint={words.issuersHint} value={shown} onChange={setText} />
+      <div class="row">
+        <WriteButton write={write} class="" onClick={save}>
+          {words.saveIssuers}
+        </WriteButton>
+      </div>
+      {result}
+    </>
+  );
 }
 
 /** `known` is empty for a new system. */
-function SystemDialog({ known, onChange, onClose }: { known: string; onChange: () => void; onClose: () => void }) {
+function SystemDialog({
+  known,
+  issuers,
+  onChange,
+  onClose,
+}: {
+  known: string;
+  issuers: string[];
+  onChange: () => void;
+  onClose: () => void;
+}) {
   const [system, setSystem] = useState(known);
   const [isEnding, setEnding] = useState(false);
-  const { write, done, run, result } = useTask(onChange);
+  const { write, done, run, read, result } = useTask(onChange);
   const isOfficer = hasRole('data_officer');
-  const send = (file: File) =>
-    run(async (client) => {
-      if (!/^(?!patients$|staff$|\.)[\w.-]{1,32}$/.test(system)) throw badInput(words.systemHint);
-      const log = await postFile<PostAnswer<'/v1/accesses/{system}'>>(client, system, file);
-      return { ...log, text: () => words.taken(log.accesses, log.repeated, log.unassigned, log.too_old, log.waiting) };
-    });
-  const check = (file: File, query = '') =>
-    run(async (client) => {
-      const found = await postFile<Checked>(client, `${system}/check${query}`, file);
-      return { ...found, file, text: () => words.checked(found.compared, found.not_reported, found.sent) };
-    });
+  const send = (file: File) => read(sending(system, file));
+  const check = (file: File, chosen = NO_CHOICES, more = {}) => {
+    const task: Reading['task'] = async (client, choices) => {
+      const found = await postFile<Checked>(client, `${system}/check`, file, choices, more);
+      const sendLacking = () => check(file, choices, { send: '1' });
+      return { ...found, sendLacking, text: () => words.checked(found.compared, found.not_reported, found.sent) };
+    };
+    void read({ meanings: logColumnWords, task }, chosen);
+  };
   const post = (what: 'report' | 'end') =>
     run(async (client) => {
       await client.post(`/v1/accesses/{system}/${what}`, { path: { system } });
@@ -115,12 +204,13 @@ function SystemDialog({ known, onChange, onClose }: { known: string; onChange: (
         <>
           <Table rows={done.lines} rowKey={(row) => row.line} columns={columns} empty="" />
           {isOfficer && (
-            <WriteButton write={write} onClick={() => done.file && check(done.file, '?send=1')}>
+            <WriteButton write={write} onClick={() => done.sendLacking?.()}>
               {words.sendLacking}
             </WriteButton>
           )}
         </>
       )}
+      {known && isOfficer && <IssuersField system={known} own={issuers} onChange={onChange} />}
     </Dialog>
   );
 }
@@ -131,17 +221,9 @@ const TONES = { reporting: 'ok', overdue: 'bad', ended: 'soft' };
 export function AccessLogs() {
   const list = useLoad(() => api.get('/v1/audit/reports'), []);
   const [opened, setOpened] = useState<string>();
-  const { run, result } = useTask(list.reload);
-  const sendList = (path: string) => (file: File) =>
-    run(async (client) => {
-      const answer = await postFile<PostAnswer<'/v1/accesses/patients' | '/v1/accesses/staff'>>(client, path, file);
-      if ('logins' in answer) return { ...answer, text: () => words.stored(answer.logins) };
-      const { patients, corrected, moved, misreported } = answer;
-      return {
-        ...answer,
-        text: () => words.stored(patients) + (corrected ? words.corrected(corrected, moved, misreported) : ''),
-      };
-    });
+  const { read, result } = useTask(list.reload);
+  const sendList = (path: 'patients' | 'staff') => (file: File) => read(storing(path, file));
+  const issuers = list.data?.systems.find((one) => one.at_node && one.system === opened)?.at_node?.issuers ?? [];
   const name = ({ system, at_node }: System) =>
     at_node && hasRole('data_officer', 'compliance') ? (
       <button type="button" class="audit-link" onClick={() => setOpened(system)}>
@@ -193,7 +275,9 @@ export function AccessLogs() {
           </>
         )}
       </Loaded>
-      {opened !== undefined && <SystemDialog known={opened} onChange={list.reload} onClose={() => setOpened(undefined)} />}
+      {opened !== undefined && (
+        <SystemDialog known={opened} issuers={issuers} onChange={list.reload} onClose={() => setOpened(undefined)} />
+      )}
     </>
   );
 }

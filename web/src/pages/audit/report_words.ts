@@ -77,6 +77,14 @@ export const reportWords = defineWords({
     `${plural(accesses, 'new access', 'new accesses')}, ${repeated} repeated, ${unassigned} unassigned, ${old} too old, ${waiting} from the future.`,
   ],
   unreadable: (n: number) => [`有 ${n} 行无法识别，未予接收。`, `Unreadable and not taken: ${plural(n, 'line')}.`],
+  readAgain: ['重新读取文件', 'Read the file again'],
+  issuers: ['患者编号来源', 'Issuers of patient ids'],
+  issuersHint: [
+    '日志中的患者编号有多个来源时，请填写患者名单对应的来源，以空格分隔，如 HIS',
+    'If the log has ids of several issuers: those whose ids the list of patients has, with spaces between them',
+  ],
+  saveIssuers: ['保存编号来源', 'Save the issuers'],
+  assigned: (n: number) => [`已保存，${n} 次访问已匹配到患者。`, `Saved. ${plural(n, 'access', 'accesses')} got a person.`],
   reportNow: ['立即上报', 'Report now'],
   reported: ['已上报到链上。', 'The report is on the chain.'],
   check: ['核对导出文件', 'Check an export'],
@@ -90,4 +98,29 @@ export const reportWords = defineWords({
   end: ['停用系统', 'End the system'],
   endNote: ['停用后不再要求该系统上报，所有机构均可看到。', 'All institutions will see that this system owes no further report.'],
   confirmEnd: ['确认停用', 'Yes, end it'],
+});
+
+export const logColumnWords = defineWords({
+  reader: ['操作人', 'Reader'],
+  time: ['时间', 'Time'],
+  date: ['日期', 'Date'],
+  id: ['日志编号', 'Log number'],
+  patient: ['患者编号', 'Patient id'],
+  person: ['身份证号', 'ID number'],
+  action: ['操作类型', 'Action'],
+  outcome: ['操作结果', 'Outcome'],
+});
+
+export const patientColumnWords = defineWords({
+  patient: ['患者编号', 'Patient id'],
+  number: ['身份证号', 'ID number'],
+  issuer: ['编号来源', 'Issuer'],
+});
+
+export const staffColumnWords = defineWords({
+  login: ['登录名', 'Login'],
+  name: ['姓名', 'Name'],
+  department: ['科室', 'Department'],
+  member: ['成员', 'Member'],
+  since: ['接手日期', 'Since'],
 });
