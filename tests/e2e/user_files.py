@@ -20,14 +20,14 @@ def wide(number):
 def lists():
     """The same three persons, by what is unusual about the list."""
     a, b, c = PERSONS
-    rows = [f"{i},示例,{number},1988-06-15" for i, number in enumerate(PERSONS)]
+    rows = [f"{i},陈示例,{number},1988-06-15" for i, number in enumerate(PERSONS)]
     table = "\r\n".join(["序号,姓名,证件号码,出生日期", *rows]) + "\r\n"
     yield "a table", table.encode()
     yield "UTF-8 with its mark", table.encode("utf-8-sig")
     yield "GB18030", table.encode("gb18030")
     yield "UTF-16", table.encode("utf-16")
     yield "rows above the heading", ("# 导出时间: 2026-12-01 10:00:00\n截至 2026/11/30\n\n" + table).encode()
-    yield "other separators", f"{a}|示例\n{b};示例\n{c}\t示例\n".encode()
+    yield "other separators", f"{a}|陈示例\n{b};陈示例\n{c}\t陈示例\n".encode()
     yield "a space before the name", f"{a} 示例\n{b}  陈 示例\n示例 {c}\n".encode()
     yield "forms of a spreadsheet", f"'{a}\n=\"{b}\"\n\"{wide(c)}\"\n".encode()
     yield "spaces in the number", f"{a[:6]} {a[6:14]} {a[14:]}\n{b}\n{c}".encode()

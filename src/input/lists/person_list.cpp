@@ -329,7 +329,9 @@ Result<ListOutcome> PersonList::run(const Enrol& enrol, const Show& show) const 
       TRY(judge_in_list(line));
       part.push_back(std::move(line));
       if (part.back().is_to_enrol()) sent.push_back(&part.back());
-      if (sent.size() < kPersonsOfPart && part.size() < kRowsOfPart) return ok();
+      // Rows wait only for the answer about a person before them.
+      if (enrol && !sent.empty() && sent.size() < kPersonsOfPart && part.size() < kRowsOfPart)
+        return ok();
       return finish_part(add_refused);
     };
     TRY(read(sheet, take));

@@ -64,9 +64,9 @@ export function TableChoices({ value, onChange, onAnswer = onChange, problem, me
         <Notice tone="warn">
           <div class="stack">
             <b>{words.doubts}</b>
-            {doubts.map(({ text, ways }) => (
+            {doubts.map(({ text, remedy, ways }) => (
               <div class="row" key={text}>
-                <span class="grow">{inLanguage([noteInChinese(text), text])}</span>
+                <span class="grow">{inLanguage([noteInChinese(text), remedy ? `${text}; ${remedy}` : text])}</span>
                 {ways.map((way) => (
                   <button
                     type="button"
@@ -86,14 +86,12 @@ export function TableChoices({ value, onChange, onAnswer = onChange, problem, me
       <details open={doubts.length > 0 || Object.values(value).some(Boolean) || undefined}>
         <summary class="soft">{words.choose}</summary>
         <div class="fields">
-          <TextField
-            {...field('columns')}
-            placeholder={names[0] ? `${names[0][0]}=C,ignore=F` : 'ignore=F'}
-            hint={names.map((one) => one.join(': ')).join(', ')}
-          />
-          <TextField {...field('rows')} hint={words.rowsHint} />
+          <TextField {...field('columns')} placeholder={names[0] ? `${names[0][0]}=C,ignore=F` : 'ignore=F'} />
+          <TextField {...field('rows')} />
           <TextField {...field('sheet')} />
         </div>
+        <p class="small soft">{names.map((one) => one.join(': ')).join(', ')}</p>
+        <p class="small soft">{words.rowsHint}</p>
       </details>
     </>
   );

@@ -2,7 +2,8 @@
 
 export type Choices = { columns: string; rows: string; sheet: string };
 export type Way = { field: keyof Choices; value: string };
-export type Doubt = { text: string; ways: Way[] };
+/** `remedy`: how to correct the file. */
+export type Doubt = { text: string; remedy: string; ways: Way[] };
 
 export const NO_CHOICES: Choices = { columns: '', rows: '', sheet: '' };
 
@@ -31,7 +32,12 @@ export function doubtsIn(message = ''): Doubt[] {
   return (all?.split('; ') ?? []).map((part) => {
     const [, text = part, advice = ''] = /^(column .* in line \d+)(.*)$/.exec(part) ?? /^(.*) \((.*)\)$/.exec(part) ?? [];
     const column = /^column ([A-Z]+)/.exec(text)?.[1];
-    return { text, ways: waysIn(column ? `${advice} --columns ignore=${column}` : advice) };
+    const [first = ''] = advice.split(', or ');
+    return {
+      text,
+      remedy: first.includes('--') ? '' : first,
+      ways: waysIn(column ? `${advice} --columns ignore=${column}` : advice),
+    };
   });
 }
 
