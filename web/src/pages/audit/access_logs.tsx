@@ -89,7 +89,7 @@ function useTask(onDone: () => void) {
       )}
     </>
   );
-  return { write, done, run, read, result };
+  return { write, done, run, read, result, forgetFile: () => setReading(undefined) };
 }
 
 const sending = (system: string, file: File): Reading => ({
@@ -152,7 +152,11 @@ function SystemDialog({
 }) {
   const [system, setSystem] = useState(known);
   const [isEnding, setEnding] = useState(false);
-  const { write, done, run, read, result } = useTask(onChange);
+  const { write, done, run, read, result, forgetFile } = useTask(onChange);
+  const rename = (name: string) => {
+    setSystem(name);
+    forgetFile();
+  };
   const isOfficer = hasRole('data_officer');
   const send = (file: File) => read(sending(system, file));
   const check = (file: File, chosen = NO_CHOICES, more = {}) => {
@@ -176,7 +180,7 @@ function SystemDialog({
   ];
   return (
     <Dialog title={known || words.connect} onClose={onClose} wide>
-      {!known && <TextField label={words.system} hint={words.systemHint} value={system} onChange={setSystem} />}
+      {!known && <TextField label={words.system} hint={words.systemHint} value={system} onChange={rename} />}
       <div class="row">
         {isOfficer && <FileButton label={words.send} onFile={send} />}
         {known && <FileButton label={words.check} onFile={check} />}

@@ -80,7 +80,7 @@ export const reportWords = defineWords({
   readAgain: ['重新读取文件', 'Read the file again'],
   issuers: ['患者编号来源', 'Issuers of patient ids'],
   issuersHint: [
-    '日志中的患者编号有多个来源时，请填写患者名单对应的来源，以空格分隔，如 HIS',
+    '日志中的患者编号有多个来源时，请填写患者对照表所用编号的来源，以空格分隔，如 HIS',
     'If the log has ids of several issuers: those whose ids the list of patients has, with spaces between them',
   ],
   saveIssuers: ['保存编号来源', 'Save the issuers'],
