@@ -113,6 +113,11 @@ def draft(net):
     check("no 2304" in str(net.cli(CLERK, "counter", "settle", stay.file(SETTLED), fine=(1, 2))), "and no report")
 
 
+def simulation(net):
+    said = net.run(net.programs.cli, "product", "simulate", bundles.EXAMPLES / "products" / "counter-city.json", bundles.EXAMPLES / "national-interface")
+    check("7,600.00" in said.stdout and "10,800.00" not in said.stdout, f"the file with more calls counts: {said.stdout}")
+
+
 def digital_invoice(net):
     first, second, elsewhere, number = Stay(net), Stay(net), Stay(net), "26992000000012345678"
     for stay in (first, second, elsewhere):
@@ -181,7 +186,7 @@ def test(make, options):
         net.start()
         net.enrol([settlement_network.person_number(one) for one in range(10, 45)], product=insured_stays.publish(net, "counter-city"))
         evaluators.go_to(calendar.clock, datetime.date(2026, 8, 20))
-        for story in (corrections, newest_file_first, other_receipts, draft, digital_invoice):
+        for story in (corrections, newest_file_first, other_receipts, draft, simulation, digital_invoice):
             story(net)
             print(f"{story.__name__}: ok", flush=True)
         samples(net, pathlib.Path(options.data) / "hospital-formats")

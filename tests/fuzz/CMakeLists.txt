@@ -44,7 +44,6 @@ baolian_fuzz(node_messages SOURCES node_messages_fuzz.cpp LINK baolian_fuzz_part
 baolian_fuzz(ledger_objects SOURCES ledger_objects_fuzz.cpp LINK baolian_fuzz_parts)
 baolian_fuzz(archive_frame SOURCES archive_frame_fuzz.cpp LINK baolian_fuzz_parts)
 baolian_fuzz(table SOURCES table_fuzz.cpp LINK baolian::input baolian::vault nlohmann_json::nlohmann_json PkgConfig::ZIP)
-baolian_link_precompiled(fuzz_table)
 baolian_fuzz(code_table SOURCES code_table_fuzz.cpp LINK baolian::input)
 baolian_fuzz(frames SOURCES frames_fuzz.cpp LINK baolian_fuzz_parts)
 baolian_fuzz(http_target SOURCES http_target_fuzz.cpp LINK baolian_fuzz_parts)

@@ -309,8 +309,9 @@ void add_simulate_command(CLI::App& product_group, Context& context) {
   const auto options = std::make_shared<SimulateOptions>();
   command->add_option("file", options->product, "product (JSON)")->required();
   command
-      ->add_option("bills", options->bills,
-                   "FHIR bundles (.json, .ndjson), tables (.csv, .xlsx) or folders of them")
+      ->add_option(
+          "bills", options->bills,
+          "FHIR or national calls (.json, .ndjson), tables (.csv, .xlsx) or folders of them")
       ->required();
   add_table_options(*command, options->choices, pricing::BillColumns::meanings());
   command->add_option("--insured", options->plan.insured,

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <set>
 #include <sstream>
 #include <tuple>
@@ -70,6 +71,8 @@ PlacedBills bills_of_bundle(const std::string& place, std::string_view text,
     // Hospitals can give the same number to different stays.
     bill.stay = payload.encounter_number + ' ' + std::to_string(payload.admitted_day) + ' ' +
                 std::to_string(payload.discharged_day);
+    bill.calls = discharge.calls.size();
+    if (bill.calls > 0) bill.stay = payload.encounter_number;  // the platform has made it
     bill.payload = contracts::encode_bill(payload);
     out.emplace_back(std::string(), std::move(bill));
   }
@@ -98,11 +101,14 @@ Result<std::vector<std::string>> files_below(const std::string& folder) {
   return out;
 }
 
-/// Keeps the last copy of each stay, which may be a correction. Returns: how many were removed.
+/// Keeps the newest copy of each stay, which may be a correction. Returns: how many were removed.
 std::size_t remove_repeated(std::vector<Bill>& bills) {
-  std::set<std::pair<std::string_view, std::string_view>> seen;
-  for (auto at = bills.rbegin(); at != bills.rend(); ++at) {
-    if (!at->is_from_table() && !seen.emplace(at->person, at->stay).second) at->payload.clear();
+  std::map<std::pair<std::string_view, std::string_view>, Bill*> newest;
+  for (Bill& bill : bills) {
+    if (bill.is_from_table()) continue;
+    Bill*& kept = newest[{bill.person, bill.stay}];
+    Bill* older = kept != nullptr && kept->calls > bill.calls ? &bill : std::exchange(kept, &bill);
+    if (older != nullptr) older->payload.clear();
   }
   return std::erase_if(bills, [](const Bill& one) { return one.payload.empty(); });
 }
