@@ -74,10 +74,11 @@ class Network:
     # Processes -------------------------------------------------------------------------------
 
     def configure(self, name, **values):
-        """Adds lines to the configuration of a node that does not run."""
+        """Sets values in the configuration of a node that does not run."""
         config = self.directory / "nodes" / name / "node.toml"
         added = "".join(f"{key} = {value}\n" for key, value in values.items())
-        config.write_text(config.read_text() + added)
+        kept = (line for line in config.read_text().splitlines(keepends=True) if line.partition(" = ")[0] not in values)
+        config.write_text("".join(kept) + added)
 
     def data(self, name):
         """Where a node keeps its data."""

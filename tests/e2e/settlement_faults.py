@@ -501,13 +501,13 @@ def contradicting_bill(scene: Scene) -> None:
     reason = city.wait("the counter is told why", lambda: of_payers(stranger.split(), "reason")[0])
     check("report" in reason, f"it names the difference: {reason}")
     stranger.person = insured.person
-    stranger.settle(anyway=True)  # that person's second stay of the day
+    stranger.settle(SMALLER, anyway=True)  # that person's second stay of the day
     check(of_payers(stranger.wait(), "pays_fen")[0] > 0, "the next version settles it")
 
 
 def visit(patient: Patient, number: str, day: str, invoice: str, has_code: bool = True) -> Json:
-    """The same items each time, as in dialysis."""
-    items = [{"name": "透析耗材", "class": "C", "amount": text(SMALLER)}]
+    """The same items each time, as in dialysis. M shares its day with K, and would look like its copy."""
+    items = [{"name": "透析耗材", "class": "C", "amount": text(SMALLER + 100 if number == "M" else SMALLER)}]
     bundle = bill(number, patient.person, {"from": day, "to": day, "invoices": [{"number": invoice, "public": "0", "items": items}]})
     identifiers = bundles.resources(bundle, "Claim")[0]["identifier"]
     identifiers[1]["value"] = f"{patient.number}-{invoice}"

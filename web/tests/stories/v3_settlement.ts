@@ -131,7 +131,6 @@ story('an adjuster sees what was corrected, signs a payout with a kept part, and
   await row(page, /Returned by the person.*BANK-0071.*−4,000.00/).waitFor();
 });
 
-// It uses the payouts of the first story. It is the last one of its network, because commands keep the old time.
 story('a paid stay is not called settled while a policy lacks its consent', async () => {
   const [person, clerk] = [net.newPerson(), 'hospital-b-registrar'];
   await net.enrol([person], 'insurer-a');
@@ -140,7 +139,7 @@ story('a paid stay is not called settled while a policy lacks its consent', asyn
   const page = await signIn(clerk, '#/cover');
   await page.getByLabel("Person's number").fill(person);
   await page.keyboard.press('Enter');
-  await press(page, 'Go on to the bill');
+  await page.getByRole('link', { name: 'Go on to the bill' }).click();
   await selectBill(page, 319, person, [['手术费', 900, 'A']], { 'basic-pool': 400 });
   await page.getByRole('button', { name: /^Settle/ }).click();
   await enterOn(page, /Let go: CNY 500.00 paid/);
@@ -153,9 +152,10 @@ story('an adjuster resumes the payouts after a restore', async () => {
   await heading(page, /Payouts are paused/);
   await press(page, 'All is entered; resume payouts');
   await see(page, 'Payouts go on.');
-  assert.doesNotMatch(String((await net.get('insurer-b-adjuster', '/v1/status')).warnings), /paused/);
+  await waitFor('no warning', async () => !/paused/.test((await net.get('insurer-b-adjuster', '/v1/status')).warnings));
 });
 
+// It uses the payouts of the first story. It is the last one of its network, because commands keep the old time.
 story('a hospital confirms the money of a month, and a regulator does so for another account', async () => {
   await net.call('console_stories.move_to_next_month');
   const page = await signIn(CLERK, '#/accounts');
