@@ -69,7 +69,7 @@ def wait_until_paid(net, report, insurer="insurer-a"):
 
 
 def pay(net, number, person, hospital="hospital-a", insurer="insurer-a"):
-    return wait_until_paid(net, insured_stays.report(net, number, person, [(*BILL[0], f"S{number}")], hospital=hospital), insurer)
+    return wait_until_paid(net, insured_stays.report(net, number, person, BILL, hospital=hospital), insurer)
 
 
 def put_record(net, person, hospital="hospital-a", fine=(0,)):

@@ -24,7 +24,7 @@ def decide(net, *options):
 
 
 def claim_of(net, number, hospital="hospital-a"):
-    return insured_stays.report(net, number, PERSON, ITEMS, hospital=hospital)["claims"][0]["claim"]
+    return insured_stays.report(net, number, PERSON, [(*ITEMS[0][:3], f"S{number}")], hospital=hospital)["claims"][0]["claim"]
 
 
 def wait(net, claim, *states):
