@@ -106,6 +106,18 @@ def other_receipts(net):
     refunded.expect(pays_fen=760_000, receipt_missing=True)
 
 
+def interim_bills(net):
+    for count, receipt in ((SETTLED, {"paid_fen": 7_200_000, "receipt_missing": False}), (CORRECTED, {"receipt_missing": True})):
+        stay = Stay(net)
+        final = json.dumps(stay.calls[1:SETTLED]).replace('"feedetl_sn": "', '"feedetl_sn": "F').replace("11:00:00", "12:00:00")
+        for settlement in (3, 6):
+            stay.calls[settlement]["input"]["data"]["mid_setl_flag"] = "1"
+        stay.send(SETTLED)
+        stay.calls[count:] = json.loads(final.replace("JS2601", "JS2605").replace("260101", "260105"))
+        stay.send(len(stay.calls))
+        stay.expect(interim=False, **receipt)
+
+
 def draft(net):
     stay = Stay(net)
     stay.calls[3]["infno"] = "2303"
@@ -186,7 +198,7 @@ def test(make, options):
         net.start()
         net.enrol([settlement_network.person_number(one) for one in range(10, 45)], product=insured_stays.publish(net, "counter-city"))
         evaluators.go_to(calendar.clock, datetime.date(2026, 8, 20))
-        for story in (corrections, newest_file_first, other_receipts, draft, simulation, digital_invoice):
+        for story in (corrections, newest_file_first, other_receipts, interim_bills, draft, simulation, digital_invoice):
             story(net)
             print(f"{story.__name__}: ok", flush=True)
         samples(net, pathlib.Path(options.data) / "hospital-formats")

@@ -140,6 +140,23 @@ TEST_CASE("national calls: drafts, removed lines and the lines of a 5204", "[nat
       json::parse(R"([{"feedetl_sn":1,"fee_ocur_time":"2026-04-14","chrgitm_lv":2,
       "det_item_fee_sumamt":50000,"fulamt_ownpay_amt":30000,"medins_list_name":"人工髋关节"}])");
   CHECK(stay_in(file.dump()).payload.items.at(1).name == "人工髋关节");
+  file.erase(2);
+  file.back()["output"][0]["det_item_fee_sumamt"] = 40000;
+  check_refused(file, "it lacks lines of 2301");
+  file.push_back(file.back());
+  file.back()["output"][0].update(
+      {{"feedetl_sn", 2}, {"det_item_fee_sumamt", 10000}, {"fulamt_ownpay_amt", 0}});
+  CHECK(stay_in(file.dump()).payload.items.size() == 3);
+}
+
+TEST_CASE("national calls: a final settlement without costs ends an interim bill", "[national]") {
+  json file = calls(4);
+  file.push_back(file[3]);
+  file[3]["input"]["data"]["mid_setl_flag"] = "1";
+  file[4]["output"]["setlinfo"].update({{"setl_id", "JS2609"}, {"medfee_sumamt", 0}});
+  const Discharge stay = stay_in(file.dump());
+  CHECK_FALSE(stay.payload.details.is_interim);
+  CHECK(stay.payload.invoices.size() == 1);
 }
 
 TEST_CASE("national calls: a wrong or missing field is named", "[national]") {

@@ -319,12 +319,17 @@ Result<std::string> national_bundle(const std::string& number, const NationalSta
   if (!options.has_settlement && (last.is_cancelled || last.is_interim)) {
     return last.call->refuse("interim bills and reversals need protocol version 3");
   }
+  // A final settlement without further costs only ends the stay.
+  if (valid.size() > 1 && last.lines.empty()) {
+    TRY(const std::int64_t total, settled_fen(last, "medfee_sumamt"));
+    if (total == 0) valid.pop_back();
+  }
   JsonTexts resources(2);
   TRY(resources[0], patient_json(stay));
   TRY(resources[1], encounter_json(number, stay, last, options.utc_offset_minutes));
   for (std::size_t i = 0; i < valid.size(); ++i) {
     TRY(std::string members, amount_members(*valid[i], options.utc_offset_minutes));
-    if (valid[i] == &last) {
+    if (i + 1 == valid.size()) {
       TRY(const std::string diagnoses, diagnosis_member(stay));
       members += diagnoses;
     }

@@ -15,6 +15,16 @@ const std::string kSendAllCalls = "; send all calls of the stay, in their order"
 
 std::string line_number(const JsonNode& row) { return normalized(field_of(&row, "feedetl_sn")); }
 
+/// Only for comparisons: it wraps around.
+std::uint64_t sum_of_lines(const std::vector<FeeLine>& lines) {
+  std::uint64_t out = 0;
+  for (const FeeLine& line : lines) {
+    const auto fen = parse_signed_amount(field_of(line.request, "det_item_fee_sumamt"), 2);
+    if (fen) out = fen->is_negative ? out - fen->value : out + fen->value;
+  }
+  return out;
+}
+
 /// If the log lacks a 2305, two valid invoices have the same costs, and both would be paid.
 Result<void> check_separate(const std::vector<NationalInvoice>& invoices) {
   const auto charge_of = [](const FeeLine& line) {
@@ -62,7 +72,7 @@ class CallReplay {
     if (kind == "2301") return add_lines(call);
     if (kind == "2302") return remove_lines(call);
     if (kind == "2305") return cancel(call);
-    if (kind == "5204") return replace_lines(call);
+    if (kind == "5204") return add_queried_lines(call);
     if (kind.starts_with("4101")) return renumber(call);
     if (kind == "2401") out_.admission = out_.admission_diagnoses = &call;
     if (kind == "2402") out_.discharge = &call;
@@ -86,6 +96,7 @@ class CallReplay {
     for (const NationalInvoice& one : out_.invoices) {
       if (one.is_cancelled) out_.void_numbers.push_back(one.number);
     }
+    for (NationalInvoice& one : out_.invoices) TRY(take_queried_lines(one));
     TRY(check_separate(out_.invoices));
     for (const NationalInvoice& one : out_.invoices) {
       if (one.is_cancelled) continue;
@@ -231,24 +242,48 @@ class CallReplay {
     return ok();
   }
 
-  Result<void> replace_lines(const NationalCall& call) {
+  Result<void> add_queried_lines(const NationalCall& call) {
     if (setl_id_of(call).empty()) return ok();  // a query of the lines so far
     TRY(NationalInvoice* const invoice, named_invoice(call));
     const JsonNode* list = call.output;
     for (const char* key : {"data", "result", "feedetail"}) {
       if (const JsonNode* inner = member_in(call.output, key)) list = inner;
     }
-    std::map<std::string, const JsonNode*> listed;
-    invoice->lines.clear();
+    std::set<std::string> numbers;
     for (const JsonNode& row : rows_of(list)) {
-      invoice->lines.push_back({&call, invoice->lines.size() + 1, &row, &row, &row});
+      const FeeLine line{&call, numbers.size() + 1, &row, &row, &row};
       const std::string id = field_of(&row, "setl_id");
       if (!id.empty() && !same_normalized(id, invoice->setl_id)) {
-        return refuse_line(invoice->lines.back(), "setl_id is not that of the request");
+        return refuse_line(line, "setl_id is not that of the request");
       }
-      listed.emplace(line_number(row), &row);
+      if (!numbers.insert(line_number(row)).second) {
+        return refuse_line(line, "another line has the same feedetl_sn");
+      }
+      queried_[invoice->setl_id].push_back(line);
     }
-    for (FeeLine& line : invoice->lines) TRY(find_charge(line, listed));
+    return ok();
+  }
+
+  /// Several 5204 may be the pages of one answer, or the same question again.
+  Result<void> take_queried_lines(NationalInvoice& invoice) {
+    std::vector<FeeLine>& lines = queried_[invoice.setl_id];
+    if (lines.empty() || invoice.is_cancelled) return ok();
+    std::map<std::string, const JsonNode*> listed;
+    for (const FeeLine& line : lines) listed[line_number(*line.request)] = line.request;
+    std::erase_if(lines, [&](const FeeLine& line) {
+      return listed[line_number(*line.request)] != line.request;
+    });
+    const auto is_unlisted = [&](const FeeLine& line) {
+      return !listed.contains(line_number(*line.request));
+    };
+    if (std::ranges::any_of(invoice.lines, is_unlisted) &&
+        sum_of_lines(lines) != sum_of_lines(invoice.lines)) {
+      return lines.back().call->refuse(
+          "it lacks lines of 2301, so a page of it, a 2302 or another 2304 is missing" +
+          kSendAllCalls);
+    }
+    for (FeeLine& line : lines) TRY(find_charge(line, listed));
+    invoice.lines.swap(lines);
     return ok();
   }
 
@@ -267,7 +302,8 @@ class CallReplay {
   std::vector<FeeLine> uploaded_;
   std::map<std::string, std::size_t> by_number_;  ///< into uploaded_; without removed lines
   Lines open_;
-  std::map<std::string, Lines> billed_;  ///< by setl_id
+  std::map<std::string, Lines> billed_;                  ///< by setl_id
+  std::map<std::string, std::vector<FeeLine>> queried_;  ///< of 5204, by setl_id
   const NationalCall* withdrawal_ = nullptr;
 };
 

@@ -95,6 +95,14 @@ Result<ReceiptOfCalls> receipt_of_calls(const Services& services,
   for (const claims::BillVersion& one : before) highest = std::max(highest, one.open);
   const ReceiptOfCalls in_doubt{std::nullopt, true};
   if (discharge.highest_receipt > std::max(highest, paid)) return in_doubt;
+  // The refund of one invoice may or may not have been set off against the next one.
+  const auto is_settlement = [](const std::string& call) { return call.starts_with("2304"); };
+  const auto invoices = std::ssize(discharge.payload.invoices);
+  const bool has_changed = !earlier || paid != before.back().open;
+  if (has_changed && invoices > 1 &&
+      std::ranges::count_if(discharge.calls, is_settlement) > invoices) {
+    return in_doubt;
+  }
   if (!earlier) return ReceiptOfCalls{paid};
   if (paid <= before.back().open) return ReceiptOfCalls{};
   TRY(const auto receipt, find_receipt(services, earlier->encounter));
