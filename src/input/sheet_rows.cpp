@@ -13,6 +13,9 @@ namespace {
 
 using RowChoice = RowChoices::Choice;
 constexpr std::string_view kIgnoreOrUse = "--rows ignore={} or --rows use={}";
+constexpr std::string_view kConvert = "convert the amounts to 元 and remove the unit";
+constexpr std::size_t kTitlesQuoted = 20;
+constexpr auto kHoldsAmount = [](const auto& used) { return used.second.holds == Holds::amount; };
 
 /// The columns in which the row has a text of its own.
 std::vector<std::size_t> own_columns(const SheetRow& row) {
@@ -51,6 +54,41 @@ bool is_total_row(const SheetRow& row) {
   return says_total;
 }
 
+/// How to fill in a template. It says nothing about the rows.
+bool is_guidance(std::string_view text) {
+  return has_any(text, {"填写", "必填", "选填", "请填", "填表说明", "格式"}) &&
+         (is_instruction(text) || longest_run_of_digits(text.substr(0, 1)) > 0 ||
+          text.starts_with("请")) &&
+         !has_any(text, {"已", "未填"});
+}
+
+/// A note concerns any rows, a title only those below it.
+bool is_note(std::string_view text) {
+  return is_instruction(text) || has_any(text, {"以上", "上述", "本表"}) ||
+         !(starts_with_any(text, {"以下", "下列"}) || says_example(text) ||
+           ends_with_any(text, {"名单", "清单", "明细", "册", "表", "人员", "增员", "减员", "人",
+                                "人)", ":", ":无"}));
+}
+
+/// Notes and the fields of a form are not quoted, because they name persons.
+std::string quoted_title(const SheetRow& row) {
+  const std::vector<std::size_t> own = own_columns(row);
+  if (own.size() != 1) return "";
+  const std::string text = normalized(row.cells[own[0]]);
+  return has_any(text, {":"}) || (is_note(text) && !names_group(text)) ? "" : shown_title(text);
+}
+
+bool has_other_unit(const SheetRow& row) {
+  return std::ranges::any_of(row.cells, [](const std::string& cell) {
+    return names_other_unit(normalized(cell)) || has_any(cell, {"以分", "为分"});
+  });
+}
+
+void doubt_unit(TableNotes& notes, std::size_t line) {
+  notes.doubt_line(line, "another unit",
+                   fmt::format("{}, or if they are in 元: --rows ignore={{}}", kConvert));
+}
+
 /// Without the fields of a form that only name a day, such as "终止日期：".
 std::string title_in(const SheetRow& row) {
   std::string out;
@@ -58,7 +96,7 @@ std::string title_in(const SheetRow& row) {
     const std::string text = normalized(row.cells[column]);
     if (!ends_with_any(text.substr(0, text.find(':')), {"止日期", "止时间"})) out += text;
   }
-  return is_instruction(out) ? "" : out;
+  return is_guidance(out) ? "" : out;
 }
 
 /// A row of a form that has only its serial number, a date or a signature.
@@ -106,7 +144,6 @@ void Sheet::judge_heading() {
                                   "heading={}-{}, if only the lower row counts: --rows heading={}",
                                   line - 1, line, line));
   }
-  constexpr std::string_view kConvert = "convert the amounts to 元 and remove the unit";
   bool has_amounts = false;
   for (const auto& [column, use] : notes_.used_) {
     if (use.holds != Holds::amount) continue;
@@ -117,16 +154,11 @@ void Sheet::judge_heading() {
   }
   for (const SheetRow& row : above_) {
     if (row.is_blank()) continue;
-    if (row.is_data) notes_.leave_out(row.line, "above the heading");
+    if (row.is_data)
+      notes_.leave_out(row.line, "above the heading" + (rules_.is_log ? "" : quoted_title(row)));
     if (rules_.is_log || chosen_.of_line(row.line) != RowChoice::ask) continue;
     if (rules_.judge_title(title_in(row)) == Fit::contrary) open_title_ = row.line;
-    const auto has_unit = [](const std::string& cell) {
-      return names_other_unit(normalized(cell));
-    };
-    if (has_amounts && std::ranges::any_of(row.cells, has_unit)) {
-      notes_.doubt_line(row.line, "another unit",
-                        fmt::format("{}, or if they are in 元: --rows ignore={{}}", kConvert));
-    }
+    if (has_amounts && has_other_unit(row)) doubt_unit(notes_, row.line);
   }
 }
 
@@ -135,7 +167,10 @@ bool Sheet::is_section_title(const SheetRow& row) {
   if (own.empty()) return false;
   const std::string first = normalized(row.cells[own[0]]);
   if (longest_run_of_digits(first) == first.size()) return false;
-  if (own.size() > 1) {  // "二 | 减员", "减员 | 3人", "减员名单 | 3月 | 装配车间"
+  if (own.size() > 1 &&
+      !starts_with_any(
+          first,
+          {"注:", "备注:", "说明:"})) {  // "二 | 减员", "减员 | 3人", "减员名单 | 3月 | 装配车间"
     const std::string& second = row.cells[own[1]];
     const bool is_count = second.ends_with("人") && longest_run_of_digits(second) > 0;
     const bool is_pair =
@@ -151,6 +186,13 @@ bool Sheet::is_section_title(const SheetRow& row) {
   const Fit fit = rules_.judge_title(title);
   const auto is_same = [&](const SheetRow& above) { return has_cells(row, above.cells); };
   const bool is_repeated = std::ranges::any_of(above_, is_same);
+  if (fit == Fit::contrary && !is_repeated && is_note(title) &&
+      chosen_.of_line(row.line) != RowChoice::use) {
+    notes_.doubt_line(
+        row.line, "a note that may matter",
+        "change the rows as it says and remove it, or if it changes nothing: --rows use={}");
+  }
+  if (is_instruction(title)) return true;
   // A name alone is a person who lacks a number.
   if (fit == Fit::neutral && !is_repeated && !title.empty() && !has_form_of_title(title) &&
       row.marks.from_left.size() < 2 && notes_.title(own[0]) != "序号") {
@@ -229,6 +271,15 @@ void Sheet::judge_cells(const SheetRow& row) {
   }
   for (std::size_t i = 0; i < row.cells.size(); ++i) {
     if (!row.cells[i].empty() && notes_.title(i).empty()) notes_.untitled_.insert(i);
+    if (!ends_with_any(notes_.title(i), {"单位", "币种", "UNIT", "CURRENCY"}) ||
+        !notes_.is_unread(i))
+      continue;
+    const std::string text = normalized(row.cells[i]);
+    if ((names_other_unit(text) ||
+         is_any(text, {"万", "千", "角", "分", "FEN", "USD", "HKD", "EUR"})) &&
+        std::ranges::any_of(notes_.used_, kHoldsAmount)) {
+      notes_.doubt_line(row.line, "another unit in column " + notes_.label(i), kConvert);
+    }
   }
 }
 
@@ -257,7 +308,15 @@ bool Sheet::has_data(const SheetRow& row) {
   }
   if (!rules_.is_log && row.fault.empty() && !has_own_number(row)) {
     if (is_total_row(row)) return left_out("total");
-    if (is_whole && is_section_title(row)) return left_out("title or note");
+    if (own_columns(row).size() <= 2 && std::ranges::any_of(notes_.used_, kHoldsAmount) &&
+        has_other_unit(row)) {
+      doubt_unit(notes_, row.line);
+      return false;
+    }
+    if (is_whole && is_section_title(row)) {
+      const bool quotes = notes_.lines_left_out_.size() < kTitlesQuoted;
+      return left_out("title or note" + (quotes ? quoted_title(row) : ""));
+    }
   }
   if (!is_wanted(row)) return false;
   judge_cells(row);

@@ -223,7 +223,8 @@ def seven_days(scene):
     scene.days.go_to(date(2026, 12, 29))
     check(scene.policy("end", "--all", "--reason", "unpaid")["policies"] == [], "on the seventh day all may still pay")
     scene.days.go_to(date(2026, 12, 30))
-    scene.policy("received", scene.file(scene.early))
+    scene.refused("not the premium", "received", scene.file("身份证号,实缴金额", f"{scene.early},10"))
+    scene.policy("received", scene.file("身份证号,实缴金额", f"{scene.early},100.00"))
     scene.expect(scene.waiting[0], state="active", **{"from": "2026-12-30"})
     scene.days.go_to(date(2026, 12, 31))
     answer = scene.policy("received", scene.file(scene.early, scene.late, scene.person(), "99999919"), fine=(1,))
@@ -456,6 +457,12 @@ def opening_balances(scene):
     heading = "person,expense,paid"
     scene.refused("line 2", "set-balances", scene.file(heading, f"{scene.starter},much,0"), "--output", scene.net.root / "no.json")
     scene.refused("exchanged", "set-balances", scene.file(heading, f"{scene.starter},2800,20000"), "--output", scene.net.root / "no.json")
+    worker, illnesses = "999999198001012527", "list-critical-illnesses.json"
+    (scene.net.root / illnesses).write_bytes((bundles.EXAMPLES / "products" / illnesses).read_bytes())
+    mixed = scene.city.publish(INSURER, scene.file(json.dumps(product("employees", ["cash"]))))
+    scene.enrol([worker], mixed, first="2027-06-01", **{"class": "1"})
+    for words, liability in (("name the liability", ""), ("counts no expense", "1")):
+        scene.refused(words, "set-balances", scene.file(f"{heading},liability", f"{worker},20000,2800,{liability}"), "--output", scene.net.root / "no.json")
     table = scene.file(heading, f'{scene.starter},"20,000.00",2800.00', f"{scene.successor},7654.31,330.86")
     file, seen, _ = scene.by_officer("set-balances", table)
     sums = {one["person"]: (one["paid_fen"], [sum_["amount_fen"] for sum_ in one["sums"]]) for one in seen}

@@ -201,6 +201,7 @@ def doubtful_tables(actuary: Actuary) -> None:
     for words, titles, lines, way in [
             ("大病保险支付", "医保支付,大病保险支付,民政兜底", [parts], ["--columns", "other_fund=H,other_fund=I"]),
             ("结算状态", f"{funds},结算状态", [f"{bill},已撤销", f"{bill},正常"], ["--rows", "H=正常"]),
+            ("as a stay", f"{funds},医疗类别", [f"{bill},普通门诊", f"{bill},普通住院"], ["--rows", "H=普通住院"]),
             ("退费标志", f"{funds},退费标志", [f"{bill},1", f"{bill},0"], ["--rows", "H=0"]),
             ("是否冲正", f"{funds},是否冲正", [f"{bill},是"], ["--columns", "ignore=H"]),
             ("negative", funds, [bill, f"{ADULT},-100,0,-80"], ["--rows", "ignore=3"]),

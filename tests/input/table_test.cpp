@@ -63,6 +63,10 @@ Reading import_list(const std::string& content, const TableChoices& choices = {}
                       .to = kNewYear + 364,
                       .choices = choices};
   options.terms.sources = {contracts::PremiumSource::cash};
+  options.terms.classes = std::vector(2, options.terms.classes.front());
+  options.terms.classes[1].id = 2;
+  options.terms.classes[1].name.zh = "津贴";
+  options.premium_class = std::to_string(options.terms.classes[0].id);
   options.terms.to_day = options.to;
   const auto list =
       PersonList::check(std::bind_front(&Sheet::of_bytes, std::string_view(file), "list"), options,
@@ -146,6 +150,86 @@ TEST_CASE("tables: what a status means depends on the command") {
   CHECK_FALSE(passes(Kind::ends, "状态", "离职已撤回"));
   CHECK_FALSE(passes(Kind::ends, "审核结果", "不通过"));
   CHECK(passes(Kind::takes, "同意日期", "2026-11-30"));
+}
+
+/// Why a command stops for a list on 2027-01-01; empty if it does not.
+std::string stop_of(LineAction::Kind kind, const std::string& text,
+                    const TableChoices& choices = {}) {
+  const std::string file = with_persons(text);
+  const auto is_heading = [](const Cells& cells) { return !cells.empty() && cells[0] == "号"; };
+  auto sheet = Sheet::of_bytes(file, "list", is_heading, list_rules(choices, kind));
+  REQUIRE(sheet);
+  sheet->use("number", {0});
+  if (kind == LineAction::Kind::sets_sums) sheet->use("amount", {1}, Holds::amount);
+  while (true) {
+    const auto next = sheet->next();
+    if (!next) return next.error().context;
+    const std::optional<SheetRow>& row = *next;
+    if (!row) return "";
+    if (!row->is_data) continue;
+    if (kind == LineAction::Kind::takes_premium)
+      paid_in_line(sheet->notes(), row->line, row->cells, 2);
+    look_at_unread(sheet->notes(), row->line, row->cells, LineAction::on(kind, 20'819));
+  }
+}
+
+TEST_CASE("tables: where a row grants or ends something, the unknown stops") {
+  using enum LineAction::Kind;
+  const auto stops = [](LineAction::Kind kind, const std::string& text, const std::string& why) {
+    INFO(text);
+    CHECK_THAT(stop_of(kind, text), Catch::Contains(why));
+  };
+  for (const char* text :
+       {"号,签名\n#1,拒签", "号,本人签字\n#1,", "号,授权截止日期\n#1,2026-06-30",
+        "号,保险公司\n#1,某人寿", "号,保险公司名称\n#1,某公司", "号,其他\n#1,再想想"})
+    stops(consents, text, "column B");
+  for (const char* note : {"注：李四已撤回授权", "注：,李四除外", "李四还要再想想"})
+    stops(consents, fmt::format("号,姓名\n#1,李四\n{}", note), "line 3: a note");
+  for (const char* title : {"续保人员名单", "在职员工花名册", "参保人员名单", "催缴名单",
+                            "待扣款清单", "某公司春游名单"}) {
+    for (const auto kind : {ends, takes_premium}) {
+      const std::string list = fmt::format("{}\n号,姓名\n#1,甲", title);
+      stops(kind, list, "below the title in line 1");
+      CHECK(stop_of(kind, list, {.rows = "use=1"}).empty());
+    }
+  }
+  stops(ends, "员工花名册\n号,姓名\n#1,甲", "below the title");
+  stops(ends, "号,备注\n#1,继续参保", "column B 备注");
+  stops(takes_premium, "号,备注\n#1,账户冻结", "column B 备注");
+  stops(takes_premium, "号,应缴金额,实缴金额\n#1,260,260\n#2,260,26", "line 3: its amounts differ");
+  stops(takes_premium, "号,扣款日期\n#1,2027-02-01", "a day");
+  stops(sets_sums, "号,额,单位\n#1,2,万元", "another unit in column C");
+  stops(sets_sums, "号,额\n#1,2\n注：以上金额以万元计", "line 3: another unit");
+  stops(sets_sums, "号,额,年度\n#1,2,2025", "column C 年度");
+}
+
+TEST_CASE("tables: ordinary lists need no option") {
+  using enum LineAction::Kind;
+  const auto passes = [](LineAction::Kind kind, const std::string& text) {
+    INFO(stop_of(kind, text));
+    CHECK(stop_of(kind, text).empty());
+  };
+  passes(consents,
+         "某市2027年同意授权人员名单\n号,姓名,签名,签署日期,授权截止日期\n#1,甲,甲,2026-12-01,2029-"
+         "12-31");
+  passes(takes_premium,
+         "某银行代扣成功清单\n号,账号,金额,交易日期,交易状态,摘要\n#1,62**1,260.00,2026-12-30,"
+         "交易成功,代扣保费");
+  passes(ends,
+         "某公司1月减员名单\n单位：某公司（盖章）\n号,部门,离职原因,备注\n#1,装配,回乡,"
+         "已离职\n填表人：某某");
+  passes(consents, "2027年度某某惠民保参保人员名册（某社区）\n号,备注\n#1,儿童");
+  passes(sets_sums, "号,额,单位,姓名\n#1,2,某厂,甲\n注：金额单位为元");
+}
+
+TEST_CASE("tables: an import heeds notes and plans") {
+  const std::string noted = "参保名单\n姓名,身份证号\n李四,#1\n注：李四已离职，不参保";
+  expect(import_list(noted), "stops", "line 4: a note");
+  expect(import_list(noted, {.rows = "use=4"}), "1", "above the heading 参保名单");
+  expect(import_list("姓名,身份证号\n甲,#1\n二、减员\n注：减员请另表填写"), "1");
+  for (const char* text : {"身份证号,保障计划\n#1,乙", "身份证号,所选\n#1,津贴"})
+    expect(import_list(text), "stops", "--columns class=B");
+  expect(import_list("身份证号,保障计划\n#1,津贴", {.columns = "class=B"}), "1");
 }
 
 TEST_CASE("tables: a merged cell counts for all its rows") {

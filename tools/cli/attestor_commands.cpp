@@ -9,7 +9,9 @@
 #include "cli/person_file.h"
 #include "cli/reported_rows.h"
 #include "cli/table_options.h"
+#include "contracts/calendar.h"
 #include "input/table.h"
+#include "ledger/genesis.h"
 #include "progress_bar.h"
 
 namespace baolian::cli {
@@ -185,15 +187,21 @@ struct AgreedOptions {
 /// The list is sent in parts, so all of it is checked in a reading of its own.
 Result<PersonFile> checked_agreements(const Context& context, const AgreedOptions& options) {
   constexpr std::size_t kLinesOfProgress = 20'000;
-  TRY(const std::vector<std::string> systems, person_systems(context));
+  TRY(const ledger::Genesis genesis, context.genesis());
+  const std::vector<std::string>& systems = genesis.person_id_systems;
   TRY(const auto opener, opener_of(options.file));
-  const ListUse use{.choices = options.choices, .columns = {input::ListColumn::guardian}};
+  const ListUse use{
+      options.choices, input::LineAction::Kind::consents, {input::ListColumn::guardian}};
+  const auto today =
+      static_cast<std::int32_t>(contracts::civil_day(now_ms(), genesis.utc_offset_minutes));
+  const auto to = input::read_day(options.scope.to);
+  const input::LineAction action{use.kind, today, to ? *to : INT32_MAX};
   TRY(PersonFile file, PersonFile::open(opener, systems, use));
   const bool shows = tools::ProgressBar::is_wanted();
   while (true) {
     TRY(const std::optional<PersonFile::Line> line, file.next());
     if (!line) break;
-    if (!line->person.empty()) file.look_at(*line, {use.kind});
+    if (!line->person.empty()) file.look_at(*line, action);
     if (shows && line->line % kLinesOfProgress == 0)
       tools::ProgressBar().show("lines checked", line->line, 0);
   }

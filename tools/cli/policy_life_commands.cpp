@@ -77,8 +77,8 @@ Error no_number_in(const std::string& path) {
 
 Result<NamedList> read_payers(const Context& context, const LifeListOptions& options) {
   TRY(const ledger::Genesis genesis, context.genesis());
-  TRY(PersonFile file,
-      PersonFile::open(options.file, genesis.person_id_systems, {options.choices}));
+  TRY(PersonFile file, PersonFile::open(options.file, genesis.person_id_systems,
+                                        {options.choices, LineAction::Kind::takes_premium}));
   const auto action = LineAction::on(LineAction::Kind::takes_premium, today_on(genesis));
   NamedList out;
   while (true) {
@@ -88,8 +88,12 @@ Result<NamedList> read_payers(const Context& context, const LifeListOptions& opt
       out.refuse(line->line, line->reason);
       continue;
     }
+    const auto paid =
+        input::paid_in_line(file.notes(), line->line, line->cells, genesis.minor_digits);
     file.look_at(*line, action);
-    out.by_last_day[""].add_person(line->line, line->person);
+    NamedLines& named = out.by_last_day[""];
+    named.add_person(line->line, line->person);
+    if (paid) named.lines.back()["paid_fen"] = *paid;
   }
   if (out.by_last_day.empty() && out.refused.empty()) return no_number_in(options.file);
   TRY(report_table(file.notes()));
@@ -264,7 +268,11 @@ Result<void> check_new_output(const std::string& path) {
 }
 
 Result<json> receive_list(Context& context, const LifeListOptions& options) {
-  TRY(const NamedList named, read_payers(context, options));
+  TRY(NamedList named, read_payers(context, options));
+  auto out = send_named(context, "/v1/policies/received", options.body(), named, "");
+  if (out || !input::has_any(out.error().context, {"unknown member"})) return out;
+  fmt::print(stderr, "warning: this older node does not compare the amounts with the premiums\n");
+  for (json& line : named.by_last_day[""].lines) line.erase("paid_fen");
   return send_named(context, "/v1/policies/received", options.body(), named, "");
 }
 
@@ -600,8 +608,9 @@ void add_policy_life_commands(CLI::App& policy_group, Context& context) {
   auto* balances =
       policy_group.add_subcommand("set-balances", "Prepare what persons used up before the chain");
   balances->footer(
-      "The table has the columns person, expense and paid, and optionally liability and\n"
-      "pre_existing. An officer of the bureau signs the output (policy approve), then it is sent\n"
+      "The table has the columns person, expense and paid, and optionally pre_existing. A product\n"
+      "with several liabilities may need the column liability.\n"
+      "An officer of the bureau signs the output (policy approve), then it is sent\n"
       "(policy send).\n\nExample:\n  baolian policy set-balances spring.csv --output "
       "balances.json");
   auto* sums = add_action<LifeListOptions>(*balances, context, prepare_balance_file, print_changed);

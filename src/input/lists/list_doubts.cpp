@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/normalized_text.h"
+#include "input/lists/harmless_texts.h"
 
 namespace baolian::input {
 namespace {
@@ -12,6 +13,13 @@ namespace {
 using ActionKind = LineAction::Kind;
 
 bool is_ending(ActionKind kind) { return kind == ActionKind::ends || kind == ActionKind::voids; }
+
+/// Here a row grants or ends something by standing in the list, so what is not read must be known
+/// to be harmless.
+bool doubts_unknown(ActionKind kind) {
+  return kind != ActionKind::insures && kind != ActionKind::takes &&
+         kind != ActionKind::leaves_alone;
+}
 
 Fit opposite_fit(Fit fit) {
   if (fit == Fit::agrees) return Fit::contrary;
@@ -101,6 +109,10 @@ bool has_other_day(std::string_view title, std::string_view cell, std::string_vi
       may_mean_day(cell, action.last_day)) {
     return false;
   }
+  if (action.kind == ActionKind::takes_premium && names_day_of_payment(title)) {
+    const auto day = read_day(cell);
+    return day && *day > action.last_day;
+  }
   if (says_leaving(title)) return true;  // also long ago
   if (const auto day = read_day(cell)) return *day >= action.history_before;
   std::string_view year;
@@ -126,6 +138,26 @@ Fit fit_of_list_title(std::string_view title, ActionKind kind) {
   return has_terms && fit != Fit::contrary ? Fit::unknown : fit;
 }
 
+/// Alone in its row, a name or a mistyped number is a line to refuse, and no title.
+bool may_be_person(std::string_view text) {
+  constexpr std::ptrdiff_t kNameBytes = 9;
+  const auto is_letter = [](char c) { return static_cast<unsigned char>(c) >= 'A'; };
+  return std::ranges::count_if(text, is_letter) <= kNameBytes &&
+         !starts_with_any(text, {"未", "待", "催", "欠", "拒"});
+}
+
+Fit fit_of_title_or_note(std::string_view text, ActionKind kind) {
+  const bool must_be_known = is_instruction(text) || (doubts_unknown(kind) && !may_be_person(text));
+  if (must_be_known && !is_harmless_text(text, kind)) return Fit::contrary;
+  const Fit fit = fit_of_list_title(text, kind);
+  // 参保人员减员名单 names leavers, but 参保人员名单 everybody.
+  const bool is_of_all = fit != Fit::agrees && has_any(text, {"名册", "参保人"}) &&
+                         !says_leaving(text) && !has_any(text, {"变动", "增减"});
+  const bool lacks_payment =
+      kind == ActionKind::takes_premium && !has_any(text, {"缴", "扣", "收", "付", "账"});
+  return (is_ending(kind) || lacks_payment) && is_of_all ? Fit::contrary : fit;
+}
+
 /// Of a cell whose word of change, if it has one, fits the action.
 Fit fit_of_status(Asks asks, std::string_view title, std::string_view text, ListedChange change,
                   ActionKind kind) {
@@ -148,16 +180,14 @@ Fit fit_of_status(Asks asks, std::string_view title, std::string_view text, List
   return fit == Fit::agrees && !is_of_request ? Fit::unknown : fit;
 }
 
-bool is_unpaid_amount(std::string_view title, std::string_view text) {
-  if (!has_any(title,
-               {"金额", "保费", "实收", "实扣", "实缴", "实付", "发生额", "收入", "AMOUNT"}) ||
-      has_any(title,
-              {"余额", "手续", "优惠", "补", "欠", "来源", "方式", "大写", "支出", "借方"}) ||
-      names_status(title)) {
-    return false;
-  }
+bool is_unpaid_amount(std::string_view text) {
   return text.find_first_of("123456789") == std::string_view::npos ||
-         (!names_day(title) && has_any(text, {"-", "−", "("}));
+         has_any(text, {"-", "−", "("});
+}
+
+void doubt_amount(TableNotes& notes, std::size_t line, std::size_t column, std::string_view what) {
+  notes.doubt_line(line, fmt::format("{} in column {}", what, column_letters(column)),
+                   "--rows ignore={} or --columns ignore=" + column_letters(column));
 }
 
 bool is_unread_sum(std::string_view title, std::string_view text) {
@@ -179,9 +209,10 @@ std::vector<std::string_view> meanings_among(const std::vector<ListColumn>& opti
 }  // namespace
 
 TableRules list_rules(const TableChoices& choices, LineAction::Kind kind) {
-  return {.choices = choices,
-          .meanings = {kListColumnNames.begin(), kListColumnNames.end()},
-          .judge_title = [kind](std::string_view title) { return fit_of_list_title(title, kind); }};
+  return {
+      .choices = choices,
+      .meanings = {kListColumnNames.begin(), kListColumnNames.end()},
+      .judge_title = [kind](std::string_view title) { return fit_of_title_or_note(title, kind); }};
 }
 
 void note_columns(Sheet& sheet, const ListHeading& heading, LineAction::Kind kind) {
@@ -219,18 +250,41 @@ void look_at_unread(TableNotes& notes, std::size_t line, const Cells& cells,
                          meanings_among(options, /*is_change=*/true));
     } else if (kind == ActionKind::leaves_alone) {
       continue;
-    } else if (kind == ActionKind::takes_premium && is_unpaid_amount(title, text)) {
-      notes.doubt_line(line, "an amount that is not paid in column " + column_letters(i),
-                       "--rows ignore={} or --columns ignore=" + column_letters(i));
-    } else if (kind != ActionKind::takes && !text.empty() &&
+    } else if (kind == ActionKind::takes_premium && names_paid_amount(title) &&
+               is_unpaid_amount(text)) {
+      doubt_amount(notes, line, i, "an amount that is not paid");
+    } else if (kind != ActionKind::takes && kind != ActionKind::consents && !text.empty() &&
                has_other_day(title, cells[i], text, action)) {
       notes.doubt_column(line, i, "a day", meanings_among(options, /*is_change=*/false));
     } else if (kind == ActionKind::sets_sums && is_unread_sum(title, text)) {
       notes.doubt_column(line, i, "an amount");
     } else if (!text.empty() || is_ending(kind) || !says_leaving(title)) {
       notes.note_status(line, i, text, fit_of_status(notes.asks(i), title, text, change, kind));
+      // Without a heading, a name cannot be told from a remark.
+      if (doubts_unknown(kind) && notes.width() > 0 && notes.asks(i) < Asks::state &&
+          !is_harmless_cell(title, text, cells, action)) {
+        notes.doubt_column(line, i, text.empty() ? "an empty cell" : "a text that may matter");
+      }
     }
   }
+}
+
+std::optional<std::uint64_t> paid_in_line(TableNotes& notes, std::size_t line, const Cells& cells,
+                                          unsigned minor_digits) {
+  std::optional<std::uint64_t> out;
+  for (std::size_t i = 0; i < notes.width(); ++i) {
+    if (notes.is_ignored(i) || !names_paid_amount(notes.title(i))) continue;
+    notes.use(i, "amount");
+    const auto amount = read_amount(i < cells.size() ? cells[i] : "", minor_digits);
+    if (!amount || *amount == 0) {
+      doubt_amount(notes, line, i, "an amount that is not paid");
+    } else if (out && *out != *amount) {
+      notes.doubt_line(line, "its amounts differ", "correct it, or --rows ignore={}");
+    } else {
+      out = *amount;
+    }
+  }
+  return out;
 }
 
 void EmptyChanges::look_at(std::size_t line, std::string_view change) {

@@ -10,7 +10,8 @@ namespace baolian::input {
 struct LineAction {
   enum class Kind : std::uint8_t {
     insures,
-    takes,  ///< the person, whatever days the line has
+    takes,     ///< the person, whatever days the line has
+    consents,  ///< from today, the first day, to the last day
     takes_premium,
     ends,
     voids,  ///< a policy for lack of its premium or consent
@@ -32,6 +33,11 @@ void note_columns(Sheet& sheet, const ListHeading& heading, LineAction::Kind kin
 /// `options`: what the command could take an unread column for.
 void look_at_unread(TableNotes& notes, std::size_t line, const Cells& cells,
                     const LineAction& action, const std::vector<ListColumn>& options = {});
+
+/// The premium that a line states; nullopt if it has none. Its amounts, such as 应缴 and 实缴, must
+/// be equal. Call it before look_at_unread().
+std::optional<std::uint64_t> paid_in_line(TableNotes& notes, std::size_t line, const Cells& cells,
+                                          unsigned minor_digits);
 
 /// A cell 减员 that was merged over several rows stands only in the first when it is saved as CSV.
 class EmptyChanges {

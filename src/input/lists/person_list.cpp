@@ -118,6 +118,25 @@ void count_line(const ListLine& line, ListCounts& counts) {
                                             : counts.insured);
 }
 
+/// Doubts an unread column that may give the line another class than it gets.
+void look_for_class(TableNotes& notes, const ListLine& line, const EnrolmentTerms& terms) {
+  if (terms.classes.size() < 2) return;
+  for (std::size_t i = 0; i < line.row.cells.size(); ++i) {
+    if (!notes.is_unread(i) || line.row.cells[i].empty()) continue;
+    const std::string text = normalized(line.row.cells[i]);
+    const bool is_plan =
+        ends_with_any(notes.title(i), {"计划", "计划名称", "方案", "方案名称", "套餐", "档位",
+                                       "档次", "版本", "保障类型", "保障等级", "PLAN", "TIER"});
+    const auto named = std::ranges::find_if(terms.classes, [&](const auto& one) {
+      return text == normalized(one.name.zh) || text == normalized(one.name.en) ||
+             (is_plan && text == std::to_string(one.id));
+    });
+    if (named == terms.classes.end() ? is_plan || ends_with_any(text, {"版", "档"})
+                                     : named->id != line.premium_class)
+      notes.doubt_column(line.row.line, i, "a plan or class", {"class"});
+  }
+}
+
 }  // namespace
 
 nlohmann::json PersonList::request_without_lines() {
@@ -223,6 +242,7 @@ Result<PersonList> PersonList::check(Open open, ListOptions options, const Watch
       const auto last = static_cast<std::int32_t>(out.options_.to);
       look_at_unread(sheet.notes(), line.row.line, line.row.cells,
                      {LineAction::Kind::insures, first, last, first}, meanings);
+      look_for_class(sheet.notes(), line, out.options_.terms);
     }
     out.width_ = std::max(out.width_, line.row.cells.size());
     if (line.person.empty()) return ok();

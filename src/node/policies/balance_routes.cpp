@@ -1,4 +1,5 @@
 /// Opening balances: what persons had used up before their claims came to the chain.
+#include <algorithm>
 #include <map>
 
 #include "crypto/commitment.h"
@@ -13,10 +14,33 @@ namespace {
 constexpr std::size_t kBalanceLinesMax = 200;
 constexpr std::uint64_t kBalanceAmountMax = 1ULL << 44;
 
+/// Sums without a liability are those of bills. That is no guess if the first liability is the
+/// only one, or the only one under which the engine pays.
+Result<void> check_default_liability(const contracts::Product& product) {
+  const auto& all = product.liabilities;
+  const auto is_by_engine = [](const contracts::Liability& one) {
+    return one.decider == contracts::Decider::engine;
+  };
+  if (all.size() == 1 || (is_by_engine(all.front()) && !all.front().terms.benefit &&
+                          std::ranges::count_if(all, is_by_engine) == 1)) {
+    return ok();
+  }
+  std::string names;
+  for (const contracts::Liability& one : all) {
+    names.append(names.empty() ? "" : ", ")
+        .append(std::to_string(one.id))
+        .append(" ")
+        .append(one.name.zh);
+  }
+  return api::bad_body(
+      "name the liability of these sums by its number, in a column liability (责任): " + names);
+}
+
 /// Adds the sums of one liability, as its decisions would have booked them. What the tiers have
 /// granted is left out: the engine then takes it from the expense.
 Result<std::uint16_t> add_opening_sums(const contracts::Product& product, const api::json& item,
                                        std::map<std::uint16_t, std::uint64_t>& sums) {
+  if (item.value("liability", api::json()).is_null()) TRY(check_default_liability(product));
   TRY(const std::uint64_t number,
       api::number_or(item, "liability", product.liabilities.front().id, 1, UINT16_MAX));
   const auto* const liability = product.find_liability(static_cast<std::uint32_t>(number));
@@ -25,6 +49,11 @@ Result<std::uint16_t> add_opening_sums(const contracts::Product& product, const 
   TRY(const std::uint64_t earlier,
       api::number_or(item, "pre_existing_fen", 0, 0, kBalanceAmountMax));
   TRY(const std::uint64_t paid, api::number_or(item, "paid_fen", 0, 0, kBalanceAmountMax));
+  if (expense > 0 && liability->terms.benefit) {
+    return api::bad_body(
+        "this liability pays a fixed sum and counts no expense; write 0, or name another "
+        "liability");
+  }
   if (earlier > expense) return api::bad_body("the pre-existing part is above the expense");
   if (paid > liability->limit) return api::bad_body("the payout is above the liability's limit");
   if (paid > expense && !liability->terms.benefit) {

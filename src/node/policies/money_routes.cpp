@@ -1,8 +1,10 @@
 /// A premium that the insurer received itself, and the payee of a policy.
 #include <algorithm>
 #include <mutex>
+#include <utility>
 
 #include "attestation/person_number.h"
+#include "fhir/money.h"
 #include "node/api/api_fields.h"
 #include "node/api/consent_request.h"
 #include "node/api/enrolment.h"
@@ -19,6 +21,27 @@ namespace baolian::node {
 namespace {
 
 constexpr std::size_t kReceivedLinesMax = 500;
+
+Result<void> refuse_other_amounts(const ApiCall& call, PolicyChoice& choice) {
+  ClassPremiums premiums(call.services, call.node.contents);
+  const ledger::Genesis& genesis = call.services.genesis;
+  for (ChosenPolicy& one : std::exchange(choice.policies, {})) {
+    const api::json& line = call.body["lines"][one.index];
+    if (line.contains("paid_fen")) {
+      TRY(const std::optional<std::uint64_t> premium, premiums.of(one.state));
+      TRY(const std::uint64_t paid,
+          api::number_or(line, "paid_fen", premium.value_or(0), 0, UINT64_MAX));
+      if (premium && paid != *premium) {
+        choice.refuse(one.index, api::bad_body("the amount is not the premium of " +
+                                               fhir::format_money(*premium, genesis.minor_digits,
+                                                                  genesis.currency)));
+        continue;
+      }
+    }
+    choice.policies.push_back(std::move(one));
+  }
+  return ok();
+}
 
 Result<std::string> receive_premiums(const ApiCall& call) {
   TRY(require_policy_life(call.services));
@@ -37,8 +60,9 @@ Result<std::string> receive_premiums(const ApiCall& call) {
     }
     return true;
   };
-  TRY(const PolicyChoice choice,
+  TRY(PolicyChoice choice,
       choose_policies(call, kReceivedLinesMax, /*takes_several=*/false, judge));
+  TRY(refuse_other_amounts(call, choice));
   if (choice.policies.empty()) return changed_json(choice).dump();
   contracts::PoliciesPremium content{
       {}, call.services.self, contracts::PremiumAnswer::received, {}};
@@ -144,12 +168,14 @@ Result<std::string> set_payee(const ApiCall& call) {
 }  // namespace
 
 std::vector<ApiRoute> policy_money_routes() {
+  const Field paid{"paid_fen", Field::number};
   return {
       {.method = "POST",
        .path = "/v1/policies/received",
        .summary = "Gives effect to waiting policies whose premium was paid in another way.",
        .roles = {Role::data_officer},
-       .members = {{"product"}, required({"lines", Field::objects, named_policy_fields()})},
+       .members = {{"product"},
+                   required({"lines", Field::objects, named_policy_fields() + Fields{paid}})},
        .allows_token = true,
        .answer = kChangedShape,
        .handler = receive_premiums},

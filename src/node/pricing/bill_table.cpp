@@ -76,6 +76,25 @@ bool may_name_fund(std::string_view title) {
                                  "日期", "时间", "范围", "起付", "CASH", "ACCOUNT"});
 }
 
+/// Each line is priced as a stay, so a column of kinds must say that it is one.
+void look_for_other_care(input::TableNotes& notes, const input::SheetRow& row) {
+  for (std::size_t i = 0; i < row.cells.size(); ++i) {
+    if (!notes.is_unread(i) || row.cells[i].empty()) continue;
+    const std::string_view title = notes.title(i);
+    // A stay can begin in the outpatient department.
+    if (input::has_any(title, {"入院", "来源", "科", "机构", "医院", "诊断"})) continue;
+    const std::string text = normalized(row.cells[i]);
+    const bool is_kind = input::starts_with_any(
+        title, {"医疗类", "就诊类", "就医类", "就诊方式", "MED_TYPE", "VISIT_TYPE"});
+    const bool is_stay = input::has_any(text, {"住院", "INPATIENT"}) && !text.starts_with("非");
+    if (input::has_any(text, {"门诊", "门特", "门慢", "门急诊", "购药", "OUTPATIENT"}) ||
+        (is_kind && !is_stay)) {
+      notes.doubt_line(row.line, "not known as a stay by column " + input::column_letters(i),
+                       "--rows ignore={} or --columns ignore=" + input::column_letters(i));
+    }
+  }
+}
+
 /// What exports write for a value that they do not have. Requires: a normalized text.
 bool is_placeholder(std::string_view text) {
   constexpr std::array<std::string_view, 17> kWords = {
@@ -285,6 +304,7 @@ Result<Bill> BillColumns::read(const input::SheetRow& row, const fhir::FhirOptio
       notes_.doubt_column(row.line, place, "an amount of a fund", {"other_fund"});
     }
   }
+  look_for_other_care(notes_, row);
   const bool is_refund = without_minus(cell(row, total)).has_value();
   auto bill = read_bill(row, options, is_refund);
   if (is_refund && !bill) {
