@@ -112,6 +112,13 @@ def silent_insurer(scene: Scene) -> None:
     check(answered - begin >= 1 and time.monotonic() - answered < 7, "settle waits as long as it is told, and leave a few seconds at most")
     scene.city.resume(INDEMNITY)
     expect(patient.wait(), to_hospital_fen=[BY_TOWN, 0], by_bank_fen=[0, BY_INDEMNITY], due_now_fen=0)
+    unseen = Patient(scene, TOWN)
+    scene.city.pause(TOWN)
+    expect(unseen.settle(), due_now_fen=BILL)
+    scene.city.resume(TOWN)
+    scene.city.wait("a decision that the clerk has not seen", lambda: "claims.decide" in unseen.operations(TOWN))
+    expect(unseen.leave(), receipt_missing=True)
+    expect(unseen.leave(paid_fen=BILL), receipt_missing=False, due_now_fen=-BY_TOWN)
 
 
 def earlier_payer_needs_person(scene: Scene) -> None:
@@ -446,9 +453,10 @@ def leave_during_decisions(scene: Scene) -> None:
     patients[0].wait()
     duration = time.monotonic() - begin
     for fifths, patient in enumerate(patients[1:]):
-        patient.settle()
+        shown = patient.settle()["due_now_fen"]
         time.sleep(duration * fifths / 5)
         left = patient.leave()
+        expect(left, receipt_missing=left["paid_fen"] != shown)
         check(left["paid_fen"] == BILL - sum(of_payers(left, "to_hospital_fen")), f"the patient pays the rest: {left}")
         expect(patient.wait(), pays_fen=[BY_TOWN, BY_INDEMNITY], to_hospital_fen=of_payers(left, "to_hospital_fen"), due_now_fen=0)
 

@@ -87,6 +87,8 @@ TEST_CASE("national calls: cancellations and new numbers", "[national]") {
   CHECK(stay.void_invoices == std::vector<std::string>{"0000260102", "0000260101"});
   CHECK(format_civil_day(*stay.payload.items.back().day) == "2026-04-14");
   CHECK(format_civil_day(stay.payload.admitted_day) == "2026-04-12");
+  file.push_back(call("2601", {{"omsgid", "M4101A"}}));
+  CHECK(stay_in(file.dump()).void_invoices == std::vector<std::string>{"77", "0000260101"});
   file.push_back(call("2405", {}));
   check_refused(file, "needs its 2402");
 }

@@ -68,7 +68,11 @@ class CallReplay {
     TRY(add_to_history(call));
     // A settlement may have been reported before it was revoked.
     if (kind == "2304" || (&call == draft && !open_.empty())) return settle(call);
-    if (call.is_revoked) return ok();
+    if (call.is_revoked) {
+      const std::string number = field_of(member_in(call.input, "setlinfo"), "bill_no");
+      if (!number.empty()) out_.void_numbers.push_back(number);
+      return ok();
+    }
     if (kind == "2301") return add_lines(call);
     if (kind == "2302") return remove_lines(call);
     if (kind == "2305") return cancel(call);
