@@ -256,7 +256,10 @@ Result<Sheet> Sheet::best_of(std::vector<WorkbookSheet>& sheets, const std::stri
         label(best), label(i), best + 1, i + 1));
   }
   const std::string title = normalized(sheets[best].title);
-  if (!named && !rules.is_log && rules.judge_title(title) == Fit::contrary) {
+  // With a neutral word before it, a short title cannot pass for a person's name.
+  if (!named && !rules.is_log &&
+      (rules.judge_title(title) == Fit::contrary ||
+       rules.judge_title("工作表" + title) == Fit::contrary)) {
     doubts.push_back(
         fmt::format("{}: its title says something else (to read it all the same: --sheet {})",
                     label(best), best + 1));

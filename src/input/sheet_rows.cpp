@@ -44,7 +44,7 @@ bool is_total_row(const SheetRow& row) {
   bool is_first = true;
   for (const std::size_t column : own_columns(row)) {
     const std::string text = normalized(row.cells[column]);
-    const Words kTotals{"合计", "总计", "小计", "共计", "总人数"};
+    const Words kTotals{"合计", "总计", "小计", "共计", "总人数", "总笔数"};
     says_total = says_total || is_any(text, kTotals) ||
                  (is_first && (starts_with_any(text, kTotals) ||
                                ends_with_any(text, {"小计", "合计", "汇总"}) ||
@@ -157,7 +157,12 @@ void Sheet::judge_heading() {
     if (row.is_data)
       notes_.leave_out(row.line, "above the heading" + (rules_.is_log ? "" : quoted_title(row)));
     if (rules_.is_log || chosen_.of_line(row.line) != RowChoice::ask) continue;
-    if (rules_.judge_title(title_in(row)) == Fit::contrary) open_title_ = row.line;
+    const std::string title = title_in(row);
+    // With a neutral word before it, a short title cannot pass for a person's name.
+    if (rules_.judge_title(title) == Fit::contrary ||
+        (row.is_data && !has_any(title, {":"}) &&
+         rules_.judge_title("工作表" + title) == Fit::contrary))
+      open_title_ = row.line;
     if (has_amounts && has_other_unit(row)) doubt_unit(notes_, row.line);
   }
 }

@@ -81,15 +81,17 @@ void TableNotes::look_at(std::size_t line, const std::vector<std::string>& cells
 void TableNotes::note_status(std::size_t line, std::size_t column, std::string_view text, Fit fit) {
   constexpr std::size_t kWordBytesMax = 15;
   if (fit == Fit::contrary || fit == Fit::unknown) return doubt_column(line, column, "a status");
-  if (asks(column) < Asks::state && !text.empty() && !is_any(text, {"√", "✓", "✔", "☑"})) return;
-  if (asks(column) == Asks::attribute) return;
+  const bool is_status = asks(column) >= Asks::state ||
+                         (asks(column) != Asks::attribute && is_any(text, {"√", "✓", "✔", "☑"}));
+  if (!is_status && !text.empty() && fit != Fit::agrees) return;
   Status& status = states_[column];
-  if ((fit == Fit::agrees || is_yes(text)) && status.yes.empty() && text.size() <= kWordBytesMax)
-    status.yes = text;
+  // Other cells may be personal data, and are not quoted.
+  if ((fit == Fit::agrees || is_yes(text)) && status.yes.empty())
+    status.yes = is_status && text.size() <= kWordBytesMax ? text : "TEXT";
   if (text.empty() && status.empty_line == 0) status.empty_line = line;
   // Where some rows say yes, one that says nothing does not.
   if (asks(column) != Asks::whether_not && !status.yes.empty() && status.empty_line != 0) {
-    doubt_column(status.empty_line, column, "no status");
+    doubt_column(status.empty_line, column, status.yes == "TEXT" ? "an empty cell" : "no status");
   }
 }
 

@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <random>
 
-#include "input/lists/list_doubts.h"
+#include "input/lists/list_frame.h"
 #include "input/lists/person_list.h"
 #include "input/test_workbook.h"
 #include "input/workbook_writer.h"
@@ -155,9 +155,11 @@ TEST_CASE("tables: what a status means depends on the command") {
 /// Why a command stops for a list on 2027-01-01; empty if it does not.
 std::string stop_of(LineAction::Kind kind, const std::string& text,
                     const TableChoices& choices = {}) {
-  const std::string file = with_persons(text);
+  const std::string file = text.starts_with("PK") ? text : with_persons(text);
   const auto is_heading = [](const Cells& cells) { return !cells.empty() && cells[0] == "号"; };
-  auto sheet = Sheet::of_bytes(file, "list", is_heading, list_rules(choices, kind));
+  const OpenList open = std::bind_front(&Sheet::of_bytes, std::string_view(file), "list");
+  auto sheet =
+      with_period(with_totals(open, kind), 20'819, 20'820)(is_heading, list_rules(choices, kind));
   REQUIRE(sheet);
   sheet->use("number", {0});
   if (kind == LineAction::Kind::sets_sums) sheet->use("amount", {1}, Holds::amount);
@@ -166,7 +168,7 @@ std::string stop_of(LineAction::Kind kind, const std::string& text,
     if (!next) return next.error().context;
     const std::optional<SheetRow>& row = *next;
     if (!row) return "";
-    if (!row->is_data) continue;
+    if (!row->is_data || is_about_list(row->cells)) continue;
     if (kind == LineAction::Kind::takes_premium)
       paid_in_line(sheet->notes(), row->line, row->cells, 2);
     look_at_unread(sheet->notes(), row->line, row->cells, LineAction::on(kind, 20'819));
@@ -219,7 +221,60 @@ TEST_CASE("tables: ordinary lists need no option") {
          "某公司1月减员名单\n单位：某公司（盖章）\n号,部门,离职原因,备注\n#1,装配,回乡,"
          "已离职\n填表人：某某");
   passes(consents, "2027年度某某惠民保参保人员名册（某社区）\n号,备注\n#1,儿童");
+  passes(takes_premium,
+         "某银行批量代扣明细\n币种：人民币\n号,交易金额\n#1,260\n#2,260\n总笔数：2,总金额：520");
+  passes(takes_premium,
+         "保费收缴登记表\n号,金额,缴费方式,收款人,电话,收据号\n#1,260,现金,王五,1\n小计1人,260\n#2,"
+         "260,微信,王五\n小计1人,260\n合计2人,520");
+  passes(consents,
+         "医保数据查询授权同意人员名单\n号,姓名\n#1,张 三\n#2,阿依古丽·买买提\n#3,李四（大）");
+  passes(sets_sums, "期初累计赔付情况表\n单位：元\n号,已赔付\n#1,28\n合计,28");
+  expect(import_list("姓名,身份证号\n甲,#1\n以下空白\n注：本表一式两份，单位和保险公司各留一份。"),
+         "1");
   passes(sets_sums, "号,额,单位,姓名\n#1,2,某厂,甲\n注：金额单位为元");
+}
+
+TEST_CASE("tables: a cell that decides is known as a whole") {
+  for (const char* text : {"不减", "暂不减员", "取消减员", "取消增员", "拟增员"})
+    CHECK(listed_change(text) == ListedChange::unknown);
+  CHECK(listed_change("减员（已离职）") == ListedChange::leaves);
+  for (const char* way : {"医保代扣", "未缴", "儿子医保卡", "现金未交"})
+    expect(import_list(fmt::format("身份证号,缴费方式\n#1,现金\n#2,{}", way)), "1", "write 现金");
+}
+
+TEST_CASE("tables: remarks, gaps, totals and periods stop") {
+  using enum LineAction::Kind;
+  const auto stops = [](LineAction::Kind kind, const std::string& text, const std::string& why) {
+    INFO(text);
+    CHECK_THAT(stop_of(kind, text), Catch::Contains(why));
+  };
+  for (const char* name : {"李四（不同意）", "李四（未交）", "李四暂不减", "李四 调走"}) {
+    for (const auto kind : {consents, takes_premium, ends})
+      stops(kind, fmt::format("号,姓名\n#1,{}", name), "column B");
+  }
+  stops(consents, "号,签字日期\n#1,2026.12.1\n#2,", "an empty cell in line 3");
+  stops(consents, "#1,甲\n#2,乙,同意", "an empty cell in line 1");
+  stops(takes_premium, "号,收据号\n#1,001\n#2,", "an empty cell");
+  stops(ends, "号,离职原因\n#1,辞职\n#2,", "an empty cell");
+  stops(ends, "号,状态\n#1,暂不减员", "a status");
+  stops(takes_premium, "号,缴费方式\n#1,暂欠", "column B");
+  stops(takes_premium, "号,应缴金额\n#1,260", "only what is due");
+  for (const char* total : {"合计：成功1笔 失败1笔", "未缴小计,1人", "合计,2人"})
+    stops(takes_premium, fmt::format("号,姓名\n#1,甲\n{}", total), "line 3: a total");
+  stops(sets_sums, "号,已赔付\n#1,28\n合计,90", "a total");
+  stops(takes_premium, "2025年度保费代扣成功清单\n号\n#1", "below the title");
+  stops(sets_sums, "2025年度期初余额\n号\n#1", "below the title");
+  for (const char* text : {"3月减员名单\n号\n#1", "留任\n号\n#1"})
+    stops(ends, text, "below the title");
+  stops(ends, workbook_of({{sheet_xml("号\n#1"), "name='留任'"}}), "its title");
+  stops(sets_sums, workbook_of({{sheet_xml("号\n#1"), "name='万元'"}}), "its title");
+  for (const char* rest :
+       {"姓名\n#1,李四（已离职）", "是否个账支付\n#1,是", "备注\n#1,个人账户支付", "备注\n#1,已故",
+        "备注\n#1,已调走", "份数\n#1,0"})
+    expect(import_list(fmt::format("身份证号,{}", rest)), "stops", "column B");
+  const std::string counted = "身份证号,姓名\n#1,甲\n合计,3人";
+  expect(import_list(counted), "stops", "a total");
+  expect(import_list(counted, {.rows = "ignore=3"}), "1");
 }
 
 TEST_CASE("tables: an import heeds notes and plans") {

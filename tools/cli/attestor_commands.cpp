@@ -10,6 +10,7 @@
 #include "cli/reported_rows.h"
 #include "cli/table_options.h"
 #include "contracts/calendar.h"
+#include "input/lists/list_frame.h"
 #include "input/table.h"
 #include "ledger/genesis.h"
 #include "progress_bar.h"
@@ -196,7 +197,7 @@ Result<PersonFile> checked_agreements(const Context& context, const AgreedOption
       static_cast<std::int32_t>(contracts::civil_day(now_ms(), genesis.utc_offset_minutes));
   const auto to = input::read_day(options.scope.to);
   const input::LineAction action{use.kind, today, to ? *to : INT32_MAX};
-  TRY(PersonFile file, PersonFile::open(opener, systems, use));
+  TRY(PersonFile file, PersonFile::open(input::with_totals(opener, use.kind), systems, use));
   const bool shows = tools::ProgressBar::is_wanted();
   while (true) {
     TRY(const std::optional<PersonFile::Line> line, file.next());

@@ -13,6 +13,7 @@
 #include "cli/table_options.h"
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
+#include "input/lists/list_frame.h"
 #include "input/lists/list_heading.h"
 #include "input/sheet.h"
 #include "input/table_cells.h"
@@ -75,9 +76,18 @@ Error no_number_in(const std::string& path) {
   return fail(Errc::bad_argument, path + ": there is no person's number in it");
 }
 
+/// For a list about policies that run today or begin within a year.
+Result<input::OpenList> opener_of_current(const std::string& path, LineAction::Kind kind,
+                                          const ledger::Genesis& genesis) {
+  TRY(const auto opener, opener_of(path));
+  const std::int32_t today = today_on(genesis);
+  return input::with_period(input::with_totals(opener, kind), today, today + 365);
+}
+
 Result<NamedList> read_payers(const Context& context, const LifeListOptions& options) {
   TRY(const ledger::Genesis genesis, context.genesis());
-  TRY(PersonFile file, PersonFile::open(options.file, genesis.person_id_systems,
+  TRY(const auto opener, opener_of_current(options.file, LineAction::Kind::takes_premium, genesis));
+  TRY(PersonFile file, PersonFile::open(opener, genesis.person_id_systems,
                                         {options.choices, LineAction::Kind::takes_premium}));
   const auto action = LineAction::on(LineAction::Kind::takes_premium, today_on(genesis));
   NamedList out;
@@ -167,10 +177,13 @@ class LeaverList {
   }
 
   input::ListedChange change_of(const PersonFile::Line& line) const {
+    const std::string_view change = file_.cell(line, ListColumn::change).value_or("");
+    if (input::listed_change(change) == input::ListedChange::unknown)
+      return input::ListedChange::unknown;
     if (!input::leaving_mark(line.cells).empty()) return input::ListedChange::leaves;
     // A line that cannot be read has no cells, and may be that of a leaver.
     if (line.cells.empty()) return input::ListedChange::unknown;
-    return input::listed_change(file_.cell(line, ListColumn::change).value_or(""));
+    return input::listed_change(change);
   }
 
   /// Returns: why the line is refused.
@@ -334,8 +347,12 @@ Result<json> end_named(Context& context, const EndOptions& options) {
   if (!options.evidence.key.file.empty()) return end_with_key(context, options, std::move(body));
   if (options.policy.empty()) {
     TRY(const ledger::Genesis genesis, context.genesis());
+    const ListUse use = LeaverList::use_of(options);
+    TRY(auto opener, opener_of(options.file));
+    if (const auto day = input::read_day(options.last_day))
+      opener = input::with_period(opener, *day, *day + 1);
     TRY(PersonFile file,
-        PersonFile::open(options.file, genesis.person_id_systems, LeaverList::use_of(options)));
+        PersonFile::open(input::with_totals(opener, use.kind), genesis.person_id_systems, use));
     TRY(const NamedList leavers, LeaverList(file, options, genesis).read());
     return send_named(context, "/v1/policies/end", body, leavers, options.output);
   }
@@ -420,7 +437,8 @@ Result<NamedList> read_balances(const Context& context, const LifeListOptions& o
   };
   input::TableRules rules = input::list_rules(options.choices, LineAction::Kind::sets_sums);
   rules.meanings = {kBalanceMeanings.begin(), kBalanceMeanings.end()};
-  TRY(input::Sheet sheet, input::Sheet::open(path, is_heading, rules));
+  TRY(const auto opener, opener_of_current(path, LineAction::Kind::sets_sums, genesis));
+  TRY(input::Sheet sheet, opener(is_heading, rules));
   const auto columns = use_balance_columns(sheet);
   if (!has_balances(columns)) {
     return fail(Errc::bad_argument, path +

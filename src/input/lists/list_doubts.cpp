@@ -6,6 +6,7 @@
 
 #include "core/normalized_text.h"
 #include "input/lists/harmless_texts.h"
+#include "input/lists/list_frame.h"
 
 namespace baolian::input {
 namespace {
@@ -59,26 +60,6 @@ ListedChange change_in(std::string_view title, std::string_view text) {
   }
   if (says_leaving(text)) return ListedChange::leaves;
   return says_joining(text) ? ListedChange::joins_or_stays : ListedChange::unknown;
-}
-
-struct DigitsInText {
-  std::string_view digits{};
-  std::string_view behind{};  ///< up to the next digit
-
-  bool is_year() const { return digits.size() == 4 && digits.starts_with("20"); }
-  bool is_short() const { return digits.size() == 1 || digits.size() == 2; }
-};
-
-std::vector<DigitsInText> digits_in(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789";
-  std::vector<DigitsInText> out;
-  for (std::size_t at = text.find_first_of(kDigits); at < text.size();) {
-    const std::size_t end = std::min(text.find_first_not_of(kDigits, at), text.size());
-    const std::size_t next = std::min(text.find_first_of(kDigits, end), text.size());
-    out.push_back({text.substr(at, end - at), text.substr(end, next - end)});
-    at = next;
-  }
-  return out;
 }
 
 /// Also within a remark, or only a month. Bare digits need a title that fits: 46388 is a day for a
@@ -142,12 +123,14 @@ Fit fit_of_list_title(std::string_view title, ActionKind kind) {
 bool may_be_person(std::string_view text) {
   constexpr std::ptrdiff_t kNameBytes = 9;
   const auto is_letter = [](char c) { return static_cast<unsigned char>(c) >= 'A'; };
-  return std::ranges::count_if(text, is_letter) <= kNameBytes &&
-         !starts_with_any(text, {"未", "待", "催", "欠", "拒"});
+  return std::ranges::count_if(text, is_letter) <= kNameBytes;
 }
 
 Fit fit_of_title_or_note(std::string_view text, ActionKind kind) {
-  const bool must_be_known = is_instruction(text) || (doubts_unknown(kind) && !may_be_person(text));
+  const bool must_be_known = is_instruction(text) ||
+                             (starts_with_any(text, {"不", "未", "暂", "待", "催", "欠", "拒"}) &&
+                              !is_any(text, {"不详", "未知", "暂无"})) ||
+                             (doubts_unknown(kind) && !may_be_person(text));
   if (must_be_known && !is_harmless_text(text, kind)) return Fit::contrary;
   const Fit fit = fit_of_list_title(text, kind);
   // 参保人员减员名单 names leavers, but 参保人员名单 everybody.
@@ -170,6 +153,9 @@ Fit fit_of_status(Asks asks, std::string_view title, std::string_view text, List
         (!is_ending(kind) ||
          (kind == ActionKind::ends &&
           has_any(text, {"撤", "驳", "失败", "通过", "取消减", "取消离", "取消退"})));
+    if (kind == ActionKind::ends && !has_failed && asks >= Asks::state && says_leaving(text) &&
+        listed_change(text) != ListedChange::leaves)
+      return Fit::unknown;
     return has_failed ? fit : Fit::agrees;
   }
   if (kind == ActionKind::voids) return opposite_fit(fit);
@@ -206,6 +192,48 @@ std::vector<std::string_view> meanings_among(const std::vector<ListColumn>& opti
   return out;
 }
 
+bool is_harmless_in_import(std::string_view title, std::string_view text) {
+  if (has_any(title, {"份数"})) return is_any(text, {"1", "1份", "一份"});
+  return !names_remark(title) || longest_run_of_digits(text) >= kLongNumber ||
+         is_money_source(text) || listed_change(text) == ListedChange::joins_or_stays ||
+         fit_of_cell(Asks::whether, text) == Fit::agrees ||
+         consists_of(text, "户主 配偶 子女 父母 新生儿 退休 低保 低保户 党员 ") ||
+         is_harmless_text(text, ActionKind::insures);
+}
+
+void look_at_names(TableNotes& notes, std::size_t line, const Cells& cells) {
+  for (std::size_t i = 0; i < cells.size(); ++i) {
+    const std::string_view title = notes.title(i);
+    const bool is_name = notes.width() == 0
+                             ? count_digits(normalized(cells[i])) == 0 && !names_group(cells[i])
+                             : has_any(title, {"姓名", "名字"}) ||
+                                   is_any(title, {"户名", "参保人", "参保人员", "被保险人",
+                                                  "被保人", "学生", "员工", "NAME", "FULLNAME"});
+    if (is_name && !notes.is_ignored(i) && has_more_than_name(cells[i]))
+      notes.doubt_column(line, i, "a text that may matter");
+  }
+}
+
+/// An unread cell that has no contrary change, day or amount.
+void look_at_text(TableNotes& notes, std::size_t line, const Cells& cells, std::size_t column,
+                  std::string_view text, const LineAction& action) {
+  const std::string_view title = notes.title(column);
+  const Fit fit =
+      fit_of_status(notes.asks(column), title, text, change_in(title, text), action.kind);
+  if (notes.asks(column) >= Asks::state || fit == Fit::contrary || fit == Fit::unknown)
+    return notes.note_status(line, column, text, fit);
+  const bool is_strict = doubts_unknown(action.kind);
+  const std::string_view said = is_strict && is_any(text, {"-", "/", "—", "无"}) ? "" : text;
+  notes.note_status(line, column, said,
+                    is_strict && is_evidence(title, said) ? Fit::agrees : Fit::neutral);
+  // Without a heading, a name cannot be told from a remark.
+  const bool is_harmless =
+      is_strict ? notes.width() == 0 || is_harmless_cell(title, text, cells, action)
+                : action.kind != ActionKind::insures || is_harmless_in_import(title, text);
+  if (!is_harmless)
+    notes.doubt_column(line, column, text.empty() ? "an empty cell" : "a text that may matter");
+}
+
 }  // namespace
 
 TableRules list_rules(const TableChoices& choices, LineAction::Kind kind) {
@@ -238,7 +266,10 @@ void look_at_unread(TableNotes& notes, std::size_t line, const Cells& cells,
   const ActionKind kind = action.kind;
   const ListedChange contrary =
       is_ending(kind) ? ListedChange::joins_or_stays : ListedChange::leaves;
-  for (std::size_t i = 0; i < std::max(cells.size(), notes.width()); ++i) {
+  if (kind == ActionKind::insures || doubts_unknown(kind)) look_at_names(notes, line, cells);
+  // Without a heading, a row may end where others go on.
+  const std::size_t beyond = doubts_unknown(kind) ? 1 : 0;
+  for (std::size_t i = 0; i < std::max(cells.size(), notes.width()) + beyond; ++i) {
     if (!notes.is_unread(i)) continue;
     const std::string_view title = notes.title(i);
     const std::string text = i < cells.size() ? normalized(cells[i]) : "";
@@ -259,12 +290,7 @@ void look_at_unread(TableNotes& notes, std::size_t line, const Cells& cells,
     } else if (kind == ActionKind::sets_sums && is_unread_sum(title, text)) {
       notes.doubt_column(line, i, "an amount");
     } else if (!text.empty() || is_ending(kind) || !says_leaving(title)) {
-      notes.note_status(line, i, text, fit_of_status(notes.asks(i), title, text, change, kind));
-      // Without a heading, a name cannot be told from a remark.
-      if (doubts_unknown(kind) && notes.width() > 0 && notes.asks(i) < Asks::state &&
-          !is_harmless_cell(title, text, cells, action)) {
-        notes.doubt_column(line, i, text.empty() ? "an empty cell" : "a text that may matter");
-      }
+      look_at_text(notes, line, cells, i, text, action);
     }
   }
 }
@@ -272,7 +298,17 @@ void look_at_unread(TableNotes& notes, std::size_t line, const Cells& cells,
 std::optional<std::uint64_t> paid_in_line(TableNotes& notes, std::size_t line, const Cells& cells,
                                           unsigned minor_digits) {
   std::optional<std::uint64_t> out;
+  std::optional<std::size_t> due;
+  bool shows_payment = false;
   for (std::size_t i = 0; i < notes.width(); ++i) {
+    const std::string_view title = notes.title(i);
+    if (!names_paid_amount(title) || !has_any(title, {"应", "待", "未", "DUE"})) {
+      shows_payment =
+          shows_payment || names_paid_amount(title) || names_day_of_payment(title) ||
+          (notes.asks(i) >= Asks::state && has_any(title, {"缴", "扣", "付", "交易", "结果"}));
+    } else if (!notes.is_ignored(i)) {
+      due = i;
+    }
     if (notes.is_ignored(i) || !names_paid_amount(notes.title(i))) continue;
     notes.use(i, "amount");
     const auto amount = read_amount(i < cells.size() ? cells[i] : "", minor_digits);
@@ -284,6 +320,7 @@ std::optional<std::uint64_t> paid_in_line(TableNotes& notes, std::size_t line, c
       out = *amount;
     }
   }
+  if (due && !shows_payment) notes.doubt_column(line, *due, "only what is due");
   return out;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/normalized_text.h"
+#include "input/lists/harmless_texts.h"
 #include "input/sheet.h"
 #include "input/table_cells.h"
 #include "vault/subject_keys.h"
@@ -220,17 +221,21 @@ std::string leaving_mark(const std::vector<std::string>& cells) {
 
 ListedChange listed_change(std::string_view change) {
   const std::string text = normalized(change);
-  if (has_any(text,
-              {"减",   "退",   "停",   "离",   "删",   "转出", "转学", "休学", "毕业",  "辞",
-               "身故", "死亡", "去世", "终止", "解除", "取消", "LEAV", "LEFT", "REMOV", "DIED"})) {
+  if (consists_of(
+          text,
+          "减 减员 减少 减保 减人 退 退保 退出 退休 退学 停 停保 停缴 离职 离校 删除 转出 调出 "
+          "调离 迁出 转学 休学 毕业 辞职 辞退 身故 死亡 去世 终止 解除 解除合同 解除劳动合同 "
+          "合同终止 取消参保 LEAVE LEAVES LEAVER LEAVING LEFT REMOVE REMOVED REMOVAL DIED ")) {
     return ListedChange::leaves;
   }
   if (is_any(text, {"", "-", "/", "无", "不变", "无变动", "无变化", "正常", "在职", "在读", "参保",
                     "NONE"})) {
     return ListedChange::joins_or_stays;
   }
-  const bool joins = has_any(text, {"增", "新", "加", "入", "续", "ADD", "JOIN", "NEW"}) &&
-                     !has_any(text, {"不", "未", "NOT"});
+  const bool joins =
+      consists_of(text,
+                  "增 增员 增加 增保 增人 新 新保 新生 参保 加 加保 加入 入职 入学 转入 调入 迁入 "
+                  "续 续保 继续参保 ADD ADDED JOIN JOINS JOINER NEW RENEW RENEWAL ");
   return joins ? ListedChange::joins_or_stays : ListedChange::unknown;
 }
 

@@ -5,6 +5,7 @@
 #include "core/normalized_text.h"
 #include "fhir/money.h"
 #include "fhir/text_encoding.h"
+#include "input/lists/harmless_texts.h"
 #include "input/table_cells.h"
 #include "vault/subject_keys.h"
 
@@ -153,7 +154,9 @@ class LineReader {
   LineNote read_payer() {
     const EnrolmentTerms& terms = options_.terms;
     const std::string_view source = cell(ListColumn::source);
-    if (source.empty() || !says_account(source)) {
+    if (const std::string way = normalized(source); !is_account_source(way)) {
+      if (!way.empty() && !is_money_source(way))
+        return {LineCode::wrong_source, "write 现金, 银行转账, 个人账户 or 家庭共济"};
       if (options_.has_holder && terms.allows(PremiumSource::policyholder)) return {};
       return terms.check_source(PremiumSource::cash, *class_);
     }

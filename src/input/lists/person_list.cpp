@@ -12,6 +12,7 @@
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
 #include "input/lists/list_doubts.h"
+#include "input/lists/list_frame.h"
 #include "input/workbook_writer.h"
 
 namespace baolian::input {
@@ -137,6 +138,18 @@ void look_for_class(TableNotes& notes, const ListLine& line, const EnrolmentTerm
   }
 }
 
+/// A policy that counts as paid has effect at once, and nobody debits its premium.
+void look_for_account(TableNotes& notes, const ListLine& line) {
+  if (!line.payer.empty()) return;
+  for (std::size_t i = 0; i < line.row.cells.size(); ++i) {
+    const std::string& cell = line.row.cells[i];
+    if (cell.empty() || !notes.is_unread(i)) continue;
+    if (says_account(cell) || (says_account(notes.title(i)) && !has_any(notes.title(i), {"号"}) &&
+                               !is_no(normalized(cell))))
+      notes.doubt_column(line.row.line, i, "a text that may matter", {"source"});
+  }
+}
+
 }  // namespace
 
 nlohmann::json PersonList::request_without_lines() {
@@ -163,7 +176,9 @@ Result<Sheet> PersonList::open() const {
   };
   TableRules rules = list_rules(options_.choices, LineAction::Kind::insures);
   rules.limits = options_.limits;
-  return open_(is_heading, rules);
+  const auto last = static_cast<std::int32_t>(options_.to);
+  const auto first = options_.from ? static_cast<std::int32_t>(*options_.from) : last - 365;
+  return with_period(open_, first, last)(is_heading, rules);
 }
 
 Result<void> PersonList::take_heading(const Sheet& sheet) {
@@ -226,9 +241,11 @@ Result<PersonList> PersonList::check(Open open, ListOptions options, const Watch
   std::size_t persons = 0;
   std::size_t zeros = 0;
   EmptyChanges changes;
+  ListTotals totals(LineAction::Kind::insures, out.options_.choices);
   const std::vector<ListColumn> meanings{ListColumn::from, ListColumn::to, ListColumn::change};
   const auto take = [&](const ListLine& line) -> Result<void> {
     TRY(watch(line.row, sheet.percent_read()));
+    totals.look_at(sheet, line.row);
     if (line.result == LineResult::row) return ok();
     if (is_plain && count_filled(line.row.cells) > 1) {
       return no_column_of_numbers();
@@ -242,6 +259,7 @@ Result<PersonList> PersonList::check(Open open, ListOptions options, const Watch
       const auto last = static_cast<std::int32_t>(out.options_.to);
       look_at_unread(sheet.notes(), line.row.line, line.row.cells,
                      {LineAction::Kind::insures, first, last, first}, meanings);
+      look_for_account(sheet.notes(), line);
       look_for_class(sheet.notes(), line, out.options_.terms);
     }
     out.width_ = std::max(out.width_, line.row.cells.size());

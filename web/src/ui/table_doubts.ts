@@ -60,6 +60,8 @@ const CHINESE: [RegExp, string][] = [
   [/not known as a stay by column ([A-Z]+)/, '$1 列未表明是住院'],
   [/a text that may matter/, '的内容可能影响办理，请核对'],
   [/a note that may matter/, '该说明可能影响办理，请核对'],
+  [/a total that may not fit the rows/, '合计与明细可能不符，请核对'],
+  [/only what is due/, '仅为应缴金额，无法确认已缴费'],
   [/an empty cell/, '未填写'],
   [/a plan or class/, '可能是另一保障计划或档次'],
   [/its amounts differ/, '各列金额不一致'],
