@@ -140,7 +140,7 @@ Result<void> TableNotes::check() const {
     if (!doubt.uses.empty()) text += fmt::format(" (to use it: --columns {})", doubt.uses);
     const auto status = states_.find(column);
     const bool has_yes = status != states_.end() && !status->second.yes.empty();
-    if (has_yes || doubt.what.ends_with("status")) {
+    if ((has_yes && !doubt.what.ends_with("matter")) || doubt.what.ends_with("status")) {
       text += fmt::format(" (to take only the rows with one text: --rows {}={})", letters,
                           has_yes ? printable(status->second.yes) : "TEXT");
     }

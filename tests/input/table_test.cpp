@@ -278,6 +278,8 @@ TEST_CASE("tables: remarks, gaps, totals and periods stop") {
 }
 
 TEST_CASE("tables: an import heeds notes and plans") {
+  CHECK_FALSE(
+      has_any(import_list("姓名,身份证号\n甲,#1\n负责人：王五,经办人：赵六").said, {"lacks"}));
   const std::string noted = "参保名单\n姓名,身份证号\n李四,#1\n注：李四已离职，不参保";
   expect(import_list(noted), "stops", "line 4: a note");
   expect(import_list(noted, {.rows = "use=4"}), "1", "above the heading 参保名单");

@@ -30,7 +30,7 @@ class LineReader {
     if (is_about_list(cells)) return true;
     const auto is_filled = [](const std::string& one) { return !one.empty(); };
     const std::string first = normalized(*std::ranges::find_if(cells, is_filled));
-    for (const std::string_view word : {"注:", "备注", "说明"}) {
+    for (const std::string_view word : {"注:", "备注", "说明", "负责人:", "经办人:"}) {
       if (first.starts_with(word)) return true;
     }
     if (!cell(ListColumn::number).empty()) return false;
