@@ -73,14 +73,13 @@ Result<RowChoices> RowChoices::read(std::string_view rows) {
   RowChoices out;
   for (const auto& [name, value] : pairs_of_choices(rows)) {
     const auto range = read_line_range(value);
-    const auto column = name == "USE" ? std::nullopt : column_of(name);
     if ((name == "HIDDEN" || name == "STRUCK") && (value == "USE" || value == "IGNORE")) {
       (name == "HIDDEN" ? out.hidden : out.struck) = value == "USE" ? Choice::use : Choice::ignore;
     } else if ((name == "USE" || name == "IGNORE") && range) {
       (name == "USE" ? out.used : out.ignored).push_back(*range);
     } else if (name == "HEADING" && range && range->last - range->first <= 1) {
       out.heading = *range;
-    } else if (column) {
+    } else if (const auto column = column_of(name); column && name != "USE") {
       out.only[*column].push_back(value);
     } else {
       return fail(Errc::bad_argument,
