@@ -12,6 +12,7 @@
 #include "cli/table_options.h"
 #include "fhir/json_tree.h"
 #include "input/table.h"
+#include "ledger/genesis.h"
 #include "net/http_target.h"
 #include "progress_bar.h"
 
