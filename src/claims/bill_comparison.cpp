@@ -134,9 +134,7 @@ std::vector<CopySign> signs_of_copy(const BillOutline& a, const BillOutline& b) 
   // Equal items alone are no sign: the cycles of a therapy cost the same. Nor is the stay number
   // alone: many hospitals keep it for the patient's next stay.
   if (a.items != b.items) return out;
-  if (share_time(a, b) || (are_inpatient && a.first_day == b.first_day)) {
-    out.push_back(CopySign::items_and_time);
-  }
+  if (share_time(a, b)) out.push_back(CopySign::items_and_time);
   if (a.reporter == b.reporter && a.stay_number == b.stay_number) {
     out.push_back(CopySign::items_and_number);
   }

@@ -249,10 +249,7 @@ TEST_CASE("visits and sales may lie beside a stay and beside each other") {
   CHECK(signs(visit, second).empty());
 }
 
-TEST_CASE("other hours or another hospital hide no copy") {
-  Bill copy = other(4, 6, 1);
-  copy.amount = Bill{}.amount;
-  CHECK(signs({.from = 1, .to = 3}, copy) == Signs{CopySign::items_and_time});
+TEST_CASE("two courses in the same days overlap, also at two hospitals") {
   Bill course = other(9, at(5, 10));
   course.kind = ReportKind::therapy_course;
   CHECK(signs({.kind = ReportKind::therapy_course}, course) == Signs{CopySign::overlap});

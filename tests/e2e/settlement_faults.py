@@ -506,8 +506,8 @@ def contradicting_bill(scene: Scene) -> None:
 
 
 def visit(patient: Patient, number: str, day: str, invoice: str, has_code: bool = True) -> Json:
-    """The same items each time, as in dialysis. M shares its day with K, and would look like its copy."""
-    items = [{"name": "透析耗材", "class": "C", "amount": text(SMALLER + 100 if number == "M" else SMALLER)}]
+    """The same items each time, as in dialysis."""
+    items = [{"name": "透析耗材", "class": "C", "amount": text(SMALLER)}]
     bundle = bill(number, patient.person, {"from": day, "to": day, "invoices": [{"number": invoice, "public": "0", "items": items}]})
     identifiers = bundles.resources(bundle, "Claim")[0]["identifier"]
     identifiers[1]["value"] = f"{patient.number}-{invoice}"
