@@ -35,7 +35,9 @@ bool has_own_number(const SheetRow& row) {
     if (cell.size() < kLongNumber) return false;
     std::string text = normalized(cell);
     std::erase(text, '-');
-    return longest_run_of_digits(text) >= kLongNumber;
+    const bool is_uuid = text.size() >= kLongNumber &&
+                         text.find_first_not_of("0123456789ABCDEF") == std::string::npos;
+    return is_uuid || longest_run_of_digits(text) >= kLongNumber;
   });
 }
 

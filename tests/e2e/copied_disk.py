@@ -33,6 +33,7 @@ def copy_running(net, target, node=NODE):
     """What a snapshot of a virtual machine contains."""
     process = net.processes[node]
     process.send_signal(signal.SIGSTOP)
+    os.waitid(os.P_PID, process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)  # a thread may still rename a file
     try:
         shutil.copytree(net.data(node), target)
     finally:

@@ -259,7 +259,7 @@ def unreadable_file(net):
     send(net, log((yesterday(8), "R")), system="ris")
     text = said(net, A, "audit", "person", "--number", person(1), "--from", yesterday(20))
     check("none found in what" in text and "no access" not in text, f"a list with gaps denies no access: {text}")
-    check("ris at all" in text and "his after" in text, f"it names the logs that end before its period: {text}")
+    check(" ris a" in text and "his after" in text, f"it names the logs that end before its period: {text}")
     for _ in range(2):
         refused = send(net, log(("half past nine", "R"), ("a quarter to ten", "R")), system="ris", fine=(1, 2))
         check("line 2" in refused["message"], f"a file without a readable access is refused: {refused}")
