@@ -2,6 +2,7 @@
 #include "core/assert.h"
 #include "input/code_table.h"
 
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer fixes the name.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace baolian;
   const auto table = input::read_code_table(as_text(BytesView(data, size)), "table");

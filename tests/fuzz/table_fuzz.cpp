@@ -33,6 +33,7 @@ void read_fuzzed_table(const std::string& file, const TableRules& rules) {
 }  // namespace
 }  // namespace baolian::input
 
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer fixes the name.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace baolian;
   using namespace baolian::input;

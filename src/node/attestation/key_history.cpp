@@ -35,7 +35,7 @@ Result<RegisteredKey> find_key(const ledger::StateReader& state, const PublicKey
     return out.has_value();
   });
   if (!out) return fail(Errc::not_found, "no person signs with this key now");
-  return *std::move(out);
+  return *out;
 }
 
 std::vector<KeyChange> key_changes(const ledger::Chain& chain,
