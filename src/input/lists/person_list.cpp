@@ -11,6 +11,8 @@
 
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
+#include "input/lists/list_doubts.h"
+#include "input/lists/list_frame.h"
 #include "input/workbook_writer.h"
 
 namespace baolian::input {
@@ -45,6 +47,12 @@ bool has_own_numbers(const ListHeading& heading) {
   return !numbers.empty() &&
          std::ranges::count(heading.of(ListColumn::guardian), numbers[0]) == 0 &&
          std::ranges::count(heading.of(ListColumn::payer), numbers[0]) == 0;
+}
+
+Error no_column_of_numbers() {
+  return fail(Errc::bad_argument,
+              "none of the first 30 rows has a heading for the insured persons' numbers, such "
+              "as 身份证号; name the column, for example number=C with --columns");
 }
 
 nlohmann::json request_line(const ListLine& line, const ListHeading& heading, std::uint32_t to) {
@@ -111,6 +119,37 @@ void count_line(const ListLine& line, ListCounts& counts) {
                                             : counts.insured);
 }
 
+/// Doubts an unread column that may give the line another class than it gets.
+void look_for_class(TableNotes& notes, const ListLine& line, const EnrolmentTerms& terms) {
+  if (terms.classes.size() < 2) return;
+  for (std::size_t i = 0; i < line.row.cells.size(); ++i) {
+    if (!notes.is_unread(i) || line.row.cells[i].empty()) continue;
+    const std::string text = normalized(line.row.cells[i]);
+    const bool is_plan =
+        ends_with_any(notes.title(i), {"计划", "计划名称", "方案", "方案名称", "套餐", "档位",
+                                       "档次", "版本", "保障类型", "保障等级", "PLAN", "TIER"});
+    const auto named = std::ranges::find_if(terms.classes, [&](const auto& one) {
+      return text == normalized(one.name.zh) || text == normalized(one.name.en) ||
+             (is_plan && text == std::to_string(one.id));
+    });
+    if (named == terms.classes.end() ? is_plan || ends_with_any(text, {"版", "档"})
+                                     : named->id != line.premium_class)
+      notes.doubt_column(line.row.line, i, "a plan or class", {"class"});
+  }
+}
+
+/// A policy that counts as paid has effect at once, and nobody debits its premium.
+void look_for_account(TableNotes& notes, const ListLine& line) {
+  if (!line.payer.empty()) return;
+  for (std::size_t i = 0; i < line.row.cells.size(); ++i) {
+    const std::string& cell = line.row.cells[i];
+    if (cell.empty() || !notes.is_unread(i)) continue;
+    if (says_account(cell) || (says_account(notes.title(i)) && !has_any(notes.title(i), {"号"}) &&
+                               !is_no(normalized(cell))))
+      notes.doubt_column(line.row.line, i, "a text that may matter", {"source"});
+  }
+}
+
 }  // namespace
 
 nlohmann::json PersonList::request_without_lines() {
@@ -121,9 +160,9 @@ nlohmann::json PersonList::request_without_lines() {
 
 Result<Sheet> PersonList::open() const {
   ListHeading named;
-  TRY(named.name_columns(options_.columns));
+  TRY(named.name_columns(options_.choices.columns));
   bool has_begun = false;
-  return open_([&](const Cells& cells) {
+  const auto is_heading = [&](const Cells& cells) {
     if (named.of(ListColumn::number).empty()) {
       return !has_long_number(cells) && has_own_numbers(read_heading(cells)) &&
              (cells.size() == 1 || count_filled(cells) > 1) &&
@@ -134,7 +173,12 @@ Result<Sheet> PersonList::open() const {
     has_begun = has_begun || has_long_number(cells);
     const std::string word = normalized(named.cell(cells, ListColumn::number));
     return !has_begun && !word.empty() && count_digits(word) == 0 && count_filled(cells) > 1;
-  });
+  };
+  TableRules rules = list_rules(options_.choices, LineAction::Kind::insures);
+  rules.limits = options_.limits;
+  const auto last = static_cast<std::int32_t>(options_.to);
+  const auto first = options_.from ? static_cast<std::int32_t>(*options_.from) : last - 365;
+  return with_period(open_, first, last)(is_heading, rules);
 }
 
 Result<void> PersonList::take_heading(const Sheet& sheet) {
@@ -146,8 +190,8 @@ Result<void> PersonList::take_heading(const Sheet& sheet) {
   width_ = cells.size();
   heading_ = read_heading(cells);
   if (!sheet.heading()) heading_.columns.front() = {0};  // one number in each line
-  TRY(heading_.name_columns(options_.columns));
-  unread_ = UnreadColumns(heading_, {ListColumn::from, ListColumn::to, ListColumn::change});
+  TRY(heading_.name_columns(options_.choices.columns));
+  if (sheet.heading() && !has_own_numbers(heading_)) return no_column_of_numbers();
   if (!heading_.of(ListColumn::from).empty()) return ok();
   if (!options_.from) {
     return fail(Errc::bad_argument, "the list has no column of first days; name the first day");
@@ -159,6 +203,7 @@ Result<void> PersonList::take_heading(const Sheet& sheet) {
 
 Result<void> PersonList::read(Sheet& sheet,
                               const std::function<Result<void>(ListLine)>& take) const {
+  note_columns(sheet, heading_, LineAction::Kind::insures);
   const auto is_person = [&](const std::string& cell) {
     const auto person = fhir::read_person_number(cell, options_.systems);
     return person && person->birth;
@@ -176,9 +221,11 @@ Result<void> PersonList::read(Sheet& sheet,
     // Without a heading, titles stand above the first number.
     has_begun = has_begun || count_filled(row->cells) > 1 || has_long_number(row->cells) ||
                 (!row->cells.empty() && fhir::read_person_number(row->cells[0], options_.systems));
-    const bool is_title = !has_begun || row->cells == heading_row_.cells;
-    TRY(take(is_title ? ListLine{*std::move(row)}
-                      : read_list_line(*std::move(row), heading_, options_)));
+    ListLine line = has_begun && row->is_data ? read_list_line(*std::move(row), heading_, options_)
+                                              : ListLine{*std::move(row)};
+    if (line.row.is_data && line.result == LineResult::row)
+      sheet.notes().leave_out(line.row.line, "no person");
+    TRY(take(std::move(line)));
   }
 }
 
@@ -190,25 +237,30 @@ Result<PersonList> PersonList::check(Open open, ListOptions options, const Watch
   TRY(out.take_heading(sheet));
   // Without a heading, a number beside others could be anybody's.
   const bool is_plain =
-      !sheet.heading() && out.options_.columns.find("number") == std::string::npos;
+      !sheet.heading() && !has_any(normalized(out.options_.choices.columns), {"NUMBER"});
   std::size_t persons = 0;
   std::size_t zeros = 0;
+  EmptyChanges changes;
+  ListTotals totals(LineAction::Kind::insures, out.options_.choices);
+  const std::vector<ListColumn> meanings{ListColumn::from, ListColumn::to, ListColumn::change};
   const auto take = [&](const ListLine& line) -> Result<void> {
     TRY(watch(line.row, sheet.percent_read()));
+    totals.look_at(sheet, line.row);
     if (line.result == LineResult::row) return ok();
     if (is_plain && count_filled(line.row.cells) > 1) {
-      return fail(Errc::bad_argument,
-                  "none of the first 20 rows has a heading for the insured persons' numbers, such "
-                  "as 身份证号; name the column, for example number=C with --columns");
+      return no_column_of_numbers();
     }
     ++persons;
+    changes.look_at(line.row.line, out.heading_.cell(line.row.cells, ListColumn::change));
     if (line.ends_in_zeros) ++zeros;
     if (line.is_to_enrol()) {
       ++out.lines_to_enrol_;
       const auto first = static_cast<std::int32_t>(line.from_day);
       const auto last = static_cast<std::int32_t>(out.options_.to);
-      out.unread_.look_at(line.row.line, line.row.cells,
-                          {LineAction::Kind::insures, first, last, first});
+      look_at_unread(sheet.notes(), line.row.line, line.row.cells,
+                     {LineAction::Kind::insures, first, last, first}, meanings);
+      look_for_account(sheet.notes(), line);
+      look_for_class(sheet.notes(), line, out.options_.terms);
     }
     out.width_ = std::max(out.width_, line.row.cells.size());
     if (line.person.empty()) return ok();
@@ -219,7 +271,9 @@ Result<PersonList> PersonList::check(Open open, ListOptions options, const Watch
   };
   TRY(out.read(sheet, take));
   if (persons == 0) return fail(Errc::bad_argument, "the list names no person");
-  TRY(out.unread_.check());
+  out.notes_ = sheet.notes();
+  changes.report(out.notes_, out.options_.choices);
+  TRY(out.notes_.check());
   out.width_ = std::min(out.width_, kRefusedCellsMax);
   out.refuses_zeros_ = are_rounded(zeros, persons);
   out.compare_lines();
@@ -283,6 +337,7 @@ Cells PersonList::refused_heading() const {
 
 Result<ListOutcome> PersonList::run(const Enrol& enrol, const Show& show) const {
   ListOutcome out;
+  out.left_out = notes_.left_out();
   std::deque<ListLine> part;
   std::vector<ListLine*> sent;
   const auto finish_part = [&](const AddRow& add_refused) -> Result<void> {
@@ -312,7 +367,9 @@ Result<ListOutcome> PersonList::run(const Enrol& enrol, const Show& show) const 
       TRY(judge_in_list(line));
       part.push_back(std::move(line));
       if (part.back().is_to_enrol()) sent.push_back(&part.back());
-      if (sent.size() < kPersonsOfPart && part.size() < kRowsOfPart) return ok();
+      // Rows wait only for the answer about a person before them.
+      if (enrol && !sent.empty() && sent.size() < kPersonsOfPart && part.size() < kRowsOfPart)
+        return ok();
       return finish_part(add_refused);
     };
     TRY(read(sheet, take));

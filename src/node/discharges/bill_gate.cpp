@@ -7,6 +7,7 @@
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
 #include "node/discharges/bill_versions.h"
+#include "node/discharges/call_history.h"
 #include "node/discharges/other_stays.h"
 #include "node/store/bill_checks.h"
 
@@ -125,6 +126,12 @@ Result<std::optional<std::string>> reversed_invoice(const Services& services,
   return std::optional<std::string>();
 }
 
+BillFault earlier_version_fault() {
+  return {"earlier_version",
+          "this is an earlier version of the bill, and it was corrected or reversed",
+          "这是该账单的旧版本，此后已被更正或冲红"};
+}
+
 /// The best reason to think that a newer file has replaced this one.
 std::optional<BillFault> outdated_fault(const Services& services,
                                         const std::optional<StayHistory>& stay,
@@ -138,9 +145,7 @@ std::optional<BillFault> outdated_fault(const Services& services,
       (is_earlier_version(*stay, bill, hash) ||
        (!reversed && has_replaced_charges(services, *stay, bill)) ||
        services.store.has(kSuperseded, overtaken_name(services, hash)))) {
-    return BillFault{"earlier_version",
-                     "this is an earlier version of the bill, and it was corrected or reversed",
-                     "这是该账单的旧版本，此后已被更正或冲红"};
+    return earlier_version_fault();
   }
   if (stay && stay->totals && !is_reversal && bill.details.is_interim &&
       !stay->totals->is_interim && stay->totals->versions.back().total > 0) {
@@ -187,10 +192,19 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
                      "该次就诊已更正为他人；请先将他人的账单冲红，否则会重复赔付"});
     }
   }
-  TRY(const auto reversed, reversed_invoice(services, reported, stay, discharge));
-  if (auto outdated = outdated_fault(services, stay, discharge, reversed)) {
-    out.push_back(*std::move(outdated));
+  TRY(auto outdated, missing_call_fault(services, discharge));
+  TRY(const bool is_newer,
+      continues_calls(services, discharge, earlier ? earlier->state.record_list : Commitment{}));
+  if (!outdated && !is_newer) {
+    TRY(const auto reversed, reversed_invoice(services, reported, stay, discharge));
+    outdated = outdated_fault(services, stay, discharge, reversed);
   }
+  if (!outdated && earlier) {
+    TRY(const bool is_replaced,
+        are_calls_replaced(services, discharge, earlier->state.record_list));
+    if (is_replaced) outdated = earlier_version_fault();
+  }
+  if (outdated) out.push_back(*std::move(outdated));
   if (!stay || !stay->totals) return out;
   for (const std::string& number : dropped_invoices(*stay->totals, discharge)) {
     out.push_back(
@@ -274,7 +288,8 @@ Result<std::optional<BillFault>> BillGate::check_overtaken(const Locked&,
                                                            const EarlierReport& newer) const {
   const contracts::ClaimPayload& bill = discharge.payload;
   TRY(const auto totals, services_.store.get(kBillTotals, newer.state.record_list));
-  if (totals && !totals->invoices.empty()) {
+  TRY(const auto is_older, missing_call_fault(services_, discharge));
+  if (!is_older && totals && !totals->invoices.empty()) {
     const auto is_reported = [&](const std::string& number) {
       return std::ranges::count(totals->invoices, bare_number(number), bare_number) > 0;
     };
@@ -309,6 +324,8 @@ Result<std::optional<BillFault>> BillGate::check_overtaken(const Locked&,
 }
 
 void BillGate::keep_cancelled(const Locked&, const fhir::Discharge& cancellation) const {
+  // The calls show an older file, and the next settlement may have the same invoice number.
+  if (!cancellation.calls.empty()) return;
   Changes changes;
   for (const std::string& number : cancellation.void_invoices) {
     const auto is_issued_again = [&](const contracts::Invoice& one) {

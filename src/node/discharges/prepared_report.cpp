@@ -10,6 +10,7 @@
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
 #include "node/claims/stay_ledger.h"
+#include "node/discharges/call_history.h"
 #include "node/discharges/other_stays.h"
 #include "node/discharges/stated_receipts.h"
 #include "node/pseudonyms/pseudonyms.h"
@@ -41,6 +42,29 @@ Result<std::vector<contracts::InvoiceLine>> invoice_lines(const Services& servic
   // This node countersigns payouts later and then needs the openings of these balances.
   services.openings.keep(balances);
   return lines;
+}
+
+Result<contracts::ClaimsReport> unsealed_report(const Services& services, const EncounterTag& stay,
+                                                const std::vector<InvoiceTag>& tags,
+                                                contracts::ClaimPayload& payload) {
+  contracts::ClaimsReport out;
+  out.kind = payload.details.kind;
+  out.encounter = stay;
+  out.first_month = static_cast<std::uint16_t>(contracts::civil_month(payload.admitted_day));
+  out.last_month = static_cast<std::uint16_t>(contracts::civil_month(payload.discharged_day));
+  TRY(out.invoices, invoice_lines(services, tags, payload));
+  return out;
+}
+
+/// What later bills are checked against.
+Changes rows_of_version(const Services& services, const fhir::Discharge& discharge,
+                        const UnfiledEncounter& stay, const BillTotals& totals) {
+  Changes out;
+  add_reported_calls(services, discharge, stay.list(), out);
+  index_invoices(services, discharge, stay.encounter, out);
+  index_charges(services, discharge.payload, totals.bills.back(), out);
+  out.put(kBillTotals, stay.list(), totals);
+  return out;
 }
 
 void note_dropped_invoices(const Services& services, const contracts::EncounterState& amended,
@@ -156,20 +180,21 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
                 "what it kept of the bill. Speak with the insurer");
   }
   std::optional<StatedReceipt> receipt;
+  ReceiptOfCalls of_calls;
   if (services_.rules().has_settlement) {
     CounterOptions counter = source.counter;
     // The refund of a kept file went with the reversal of a wrong person's stay.
     if (source.was_kept && !out.amends) counter.refund.reset();
     TRY(out.totals, add_version(services_, out.amends, counter, payload));
     out.totals->bills.push_back(hashes.bill);
+    if (!discharge.calls.empty() && !counter.paid && !counter.is_present) {
+      TRY(of_calls, receipt_of_calls(services_, out.amends, *out.totals, discharge));
+      counter.paid = of_calls.paid;
+      counter.paid_at = source.arrived;
+    }
     TRY(receipt, next_receipt(services_, out.amends, *out.totals, counter, source.was_kept));
   }
-  contracts::ClaimsReport& report = out.report;
-  report.kind = payload.details.kind;
-  report.encounter = place.tag;
-  report.first_month = static_cast<std::uint16_t>(contracts::civil_month(out.stay.admitted_day));
-  report.last_month = static_cast<std::uint16_t>(contracts::civil_month(out.stay.discharged_day));
-  TRY(report.invoices, invoice_lines(services_, tags, payload));
+  TRY(out.report, unsealed_report(services_, place.tag, tags, payload));
   TRY(seal(discharge, amended, out));
   if (out.amends) {
     // A stay that was given to another person by mistake is this person's again.
@@ -182,10 +207,9 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   add_report(payload, out.amends.has_value(), out);
   if (amended != nullptr) note_dropped_invoices(services_, *amended, discharge, out.note);
 
-  Changes changes;
-  if (out.totals) index_invoices(services_, discharge, out.stay.encounter, changes);
-  if (out.totals) index_charges(services_, payload, hashes.bill, changes);
-  if (out.totals) changes.put(kBillTotals, out.stay.list(), *out.totals);
+  Changes changes =
+      out.totals ? rows_of_version(services_, discharge, out.stay, *out.totals) : Changes();
+  if (of_calls.is_in_doubt) changes.put(kUnrecordedStatements, out.stay.encounter, source.arrived);
   if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
   if (!earlier && payload.details.is_at_counter) {
     changes.put(kCounterReceipts, out.stay.encounter,
@@ -197,7 +221,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
     TRY(keep_assumed_receipt(services_, *out.amends, changes));
   }
   if (receipt) changes.put(kStatedReceipts, out.stay.list(), *receipt);
-  if (out.amends || payload.details.is_at_counter || receipt)
+  if (out.amends || payload.details.is_at_counter || receipt || of_calls.is_in_doubt)
     changes.put(kCounterStays, out.stay.encounter, Mark());
   if (out.totals) services_.store.commit_later(std::move(changes));  // durable with the next line
   stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, source.arrived);

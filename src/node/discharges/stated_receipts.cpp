@@ -1,6 +1,7 @@
 #include "node/discharges/stated_receipts.h"
 
 #include <algorithm>
+#include <span>
 
 #include "node/claims/stay_ledger.h"
 #include "node/store/tables.h"
@@ -76,6 +77,41 @@ Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
   return std::optional(StatedReceipt{{},
                                      static_cast<std::int64_t>(*counter.paid) + totals.never_paid,
                                      std::max(counter.paid_at, last + 1)});
+}
+
+Result<ReceiptOfCalls> receipt_of_calls(const Services& services,
+                                        const std::optional<EarlierReport>& earlier,
+                                        const BillTotals& totals,
+                                        const fhir::Discharge& discharge) {
+  std::uint64_t paid = 0;
+  for (const contracts::Invoice& one : discharge.payload.invoices) {
+    paid += one.account.value_or(0) + one.cash.value_or(0);
+  }
+  if (discharge.payload.details.is_at_counter || paid != totals.versions.back().open) {
+    return ReceiptOfCalls{};
+  }
+  const auto before = std::span(totals.versions).first(totals.versions.size() - 1);
+  std::uint64_t highest = 0;
+  for (const claims::BillVersion& one : before) highest = std::max(highest, one.open);
+  const ReceiptOfCalls in_doubt{std::nullopt, true};
+  if (discharge.highest_receipt > std::max(highest, paid)) return in_doubt;
+  // The refund of one invoice may or may not have been set off against the next one.
+  const auto is_settlement = [](const std::string& call) { return call.starts_with("2304"); };
+  const auto invoices = std::ssize(discharge.payload.invoices);
+  const bool has_changed = !earlier || paid != before.back().open;
+  if (has_changed && invoices > 1 &&
+      std::ranges::count_if(discharge.calls, is_settlement) > invoices) {
+    return in_doubt;
+  }
+  if (!earlier) return ReceiptOfCalls{paid};
+  if (paid <= before.back().open) return ReceiptOfCalls{};
+  TRY(const auto receipt, find_receipt(services, earlier->encounter));
+  TRY(const bool may_be_lost, may_have_left(services, earlier->state));
+  if (may_be_lost || totals.never_paid != 0 ||
+      (receipt && receipt->paid != static_cast<std::int64_t>(highest))) {
+    return in_doubt;
+  }
+  return paid > highest ? ReceiptOfCalls{paid} : ReceiptOfCalls{};
 }
 
 Result<void> restate_receipt(const Services& services, const EarlierReport& report,

@@ -23,6 +23,18 @@ Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
                                                   const BillTotals& totals,
                                                   const CounterOptions& counter, bool was_kept);
 
+struct ReceiptOfCalls {
+  std::optional<std::uint64_t> paid{};  ///< none: the earlier receipt stands
+  bool is_in_doubt = false;             ///< the counter must ask for it
+};
+/// For calls of the national interface that do not come from the counter: what their settlements
+/// left to the patient. A bill that fell keeps its receipt, because insurers take their part of
+/// the refund first. The calls do not show which money moved if this node has missed a higher
+/// settlement, or if the bill rose after somebody recorded another receipt.
+Result<ReceiptOfCalls> receipt_of_calls(const Services& services,
+                                        const std::optional<EarlierReport>& earlier,
+                                        const BillTotals& totals, const fhir::Discharge& discharge);
+
 /// Records the receipt that came with a bill which is reported already. Returns: as next_receipt().
 Result<void> restate_receipt(const Services& services, const EarlierReport& report,
                              const CounterOptions& counter, bool was_kept);
