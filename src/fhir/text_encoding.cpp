@@ -255,17 +255,13 @@ char32_t take_character(std::string_view& text) {
                            : lead < 0xE0 ? 2
                            : lead < 0xF0 ? 3
                                          : 4;
-  if (size == 0 || size > text.size() || lead > 0xF4) {
+  if (size == 0 || size > text.size() || (size > 1 && !is_utf8(text.substr(0, size)))) {
     text.remove_prefix(1);
     return kInvalidCharacter;
   }
   char32_t out = size == 1 ? lead : lead & (0x7FU >> size);
   for (std::size_t i = 1; i < size; ++i) {
     const auto byte = static_cast<unsigned char>(text[i]);
-    if ((byte & 0xC0U) != 0x80) {
-      text.remove_prefix(1);
-      return kInvalidCharacter;
-    }
     out = out << 6 | (byte & 0x3FU);
   }
   text.remove_prefix(size);
