@@ -103,6 +103,9 @@ def run_together(net, data):
     release.start_stored(net, *OLD_NODES)
     again = send_logs(old, 1, 2, 3)
     check(again == [(1, 2, 0), (0, 1, None), (0, 2, None)], f"only the line of the gap is new: {again}")
+    outdated = bundles.stay(7001, PERSONS["hospital-b"], [("surgery", 15_000, "A")], diagnosis=("K80.200", "gallstones"))
+    report = net.cli("hospital-b-registrar", "discharge", log_senders.write(net, "outdated.json", json.dumps(outdated)), fine=(3,))["discharges"][0]
+    check([one["code"] for one in report["faults"]] == ["earlier_version"], f"the old program has corrected these amounts: {report}")
     for payer, insurer in zip(new.settle("hospital-b", 13_000)["payers"], ("insurer-a", "insurer-b")):
         check(new(f"{insurer}-compliance", "audit", "payout", payer["claim"], "--open")["holds"], "old and new decisions recompute")
     release.stop_cleanly(net)

@@ -59,10 +59,28 @@ bool is_earlier_version(const StayHistory& stay, const contracts::ClaimPayload& 
          bill.discharged < stay.facts.times->discharged;
 }
 
+/// Released programs kept no charges of a version, so its amounts stand for them.
+bool has_amounts_of_unindexed(const Services& services, const BillTotals& totals,
+                              const contracts::ClaimPayload& bill) {
+  const claims::BillVersion own = amounts_of(bill);
+  const auto has_amounts = [&](const claims::BillVersion& one) {
+    return one.total == own.total && one.open == own.open;
+  };
+  if (has_amounts(totals.versions.back())) return false;
+  auto version = totals.versions.rbegin();
+  for (auto hash = totals.bills.rbegin();
+       hash != totals.bills.rend() && version != totals.versions.rend(); ++hash, ++version) {
+    const bool is_indexed = services.store.has(kSuperseded, charges_name(services, *hash, Hash{}));
+    if (!is_indexed && has_amounts(*version)) return true;
+  }
+  return false;
+}
+
 /// Whether a correction has replaced these very invoices and items.
 bool has_replaced_charges(const Services& services, const StayHistory& stay,
                           const contracts::ClaimPayload& bill) {
   if (!stay.totals || stay.totals->bills.empty()) return false;
+  if (has_amounts_of_unindexed(services, *stay.totals, bill)) return true;
   const Hash charges = charges_hash(bill);
   const auto has_them = [&](const Hash& version) {
     return services.store.has(kSuperseded, charges_name(services, version, charges));
@@ -233,6 +251,7 @@ std::string faults_message(const std::vector<BillFault>& faults) {
 void index_charges(const Services& services, const contracts::ClaimPayload& bill,
                    const Hash& version, Changes& changes) {
   changes.put(kSuperseded, charges_name(services, version, charges_hash(bill)), Mark());
+  changes.put(kSuperseded, charges_name(services, version, Hash{}), Mark());  // it is indexed
 }
 
 Result<void> BillGate::index_once() {
