@@ -22,7 +22,7 @@ Kind kind_of_action(std::string_view event, std::string_view action) {
 }
 
 /// Both ends log a transfer, one as an export and one as an import. Only the transaction, or who
-/// asked for it, tells whether somebody fetched the data or stored it.
+/// asked for it, tells whether the reader fetched the data or stored it.
 Kind kind_of_event(const EventCodes& codes) {
   for (const std::string_view type : codes.types) {
     if (is_one_of(type, {"ITI-12", "ITI-17", "ITI-39", "ITI-43", "ITI-68", "RAD-16", "RAD-55",

@@ -1,4 +1,4 @@
-// Logs as real systems send them: nothing is lost, and nobody is blamed wrongly.
+// Logs as real systems send them: each access arrives, with its reader and patient.
 #include <fmt/format.h>
 
 #include <random>

@@ -43,7 +43,7 @@ std::optional<std::uint64_t> paid_in_line(TableNotes& notes, std::size_t line, c
 class EmptyChanges {
  public:
   void look_at(std::size_t line, std::string_view change);
-  /// After the last line. A list that marks nobody but leavers means what its empty cells say.
+  /// After the last line. If a list marks only leavers, an empty cell means that the person stays.
   void report(TableNotes& notes, const TableChoices& choices) const;
 
  private:

@@ -138,7 +138,7 @@ void look_for_class(TableNotes& notes, const ListLine& line, const EnrolmentTerm
   }
 }
 
-/// A policy that counts as paid has effect at once, and nobody debits its premium.
+/// A policy that counts as paid has effect at once, and the bureau does not debit its premium.
 void look_for_account(TableNotes& notes, const ListLine& line) {
   if (!line.payer.empty()) return;
   for (std::size_t i = 0; i < line.row.cells.size(); ++i) {

@@ -30,7 +30,7 @@ struct ReceiptOfCalls {
 /// For calls of the national interface that do not come from the counter: what their settlements
 /// left to the patient. A bill that fell keeps its receipt, because insurers take their part of
 /// the refund first. The calls do not show which money moved if this node has missed a higher
-/// settlement, or if the bill rose after somebody recorded another receipt.
+/// settlement, or if the bill rose after a clerk or --paid stated another receipt.
 Result<ReceiptOfCalls> receipt_of_calls(const Services& services,
                                         const std::optional<EarlierReport>& earlier,
                                         const BillTotals& totals, const fhir::Discharge& discharge);

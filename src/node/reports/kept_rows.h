@@ -52,7 +52,7 @@ struct KeptSystem {
   };
 };
 
-/// A sender of syslog. Nobody knows to which system a lost message belonged, so its gaps count for
+/// A sender of syslog. The system of a lost message is not known, so its gaps count for
 /// each.
 struct KeptSender {
   Version<1> version;
