@@ -41,7 +41,8 @@ run_tests() {
   # On a busy machine a step may take longer than its test allows.
   failed=$(cut -d: -f2 "$2/Testing/Temporary/LastTestsFailed.log")
   step "the failed tests once more, one after the other"
-  ctest --preset "$preset" --rerun-failed --parallel 1
+  # By name: --rerun-failed goes by numbers, and a filter changes them.
+  ctest --preset "$preset" --tests-regex "^(${failed//$'\n'/|})\$" --no-tests=error --parallel 1
   echo "$failed" >>"$second_attempts"
 }
 
