@@ -178,7 +178,7 @@ def test(make, options):
     net.start()
     refuse_second_start(net)
     answer_monitors(net)
-    before = net.equal_roots()
+    before = net.idle_roots()
     file = pathlib.Path(net.root) / "bundle.json"
     wrong = []
     for name, (content, expected) in cases().items():

@@ -264,6 +264,15 @@ class Network:
             raise Failed(f"{failed}: {last}") from None
         return next(iter(last.values()))
 
+    def idle_roots(self):
+        """The same, once the nodes write nothing by themselves: after a start, evaluators confirm their keys at least every second."""
+        def unchanged():
+            before = self.equal_roots()
+            time.sleep(2)
+            return self.equal_roots()[1] == before[1] and before
+
+        return wait_for("a state that stays", 60, unchanged)
+
     def primary(self):
         """The validator that is primary, or leads (Raft): of two, the one of the newest view or term."""
         def found():

@@ -38,7 +38,7 @@ def refuse(net, profile, method, target, body, status, *words):
 
 
 def name_wrong_fields(net, record):
-    before = net.equal_roots()
+    before = net.idle_roots()
     read, log = f"/v1/records/{record}/read", f"/v1/audit/log?kind=reads_by_institution&id={net.institution('hospital-a')}"
     consent = {"person": {"value": PERSON}, "grantee": net.institution("hospital-b"), "purposes": ["TREAT"], "classes": ["bill"]}
     for body, *words in (
