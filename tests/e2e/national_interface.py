@@ -101,7 +101,11 @@ def other_receipts(net):
     for count, payout in ((SETTLED, 1_080_000), (CANCELLED, 0)):
         refunded.send(count)
         refunded.expect(pays_fen=payout)
-    net.cli(CLERK, "counter", "leave", refunded.number)
+    refunded.expect(refund_unconfirmed=True)
+    refused = net.cli(CLERK, "counter", "leave", refunded.number, fine=(3,))
+    check("receipt_missing" in refused["message"], f"the counter cannot know what the cashier paid back: {refused}")
+    net.cli(CLERK, "counter", "leave", refunded.number, "--paid", "0.00")
+    refunded.expect(refund_unconfirmed=False, due_now_fen=1_080_000)  # the patient still has the insurer's money
     refunded.send(CORRECTED)
     refunded.expect(pays_fen=760_000, receipt_missing=True)
 

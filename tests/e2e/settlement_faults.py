@@ -117,6 +117,9 @@ def silent_insurer(scene: Scene) -> None:
     expect(unseen.settle(), due_now_fen=BILL)
     scene.city.resume(TOWN)
     scene.city.wait("a decision that the clerk has not seen", lambda: "claims.decide" in unseen.operations(TOWN))
+    scene.city.net.kill(HOSPITAL)
+    scene.city.net.start(HOSPITAL)
+    scene.city.follow(HOSPITAL, "bureau")
     expect(unseen.leave(), receipt_missing=True)
     expect(unseen.leave(paid_fen=BILL), receipt_missing=False, due_now_fen=-BY_TOWN)
 

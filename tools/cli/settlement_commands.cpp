@@ -122,7 +122,7 @@ void print_split(const json& split) {
   // Another stay may have the same number, or get it before the command is run.
   const std::string stay = exact_text_at(split, "stay").substr(0, 12);
   const auto due = split.value("due_now_fen", std::int64_t{0});
-  if (split.value("receipt_missing", false)) {
+  if (split.value("receipt_missing", false) || split.value("refund_unconfirmed", false)) {
     fmt::print("first record what the patient has paid: baolian counter leave {} --paid AMOUNT\n",
                stay);
   } else if (is_at_counter) {

@@ -65,6 +65,13 @@ class SplitScreen {
       return out + say({"窗口尚未登记患者的实付金额，登记后方可退款\n",
                         "the receipt is missing: nothing is paid back until it is recorded\n"});
     }
+    if (split_.value("refund_unconfirmed", false)) {
+      return out + say({"医院信息系统已撤销结算，收费处可能已经退款。请先核对并登记患者的实付总额（"
+                        "扣除已退款）\n",
+                        "the hospital's system has cancelled a settlement, and its cashier may "
+                        "have paid the refund. Pay nothing back until the patient's total, less "
+                        "refunds, is recorded\n"});
+    }
     return out + surplus() + correction() + cash() + assumption();
   }
 
@@ -77,7 +84,9 @@ class SplitScreen {
         all.push_back(text_at(payer, "insurer_name") + ": " + state(payer));
     }
     if (split_.value("consent_missing", false)) all.emplace_back("consent missing");
-    const std::int64_t due = signed_at(split_, "due_now_fen");
+    const bool is_unconfirmed = split_.value("refund_unconfirmed", false);
+    if (is_unconfirmed) all.emplace_back("refund not confirmed");
+    const std::int64_t due = is_unconfirmed ? 0 : signed_at(split_, "due_now_fen");
     const bool lacks_receipt = split_.value("receipt_missing", false);
     if (lacks_receipt) all.emplace_back("receipt missing");
     if (due < 0 && !lacks_receipt) all.push_back("the hospital owes the patient " + amount(-due));

@@ -214,6 +214,25 @@ Result<void> check_receipt(const Services& services, const claims::PatientAccoun
                   ". Correct it, or confirm it with --above-bill (above_bill in a request)");
 }
 
+Result<bool> is_refund_unconfirmed(const Services& services, const EncounterId& stay,
+                                   const claims::StayMoney& money) {
+  TRY(const auto refund, services.store.get(kStatedRefunds, stay));
+  const auto reported = refund ? contracts::find_encounter(services.state(), stay) : std::nullopt;
+  if (!reported || money.is_at_counter) return false;
+  TRY(const auto stated, services.store.get(kStatedReceipts, reported->record_list));
+  return (!stated || stated->at <= refund->at) && money.versions.back().open < refund->open_before;
+}
+
+Result<void> record_shown(const Services& services, const EncounterId& stay,
+                          std::optional<std::int64_t> in_all) {
+  TRY(const auto before, services.store.get(kShownAmounts, stay));
+  if (before && !in_all) services.store.erase(kShownAmounts, stay);
+  if (in_all && (!before || before->in_all != *in_all)) {
+    services.store.put(kShownAmounts, stay, ShownAmount{{}, *in_all});
+  }
+  return ok();
+}
+
 void watch_stay(const Services& services, const EncounterId& stay) {
   Changes changes;
   changes.put(kCounterStays, stay, Mark());
@@ -296,7 +315,9 @@ Result<void> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
   TRY(const claims::PatientAccount account, patient_account(services_, stay, money));
   const auto reported = contracts::find_encounter(services_.state(), stay);
   if (!reported) return fail(Errc::not_found, "this hospital has no such stay");
-  if (!paid && (account.lacks_receipt() || !is_open_amount_known(services_, *reported))) {
+  TRY(const bool is_unconfirmed, is_refund_unconfirmed(services_, stay, money));
+  if (!paid &&
+      (account.lacks_receipt() || is_unconfirmed || !is_open_amount_known(services_, *reported))) {
     return fail(
         Errc::rejected,
         "receipt_missing: nothing was done. This node does not know what is due for this "
@@ -313,8 +334,17 @@ Result<void> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
   // It replaces a stated receipt also if the clock was set back.
   TRY(const auto stated, services_.store.get(kStatedReceipts, reported->record_list));
   const TimeMs at = std::max(services_.clock(), stated ? stated->at : TimeMs{});
+  // A clerk who names no amount has taken the one that was shown. If an insurer has changed it
+  // since, the receipt is not known.
+  TRY(const auto shown, services_.store.get(kShownAmounts, stay));
   Changes changes;
-  changes.erase(kUnrecordedStatements, stay);
+  if (!paid && shown && shown->in_all != receipt.paid - denied) {
+    changes.put(kUnrecordedStatements, stay, services_.clock());
+  } else {
+    changes.erase(kUnrecordedStatements, stay);
+  }
+  changes.erase(kShownAmounts, stay);
+  changes.erase(kStatedRefunds, stay);
   changes.put(kCounterReceipts, stay, receipt);
   changes.put(kReceiptTimes, stay, {{}, at, money.versions.back().number});
   changes.put(kCounterStays, stay, Mark());

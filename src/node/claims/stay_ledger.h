@@ -55,6 +55,15 @@ Result<void> check_receipt(const Services& services, const claims::PatientAccoun
 /// Puts the stay on the counter's list, which drops it once nothing is open.
 void watch_stay(const Services& services, const EncounterId& stay);
 
+/// Whether a cancelled settlement has lowered the bill since the last receipt. The calls do not
+/// show whether the hospital's own cashier has paid that back, so the counter must ask.
+Result<bool> is_refund_unconfirmed(const Services& services, const EncounterId& stay,
+                                   const claims::StayMoney& money);
+
+/// Keeps what the counter was told that the patient pays in all; nullopt: the split was final.
+Result<void> record_shown(const Services& services, const EncounterId& stay,
+                          std::optional<std::int64_t> in_all);
+
 class StayLedger {
  public:
   /// How long a signature for a payout at the counter is valid.

@@ -243,24 +243,9 @@ Result<Split> Counter::certified_split(const ApiCall& call, const EncounterId& s
   if (!out) return amounts_error(out.error());
   TRY(call.reach_certified(call.services.chain.height(), std::chrono::seconds(2)));
   add_reasons(*out, Steady::now() + kReasonsWait);
-  const std::lock_guard lock(mutex_);
-  provisional_.erase(stay);
-  if (!out->complete) provisional_.emplace(stay, out->paid_fen + out->due_now_fen);
+  const std::int64_t in_all = out->paid_fen + out->due_now_fen;
+  TRY(record_shown(call.services, stay, out->complete ? std::nullopt : std::optional(in_all)));
   return out;
-}
-
-/// A clerk who names no amount has taken the one that was shown. If an insurer has changed it
-/// since, the receipt is not known.
-Result<Split> Counter::split_after_leaving(const ApiCall& call, const EncounterId& stay,
-                                           bool has_amount) {
-  TRY(Split split, splits_.read(stay));
-  std::unique_lock lock(mutex_);
-  const auto shown = provisional_.extract(stay);
-  lock.unlock();
-  if (has_amount || shown.empty() || shown.mapped() == split.paid_fen) return split;
-  call.services.store.put(kUnrecordedStatements, stay, call.services.clock());
-  watch_stay(call.services, stay);
-  return splits_.read(stay);
 }
 
 bool Counter::note_look(const ApiCall& call, const Commitment& bill, bool is_recorded) {
@@ -486,7 +471,7 @@ Result<std::string> Counter::leave(const ApiCall& call) {
   }
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));
-  TRY(Split split, split_after_leaving(call, stay, paid.has_value()));
+  TRY(Split split, splits_.read(stay));
   if (!recorded) {
     return fail(recorded.error().code, "the patient has left, but the split cannot be shown: " +
                                            cause_of(recorded.error()));

@@ -47,7 +47,6 @@ class Counter {
   bool note_look(const ApiCall& call, const Commitment& bill, bool is_recorded);
 
  private:
-  Result<Split> split_after_leaving(const ApiCall& call, const EncounterId& stay, bool has_amount);
   Result<Cover> cover(const ApiCall& call) const;
   Result<Preview> preview(const ApiCall& call) const;
   Result<std::string> settle(const ApiCall& call);
@@ -69,9 +68,7 @@ class Counter {
   const Previewer previews_;
   const ReportedStays& reported_;
   StayLedger& stays_;
-  mutable std::mutex mutex_;  // guards provisional_ and looks_
-  /// What the patient was to pay in all by the last split that was shown, if that was not final.
-  mutable std::map<EncounterId, std::int64_t> provisional_;
+  std::mutex mutex_;  // guards looks_
   /// When an access was recorded, by member and the commitment to a version of a bill.
   std::map<std::pair<MemberId, Commitment>, TimeMs> looks_;
 };

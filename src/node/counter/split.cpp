@@ -207,6 +207,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   out.paid_fen = account.counted();
   out.paid_is_assumed = account.is_assumed;
   out.receipt_missing = account.lacks_receipt();
+  TRY(out.refund_unconfirmed, is_refund_unconfirmed(services, stay, money));
   out.due_now_fen = out.share_is_unknown ? 0 : account.due_now();
   if (!out.receipt_missing && !out.share_is_unknown) add_correction(money, out);
   add_previewed(services, out);

@@ -80,6 +80,7 @@ struct Split {
   std::int64_t paid_fen = 0;
   bool paid_is_assumed = false;
   bool receipt_missing = false;
+  bool refund_unconfirmed = false;
   bool share_is_unknown = false;
   std::int64_t due_now_fen = 0;
   std::optional<std::uint64_t> patient_gets_back_fen;
@@ -87,7 +88,9 @@ struct Split {
   std::optional<std::uint64_t> certain_fen;
 
   /// Whether the counter still has to look at the stay.
-  bool is_open() const { return at_counter || !complete || receipt_missing || due_now_fen != 0; }
+  bool is_open() const {
+    return at_counter || !complete || receipt_missing || refund_unconfirmed || due_now_fen != 0;
+  }
 
   FIELDS(Split){
       FIELD(stay, "id of the encounter"),
@@ -111,6 +114,7 @@ struct Split {
       FIELD(paid_fen, "by the patient to the hospital so far"),
       FIELD(paid_is_assumed, "no clerk has recorded a payment, so the first bill counts as paid"),
       FIELD(receipt_missing, "nothing is paid back until the patient's payment is recorded"),
+      FIELD(refund_unconfirmed, "the hospital's own cashier may have paid the refund already"),
       FIELD(share_is_unknown, "the bill was lost, so the patient's amounts mean nothing"),
       FIELD(due_now_fen, "what the patient still pays the hospital; negative: gets from it"),
       FIELD(patient_gets_back_fen, "because of the correction, as the payouts stand"),

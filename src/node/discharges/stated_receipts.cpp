@@ -104,7 +104,8 @@ Result<ReceiptOfCalls> receipt_of_calls(const Services& services,
     return in_doubt;
   }
   if (!earlier) return ReceiptOfCalls{paid};
-  if (paid <= before.back().open) return ReceiptOfCalls{};
+  if (paid < before.back().open) return ReceiptOfCalls{.fell_from = highest};
+  if (paid == before.back().open) return ReceiptOfCalls{};
   TRY(const auto receipt, find_receipt(services, earlier->encounter));
   TRY(const bool may_be_lost, may_have_left(services, earlier->state));
   if (may_be_lost || totals.never_paid != 0 ||

@@ -24,8 +24,9 @@ Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
                                                   const CounterOptions& counter, bool was_kept);
 
 struct ReceiptOfCalls {
-  std::optional<std::uint64_t> paid{};  ///< none: the earlier receipt stands
-  bool is_in_doubt = false;             ///< the counter must ask for it
+  std::optional<std::uint64_t> paid{};       ///< none: the earlier receipt stands
+  bool is_in_doubt = false;                  ///< the counter must ask for it
+  std::optional<std::uint64_t> fell_from{};  ///< the highest open amount, if the bill fell
 };
 /// For calls of the national interface that do not come from the counter: what their settlements
 /// left to the patient. A bill that fell keeps its receipt, because insurers take their part of

@@ -25,6 +25,22 @@ struct ReceiptTime {
   FIELDS(ReceiptTime){FIELD(at, "when a clerk recorded it"), FIELD(bill_version, "at that time")};
 };
 
+struct StatedRefund {
+  Version<1> version;
+  TimeMs at;
+  std::uint64_t open_before = 0;
+
+  FIELDS(StatedRefund){FIELD(at, "when the report arrived"),
+                       FIELD(open_before, "open amount of the bill before it fell, minor units")};
+};
+
+struct ShownAmount {
+  Version<1> version;
+  std::int64_t in_all = 0;
+
+  FIELDS(ShownAmount){FIELD(in_all, "what the patient was to pay, minor units")};
+};
+
 /// What a hospital's system says about the patient's money when it reports a stay.
 struct PaymentStatement {
   Version<1> version;
@@ -50,5 +66,9 @@ inline constexpr Table<EncounterId, ReceiptTime> kReceiptTimes{209, "receipt_tim
 inline constexpr Table<Salt, PaymentStatement> kUnsentStatements{210, "unsent_statements"};
 /// When such a file arrived, if its receipt or refund was left out. The receipt is then missing.
 inline constexpr Table<EncounterId, TimeMs> kUnrecordedStatements{195, "unrecorded_statements"};
+/// Cancelled settlements of the national interface, until a clerk records what was paid.
+inline constexpr Table<EncounterId, StatedRefund> kStatedRefunds{171, "stated_refunds"};
+/// From the last split that the counter saw, if that was not final.
+inline constexpr Table<EncounterId, ShownAmount> kShownAmounts{172, "shown_amounts"};
 
 }  // namespace baolian::node

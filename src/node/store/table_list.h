@@ -129,6 +129,8 @@ inline constexpr std::array kTables = {
     info_of(kReceiptTimes, "", false),
     info_of(kUnsentStatements, "", false),
     info_of(kUnrecordedStatements, "", false),
+    info_of(kStatedRefunds, "", false),
+    info_of(kShownAmounts, "", false),
     info_of(kUnplacedBills, "", false),
     info_of(kPreviews, "", false),
     info_of(kClosedKeptCases, "", true),

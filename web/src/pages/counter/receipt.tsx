@@ -7,7 +7,8 @@ import { settleWords } from './settle_words';
 import type { Split } from './split';
 
 /** Nothing is due until a clerk has typed the amount. */
-export const needsReceipt = (split: Split) => split.receipt_missing || (split.share_is_unknown && split.paid_is_assumed);
+export const needsReceipt = (split: Split) =>
+  split.receipt_missing || split.refund_unconfirmed || (split.share_is_unknown && split.paid_is_assumed);
 
 /** Offers the confirmation only after the node has refused the amount, and only for that amount. */
 export function useAboveBill(code: string | undefined, typed: string | undefined) {
@@ -39,7 +40,7 @@ export function Receipt({ split, onDone }: { split: Split; onDone: () => void })
     );
   return (
     <Form onSubmit={() => write.run(record)}>
-      {isNeeded && <p>{settleWords.receiptAdvice}</p>}
+      {isNeeded && <p>{split.refund_unconfirmed ? settleWords.refundAdvice : settleWords.receiptAdvice}</p>}
       <TextField label={settleWords.paidInAll} inputMode="decimal" value={typed} onChange={setTyped} focus />
       <WriteState write={write} />
       {question}

@@ -113,6 +113,10 @@ export const settleWords = defineWords({
     '本院尚未登记这次就诊的收款，登记之前不办理退款。请按收费记录填写。',
     'No payment is recorded for this stay, so nothing is paid back yet. Take the amount from the cash records.',
   ],
+  refundAdvice: [
+    '医院信息系统已撤销结算，收费处可能已经退款。请按收费记录填写，登记之前不办理退款。',
+    "The hospital's system has cancelled a settlement, and its cashier may have paid the refund. Take the amount from the cash records.",
+  ],
   paidInAll: ['患者实付总额（已扣除退款）', 'Paid by the patient in all, less refunds'],
   recordReceipt: ['登记实付金额', 'Record the receipt'],
   correctReceipt: ['更正实付金额', 'Correct the receipt'],

@@ -57,17 +57,20 @@ function StayTable({ rows, empty }: { rows: Load<Row[]>; empty: string }) {
 
 export const staysTitle = () => (isKind('hospital') ? words.stays : settleWords.sales);
 
-function openPoints({ at_counter, consent_missing, receipt_missing, payers = [], due_now_fen: due = 0 }: Row) {
+const lacksReceipt = (row: Row) => row.receipt_missing || row.refund_unconfirmed;
+
+function openPoints(row: Row) {
+  const { at_counter, consent_missing, payers = [], due_now_fen: due = 0 } = row;
   return [
     at_counter && settleWords.stillHere,
     ...payers.filter((one) => !isAgreed(one)).map((one) => `${one.insurer_name} · ${wordFor(payerWords, one.state)}`),
     consent_missing && settleWords.lacksConsent,
-    receipt_missing && settleWords.receiptMissing,
-    !at_counter && !receipt_missing && due !== 0 && (due < 0 ? settleWords.getsNow : settleWords.paysNow),
+    lacksReceipt(row) && settleWords.receiptMissing,
+    !at_counter && !lacksReceipt(row) && due !== 0 && (due < 0 ? settleWords.getsNow : settleWords.paysNow),
   ].map((point) => point && <p>{point}</p>);
 }
 
-const dueCell = (row: Row) => (row.receipt_missing || row.share_is_unknown ? words.notKnown : amount(row.due_now_fen ?? 0));
+const dueCell = (row: Row) => (lacksReceipt(row) || row.share_is_unknown ? words.notKnown : amount(row.due_now_fen ?? 0));
 
 function OpenStays({ rows }: { rows: Load<Row[]> }) {
   return (
