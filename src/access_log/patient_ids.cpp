@@ -32,10 +32,34 @@ std::string person_without_issuer(const PatientId& one, const ListedPerson& list
   return only_person(std::move(persons));
 }
 
+/// The ids of one issuer that the list has.
+struct ListedIds {
+  static constexpr std::size_t kPersonsMin = 3;
+  std::size_t count = 0;
+  std::set<std::string> persons;  ///< the first kPersonsMin
+  bool has_letters = false;
+
+  void add(const std::string& id, const std::string& person) {
+    ++count;
+    if (persons.size() < kPersonsMin) persons.insert(person);
+    has_letters =
+        has_letters || std::ranges::any_of(id, [](char c) { return c >= 'A' && c <= 'Z'; });
+  }
+  /// Every hospital counts its patients, so any number of ids without letters can match.
+  bool may_be_chance(std::size_t all) const {
+    return persons.size() < kPersonsMin || !has_letters || 10 * count < 9 * all;
+  }
+};
+
+/// The others stand for a column or field of the system itself.
+bool may_be_foreign(std::string_view issuer) {
+  return !is_id_range(issuer) && issuer != "IDENTIFIER" && issuer != "REFERENCE";
+}
+
 /// How many patients without a person have an id of each issuer, and which of these the list has.
 struct IssuerCounts {
   std::map<std::string, std::size_t> patients;
-  std::set<std::string> listed;
+  std::map<std::string, ListedIds> listed;
 };
 
 IssuerCounts count_issuers(const Issuers& issuers, const std::set<std::string_view>& patients,
@@ -49,8 +73,8 @@ IssuerCounts count_issuers(const Issuers& issuers, const std::set<std::string_vi
       if (one.issuer.empty() || has_issuer(issuers.own, one.issuer)) continue;
       if (out.patients.size() >= Issuers::kMax && !out.patients.contains(one.issuer)) continue;
       ++out.patients[one.issuer];
-      if (!out.listed.contains(one.issuer) && !person_without_issuer(one, list).empty())
-        out.listed.insert(one.issuer);
+      if (const std::string person = person_without_issuer(one, list); !person.empty())
+        out.listed[one.issuer].add(one.id, person);
     }
   }
   return out;
@@ -115,7 +139,8 @@ std::vector<std::string> Issuers::learn(const std::set<std::string_view>& patien
   if (is_named) return notes;
   const IssuerCounts counts = count_issuers(*this, patients, list);
   bool has_doubt = false;
-  for (const std::string& name : counts.listed) {
+  for (const auto& listed : counts.listed) {
+    const std::string& name = listed.first;
     // A system's table and its messages have different names for the same issuer.
     const auto is_rival = [&](const std::string& other) {
       return is_id_range(other) == is_id_range(name);
@@ -124,9 +149,15 @@ std::vector<std::string> Issuers::learn(const std::set<std::string_view>& patien
       if (other.first.empty()) return is_id_range(name);
       return is_rival(other.first) && other.second > counts.patients.at(name);
     };
-    if (std::ranges::none_of(own, is_rival) && std::ranges::none_of(doubted, is_rival) &&
-        std::ranges::count_if(counts.listed, is_rival) == 1 &&
+    const auto is_open_rival = [&](const std::string& other) {
+      return other == name ? !may_be_foreign(name) : is_rival(other);
+    };
+    if (!(may_be_foreign(name) && listed.second.may_be_chance(counts.patients.at(name))) &&
+        std::ranges::none_of(own, is_rival) && std::ranges::none_of(doubted, is_open_rival) &&
+        std::ranges::count_if(counts.listed,
+                              [&](const auto& one) { return is_rival(one.first); }) == 1 &&
         std::ranges::none_of(counts.patients, outweighs)) {
+      std::erase(doubted, name);
       own.push_back(name);
       notes.emplace_back("the list of patients counts for the ids of ")
           .append(name)
@@ -145,8 +176,8 @@ std::string Issuers::question() const {
   std::string names;
   for (const std::string& name : doubted) names.append(names.empty() ? "" : ", ").append(name);
   return "patient ids of " + names +
-         " are unassigned, because the log has several issuers; name those whose ids the list of "
-         "patients has: baolian access issuers";
+         " are unassigned, because the list of patients may mean other persons by the same ids; "
+         "name the issuers whose ids it has: baolian access issuers";
 }
 
 }  // namespace baolian::access_log

@@ -75,8 +75,28 @@ struct Hospital {
   }
 };
 
+TEST_CASE("ids that may be in the list by chance blame nobody") {
+  const auto log = [](const Texts& ids) {
+    std::string out;
+    for (const std::string& id : ids) out += audit_xml(id + "^^^X");
+    return out;
+  };
+  Hospital hospital{{{"1", "A"}, {"2", "B"}, {"3", "C"}, {"P1", "A"}, {"P2", "B"}, {"P3", "C"}}};
+  CHECK(hospital.persons(log({"P1"})) == "-");
+  CHECK_THAT(hospital.issuers.question(), Catch::Contains("ids of X are unassigned"));
+  CHECK(hospital.persons(log({"1", "2", "3"})) == "---");
+  CHECK(hospital.persons(log({"1", "P1", "P2"})) == "---");
+  CHECK(hospital.persons(log({"P1", "P2", "P3", "P4"})) == "----");
+  Hospital with_rival = hospital;
+  CHECK(with_rival.persons(audit_xml("P1^^^HIS")) == "-");
+  CHECK(with_rival.persons(log({"1", "P2", "P3"})) == "---");
+  CHECK(hospital.persons(log({"1", "P2", "P3"})) == "ABC");
+  CHECK(hospital.issuers.question().empty());
+}
+
 TEST_CASE("a list without issuers serves only the system's one issuer") {
   Hospital hospital;
+  hospital.issuers.own = {"HIS"};
   CHECK(hospital.persons(audit_xml("X77^^^PACS~2002^^^HIS")) == "B");
   CHECK(hospital.persons(audit_xml("1001^^^HIS&amp;1.2.3&amp;ISO") + audit_xml("1001^^^his")) ==
         "-A");

@@ -72,6 +72,7 @@ def check_requests(net):
 
 
 def check_syslog(net):
+    net.cli(OFFICER, "access", "issuers", "--system", "sender", "RIS")
     for name in ("stranger", "sender"):
         message = b'<85>1 - host pacs - - [meta sequenceId="1"] ' + example("audit_message.xml").replace("pacs", name).encode()
         stream = b"%d %s" % (len(message), message) * 2

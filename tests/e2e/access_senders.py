@@ -51,7 +51,8 @@ def check_syslog(net: Network) -> None:
     wait_for("the warning", 10, lambda: "end of the connection" in str(net.status("hospital-a")["warnings"]))
     syslog(net, message(9, "pacs"))
     wait_for("the gap", 10, lambda: at_node(net, "pacs", "missing") == [2])
-    check(patients(net, f"patient,number\n1001,{person(1)}")["assigned"] == 6, "the list serves the only issuer")
+    check(patients(net, f"patient,number\n1001,{person(1)}")["assigned"] == 0, "the only issuer may be another hospital")
+    check(net.cli(OFFICER, "access", "issuers", "--system", "pacs", "HIS")["assigned"] == 4, "a person knows")
     net.kill("hospital-a")
     net.start("hospital-a")
     wait_for("the node", 30, lambda: net.status("hospital-a")["ready"])
@@ -66,8 +67,13 @@ def check_issuers(net: Network) -> None:
         lists = [net.cli(OFFICER, "audit", "person", "--number", person(n), fine=None).get("reported", []) for n in (1, 2, 3)]
         return [sum(row["count"] for row in rows if row["system"] == "ecg") for rows in lists]
 
-    answer = send(net, message(1, "ecg", "1001^^^OTHER", "three") + message(2, "ecg", host="three"), system="ecg")
-    check(answer["unassigned"] == 2 and "HIS, OTHER" in str(answer["notes"]) and "HIS, OTHER" in str(at_node(net, "ecg", "warnings")), answer)
+    patients(net, "patient,number\n" + "".join(f"P{n},{person(n)}\n" for n in (4, 5, 6)))
+    taken = [send(net, message(n, "ct", f"P{n}^^^HIS", "four"), system="ct")["accesses"] for n in (4, 5, 6)]
+    check(taken == [0, 0, 1], f"single messages add up: {taken}")
+    wait_for("the two that waited", 10, lambda: at_node(net, "ct", "unassigned") == [0])
+    check(send(net, message(1, "ecg", "1001^^^OTHER", "three"), system="ecg")["unassigned"] == 1, "a foreign id comes first and alone")
+    answer = send(net, message(2, "ecg", host="three"), system="ecg")
+    check(answer["unassigned"] == 1 and "OTHER, HIS" in str(answer["notes"]) and "OTHER, HIS" in str(at_node(net, "ecg", "warnings")), answer)
     check(net.cli(OFFICER, "access", "issuers", "--system", "ecg", "his")["assigned"] == 1, "a person names the issuer")
     check(patients(net, f"patient,issuer,number\n1001,other,{person(2)}")["assigned"] == 1 and counts() == [1, 1, 0], "two patients")
     check(patients(net, f"patient,number\n1001,{person(3)}")["corrected"] == 1 and counts() == [1, 1, 1], "a correction moves only its own")

@@ -26,6 +26,17 @@ Result<void> erase_old_rows(const LocalStore& store, const Table<Key, Value>& ta
   return ok();
 }
 
+/// Syslog brings one patient at a time. A sample bounds the work for each message.
+void add_waiting_ids(const auto& parts, std::set<std::string_view>& out) {
+  std::size_t left = 200;
+  for (const auto& [key, held] : parts) {
+    for (const std::string& patient : held.patients) {
+      if (left-- == 0) return;
+      if (access_log::first_id(patient) != patient) out.insert(patient);
+    }
+  }
+}
+
 }  // namespace
 
 SystemId system_id(std::string_view name) {
@@ -133,14 +144,16 @@ KeptAccess KeptLogs::kept_form(const std::string& system, const access_log::Acce
 
 KeptLogs::Held KeptLogs::held_of(const LogPart& part, TimeMs now) const {
   Held out;
+  std::set<std::string_view> patients;
   const TimeMs end = day_start(std::min(part.accesses.front().time, part.received)) + kTakenForMs;
   out.due = std::max(end, now + access_log::kHourMs);
   for (const KeptAccess& access : part.accesses) {
-    if (access.person.empty()) out.patients.insert(access.patient);
+    if (access.person.empty()) patients.insert(access.patient);
     if (access.time > now) out.due = std::min(out.due, access.time);
     ++(access.time > now ? out.waiting : out.unassigned);
     out.newest = std::max(out.newest, access.time);
   }
+  out.patients = std::vector<std::string>(patients.begin(), patients.end());
   return out;
 }
 
@@ -252,8 +265,9 @@ Result<TakenLog> KeptLogs::take_locked(const std::string& name, const access_log
   kept.name = name;
   if (is_new) system.issuers = issuers_of(name);
   access_log::Intake intake = begin_intake(log, now);
-  for (std::string& note : learn_issuers(system, patients_of(log)))
-    intake.notes.push_back(std::move(note));
+  std::set<std::string_view> patients = patients_of(log);
+  if (!patients.empty() && !system.issuers.is_named) add_waiting_ids(system.held, patients);
+  for (std::string& note : learn_issuers(system, patients)) intake.notes.push_back(std::move(note));
   issuers = system.issuers;
   const LogPart empty{{}, now, sender, log.heading, {}, {}};
   Changes changes;

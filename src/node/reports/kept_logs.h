@@ -121,7 +121,7 @@ class KeptLogs {
  private:
   /// Why a part is not in the queue.
   struct Held {
-    std::set<std::string> patients;
+    std::vector<std::string> patients;
     TimeMs due;  ///< of the next look
     TimeMs newest;
     std::uint64_t unassigned = 0;
