@@ -66,6 +66,9 @@ std::string single_code(std::string_view cell) {
 
 class CodePairs {
  public:
+  /// Pages that stay unused cost no memory; growing would.
+  CodePairs() { entries_.reserve(contracts::kMapEntriesMax + 1); }
+
   /// Returns: what is wrong with the row; empty if it is taken.
   std::string_view add(std::string_view from, std::string_view to, std::string_view name) {
     const std::string source = single_code(from);
@@ -75,8 +78,8 @@ class CodePairs {
     if (!has_none && target.empty()) return "the target is not one code";
     if (!has_none && name.empty()) return "the target has no name";
     if (name.size() > kCandidateNameBytesMax) return "the name has more than 512 bytes";
-    const auto [at, is_new] = entries_.try_emplace(contracts::comparable_code(source));
-    contracts::MapEntry& entry = at->second;
+    const auto [at, is_new] = places_.try_emplace(contracts::comparable_code(source), size());
+    contracts::MapEntry& entry = is_new ? entries_.emplace_back() : entries_[at->second];
     if (is_new) entry.source = source;
     if (!is_new && has_none != entry.targets.empty()) {
       return "the source has a target in one line and none in another";
@@ -97,15 +100,14 @@ class CodePairs {
   std::size_t size() const { return entries_.size(); }
 
   std::vector<contracts::MapEntry> sorted() && {
-    std::vector<contracts::MapEntry> out;
-    out.reserve(entries_.size());
-    for (auto& one : entries_) std::ranges::sort(out.emplace_back(std::move(one.second)).targets);
-    std::ranges::sort(out);
-    return out;
+    for (contracts::MapEntry& one : entries_) std::ranges::sort(one.targets);
+    std::ranges::sort(entries_);
+    return std::move(entries_);
   }
 
  private:
-  std::map<std::string, contracts::MapEntry> entries_;  ///< by comparable code
+  std::vector<contracts::MapEntry> entries_;
+  std::map<std::string, std::size_t> places_;  ///< by comparable code
 };
 
 Result<PairColumns> use_pair_columns(Sheet& sheet, const std::string& name) {

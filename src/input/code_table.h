@@ -11,6 +11,10 @@
 namespace baolian::input {
 
 inline constexpr std::size_t kCodeTableBytesMax = std::size_t{16} << 20;
+/// A table names no code systems; these are the defaults.
+inline constexpr const char* kHospitalDiagnoses = "urn:oid:2.16.156.10011.2.3.3.11";
+inline constexpr const char* kInsuranceDiagnoses =
+    "https://baolian.example/fhir/CodeSystem/icd-10-insurance";
 
 struct CodeTable {
   std::vector<contracts::MapEntry> entries{};  ///< as check_code_map() wants them

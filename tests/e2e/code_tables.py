@@ -65,6 +65,15 @@ def report(net: Network, number: int, amount: float = 1000.0, *command: str) -> 
     return net.cli("hospital-a-registrar", *(command or ["discharge"]), file)
 
 
+def explain(net: Network) -> None:
+    table = net.root / "pair.csv"
+    for target, paid in (("C34.900", "3,500.00"), ("D14.300", "1,000.00")):
+        table.write_text(f"source,target,text\n{DOUBTFUL},{target},肿瘤", encoding="gb18030")
+        [decision] = net.cli(ADJUSTER, "product", "explain", net.root / "product-insurer-a.json", "--bill", net.root / "stay.json",
+                             "--pre-existing", "yes", "--map", table, "--columns", "target_name=C")["decisions"]
+        check(paid in decision["explanation"], f"a table serves without a node: {decision}")
+
+
 def await_review(net: Network, claim: str) -> None:
     wait_for("the claim is in review", 60, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] == "in_review")
 
@@ -96,6 +105,7 @@ def test(make: Any, options: argparse.Namespace) -> None:
     publish_table(net, official_pairs(Path(options.data) / "icd-zhejiang"))
     net.enrol(PERSONS, product=publish_product(net))
     claims = [choose(net, number, *one) for number, one in enumerate(zip(CANDIDATES, (3500_00, 1000_00, 0)))]
+    explain(net)
     report(net, 0, 1200.0, "counter", "settle")
     await_review(net, claims[0])
     if net.own_programs:

@@ -9,6 +9,7 @@
 
 #include "cli/commands.h"
 #include "cli/output.h"
+#include "cli/table_options.h"
 #include "contracts/adjudication/decision.h"
 #include "contracts/adjudication/explain.h"
 #include "contracts/calendar.h"
@@ -17,10 +18,12 @@
 #include "fhir/fhir.h"
 #include "fhir/money.h"
 #include "input/code_map_json.h"
+#include "input/code_table.h"
 #include "input/product_file.h"
 #include "input/product_json.h"
 #include "input/supplement_json.h"
 #include "input/table.h"
+#include "ledger/field_limits.h"
 
 namespace baolian::cli {
 namespace {
@@ -105,6 +108,9 @@ struct ExplainOptions {
   std::string file;
   std::string bill;
   std::string map;
+  std::string source_system = input::kHospitalDiagnoses;
+  std::string target_system = input::kInsuranceDiagnoses;
+  input::TableChoices table;
   std::vector<std::string> supplements;
   std::vector<std::string> paid;
   std::vector<std::string> expense;
@@ -325,6 +331,25 @@ Result<std::vector<contracts::BillSupplement>> read_supplements(const Product& p
   return out;
 }
 
+Result<contracts::CodeMap> tried_map(const ExplainOptions& options,
+                                     std::vector<std::string>& notes) {
+  TRY(const std::string file,
+      read_text(options.map, std::max(input::kCodeMapBytesMax, input::kCodeTableBytesMax)));
+  if (input::begins_like_json(file) || options.map.ends_with(".json"))
+    return input::read_code_map_json(file);
+  TRY(input::CodeTable table, input::read_code_table(file, options.map, options.table));
+  contracts::CodeMap out;
+  out.name = {"编码对照表", "code table"};
+  out.provenance = "a table";
+  out.source.system = options.source_system;
+  out.target.system = options.target_system;
+  out.entries = std::move(table.entries);
+  notes = std::move(table.notes);
+  TRY(ledger::check_field_limits(out));
+  TRY(contracts::check_code_map(out));
+  return out;
+}
+
 Result<json> explain(const ExplainOptions& options) {
   TRY(const input::ProductFile loaded, input::load_product_file(options.file));
   const Product& product = loaded.product;
@@ -334,9 +359,9 @@ Result<json> explain(const ExplainOptions& options) {
   TRY(auto others, others_paid(product, options));
   TRY(const auto supplements, read_supplements(product, options));
   std::optional<contracts::CodeMap> map;
+  std::vector<std::string> notes;
   if (!options.map.empty()) {
-    TRY(const std::string text, read_text(options.map, input::kCodeMapBytesMax));
-    TRY(map, input::read_code_map_json(text));
+    TRY(map, tried_map(options, notes));
   }
   fhir::FhirOptions fhir;
   fhir.currency = product.currency;
@@ -380,10 +405,13 @@ Result<json> explain(const ExplainOptions& options) {
               {"currency", product.currency},
               {"engine", engine},
               {"decisions", decisions},
-              {"skipped", skipped}};
+              {"skipped", skipped},
+              {"notes", notes}};
 }
 
 void print_explained(const json& answer) {
+  for (const auto& note : answer["notes"])
+    fmt::print("{}\n", input::printable(note.get<std::string>()));
   for (const auto& decision : answer["decisions"]) {
     print_filled(decision, "{encounter}  {outcome}\n");
     // Names of items come from the bill: no control character of theirs reaches the terminal.
@@ -431,7 +459,13 @@ void add_product_explain(CLI::App& group, Context& context) {
   command->add_option("file", options->file, "product (JSON)")->required();
   command->add_option("--bill", options->bill, "FHIR, or calls of the national interface")
       ->required();
-  command->add_option("--map", options->map, "code map (JSON); without it codes are as written");
+  command->add_option("--map", options->map,
+                      "code map (JSON, CSV or xlsx); without it codes are as written");
+  command->add_option("--source-system", options->source_system,
+                      "of a table: the code system that bills name; default: Chinese ICD-10");
+  command->add_option("--target-system", options->target_system,
+                      "of a table: the one that products name; default: the insurance's ICD-10");
+  add_table_options(*command, options->table, {"source", "target", "target_name"});
   command->add_option("--supplement", options->supplements,
                       "supplement to the bill (JSON); may be repeated");
   command->add_option("--expense", options->expense,

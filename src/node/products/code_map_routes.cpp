@@ -22,9 +22,6 @@ using contracts::CodeMap;
 using contracts::Relation;
 
 constexpr std::size_t kShownEntriesMax = 50;
-constexpr const char* kHospitalDiagnoses = "urn:oid:2.16.156.10011.2.3.3.11";
-constexpr const char* kInsuranceDiagnoses =
-    "https://baolian.example/fhir/CodeSystem/icd-10-insurance";
 
 struct MapInUse {
   contracts::CatalogState state;
@@ -98,12 +95,12 @@ Result<CodeMap> uploaded_map(const ApiCall& call, std::vector<std::string>& note
   TRY(const std::string name, api::text(call.body, "name"));
   CodeMap out;
   out.name = {name, name};
-  out.source.system = api::text_or(call.body, "source_system", kHospitalDiagnoses);
+  out.source.system = api::text_or(call.body, "source_system", input::kHospitalDiagnoses);
   // Products name the target system, so the next edition keeps it.
   const std::vector<MapInUse> used = maps_in_use(call, out.source.system);
   out.target.system =
       api::text_or(call.body, "target_system",
-                   used.empty() ? kInsuranceDiagnoses : used[0].map->whole().target.system);
+                   used.empty() ? input::kInsuranceDiagnoses : used[0].map->whole().target.system);
   out.provenance = "a table with SHA-256 " + crypto::sha256(file).hex();
   TRY(ledger::check_field_limits(out));
   TRY(input::CodeTable table,
@@ -152,7 +149,6 @@ Result<std::string> preview_code_map(const ApiCall& call) {
   }
   json out = map_summary_json(map);
   out["notes"] = notes;
-  out["content_base64"] = crypto::base64_encode(content);
   std::map<Relation, int> seen;
   for (const contracts::MapEntry& one : map.entries) {
     if (++seen[one.relation] <= kExamples) out["entries"].push_back(map_entry_json(one));
@@ -160,7 +156,14 @@ Result<std::string> preview_code_map(const ApiCall& call) {
   if (const auto used = maps_in_use(call, map.source.system); !used.empty()) {
     out["in_use"] = replaced_map_json(call, used[0], claims::IndexedMap(std::move(map)));
   }
-  return out.dump();
+  // The content is most of the answer. It takes the memory of the map, and dump() would copy it often.
+  map = {};
+  const std::string rest = out.dump();
+  const std::string encoded = crypto::base64_encode(content);
+  std::string answer = R"({"content_base64":")";
+  answer.reserve(answer.size() + encoded.size() + rest.size() + 1);
+  answer.append(encoded).append("\",").append(rest, 1);
+  return answer;
 }
 
 }  // namespace
