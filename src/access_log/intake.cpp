@@ -123,7 +123,7 @@ Intake take_in(const Log& log, const Surroundings& around) {
 
 std::size_t take_in_part(const Log& log, std::size_t first, const Surroundings& around,
                          Intake& out) {
-  constexpr std::size_t kPartBytes = 4 * 1024 * 1024;
+  constexpr std::size_t kPartBytes = 1024 * 1024;
   constexpr std::size_t kAccessBytes = 400;
   out.accesses.clear();
   InFile in_file;
@@ -131,7 +131,7 @@ std::size_t take_in_part(const Log& log, std::size_t first, const Surroundings& 
   for (std::size_t bytes = 0; next < log.lines.size(); ++next) {
     const Line& line = log.lines[next];
     // The patients of one event stay together; see add_access().
-    if (bytes > kPartBytes && (bytes > 2 * kPartBytes || line.event != log.lines[next - 1].event))
+    if (bytes > kPartBytes && (bytes > 8 * kPartBytes || line.event != log.lines[next - 1].event))
       break;
     bytes += log.heading.size() + line.text.size() + line.patients.size() * kAccessBytes;
     take_line(log, line, around, in_file, out);

@@ -79,7 +79,7 @@ Result<PatientList> read_patients(std::string_view bytes, const std::vector<std:
   TRY(Columns table,
       Columns::open(file, headings, choices, check_patient_columns, kPatientLinesMax));
   PatientList out;
-  std::map<std::string, std::string> known;
+  std::map<std::string_view, std::string_view> known;  // points into `out`
   while (true) {
     TRY(auto row, next_listed(table));
     if (!row) break;
@@ -95,12 +95,12 @@ Result<PatientList> read_patients(std::string_view bytes, const std::vector<std:
     for (const std::string& id : ids) {
       if (id.size() > kNameBytesMax) row->fault = "its patient id is longer than 256 bytes";
       if (has_text(id, "E+")) row->fault = "a spreadsheet rounded its patient id";
-      if (row->fault.empty() &&
-          known.try_emplace(id, person->number).first->second != person->number)
+      const auto earlier = known.find(id);
+      if (row->fault.empty() && earlier != known.end() && earlier->second != person->number)
         row->fault = "an earlier line has another number for this patient";
     }
     if (row->fault.empty()) {
-      for (const std::string& id : ids) out.numbers.emplace_back(id, person->number);
+      for (const std::string& id : ids) known.emplace(out.numbers.emplace_back(id, person->number));
     } else {
       ++out.unreadable;
       add_note(out.notes, row->line, row->fault);

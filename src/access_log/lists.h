@@ -1,6 +1,7 @@
 /// The hospital's lists of patients and staff. Ids and logins are normalized.
 #pragma once
 
+#include <deque>
 #include <string>
 #include <vector>
 
@@ -9,8 +10,8 @@
 namespace baolian::access_log {
 
 struct PatientList {
-  std::vector<std::pair<std::string, std::string>> numbers;  ///< PatientId::text(), person's number
-  bool has_plain_digits = false;                             ///< see kPlainDigits
+  std::deque<std::pair<std::string, std::string>> numbers;  ///< PatientId::text(), person's number
+  bool has_plain_digits = false;                            ///< see kPlainDigits
   std::size_t without_number = 0;
   std::size_t unreadable = 0;
   std::vector<std::string> notes;  ///< about the first unreadable lines

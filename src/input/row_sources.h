@@ -34,7 +34,7 @@ Result<bool> read_piece(std::FILE* file, const std::string& name, std::string& o
 
 /// `begin`: the first piece of the file. `size`: of the whole file; 0 if it is not known.
 std::unique_ptr<RowSource> text_rows(OpenFile file, std::string begin, std::size_t size,
-                                     std::string name, bool is_log);
+                                     std::string name, const TableRules& rules);
 
 struct WorkbookSheet {
   std::string title;

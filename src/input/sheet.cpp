@@ -126,7 +126,7 @@ Result<std::vector<WorkbookSheet>> sheets_in_file(OpenFile file, std::size_t siz
     }
     TRY(check_size_of_text(file.get(), bytes, size, name, rules.limits));
     std::vector<WorkbookSheet> one;
-    one.push_back({"", text_rows(std::move(file), std::move(bytes), size, name, rules.is_log)});
+    one.push_back({"", text_rows(std::move(file), std::move(bytes), size, name, rules)});
     return one;
   }
   if (size <= kWorkbookBytesMax) bytes.reserve(size + 2 * kRowBytesMax);

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 #include <deque>
 #include <utility>
 
@@ -21,6 +22,31 @@ struct TextLine {
   std::string text{};
   std::string_view end_before{};  ///< of the line above
   std::string_view fault{};
+};
+
+/// Counts as Sheet::next() does, without making the cells.
+struct CellCounter {
+  std::size_t width = 0;
+  char separator = ',';
+  std::size_t cells = 0;
+  std::size_t of_row = 1;
+  bool has_content = false;
+  bool is_quoted = false;
+
+  void add(std::string_view text) {
+    for (const char c : text) {
+      if (c == separator) {
+        if (!is_quoted) ++of_row;
+      } else if (c > '"') {
+        has_content = has_content || std::isalnum(c) != 0;
+      } else if (c == '"') {
+        is_quoted = !is_quoted;
+      } else if ((c == '\n' || c == '\r') && !is_quoted) {
+        if (std::exchange(has_content, false)) cells += std::max(of_row, width);
+        of_row = 1;
+      }
+    }
+  }
 };
 
 /// The lines of a file as UTF-8.
@@ -78,6 +104,20 @@ class TextLines {
     if (!out.fault.empty()) line = printable(line);
     return std::optional(std::move(out));
   }
+  /// Counting is far quicker than reading. Requires: the file can be read twice.
+  Result<void> check_cells_ahead(CellCounter counter, const TableLimits& limits) {
+    const long begin = std::ftell(file_.get());
+    counter.add(std::string_view(text_).substr(at_));
+    std::string raw = raw_;
+    for (bool has_more = true; has_more && raw.size() < kRowBytesMax;) {
+      TRY(has_more, read_piece(file_.get(), name_, raw));
+      counter.add(utf16_ ? utf16_->take(raw) : std::exchange(raw, {}));
+      if (!has_more) counter.add("\n");
+      TRY(check_limits(name_, {.cells = counter.cells}, limits));
+    }
+    if (std::fseek(file_.get(), begin, SEEK_SET) == 0) return ok();
+    return fail(Errc::io_failed, "cannot read " + name_);
+  }
   const std::string& name() const { return name_; }
   std::size_t number() const { return number_; }  ///< of the newest line, from 1
   std::size_t bytes_read() const { return read_; }
@@ -128,10 +168,16 @@ std::string narrow_separators(std::string text) {
 
 class TextRows final : public RowSource {
  public:
-  TextRows(OpenFile file, std::string begin, std::size_t size, std::string name, bool is_log)
-      : lines_(std::move(file), std::move(begin), std::move(name)), size_(size), is_log_(is_log) {}
+  TextRows(OpenFile file, std::string begin, std::size_t size, std::string name,
+           const TableRules& rules)
+      : lines_(std::move(file), std::move(begin), std::move(name)),
+        size_(size),
+        is_log_(rules.is_log),
+        limits_(rules.limits) {}
 
   Result<std::optional<SheetRow>> next() override {
+    if (width_ > 0 && !std::exchange(is_counted_, true) && size_ * width_ > limits_.cells)
+      TRY(lines_.check_cells_ahead({.width = width_, .separator = separators_[0]}, limits_));
     TRY(const bool has_line, has_ahead(0));
     if (!has_line) return std::optional<SheetRow>{};
     SheetRow row{.line = lines_.number() - ahead_.size() + 1};
@@ -235,6 +281,8 @@ class TextRows final : public RowSource {
   TextLines lines_;
   std::size_t size_;
   bool is_log_;
+  TableLimits limits_;
+  bool is_counted_ = false;
   std::size_t width_ = 0;  ///< of the heading
   std::deque<TextLine> ahead_;
   std::string text_;  ///< of the newest row
@@ -254,9 +302,9 @@ Result<bool> read_piece(std::FILE* file, const std::string& name, std::string& o
 }
 
 std::unique_ptr<RowSource> text_rows(OpenFile file, std::string begin, std::size_t size,
-                                     std::string name, bool is_log) {
+                                     std::string name, const TableRules& rules) {
   return std::make_unique<TextRows>(std::move(file), std::move(begin), size, std::move(name),
-                                    is_log);
+                                    rules);
 }
 
 }  // namespace baolian::input

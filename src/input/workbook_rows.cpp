@@ -192,6 +192,41 @@ struct Workbook {
   int number_of_1970 = 25'569;
 };
 
+/// Counts the values of a sheet and the rows that have one, far quicker than a parser of XML.
+class SheetSurvey {
+ public:
+  void add(std::string_view piece) {
+    constexpr std::size_t kOverlap = 16;
+    text_.erase(0, text_.size() - std::min(text_.size(), kOverlap));
+    const std::size_t seen = text_.size();
+    const std::string_view text = text_.append(piece);
+    // NUL: the XML is in UTF-16.
+    may_have_merged = may_have_merged || has_any(text, {"mergeCell", {"\0", 1}});
+    for (std::size_t at = std::max(seen, kOverlap); at < text.size(); ++at) {
+      if (text[at] != '>') continue;
+      const char name = text[at - 1];
+      if ((name == 'v' || name == 's') && ends_value(text.substr(0, at))) {
+        ++size.cells;
+        if (!std::exchange(has_value_, true)) ++size.lines;
+      } else if (name == 'w') {
+        has_value_ = false;
+      }
+    }
+  }
+
+  TableSize size;
+  bool may_have_merged = false;
+
+ private:
+  static bool ends_value(std::string_view text) {
+    return (text.ends_with("</v") && !text.ends_with("></v")) ||
+           (text.ends_with("</t></is") && !text.ends_with("></t></is"));
+  }
+
+  std::string text_;
+  bool has_value_ = false;
+};
+
 class WorkbookRows final : public RowSource {
  public:
   WorkbookRows(std::shared_ptr<Workbook> book, std::string path)
@@ -206,8 +241,11 @@ class WorkbookRows final : public RowSource {
     }
     while (rows_.empty()) {
       TRY(const bool has_more, xml_->read_some());
-      if (!has_more && rows_.empty()) return std::optional<SheetRow>{};
+      if (!has_more) break;
     }
+    // A large sheet beside the table is only searched for a heading, and refuses nothing.
+    if (!fits_ && (rows_.empty() || given_ > 10 * Sheet::kRowsAboveHeading)) return fits_.error();
+    if (rows_.empty()) return std::optional<SheetRow>{};
     if (++given_ < rows_.front().line) return std::optional(SheetRow{.line = given_});
     std::optional<SheetRow> out = std::move(rows_.front());
     rows_.pop_front();
@@ -219,21 +257,17 @@ class WorkbookRows final : public RowSource {
   /// They stand behind all rows. Most sheets have none, and are parsed only once.
   Result<void> read_merged_ranges() {
     constexpr std::string_view kName = "mergeCell";
-    bool may_have_some = false;
-    std::string text;
-    TableSize size;
+    // A value may be blank, so the reading decides where it is quick.
+    constexpr std::size_t kCellsReadAnyway = 200'000;
+    SheetSurvey survey;
     const auto look = [&](std::string_view piece) {
-      text.erase(0, text.size() - std::min(text.size(), kName.size()));
-      text += piece;
-      // NUL: the XML is in UTF-16.
-      may_have_some = may_have_some || has_any(text, {kName, {"\0", 1}});
-      for (std::size_t at = piece.find("/v>"); at != std::string_view::npos;
-           at = piece.find("/v>", at + 1))
-        ++size.cells;
-      return check_limits(book_->archive.name(), size, book_->limits);
+      survey.add(piece);
+      if (survey.size.cells > kCellsReadAnyway)
+        fits_ = check_limits(book_->archive.name(), survey.size, book_->limits);
+      return fits_;
     };
-    TRY(book_->archive.scan(path_, look));
-    if (!may_have_some) return ok();
+    if (auto scanned = book_->archive.scan(path_, look); !scanned && fits_) return scanned;
+    if (!fits_ || !survey.may_have_merged) return ok();
     ZippedXml xml(
         book_->archive, path_,
         [&](const XmlElement& element) {
@@ -381,6 +415,7 @@ class WorkbookRows final : public RowSource {
   std::optional<ZippedXml> xml_;
   std::deque<SheetRow> rows_;  ///< that have a cell; next() makes the empty ones between them
   std::size_t given_ = 0;
+  Result<void> fits_;
   std::vector<MergedRange> merged_;        ///< of the rows to come, the next one last
   std::map<std::size_t, OpenRange> open_;  ///< by its first column
   // The row and the cell that are being read.

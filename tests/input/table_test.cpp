@@ -407,6 +407,28 @@ TEST_CASE("tables: lines, cells and repeated texts are limited") {
       {"far more text"}));
 }
 
+TEST_CASE("tables: a large table is counted before it is read") {
+  const auto is_heading = [](const Cells& cells) { return !cells.empty() && cells[0] == "号"; };
+  std::string text = "号,b,c\n";
+  for (int i = 0; i < 5'000; ++i) text += "1,\"x,\ny\",z;z\r\n,,,\n2\n";
+  CHECK_FALSE(Sheet::of_bytes(text, "t", is_heading, {.limits = {.cells = 29'999}}));
+  CHECK(rows_or_error(text, {.limits = {.cells = 30'000}}) == rows_or_error(text));
+
+  std::string row = "<row>";
+  for (int i = 0; i < 100; ++i) row += "<c><v>1</v></c>";
+  std::string rows;
+  for (int i = 0; i < 2'100; ++i) rows.append(row).append("</row>");
+  const TableRules rules{.limits = {.lines = 2'099}};
+  const std::string large = workbook_of({{rows}});
+  auto sheet = Sheet::of_bytes(large, "t", is_heading, rules);
+  REQUIRE(sheet);
+  int read = 0;
+  while (read < 1'000 && sheet->next()) ++read;
+  CHECK(read < 1'000);
+  CHECK(has_any(rows_or_error(large, rules), {"more than 2099 lines"}));
+  CHECK(rows_or_error(workbook_of({{sheet_xml("号,b\nx1,y")}, {rows}}), rules) == "x1,y;");
+}
+
 /// A list whose result is known, laid out by chance.
 class RandomList {
  public:

@@ -123,8 +123,10 @@ BillReader::BillReader(fhir::FhirOptions options, Workers workers,
   table_rules_ = {.choices = choices,
                   .meanings = BillColumns::meanings(),
                   .limits = {.lines = lines, .cells = 100 * lines, .text_bytes = 1024 * lines}};
-  if (bills_max < kTableBillsMax)
+  if (bills_max < kTableBillsMax) {
     table_rules_.limits.advice = "use the command baolian product simulate";
+    out_.bills.reserve(bills_max);  // pages that stay unused cost no memory; growing would
+  }
 }
 
 Result<void> BillReader::add_path(const std::string& path) {
@@ -252,6 +254,7 @@ Result<void> BillReader::take(const std::string& place, Result<Bill> bill) {
   if (bill && bill->is_refund) {
     refunds_.emplace(std::pair(std::move(bill->person), std::move(bill->payload)), place);
   } else if (bill) {
+    bill->payload.shrink_to_fit();
     out_.bills.push_back(*std::move(bill));
   } else if (++out_.unreadable_count <= kUnreadableNamed) {
     out_.unreadable.push_back({place, bill.error().context});

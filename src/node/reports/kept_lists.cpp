@@ -33,10 +33,10 @@ const char* insert_holder(std::vector<LoginHolder>& holders, LoginHolder holder,
   return is_last ? nullptr : "a later holder keeps this login from that holder's time on";
 }
 
-/// `ids`: without their issuers.
-bool has_id_among(const std::string& patient, const std::set<std::string_view>& ids) {
+/// `ids`: as bare_ids_of() gives them.
+bool has_id_among(const std::string& patient, const std::vector<std::string_view>& ids) {
   return std::ranges::any_of(access_log::ids_of(patient), [&](const access_log::PatientId& one) {
-    return ids.contains(one.id);
+    return std::ranges::binary_search(ids, std::string_view(one.id));
   });
 }
 
@@ -51,9 +51,12 @@ void correct_twins(const std::string& patient, const std::string& number,
   }
 }
 
-std::set<std::string_view> bare_ids_of(const auto& numbers) {
-  std::set<std::string_view> out;
-  for (const auto& [patient, number] : numbers) out.insert(access_log::first_id(patient));
+/// Sorted, and without their issuers.
+std::vector<std::string_view> bare_ids_of(const auto& numbers) {
+  std::vector<std::string_view> out;
+  out.reserve(numbers.size());
+  for (const auto& [patient, number] : numbers) out.push_back(access_log::first_id(patient));
+  std::ranges::sort(out);
   return out;
 }
 
