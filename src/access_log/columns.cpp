@@ -58,7 +58,7 @@ Result<Columns> Columns::open(std::string_view bytes, const Headings& headings,
     // All rows stay in memory, and a small workbook can repeat one long text in each.
     rules.limits.lines = std::min(lines_max, 70'000 + bytes.size() / 10);
     rules.limits.text_bytes = std::min(kFileBytesMax, 16 * (kLineBytesMax + bytes.size()));
-    rules.limits.advice = "save it as CSV";
+    if (rules.limits.lines < lines_max) rules.limits.advice = "save it as CSV";
   }
   for (const auto& [meaning, words] : headings) rules.meanings.emplace_back(meaning);
   TRY(const auto named, input::read_named_columns(choices.columns, rules.meanings));

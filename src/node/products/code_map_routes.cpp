@@ -156,7 +156,7 @@ Result<std::string> preview_code_map(const ApiCall& call) {
   if (const auto used = maps_in_use(call, map.source.system); !used.empty()) {
     out["in_use"] = replaced_map_json(call, used[0], claims::IndexedMap(std::move(map)));
   }
-  // The content is most of the answer. It takes the memory of the map, and dump() would copy it often.
+  // The content is most of the answer: it reuses the memory of the map, and dump() would copy it.
   map = {};
   const std::string rest = out.dump();
   const std::string encoded = crypto::base64_encode(content);
