@@ -36,8 +36,9 @@ struct RowChoices {
   enum class Choice : std::uint8_t { ask, use, ignore };
   Choice hidden = Choice::ask;
   Choice struck = Choice::ask;
-  LineRange heading{};  ///< 0: it is searched
-  std::vector<LineRange> used{};
+  bool ignores_unread = false;    ///< the answer to all questions of TableNotes
+  LineRange heading{};            ///< 0: it is searched
+  std::vector<LineRange> used{};  ///< line 0: the titles of the sheets
   std::vector<LineRange> ignored{};
   /// By column: only rows with one of these normalized texts count.
   std::map<std::size_t, std::vector<std::string>> only{};

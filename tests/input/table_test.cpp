@@ -158,8 +158,7 @@ std::string stop_of(LineAction::Kind kind, const std::string& text,
   const std::string file = text.starts_with("PK") ? text : with_persons(text);
   const auto is_heading = [](const Cells& cells) { return !cells.empty() && cells[0] == "号"; };
   const OpenList open = std::bind_front(&Sheet::of_bytes, std::string_view(file), "list");
-  auto sheet =
-      with_period(with_totals(open, kind), 20'819, 20'820)(is_heading, list_rules(choices, kind));
+  auto sheet = with_totals(open, kind)(is_heading, list_rules(choices, kind));
   REQUIRE(sheet);
   sheet->use("number", {0});
   if (kind == LineAction::Kind::sets_sums) sheet->use("amount", {1}, Holds::amount);
@@ -191,11 +190,11 @@ TEST_CASE("tables: where a row grants or ends something, the unknown stops") {
                             "待扣款清单", "某公司春游名单"}) {
     for (const auto kind : {ends, takes_premium}) {
       const std::string list = fmt::format("{}\n号,姓名\n#1,甲", title);
-      stops(kind, list, "below the title in line 1");
+      stops(kind, list, fmt::format("line 1: a note that may matter: “{}”", title));
       CHECK(stop_of(kind, list, {.rows = "use=1"}).empty());
     }
   }
-  stops(ends, "员工花名册\n号,姓名\n#1,甲", "below the title");
+  stops(ends, "员工花名册\n号,姓名\n#1,甲", "line 1: a note");
   stops(ends, "号,备注\n#1,继续参保", "column B 备注");
   stops(takes_premium, "号,备注\n#1,账户冻结", "column B 备注");
   stops(takes_premium, "号,应缴金额,实缴金额\n#1,260,260\n#2,260,26", "line 3: its amounts differ");
@@ -221,11 +220,13 @@ TEST_CASE("tables: ordinary lists need no option") {
          "某公司1月减员名单\n单位：某公司（盖章）\n号,部门,离职原因,备注\n#1,装配,回乡,"
          "已离职\n填表人：某某");
   passes(consents, "2027年度某某惠民保参保人员名册（某社区）\n号,备注\n#1,儿童");
-  passes(takes_premium,
-         "某银行批量代扣明细\n币种：人民币\n号,交易金额\n#1,260\n#2,260\n总笔数：2,总金额：520");
-  passes(takes_premium,
-         "保费收缴登记表\n号,金额,缴费方式,收款人,电话,收据号\n#1,260,现金,王五,1\n小计1人,260\n#2,"
-         "260,微信,王五\n小计1人,260\n合计2人,520");
+  passes(
+      takes_premium,
+      "某银行批量代扣成功明细\n币种：人民币\n号,交易金额\n#1,260\n#2,260\n总笔数：2,总金额：520");
+  passes(
+      takes_premium,
+      "保费收缴登记表\n号,金额,缴费方式,收款人,电话,收据号\n#1,260,现金,王五,1,01\n小计1人,260\n#2,"
+      "260,微信,王五,,02\n小计1人,260\n合计2人,520");
   passes(consents,
          "医保数据查询授权同意人员名单\n号,姓名\n#1,张 三\n#2,阿依古丽·买买提\n#3,李四（大）");
   passes(sets_sums, "期初累计赔付情况表\n单位：元\n号,已赔付\n#1,28\n合计,28");
@@ -253,21 +254,21 @@ TEST_CASE("tables: remarks, gaps, totals and periods stop") {
       stops(kind, fmt::format("号,姓名\n#1,{}", name), "column B");
   }
   stops(consents, "号,签字日期\n#1,2026.12.1\n#2,", "an empty cell in line 3");
-  stops(consents, "#1,甲\n#2,乙,同意", "an empty cell in line 1");
+  stops(consents, "#1,甲\n#2,乙,同意", "column C");
   stops(takes_premium, "号,收据号\n#1,001\n#2,", "an empty cell");
   stops(ends, "号,离职原因\n#1,辞职\n#2,", "an empty cell");
   stops(ends, "号,状态\n#1,暂不减员", "a status");
   stops(takes_premium, "号,缴费方式\n#1,暂欠", "column B");
   stops(takes_premium, "号,应缴金额\n#1,260", "only what is due");
   for (const char* total : {"合计：成功1笔 失败1笔", "未缴小计,1人", "合计,2人"})
-    stops(takes_premium, fmt::format("号,姓名\n#1,甲\n{}", total), "line 3: a total");
+    stops(takes_premium, fmt::format("号,姓名\n#1,甲\n{}", total), "--rows use=3");
   stops(sets_sums, "号,已赔付\n#1,28\n合计,90", "a total");
-  stops(takes_premium, "2025年度保费代扣成功清单\n号\n#1", "below the title");
-  stops(sets_sums, "2025年度期初余额\n号\n#1", "below the title");
+  stops(takes_premium, "2025年度保费代扣成功清单\n号\n#1", "line 1: a period");
+  stops(sets_sums, "2025年度期初余额\n号\n#1", "line 1: a period");
   for (const char* text : {"3月减员名单\n号\n#1", "留任\n号\n#1"})
-    stops(ends, text, "below the title");
-  stops(ends, workbook_of({{sheet_xml("号\n#1"), "name='留任'"}}), "its title");
-  stops(sets_sums, workbook_of({{sheet_xml("号\n#1"), "name='万元'"}}), "its title");
+    stops(ends, text, "--rows use=1");
+  stops(ends, workbook_of({{sheet_xml("号\n#1"), "name='留任'"}}), "sheet “留任”");
+  stops(sets_sums, workbook_of({{sheet_xml("号\n#1"), "name='万元'"}}), "sheet “万元”");
   for (const char* rest :
        {"姓名\n#1,李四（已离职）", "是否个账支付\n#1,是", "备注\n#1,个人账户支付", "备注\n#1,已故",
         "备注\n#1,已调走", "份数\n#1,0"})
@@ -277,13 +278,73 @@ TEST_CASE("tables: remarks, gaps, totals and periods stop") {
   expect(import_list(counted, {.rows = "ignore=3"}), "1");
 }
 
+TEST_CASE("tables: an unknown text is shown wherever it stands, and one answer serves") {
+  using enum LineAction::Kind;
+  for (const char* words : {"另有安排", "去了外地", "明年再议"}) {
+    for (std::string list :
+         {"@\n号,姓名\n#1,甲", "单位：某厂,@\n号,姓名\n#1,甲", "填表人：王五 @\n号,姓名\n#1,甲",
+          "填表说明：@的请填写\n号,姓名\n#1,甲", "号,姓名\n#1,李四@", "号,电话\n#1,@",
+          "号,部门\n#1,@", "号,性别\n#1,@", "号,姓名\n#1,甲,@", "号,@\n#1,是", "号,@姓名\n#1,甲",
+          "号,姓名\n#1,甲\n,@\n#2,乙", "号,姓名\n#1,甲\n合计,1人,@", "号,备注\n#1,其一\n#2,@"}) {
+      replace_all(list, "@", words);
+      INFO(list);
+      for (const auto kind : {takes, consents, takes_premium, ends, voids}) {
+        CHECK_THAT(stop_of(kind, list), Catch::Contains(words));
+        CHECK(stop_of(kind, list, {.rows = "unread=ignore"}).empty());
+      }
+      replace_all(list, "号,", "身份证号,");
+      expect(import_list(list), "stops", words);
+      CHECK(import_list(list, {.rows = "unread=ignore"}).insured.starts_with("1"));
+    }
+  }
+  expect(import_list("身份证号,是否参加\n#1,否", {.rows = "unread=ignore"}), "stops", "a status");
+  expect(import_list("身份证号,备注\n#1,换成#2"), "stops", "换成99999919*********");
+  const std::string sheets =
+      workbook_of({{sheet_xml("身份证号\n#1")}, {sheet_xml("甲明年再议"), "name='附言'"}});
+  expect(import_list(sheets), "stops", "sheet 2 附言");
+  expect(import_list(sheets, {.rows = "sheet=use"}), "1");
+}
+
+TEST_CASE("tables: a list states the fact, is of this period and is whole") {
+  using enum LineAction::Kind;
+  const auto asks = [](LineAction::Kind kind, std::string list, const char* bad, const char* good) {
+    INFO(list);
+    std::string other = list;
+    replace_all(list, "@", bad);
+    replace_all(other, "@", good);
+    CHECK_FALSE(stop_of(kind, list).empty());
+    CHECK_THAT(stop_of(kind, other), Catch::Equals(""));
+  };
+  asks(takes_premium, "代扣保费@名单\n号\n#1", "", "成功");
+  asks(takes_premium, "号,@金额\n#1,260", "代扣", "实扣");
+  asks(takes_premium, "号,缴费方式\n#1,@", "", "现金");
+  asks(takes_premium, "号,缴费日期\n#1,@-12-20", "2025", "2026");
+  asks(takes_premium, "号,代扣状态\n#1,@", "已授权", "成功");
+  asks(ends, "@\n号\n#1", "全部", "财务部");
+  asks(consents, "号,签字日期\n#1,@.12.1", "2021", "2026");
+  asks(consents, "@年同意授权名单\n号\n#1", "2021", "2027");
+  asks(ends, "@减员名单\n号\n#1", "三月", "1月");
+  asks(ends, "@减员名单\n号\n#1", "202601", "202701");
+  asks(ends, "号,离职原因\n#1,@", "内部换岗", "辞职");
+  asks(insures, "号,姓名\n#1,李四@", "调走", "");
+  asks(insures, "参保名单（共@人）\n号\n#1\n#2", "3", "2");
+  asks(insures, "号,序号\n#1,1\n#2,@", "3", "2");
+  asks(insures, "号,姓名,保费\n#1,甲,100\n合计,,@", "200", "100");
+  asks(insures, "号,姓名\n#1,甲\n合计,@", "2", "1");
+  expect(import_list("身份证号,缴费方式\n#1,现金\n#2,"), "stops", "line 3: an empty cell");
+  expect(import_list("身份证号,姓名\n#1,甲\n保险期间 2027-01-01 至 2027-06-30"), "stops",
+         "a period");
+  expect(import_list("保险期间 2027-01-01 至 2027-12-31\n身份证号,姓名\n#1,甲"), "1");
+}
+
 TEST_CASE("tables: an import heeds notes and plans") {
   CHECK_FALSE(
       has_any(import_list("姓名,身份证号\n甲,#1\n负责人：王五,经办人：赵六").said, {"lacks"}));
   const std::string noted = "参保名单\n姓名,身份证号\n李四,#1\n注：李四已离职，不参保";
   expect(import_list(noted), "stops", "line 4: a note");
   expect(import_list(noted, {.rows = "use=4"}), "1", "above the heading 参保名单");
-  expect(import_list("姓名,身份证号\n甲,#1\n二、减员\n注：减员请另表填写"), "1");
+  expect(import_list("姓名,身份证号\n甲,#1\n二、减员\n注：减员请另表填写"), "stops",
+         "line 4: a note");
   for (const char* text : {"身份证号,保障计划\n#1,乙", "身份证号,所选\n#1,津贴"})
     expect(import_list(text), "stops", "--columns class=B");
   expect(import_list("身份证号,保障计划\n#1,津贴", {.columns = "class=B"}), "1");
@@ -337,7 +398,9 @@ TEST_CASE("tables: nobody is insured in place of another person") {
          "stops", "column D");
   expect(import_list("姓名,证件号码,主被保险人证件号码\n乙,,#1\n丙,#2,#1"), "2");
   expect(import_list("员工姓名,员工证件号,家属姓名,家属证件号\n甲,#1,乙,\n丙,#2,,"), "2");
-  expect(import_list("投保人,某公司,联系人,某\n序号,姓名,身份证号,电话\n1,甲,#1,"), "1");
+  expect(
+      import_list("投保人,某公司,联系人,某\n序号,姓名,身份证号,电话\n1,甲,#1,", {.rows = "use=1"}),
+      "1");
 }
 
 TEST_CASE("tables: no sheet and no formula is passed over") {
@@ -345,7 +408,7 @@ TEST_CASE("tables: no sheet and no formula is passed over") {
   const std::string two = workbook_of({first, {sheet_xml("乙,#2"), "name='续'"}});
   expect(import_list(two), "stops", "--sheet 1 or --sheet 2");
   expect(import_list(two, {.sheet = "1"}), "1", "left out: sheet 2 续");
-  expect(import_list(two, {.columns = "number=B", .sheet = "续"}), "2");
+  expect(import_list(two, {.columns = "number=B,ignore=A", .sheet = "续"}), "2");
   expect(import_list(two, {.sheet = "3"}), "stops", "no such sheet");
   expect(import_list(workbook_of({{first.xml, "name='减员'"}})), "stops", "its title");
   expect(import_list(workbook_of({first, {first.xml, "name='旧' state='hidden'"}})), "1",
@@ -446,7 +509,7 @@ class RandomList {
     for (std::size_t groups = 1 + pick(4); groups > 0; --groups) {
       if (pick(3) == 0) lines_.emplace_back("（一）装配车间");
       add_group();
-      if (pick(3) == 0) add({"", "小计", "", "", "", "3"});
+      if (pick(3) == 0) add({"", "小计", "", "", "", fmt::format("{}人", persons_)});
       if (pick(3) == 0) lines_.emplace_back();
       if (pick(4) == 0) add(heading);
     }
@@ -487,7 +550,7 @@ class RandomList {
                                     lines_.size() + count));
     for (std::size_t i = 0; i < count; ++i) {
       Cells cells{person(++persons_),  "某", merges && i > 0 ? "" : day, "通过", person(999),
-                  one_of({"", "夜班"})};
+                  one_of({"", "续保"})};
       const bool is_excluded = persons_ > 1 && pick(8) == 0;
       const std::string how = !is_excluded   ? ""
                               : is_workbook_ ? one_of({"status", "struck", "hidden"})

@@ -96,8 +96,11 @@ TEST_CASE("amounts are read with their signs and separators") {
 
 TEST_CASE("a bad line refuses only itself") {
   const auto result = [](const std::string& heading, const std::string& row) {
+    ListOptions options = options_2027();
+    options.choices.rows = "use=3";
     const std::string results =
-        import_of(heading + "\n" + row + "\n某," + checked("99999919660101003") + "\n").results;
+        import_of(heading + "\n" + row + "\n某," + checked("99999919660101003") + "\n", options)
+            .results;
     INFO(results);
     REQUIRE((results.starts_with("row ") && results.ends_with(" insured")));
     return results.substr(4, results.size() - 12);
@@ -151,7 +154,7 @@ TEST_CASE("no column is guessed") {
   CHECK(import_of("姓名,监护人证件号\n丙," + kAdult).results.find("--columns") !=
         std::string::npos);
   ListOptions options = options_2027();
-  options.choices.columns = "number=c, name=A";
+  options.choices.columns = "number=c, name=A, ignore=B";
   CHECK(import_of(list, options).results == "row row insured");
   options.choices.columns = "id=C";
   CHECK(import_of(list, options).results.starts_with("name columns as in"));
@@ -185,7 +188,7 @@ TEST_CASE("a column that is not read stops the list if it may change the meaning
                                          {"参保时间", "2019年3月"},
                                          {"入职日期", "2027-03-01"},
                                          {"证件有效期", "2040-01-01"},
-                                         {"序号", "46539"},
+                                         {"编号", "46539"},
                                          {"学号", "20270601"},
                                          {"住址", "离石区3-2-501"},
                                          {"工资", "2050.10"},
@@ -219,8 +222,8 @@ TEST_CASE("refused lines come back as a workbook that can be imported") {
 }
 
 TEST_CASE("the node's answer is told line by line") {
-  const std::string list = "姓名,身份证号,缴费方式,缴费人证件号\n甲," + kAdult + "\n无,\n乙," +
-                           kOther + "\n丙," + kChild + ",家庭共济," + kAdult + "\n";
+  const std::string list = "姓名,身份证号,缴费方式,缴费人证件号\n甲," + kAdult + ",现金\n无,\n乙," +
+                           kOther + ",现金\n丙," + kChild + ",家庭共济," + kAdult + "\n";
   json answer = json::parse(R"({"refused": [{"line": 2, "code": "ended"}], "skipped": [1],
                                 "lines": [{"state": "confirmed"}]})");
   const auto enrol = [&](const json& lines) -> Result<json> {

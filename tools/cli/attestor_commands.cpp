@@ -253,7 +253,7 @@ void add_agreed(CLI::App& group, Context& context) {
       "For a child, a column such as 监护人身份证号 has the number of the guardian who agreed.\n\n"
       "Examples:\n  baolian consent agreed persons.csv --grantee 3f… --to 2028-12-31\n"
       "  baolian consent agreed - --grantee 3f… --to 2028-12-31 --agreed-on 2026-11-30 < list.txt");
-  auto* options = add_action<AgreedOptions>(*command, context, take_list, print_taken);
+  auto* options = add_action<AgreedOptions>(*command, context, asking(take_list), print_taken);
   command->add_option("file", options->file, "the list; - = stdin")->required();
   options->scope.add_to(*command);
   command->add_option("--agreed-on", options->agreed_on, "day on which the list was drawn up");

@@ -283,9 +283,12 @@ Result<input::ListOutcome> run_list(const Context& context, ImportOptions& optio
     }
     return ok();
   };
-  TRY(const input::PersonList list,
-      input::PersonList::check(std::move(open), std::move(rules), watch));
-  if (shows) tools::ProgressBar().clear();
+  const auto check = [&] {
+    auto checked = input::PersonList::check(open, rules, watch);
+    if (shows) tools::ProgressBar().clear();
+    return checked;
+  };
+  TRY(const input::PersonList list, with_question(context, options.file, rules.choices, check));
   fmt::print(stderr, "{}", list.notes().summary());
   const auto show_line = [&](const input::ListLine& line) {
     report.add(line);

@@ -2,9 +2,11 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
+#include <iostream>
 
 #include "attestation/person_number.h"
 #include "input/row_sources.h"
@@ -227,6 +229,26 @@ Result<input::PersonList::Open> opener_of(const std::string& path) {
       });
 }
 
+Result<void> ask_about_list(const Context& context, const std::string& path, const Error& stop,
+                            input::TableChoices& choices) {
+  std::error_code ignored;
+  if (!input::is_question(stop) || context.json || ::isatty(STDIN_FILENO) == 0 ||
+      ::isatty(STDERR_FILENO) == 0 || !std::filesystem::is_regular_file(path, ignored))
+    return stop;
+  std::string places = stop.context.substr(stop.context.find("; "));
+  input::replace_all(places, "; ", "\n  ");
+  fmt::print(stderr,
+             "The command cannot tell what these parts of the list mean:{}\nGo on as if they were "
+             "not there? [y/N] ",
+             places);
+  std::string typed;
+  std::getline(std::cin, typed);
+  if (!input::is_any(typed, {"y", "Y", "yes", "是"}))
+    return fail(Errc::bad_argument, "nothing was sent");
+  choices.rows.insert(0, fmt::format("{},", input::kIgnoreUnread));
+  return ok();
+}
+
 Result<void> report_table(const input::TableNotes& notes) {
   TRY(notes.check());
   fmt::print(stderr, "{}", notes.summary());
@@ -320,7 +342,10 @@ Result<std::vector<std::string>> persons_to_enrol(
   std::map<std::size_t, std::string> refused;
   std::vector<std::size_t> zeros;
   while (true) {
-    TRY(std::optional<PersonFile::Line> line, file.next());
+    auto next = file.next();
+    // No answer would help a list with a bad line.
+    if (!next && input::is_question(next.error()) && (!refused.empty() || out.empty())) break;
+    TRY(std::optional<PersonFile::Line> line, std::move(next));
     if (!line) break;
     if (watch) watch(*line);
     if (line->may_be_rounded) zeros.push_back(line->line);

@@ -80,6 +80,28 @@ class PersonFile {
 /// Prints what was used and left out. Returns: as TableNotes::check().
 Result<void> report_table(const input::TableNotes& notes);
 
+/// Shows the questions about a list to a person at a terminal, and adds a yes to `choices`.
+/// Returns: `stop` itself if it is no question or nobody can be asked.
+Result<void> ask_about_list(const Context& context, const std::string& path, const Error& stop,
+                            input::TableChoices& choices);
+/// Repeats `run` after a yes.
+template <typename Run>
+auto with_question(const Context& context, const std::string& path, input::TableChoices& choices,
+                   const Run& run) -> decltype(run()) {
+  auto out = run();
+  if (out) return out;
+  TRY(ask_about_list(context, path, out.error(), choices));
+  return run();
+}
+/// The same for a command whose options have `file` and `choices`.
+template <typename Answer, typename Options>
+auto asking(Answer (*command)(Context&, const Options&)) {
+  return [command](Context& context, Options& options) {
+    return with_question(context, options.file, options.choices,
+                         [&] { return command(context, options); });
+  };
+}
+
 /// How this chain numbers persons, from the profile's genesis.
 Result<std::vector<std::string>> person_systems(const Context& context);
 

@@ -14,6 +14,7 @@
 #include "cli/table_options.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
+#include "input/lists/list_frame.h"
 #include "input/table.h"
 #include "progress_bar.h"
 #include "vault/subject_keys.h"
@@ -25,16 +26,19 @@ using nlohmann::json;
 namespace {
 
 /// Scripts rely on it that `policy enrol` reads only the numbers, so other days do not stop it.
-Result<std::vector<std::string>> read_enrolled(const Context& context,
-                                               const EnrolOptions& options) {
+Result<std::vector<std::string>> read_enrolled(const Context& context, const EnrolOptions& options,
+                                               const input::TableChoices& choices) {
   TRY(std::vector<std::string> systems, person_systems(context));
-  TRY(PersonFile file,
-      PersonFile::open(options.person_file, std::move(systems), {options.choices}));
+  TRY(const auto opener, opener_of(options.person_file));
+  TRY(PersonFile file, PersonFile::open(input::with_totals(opener, input::LineAction::Kind::takes),
+                                        std::move(systems), {choices}));
   input::TableNotes days = file.notes();
+  days.list().chosen.ignores_unread = true;
   const auto first = input::read_day(options.from);
   const auto last = input::read_day(options.to);
   const auto watch = [&](const PersonFile::Line& line) {
-    if (line.reason.empty()) file.look_at(line, {input::LineAction::Kind::takes});
+    if (line.reason.empty())
+      file.look_at(line, {input::LineAction::Kind::takes, first ? *first : 0, last ? *last : 0});
     if (!first || !last) return;
     input::look_at_unread(days, line.line, line.cells,
                           {input::LineAction::Kind::insures, *first, *last, *first});
@@ -109,7 +113,9 @@ Result<void> EnrolOptions::read(const Context& context) {
     }
   }
   if (!person_file.empty()) {
-    TRY(const std::vector<std::string> more, read_enrolled(context, *this));
+    input::TableChoices answered = choices;
+    const auto read = [&] { return read_enrolled(context, *this, answered); };
+    TRY(const std::vector<std::string> more, with_question(context, person_file, answered, read));
     persons.insert(persons.end(), more.begin(), more.end());
   }
   if (persons.empty()) {

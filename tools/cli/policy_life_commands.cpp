@@ -15,6 +15,7 @@
 #include "core/normalized_text.h"
 #include "input/lists/list_frame.h"
 #include "input/lists/list_heading.h"
+#include "input/lists/list_periods.h"
 #include "input/sheet.h"
 #include "input/table_cells.h"
 #include "ledger/genesis.h"
@@ -45,6 +46,7 @@ struct NamedLines {
 struct NamedList {
   std::map<std::string, NamedLines> by_last_day;  ///< empty: the lines have none of their own
   json refused = json::array();
+  input::TableNotes notes;  ///< of a list of premiums or balances
 
   void refuse(std::size_t place, const std::string& reason) {
     refused.push_back({{"line", place}, {"reason", reason}});
@@ -76,17 +78,14 @@ Error no_number_in(const std::string& path) {
   return fail(Errc::bad_argument, path + ": there is no person's number in it");
 }
 
-/// For a list about policies that run today or begin within a year.
-Result<input::OpenList> opener_of_current(const std::string& path, LineAction::Kind kind,
-                                          const ledger::Genesis& genesis) {
+Result<input::OpenList> checking_opener(const std::string& path, LineAction::Kind kind) {
   TRY(const auto opener, opener_of(path));
-  const std::int32_t today = today_on(genesis);
-  return input::with_period(input::with_totals(opener, kind), today, today + 365);
+  return input::with_totals(opener, kind);
 }
 
 Result<NamedList> read_payers(const Context& context, const LifeListOptions& options) {
   TRY(const ledger::Genesis genesis, context.genesis());
-  TRY(const auto opener, opener_of_current(options.file, LineAction::Kind::takes_premium, genesis));
+  TRY(const auto opener, checking_opener(options.file, LineAction::Kind::takes_premium));
   TRY(PersonFile file, PersonFile::open(opener, genesis.person_id_systems,
                                         {options.choices, LineAction::Kind::takes_premium}));
   const auto action = LineAction::on(LineAction::Kind::takes_premium, today_on(genesis));
@@ -107,6 +106,7 @@ Result<NamedList> read_payers(const Context& context, const LifeListOptions& opt
   }
   if (out.by_last_day.empty() && out.refused.empty()) return no_number_in(options.file);
   TRY(report_table(file.notes()));
+  out.notes = file.notes();
   return out;
 }
 
@@ -158,7 +158,10 @@ class LeaverList {
   Result<void> read_lines() {
     input::EmptyChanges changes;
     while (true) {
-      TRY(std::optional<PersonFile::Line> line, file_.next());
+      auto next = file_.next();
+      // The doubts about the lines are still to be added.
+      if (!next && input::is_doubt(next.error()) && !lines_.empty()) break;
+      TRY(std::optional<PersonFile::Line> line, std::move(next));
       if (!line) break;
       has_changes_ |=
           file_.cell(*line, ListColumn::change) || change_of(*line) == input::ListedChange::leaves;
@@ -280,9 +283,22 @@ Result<void> check_new_output(const std::string& path) {
   return fail(Errc::already_exists, path + " exists; name another --output");
 }
 
+/// An older node cannot compare the list's period with the policies, so the user does.
+Result<json> send_with_period(Context& context, const std::string& target,
+                              const LifeListOptions& options, NamedList& list) {
+  if (json body = input::period_of_policies(list.notes); !body.empty()) {
+    body.update(options.body());
+    auto out = send_named(context, target, body, list, options.output);
+    if (out || !input::has_any(out.error().context, {"unknown member"})) return out;
+    for (const input::NamedPeriod& one : list.notes.list().periods) list.notes.ask_about(one);
+    TRY(list.notes.check());
+  }
+  return send_named(context, target, options.body(), list, options.output);
+}
+
 Result<json> receive_list(Context& context, const LifeListOptions& options) {
   TRY(NamedList named, read_payers(context, options));
-  auto out = send_named(context, "/v1/policies/received", options.body(), named, "");
+  auto out = send_with_period(context, "/v1/policies/received", options, named);
   if (out || !input::has_any(out.error().context, {"unknown member"})) return out;
   fmt::print(stderr, "warning: this older node does not compare the amounts with the premiums\n");
   for (json& line : named.by_last_day[""].lines) line.erase("paid_fen");
@@ -348,11 +364,8 @@ Result<json> end_named(Context& context, const EndOptions& options) {
   if (options.policy.empty()) {
     TRY(const ledger::Genesis genesis, context.genesis());
     const ListUse use = LeaverList::use_of(options);
-    TRY(auto opener, opener_of(options.file));
-    if (const auto day = input::read_day(options.last_day))
-      opener = input::with_period(opener, *day, *day + 1);
-    TRY(PersonFile file,
-        PersonFile::open(input::with_totals(opener, use.kind), genesis.person_id_systems, use));
+    TRY(const auto opener, checking_opener(options.file, use.kind));
+    TRY(PersonFile file, PersonFile::open(opener, genesis.person_id_systems, use));
     TRY(const NamedList leavers, LeaverList(file, options, genesis).read());
     return send_named(context, "/v1/policies/end", body, leavers, options.output);
   }
@@ -437,7 +450,7 @@ Result<NamedList> read_balances(const Context& context, const LifeListOptions& o
   };
   input::TableRules rules = input::list_rules(options.choices, LineAction::Kind::sets_sums);
   rules.meanings = {kBalanceMeanings.begin(), kBalanceMeanings.end()};
-  TRY(const auto opener, opener_of_current(path, LineAction::Kind::sets_sums, genesis));
+  TRY(const auto opener, checking_opener(path, LineAction::Kind::sets_sums));
   TRY(input::Sheet sheet, opener(is_heading, rules));
   const auto columns = use_balance_columns(sheet);
   if (!has_balances(columns)) {
@@ -472,13 +485,14 @@ Result<NamedList> read_balances(const Context& context, const LifeListOptions& o
   }
   if (out.lines.empty()) return fail(Errc::bad_argument, path + ": there is no balance in it");
   TRY(report_table(sheet.notes()));
+  list.notes = sheet.notes();
   return list;
 }
 
 Result<json> prepare_balance_file(Context& context, const LifeListOptions& options) {
   TRY(check_new_output(options.output));
-  TRY(const NamedList named, read_balances(context, options));
-  return send_named(context, "/v1/policies/balances", options.body(), named, options.output);
+  TRY(NamedList named, read_balances(context, options));
+  return send_with_period(context, "/v1/policies/balances", options, named);
 }
 
 struct PayeeOptions {
@@ -490,8 +504,8 @@ struct PayeeOptions {
 
 Result<json> name_payee(Context& context, const PayeeOptions& options) {
   TRY(const ledger::Genesis genesis, context.genesis());
-  TRY(PersonFile file,
-      PersonFile::open(options.file, genesis.person_id_systems, {options.choices}));
+  TRY(const auto opener, checking_opener(options.file, LineAction::Kind::takes));
+  TRY(PersonFile file, PersonFile::open(opener, genesis.person_id_systems, {options.choices}));
   const auto watch = [&](const PersonFile::Line& line) {
     file.look_at(line, LineAction::on(LineAction::Kind::insures, today_on(genesis)));
   };
@@ -530,7 +544,7 @@ void add_end_command(CLI::App& group, Context& context) {
       "  baolian policy end --person-file leavers.csv --reason left --last-day 2027-06-30\n"
       "  baolian policy end 7c1e --reason death --last-day 2027-03-02 --form S-17 --output "
       "end.json");
-  auto* options = add_action<EndOptions>(*command, context, end_named, print_changed);
+  auto* options = add_action<EndOptions>(*command, context, asking(end_named), print_changed);
   command->add_option("policy", options->policy, "its id");
   command->add_option("--person-file", options->file, "list of persons; - = stdin");
   add_table_options(*command, options->choices, {"number", "to", "change"});
@@ -551,7 +565,7 @@ void add_payee_command(CLI::App& group, Context& context) {
       "A data officer proposes the payee. It counts when a second member gives the same number.\n"
       "It counts for all policies of the insured person here, also for later renewals.\n\n"
       "Example:\n  baolian policy payee 7c1e --person-file heir.txt --form G-2027-114");
-  auto* options = add_action<PayeeOptions>(*command, context, name_payee, print_payee);
+  auto* options = add_action<PayeeOptions>(*command, context, asking(name_payee), print_payee);
   command->add_option("policy", options->policy, "its id")->required();
   command->add_option("--person-file", options->file, "file with the payee's number; - = stdin")
       ->required();
@@ -616,7 +630,7 @@ void add_policy_life_commands(CLI::App& policy_group, Context& context) {
   received->footer(
       "After the first day of a policy, its cover begins tomorrow. Repeating is safe.\n\n"
       "Example:\n  baolian policy received paid.csv");
-  auto* paid = add_action<LifeListOptions>(*received, context, receive_list, print_changed);
+  auto* paid = add_action<LifeListOptions>(*received, context, asking(receive_list), print_changed);
   received->add_option("file", paid->file, "list of the insured persons; - = stdin")->required();
   add_table_options(*received, paid->choices, {"number"});
   received->add_option("--product", paid->product, "only policies of this product");
@@ -631,7 +645,8 @@ void add_policy_life_commands(CLI::App& policy_group, Context& context) {
       "An officer of the bureau signs the output (policy approve), then it is sent\n"
       "(policy send).\n\nExample:\n  baolian policy set-balances spring.csv --output "
       "balances.json");
-  auto* sums = add_action<LifeListOptions>(*balances, context, prepare_balance_file, print_changed);
+  auto* sums =
+      add_action<LifeListOptions>(*balances, context, asking(prepare_balance_file), print_changed);
   balances->add_option("file", sums->file, "the table; - = stdin")->required();
   add_table_options(*balances, sums->choices, {kBalanceMeanings.begin(), kBalanceMeanings.end()});
   balances->add_option("--product", sums->product, "only policies of this product");

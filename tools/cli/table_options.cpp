@@ -16,7 +16,8 @@ void add_table_options(CLI::App& command, input::TableChoices& choices,
   command
       .add_option("--rows", choices.rows,
                   "D=成功 takes only rows with this text; ignore=5-9, use=4;\n"
-                  "hidden= and struck= use or ignore; heading=3 or 2-3")
+                  "hidden= and struck= use or ignore; heading=3 or 2-3;\n"
+                  "unread=ignore: unknown texts in a list of persons change nothing")
       ->join(',');
   command.add_option("--sheet", choices.sheet, "of a workbook: its number or title");
 }

@@ -6,7 +6,7 @@
 
 #include "core/normalized_text.h"
 #include "input/lists/harmless_texts.h"
-#include "input/lists/list_frame.h"
+#include "input/lists/list_periods.h"
 
 namespace baolian::input {
 namespace {
@@ -14,13 +14,6 @@ namespace {
 using ActionKind = LineAction::Kind;
 
 bool is_ending(ActionKind kind) { return kind == ActionKind::ends || kind == ActionKind::voids; }
-
-/// Here a row grants or ends something by standing in the list, so what is not read must be known
-/// to be harmless.
-bool doubts_unknown(ActionKind kind) {
-  return kind != ActionKind::insures && kind != ActionKind::takes &&
-         kind != ActionKind::leaves_alone;
-}
 
 Fit opposite_fit(Fit fit) {
   if (fit == Fit::agrees) return Fit::contrary;
@@ -119,32 +112,11 @@ Fit fit_of_list_title(std::string_view title, ActionKind kind) {
   return has_terms && fit != Fit::contrary ? Fit::unknown : fit;
 }
 
-/// Alone in its row, a name or a mistyped number is a line to refuse, and no title.
-bool may_be_person(std::string_view text) {
-  constexpr std::ptrdiff_t kNameBytes = 9;
-  const auto is_letter = [](char c) { return static_cast<unsigned char>(c) >= 'A'; };
-  return std::ranges::count_if(text, is_letter) <= kNameBytes;
-}
-
-Fit fit_of_title_or_note(std::string_view text, ActionKind kind) {
-  const bool must_be_known = is_instruction(text) ||
-                             (starts_with_any(text, {"不", "未", "暂", "待", "催", "欠", "拒"}) &&
-                              !is_any(text, {"不详", "未知", "暂无"})) ||
-                             (doubts_unknown(kind) && !may_be_person(text));
-  if (must_be_known && !is_harmless_text(text, kind)) return Fit::contrary;
-  const Fit fit = fit_of_list_title(text, kind);
-  // 参保人员减员名单 names leavers, but 参保人员名单 everybody.
-  const bool is_of_all = fit != Fit::agrees && has_any(text, {"名册", "参保人"}) &&
-                         !says_leaving(text) && !has_any(text, {"变动", "增减"});
-  const bool lacks_payment =
-      kind == ActionKind::takes_premium && !has_any(text, {"缴", "扣", "收", "付", "账"});
-  return (is_ending(kind) || lacks_payment) && is_of_all ? Fit::contrary : fit;
-}
-
 /// Of a cell whose word of change, if it has one, fits the action.
 Fit fit_of_status(Asks asks, std::string_view title, std::string_view text, ListedChange change,
                   ActionKind kind) {
-  if (is_any(text, {"退休", "已退休", "离休", "试用", "试用期", "正式", "实习"}))
+  if (is_any(text, {"退休", "已退休", "离休", "试用", "试用期", "正式", "实习"}) &&
+      (kind == ActionKind::insures || kind == ActionKind::takes))
     return Fit::neutral;
   const Fit fit = fit_of_cell(asks, text);
   if (change != ListedChange::unknown) {
@@ -176,12 +148,6 @@ void doubt_amount(TableNotes& notes, std::size_t line, std::size_t column, std::
                    "--rows ignore={} or --columns ignore=" + column_letters(column));
 }
 
-bool is_unread_sum(std::string_view title, std::string_view text) {
-  return has_any(title,
-                 {"费", "赔", "额", "既往", "责任", "EXPENSE", "PAID", "EXISTING", "LIABILIT"}) &&
-         text.find_first_of("123456789") != std::string_view::npos;
-}
-
 std::vector<std::string_view> meanings_among(const std::vector<ListColumn>& options,
                                              bool is_change) {
   std::vector<std::string_view> out;
@@ -192,55 +158,79 @@ std::vector<std::string_view> meanings_among(const std::vector<ListColumn>& opti
   return out;
 }
 
-bool is_harmless_in_import(std::string_view title, std::string_view text) {
-  if (has_any(title, {"份数"})) return is_any(text, {"1", "1份", "一份"});
-  return !names_remark(title) || longest_run_of_digits(text) >= kLongNumber ||
-         is_money_source(text) || listed_change(text) == ListedChange::joins_or_stays ||
-         fit_of_cell(Asks::whether, text) == Fit::agrees ||
-         consists_of(text, "户主 配偶 子女 父母 新生儿 退休 低保 低保户 党员 ") ||
-         is_harmless_text(text, ActionKind::insures);
+ColumnContent content_at(TableNotes& notes, std::size_t column, ActionKind kind) {
+  std::vector<ColumnContent>& known = notes.list().contents;
+  while (known.size() <= column)
+    known.push_back(content_of_column(notes.title(known.size()), kind));
+  return known[column];
 }
 
-void look_at_names(TableNotes& notes, std::size_t line, const Cells& cells) {
-  for (std::size_t i = 0; i < cells.size(); ++i) {
-    const std::string_view title = notes.title(i);
-    const bool is_name = notes.width() == 0
-                             ? count_digits(normalized(cells[i])) == 0 && !names_group(cells[i])
-                             : has_any(title, {"姓名", "名字"}) ||
-                                   is_any(title, {"户名", "参保人", "参保人员", "被保险人",
-                                                  "被保人", "学生", "员工", "NAME", "FULLNAME"});
-    if (is_name && !notes.is_ignored(i) && has_more_than_name(cells[i]))
-      notes.doubt_column(line, i, "a text that may matter");
-  }
+/// Any text passes for a name or a county, and a number is found beside other words.
+void look_at_read_cell(TableNotes& notes, std::size_t line, const Cells& cells, std::size_t column,
+                       const LineAction& action) {
+  if (column >= cells.size() || is_any(cells[column], {"", "-", "/", "无"}) ||
+      !notes.is_used(column))
+    return;
+  const ColumnContent content = content_at(notes, column, action.kind);
+  const bool is_free =
+      content == ColumnContent::name || content == ColumnContent::place ||
+      (content == ColumnContent::code && count_digits(cells[column]) + 1 < cells[column].size());
+  if (is_free && !is_harmless_cell(content, cells, column, action, /*has_fact=*/false))
+    notes.ask_about_cell(line, column, cells[column]);
+}
+
+/// Of a status that does not contradict the command. 已授权 is a yes, but no payment.
+bool is_answer(std::string_view text, ListedChange change, ActionKind kind) {
+  if (is_yes(text) || is_any(text, {"1", "OK", "SUCCESS"})) return true;
+  if (kind == ActionKind::takes_premium) return false;
+  if (kind == ActionKind::consents) return is_any(text, {"有效", "正常", "已签", "已确认", "在职"});
+  return change == ListedChange::unknown || listed_change(text) != ListedChange::unknown;
 }
 
 /// An unread cell that has no contrary change, day or amount.
 void look_at_text(TableNotes& notes, std::size_t line, const Cells& cells, std::size_t column,
                   std::string_view text, const LineAction& action) {
+  const ActionKind kind = action.kind;
   const std::string_view title = notes.title(column);
-  const Fit fit =
-      fit_of_status(notes.asks(column), title, text, change_in(title, text), action.kind);
-  if (notes.asks(column) >= Asks::state || fit == Fit::contrary || fit == Fit::unknown)
+  const ColumnContent content = content_at(notes, column, kind);
+  const Asks asks = notes.asks(column);
+  const ListedChange change = change_in(title, text);
+  const Fit fit = fit_of_status(asks, title, text, change, kind);
+  if (fit == Fit::contrary || fit == Fit::unknown)
     return notes.note_status(line, column, text, fit);
-  const bool is_strict = doubts_unknown(action.kind);
-  const std::string_view said = is_strict && is_any(text, {"-", "/", "—", "无"}) ? "" : text;
-  notes.note_status(line, column, said,
-                    is_strict && is_evidence(title, said) ? Fit::agrees : Fit::neutral);
-  // Without a heading, a name cannot be told from a remark.
-  const bool is_harmless =
-      is_strict ? notes.width() == 0 || is_harmless_cell(title, text, cells, action)
-                : action.kind != ActionKind::insures || is_harmless_in_import(title, text);
-  if (!is_harmless)
-    notes.doubt_column(line, column, text.empty() ? "an empty cell" : "a text that may matter");
+  const bool enrols = kind == ActionKind::insures || kind == ActionKind::takes;
+  const bool is_empty = is_any(text, {"", "-", "/", "—", "无"});
+  const bool bears_witness = content >= ColumnContent::amount;
+  if (asks >= Asks::state) {
+    notes.note_status(line, column, text, fit);
+    if (is_no(text) || (!is_empty && asks == Asks::whether_not)) return;
+    if (!is_empty && content == ColumnContent::status && is_answer(text, change, kind)) return;
+  } else {
+    const bool says_fact =
+        !is_empty &&
+        (bears_witness || (!enrols && content == ColumnContent::remark && states_fact(text, kind)));
+    notes.note_status(line, column, is_empty ? "" : text, says_fact ? Fit::agrees : Fit::neutral);
+  }
+  if (is_empty) {
+    if (!enrols && asks != Asks::whether_not &&
+        (bears_witness || content == ColumnContent::unknown))
+      notes.ask_about_cell(line, column, "", "an empty cell");
+    return;
+  }
+  if (content == ColumnContent::year && take_periods(notes, line, text, column).empty()) return;
+  if (notes.width() == 0 && (is_number_with_name(text) || is_common_name(cells[column]) ||
+                             (column == 0 && count_digits(text) == text.size())))
+    return;
+  if (!is_harmless_cell(content, cells, column, action, notes.list().has_fact))
+    notes.ask_about_cell(line, column, cells[column]);
 }
 
 }  // namespace
 
 TableRules list_rules(const TableChoices& choices, LineAction::Kind kind) {
-  return {
-      .choices = choices,
-      .meanings = {kListColumnNames.begin(), kListColumnNames.end()},
-      .judge_title = [kind](std::string_view title) { return fit_of_title_or_note(title, kind); }};
+  return {.choices = choices,
+          .meanings = {kListColumnNames.begin(), kListColumnNames.end()},
+          .judge_title = [kind](std::string_view title) { return fit_of_list_title(title, kind); }};
 }
 
 void note_columns(Sheet& sheet, const ListHeading& heading, LineAction::Kind kind) {
@@ -266,11 +256,12 @@ void look_at_unread(TableNotes& notes, std::size_t line, const Cells& cells,
   const ActionKind kind = action.kind;
   const ListedChange contrary =
       is_ending(kind) ? ListedChange::joins_or_stays : ListedChange::leaves;
-  if (kind == ActionKind::insures || doubts_unknown(kind)) look_at_names(notes, line, cells);
   // Without a heading, a row may end where others go on.
-  const std::size_t beyond = doubts_unknown(kind) ? 1 : 0;
-  for (std::size_t i = 0; i < std::max(cells.size(), notes.width()) + beyond; ++i) {
-    if (!notes.is_unread(i)) continue;
+  for (std::size_t i = 0; i <= std::max(cells.size(), notes.width()); ++i) {
+    if (!notes.is_unread(i)) {
+      if (kind != ActionKind::leaves_alone) look_at_read_cell(notes, line, cells, i, action);
+      continue;
+    }
     const std::string_view title = notes.title(i);
     const std::string text = i < cells.size() ? normalized(cells[i]) : "";
     const ListedChange change = change_in(title, text);
@@ -287,29 +278,24 @@ void look_at_unread(TableNotes& notes, std::size_t line, const Cells& cells,
     } else if (kind != ActionKind::takes && kind != ActionKind::consents && !text.empty() &&
                has_other_day(title, cells[i], text, action)) {
       notes.doubt_column(line, i, "a day", meanings_among(options, /*is_change=*/false));
-    } else if (kind == ActionKind::sets_sums && is_unread_sum(title, text)) {
-      notes.doubt_column(line, i, "an amount");
     } else if (!text.empty() || is_ending(kind) || !says_leaving(title)) {
       look_at_text(notes, line, cells, i, text, action);
     }
   }
+  if (kind != ActionKind::leaves_alone) look_at_periods(notes, action);
 }
 
 std::optional<std::uint64_t> paid_in_line(TableNotes& notes, std::size_t line, const Cells& cells,
                                           unsigned minor_digits) {
   std::optional<std::uint64_t> out;
-  std::optional<std::size_t> due;
-  bool shows_payment = false;
   for (std::size_t i = 0; i < notes.width(); ++i) {
-    const std::string_view title = notes.title(i);
-    if (!names_paid_amount(title) || !has_any(title, {"应", "待", "未", "DUE"})) {
-      shows_payment =
-          shows_payment || names_paid_amount(title) || names_day_of_payment(title) ||
-          (notes.asks(i) >= Asks::state && has_any(title, {"缴", "扣", "付", "交易", "结果"}));
-    } else if (!notes.is_ignored(i)) {
-      due = i;
-    }
     if (notes.is_ignored(i) || !names_paid_amount(notes.title(i))) continue;
+    if (content_at(notes, i, ActionKind::takes_premium) == ColumnContent::unknown) {
+      notes.ask_about_cell(line, i, notes.title(i));
+    } else if (!notes.list().has_fact &&
+               !consists_of(notes.title(i), "交易 缴费 金额 保费 元 实缴 实收 AMOUNT ")) {
+      notes.ask_about_cell(line, i, "", "only what is due");
+    }
     notes.use(i, "amount");
     const auto amount = read_amount(i < cells.size() ? cells[i] : "", minor_digits);
     if (!amount || *amount == 0) {
@@ -320,7 +306,6 @@ std::optional<std::uint64_t> paid_in_line(TableNotes& notes, std::size_t line, c
       out = *amount;
     }
   }
-  if (due && !shows_payment) notes.doubt_column(line, *due, "only what is due");
   return out;
 }
 

@@ -1,5 +1,5 @@
-/// What in a list of persons may mean something else than a command does with it. No list of
-/// headings is complete, so the cells of unread columns are looked at.
+/// What in a list of persons may mean something else than a command does with it. An unread cell
+/// that contradicts the command needs a choice. Any other is harmless, or the user is asked.
 #pragma once
 
 #include "input/lists/list_heading.h"
@@ -22,6 +22,11 @@ struct LineAction {
   std::int32_t first_day = 0;
   std::int32_t last_day = 0;
   std::int32_t history_before = 0;  ///< earlier days do not concern the command
+
+  /// An older signature or payment may be that for another year.
+  std::int32_t earliest_paper() const {
+    return first_day - (kind == Kind::takes_premium ? 92 : 183);
+  }
 
   /// A command that takes effect on one day, and concerns policies of up to a year before it.
   static LineAction on(Kind kind, std::int32_t day) { return {kind, day, day, day - 366}; }

@@ -1,31 +1,24 @@
-/// What a list says about itself, in its titles and totals, must fit its rows and the command.
+/// All that stands around the persons of a list: the sheet's title, titles, notes, totals and serial
+/// numbers. Each is known to be harmless and fits the rows, or the user is asked.
 #pragma once
 
 #include "input/lists/list_doubts.h"
 
 namespace baolian::input {
 
-struct DigitsInText {
-  std::string_view digits{};
-  std::string_view behind{};  ///< up to the next digit
-
-  bool is_year() const { return digits.size() == 4 && digits.starts_with("20"); }
-  bool is_short() const { return digits.size() == 1 || digits.size() == 2; }
-};
-std::vector<DigitsInText> digits_in(std::string_view text);
-
 using OpenList = std::function<Result<Sheet>(const IsHeading&, const TableRules&)>;
 
-/// A title that names only years or months outside these days contradicts the command.
-OpenList with_period(OpenList open, std::int32_t first_day, std::int32_t last_day);
-/// Checks the totals in a reading of its own. Requires: `open` can be called twice.
+/// Checks the frame in a reading of its own. Requires: `open` can be called twice.
 OpenList with_totals(OpenList open, LineAction::Kind kind);
 
-class ListTotals {
+class ListFrame {
  public:
-  ListTotals(LineAction::Kind kind, const TableChoices& choices);
+  explicit ListFrame(LineAction::Kind kind) : kind_(kind) {}
+  /// Also looks at what stands above the first row.
+  Result<Sheet> open(const OpenList& opener, const IsHeading& is_heading, TableRules rules);
   /// Takes every row, also those without data.
   void look_at(Sheet& sheet, const SheetRow& row);
+  void finish(TableNotes& notes) const;
 
  private:
   struct Tally {
@@ -33,12 +26,21 @@ class ListTotals {
     std::size_t rows = 0;  ///< also those that lack a number or are left out
     std::map<std::size_t, std::uint64_t> sums{};
   };
-  bool fits(const SheetRow& total, const Tally& tally) const;
+  void look_at_heading(TableNotes& notes, std::size_t line, bool has_named_number);
+  bool is_of_person(const SheetRow& row) const;
+  void count(TableNotes& notes, const SheetRow& row);
+  void look_at_texts(TableNotes& notes, const SheetRow& row);
+  bool fits(const SheetRow& row, const Tally& tally) const;
 
   LineAction::Kind kind_;
-  RowChoices chosen_;
+  ListHeading heading_;
+  Cells upper_heading_;
+  std::vector<std::size_t> amounts_;
+  std::optional<std::size_t> serials_;
+  std::uint64_t serial_ = 0;
   Tally all_;
   Tally section_;
+  std::vector<SheetRow> totals_;  ///< that can only be those of the whole list
 };
 
 }  // namespace baolian::input

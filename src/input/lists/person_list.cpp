@@ -13,6 +13,7 @@
 #include "core/normalized_text.h"
 #include "input/lists/list_doubts.h"
 #include "input/lists/list_frame.h"
+#include "input/lists/list_periods.h"
 #include "input/workbook_writer.h"
 
 namespace baolian::input {
@@ -139,15 +140,11 @@ void look_for_class(TableNotes& notes, const ListLine& line, const EnrolmentTerm
 }
 
 /// A policy that counts as paid has effect at once, and the bureau does not debit its premium.
-void look_for_account(TableNotes& notes, const ListLine& line) {
-  if (!line.payer.empty()) return;
-  for (std::size_t i = 0; i < line.row.cells.size(); ++i) {
-    const std::string& cell = line.row.cells[i];
-    if (cell.empty() || !notes.is_unread(i)) continue;
-    if (says_account(cell) || (says_account(notes.title(i)) && !has_any(notes.title(i), {"号"}) &&
-                               !is_no(normalized(cell))))
-      notes.doubt_column(line.row.line, i, "a text that may matter", {"source"});
-  }
+void look_for_source(TableNotes& notes, const ListLine& line, const ListHeading& heading) {
+  if (!heading.of(ListColumn::source).empty() &&
+      heading.cell(line.row.cells, ListColumn::source).empty())
+    notes.ask_about_line(line.row.line, heading.cell(heading.titles, ListColumn::source),
+                         "an empty cell");
 }
 
 }  // namespace
@@ -158,7 +155,7 @@ nlohmann::json PersonList::request_without_lines() {
           {"classes", {"bill", "clinical_summary", "document"}}};
 }
 
-Result<Sheet> PersonList::open() const {
+Result<Sheet> PersonList::open(const Open& opener) const {
   ListHeading named;
   TRY(named.name_columns(options_.choices.columns));
   bool has_begun = false;
@@ -176,9 +173,7 @@ Result<Sheet> PersonList::open() const {
   };
   TableRules rules = list_rules(options_.choices, LineAction::Kind::insures);
   rules.limits = options_.limits;
-  const auto last = static_cast<std::int32_t>(options_.to);
-  const auto first = options_.from ? static_cast<std::int32_t>(*options_.from) : last - 365;
-  return with_period(open_, first, last)(is_heading, rules);
+  return opener(is_heading, rules);
 }
 
 Result<void> PersonList::take_heading(const Sheet& sheet) {
@@ -233,7 +228,8 @@ Result<PersonList> PersonList::check(Open open, ListOptions options, const Watch
   PersonList out;
   out.open_ = std::move(open);
   out.options_ = std::move(options);
-  TRY(Sheet sheet, out.open());
+  ListFrame frame(LineAction::Kind::insures);
+  TRY(Sheet sheet, out.open(std::bind_front(&ListFrame::open, &frame, out.open_)));
   TRY(out.take_heading(sheet));
   // Without a heading, a number beside others could be anybody's.
   const bool is_plain =
@@ -241,11 +237,12 @@ Result<PersonList> PersonList::check(Open open, ListOptions options, const Watch
   std::size_t persons = 0;
   std::size_t zeros = 0;
   EmptyChanges changes;
-  ListTotals totals(LineAction::Kind::insures, out.options_.choices);
+  std::set<std::int32_t> first_days;
+  const auto last = static_cast<std::int32_t>(out.options_.to);
   const std::vector<ListColumn> meanings{ListColumn::from, ListColumn::to, ListColumn::change};
   const auto take = [&](const ListLine& line) -> Result<void> {
     TRY(watch(line.row, sheet.percent_read()));
-    totals.look_at(sheet, line.row);
+    frame.look_at(sheet, line.row);
     if (line.result == LineResult::row) return ok();
     if (is_plain && count_filled(line.row.cells) > 1) {
       return no_column_of_numbers();
@@ -256,10 +253,10 @@ Result<PersonList> PersonList::check(Open open, ListOptions options, const Watch
     if (line.is_to_enrol()) {
       ++out.lines_to_enrol_;
       const auto first = static_cast<std::int32_t>(line.from_day);
-      const auto last = static_cast<std::int32_t>(out.options_.to);
+      first_days.insert(first);
       look_at_unread(sheet.notes(), line.row.line, line.row.cells,
                      {LineAction::Kind::insures, first, last, first}, meanings);
-      look_for_account(sheet.notes(), line);
+      look_for_source(sheet.notes(), line, out.heading_);
       look_for_class(sheet.notes(), line, out.options_.terms);
     }
     out.width_ = std::max(out.width_, line.row.cells.size());
@@ -269,11 +266,18 @@ Result<PersonList> PersonList::check(Open open, ListOptions options, const Watch
          line.is_to_enrol(), key_of_name(out.heading_.cell(line.row.cells, ListColumn::name))});
     return ok();
   };
-  TRY(out.read(sheet, take));
-  if (persons == 0) return fail(Errc::bad_argument, "the list names no person");
+  if (const auto read = out.read(sheet, take); !read && !is_doubt(read.error()))
+    return read.error();
   out.notes_ = sheet.notes();
+  frame.finish(out.notes_);
+  // A note below the last person can name a period too.
+  for (const std::int32_t first : first_days)
+    look_at_periods(out.notes_, {LineAction::Kind::insures, first, last});
   changes.report(out.notes_, out.options_.choices);
-  TRY(out.notes_.check());
+  const Result<void> checked = out.notes_.check();
+  if (persons == 0 && (checked || is_question(checked.error())))
+    return fail(Errc::bad_argument, "the list names no person");
+  if (!checked) return checked.error();
   out.width_ = std::min(out.width_, kRefusedCellsMax);
   out.refuses_zeros_ = are_rounded(zeros, persons);
   out.compare_lines();
@@ -362,7 +366,7 @@ Result<ListOutcome> PersonList::run(const Enrol& enrol, const Show& show) const 
     return ok();
   };
   const auto fill = [&](const AddRow& add_refused) -> Result<void> {
-    TRY(Sheet sheet, open());
+    TRY(Sheet sheet, open(open_));
     const auto take = [&](ListLine line) -> Result<void> {
       TRY(judge_in_list(line));
       part.push_back(std::move(line));

@@ -73,7 +73,7 @@ class PersonList {
     std::uint32_t other;
   };
 
-  Result<Sheet> open() const;
+  Result<Sheet> open(const Open& opener) const;
   Result<void> take_heading(const Sheet& sheet);
   Result<void> read(Sheet& sheet, const std::function<Result<void>(ListLine)>& take) const;
   void compare_lines();

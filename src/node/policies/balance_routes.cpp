@@ -136,14 +136,16 @@ std::vector<ApiRoute> policy_balance_routes() {
                     {"expense_fen", Field::number},
                     {"pre_existing_fen", Field::number},
                     {"paid_fen", Field::number}}};
-  return {{.method = "POST",
-           .path = "/v1/policies/balances",
-           .summary = "Prepares opening balances for an officer of the bureau.",
-           .roles = {Role::data_officer},
-           .members = {{"product"},
-                       required({"lines", Field::objects, named_policy_fields() + Fields{sums}})},
-           .answer = std::string(kChangedShape) + kForOfficerShape,
-           .handler = prepare_balances}};
+  return {
+      {.method = "POST",
+       .path = "/v1/policies/balances",
+       .summary = "Prepares opening balances for an officer of the bureau.",
+       .roles = {Role::data_officer},
+       .members = list_period_fields() +
+                  Fields{{"product"},
+                         required({"lines", Field::objects, named_policy_fields() + Fields{sums}})},
+       .answer = std::string(kChangedShape) + kForOfficerShape,
+       .handler = prepare_balances}};
 }
 
 }  // namespace baolian::node

@@ -133,6 +133,8 @@ Result<void> require_policy_life(const Services& services) {
 
 Fields named_policy_fields() { return {{"policy"}, api::person_field()}; }
 
+Fields list_period_fields() { return {{"begins_by"}, {"lasts_until"}}; }
+
 void PolicyChoice::refuse(std::size_t index, const Error& why) {
   refused.push_back({{"index", index}, {"reason", why.context}});
 }
@@ -144,6 +146,8 @@ Result<PolicyChoice> choose_policies(const ApiCall& call, std::size_t lines_max,
   if (lines.empty() || lines.size() > lines_max) {
     return api::bad_body(fmt::format("'lines' must have 1 to {} policies or persons", lines_max));
   }
+  TRY(const std::uint32_t begins_by, api::civil_day_or(call.body, "begins_by", UINT32_MAX));
+  TRY(const std::uint32_t lasts_until, api::civil_day_or(call.body, "lasts_until", 0U));
   PolicyChoice out;
   std::set<PolicyId> seen;
   const auto take = [&](std::size_t index) -> Result<void> {
@@ -152,6 +156,13 @@ Result<PolicyChoice> choose_policies(const ApiCall& call, std::size_t lines_max,
       TRY(const auto same, policies_of_same_person(call.services, all.back().id));
       all.clear();
       for (const auto& [id, policy] : same) all.push_back({0, id, policy});
+    }
+    const auto is_outside = [&](const ChosenPolicy& one) {
+      return one.state.from_day > begins_by || one.state.to_day < lasts_until;
+    };
+    if (std::erase_if(all, is_outside) > 0 && all.empty()) {
+      return api::bad_body(
+          "the person has no policy in the period that the list names; correct its title or year");
     }
     TRY(const auto fitting, fitting_policies(all, judge));
     if (fitting.size() > 1 && !takes_several) {

@@ -25,6 +25,8 @@ Result<void> require_policy_life(const Services& services);
 
 /// A line names a policy, or a person.
 Fields named_policy_fields();
+/// With these members, choose_policies() takes only policies of the period that a list names.
+Fields list_period_fields();
 
 struct ChosenPolicy {
   std::size_t index = 0;  ///< of its line

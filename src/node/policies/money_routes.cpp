@@ -174,8 +174,9 @@ std::vector<ApiRoute> policy_money_routes() {
        .path = "/v1/policies/received",
        .summary = "Gives effect to waiting policies whose premium was paid in another way.",
        .roles = {Role::data_officer},
-       .members = {{"product"},
-                   required({"lines", Field::objects, named_policy_fields() + Fields{paid}})},
+       .members = list_period_fields() +
+                  Fields{{"product"},
+                         required({"lines", Field::objects, named_policy_fields() + Fields{paid}})},
        .allows_token = true,
        .answer = kChangedShape,
        .handler = receive_premiums},
