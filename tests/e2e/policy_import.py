@@ -73,7 +73,8 @@ def check_workbooks(options, folder):
     product.write_text(json.dumps(product_of(2027, True)))
     days = (datetime.date(2027, 1, 1) - datetime.date(1904, 1, 1)).days
     table = row("身份证号", "生效日期") + row(number(19800105, 1), f'<c s="1"><v>{days}</v></c>') + row("<c><v>9.99999198001050E+17</v></c>")
-    for sheets, wanted in (([('name="说明"', row("请填写下一页")), ('name="名单"', table), ('name="旧" state="hidden"', table)], "-ir"),
+    for sheets, wanted in (([('name="说明"', row("请填写下一页")), ('name="名单"', table)], "sheet 1 说明: a note"),
+                           ([('name="空"', ""), ('name="名单"', table), ('name="旧" state="hidden"', table)], "-ir"),
                            ([('name="甲"', table), ('name="乙"', table)], "sheet 1 甲 and sheet 2 乙: both"),
                            ([('name="甲"', table + f"<row><c>{' ' * 200_000}</c></row>" * 500)], "unpacks to far more"),
                            ([('name="甲"', table + "<row>")], "damaged")):

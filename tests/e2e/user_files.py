@@ -26,9 +26,10 @@ def lists():
     yield "UTF-8 with its mark", table.encode("utf-8-sig")
     yield "GB18030", table.encode("gb18030")
     yield "UTF-16", table.encode("utf-16")
-    yield "rows above the heading", ("# 导出时间: 2026-12-01 10:00:00\n截至 2026/11/30\n\n" + table).encode()
+    today = network.bundles.today()
+    yield "rows above the heading", (f"# 导出时间: {today} 10:00:00\n截至 {today:%Y/%m/%d}\n\n" + table).encode()
     yield "other separators", f"{a}|陈示例\n{b};陈示例\n{c}\t陈示例\n".encode()
-    yield "a space before the name", f"{a} 示例\n{b}  陈 示例\n示例 {c}\n".encode()
+    yield "a space before the name", f"{a} 陈示例\n{b}  陈 示例\n陈示例 {c}\n".encode()
     yield "forms of a spreadsheet", f"'{a}\n=\"{b}\"\n\"{wide(c)}\"\n".encode()
     yield "spaces in the number", f"{a[:6]} {a[6:14]} {a[14:]}\n{b}\n{c}".encode()
 

@@ -1,5 +1,5 @@
-/// All that stands around the persons of a list: the sheet's title, titles, notes, totals and serial
-/// numbers. Each is known to be harmless and fits the rows, or the user is asked.
+/// All that stands around the persons of a list: titles, notes, totals and serial numbers. Each is
+/// known to be harmless and fits the rows, or the user is asked.
 #pragma once
 
 #include "input/lists/list_doubts.h"
