@@ -37,8 +37,6 @@ constexpr std::uint64_t kSplitWaitMs = 2'000;
 constexpr std::uint64_t kSplitWaitMaxMs = 30'000;
 constexpr std::uint64_t kLookMs = 15 * 60'000;
 constexpr std::size_t kLooksAtOnce = 1'000;  // limit of a transaction
-/// A draft names the discharge that is planned.
-constexpr std::uint32_t kDraftDaysAhead = 7;
 constexpr auto kReasonsWait = std::chrono::milliseconds(1'000);
 /// What is left of the five seconds that `leave` may take.
 constexpr auto kReasonsWaitAtLeaving = std::chrono::milliseconds(150);

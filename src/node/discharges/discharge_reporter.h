@@ -26,6 +26,9 @@
 
 namespace baolian::node {
 
+/// How far the discharge of a previewed bill may lie in the future.
+constexpr std::uint32_t kDraftDaysAhead = 7;
+
 class TagScope;
 
 struct ReportedClaim {

@@ -273,11 +273,12 @@ Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {
 
 Result<std::string> check_discharges(const ApiCall& call) {
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
+  TRY(const std::uint64_t is_draft, api::query_number(call.http, "draft", 0));
   TagScope tags(call.services);
   TRY(const fhir::DischargeFile file,
       call.node.discharges.check(
           call.http.body, adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
-          tags));
+          tags, is_draft == 1 ? kDraftDaysAhead : 0));
   json out = {
       {"bills", json::array()}, {"skipped", json::array()}, {"passed_over", file.passed_over}};
   TRY(const std::vector<ExaminedBill> examined, call.node.discharges.examine(file.discharges));
@@ -311,7 +312,7 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .path = "/v1/discharges/check",
        .summary = "Checks the stays of a file without reporting them.",
        .roles = {Role::clinician, Role::data_officer},
-       .parameters = {{"base_cost_item", Field::flag}},
+       .parameters = {{"base_cost_item", Field::flag}, {"draft", Field::flag}},
        .takes_file = true,
        .allows_token = true,
        .answer = "bills:[{...BillSummary report:'new'|'repeated'|'correction'|'too_late' faults:[" +

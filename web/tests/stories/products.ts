@@ -29,6 +29,8 @@ story('an actuary checks a product, tries it on a bill and publishes two version
   );
   await see(page, '25,200.00');
   await see(page, /^48,000.00$/);
+  await page.getByLabel('Select a bill').setInputFiles('examples/national-interface/corrected.json');
+  await see(page, '7,600.00');
   await press(page, 'Publish as a new product');
   await see(page, 'Hash on the chain');
   const saved = readFileSync(await saveBy(page, 'Save the file'), 'utf8');

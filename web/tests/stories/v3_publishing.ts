@@ -36,6 +36,10 @@ story('an actuary compares two designs over past bills and publishes one', async
   await fill(page, 'Ratio of tier 2', '80%');
   await see(page, 'Above 48,000 design B pays more');
 
+  // Of 26,000 in class C, A pays 9,800 and B 7,600.
+  await page.getByLabel('Select past bills').setInputFiles('examples/national-interface/corrected.json');
+  await see(page, 'payouts change by −2,200.00');
+
   // A pays 0 + 5,600 + 61,600, and B pays 800 + 2,800 + 66,800.
   await fill(page, 'Each bill stands for', '10');
   await select(page, 'Select past bills', 'bills.csv', billsOf(10_000, 20_000, 100_000));

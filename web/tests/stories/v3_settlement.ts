@@ -146,6 +146,41 @@ story('a paid stay is not called settled while a policy lacks its consent', asyn
   await heading(page, /A further policy has no claim yet/);
 });
 
+story('a clerk previews, settles and corrects with calls of the national interface', async () => {
+  const person = net.newPerson();
+  await net.enrol([person]);
+  const today = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10);
+  const example = readFileSync('examples/national-interface/corrected.json', 'utf8').replace(/2026-\d\d-\d\d/g, today);
+  const page = await signIn('hospital-b-registrar', '#/discharge');
+  const selectCalls = (count: number, last: string) => {
+    const calls = JSON.parse(example.replaceAll('999999198806150011', person)).slice(0, count);
+    calls.at(-1).infno = last;
+    const buffer = Buffer.from(JSON.stringify(calls));
+    return page.locator('input[type=file]').setInputFiles({ name: 'calls.json', mimeType: '', buffer });
+  };
+  expectError(page, /4\d\d/);
+  await selectCalls(4, '2303');
+  await row(page, /Patient.*25,200.00/).waitFor();
+  assert.equal(await page.getByRole('button', { name: /^Settle|report/i }).count(), 0);
+  await check(page, 'pre-settlement');
+  await selectCalls(4, '2304');
+  await enterOn(page, /^Settle$/);
+  await enterOn(page, /Let go: CNY 25,200.00 paid/);
+  await heading(page, /Nothing is open/);
+
+  // A report of this file would only cancel the bill, so it must not stand beside the preview.
+  await page.keyboard.press('/');
+  await selectCalls(7, '2303');
+  await row(page, /Patient.*24,400.00/).waitFor();
+  await press(page, "Go on with the file's cancellation");
+  await page.getByRole('button', { name: 'Correct the bill' }).waitFor();
+  assert.equal(await page.getByText(/24,400/).count(), 0);
+  await selectCalls(7, '2304');
+  await row(page, /Patient.*24,400.00/).waitFor();
+  await enterOn(page, /Correct the bill/);
+  await heading(page, /The patient gets CNY.800.00 back/);
+});
+
 story('an adjuster resumes the payouts after a restore', async () => {
   await net.call('console_stories.mark_as_restored', 'insurer-b');
   const page = await signIn('insurer-b-adjuster', '#/payments');

@@ -33,7 +33,12 @@ import { Outcome } from './stays';
 import { masked, NextPerson, useFocusOnMain } from './visit';
 import { refusalWords, reportWords, words } from './words';
 
-type Checked = PostAnswer<'/v1/discharges/check'> & { name: string; content?: Uint8Array };
+type Checked = PostAnswer<'/v1/discharges/check'> & {
+  name: string;
+  content?: Uint8Array;
+  /** The file as a preview reads it, if that is another bill than a report would send. */
+  draft?: Checked;
+};
 type Report = PostAnswer<'/v1/discharges'>;
 type Row = Report['discharges'][number];
 type OnFiles = { onFiles: (files: File[]) => void };
@@ -50,10 +55,10 @@ function joinExport(files: File[]): File[] {
 }
 
 /** A file that cannot be read does not stop the others. */
-async function check(file: File): Promise<Checked> {
+async function check(file: File, draft?: 1): Promise<Checked> {
   try {
     const content = await readBytes(file, FILE_MIB_MAX);
-    return { ...(await sendFile(api, '/v1/discharges/check', content)), name: file.name, content };
+    return { ...(await sendFile(api, withQuery('/v1/discharges/check', { draft }), content)), name: file.name, content };
   } catch (error) {
     const { code, message, status } = asProblem(error);
     if (code === 'offline' || status >= 500) throw error;
@@ -61,9 +66,21 @@ async function check(file: File): Promise<Checked> {
   }
 }
 
+const mayPreview = () => hasRole('data_officer') && config.protocol_version >= 2;
+
+/** A pre-settlement (2303) can also follow an interim bill or a cancelled one. */
+async function withDraft(file: File): Promise<Checked> {
+  const checked = await check(file);
+  if (checked.bills.some((bill) => !bill.interim && !bill.reversed)) return checked;
+  const draft = await check(file, 1);
+  const isOneBill = draft.bills.length === 1 && draft.skipped.length === 0;
+  return isOneBill && JSON.stringify(draft.bills) !== JSON.stringify(checked.bills) ? { ...checked, draft } : checked;
+}
+
 async function checkAll(files: File[]): Promise<Checked[]> {
   const checked = [];
-  for (const file of joinExport(files)) checked.push(await check(file));
+  const joined = joinExport(files);
+  for (const file of joined) checked.push(await (joined.length === 1 && mayPreview() ? withDraft(file) : check(file)));
   return checked;
 }
 
@@ -238,7 +255,9 @@ function stepsBefore(faults: number, preview: Load<Preview>, settles: boolean): 
 const reportText = (report: string) =>
   report === 'correction' && hasSettlement() ? settleWords.isCorrection : wordFor(reportWords, report);
 
-function Findings({ files, only, preview }: { files: Checked[]; only?: Checked['bills'][number]; preview: Load<Preview> }) {
+type FindingsProps = { files: Checked[]; only?: Checked['bills'][number]; preview: Load<Preview>; isDraft?: boolean };
+
+function Findings({ files, only, preview, isDraft }: FindingsProps) {
   const bills = files.flatMap((file) => file.bills);
   const previewed = only?.has_payment_split && preview.data;
   const shares = previewed && { total: previewed.total, funds: previewed.public, shares: previewShares(previewed) };
@@ -252,7 +271,7 @@ function Findings({ files, only, preview }: { files: Checked[]; only?: Checked['
           <Notice tone="warn">{inLanguage([one.text_zh, one.text])}</Notice>
         ))}
         {only ? <Faults bill={only} found={preview.data?.faults ?? only.faults} /> : bills.length > 0 && <Bills bills={bills} />}
-        {only && shares && <PayerTable bill={only} {...shares} />}
+        {only && shares && <PayerTable bill={only} isDraft={isDraft} {...shares} />}
         {only && <PreviewNote bill={only} preview={preview} />}
         {files.flatMap(({ name, passed_over }) =>
           passed_over.map((note) => (
@@ -266,6 +285,11 @@ function Findings({ files, only, preview }: { files: Checked[]; only?: Checked['
   );
 }
 
+function dueTitle(isPreviewed: boolean, isCorrection: boolean) {
+  const estimate = isCorrection ? settleWords.previewBears : settleWords.previewPays;
+  return hasSettlement() ? (isPreviewed ? estimate : words.openAmount) : words.afterFunds;
+}
+
 function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   // Kept across attempts: a file that is sent again would contradict the correction in a later one.
   const [reports] = useState(new Map<Checked, Report>());
@@ -276,7 +300,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   const only = bills.length === 1 ? bills[0] : undefined;
   const content = only && skipped === 0 ? files.find((file) => file.bills.length)?.content : undefined;
   const isCorrection = only?.report === 'correction';
-  const asks = content && (only?.report === 'new' || isCorrection) && hasRole('data_officer') && config.protocol_version >= 2;
+  const asks = content && (only?.report === 'new' || isCorrection) && mayPreview() && !files[0]?.draft;
   const preview = useLoad<Preview>(asks ? () => sendFile(api, '/v1/counter/preview', content) : null, []);
   const settles = Boolean(content) && maySettle() && only?.report !== 'too_late';
   const found = bills.flatMap((bill) => faultsOf(bill, false, preview.data?.faults ?? bill.faults));
@@ -306,8 +330,6 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
     );
   const checked = faults ? words.hasFaults(faults) : settles ? settleWords.ready : words.readyToReport;
   const previewed = only?.has_payment_split ? preview.data : undefined;
-  const estimate = isCorrection ? settleWords.previewBears : settleWords.previewPays;
-  const due = hasSettlement() ? (previewed ? estimate : words.openAmount) : words.afterFunds;
   return (
     <>
       <BillHead
@@ -317,7 +339,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
       />
       <div class="counter-columns">
         <Findings files={files} only={only} preview={preview} />
-        <Panel title={only && due} padded>
+        <Panel title={only && dueTitle(Boolean(previewed), isCorrection)} padded>
           {only && <PatientsShare bill={only} preview={previewed} />}
           <WriteState write={write} />
           {settles && (
@@ -338,6 +360,34 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   );
 }
 
+/** Nothing of a draft can be sent, but its file may also have an interim bill or a cancellation. */
+function Draft({ file, draft, onFiles }: OnFiles & { file: Checked; draft: Checked }) {
+  const [isLeftOut, leaveOut] = useState(false);
+  const preview = useLoad<Preview>(() => sendFile(api, '/v1/counter/preview', draft.content), []);
+  const [bill] = draft.bills;
+  if (isLeftOut || !bill) return <Review files={[file]} onFiles={onFiles} />;
+  const previewed = bill.has_payment_split ? preview.data : undefined;
+  const faults = faultsOf(bill, false, preview.data?.faults ?? bill.faults).length;
+  return (
+    <>
+      <BillHead title={settleWords.draft} bill={bill} steps={stepsBefore(faults, preview, maySettle())} />
+      <div class="counter-columns">
+        <Findings files={[draft]} only={bill} preview={preview} isDraft />
+        <Panel title={dueTitle(Boolean(previewed), bill.report === 'correction')} padded>
+          <PatientsShare bill={bill} preview={previewed} />
+          <p>{settleWords.draftAdvice}</p>
+          <SelectFiles label={words.otherFile} class="main" onFiles={onFiles} />
+          {file.bills.map(({ reversed }) => (
+            <button type="button" class="button" onClick={() => leaveOut(true)}>
+              {reversed ? settleWords.toCancellation : settleWords.toInterim}
+            </button>
+          ))}
+        </Panel>
+      </div>
+    </>
+  );
+}
+
 export function dischargeTitle() {
   if (!isKind('hospital')) return settleWords.sale;
   return maySettle() ? settleWords.discharge : words.discharge;
@@ -347,6 +397,8 @@ export function Discharge() {
   const [files, setFiles] = useState<File[]>();
   const checked = useLoad(files ? () => checkAll(files) : null, [files]);
   useFocusOnMain(!files);
+  const first = checked.data?.[0];
+  if (first?.draft) return <Draft file={first} draft={first.draft} onFiles={setFiles} />;
   if (checked.data) return <Review files={checked.data} onFiles={setFiles} />;
   return (
     <>

@@ -22,6 +22,13 @@ export const settleWords = defineWords({
   toBill: ['选择账单并结算', 'Go on to the bill'],
 
   preview: ['预结算', 'Preview'],
+  draft: ['仅供预结算，暂不能结算', 'Preview only: this bill is not final'],
+  draftAdvice: [
+    '这是医保预结算（2303）数据，或出院日期未到。请在医院系统正式结算后，选择新导出的文件。',
+    'This is a pre-settlement (2303), or the discharge is yet to come. Settle in your system, then select its new file.',
+  ],
+  toCancellation: ['先办理文件中的结算撤销', "Go on with the file's cancellation"],
+  toInterim: ['先办理文件中的中途结算', "Go on with the file's interim bill"],
   previewAgain: ['重新预结算', 'Preview again'],
   previewPays: ['预结算：患者约付', 'Preview: the patient pays about'],
   previewBears: ['预结算：患者最终约负担', 'Preview: the patient bears about'],

@@ -39,7 +39,7 @@ export function Bar({ total, funds, shares, aside }: Props & { aside?: Component
   );
 }
 
-function fundLines(bill: Bill, funds: number): Line[] {
+function fundLines(bill: Bill, funds: number, state?: string): Line[] {
   if (!bill.has_payment_split) return [{ name: words.funds, sum: words.notStated, part: 'fund', why: words.addSplit }];
   return [
     { name: words.basicPool, fen: bill.basic_pool_fen },
@@ -47,10 +47,10 @@ function fundLines(bill: Bill, funds: number): Line[] {
     { name: words.aid, fen: funds - bill.basic_pool_fen - bill.serious_illness_fen },
   ]
     .filter(({ fen }) => fen > 0)
-    .map(({ name, fen }, at) => ({ name, sum: amount(fen), part: 'fund', why: at ? '' : words.asBilled, state: words.settled }));
+    .map(({ name, fen }, at) => ({ name, sum: amount(fen), part: 'fund', why: at ? '' : words.asBilled, state }));
 }
 
-export function PayerTable({ bill, total, funds, shares }: Props & { bill: Bill }) {
+export function PayerTable({ bill, total, funds, shares, isDraft }: Props & { bill: Bill; isDraft?: boolean }) {
   return (
     <Panel>
       <table class="counter-payers">
@@ -62,7 +62,7 @@ export function PayerTable({ bill, total, funds, shares }: Props & { bill: Bill 
             <th class="num">{words.amount()}</th>
           </tr>
         </thead>
-        <Lines of={[...fundLines(bill, funds), ...shares]} />
+        <Lines of={[...fundLines(bill, funds, isDraft ? undefined : words.settled), ...shares]} />
         <tfoot>
           <tr>
             <td colSpan={3}>{words.total}</td>

@@ -11,8 +11,8 @@ export const simulationWords = defineWords({
   simulate: ['测算', 'Simulate'],
   running: ['正在测算…', 'Simulating…'],
   aboutBills: [
-    '每行一张账单的 CSV 或 Excel 表格，或 FHIR 文件，不超过 10 万张、16 MB。测算与正式理赔使用同一套规则；不保存，不上链。',
-    'A CSV or Excel table with one bill in a line, or a FHIR file: up to 100,000 bills and 16 MB. They are computed like real claims. Nothing is stored.',
+    '每行一张账单的 CSV 或 Excel 表格、FHIR 文件或医保接口交易报文，不超过 10 万张、16 MB。测算与正式理赔使用同一套规则；不保存，不上链。',
+    'A CSV or Excel table with one bill in a line, a FHIR file, or calls of the national interface: up to 100,000 bills and 16 MB. They are computed like real claims. Nothing is stored.',
   ],
   outdated: [
     '方案或参数已修改，以下为修改前的结果。请重新测算。',
