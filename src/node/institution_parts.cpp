@@ -445,6 +445,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  statistics_routes(),
                  policy_list_routes(),
                  policy_import_routes(),
+                 list_check_routes(),
                  policy_end_routes(),
                  policy_balance_routes(),
                  policy_officer_routes(),

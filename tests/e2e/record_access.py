@@ -217,6 +217,7 @@ def person_routes(world):
         "POST /v1/authorizations": Line("/v1/authorizations", {**person, **scope}, (OFFICER,)),
         "POST /v1/agreed-lists": Line("/v1/agreed-lists", {"persons": [PERSON], **scope}, (OFFICER,)),
         "GET /v1/policies": Line("/v1/policies", may_fail=True),
+        "POST /v1/lists/check": Line("/v1/lists/check", {"file_base64": "", "purpose": "received"}, (OFFICER,), may_fail=True),
         "POST /v1/policies/import": Line("/v1/policies/import", {"file_base64": "", "product": world.product, "to": "2027-12-31"}, may_fail=True),
         "POST /v1/policies/confirm": Line("/v1/policies/confirm", {}, may_fail=True),
         "POST /v1/policies/past": Line("/v1/policies/past", {}, may_fail=True),

@@ -16,5 +16,6 @@ std::string_view shown_policy_state(const contracts::PolicyState& policy);
 std::vector<ApiRoute> policy_list_routes();
 /// An uploaded list.
 std::vector<ApiRoute> policy_import_routes();
+std::vector<ApiRoute> list_check_routes();
 
 }  // namespace baolian::node

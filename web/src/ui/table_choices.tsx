@@ -3,7 +3,7 @@
 import { defineWords, inLanguage, type Problem, wordFor } from '../core';
 import { TextField } from './fields';
 import { Notice } from './states';
-import { type Choices, doubtsIn, noteInChinese, type Way, withWay } from './table_doubts';
+import { type Choices, doubtsIn, noteInChinese, type Way, wayForAll, withWay } from './table_doubts';
 
 const words = defineWords({
   choose: ['指定工作表、列和行', 'Choose the sheet, columns and rows'],
@@ -23,6 +23,8 @@ const words = defineWords({
   takeAs: (meaning: string) => [`作为“${meaning}”读取`, `Read it as: ${meaning}`],
   ignoreRows: ['忽略这些行', 'Leave these rows out'],
   useRows: ['照常读取这些行', 'Read them like the others'],
+  harmless: ['已核对，不影响办理', 'It changes nothing'],
+  allHarmless: ['以上均已核对，不影响办理', 'I have checked: none of this matters'],
   heading: (lines: string) => [`以第 ${lines} 行为表头`, `The heading is in line ${lines}`],
   only: (text: string) => [`只读取为“${text}”的行`, `Only rows that say ${text}`],
   leftOut: (notes: readonly string[]) => [`未读取：${notes.map(noteInChinese).join('；')}。`, `Left out: ${notes.join('; ')}.`],
@@ -30,13 +32,14 @@ const words = defineWords({
 
 type Meanings = Readonly<Record<string, string>>;
 
-function labelOf({ field, value }: Way, meanings: Meanings) {
+function labelOf({ field, value }: Way, meanings: Meanings, isOnly: boolean) {
   const [name = '', text = ''] = value.split('=');
   if (field === 'sheet') return words.readSheet(value);
   if (field === 'columns') return name === 'ignore' ? words.ignoreColumn : words.takeAs(wordFor(meanings, name));
   if (name === 'heading') return words.heading(text);
   if (name === 'ignore' || text === 'ignore') return words.ignoreRows;
-  return name === 'use' || text === 'use' ? words.useRows : words.only(text);
+  if (name !== 'use' && text !== 'use') return words.only(text);
+  return isOnly ? words.harmless : words.useRows;
 }
 
 type Props = {
@@ -52,6 +55,7 @@ type Props = {
 export function TableChoices({ value, onChange, onAnswer = onChange, problem, meanings = {} }: Props) {
   const isChosen = (way: Way) => `,${value[way.field]},`.includes(`,${way.value},`);
   const doubts = doubtsIn(problem?.message);
+  const forAll = wayForAll(problem?.message);
   const field = (name: keyof Choices) => ({
     label: words[name],
     value: value[name],
@@ -75,11 +79,18 @@ export function TableChoices({ value, onChange, onAnswer = onChange, problem, me
                     disabled={isChosen(way)}
                     onClick={() => onAnswer(withWay(value, way))}
                   >
-                    {labelOf(way, meanings)}
+                    {labelOf(way, meanings, ways.length === 1)}
                   </button>
                 ))}
               </div>
             ))}
+            {forAll && (
+              <div>
+                <button type="button" class="button small" onClick={() => onAnswer(withWay(value, forAll))}>
+                  {words.allHarmless}
+                </button>
+              </div>
+            )}
           </div>
         </Notice>
       )}

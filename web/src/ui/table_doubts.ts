@@ -41,12 +41,25 @@ export function doubtsIn(message = ''): Doubt[] {
   });
 }
 
+/** The one answer to all doubts of a message, if it has one. */
+export const wayForAll = (message = ''): Way | undefined =>
+  waysIn(/^[^;]*\(if none of this matters: (.*?)\)/.exec(message)?.[1] ?? '')[0];
+
+/** Other days raise other questions, which that answer was not meant for. */
+export const askingAgain = (choices: Choices): Choices => ({
+  ...choices,
+  rows: choices.rows
+    .split(',')
+    .filter((one) => one !== 'unread=ignore')
+    .join(','),
+});
+
 /** In this order. What a newer node says besides stays English. */
 const CHINESE: [RegExp, string][] = [
   [/^column (.*) has (.*) in line (\d+)$/, 'column $1: line $3$2'],
   [/below the title in line (\d+)/, '位于第 $1 行的标题之下，该标题可能改变其含义'],
   [/lines? (\d+(?:(?:-|, )\d+)*)/g, '第 $1 行'],
-  [/ and (\d+) more/, '及另外 $1 行'],
+  [/ and (\d+) more/g, '及另外 $1 行'],
   [/a masked number in (.*)/, '$1 的号码已脱敏，请导出完整号码'],
   [/one amount for several rows in (.*)/, '$1 的金额跨行合并，请逐行填写'],
   [/another unit(?: in (.*))?/, '$1 金额单位不是“元”，请换算后再提交'],
@@ -61,6 +74,8 @@ const CHINESE: [RegExp, string][] = [
   [/a text that may matter/, '的内容可能影响办理，请核对'],
   [/a note that may matter/, '该说明可能影响办理，请核对'],
   [/a total that may not fit the rows/, '合计与明细可能不符，请核对'],
+  [/a period that may not fit/, '所写期间可能与本次办理不符，请核对'],
+  [/a gap in the serial numbers/, '序号不连续，名单可能不完整'],
   [/only what is due/, '仅为应缴金额，无法确认已缴费'],
   [/an empty cell/, '未填写'],
   [/a plan or class/, '可能是另一保障计划或档次'],
@@ -68,7 +83,7 @@ const CHINESE: [RegExp, string][] = [
   [/by column ([A-Z]+)/, '按 $1 列筛除'],
   [/column ([A-Z]+)/g, '$1 列'],
   [/ and sheet/, ' 与sheet'],
-  [/sheet (\d+)/g, '工作表 $1'],
+  [/sheet (\d+|“”)/g, '工作表 $1'],
   [/both have such a table/, '均有数据，请逐个读取'],
   [/its title says something else/, '表名与本次操作不符'],
   [/a status/, '的状态可能表示该行不应办理'],
@@ -93,7 +108,7 @@ const CHINESE: [RegExp, string][] = [
   [/a refund that cannot be read/, '退费记录无法读取'],
   [/bills that a negative line cancels/, '被负数记录冲销的账单'],
   [/columns used: /, '已读取的列：'],
-  [/left out: none/, '未读取：无'],
+  [/left out: none/, '没有未读取的列'],
   [/left out: /, '未读取：'],
   [/struck out/, '带删除线'],
   [/hidden/, '已隐藏'],
@@ -103,7 +118,15 @@ const CHINESE: [RegExp, string][] = [
   [/\(heading\)/, '(重复的表头)'],
   [/\(total\)/, '(合计)'],
   [/ \((.*)\)$/, '（$1）'],
-  [/: +/, '：'],
+  [/: +/g, '：'],
 ];
 
-export const noteInChinese = (text: string) => CHINESE.reduce((out, [english, chinese]) => out.replace(english, chinese), text);
+/** Quoted cells stay as the file has them. */
+export function noteInChinese(text: string): string {
+  const QUOTE = /“.*?”/g;
+  const quotes = [...(text.match(QUOTE) ?? [])];
+  return CHINESE.reduce((out, [english, chinese]) => out.replace(english, chinese), text.replace(QUOTE, '“”')).replace(
+    /“”/g,
+    () => quotes.shift() ?? '',
+  );
+}

@@ -4,6 +4,7 @@ import { check, expectError, net, type Page, press, saveBy, search, see, signIn,
 
 const OFFICER = 'insurer-a-registrar';
 const ADJUSTER = 'insurer-a-adjuster';
+const SELECT = 'Select and check a list';
 
 const dayIn = (days: number) => new Date(Date.now() + 8 * 3_600_000 + days * 86_400_000).toISOString().slice(0, 10);
 const fill = (page: Page, label: string, text: string) => page.getByLabel(label, { exact: true }).fill(text);
@@ -36,9 +37,9 @@ story('an actuary compares two designs over past bills and publishes one', async
   await fill(page, 'Ratio of tier 2', '80%');
   await see(page, 'Above 48,000 design B pays more');
 
-  // Of 26,000 in class C, A pays 9,800 and B 7,600.
+  // Of the 32,000 that the funds leave, A pays 14,000 and B 12,400.
   await page.getByLabel('Select past bills').setInputFiles('examples/national-interface/corrected.json');
-  await see(page, 'payouts change by −2,200.00');
+  await see(page, 'payouts change by −1,600.00');
 
   // A pays 0 + 5,600 + 61,600, and B pays 800 + 2,800 + 66,800.
   await fill(page, 'Each bill stands for', '10');
@@ -107,24 +108,28 @@ async function send(page: Page, signed: string) {
   await see(page, '1 policy changed');
 }
 
-story("an officer imports an employer's list, and changes its policies", async () => {
+function publishForEmployees(days: number) {
   const terms = JSON.parse(example('tyynb-demo-2026'));
   const classes = [{ id: 1, name: { zh: '职工', en: 'employees' }, premium: '100.00' }];
   const provenance = [...terms.provenance, { path: 'classes', kind: 'assumed', source: 'for this test' }];
-  const changes = { classes, provenance, premium_sources: ['own_account', 'policyholder'], from: dayIn(-1), to: dayIn(30) };
-  const product = await net.call('publish', { ...terms, ...changes }, 'insurer-a');
+  const changes = { classes, provenance, premium_sources: ['own_account', 'policyholder'], from: dayIn(-1), to: dayIn(days) };
+  return net.call('publish', { ...terms, ...changes }, 'insurer-a');
+}
+
+story("an officer imports an employer's list, and changes its policies", async () => {
+  const product = await publishForEmployees(30);
   const [leaves, dies, waits, heir] = [net.newPerson(), net.newPerson(), net.newPerson(), net.newPerson()];
   const list = `姓名,身份证号,缴费方式\n张一,${leaves},单位\n李二,${dies},单位\n王三,${waits},个人账户\n赵四,9.99999E+17,单位\n合计,4,`;
 
   const page = await signIn(OFFICER, `#/import/${product}/1`);
   await fill(page, 'Employer or school (optional)', 'Harbour Works');
   expectError(page, /400/);
-  await select(page, 'Select and check a list', 'asked.csv', `身份证号,是否参加\n${leaves},是\n${dies},否`);
+  await select(page, SELECT, 'asked.csv', `身份证号,是否参加\n${leaves},是\n${dies},否`);
   await see(page, 'column B 是否参加 has a status in line 3');
   await check(page, 'import-doubts');
   await press(page, 'Only rows that say 是');
   await see(page, 'Left out: line 3 (by column B)');
-  await select(page, 'Select and check a list', 'staff.csv', list);
+  await select(page, SELECT, 'staff.csv', list);
   await see(page, 'nobody is enrolled yet: 3 persons can be insured, 1 line refused');
   assert.deepEqual((await net.get(OFFICER, `/v1/policies?product=${product}`)).policies, []);
   await press(page, 'Enrol 3 persons');
@@ -177,6 +182,50 @@ story("an officer imports an employer's list, and changes its policies", async (
   await bureau.evaluate(`location.hash = '#/figures/${product}'`);
   await bureau.locator('.totals', { hasText: /Persons3Premium \(CNY\)300/ }).waitFor();
   await check(bureau, 'figures');
+});
+
+story("a bureau records agreements, and an insurer a bank's list", async () => {
+  const product = await publishForEmployees(31);
+  const [paid, short, failed] = [net.newPerson(), net.newPerson(), net.newPerson()];
+  const bureau = await signIn('bureau-officer', '#/agreed');
+  expectError(bureau, /400/);
+  await bureau.getByLabel('Insurer', { exact: true }).selectOption(await net.institution('insurer-a'));
+  await fill(bureau, 'Last day of the consent', dayIn(1200));
+  await select(
+    bureau,
+    SELECT,
+    'agreed.csv',
+    `姓名,身份证号,是否同意\n张一,${paid},是\n李二,${short},是\n王三,${failed},否\n赵四,9.99999E+17,是`,
+  );
+  await press(bureau, 'Only rows that say 是');
+  await see(bureau, 'left out: line 4 (by column C)');
+  await check(bureau, 'agreed');
+  await press(bureau, 'Record 2 lines');
+  await see(bureau, '2 lines recorded, 1 refused.');
+
+  const page = await signIn(OFFICER, `#/import/${product}/1`);
+  expectError(page, /400/);
+  await fill(page, 'Last day of cover', dayIn(40));
+  const lines = [paid, short, failed].map((person) => `${person},个人账户,蓝色`);
+  await select(page, SELECT, 'staff.csv', ['待老王过目,,', '身份证号,缴费方式,标签', ...lines].join('\n'));
+  await press(page, 'none of this matters');
+  await press(page, 'Enrol 3 persons');
+  await see(page, 'Consents without effect so far: 1.');
+
+  await menu(page, 'Premiums received');
+  await page.getByRole('heading', { name: 'Premiums received' }).waitFor();
+  const debits = `身份证号,实缴金额,交易状态\n${failed},100,失败\n${short},60,成功\n${paid},100,成功`;
+  await select(page, SELECT, 'later.csv', `保险期间：${dayIn(100)}至${dayIn(300)},,\n${debits}`);
+  await press(page, 'Only rows that say 成功');
+  await press(page, 'Record 2 lines');
+  await row(page, /^5 refused.*no policy in the period/).waitFor();
+  await select(page, SELECT, 'bank.csv', debits);
+  await press(page, 'Only rows that say 成功');
+  await press(page, 'Record 2 lines');
+  await row(page, /^3 refused.*60.00.*not the premium/).waitFor();
+  await row(page, /^4 recorded/).waitFor();
+  await check(page, 'premiums');
+  assert.equal((await net.get(OFFICER, `/v1/policies?product=${product}&state=pending`)).policies.length, 2);
 });
 
 story('an adjuster answers on a pre-existing disease and a fixed benefit', async () => {

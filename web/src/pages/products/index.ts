@@ -6,6 +6,8 @@ import { Enrolment } from './enrolment';
 import { Figures } from './figures';
 import { ListImport } from './list_import';
 import { Approvals } from './past_cover';
+import { listWords } from './person_list_words';
+import { AgreedLists, ReceivedPremiums } from './person_lists';
 import { Policies } from './policies';
 import { Products } from './products';
 import { words } from './words';
@@ -27,8 +29,18 @@ export const coverPages: Page[] = [
     ...insurer,
     roles: ['claims_adjuster', 'data_officer'],
   },
+  {
+    path: 'premiums',
+    title: () => listWords.received,
+    component: ReceivedPremiums,
+    group,
+    ...insurer,
+    roles: ['data_officer'],
+    protocol: 3,
+  },
   { path: 'policies', title: () => enrolWords.policies, component: Policies, group, ...insurer },
   { path: 'past-cover', title: () => enrolWords.approvals, component: Approvals, group, ...bureau },
+  { path: 'agreed', title: () => listWords.agreed, component: AgreedLists, group, ...bureau },
   {
     path: 'figures',
     title: () => words.figures,

@@ -15,6 +15,7 @@ import {
   useWrite,
 } from '../../core';
 import {
+  askingAgain,
   Checkbox,
   doubtsIn,
   Empty,
@@ -176,13 +177,13 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
     ask({ file: list, entry: next });
   };
   // Lines and columns that were chosen for one file mean something else in the next.
-  const select = (list: File) => check(list, asked?.entry.table === entry.table ? NO_CHOICES : entry.table);
+  const select = (list: File) => check(list, asked ? NO_CHOICES : entry.table);
   const field = <K extends keyof typeof entry>(name: K) => ({
     value: entry[name],
     onChange: (value: (typeof entry)[K]) => setEntry({ ...entry, [name]: value }),
   });
-  const setFrom = (day: string) =>
-    setEntry({ ...entry, from: day, to: entry.to === endOfYearFrom(entry.from) ? endOfYearFrom(day) : entry.to });
+  const setDays = (first: string, to: string) => setEntry({ ...entry, from: first, to, table: askingAgain(entry.table) });
+  const setFrom = (day: string) => setDays(day, entry.to === endOfYearFrom(entry.from) ? endOfYearFrom(day) : entry.to);
   const isCurrent = asked?.entry === entry;
   const persons = checked.data ? newPersons(checked.data) : 0;
   return (
@@ -196,7 +197,13 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
             options={choices.map(optionOf)}
           />
           <TextField label={enrolWords.from} type="date" min={today()} value={entry.from} onChange={setFrom} />
-          <TextField label={enrolWords.to} type="date" min={entry.from} {...field('to')} />
+          <TextField
+            label={enrolWords.to}
+            type="date"
+            min={entry.from}
+            value={entry.to}
+            onChange={(to) => setDays(entry.from, to)}
+          />
           <TextField label={words.holder} {...field('holder')} />
         </div>
         <details>

@@ -1,0 +1,260 @@
+// Lists of agreements and of premiums: the node reads the file, and the page sends the lines that the user has seen.
+
+import type { ComponentChildren } from 'preact';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import {
+  amount,
+  api,
+  type Client,
+  count,
+  type PostAnswer,
+  type PostBody,
+  readBase64,
+  shortId,
+  today,
+  useLoad,
+  useWrite,
+} from '../../core';
+import {
+  askingAgain,
+  causeOf,
+  doubtsIn,
+  ErrorNote,
+  FileButton,
+  givenChoices,
+  Head,
+  Loaded,
+  NO_CHOICES,
+  Notice,
+  Panel,
+  Select,
+  Table,
+  TableChoices,
+  Tabs,
+  TextField,
+  WriteButton,
+  WriteState,
+} from '../../ui';
+import { allProducts, isOwn, nameOf } from './data';
+import { enrolWords } from './enrol_words';
+import { columnWords, importWords } from './import_words';
+import { lineStateWords, listWords as words } from './person_list_words';
+import { TableNotes } from './table_review';
+import { words as termWords } from './words';
+
+type List = PostAnswer<'/v1/lists/check'>;
+type Line = List['lines'][number];
+type Row = Line & { state: keyof typeof lineStateWords };
+type Task = {
+  linesOfCall: number;
+  send: (
+    client: Client,
+    lines: Line[],
+    period: List['period'],
+  ) => Promise<{ refused: { index: number; reason: string }[]; unchanged?: number }>;
+  /** What the reading does not check. */
+  later: string;
+};
+
+const TONES = { refused: 'bad', open: '', recorded: 'ok' };
+
+function Rows({ rows }: { rows: Row[] }) {
+  const [chosen, choose] = useState('');
+  const of = (state: string) => rows.filter((row) => !state || row.state === state);
+  const shown = of(chosen).length ? chosen : '';
+  const tabs = Object.entries({ '': importWords.allLines, ...lineStateWords }).filter(([state]) => of(state).length);
+  const optional = [
+    { title: words.guardian, cell: (row: Row) => row.guardian },
+    { title: words.paid, class: 'num', cell: (row: Row) => (row.paid_fen === undefined ? '' : amount(row.paid_fen)) },
+    { title: enrolWords.reason, class: 'why', cell: (row: Row) => row.reason && (causeOf(row.reason) ?? row.reason) },
+  ];
+  return (
+    <>
+      <Tabs
+        value={shown}
+        onChange={choose}
+        options={tabs.map(([state, text]) => [state, `${text} ${count(of(state).length)}`])}
+      />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it */}
+      <section class="list-lines" tabIndex={0} aria-label={importWords.allLines}>
+        <Table
+          key={shown}
+          rows={of(shown)}
+          rowKey={(row) => row.line}
+          rowClass={({ state }) => (state === 'refused' ? state : '')}
+          empty={importWords.noLines}
+          columns={[
+            { title: importWords.line, class: 'num soft', cell: (row) => row.line },
+            {
+              title: importWords.result,
+              cell: ({ state }) => <span class={`chip ${TONES[state]}`}>{lineStateWords[state]}</span>,
+            },
+            { title: words.number, cell: (row) => row.person },
+            ...optional.filter(({ cell }) => rows.some(cell)),
+            { title: words.cells, class: 'soft', cell: (row) => row.cells.filter(Boolean).join(' · ') },
+          ]}
+        />
+      </section>
+    </>
+  );
+}
+
+function Preview({ name, list, task, onBusy }: { name: string; list: List; task: Task; onBusy: (isBusy: boolean) => void }) {
+  // Kept across attempts, so that the next one goes on with the open lines.
+  const [rows] = useState(() => list.lines.map((line): Row => ({ ...line, state: line.person ? 'open' : 'refused' })));
+  const [sent, setSent] = useState({ lines: 0, unchanged: 0 });
+  const write = useWrite();
+  const of = (state: Row['state']) => rows.filter((row) => row.state === state);
+  const record = async (client: Client) => {
+    while (of('open').length) {
+      const part = of('open').slice(0, task.linesOfCall);
+      const { refused, unchanged = 0 } = await task.send(client, part, list.period);
+      for (const row of part) row.state = 'recorded';
+      for (const { index, reason } of refused) Object.assign(part[index] ?? {}, { state: 'refused', reason });
+      setSent((before) => ({ lines: before.lines + part.length, unchanged: before.unchanged + unchanged }));
+    }
+  };
+  useEffect(() => onBusy(write.busy), [write.busy]);
+  const [open, refused] = [of('open').length, of('refused').length];
+  const isIdle = write.state === 'idle';
+  return (
+    <Panel
+      title={name}
+      aside={
+        open > 0 && (
+          <WriteButton write={write} onClick={() => write.run(record)}>
+            {words.record(open)}
+          </WriteButton>
+        )
+      }
+    >
+      <Notice tone={refused || sent.unchanged || write.error ? 'warn' : 'ok'}>
+        <b>{isIdle ? words.checked(open, refused) : words.recorded(of('recorded').length, refused, open)}</b>
+        {sent.unchanged > 0 && <p>{words.unchanged(sent.unchanged)}</p>}
+        {isIdle && <p>{task.later}</p>}
+        <TableNotes notes={list.notes} />
+        {write.busy && <progress aria-label={words.recording} value={sent.lines} max={sent.lines + open} />}
+      </Notice>
+      <WriteState write={write} />
+      <Rows rows={rows} />
+    </Panel>
+  );
+}
+
+type UploadProps = {
+  /** Null while a field is missing. */
+  reading: Omit<PostBody<'/v1/lists/check'>, 'file_base64'> | null;
+  /** The values of the fields: a result holds only for them. */
+  inputs: string[];
+  about: string;
+  meanings: Record<string, string>;
+  task: Task;
+  children: ComponentChildren;
+};
+
+function Upload({ reading, inputs, about, meanings, task, children }: UploadProps) {
+  const [file, setFile] = useState<File>();
+  const [choices, setChoices] = useState(NO_CHOICES);
+  const [typed, setTyped] = useState(choices);
+  const choose = (next: typeof choices) => {
+    setTyped(next);
+    setChoices(next);
+  };
+  useLayoutEffect(() => choose(askingAgain(typed)), inputs);
+  const [isBusy, setBusy] = useState(false);
+  const read =
+    file &&
+    reading &&
+    (async () =>
+      api.post('/v1/lists/check', { body: { ...reading, ...givenChoices(choices), file_base64: await readBase64(file, 2) } }));
+  const list = useLoad(read ?? null, [file, choices, ...inputs]);
+  const select = (next: File) => {
+    // Lines and columns that were chosen for one file mean something else in the next.
+    choose(NO_CHOICES);
+    setFile(next);
+  };
+  return (
+    <>
+      <fieldset class="panel padded stack" disabled={isBusy}>
+        <div class="fields">{children}</div>
+        {file && <TableChoices value={typed} onChange={setTyped} onAnswer={choose} problem={list.error} meanings={meanings} />}
+        <div class="row">
+          <FileButton class={file ? '' : 'main'} label={importWords.selectList} onFile={select} />
+          {typed !== choices && (
+            <button type="button" class="button main" onClick={() => choose(typed)}>
+              {importWords.checkAgain}
+            </button>
+          )}
+        </div>
+        <p class="small soft">{about}</p>
+      </fieldset>
+      {file && !reading && <Notice tone="warn">{words.fieldsMissing}</Notice>}
+      {read && typed === choices && doubtsIn(list.error?.message).length === 0 && (
+        <Loaded of={list}>{(data) => <Preview name={file.name} list={data} task={task} onBusy={setBusy} />}</Loaded>
+      )}
+    </>
+  );
+}
+
+export function AgreedLists() {
+  const [grantee, setGrantee] = useState('');
+  const [to, setTo] = useState('');
+  const [agreedOn, setAgreedOn] = useState('');
+  const network = useLoad(() => api.get('/v1/audit/members', { query: { limit: 1 } }), []);
+  const insurers = network.data?.institutions.filter(({ kinds }) => kinds.includes('insurer')) ?? [];
+  const send: Task['send'] = (client, lines) => {
+    const persons = lines.map(({ person, guardian }) => (guardian ? { value: person, guardian } : person));
+    const scope = { grantee, purposes: ['HPAYMT'], classes: ['bill', 'clinical_summary', 'document'] };
+    return client.post('/v1/agreed-lists', { body: { ...scope, to, agreed_on: agreedOn || undefined, persons } });
+  };
+  return (
+    <div class="products stack">
+      <Head title={words.agreed} />
+      <ErrorNote error={network.error} retry={network.reload} />
+      <Upload
+        reading={grantee && to ? { purpose: 'agreed', to } : null}
+        inputs={[grantee, to, agreedOn]}
+        about={words.aboutAgreed}
+        meanings={{ number: columnWords.number, guardian: columnWords.guardian }}
+        task={{ linesOfCall: 10_000, send, later: words.laterAgreed }}
+      >
+        <Select
+          label={words.insurer}
+          value={grantee}
+          onChange={setGrantee}
+          options={[['', words.choose], ...insurers.map((one) => [one.institution, one.name] as const)]}
+        />
+        <TextField label={words.to} type="date" min={today()} value={to} onChange={setTo} />
+        <TextField label={words.agreedOn} type="date" max={today()} value={agreedOn} onChange={setAgreedOn} />
+      </Upload>
+    </div>
+  );
+}
+
+export function ReceivedPremiums() {
+  const [product, setProduct] = useState('');
+  const products = useLoad(allProducts, []);
+  const own =
+    products.data
+      ?.filter(isOwn)
+      .map((one) => [one.product, `${nameOf(one.versions[0]?.name)} · ${shortId(one.product)}`] as const) ?? [];
+  const send: Task['send'] = (client, part, period) => {
+    const lines = part.map(({ person, paid_fen }) => ({ person: { value: person }, paid_fen }));
+    return client.post('/v1/policies/received', { body: { ...period, product: product || undefined, lines } });
+  };
+  return (
+    <div class="products stack">
+      <Head title={words.received} />
+      <ErrorNote error={products.error} retry={products.reload} />
+      <Upload
+        reading={{ purpose: 'received' }}
+        inputs={[product]}
+        about={words.aboutReceived}
+        meanings={{ number: columnWords.number }}
+        task={{ linesOfCall: 200, send, later: words.laterReceived }}
+      >
+        <Select label={termWords.product} value={product} onChange={setProduct} options={[['', words.allProducts], ...own]} />
+      </Upload>
+    </div>
+  );
+}
