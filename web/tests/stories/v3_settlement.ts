@@ -150,7 +150,10 @@ story('a clerk previews, settles and corrects with calls of the national interfa
   const person = net.newPerson();
   await net.enrol([person]);
   const today = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10);
-  const example = readFileSync('examples/national-interface/corrected.json', 'utf8').replace(/2026-\d\d-\d\d/g, today);
+  const example = readFileSync('examples/national-interface/corrected.json', 'utf8').replace(
+    /2026-[\d-]+ [\d:]+/g,
+    `${today} 00:00:01`,
+  );
   const page = await signIn('hospital-b-registrar', '#/discharge');
   const selectCalls = (count: number, last: string) => {
     const calls = JSON.parse(example.replaceAll('999999198806150011', person)).slice(0, count);
