@@ -244,7 +244,7 @@ bool states_fact(std::string_view text, LineAction::Kind kind) {
 }
 
 bool is_harmless_text(std::string_view text, LineAction::Kind kind, bool has_fact) {
-  if (text == "无" || is_field_of_form(text, kind)) return true;
+  if (is_any(text, {"无", "名单", "清单", "明细"}) || is_field_of_form(text, kind)) return true;
   // A note that names some places or persons sets them apart from the others.
   if (is_instruction(text)) return is_phrase_of(text, {kFilingWords});
   if (!has_fact && !states_fact(text, kind)) {
@@ -343,11 +343,12 @@ ColumnContent content_of_column(std::string_view title, LineAction::Kind kind) {
   }
   if (consists_of(title, kPartyWords)) return name;
   const bool is_status = is_phrase_of(
-      title, {words.fact, words.topic,
-              "是否 状态 结果 情况 意见 类型 人员 本人 审核 处理 变动 增减 在职 STATUS RESULT ",
-              kind == LineAction::Kind::insures || kind == LineAction::Kind::takes
-                  ? "同意 授权 保费 缴费 支付 交易 "
-                  : ""});
+      title,
+      {words.fact, words.topic,
+       "是否 状态 返回信息 结果 情况 意见 类型 人员 本人 审核 处理 变动 增减 在职 STATUS RESULT ",
+       kind == LineAction::Kind::insures || kind == LineAction::Kind::takes
+           ? "同意 授权 保费 缴费 支付 交易 "
+           : ""});
   return is_status ? status : unknown;
 }
 

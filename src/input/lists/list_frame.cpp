@@ -97,6 +97,7 @@ Result<Sheet> ListFrame::open(const OpenList& opener, const IsHeading& is_headin
   TRY(Sheet out, opener(is_heading, rules));
   TableNotes& notes = out.notes();
   TRY(notes.list().chosen, RowChoices::read(rules.choices.rows));
+  has_filter_ = !notes.list().chosen.only.empty();
   if (rules.choices.sheet.empty()) notes.ask_about_other_sheets();
   std::vector<SheetRow> above = out.above_heading();
   above.push_back({.cells = *first});
@@ -162,7 +163,10 @@ bool ListFrame::is_of_person(const SheetRow& row) const {
   if (heading_.of(ListColumn::name).empty() && std::ranges::any_of(texts, is_common_name))
     return row.is_data;
   if (texts.size() == 1) return row.is_data && is_common_name(name);
-  return row.is_data && (!number.empty() || (!name.empty() && is_name(name)));
+  const bool has_name = !name.empty() && is_name(name);
+  // The user's choice of rows can leave out a person who lacks a number.
+  if (!row.is_data) return has_name && has_filter_;
+  return has_name || !number.empty();
 }
 
 void ListFrame::count(TableNotes& notes, const SheetRow& row) {

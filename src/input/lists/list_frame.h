@@ -33,6 +33,7 @@ class ListFrame {
   bool fits(const SheetRow& row, const Tally& tally) const;
 
   LineAction::Kind kind_;
+  bool has_filter_ = false;
   ListHeading heading_;
   Cells upper_heading_;
   std::vector<std::size_t> amounts_;
