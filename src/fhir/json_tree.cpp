@@ -80,6 +80,8 @@ class TreeBuilder {
     if (std::adjacent_find(sorted.begin(), sorted.end()) != sorted.end()) {
       return refuse(Errc::bad_json, "the same key twice in the object that ends");
     }
+    node.keys.shrink_to_fit();
+    node.items.shrink_to_fit();
     open_.pop_back();
     return true;
   }
