@@ -114,6 +114,7 @@ class Sheet {
   /// neither leaves out nor takes for something else. Notes them as used.
   std::vector<std::size_t> use(std::string_view meaning, std::vector<std::size_t> found,
                                Holds holds = Holds::text);
+  const std::string& name() const { return name_; }
   TableNotes& notes() { return notes_; }
   const TableNotes& notes() const { return notes_; }
 

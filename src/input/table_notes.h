@@ -43,6 +43,7 @@ struct AboutList {
   bool has_fact = false;  ///< a title or column says that what the command records has happened
   std::vector<NamedPeriod> periods{};
   std::vector<ColumnContent> contents{};  ///< of the columns that were looked at
+  std::vector<std::pair<std::size_t, std::string>> titles{};  ///< by line, until they are compared
 };
 
 /// Whether TableNotes::check() made the error, and whether kIgnoreUnread answers all of it.
@@ -58,6 +59,9 @@ class TableNotes {
   void ignore(std::size_t column) { ignored_.insert(column); }
   bool is_ignored(std::size_t column) const { return ignored_.contains(column); }
   bool is_used(std::size_t column) const { return used_.contains(column); }
+  std::string_view meaning(std::size_t column) const {
+    return is_used(column) ? std::string_view(used_.at(column).meaning) : "";
+  }
   /// Neither used nor left out by the user.
   bool is_unread(std::size_t column) const;
   std::string_view title(std::size_t column) const;     ///< normalized
@@ -79,7 +83,7 @@ class TableNotes {
 
   AboutList& list() { return list_; }
   const AboutList& list() const { return list_; }
-  /// Line 0 is the sheet's title.
+  /// Line 0 is the sheet's title, or the file's name.
   void ask_about_line(std::size_t line, std::string_view text,
                       std::string_view what = "a note that may matter");
   void ask_about_cell(std::size_t line, std::size_t column, std::string_view text,

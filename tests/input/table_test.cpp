@@ -106,6 +106,45 @@ std::string rows_or_error(const std::string& file, const TableRules& rules = {})
   }
 }
 
+TEST_CASE("tables: particulars agree with their row") {
+  for (const char* list :
+       {"员工姓名,员工身份证号,被保险人姓名\n张三,#1,张小明",
+        "户名,身份证号,被保险人姓名\n张三,#1,张小明", "学生姓名,家长姓名,身份证号\n张小明,张三,#1",
+        "姓名,身份证号,配偶姓名,配偶身份证号\n张三,#1,李四,#2"}) {
+    expect(import_list(list), "stops", "a further person");
+  }
+  expect(import_list("姓名,身份证号,家长姓名,家长签字\n张明,#1,张三,张明"), "stops",
+         "another signer");
+  expect(import_list("姓名,身份证号,年龄\n张三,#1,8"), "stops", "年龄");
+  expect(import_list("姓名,身份证号,入职日期\n张三,#1,2027-03-01"), "stops", "入职日期");
+  for (const char* list : {"员工姓名,被保险人姓名,被保险人身份证号\n张三,张小明,#1",
+                           "员工姓名,员工身份证号,被保险人姓名\n张三,#1,张三",
+                           "姓名,身份证号,家长姓名,家长签字\n张明,#1,张三,张三",
+                           "姓名,身份证号,年龄,入职日期\n张三,#1,47,2020-03-01"}) {
+    expect(import_list(list), "1");
+  }
+}
+
+TEST_CASE("tables: the file's name and its reasons agree with an end") {
+  const auto ends = [](const std::string& name, const std::string& reason, bool is_death) {
+    LineAction action = LineAction::on(LineAction::Kind::ends, 20'819);
+    action.is_death = is_death;
+    const std::string file = with_persons("身份证号,减员原因\n#1," + reason);
+    const auto open =
+        with_totals(std::bind_front(&Sheet::of_bytes, std::string_view(file), name), action.kind);
+    Sheet sheet = open([](const Cells&) { return true; }, list_rules({}, action.kind)).value();
+    sheet.notes().use(0, "number");
+    look_at_unread(sheet.notes(), 2, {person(1), reason}, action);
+    return sheet.notes().check().has_value();
+  };
+  CHECK(ends("增员/减员名单.csv", "离职", false));
+  CHECK(ends("list.csv", "死亡", true));
+  CHECK_FALSE(ends("增员名单.csv", "离职", false));
+  CHECK_FALSE(ends("死亡人员.csv", "停保", false));
+  CHECK_FALSE(ends("list.csv", "死亡", false));
+  CHECK_FALSE(ends("list.csv", "离职", true));
+}
+
 TEST_CASE("tables: a row that does not say yes does not count as yes") {
   for (const Cells& one : std::vector<Cells>{{"是否同意授权", "是", "否"},
                                              {"是否参加", "1", "0"},

@@ -186,7 +186,7 @@ TEST_CASE("a column that is not read stops the list if it may change the meaning
   for (const auto& [title, cell] : Cases{{"缴费日期", "2026-12-20"},
                                          {"参保日期", "2027-01-01"},
                                          {"参保时间", "2019年3月"},
-                                         {"入职日期", "2027-03-01"},
+                                         {"入职日期", "2020-03-01"},
                                          {"证件有效期", "2040-01-01"},
                                          {"编号", "46539"},
                                          {"学号", "20270601"},

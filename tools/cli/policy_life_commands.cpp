@@ -144,7 +144,9 @@ class LeaverList {
         out.refuse(line.line, day.error().context);
         continue;
       }
-      file_.look_at(line, LineAction::on(kind, *day));
+      LineAction action = LineAction::on(kind, *day);
+      action.is_death = options_.reason == "death";
+      file_.look_at(line, action);
       const auto text = contracts::civil_date_text(static_cast<std::uint32_t>(*day));
       out.by_last_day[own_day(line).empty() ? "" : text].add_person(line.line, line.person);
     }
@@ -389,12 +391,16 @@ std::map<std::string, std::size_t> balance_columns(const std::vector<std::string
       {"expense_fen", "累计费用"},
       {"paid_fen", "paid"},
       {"paid_fen", "已赔付"},
+      {"paid_fen", "累计赔付金额"},
+      {"expense_fen", "累计合规费用"},
       {"pre_existing_fen", "pre_existing"},
       {"pre_existing_fen", "既往症费用"}};
   std::map<std::string, std::size_t> out;
   for (std::size_t column = 0; column < heading.size(); ++column) {
+    std::string title = normalized(heading[column]);
+    input::replace_all(title, "(元)", "");
     for (const auto& [member, word] : kHeadings) {
-      if (normalized(heading[column]) == normalized(word)) out.emplace(member, column);
+      if (title == normalized(word)) out.emplace(member, column);
     }
   }
   return out;

@@ -181,7 +181,7 @@ bool is_harmless_remark(std::string_view text, LineAction::Kind kind, bool has_f
   const ActionWords words = words_of_action(kind);
   return consists_of(text, kTraits) ||
          (kind == LineAction::Kind::insures &&
-          (is_money_source(text) || is_any(text, {"在职", "退休", "正常"}))) ||
+          (is_money_source(text) || is_any(text, {"在职", "退休", "正常", "新入职"}))) ||
          ((has_fact || states_fact(text, kind)) && is_phrase_of(text, {words.fact, words.topic}));
 }
 

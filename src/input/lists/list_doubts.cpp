@@ -6,6 +6,7 @@
 
 #include "core/normalized_text.h"
 #include "input/lists/harmless_texts.h"
+#include "input/lists/list_particulars.h"
 #include "input/lists/list_periods.h"
 
 namespace baolian::input {
@@ -282,7 +283,10 @@ void look_at_unread(TableNotes& notes, std::size_t line, const Cells& cells,
       look_at_text(notes, line, cells, i, text, action);
     }
   }
-  if (kind != ActionKind::leaves_alone) look_at_periods(notes, action);
+  if (kind == ActionKind::leaves_alone) return;
+  look_at_periods(notes, action);
+  content_at(notes, notes.width(), kind);
+  compare_particulars(notes, line, cells, action);
 }
 
 std::optional<std::uint64_t> paid_in_line(TableNotes& notes, std::size_t line, const Cells& cells,
@@ -298,7 +302,12 @@ std::optional<std::uint64_t> paid_in_line(TableNotes& notes, std::size_t line, c
     }
     notes.use(i, "amount");
     const auto amount = read_amount(i < cells.size() ? cells[i] : "", minor_digits);
-    if (!amount || *amount == 0) {
+    if (!amount && i < cells.size() && count_digits(cells[i]) > 0 &&
+        has_any(cells[i], {"-", "−"})) {
+      notes.doubt_line(line,
+                       fmt::format("an amount that is not paid in column {}", column_letters(i)),
+                       "leave out the payment that it reverses too: --rows ignore={}");
+    } else if (!amount || *amount == 0) {
       doubt_amount(notes, line, i, "an amount that is not paid");
     } else if (out && *out != *amount) {
       notes.doubt_line(line, "its amounts differ", "correct it, or --rows ignore={}");

@@ -22,6 +22,7 @@ struct LineAction {
   std::int32_t first_day = 0;
   std::int32_t last_day = 0;
   std::int32_t history_before = 0;  ///< earlier days do not concern the command
+  bool is_death = false;            ///< the reason of an end
 
   /// An older signature or payment may be that for another year.
   std::int32_t earliest_paper() const {

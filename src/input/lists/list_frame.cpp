@@ -66,6 +66,17 @@ bool shows_fact(std::string_view title, ColumnContent content, LineAction::Kind 
                    : has_any(title, {"收据", "交易时", "缴费日", "缴费时", "支付时"});
 }
 
+/// A file can have any name, so only Chinese words that contradict the command count.
+void look_at_file_name(TableNotes& notes, const std::string& path, LineAction::Kind kind) {
+  std::string words = normalized(path.substr(path.rfind('/') + 1));
+  std::erase_if(words, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
+  notes.list().titles.emplace_back(0, words);
+  if (!words.empty() && !says_example(words) &&
+      list_rules({}, kind).judge_title(words) == Fit::contrary) {
+    notes.ask_about_line(0, words, "the file's name says something else");
+  }
+}
+
 }  // namespace
 
 OpenList with_totals(OpenList open, LineAction::Kind kind) {
@@ -105,8 +116,11 @@ Result<Sheet> ListFrame::open(const OpenList& opener, const IsHeading& is_headin
   // Any list of persons may be insured, and a table of balances says by its columns what it is.
   has_fact = kind_ == LineAction::Kind::insures || kind_ == LineAction::Kind::takes ||
              kind_ == LineAction::Kind::sets_sums;
-  for (const SheetRow& row : above)
+  for (const SheetRow& row : above) {
     has_fact = has_fact || states_fact(normalized(text_of_row(row)), kind_);
+    notes.list().titles.emplace_back(row.line, text_of_row(row));
+  }
+  look_at_file_name(notes, out.name(), kind_);
   const SheetRow heading = out.heading().value_or(SheetRow());
   heading_ = read_heading(heading.cells);
   look_at_heading(notes, heading.line, has_any(normalized(rules.choices.columns), {"NUMBER="}));

@@ -88,9 +88,10 @@ std::optional<ListColumn> other_column(std::string_view cell) {
       cell == "FROM") {
     return ListColumn::from;
   }
-  const Words kLastDay{"终止日", "终止时", "截止日",  "到期日",  "保险止期", "离校日", "离职日",
-                       "死亡日", "身故日", "LASTDAY", "ENDDATE", "离校时",   "离职时", "死亡时",
-                       "身故时", "减员日", "减员时",  "停保日",  "停保时",   "退保日", "退保时"};
+  const Words kLastDay{"终止日", "终止时", "截止日", "到期日",    "保险止期", "离校日",
+                       "离职日", "死亡日", "身故日", "LASTDAY",   "ENDDATE",  "离校时",
+                       "离职时", "死亡时", "身故时", "减员日",    "减员时",   "停保日",
+                       "停保时", "退保日", "退保时", "最后工作日"};
   if ((has_any(cell, kLastDay) && !has_any(cell, {"证", "合同", "缴"})) || cell == "TO")
     return ListColumn::to;
   if (has_any(cell, {"增减", "变动", "变更类型", "CHANGE"}) && !names_day(cell)) {

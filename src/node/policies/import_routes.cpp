@@ -41,10 +41,12 @@ Result<input::ListOptions> read_list_options(const ApiCall& call,
   return out;
 }
 
-Result<input::PersonList> check_upload(const Bytes& file, input::ListOptions options) {
+Result<input::PersonList> check_upload(const Bytes& file, const std::string& name,
+                                       input::ListOptions options) {
   if (file.size() > kUploadBytesMax) return upload_too_large();
-  const auto open = [&file](const input::IsHeading& is_heading, const input::TableRules& rules) {
-    return input::Sheet::of_bytes(as_text(file), "the file", is_heading, rules);
+  const auto open = [&file, name](const input::IsHeading& is_heading,
+                                  const input::TableRules& rules) {
+    return input::Sheet::of_bytes(as_text(file), name, is_heading, rules);
   };
   return input::PersonList::check(open, std::move(options),
                                   [](const input::SheetRow&, unsigned) { return ok(); });
@@ -66,7 +68,8 @@ Result<std::string> import_upload(const ApiCall& call) {
       api::read_enrolled_product(call, call.body, /*must_exist=*/true));
   TRY(input::ListOptions options, read_list_options(call, product));
   TRY(const Bytes file, api::base64_member(call.body, "file_base64"));
-  TRY(const input::PersonList list, check_upload(file, std::move(options)));
+  TRY(const input::PersonList list,
+      check_upload(file, api::text_or(call.body, "file_name", "the file"), std::move(options)));
   api::json part = input::PersonList::request_without_lines();
   part["version"] = product.version;
   for (const char* name : {"product", "consent_to", "holder", "again", "new_policy_year"}) {
@@ -116,6 +119,7 @@ std::vector<ApiRoute> policy_import_routes() {
        .summary = "Checks or imports a list of persons, and gives the result of each line.",
        .roles = {Role::claims_adjuster, Role::data_officer},
        .members = {required({"file_base64"}),
+                   {"file_name"},
                    required({"product"}),
                    {"version", Field::number},
                    {"from"},

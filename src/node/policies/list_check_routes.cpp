@@ -35,9 +35,10 @@ Result<PersonFile> open_checked_list(const ApiCall& call, const Bytes& bytes,
     return fail(Errc::limit_exceeded,
                 "a list in a request has at most 2 MiB; " + std::string(kCheckedListLimits.advice));
   }
-  const auto open = [&bytes](const input::IsHeading& is_heading, input::TableRules rules) {
+  const auto open = [&bytes, name = api::text_or(call.body, "file_name", "the file")](
+                        const input::IsHeading& is_heading, input::TableRules rules) {
     rules.limits = kCheckedListLimits;
-    return input::Sheet::of_bytes(as_text(bytes), "the file", is_heading, rules);
+    return input::Sheet::of_bytes(as_text(bytes), name, is_heading, rules);
   };
   const auto text = [&](const char* name) { return api::text_or(call.body, name, ""); };
   ListUse use{{text("columns"), text("rows"), text("sheet")}, kind};
@@ -95,6 +96,7 @@ std::vector<ApiRoute> list_check_routes() {
        .summary = "Reads a list of agreements or of premiums received. Stores nothing.",
        .roles = {Role::data_officer, Role::attestor},
        .members = {required({"file_base64"}),
+                   {"file_name"},
                    required({"purpose"}),
                    {"to"},
                    {"columns"},

@@ -165,7 +165,7 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
   const send = async ({ file: list, entry: { holder, table, ...rest } }: NonNullable<typeof asked>, check: boolean) => {
     const named = { from: rest.from || undefined, holder: holder.trim() || undefined, ...givenChoices(table) };
     const body = { ...rest, ...named, product: chosen.product, version: chosen.version.version, check };
-    return api.post('/v1/policies/import', { body: { ...body, file_base64: await readBase64(list, 2) } });
+    return api.post('/v1/policies/import', { body: { ...body, file_name: list.name, file_base64: await readBase64(list, 2) } });
   };
   const checked = useLoad(asked ? () => send(asked, true) : null, [asked]);
   const check = (list: File, table: typeof entry.table) => {

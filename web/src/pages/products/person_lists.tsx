@@ -166,7 +166,9 @@ function Upload({ reading, inputs, about, meanings, task, children }: UploadProp
     file &&
     reading &&
     (async () =>
-      api.post('/v1/lists/check', { body: { ...reading, ...givenChoices(choices), file_base64: await readBase64(file, 2) } }));
+      api.post('/v1/lists/check', {
+        body: { ...reading, ...givenChoices(choices), file_name: file.name, file_base64: await readBase64(file, 2) },
+      }));
   const list = useLoad(read ?? null, [file, choices, ...inputs]);
   const select = (next: File) => {
     // Lines and columns that were chosen for one file mean something else in the next.
