@@ -22,8 +22,8 @@
 #include "core/prng.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
-#include "node/base/audit_log_page.h"
-#include "node/maintenance/reindex.h"
+#include "node/consortium/maintenance/reindex.h"
+#include "node/runtime/base/audit_log_page.h"
 
 namespace {
 

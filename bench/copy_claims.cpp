@@ -12,11 +12,11 @@
 #include "contracts/records/state.h"
 #include "core/file.h"
 #include "ledger/storage/write_behind.h"
-#include "node/base/decision_id.h"
-#include "node/base/genesis_file.h"
-#include "node/base/services.h"
-#include "node/payments/payment_outbox.h"
-#include "node/store/tables.h"
+#include "node/claims/payments/payment_outbox.h"
+#include "node/runtime/base/decision_id.h"
+#include "node/runtime/base/genesis_file.h"
+#include "node/runtime/base/services.h"
+#include "node/runtime/store/tables.h"
 
 namespace {
 

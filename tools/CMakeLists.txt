@@ -6,7 +6,7 @@ if(NOT BAOLIAN_SANITIZE)
 endif()
 target_include_directories(baoliand PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
 
-file(GLOB cli_sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} cli/*.cpp)
+file(GLOB_RECURSE cli_sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} cli/*.cpp)
 baolian_program(baolian
   SOURCES ${cli_sources}
   LINK baolian::node baolian::input nlohmann_json::nlohmann_json fmt::fmt)
@@ -16,6 +16,6 @@ baolian_light_optimization(baolian)
 baolian_program(baolian-bench
   SOURCES baolian-bench.cpp bench/api_work.cpp bench/background.cpp bench/caller.cpp bench/claims.cpp bench/cluster.cpp
           bench/crew.cpp bench/delay_line.cpp bench/drive.cpp bench/enrolment.cpp bench/gateway.cpp bench/interruption.cpp bench/jrt0193.cpp bench/plot.cpp
-          bench/prepare.cpp bench/profile.cpp bench/records.cpp bench/report.cpp bench/run.cpp bench/script.cpp cli/client.cpp
+          bench/prepare.cpp bench/profile.cpp bench/records.cpp bench/report.cpp bench/run.cpp bench/script.cpp cli/runtime/client.cpp
   LINK baolian::node baolian::input nlohmann_json::nlohmann_json fmt::fmt Boost::headers)
 target_include_directories(baolian-bench PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})

@@ -9,9 +9,9 @@
 
 #include "core/codec.h"
 #include "core/seeded_bug.h"
-#include "sim/claims_simulation.h"
+#include "sim/claims/claims_simulation.h"
 #include "sim/network_runs.h"
-#include "sim/operations_simulation.h"
+#include "sim/operations/operations_simulation.h"
 #include "sim/simulation.h"
 #include "sim/twins_runs.h"
 

@@ -31,7 +31,7 @@ class ProgressBar {
   void clear() { put("\r\033[K"); }
 
  private:
-  /// Past stderr, where cli/terminal.h lets nothing move the cursor.
+  /// Past stderr, where cli/runtime/terminal.h lets nothing move the cursor.
   static void put(std::string_view text) {
     std::fflush(stderr);
     const ssize_t written = ::write(STDERR_FILENO, text.data(), text.size());

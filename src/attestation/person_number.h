@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "fhir/person_number.h"
+#include "formats/fhir/person_number.h"
 
 namespace baolian::node {
 

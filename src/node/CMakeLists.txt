@@ -4,7 +4,7 @@ execute_process(COMMAND git describe --always --dirty WORKING_DIRECTORY ${CMAKE_
 if(NOT baolian_commit)
   set(baolian_commit unknown)
 endif()
-set_source_files_properties(base/version.cpp PROPERTIES COMPILE_DEFINITIONS
+set_source_files_properties(runtime/base/version.cpp PROPERTIES COMPILE_DEFINITIONS
   "BAOLIAN_VERSION=\"${PROJECT_VERSION}\";BAOLIAN_COMMIT=\"${baolian_commit}\"")
 
 baolian_library(node

@@ -9,11 +9,11 @@
 #include "contracts/membership/membership.h"
 #include "core/file.h"
 #include "core/thread_name.h"
-#include "node/claims/claim_messages.h"
-#include "node/mesh/institution_messages.h"
-#include "node/records/record_index.h"
-#include "node/store/skipped_blocks.h"
-#include "node/submit/readiness.h"
+#include "node/claims/decisions/claim_messages.h"
+#include "node/records/access/record_index.h"
+#include "node/runtime/mesh/institution_messages.h"
+#include "node/runtime/store/skipped_blocks.h"
+#include "node/runtime/submit/readiness.h"
 
 namespace baolian::node {
 namespace {

@@ -2,7 +2,7 @@
 ///
 /// Threads:     one thread ("dispatcher") calls the parts. Replies to requests are passed on by the
 ///              thread that receives them. Requests of other institutions are answered by threads
-///              of their own (mesh/institution_requests.h).
+///              of their own (runtime/mesh/institution_requests.h).
 /// Persistence: a cursor, saved every 64 blocks and behind the last processed one. Processing a
 ///              block twice is harmless, because every step checks the state before it acts.
 ///              Blocks that a snapshot skipped are processed after `baoliand --reindex`.
@@ -18,29 +18,29 @@
 #include <thread>
 
 #include "core/fair_queue.h"
-#include "node/accounts/account_agent.h"
-#include "node/attestation/attestation_client.h"
 #include "node/audit/escrow_exchange.h"
-#include "node/base/services.h"
-#include "node/cases/payout_checker.h"
-#include "node/claims/claim_agent.h"
-#include "node/claims/claim_notices.h"
-#include "node/claims/decision_countersigner.h"
-#include "node/claims/openings_recovery.h"
-#include "node/correspondence/letter_counter.h"
-#include "node/discharges/claim_filer.h"
-#include "node/discharges/discharge_reporter.h"
-#include "node/governance/deadline_sweeper.h"
-#include "node/governance/governance_agent.h"
-#include "node/mesh/institution_requests.h"
-#include "node/policies/premium_desk.h"
-#include "node/policies/premium_errands.h"
-#include "node/products/content_exchange.h"
-#include "node/products/figures_agent.h"
-#include "node/pseudonyms/pseudonym_agent.h"
-#include "node/records/bill_deposits.h"
-#include "node/records/delivery_receiver.h"
-#include "node/records/record_sender.h"
+#include "node/claims/accounts/account_agent.h"
+#include "node/claims/cases/payout_checker.h"
+#include "node/claims/decisions/claim_agent.h"
+#include "node/claims/decisions/claim_notices.h"
+#include "node/claims/decisions/decision_countersigner.h"
+#include "node/claims/decisions/openings_recovery.h"
+#include "node/claims/discharges/claim_filer.h"
+#include "node/claims/discharges/discharge_reporter.h"
+#include "node/consortium/governance/deadline_sweeper.h"
+#include "node/consortium/governance/governance_agent.h"
+#include "node/insurance/policies/premium_desk.h"
+#include "node/insurance/policies/premium_errands.h"
+#include "node/insurance/products/content_exchange.h"
+#include "node/insurance/products/figures_agent.h"
+#include "node/persons/attestation/attestation_client.h"
+#include "node/persons/correspondence/letter_counter.h"
+#include "node/persons/pseudonyms/pseudonym_agent.h"
+#include "node/records/access/bill_deposits.h"
+#include "node/records/access/delivery_receiver.h"
+#include "node/records/access/record_sender.h"
+#include "node/runtime/base/services.h"
+#include "node/runtime/mesh/institution_requests.h"
 #include "replica/work_queue.h"
 
 namespace baolian::node {

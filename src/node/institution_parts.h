@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "net/tls_identity.h"
-#include "node/api/resources.h"
-#include "node/base/services.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/base/services.h"
 
 namespace baolian::node {
 

@@ -8,7 +8,7 @@
 #include "core/ids.h"
 #include "core/result.h"
 #include "crypto/secret.h"
-#include "node/base/config.h"
+#include "node/runtime/base/config.h"
 #include "replica/snapshot_progress.h"
 
 namespace baolian::node {

@@ -7,7 +7,7 @@
 #include <filesystem>
 
 #include "crypto/keystore.h"
-#include "node/maintenance/network_init.h"
+#include "node/consortium/maintenance/network_init.h"
 #include "node/node.h"
 
 namespace baolian::node {

@@ -4,7 +4,7 @@
 
 #include "contracts/execute.h"
 #include "ledger/storage/write_behind.h"
-#include "sim/checker_words.h"
+#include "sim/checks/checker_words.h"
 
 namespace baolian::sim {
 

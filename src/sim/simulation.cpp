@@ -5,12 +5,12 @@
 #include <set>
 
 #include "core/prng.h"
-#include "sim/emergency_drill.h"
-#include "sim/faults.h"
-#include "sim/governance_audit.h"
-#include "sim/governance_work.h"
-#include "sim/stage.h"
-#include "sim/swarm.h"
+#include "sim/claims/stage.h"
+#include "sim/faults/emergency_drill.h"
+#include "sim/faults/faults.h"
+#include "sim/faults/swarm.h"
+#include "sim/operations/governance_audit.h"
+#include "sim/operations/governance_work.h"
 #include "sim/workload.h"
 
 namespace baolian::sim {

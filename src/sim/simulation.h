@@ -9,10 +9,10 @@
 
 #include "consensus/coverage_counters.h"
 #include "core/ids.h"
-#include "sim/byzantine.h"
 #include "sim/costs.h"
 #include "sim/disk.h"
-#include "sim/swarm.h"
+#include "sim/faults/byzantine.h"
+#include "sim/faults/swarm.h"
 #include "sim/trace.h"
 
 namespace baolian::sim {

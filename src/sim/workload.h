@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/prng.h"
-#include "sim/stage.h"
+#include "sim/claims/stage.h"
 
 namespace baolian::sim {
 

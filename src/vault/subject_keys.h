@@ -42,7 +42,7 @@ std::vector<DayTag> padded(std::set<DayTag> tags);
 inline constexpr std::string_view kForgottenEntry = "forgotten/pseudonyms";
 
 /// The keys of this node. Immutable after load; thread-safe. A node of a new network may lack keys
-/// that other institutions have not passed on yet (node/founding/pseudonym_keys.h).
+/// that other institutions have not passed on yet (node/runtime/founding/pseudonym_keys.h).
 class SubjectKeys {
  public:
   /// Takes the keys from the keystore ("subject/<audience>", "tag/invoice", "tag/day") and checks

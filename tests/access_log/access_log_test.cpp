@@ -3,10 +3,10 @@
 #include <set>
 #include <sstream>
 
-#include "access_log/intake.h"
-#include "access_log/lists.h"
-#include "access_log/log_time.h"
-#include "access_log/unreadable_lines.h"
+#include "formats/access_log/intake.h"
+#include "formats/access_log/lists.h"
+#include "formats/access_log/log_time.h"
+#include "formats/access_log/unreadable_lines.h"
 #include "support/catch.h"
 
 namespace baolian::access_log {

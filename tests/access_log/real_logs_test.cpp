@@ -3,11 +3,11 @@
 
 #include <random>
 
-#include "access_log/intake.h"
-#include "access_log/lists.h"
-#include "access_log/log_time.h"
-#include "access_log/unreadable_lines.h"
-#include "input/table_cells.h"
+#include "formats/access_log/intake.h"
+#include "formats/access_log/lists.h"
+#include "formats/access_log/log_time.h"
+#include "formats/access_log/unreadable_lines.h"
+#include "formats/input/table_cells.h"
 #include "support/catch.h"
 
 namespace baolian::access_log {

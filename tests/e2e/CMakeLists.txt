@@ -1,7 +1,7 @@
 # End to end: processes, sockets, kill -9. Ports are those that network init found free.
 baolian_program(baolian-load
   SOURCES load.cpp load_run.cpp load_check.cpp load_post.cpp load_enrol.cpp load_theft.cpp
-          ${CMAKE_SOURCE_DIR}/tools/cli/client.cpp ${CMAKE_SOURCE_DIR}/tools/cli/signed_operation.cpp
+          ${CMAKE_SOURCE_DIR}/tools/cli/runtime/client.cpp ${CMAKE_SOURCE_DIR}/tools/cli/runtime/signed_operation.cpp
   LINK baolian::node nlohmann_json::nlohmann_json fmt::fmt)
 target_include_directories(baolian-load PRIVATE ${CMAKE_SOURCE_DIR}/tools
                            ${CMAKE_CURRENT_SOURCE_DIR})

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "cli/client.h"
+#include "cli/runtime/client.h"
 
 namespace baolian::e2e {
 

@@ -7,7 +7,7 @@
 #include "core/file.h"
 #include "crypto/keystore.h"
 #include "load.h"
-#include "node/api/api_auth.h"
+#include "node/runtime/api/api_auth.h"
 
 namespace baolian::e2e {
 namespace {

@@ -3,15 +3,15 @@
 #include <fstream>
 #include <set>
 
-#include "cli/signed_operation.h"
+#include "cli/runtime/signed_operation.h"
 #include "contracts/calendar.h"
 #include "core/clock.h"
 #include "ledger/storage/audit_store.h"
 #include "load.h"
-#include "node/base/genesis_file.h"
-#include "node/pseudonyms/key_parts.h"
-#include "node/pseudonyms/secret_cache.h"
-#include "node/store/tables.h"
+#include "node/persons/pseudonyms/key_parts.h"
+#include "node/persons/pseudonyms/secret_cache.h"
+#include "node/runtime/base/genesis_file.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::e2e {
 namespace {

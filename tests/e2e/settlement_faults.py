@@ -1,5 +1,5 @@
 """Settlements in which somebody is silent or states something wrong (docs/settlement.md). The lies of an insurer's node are in
-tests/node/lying_insurer_test.cpp."""
+tests/node/claims/lying_insurer_test.cpp."""
 from __future__ import annotations
 
 import argparse

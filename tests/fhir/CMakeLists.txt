@@ -1,4 +1,4 @@
-# tests of src/fhir and src/input
+# tests of src/formats/fhir and src/formats/input
 baolian_test(baolian_fhir_test LABEL unit
   SOURCES bill_version1_test.cpp dates_test.cpp dry_run_test.cpp examples_test.cpp
           fhir_charges_test.cpp fhir_input_test.cpp fhir_xml_test.cpp real_bills_test.cpp spelling_property_test.cpp

@@ -3,10 +3,10 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "fhir/comparable_bill.h"
-#include "fhir/dates.h"
-#include "fhir/fhir.h"
-#include "input/dry_run.h"
+#include "formats/fhir/comparable_bill.h"
+#include "formats/fhir/dates.h"
+#include "formats/fhir/fhir.h"
+#include "formats/input/dry_run.h"
 #include "support/catch.h"
 
 using namespace baolian;

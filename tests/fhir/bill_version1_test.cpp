@@ -1,5 +1,5 @@
 // The codes that a bill keeps on a chain of protocol version 1.
-#include "fhir/bill_version1.h"
+#include "formats/fhir/bill_version1.h"
 
 #include "support/catch.h"
 

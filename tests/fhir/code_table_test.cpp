@@ -1,4 +1,4 @@
-#include "input/code_table.h"
+#include "formats/input/code_table.h"
 
 #include <algorithm>
 #include <array>

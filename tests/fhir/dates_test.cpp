@@ -1,4 +1,4 @@
-#include "fhir/dates.h"
+#include "formats/fhir/dates.h"
 
 #include "support/catch.h"
 

@@ -1,9 +1,9 @@
-#include "input/dry_run.h"
+#include "formats/input/dry_run.h"
 
 #include <nlohmann/json.hpp>
 
 #include "fhir/bundle_text.h"
-#include "input/table.h"
+#include "formats/input/table.h"
 #include "support/catch.h"
 
 using namespace baolian;

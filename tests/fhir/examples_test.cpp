@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <set>
 
-#include "fhir/fhir.h"
-#include "fhir/money.h"
+#include "formats/fhir/fhir.h"
+#include "formats/fhir/money.h"
 #include "support/catch.h"
 
 using namespace baolian;

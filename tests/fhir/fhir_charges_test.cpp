@@ -1,6 +1,6 @@
 // Bills in Invoice and ChargeItem resources.
 #include "fhir/bundle_text.h"
-#include "fhir/fhir.h"
+#include "formats/fhir/fhir.h"
 #include "support/catch.h"
 
 using namespace baolian;

@@ -5,7 +5,7 @@
 
 #include "core/prng.h"
 #include "fhir/bundle_text.h"
-#include "fhir/fhir.h"
+#include "formats/fhir/fhir.h"
 #include "support/catch.h"
 
 using namespace baolian;

@@ -1,9 +1,9 @@
-#include "fhir/fhir.h"
+#include "formats/fhir/fhir.h"
 
 #include <nlohmann/json.hpp>
 
 #include "fhir/bundle_text.h"
-#include "fhir/dates.h"
+#include "formats/fhir/dates.h"
 #include "support/catch.h"
 
 using namespace baolian;

@@ -1,12 +1,12 @@
 // FHIR in XML: the same bill as in JSON, or the cause why not.
-#include "fhir/fhir_xml.h"
+#include "formats/fhir/fhir_xml.h"
 
 #include "core/prng.h"
 #include "fhir/bundle_text.h"
-#include "fhir/fhir.h"
-#include "fhir/fhir_bundle.h"
-#include "fhir/json_tree.h"
-#include "fhir/text_encoding.h"
+#include "formats/fhir/fhir.h"
+#include "formats/fhir/fhir_bundle.h"
+#include "formats/fhir/json_tree.h"
+#include "formats/fhir/text_encoding.h"
 #include "support/catch.h"
 
 using namespace baolian;

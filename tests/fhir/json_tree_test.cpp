@@ -1,4 +1,4 @@
-#include "fhir/json_tree.h"
+#include "formats/fhir/json_tree.h"
 
 #include "support/catch.h"
 

@@ -1,4 +1,4 @@
-#include "fhir/money.h"
+#include "formats/fhir/money.h"
 
 #include "support/catch.h"
 

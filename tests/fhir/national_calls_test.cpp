@@ -1,8 +1,8 @@
 // Calls of the national insurance interface as bills.
 #include <nlohmann/json.hpp>
 
-#include "fhir/dates.h"
-#include "fhir/fhir.h"
+#include "formats/fhir/dates.h"
+#include "formats/fhir/fhir.h"
 #include "support/catch.h"
 
 namespace baolian::fhir::national_test {

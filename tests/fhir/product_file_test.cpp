@@ -1,10 +1,10 @@
 // Products of format 3 with their list files.
-#include "input/product_file.h"
+#include "formats/input/product_file.h"
 
 #include <nlohmann/json.hpp>
 
-#include "fhir/fhir.h"
-#include "input/product_json.h"
+#include "formats/fhir/fhir.h"
+#include "formats/input/product_json.h"
 #include "support/catch.h"
 
 namespace baolian::input::product_file_test {

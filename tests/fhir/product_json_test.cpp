@@ -1,14 +1,14 @@
 // Products, code maps and supplements as people write them, and the examples that the project
 // brings.
-#include "input/product_json.h"
+#include "formats/input/product_json.h"
 
 #include <algorithm>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
 #include "contracts/adjudication/decision.h"
-#include "fhir/fhir.h"
-#include "input/code_map_json.h"
+#include "formats/fhir/fhir.h"
+#include "formats/input/code_map_json.h"
 #include "support/catch.h"
 
 using namespace baolian;

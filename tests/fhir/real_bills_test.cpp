@@ -1,13 +1,13 @@
 // Bills as hospital programs write them: other spellings, other layouts, other file formats.
 #include "contracts/calendar.h"
-#include "fhir/bill_version1.h"
 #include "fhir/bundle_text.h"
-#include "fhir/dates.h"
-#include "fhir/fhir.h"
-#include "fhir/json_tree.h"
-#include "fhir/person_number.h"
-#include "input/dry_run.h"
-#include "input/product_json.h"
+#include "formats/fhir/bill_version1.h"
+#include "formats/fhir/dates.h"
+#include "formats/fhir/fhir.h"
+#include "formats/fhir/json_tree.h"
+#include "formats/fhir/person_number.h"
+#include "formats/input/dry_run.h"
+#include "formats/input/product_json.h"
 #include "support/catch.h"
 
 using namespace baolian;

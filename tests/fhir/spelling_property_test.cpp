@@ -2,7 +2,7 @@
 #include "contracts/adjudication/decision.h"
 #include "core/normalized_text.h"
 #include "core/prng.h"
-#include "fhir/fhir.h"
+#include "formats/fhir/fhir.h"
 #include "support/catch.h"
 
 using namespace baolian;

@@ -1,5 +1,5 @@
 // What is added to a bill, as a form writes it.
-#include "input/supplement_json.h"
+#include "formats/input/supplement_json.h"
 
 #include "support/catch.h"
 

@@ -5,8 +5,8 @@
 #include <iostream>
 #include <nlohmann/json.hpp>
 
-#include "fhir/fhir.h"
-#include "input/dry_run.h"
+#include "formats/fhir/fhir.h"
+#include "formats/input/dry_run.h"
 #include "support/catch.h"
 
 using namespace baolian;

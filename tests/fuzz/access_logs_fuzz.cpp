@@ -1,10 +1,10 @@
 /// Access logs and their lists. What is read must fit into the node's store, and a log that is
 /// taken a second time must add nothing.
-#include "access_log/intake.h"
-#include "access_log/lists.h"
-#include "access_log/log_time.h"
-#include "access_log/unreadable_lines.h"
 #include "core/assert.h"
+#include "formats/access_log/intake.h"
+#include "formats/access_log/lists.h"
+#include "formats/access_log/log_time.h"
+#include "formats/access_log/unreadable_lines.h"
 
 namespace baolian::access_log {
 namespace {

@@ -1,6 +1,6 @@
 /// Tables of code pairs. What is read must be a map that every node accepts.
 #include "core/assert.h"
-#include "input/code_table.h"
+#include "formats/input/code_table.h"
 
 // NOLINTNEXTLINE(readability-identifier-naming): libFuzzer fixes the name.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -1,7 +1,7 @@
 /// Calls of the national interface. An auditor who reads the source record must get the same bill.
 #include "core/assert.h"
 #include "core/bytes.h"
-#include "fhir/fhir.h"
+#include "formats/fhir/fhir.h"
 
 // NOLINTNEXTLINE(readability-identifier-naming): libFuzzer fixes the name.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

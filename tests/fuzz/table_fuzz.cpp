@@ -1,7 +1,7 @@
 /// Tables. An input's first line is --rows. The rest is the file, or after "<row" the XML of a
 /// sheet: changes within an archive would only break its checksum.
 #include "core/bytes.h"
-#include "input/lists/person_list.h"
+#include "formats/input/lists/person_list.h"
 #include "input/test_workbook.h"
 
 namespace baolian::input {

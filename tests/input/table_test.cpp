@@ -5,10 +5,10 @@
 #include <nlohmann/json.hpp>
 #include <random>
 
-#include "input/lists/list_frame.h"
-#include "input/lists/person_list.h"
+#include "formats/input/lists/list_frame.h"
+#include "formats/input/lists/person_list.h"
+#include "formats/input/workbook_writer.h"
 #include "input/test_workbook.h"
-#include "input/workbook_writer.h"
 #include "support/catch.h"
 
 namespace baolian::input {

@@ -1,47 +1,45 @@
 baolian_test(baolian_node_log_test LABEL unit
-  SOURCES wal_format_test.cpp wal_test.cpp
+  SOURCES replica/wal_format_test.cpp replica/wal_test.cpp
   LINK baolian::node)
 baolian_test(baolian_node_replica_test LABEL unit
-  SOURCES chain_clock_test.cpp epoch_engines_test.cpp peer_incarnations_test.cpp peer_refusals_test.cpp received_votes_test.cpp snapshot_manager_test.cpp ../ledger/fixture.cpp
-  ALONE executor_test.cpp transaction_pool_test.cpp replica_driver_test.cpp snapshot_exchange_test.cpp replica_test.cpp
+  SOURCES replica/chain_clock_test.cpp replica/epoch_engines_test.cpp runtime/peer_incarnations_test.cpp runtime/peer_refusals_test.cpp runtime/received_votes_test.cpp replica/snapshot_manager_test.cpp ../ledger/fixture.cpp
+  ALONE replica/executor_test.cpp replica/transaction_pool_test.cpp replica/replica_driver_test.cpp replica/snapshot_exchange_test.cpp replica/replica_test.cpp
   LINK baolian::node baolian::sim)
 baolian_test(baolian_node_parts_test LABEL unit
-  SOURCES idempotent_submission_test.cpp administrator_term_test.cpp local_store_test.cpp log_limit_test.cpp api_auth_test.cpp api_fields_test.cpp config_test.cpp consent_forms_test.cpp emergency_plan_test.cpp enrolled_persons_test.cpp json_file_test.cpp letters_test.cpp mesh_transport_test.cpp delivery_parts_test.cpp institution_requests_test.cpp storage_shares_test.cpp
-          network_init_test.cpp commitment_openings_test.cpp outbox_test.cpp unfiled_encounters_test.cpp refusal_test.cpp
-          claim_work_test.cpp interfaces_test.cpp staff_log_test.cpp submitter_test.cpp ../ledger/fixture.cpp
-  ALONE notification_outbox_test.cpp payment_outbox_test.cpp payment_service_test.cpp submission_queue_test.cpp pending_decisions_test.cpp readiness_test.cpp
+  SOURCES runtime/idempotent_submission_test.cpp runtime/administrator_term_test.cpp runtime/local_store_test.cpp runtime/log_limit_test.cpp runtime/api_auth_test.cpp runtime/api_fields_test.cpp runtime/config_test.cpp runtime/consent_forms_test.cpp consortium/emergency_plan_test.cpp persons/enrolled_persons_test.cpp runtime/json_file_test.cpp persons/letters_test.cpp runtime/mesh_transport_test.cpp records/delivery_parts_test.cpp runtime/institution_requests_test.cpp records/storage_shares_test.cpp
+          consortium/network_init_test.cpp runtime/commitment_openings_test.cpp runtime/outbox_test.cpp claims/unfiled_encounters_test.cpp runtime/refusal_test.cpp
+          claims/claim_work_test.cpp interfaces/interfaces_test.cpp runtime/staff_log_test.cpp runtime/submitter_test.cpp ../ledger/fixture.cpp
+  ALONE persons/notification_outbox_test.cpp claims/payment_outbox_test.cpp claims/payment_service_test.cpp runtime/submission_queue_test.cpp claims/pending_decisions_test.cpp runtime/readiness_test.cpp
   LINK baolian::node nlohmann_json::nlohmann_json spdlog::spdlog)
 baolian_test(baolian_node_settlement_test LABEL unit
-  SOURCES lying_insurer_test.cpp term_facts_test.cpp ../ledger/fixture.cpp
+  SOURCES claims/lying_insurer_test.cpp claims/term_facts_test.cpp ../ledger/fixture.cpp
   LINK baolian::node)
 baolian_test(baolian_node_verify_test LABEL unit
-  SOURCES access_rows_test.cpp audit_log_page_test.cpp reindex_test.cpp verify_fixture.cpp
-  ALONE pruner_test.cpp verify_chain_test.cpp verify_files_test.cpp
+  SOURCES audit/access_rows_test.cpp runtime/audit_log_page_test.cpp consortium/reindex_test.cpp verify_fixture.cpp
+  ALONE replica/pruner_test.cpp consortium/verify_chain_test.cpp runtime/verify_files_test.cpp
   LINK baolian::node baolian::sim nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_discharges_test LABEL unit
-  SOURCES claim_index_test.cpp claim_order_test.cpp corrections_at_desk_test.cpp decision_countersigner_test.cpp claim_filer_test.cpp policy_forms_test.cpp discharges_test.cpp recompute_test.cpp standing_decisions_test.cpp public_contents_test.cpp services_test.cpp ../ledger/fixture.cpp
+  SOURCES claims/claim_index_test.cpp claims/claim_order_test.cpp claims/corrections_at_desk_test.cpp claims/decision_countersigner_test.cpp claims/claim_filer_test.cpp insurance/policy_forms_test.cpp claims/discharges_test.cpp claims/recompute_test.cpp claims/standing_decisions_test.cpp insurance/public_contents_test.cpp runtime/services_test.cpp ../ledger/fixture.cpp
   LINK baolian::node nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_large_network_test LABEL unit
-  SOURCES large_network_test.cpp
+  SOURCES audit/large_network_test.cpp
   LINK baolian::node nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_figures_test LABEL unit
-  SOURCES figures_test.cpp
+  SOURCES insurance/figures_test.cpp
   LINK baolian::node)
 baolian_test(baolian_node_counter_test LABEL unit
-  SOURCES counter_test.cpp
+  SOURCES claims/counter_test.cpp
   LINK baolian::node)
 baolian_test(baolian_node_attestation_test LABEL unit
-  SOURCES attestation_test.cpp reported_lists_test.cpp ../ledger/fixture.cpp
-  ALONE evaluation_test.cpp
+  SOURCES persons/attestation_test.cpp records/reported_lists_test.cpp ../ledger/fixture.cpp
+  ALONE persons/evaluation_test.cpp
   LINK baolian::node)
 baolian_test(baolian_person_file_test LABEL unit
-  SOURCES person_file_test.cpp person_list_test.cpp
-  ALONE ${CMAKE_SOURCE_DIR}/tools/cli/person_file.cpp ${CMAKE_SOURCE_DIR}/tools/cli/client.cpp
+  SOURCES insurance/person_file_test.cpp insurance/person_list_test.cpp
+  ALONE ${CMAKE_SOURCE_DIR}/tools/cli/persons/person_file.cpp ${CMAKE_SOURCE_DIR}/tools/cli/runtime/client.cpp
   LINK baolian::node nlohmann_json::nlohmann_json fmt::fmt)
 target_include_directories(baolian_person_file_test PRIVATE ${CMAKE_SOURCE_DIR}/tools)
 set_tests_properties(baolian_node_verify_test PROPERTIES COST 100)
-foreach(part operation backup founding governance)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt)
-    add_subdirectory(${part})
-  endif()
-endforeach()
+add_subdirectory(runtime/operation)
+add_subdirectory(runtime/founding)
+add_subdirectory(consortium/backup)

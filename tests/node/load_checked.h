@@ -1,7 +1,7 @@
 /// Loads the keys of a node as it does when it starts on a new chain.
 #pragma once
 
-#include "node/base/node_keys.h"
+#include "node/runtime/base/node_keys.h"
 
 namespace baolian::node {
 

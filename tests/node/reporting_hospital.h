@@ -9,11 +9,11 @@
 #include "contracts/consent/state.h"
 #include "contracts/policies/state.h"
 #include "contracts/state_keys.h"
-#include "node/correspondence/notice_channel.h"
-#include "node/discharges/discharge_reporter.h"
-#include "node/discharges/reported_numbers.h"
+#include "node/claims/discharges/discharge_reporter.h"
+#include "node/claims/discharges/reported_numbers.h"
 #include "node/hospital_node.h"
-#include "node/store/tables.h"
+#include "node/persons/correspondence/notice_channel.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 namespace {

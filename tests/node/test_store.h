@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "node/store/tables.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::node::test {
 

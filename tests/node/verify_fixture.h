@@ -10,8 +10,8 @@
 
 #include "ledger/audit/chain_audit.h"
 #include "ledger/storage/memory_store.h"
+#include "node/consortium/maintenance/verify_node.h"
 #include "node/fixture.h"
-#include "node/maintenance/verify_node.h"
 #include "replica/executor.h"
 
 namespace baolian::node::test {

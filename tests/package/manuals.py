@@ -92,11 +92,11 @@ def configuration_problems(root):
     known = set(
         re.findall(
             r'(?m)^ +\{"(\w+)", \w+\(',
-            (SOURCE / "src/node/base/config.cpp").read_text(encoding="utf-8"),
+            (SOURCE / "src/node/runtime/base/config.cpp").read_text(encoding="utf-8"),
         )
     )
     if len(known) < 20:
-        yield f"src/node/base/config.cpp names {len(known)} options only: has their form changed?"
+        yield f"src/node/runtime/base/config.cpp names {len(known)} options only: has their form changed?"
     if known != named:
         yield f"packaging/node.toml lacks {known - named}; the node lacks {named - known}"
 

@@ -6,9 +6,9 @@
 #include <string>
 
 #include "contracts/adjudication/decision.h"
-#include "fhir/dates.h"
-#include "fhir/money.h"
-#include "input/product_json.h"
+#include "formats/fhir/dates.h"
+#include "formats/fhir/money.h"
+#include "formats/input/product_json.h"
 
 namespace {
 

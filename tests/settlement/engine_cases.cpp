@@ -21,9 +21,9 @@
 #include "claims/stay_money.h"
 #include "contracts/adjudication/decision.h"
 #include "crypto/hash.h"
-#include "fhir/dates.h"
-#include "fhir/money.h"
-#include "input/product_json.h"
+#include "formats/fhir/dates.h"
+#include "formats/fhir/money.h"
+#include "formats/input/product_json.h"
 
 namespace {
 

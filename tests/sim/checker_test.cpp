@@ -1,4 +1,4 @@
-#include "sim/checker.h"
+#include "sim/checks/checker.h"
 
 #include "consensus/batch.h"
 #include "consensus/pbft/messages.h"

@@ -1,4 +1,4 @@
-#include "sim/claims_simulation.h"
+#include "sim/claims/claims_simulation.h"
 
 #include <string>
 

@@ -1,9 +1,9 @@
-#include "sim/operations_simulation.h"
+#include "sim/operations/operations_simulation.h"
 
 #include "contracts/operation_kind.h"
 #include "contracts/products/figures.h"
+#include "sim/claims/policy_audit.h"
 #include "sim/empty_state.h"
-#include "sim/policy_audit.h"
 #include "support/catch.h"
 #include "support/sanitized.h"
 

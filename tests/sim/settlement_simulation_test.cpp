@@ -1,6 +1,6 @@
 #include <string>
 
-#include "sim/claims_simulation.h"
+#include "sim/claims/claims_simulation.h"
 #include "support/catch.h"
 #include "support/sanitized.h"
 

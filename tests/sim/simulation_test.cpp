@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/byzantine.h"
+#include "sim/faults/byzantine.h"
 #include "support/catch.h"
 #include "support/sanitized.h"
 

@@ -1,4 +1,4 @@
-#include "sim/twins.h"
+#include "sim/faults/twins.h"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 
 #include "bench/interruption.h"
 #include "crypto/keystore.h"
-#include "node/api/api_auth.h"
+#include "node/runtime/api/api_auth.h"
 
 namespace baolian::bench {
 namespace {

@@ -18,9 +18,9 @@
 #include <utility>
 
 #include "core/assert.h"
-#include "node/base/config.h"
-#include "node/base/genesis_file.h"
-#include "node/maintenance/network_init.h"
+#include "node/consortium/maintenance/network_init.h"
+#include "node/runtime/base/config.h"
+#include "node/runtime/base/genesis_file.h"
 
 extern char** environ;
 

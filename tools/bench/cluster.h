@@ -11,7 +11,7 @@
 
 #include "bench/delay_line.h"
 #include "bench/settings.h"
-#include "cli/client.h"
+#include "cli/runtime/client.h"
 #include "ledger/genesis.h"
 
 namespace baolian::bench {

@@ -12,7 +12,7 @@
 #include "bench/crew.h"
 #include "bench/script.h"
 #include "core/prng.h"
-#include "node/submit/transaction_messages.h"
+#include "node/runtime/submit/transaction_messages.h"
 
 namespace baolian::bench {
 

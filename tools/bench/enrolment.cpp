@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <chrono>
 
-#include "cli/client.h"
+#include "cli/runtime/client.h"
 #include "contracts/calendar.h"
 #include "crypto/base64.h"
-#include "input/product_json.h"
+#include "formats/input/product_json.h"
 #include "progress_bar.h"
 
 namespace baolian::bench {

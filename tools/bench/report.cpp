@@ -12,7 +12,7 @@
 #include "bench/jrt0193.h"
 #include "bench/profile.h"
 #include "bench/rounded.h"
-#include "node/base/version.h"
+#include "node/runtime/base/version.h"
 
 namespace baolian::bench {
 namespace {

@@ -1,8 +1,8 @@
 // Ranges of twins scenarios: figures, and one summary line.
 #pragma once
 
+#include "sim/faults/twins.h"
 #include "sim/network_runs.h"
-#include "sim/twins.h"
 
 namespace baolian::sim_program {
 

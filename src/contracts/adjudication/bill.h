@@ -174,7 +174,7 @@ struct RulingEntries {
 struct Ruling {
   ReviewDecision verdict{ReviewDecision::accept};
   std::string reason;       ///< for the explanation; must not contain a name
-  RulingEntries entries{};  ///< not encoded in version 1: see node/base/decision_file.h
+  RulingEntries entries{};  ///< not encoded in version 1: see node/runtime/base/decision_file.h
   /// Not encoded: the node hands it to the engine, and stores it, as TermFacts::is_pre_existing.
   std::optional<bool> is_pre_existing{};
 

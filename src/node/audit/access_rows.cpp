@@ -10,10 +10,10 @@
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
 #include "ledger/evidence/evidence_facts.h"
-#include "node/api/api_json.h"
 #include "node/audit/ask.h"
-#include "node/base/services.h"
-#include "node/correspondence/letter_outbox.h"
+#include "node/persons/correspondence/letter_outbox.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/base/services.h"
 
 namespace baolian::node {
 namespace {

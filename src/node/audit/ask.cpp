@@ -4,7 +4,7 @@
 
 #include "contracts/membership/membership.h"
 #include "contracts/operations.h"
-#include "node/store/tables.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::node::audit {
 namespace {

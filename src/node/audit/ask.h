@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "node/api/api_json.h"
-#include "node/base/services.h"
-#include "node/store/audit_questions.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/base/services.h"
+#include "node/runtime/store/audit_questions.h"
 
 namespace baolian::node::audit {
 

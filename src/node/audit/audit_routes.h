@@ -4,10 +4,10 @@
 #include <nlohmann/json_fwd.hpp>
 #include <vector>
 
-#include "node/api/api_route.h"
 #include "node/audit/escrow_exchange.h"
 #include "node/audit/list_rights.h"
 #include "node/audit/member_history.h"
+#include "node/runtime/api/api_route.h"
 
 namespace baolian::node {
 

@@ -11,10 +11,10 @@
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/audit/escrow_exchange.h"
-#include "node/records/delivery_receiver.h"
-#include "node/records/legal_orders.h"
-#include "node/records/record_access.h"
-#include "node/store/tables.h"
+#include "node/records/access/delivery_receiver.h"
+#include "node/records/access/legal_orders.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 namespace {

@@ -4,14 +4,14 @@
 #include "contracts/adjudication/explain.h"
 #include "contracts/operations.h"
 #include "crypto/base64.h"
-#include "node/api/consent_request.h"
-#include "node/api/decision_json.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/audit/opened_escrow.h"
 #include "node/audit/ordered_case.h"
-#include "node/claims/recompute.h"
-#include "node/claims/term_facts.h"
+#include "node/claims/decisions/recompute.h"
+#include "node/claims/decisions/term_facts.h"
+#include "node/claims/payments/decision_json.h"
+#include "node/persons/consents/consent_request.h"
 
 namespace baolian::node {
 namespace {

@@ -7,9 +7,9 @@
 #include "contracts/calendar.h"
 #include "contracts/events.h"
 #include "contracts/membership/membership.h"
-#include "node/accounts/account_routes.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
+#include "node/claims/accounts/account_routes.h"
 
 namespace baolian::node {
 namespace {

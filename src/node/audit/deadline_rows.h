@@ -3,7 +3,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "node/base/services.h"
+#include "node/runtime/base/services.h"
 
 namespace baolian::node {
 

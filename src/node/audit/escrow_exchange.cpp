@@ -4,9 +4,9 @@
 
 #include "crypto/random.h"
 #include "ledger/members.h"
-#include "node/founding/institution_card.h"
-#include "node/store/commitment_openings.h"
-#include "node/store/posted_openings.h"
+#include "node/runtime/founding/institution_card.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/posted_openings.h"
 
 namespace baolian::node {
 

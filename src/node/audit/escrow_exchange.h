@@ -4,8 +4,8 @@
 
 #include "contracts/claims/state.h"
 #include "node/audit/escrow_messages.h"
-#include "node/base/services.h"
-#include "node/mesh/pending_replies.h"
+#include "node/runtime/base/services.h"
+#include "node/runtime/mesh/pending_replies.h"
 
 namespace baolian::node {
 

@@ -1,14 +1,14 @@
 // Requests for the kept originals: the lines behind a row or a report, and the comparison with
 // an export.
-#include "access_log/log_time.h"
 #include "crypto/hash.h"
-#include "node/api/api_fields.h"
-#include "node/api/api_json.h"
-#include "node/api/consent_request.h"
+#include "formats/access_log/log_time.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
-#include "node/reports/access_reports.h"
-#include "node/reports/export_check.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/records/reports/access_reports.h"
+#include "node/records/reports/export_check.h"
+#include "node/runtime/api/api_fields.h"
+#include "node/runtime/api/api_json.h"
 
 namespace baolian::node {
 namespace {

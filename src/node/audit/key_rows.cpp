@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "node/attestation/key_history.h"
-#include "node/attestation/shown_persons.h"
-#include "node/store/tables.h"
+#include "node/persons/attestation/key_history.h"
+#include "node/persons/attestation/shown_persons.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 namespace {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "node/audit/ask.h"
-#include "node/pseudonyms/pseudonyms.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
 
 namespace baolian::node {
 

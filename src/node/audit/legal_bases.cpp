@@ -9,8 +9,8 @@
 #include "contracts/consent/consent.h"
 #include "contracts/operations.h"
 #include "node/audit/ask.h"
-#include "node/base/audit_log_page.h"
-#include "node/records/record_access.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/base/audit_log_page.h"
 
 namespace baolian::node {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "node/audit/access_rows.h"
-#include "node/base/services.h"
+#include "node/runtime/base/services.h"
 
 namespace baolian::node {
 

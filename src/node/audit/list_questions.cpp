@@ -10,15 +10,15 @@
 #include "contracts/operations.h"
 #include "ledger/genesis_json.h"
 #include "ledger/json.h"
-#include "node/api/api_fields.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/audit/deadline_rows.h"
 #include "node/audit/legal_bases.h"
-#include "node/base/audit_log_page.h"
-#include "node/records/record_access.h"
-#include "node/store/commitment_openings.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/api/api_fields.h"
+#include "node/runtime/base/audit_log_page.h"
+#include "node/runtime/store/commitment_openings.h"
 
 namespace baolian::node {
 namespace {

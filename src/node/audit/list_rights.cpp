@@ -3,7 +3,7 @@
 #include "ledger/evidence/evidence_facts.h"
 #include "ledger/evidence/evidence_texts.h"
 #include "node/audit/ask.h"
-#include "node/records/record_access.h"
+#include "node/records/access/record_access.h"
 
 namespace baolian::node {
 namespace {

@@ -12,9 +12,9 @@
 #include <mutex>
 
 #include "ledger/evidence/evidence_file.h"
-#include "node/api/api_route.h"
-#include "node/base/services.h"
-#include "node/store/audit_questions.h"
+#include "node/runtime/api/api_route.h"
+#include "node/runtime/base/services.h"
+#include "node/runtime/store/audit_questions.h"
 
 namespace baolian::node {
 

@@ -7,7 +7,7 @@
 #include "contracts/membership/governance_state.h"
 #include "contracts/state_keys.h"
 #include "node/audit/operation_search.h"
-#include "node/store/tables.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 namespace {

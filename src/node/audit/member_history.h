@@ -8,7 +8,7 @@
 
 #include "contracts/types.h"
 #include "ledger/chain/chain.h"
-#include "node/store/local_store.h"
+#include "node/runtime/store/local_store.h"
 
 namespace baolian::node {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "node/api/decision_json.h"
-#include "node/claims/recompute.h"
+#include "node/claims/decisions/recompute.h"
+#include "node/claims/payments/decision_json.h"
 
 namespace baolian::node {
 namespace {

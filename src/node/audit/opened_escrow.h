@@ -6,7 +6,7 @@
 
 #include "contracts/adjudication/decision.h"
 #include "crypto/sealed_box.h"
-#include "node/base/decision_file.h"
+#include "node/runtime/base/decision_file.h"
 
 namespace baolian::node {
 

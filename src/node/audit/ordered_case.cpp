@@ -6,9 +6,9 @@
 #include "contracts/codes.h"
 #include "contracts/operations.h"
 #include "crypto/random.h"
-#include "node/pseudonyms/pseudonyms.h"
-#include "node/records/legal_orders.h"
-#include "node/records/record_access.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/access/legal_orders.h"
+#include "node/records/access/record_access.h"
 
 namespace baolian::node {
 namespace {

@@ -8,13 +8,13 @@
 #include "contracts/calendar.h"
 #include "contracts/claims/claims.h"
 #include "contracts/operations.h"
-#include "node/correspondence/claimant_index.h"
-#include "node/pseudonyms/pseudonyms.h"
-#include "node/records/corrected_reports.h"
-#include "node/records/record_index.h"
-#include "node/records/search_words.h"
-#include "node/store/stored_bills.h"
-#include "node/store/tables.h"
+#include "node/persons/correspondence/claimant_index.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/access/corrected_reports.h"
+#include "node/records/access/record_index.h"
+#include "node/records/access/search_words.h"
+#include "node/runtime/store/stored_bills.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 namespace {

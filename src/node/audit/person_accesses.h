@@ -13,7 +13,7 @@
 
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
-#include "node/records/record_index.h"
+#include "node/records/access/record_index.h"
 
 namespace baolian::node {
 

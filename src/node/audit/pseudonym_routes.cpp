@@ -2,13 +2,13 @@
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
 #include "crypto/base64.h"
-#include "node/api/api_json.h"
 #include "node/audit/audit_routes.h"
-#include "node/pseudonyms/evaluator.h"
-#include "node/pseudonyms/evaluator_client.h"
-#include "node/pseudonyms/pseudonyms.h"
-#include "node/store/store_history.h"
-#include "node/store/tables.h"
+#include "node/persons/pseudonyms/evaluator.h"
+#include "node/persons/pseudonyms/evaluator_client.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/store/store_history.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 namespace {

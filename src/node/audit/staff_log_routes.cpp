@@ -1,16 +1,16 @@
-// The route by which an institution's auditors read its staff log (node/base/staff_log.h).
+// The route by which an institution's auditors read its staff log (node/runtime/base/staff_log.h).
 #include <algorithm>
 #include <functional>
 
 #include "contracts/claims/state.h"
-#include "node/api/api_fields.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/audit/person_accesses.h"
-#include "node/pseudonyms/pseudonyms.h"
-#include "node/records/record_access.h"
-#include "node/store/tables.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/api/api_fields.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 namespace {

@@ -21,8 +21,8 @@
 /// | 44 | length | payload |
 /// | | 0..63 | zeros up to the next 64-byte boundary |
 ///
-/// Worked example (tests/node/wal_format_test.cpp decodes it): type boot (1), payload 61 62 63, seq
-/// 1, segment id 0x1122334455667788, synced_upto 0:
+/// Worked example (tests/node/replica/wal_format_test.cpp decodes it): type boot (1), payload 61 62
+/// 63, seq 1, segment id 0x1122334455667788, synced_upto 0:
 ///
 ///   424c4731 03000000 0100000000000000 8877665544332211 0000000000000000 01 000000 b73f4b36
 ///   0135f171 616263 and 17 zeros

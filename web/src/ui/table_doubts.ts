@@ -1,4 +1,4 @@
-// Finds the places and the ways on in a message about a table (src/input/table_notes.cpp).
+// Finds the places and the ways on in a message about a table (src/formats/input/table_notes.cpp).
 
 export type Choices = { columns: string; rows: string; sheet: string };
 export type Way = { field: keyof Choices; value: string };

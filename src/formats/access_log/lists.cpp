@@ -1,0 +1,164 @@
+#include "formats/access_log/lists.h"
+
+#include <sstream>
+
+#include "core/normalized_text.h"
+#include "formats/access_log/columns.h"
+#include "formats/access_log/formats.h"
+#include "formats/access_log/log_time.h"
+#include "formats/fhir/person_number.h"
+
+namespace baolian::access_log {
+namespace {
+
+constexpr std::size_t kPatientLinesMax = 5'000'000;
+constexpr std::size_t kLoginsMax = 100'000;
+
+Result<std::string> table_of_file(std::string_view bytes) {
+  if (is_workbook(bytes)) return std::string(bytes);
+  return text_of_file(bytes);
+}
+
+/// The next row that is no total.
+Result<std::optional<input::SheetRow>> next_listed(Columns& table) {
+  const auto is_total = [](const std::string& cell) {
+    return is_one_of(cell, {"合计", "总计", "小计", "Total"});
+  };
+  while (true) {
+    TRY(auto row, table.next());
+    if (row) table.doubt_failures(*row, {});
+    if (!row || std::ranges::none_of(row->cells, is_total)) return row;
+    table.sheet().notes().leave_out(row->line, "total");
+  }
+}
+
+std::set<std::string> ids_of_row(Columns& table, const input::SheetRow& row) {
+  const std::size_t first = table.filled(row, "patient");
+  for (const std::size_t column : table.of("patient")) {
+    if (is_empty_cell(row.cell(column)) || row.cell(column) == row.cell(first)) continue;
+    table.sheet().notes().leave_out(
+        row.line, "only the further id in column " + input::column_letters(column));
+  }
+  std::set<std::string> out;
+  const std::string issuer = issuer_name(table.cell(row, "issuer"));
+  const std::string text = table.patient_id(row, first);
+  for (PatientId& one : has_text(text, "^^^") ? ids_of(text) : std::vector{PatientId{text, {}}}) {
+    if (!issuer.empty()) one.issuer = issuer;
+    if (!one.id.empty()) out.insert(one.text());
+  }
+  return out;
+}
+
+Result<void> check_patient_columns(const Columns& table) {
+  if (table.has("patient") && table.has("number")) return ok();
+  return fail(Errc::bad_argument,
+              "a list of patients needs the headings patient and number; or name their columns: "
+              "--columns patient=A,number=B");
+}
+
+Result<void> check_staff_columns(const Columns& table) {
+  if (table.has("login") && (table.has("member") || table.has("name"))) return ok();
+  return fail(Errc::bad_argument,
+              "a list of staff needs the headings login, and member or name; or name their "
+              "columns: --columns login=A,name=B");
+}
+
+}  // namespace
+
+void add_note(std::vector<std::string>& notes, std::size_t line, const std::string& what) {
+  if (notes.size() < 10) notes.push_back("line " + std::to_string(line) + ": " + what);
+}
+
+Result<PatientList> read_patients(std::string_view bytes, const std::vector<std::string>& systems,
+                                  const input::TableChoices& choices) {
+  const Headings headings = {
+      {"patient", kPatientHeadings},
+      {"issuer", {"ISSUER", "编号来源"}},
+      {"number", {"NUMBER", "PERSON", "身份证号", "身份证号码", "证件号码"}}};
+  TRY(const std::string file, table_of_file(bytes));
+  TRY(Columns table,
+      Columns::open(file, headings, choices, check_patient_columns, kPatientLinesMax));
+  PatientList out;
+  std::map<std::string_view, std::string_view> known;  // points into `out`
+  while (true) {
+    TRY(auto row, next_listed(table));
+    if (!row) break;
+    const std::string_view number = table.cell(*row, "number");
+    if (number.empty() && row->fault.empty()) {
+      ++out.without_number;
+      continue;
+    }
+    const auto person = fhir::read_person_number(number, systems);
+    if (!person && row->fault.empty()) row->fault = person.error().context;
+    const std::set<std::string> ids = ids_of_row(table, *row);
+    if (ids.empty() && row->fault.empty()) row->fault = "it has no patient id";
+    for (const std::string& id : ids) {
+      if (id.size() > kNameBytesMax) row->fault = "its patient id is longer than 256 bytes";
+      if (has_text(id, "E+")) row->fault = "a spreadsheet rounded its patient id";
+      const auto earlier = known.find(id);
+      if (row->fault.empty() && earlier != known.end() && earlier->second != person->number)
+        row->fault = "an earlier line has another number for this patient";
+    }
+    if (row->fault.empty()) {
+      for (const std::string& id : ids) known.emplace(out.numbers.emplace_back(id, person->number));
+    } else {
+      ++out.unreadable;
+      add_note(out.notes, row->line, row->fault);
+    }
+  }
+  out.has_plain_digits =
+      std::ranges::any_of(out.numbers, [](const auto& one) { return is_digits(one.first); });
+  out.left_out = table.left_out();
+  return out;
+}
+
+Result<StaffList> read_staff(std::string_view bytes, std::int16_t utc_offset_minutes,
+                             const input::TableChoices& choices) {
+  const Headings headings = {{"member", {"MEMBER", "成员"}},
+                             {"name", {"NAME", "姓名"}},
+                             {"department", {"DEPARTMENT", "科室"}},
+                             {"since", {"SINCE", "接手日期"}},
+                             {"login", {"LOGIN", "LOGINS", "登录名", "工号"}}};
+  TRY(const std::string file, table_of_file(bytes));
+  TRY(Columns table, Columns::open(file, headings, choices, check_staff_columns, kLoginsMax));
+  std::vector<StaffLogin> out;
+  std::map<std::pair<std::string, std::optional<TimeMs>>, std::string> owners;
+  while (true) {
+    TRY(auto row, next_listed(table));
+    if (!row) break;
+    const auto cell = [&](const char* meaning) {
+      const std::string_view value = table.cell(*row, meaning);
+      if (value.size() > kNameBytesMax) row->fault = "a cell is longer than 256 bytes";
+      return std::string(value);
+    };
+    auto since = read_time(cell("since"), utc_offset_minutes);
+    if (!since) since = read_time(cell("since") + " 00:00", utc_offset_minutes);
+    if (!since && !cell("since").empty()) row->fault = "'since' is not like 2026-12-21";
+    if (cell("login").empty()) table.sheet().notes().leave_out(row->line, "no login");
+    std::istringstream logins(cell("login"));
+    for (std::string login; logins >> login;) {
+      out.push_back({row->line, normalized(login), cell("member"), cell("name"), cell("department"),
+                     since ? std::optional(since->at) : std::nullopt});
+      const std::string owner = out.back().member + "\n" + out.back().name;
+      if (owners.try_emplace({out.back().login, out.back().since}, owner).first->second != owner) {
+        row->fault =
+            "an earlier line gives this login to another person; the column 'since' tells them "
+            "apart";
+      }
+    }
+    if (out.size() > kLoginsMax) row->fault = "a list has at most 100,000 logins; divide it";
+    if (!row->fault.empty()) {
+      return fail(Errc::bad_argument, "line " + std::to_string(row->line) + ": " + row->fault);
+    }
+  }
+  for (StaffLogin& one : out) {
+    const auto later = owners.upper_bound({one.login, std::nullopt});
+    if (!one.since && later != owners.end() && later->first.first == one.login)
+      one.since = TimeMs{};
+  }
+  std::ranges::stable_sort(out, {},
+                           [](const StaffLogin& one) { return one.since.value_or(TimeMs{}); });
+  return StaffList{std::move(out), table.left_out()};
+}
+
+}  // namespace baolian::access_log

@@ -1,0 +1,43 @@
+/// The hospital's lists of patients and staff. Ids and logins are normalized.
+#pragma once
+
+#include <deque>
+#include <string>
+#include <vector>
+
+#include "formats/access_log/log.h"
+
+namespace baolian::access_log {
+
+struct PatientList {
+  std::deque<std::pair<std::string, std::string>> numbers;  ///< PatientId::text(), person's number
+  bool has_plain_digits = false;                            ///< see kPlainDigits
+  std::size_t without_number = 0;
+  std::size_t unreadable = 0;
+  std::vector<std::string> notes;  ///< about the first unreadable lines
+  std::vector<std::string> left_out;
+};
+/// `systems`: genesis `person_id_systems`. Returns: Errc::bad_argument.
+Result<PatientList> read_patients(std::string_view bytes, const std::vector<std::string>& systems,
+                                  const input::TableChoices& choices = {});
+
+struct StaffLogin {
+  std::size_t line = 0;
+  std::string login;
+  std::string member;  ///< may be empty
+  std::string name;
+  std::string department;
+  std::optional<TimeMs> since;  ///< when this person took the login over
+};
+struct StaffList {
+  std::vector<StaffLogin> logins;  ///< in the order of `since`
+  std::vector<std::string> left_out;
+};
+/// Returns: Errc::bad_argument, also if two persons have one login at once; Errc::limit_exceeded.
+Result<StaffList> read_staff(std::string_view bytes, std::int16_t utc_offset_minutes,
+                             const input::TableChoices& choices = {});
+
+/// Adds "line 5: what", up to ten times.
+void add_note(std::vector<std::string>& notes, std::size_t line, const std::string& what);
+
+}  // namespace baolian::access_log

@@ -1,0 +1,108 @@
+/// The access log of a system, in any of the formats of docs/access-reports.md.
+#pragma once
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "contracts/records/access_report.h"
+#include "formats/access_log/patient_ids.h"
+#include "formats/input/table_choices.h"
+
+namespace baolian::access_log {
+
+using Kind = contracts::AccessKind;
+
+inline constexpr std::uint32_t kLineBytesMax = 1024 * 1024;
+inline constexpr std::size_t kFileBytesMax = 256 * 1024 * 1024;
+inline constexpr std::size_t kLinesMax = 1'000'000;
+inline constexpr std::uint32_t kUnreadableMax = 10'000;  ///< reading stops after so many lines
+
+/// Both are normalized, and one may be empty.
+struct Patient {
+  std::string id;      ///< the hospital's own ones (patient_ids.h)
+  std::string number;  ///< the person's, not checked yet
+  friend auto operator<=>(const Patient&, const Patient&) = default;
+};
+
+/// Of a message of syslog.
+struct Origin {
+  std::string source{};          ///< AuditSourceID
+  std::string sender{};          ///< host and program that gave it its number; else empty
+  std::optional<TimeMs> sent{};  ///< by the header of a message with a number
+};
+
+/// A row of a table, an AuditEvent or an audit message.
+struct Line {
+  std::size_t place = 0;  ///< line of a table, or position of the event; from 1
+  std::string text;       ///< the original, in UTF-8
+  std::string number;     ///< in the log; may be empty
+  Hash event;             ///< of the line without its patients; equal in another export
+  std::optional<TimeMs> time;
+  std::string login;  ///< normalized; empty: not named
+  bool is_program = false;
+  Kind kind = Kind::opened;
+  std::vector<Patient> patients;         ///< empty: no access, such as a login or a failed attempt
+  std::shared_ptr<const Origin> origin;  ///< may be null
+  std::string defect;                    ///< why it cannot be read; has no text of the line
+};
+
+enum class Format : std::uint8_t { empty, csv, fhir, atna };
+constexpr auto enum_names(Format) {
+  return std::array<std::string_view, 4>{"empty", "CSV", "FHIR AuditEvent", "ATNA"};
+}
+
+/// One Bundle of a FHIR search. Both addresses may be empty.
+struct Page {
+  std::string self;
+  std::string next;
+};
+
+struct Log {
+  Format format = Format::empty;
+  std::string heading{};               ///< of a table
+  std::vector<std::string> columns{};  ///< "操作时间=time"
+  std::deque<Line> lines{};            ///< those with patients and without a defect have a time
+  std::size_t remarks = 0;             ///< further lines, which have neither time nor number
+  std::size_t unreadable = 0;
+  std::vector<std::string> notes{};     ///< what was assumed
+  std::vector<std::string> left_out{};  ///< sheets, rows and columns of a table
+  /// With these ReadOptions::columns, each part of the log is read as the whole was.
+  std::vector<std::string> columns_of_parts{};
+  std::vector<Page> pages{};
+  std::string batch{};  ///< "batch" or "transaction" for such a Bundle; each entry is a line
+  bool is_syslog = false;
+  bool has_own_numbers = true;  ///< they are known to continue those of the system's earlier lines
+};
+
+struct ReadOptions {
+  std::int16_t utc_offset_minutes = 0;  ///< of times without a zone
+  /// Further headings and words: "账号=reader", "审核=changed", "0=failed".
+  std::vector<std::string> columns{};
+  bool keeps_unreadable_file = false;  ///< the caller counts its lines, and calls check_readable()
+  input::TableChoices table{};         ///< its `columns` may have such words too
+};
+
+bool is_workbook(std::string_view bytes);
+/// It begins like "1573 <85>" or "<85>".
+bool is_syslog(std::string_view bytes);
+
+/// Returns: Errc::bad_argument with the place, if the log has unreadable lines and no access.
+Result<void> check_readable(const Log& log);
+
+/// Returns: Errc::bad_argument with the place, if the file is no log or none of its accesses can
+/// be read; Errc::limit_exceeded.
+Result<Log> read_log(std::string_view bytes, const ReadOptions& options);
+
+/// The same log as files of about `bytes` each.
+std::vector<std::string> split_log(const Log& log, std::size_t bytes);
+
+/// Removes the first message from a stream of syslog. It has its length before it (RFC 5425), or
+/// ends with its XML, a line end, NUL or the stream. nullopt: none is complete yet. Returns:
+/// Errc::bad_argument.
+Result<std::optional<std::string_view>> take_syslog_message(std::string_view& stream, bool is_end);
+Line read_syslog_message(std::string_view bytes, std::int16_t utc_offset_minutes);
+
+}  // namespace baolian::access_log

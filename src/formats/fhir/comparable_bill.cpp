@@ -1,0 +1,102 @@
+#include "formats/fhir/comparable_bill.h"
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+#include "core/normalized_text.h"
+#include "vault/subject_keys.h"
+
+namespace baolian::fhir {
+namespace {
+
+using contracts::ClaimPayload;
+using contracts::FurtherCode;
+
+/// Adds the length in front, so that different lists of texts never give the same result.
+std::string part(const std::string& text) { return std::to_string(text.size()) + ':' + text; }
+
+template <typename Number>
+std::string part(const std::optional<Number>& number) {
+  return part(number ? std::to_string(*number) : std::string());
+}
+
+std::string sorted(std::vector<std::string> parts) {
+  std::sort(parts.begin(), parts.end());
+  std::string out;
+  for (const std::string& one : parts) out += part(one);
+  return out;
+}
+
+std::string codes(const std::string& system, const std::string& code,
+                  const std::vector<FurtherCode>& further, std::size_t index) {
+  std::vector<std::string> out{part(normalized(system)) + part(normalized(code))};
+  for (const FurtherCode& one : further) {
+    if (one.index != index) continue;
+    out.push_back(part(normalized(one.system)) + part(normalized(one.code)));
+  }
+  return sorted(std::move(out));
+}
+
+std::string item_text(const ClaimPayload& bill, std::size_t index) {
+  const contracts::Item& item = bill.items[index];
+  const auto& credits = bill.additions.credits;
+  const bool is_credit = std::binary_search(credits.begin(), credits.end(), index);
+  return part(codes(item.system, item.code, bill.additions.item_codes, index)) +
+         part(normalized(item.name)) + part(std::string(enum_name(item.catalogue_class))) +
+         part(item.quantity_millionths) + part(item.amount) + part(item.self_pay) + part(item.day) +
+         part(normalized(item.prescriber)) + (is_credit ? "-" : "+");
+}
+
+std::string invoice_text(const ClaimPayload& bill, std::size_t index) {
+  const contracts::Invoice& invoice = bill.invoices[index];
+  std::string out = part(normalized(invoice.code)) + part(normalized(invoice.number));
+  for (const auto& amount : {invoice.total, invoice.basic_pool, invoice.serious_illness,
+                             invoice.aid, invoice.account, invoice.cash, invoice.rest}) {
+    out += part(amount);
+  }
+  std::vector<std::string> items;
+  for (std::size_t i = 0; i < bill.items.size(); ++i) {
+    if (bill.items[i].invoice == index) items.push_back(item_text(bill, i));
+  }
+  out += sorted(std::move(items));
+  return invoice.other_funds ? out + "other funds" + part(invoice.other_funds) : out;
+}
+
+/// Those that come from the file. Empty for a bill without any, whose hash a node may have stored.
+std::string details_text(const contracts::BillDetails& details) {
+  std::string out;
+  if (details.kind != contracts::BillDetails{}.kind) out += enum_name(details.kind);
+  if (details.is_interim) out += "interim";
+  if (!details.settlement_number.empty()) {
+    out += "settlement" + part(normalized(details.settlement_number));
+  }
+  if (const auto& one = details.registration) {
+    out += "registration" + part(normalized(one->number)) + part(normalized(one->code));
+  }
+  if (const auto& one = details.prescription) {
+    out += "prescription" + part(normalized(one->hospital)) + part(normalized(one->number)) +
+           part(one->day) + part(one->days_of_supply);
+  }
+  return out;
+}
+
+}  // namespace
+
+std::string comparable_bill(const ClaimPayload& bill) {
+  std::vector<std::string> diagnoses;
+  for (std::size_t i = 0; i < bill.diagnoses.size(); ++i) {
+    const contracts::Diagnosis& one = bill.diagnoses[i];
+    diagnoses.push_back(part(std::string(enum_name(one.role))) +
+                        part(codes(one.system, one.code, bill.additions.diagnosis_codes, i)));
+  }
+  std::vector<std::string> invoices;
+  for (std::size_t i = 0; i < bill.invoices.size(); ++i) invoices.push_back(invoice_text(bill, i));
+  return part(vault::normalize_person_id(bill.person.value)) +
+         part(normalized(bill.encounter_number)) + part(std::to_string(bill.admitted.value)) +
+         part(std::to_string(bill.discharged.value)) + part(normalized(bill.department)) +
+         part(sorted(std::move(diagnoses))) + part(sorted(std::move(invoices))) +
+         details_text(bill.details);
+}
+
+}  // namespace baolian::fhir

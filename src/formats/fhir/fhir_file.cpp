@@ -1,0 +1,93 @@
+#include "formats/fhir/fhir_file.h"
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+#include <utility>
+#include <vector>
+
+#include "formats/fhir/fhir_xml.h"
+#include "formats/fhir/national/calls.h"
+#include "formats/fhir/text_encoding.h"
+
+namespace baolian::fhir {
+namespace {
+
+constexpr std::string_view kSpaces = " \t\r\n";
+
+/// The name of a known format other than FHIR: other exports of hospital programs, or a server's
+/// error page. Empty if the format is not recognized.
+std::string_view other_format(std::string_view text) {
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kKinds{{
+      {"MSH|", "a message of HL7 version 2"},
+      {"ISA*", "an X12 message"},
+      {"@prefix", "FHIR in Turtle (RDF)"},
+      {"<!DOCTYPE html", "a web page, perhaps an error of the server that it is from"},
+      {"<!doctype html", "a web page, perhaps an error of the server that it is from"},
+      {"<html", "a web page, perhaps an error of the server that it is from"},
+      {"{\\rtf", "a text document (RTF)"},
+  }};
+  for (const auto& [begin, kind] : kKinds) {
+    if (text.starts_with(begin)) return kind;
+  }
+  constexpr std::string_view kBeginsOfJson = "{[</\"-0123456789tfn";
+  return kBeginsOfJson.find(text.front()) == std::string_view::npos ? "neither JSON nor XML" : "";
+}
+
+std::vector<std::string_view> lines_of(std::string_view text) {
+  std::vector<std::string_view> out;
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find('\n'), text.size());
+    std::string_view line = text.substr(0, end);
+    // Files that were joined have a byte-order mark each.
+    if (line.starts_with("\xEF\xBB\xBF")) line.remove_prefix(3);
+    text.remove_prefix(std::min(end + 1, text.size()));
+    const std::size_t first = line.find_first_not_of(kSpaces);
+    if (first == std::string_view::npos) continue;
+    out.push_back(line.substr(first, line.find_last_not_of(kSpaces) - first + 1));
+  }
+  return out;
+}
+
+/// Whether each line has a JSON value: the first line is complete, and there are more.
+bool is_one_a_line(const std::vector<std::string_view>& lines) {
+  return lines.size() > 1 && lines[0].starts_with('{') && lines[0].ends_with('}') &&
+         lines[1].starts_with('{') && nlohmann::json::accept(lines[0]);
+}
+
+Result<std::string> joined(const std::vector<std::string_view>& lines) {
+  std::string out = R"({"resourceType":"Bundle","type":"collection","entry":[)";
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (lines[i].find(R"("resourceType":"Bundle")") != std::string_view::npos) {
+      return fail(Errc::bad_json,
+                  "the file has several Bundles, one a line; send one file for each");
+    }
+    out += i == 0 ? R"({"resource":)" : R"(,{"resource":)";
+    out += lines[i];
+    out += '}';
+  }
+  return out + "]}";
+}
+
+}  // namespace
+
+Result<std::string> read_fhir_file(std::string_view bytes) {
+  TRY(std::string text, to_utf8(bytes));
+  const std::size_t first = text.find_first_not_of(kSpaces);
+  if (first == std::string::npos) return fail(Errc::bad_json, "the file is empty");
+  if (const std::string_view kind = other_format(std::string_view(text).substr(first));
+      !kind.empty()) {
+    return fail(Errc::bad_json,
+                "the file is " + std::string(kind) + "; export FHIR R4 as JSON, NDJSON or XML");
+  }
+  // The parsers would take it for the end of the text.
+  if (const std::size_t zero = text.find('\0'); zero != std::string::npos) {
+    return fail(Errc::bad_json, "the file is damaged: a zero byte at " + place_in_text(text, zero));
+  }
+  if (text[first] == '<') return fhir_xml_to_json(text);
+  if (text[first] != '{' || has_national_calls(text)) return text;
+  const std::vector<std::string_view> lines = lines_of(text);
+  return is_one_a_line(lines) ? joined(lines) : Result<std::string>(std::move(text));
+}
+
+}  // namespace baolian::fhir

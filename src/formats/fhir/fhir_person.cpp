@@ -1,0 +1,165 @@
+#include "formats/fhir/fhir_person.h"
+
+#include <algorithm>
+
+#include "core/normalized_text.h"
+#include "formats/fhir/person_number.h"
+#include "vault/subject_keys.h"
+
+namespace baolian::fhir {
+namespace {
+
+constexpr std::size_t kReplacedMax = 16;
+
+/// The record that replaced this one, or this one if none did.
+/// Returns: Errc::fhir_no_person if the replacing record is not in the Bundle.
+Result<const BundleEntry*> valid_record(const Bundle& bundle, const BundleEntry* patient) {
+  for (std::size_t i = 0; i < kReplacedMax; ++i) {
+    const auto links = patient->resource->items_of("link");
+    const auto replacing = std::ranges::find_if(
+        links, [](const JsonNode& link) { return text_in(&link, "type") == "REPLACED-BY"; });
+    if (replacing == links.end()) return patient;
+    const BundleEntry* next = bundle.resolve(*patient, replacing->find("other"));
+    if (next == nullptr || next->type != "Patient") {
+      return fail_at(Errc::fhir_no_person, patient->place(),
+                     "this record was replaced by another one, which is not in the bundle; "
+                     "send it along");
+    }
+    patient = next;
+  }
+  return fail_at(Errc::fhir_no_person, patient->place(), "records replace each other in a circle");
+}
+
+/// Whether a reference that leads to no entry has another id than this Patient, or another number
+/// of one of its systems.
+bool contradicts(const JsonNode& reference, const BundleEntry& patient) {
+  const std::string target = text_in(&reference, "reference") + "/";
+  if (!patient.id.empty() && target.find("PATIENT/") != std::string::npos &&
+      target.find("PATIENT/" + normalized(patient.id) + "/") == std::string::npos) {
+    return true;
+  }
+  const JsonNode* number = reference.find("identifier");
+  if (text_in(number, "value").empty()) return false;
+  bool has_system = false;
+  for (const JsonNode& one : patient.resource->items_of("identifier")) {
+    if (text_in(&one, "system") != text_in(number, "system")) continue;
+    if (text_in(&one, "value") == text_in(number, "value")) return false;
+    has_system = true;
+  }
+  return has_system;
+}
+
+/// Whether the reference has an identifier of this Patient, with its system.
+bool identifies(const JsonNode& reference, const BundleEntry& patient) {
+  const JsonNode* number = reference.find("identifier");
+  if (text_in(number, "system").empty() || text_in(number, "value").empty()) return false;
+  return std::ranges::any_of(patient.resource->items_of("identifier"), [&](const JsonNode& one) {
+    return text_in(&one, "system") == text_in(number, "system") &&
+           text_in(&one, "value") == text_in(number, "value");
+  });
+}
+
+/// The number by which the chain would know the person. An insurer may know a resident number whose
+/// check character is wrong, so the node decides on that.
+Result<std::string> usable_number(const std::string& value, const std::string& system) {
+  const auto read = read_person_number(value, {system});
+  if (read) return read->number;
+  std::string written = vault::normalize_person_id(value);
+  if (has_resident_form(written)) return written;
+  return read.error();
+}
+
+}  // namespace
+
+Result<const BundleEntry*> patient_of(const Bundle& bundle, const BundleEntry& encounter) {
+  TRY(const JsonNode* subject,
+      object_member(*encounter.resource, subject_key(encounter), encounter.place()));
+  const BundleEntry* found = bundle.resolve(encounter, subject);
+  if (subject == nullptr) {
+    for (const BundleEntry& entry : bundle.entries()) {
+      if (entry.type != "Patient") continue;
+      if (found != nullptr) {
+        return fail_at(Errc::fhir_no_person, encounter.place(),
+                       "no subject, and the bundle has several Patients");
+      }
+      found = &entry;
+    }
+  }
+  if (found == nullptr || found->type != "Patient") {
+    return fail_at(Errc::fhir_no_person, encounter.place(),
+                   "the subject leads to no Patient of the file; send it along, and refer to it "
+                   "by its fullUrl or as Patient/ID");
+  }
+  return valid_record(bundle, found);
+}
+
+bool same_patient(const Bundle& bundle, const BundleEntry* a, const BundleEntry* b) {
+  if (a == nullptr || b == nullptr || a->type != "Patient" || b->type != "Patient") return false;
+  if (a == b) return true;
+  const auto valid_a = valid_record(bundle, a);
+  const auto valid_b = valid_record(bundle, b);
+  if (!valid_a.has_value() || !valid_b.has_value()) return false;
+  // Each resource that contains the Patient has its own copy.
+  return *valid_a == *valid_b || same_content(*(*valid_a)->resource, *(*valid_b)->resource);
+}
+
+Result<void> check_patient(const Bundle& bundle, const BundleEntry& claim,
+                           const BundleEntry& patient) {
+  TRY(const JsonNode* reference, object_member(*claim.resource, "patient", claim.place()));
+  const BundleEntry* named = bundle.resolve(claim, reference);
+  if (same_patient(bundle, named, &patient)) return ok();
+  if (named == nullptr && reference != nullptr && identifies(*reference, patient) &&
+      !contradicts(*reference, patient)) {
+    return ok();
+  }
+  const auto is_other = [&](const BundleEntry& entry) {
+    return entry.type == "Patient" && !same_patient(bundle, &entry, &patient);
+  };
+  const bool is_about_other = named != nullptr ||
+                              (reference != nullptr && contradicts(*reference, patient)) ||
+                              std::ranges::any_of(bundle.entries(), is_other) ||
+                              std::ranges::any_of(bundle.contained(), is_other);
+  if (!is_about_other) return ok();
+  return invalid_at(claim.place(), "its patient is not the person of the stay");
+}
+
+Result<PersonId> read_person(const BundleEntry& patient, const std::vector<std::string>& systems,
+                             std::string_view day) {
+  const std::string place = patient.place();
+  TRY(refuse_modifiers(*patient.resource, place));
+  TRY(const auto identifiers, list_member(*patient.resource, "identifier", place));
+  std::string wrong;
+  std::optional<PersonId> found;
+  std::string found_number;
+  for (const JsonNode& identifier : identifiers) {
+    if (found && text_in(&identifier, "system") != normalized(found->system)) continue;
+    TRY(const bool is_valid, is_in_use(identifier, place, day));
+    if (!is_valid) continue;
+    TRY(std::string system, code_member(identifier, "system", kSystemBytesMax, place));
+    const auto known = std::ranges::find_if(
+        systems, [&](const std::string& one) { return same_normalized(one, system); });
+    if (known == systems.end()) continue;
+    TRY(std::string value, text_member(identifier, "value", kIdentifierBytesMax, place));
+    const auto number = usable_number(value, *known);
+    if (!number) {
+      if (wrong.empty()) wrong = number.error().context;
+    } else if (!found) {
+      found = PersonId{std::move(system), std::move(value)};
+      found_number = *number;
+    } else if (*number != found_number) {
+      // Neither their order nor `use` proves which one is the patient's.
+      return fail_at(Errc::fhir_no_person, place,
+                     "two different numbers of one system name the person; send only the right "
+                     "one, or give the other the use 'old'");
+    }
+  }
+  if (found) return *std::move(found);
+  if (!wrong.empty()) {
+    return fail(Errc::fhir_no_person, place + " identifier: " + wrong + "; correct the number");
+  }
+  return fail_at(Errc::fhir_no_person, place,
+                 "no identifier of a system that names persons on this chain (genesis "
+                 "person_id_systems)");
+}
+
+}  // namespace baolian::fhir

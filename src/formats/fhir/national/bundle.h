@@ -1,0 +1,16 @@
+/// Writes a stay of the national interface as a FHIR Bundle. The Bundle becomes the source record,
+/// so it has only the facts of the bill. Internal to fhir/.
+#pragma once
+
+#include <string>
+
+#include "formats/fhir/fhir.h"
+#include "formats/fhir/national/stay.h"
+
+namespace baolian::fhir {
+
+/// Returns: Errc::fhir_invalid, fhir_no_person, bad_amount or limit_exceeded, with call and field.
+Result<std::string> national_bundle(const std::string& number, const NationalStay& stay,
+                                    const FhirOptions& options);
+
+}  // namespace baolian::fhir

@@ -1,0 +1,251 @@
+#include "formats/fhir/national/calls.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+
+#include "core/normalized_text.h"
+#include "formats/fhir/fhir_bundle.h"
+
+namespace baolian::fhir {
+namespace {
+
+constexpr std::string_view kJsonSpaces = " \t\r\n";
+constexpr std::size_t kCallNotesMax = 100;
+/// Each call is compared with the others that have its msgid.
+constexpr std::size_t kCallsOfMsgidMax = 16;
+constexpr std::array<std::string_view, 9> kChangingCalls{"2301", "2302", "2304", "2305", "2401",
+                                                         "2402", "2403", "2404", "2405"};
+/// They change no amount at the platform, so a missing answer leaves no doubt.
+constexpr std::array<std::string_view, 4> kInformingCalls{"2303", "4101", "4101A", "5204"};
+
+bool is_changing(const NationalCall& call) {
+  return std::ranges::count(kChangingCalls, call.infno) > 0;
+}
+
+std::string shown_id(const std::string& id) {
+  std::string out = id.substr(0, 40);
+  std::ranges::replace_if(
+      out, [](char c) { return c < ' ' || c > '~'; }, '?');
+  return out;
+}
+
+Result<void> take_answer(const JsonNode& answer, NationalCall& call) {
+  call.output = answer.find("output");
+  const std::string code = field_of(&answer, "infcode");
+  if (code.find_first_not_of("-.0123456789") != std::string::npos) {
+    return call.refuse("infcode must be a number, and 0 for success");
+  }
+  call.infcode = !code.empty() && code.find_first_not_of("-.0") == std::string::npos ? "0" : code;
+  return ok();
+}
+
+Result<std::vector<NationalCall>> paired_calls(const JsonNode& file) {
+  std::vector<NationalCall> out;
+  for (const JsonNode& one : file.items) {
+    const std::string infno = normalized(field_of(&one, "infno"));
+    const std::string msgid = field_of(&one, "msgid");
+    const bool is_answer = one.find("input") == nullptr && one.find("infcode") != nullptr &&
+                           !out.empty() && out.back().infcode.empty() &&
+                           (infno.empty() || infno == out.back().infno) &&
+                           (msgid.empty() || msgid == out.back().msgid);
+    if (!is_answer && infno.empty()) {
+      return invalid_at("call " + std::to_string(out.size() + 1),
+                        "it has no infno; write each answer into its request, or right after it");
+    }
+    if (!is_answer) out.push_back({out.size() + 1, infno, msgid, one.find("input"), {}, {}, false});
+    TRY(take_answer(one, out.back()));
+  }
+  return out;
+}
+
+bool is_same_node(const JsonNode* a, const JsonNode* b) {
+  return a == nullptr || b == nullptr ? a == b : same_content(*a, *b);
+}
+
+/// A call that was logged twice counts once, and so does one that was sent again with success.
+Result<std::vector<NationalCall>> distinct_calls(std::vector<NationalCall> calls) {
+  std::vector<NationalCall> out;
+  std::map<std::string, std::vector<std::size_t>> by_msgid;
+  for (NationalCall& call : calls) {
+    std::vector<std::size_t>& others = by_msgid[call.msgid];
+    bool is_copy = false;
+    for (const std::size_t i : others) {
+      NationalCall& other = out[i];
+      if (other.infno != call.infno || !is_same_node(other.input, call.input)) continue;
+      if (other.infcode.empty() && call.infcode == "0") other.infcode = "-1";
+      is_copy = is_copy || (other.infcode == "0" &&
+                            (call.infcode.empty() || is_same_node(other.output, call.output)));
+    }
+    if (is_copy) continue;
+    if (!call.msgid.empty()) others.push_back(out.size());
+    if (others.size() > kCallsOfMsgidMax) {
+      return call.refuse("many calls have this msgid; give each call its own");
+    }
+    out.push_back(std::move(call));
+  }
+  return out;
+}
+
+/// A 2601 without an answer leaves open whether the call that it names counts.
+Result<void> apply_revocations(std::vector<NationalCall>& calls, std::vector<std::string>& notes) {
+  std::map<std::string, std::vector<NationalCall*>> by_msgid;
+  const auto may_count = [](const NationalCall& one) {
+    return one.infcode.empty() || one.infcode == "0";
+  };
+  for (NationalCall& call : calls) {
+    if (call.infno != "2601") by_msgid[call.msgid].push_back(&call);
+  }
+  std::vector<NationalCall*> in_doubt;
+  for (const NationalCall& call : calls) {
+    if (call.infno != "2601" || !may_count(call)) continue;
+    const std::string omsgid = field_of(member_in(call.input, "data"), "omsgid");
+    if (omsgid.empty()) return call.refuse("input.data.omsgid is missing");
+    const std::vector<NationalCall*>& named = by_msgid[omsgid];
+    const auto is_answered = [](const NationalCall* one) { return one->infcode == "0"; };
+    if (std::ranges::count_if(named, is_answered) > 1 || (named.empty() && by_msgid.contains(""))) {
+      return call.refuse("omsgid may name several calls; give each call its own msgid");
+    }
+    if (named.empty() && notes.size() < kCallNotesMax) {
+      notes.push_back(call.place() + ": omsgid names no call of the file");
+    }
+    for (NationalCall* one : named) {
+      one->is_revoked = one->is_revoked || !call.infcode.empty();
+      if (may_count(*one)) in_doubt.push_back(one);
+    }
+  }
+  for (NationalCall* one : in_doubt) {
+    if (!one->is_revoked) one->infcode.clear();
+  }
+  return ok();
+}
+
+/// Each kind of call has the number in another member of its request or answer.
+std::map<std::string, std::string> stay_numbers(const NationalCall& call) {
+  std::map<std::string, std::string> out;
+  for (const JsonNode* part : {call.input, call.output}) {
+    // The request of an admission cannot know it yet.
+    if (part == nullptr || (part == call.input && call.infno == "2401")) continue;
+    for (const JsonNode& member : part->items) {
+      for (const JsonNode& row : rows_of(&member)) {
+        const std::string number = field_of(&row, "mdtrt_id");
+        if (!number.empty()) out.try_emplace(normalized(number), number);
+      }
+    }
+  }
+  return out;
+}
+
+/// Whether the first attempt counted or not, the second one leaves the same state. But each 2304
+/// makes a settlement of its own.
+bool is_retry(const NationalCall& first, const NationalCall& second) {
+  const bool may_repeat = first.infcode.empty() ? first.infno != "2304" : first.infno == "2301";
+  return may_repeat && first.infno == second.infno && !second.is_revoked &&
+         is_same_node(first.input, second.input);
+}
+
+void add_to_stay(const NationalCall& call, bool names_others, StayCalls& stay) {
+  if (stay.refused) return;
+  if (stay.number.size() > kIdentifierBytesMax) {
+    stay.number.clear();
+    stay.refused = call.refuse("mdtrt_id is too long");
+  } else if (names_others) {
+    stay.refused =
+        call.refuse("it has several mdtrt_id; check that the answer is that of this call");
+  } else if (!stay.calls.empty() && is_retry(stay.calls.back(), call)) {
+    stay.calls.back() = call;
+  } else {
+    stay.calls.push_back(call);
+  }
+}
+
+}  // namespace
+
+std::string NationalCall::place() const {
+  return "call " + std::to_string(position) + " (" + shown_id(infno) +
+         (msgid.empty() ? "" : ", msgid " + shown_id(msgid)) + ")";
+}
+
+std::string field_of(const JsonNode* owner, std::string_view key) {
+  const JsonNode* node = member_in(owner, key);
+  if (node == nullptr) return {};
+  const std::size_t first = node->text.find_first_not_of(kJsonSpaces);
+  if (first == std::string::npos) return {};
+  return node->text.substr(first, node->text.find_last_not_of(kJsonSpaces) - first + 1);
+}
+
+std::string code_of(const JsonNode* owner, std::string_view key) {
+  std::string out = normalized(field_of(owner, key));
+  if (out.ends_with(".0")) out.resize(out.size() - 2);
+  if (!out.empty()) out.erase(0, std::min(out.find_first_not_of('0'), out.size() - 1));
+  return out;
+}
+
+std::span<const JsonNode> rows_of(const JsonNode* node) {
+  if (node == nullptr) return {};
+  if (node->kind == JsonNode::Kind::object) return {node, 1};
+  return node->items;
+}
+
+bool has_national_calls(std::string_view text) {
+  return text.find("\"resourceType\"") == std::string_view::npos &&
+         text.find("\"infno\"") != std::string_view::npos;
+}
+
+Result<JsonNode> parse_national_calls(std::string_view text) {
+  const std::size_t first = text.find_first_not_of(kJsonSpaces);
+  if (first == std::string_view::npos || text[first] != '{') return parse_json(text);
+  // The lines stay where they are, so that an error names the right one.
+  std::string list = "[";
+  std::ptrdiff_t depth = 0;
+  bool is_quoted = false;
+  bool is_escaped = false;
+  for (const char c : text) {
+    // Files that were joined have a byte-order mark each.
+    if (depth == 0 && std::string_view(",\xEF\xBB\xBF").find(c) != std::string_view::npos) continue;
+    list += c;
+    if (c == '"' && !is_escaped) is_quoted = !is_quoted;
+    is_escaped = c == '\\' && !is_escaped;
+    if (!is_quoted && c == '{') ++depth;
+    if (!is_quoted && c == '}' && --depth == 0) list += ',';
+  }
+  list.resize(list.find_last_not_of(kJsonSpaces) + 1);
+  if (depth == 0 && list.back() == ',') list.back() = ']';
+  return parse_json(list);
+}
+
+Result<std::vector<StayCalls>> calls_by_stay(const JsonNode& file,
+                                             std::vector<std::string>& notes) {
+  TRY(std::vector<NationalCall> logged, paired_calls(file));
+  TRY(std::vector<NationalCall> calls, distinct_calls(std::move(logged)));
+  TRY(apply_revocations(calls, notes));
+  std::vector<StayCalls> out;
+  std::map<std::string, std::size_t> index;
+  std::map<std::string, std::size_t> unread;
+  for (const NationalCall& call : calls) {
+    if (call.infno == "2601") continue;
+    const bool is_known = is_changing(call) || std::ranges::count(kInformingCalls, call.infno) > 0;
+    const bool is_open =
+        call.infcode.empty() && !call.is_revoked && is_changing(call) && call.infno != "2401";
+    if (!is_known || (call.infcode != "0" && !is_open)) {
+      ++unread[shown_id(call.infno) + (is_known ? " without success" : "")];
+      continue;
+    }
+    const auto numbers = stay_numbers(call);
+    if (numbers.empty()) {
+      return call.refuse("mdtrt_id is missing; input and output must be JSON objects, not texts");
+    }
+    for (const auto& [key, number] : numbers) {
+      const auto [found, is_new] = index.try_emplace(key, out.size());
+      if (is_new) out.push_back({number, {}, {}});
+      add_to_stay(call, numbers.size() > 1, out[found->second]);
+    }
+  }
+  for (const auto& [what, count] : unread) {
+    if (notes.size() >= 2 * kCallNotesMax) break;
+    notes.push_back("calls " + what + " are not read: " + std::to_string(count));
+  }
+  return out;
+}
+
+}  // namespace baolian::fhir

@@ -1,0 +1,45 @@
+/// Replays the calls of one stay, as the platform has executed them. Internal to fhir/.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "formats/fhir/national/calls.h"
+
+namespace baolian::fhir {
+
+/// A line of costs (费用明细). Its values are checked only if a valid invoice has it.
+struct FeeLine {
+  const NationalCall* call = nullptr;
+  std::size_t position = 0;  ///< in the call, from 1
+  const JsonNode* request = nullptr;
+  const JsonNode* result = nullptr;
+  const JsonNode* charge = nullptr;  ///< has the day: `request`, or the line that this one returns
+};
+
+struct NationalInvoice {
+  const NationalCall* call = nullptr;  ///< the 2304; in a draft also a 2303
+  const JsonNode* settlement = nullptr;
+  std::string setl_id;
+  std::string code;
+  std::string number;
+  std::vector<FeeLine> lines;
+  bool is_interim = false;
+  bool is_cancelled = false;
+};
+
+struct NationalStay {
+  const NationalCall* admission = nullptr;  ///< the 2401, or a 2403 with another time
+  const NationalCall* admission_diagnoses = nullptr;
+  const NationalCall* discharge = nullptr;
+  std::vector<NationalInvoice> invoices;  ///< at least one
+  std::vector<std::string> void_numbers;  ///< of invoices that were cancelled or got a new one
+  std::vector<std::string> history;       ///< as Discharge::calls
+  std::uint64_t highest_receipt = 0;      ///< as in Discharge
+  std::size_t unbilled_lines = 0;
+};
+
+/// The result points into `stay`. Returns: Errc::fhir_invalid, limit_exceeded.
+Result<NationalStay> replay_calls(const StayCalls& stay, bool is_draft);
+
+}  // namespace baolian::fhir

@@ -1,0 +1,196 @@
+#include <algorithm>
+#include <chrono>
+
+#include "contracts/facts.h"
+#include "ledger/evidence/evidence.h"
+#include "ledger/evidence/person_statement.h"
+#include "node/runtime/api/api_fields.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/base/audit_log_page.h"
+
+namespace baolian::node {
+
+using api::json;
+
+namespace {
+
+constexpr auto kCertificateWait = std::chrono::seconds(20);
+
+Result<ledger::LogId> log_named(const std::string& kind, const std::string& id) {
+  const auto known = enum_from_name<ledger::LogKind>(kind);
+  if (!known) return api::bad_body("'kind' is no kind of list; see docs/formats.md");
+  TRY(const Hash hash, api::id_from<Hash>(id, "'id'"));
+  return ledger::LogId{*known, hash};
+}
+
+Result<ledger::LogId> query_log(const net::HttpRequest& request) {
+  const auto kind = request.query.find("kind");
+  const auto id = request.query.find("id");
+  if (kind == request.query.end() || id == request.query.end()) {
+    return api::bad_body("'kind' and 'id' name the list");
+  }
+  return log_named(kind->second, id->second);
+}
+
+/// Refuses an unknown id, because an empty response to a mistyped id would look correct.
+Result<void> check_known(const Services& services, const ledger::LogId& log) {
+  using ledger::LogKind;
+  const auto unknown = [](const char* what) { return fail(Errc::not_found, what); };
+  const auto& state = services.state();
+  switch (log.kind) {
+    case LogKind::reads_of_record:
+      if (state.read(contracts::keys::record(contracts::id_cast<RecordId>(log.id)))) return ok();
+      return unknown("no record of this chain has that id");
+    case LogKind::claim:
+      if (state.read(contracts::keys::claim(contracts::id_cast<ClaimId>(log.id)))) return ok();
+      return unknown("no claim of this chain has that id");
+    case LogKind::alarms:
+      if (log.id.is_zero()) return ok();
+      return unknown("there is one list of alarms, and its id is 64 zeros");
+    case LogKind::reads_of_subject:
+    case LogKind::denials_of_subject:
+    case LogKind::consents_of_subject:
+      for (const LogKind kind :
+           {LogKind::reads_of_subject, LogKind::denials_of_subject, LogKind::consents_of_subject}) {
+        if (services.chain.log_frontier({kind, log.id}).count > 0) return ok();
+      }
+      return unknown("no list about a person has that id: `baolian audit person` takes a number");
+    case LogKind::reads_by_institution:
+    case LogKind::reads_at_institution:
+    case LogKind::denials_by_institution:
+    case LogKind::claims_of_insurer:
+    case LogKind::reports_of_institution:
+    case LogKind::payouts_of_insurer:
+      break;
+  }
+  if (state.read(contracts::keys::institution(contracts::id_cast<InstitutionId>(log.id)))) {
+    return ok();
+  }
+  return unknown("no institution of this chain has that id");
+}
+
+/// A window can be proved complete only up to the time of the newest block, without the entries of
+/// that block. If the list has some there now, this waits for the next block, which follows soon
+/// even on an idle chain.
+Result<ledger::EvidenceDraft> draft_list(const ApiCall& call, const ledger::LogId& log, TimeMs from,
+                                         TimeMs to, std::uint16_t version) {
+  const ledger::Chain& chain = call.services.chain;
+  const auto newest = [&chain] { return chain.header(chain.height())->timestamp; };
+  const TimeMs now = newest();
+  const bool has_entry_now = now < to && !chain.log_entries(log, now, to, 0, 1).empty();
+  while (has_entry_now && newest() == now) {
+    TRY(call.reach_certified(chain.height().next(), kCertificateWait));
+  }
+  if (from > newest()) {
+    return fail(
+        Errc::not_found,
+        "the chain has no block of this period yet, so nothing can be proved about it. Each "
+        "recorded question, such as `baolian audit person`, makes a block");
+  }
+  return ledger::draft_log_evidence(chain, log, from, std::min(to, newest()),
+                                    contracts::fact_reader(), version);
+}
+
+Result<std::string> finish_when_certified(const ApiCall& call, const ledger::EvidenceDraft& draft) {
+  TRY(call.reach_certified(draft.at(), kCertificateWait));
+  return ledger::finish_evidence(call.services.chain, draft);
+}
+
+Result<std::string> audit_log(const ApiCall& call) {
+  TRY(const ledger::LogId log, query_log(call.http));
+  TRY(call.node.admit_list(call, log));
+  TRY(check_known(call.services, log));
+  TRY(const std::uint64_t from, api::query_number(call.http, "from_ms", 0));
+  TRY(const std::uint64_t to, api::query_number(call.http, "to_ms", UINT64_MAX));
+  TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
+  TRY(const std::size_t page, api::query_limit(call.http));
+  if (from > to) return api::bad_body("'to_ms' lies before 'from_ms'");
+  return log_page_json(
+      call.services.chain,
+      {.log = log, .from = TimeMs{from}, .to = TimeMs{to}, .after = after, .limit = page});
+}
+
+/// Evidence of a person's log that names the person. The statement comes from the response to a
+/// recorded question (audit/person_questions.cpp). It is in the body because it is too private for
+/// a URL.
+Result<std::string> person_evidence(const ApiCall& call) {
+  TRY(const std::string kind, api::text(call.body, "kind"));
+  TRY(const std::string id, api::text(call.body, "id"));
+  TRY(const ledger::LogId log, log_named(kind, id));
+  TRY(const std::string hex, api::text(call.body, "statement"));
+  const auto canonical = from_hex(hex);
+  const auto statement = canonical ? decode<ledger::PersonStatement>(*canonical)
+                                   : Result<ledger::PersonStatement>(canonical.error());
+  if (!statement) return api::bad_body("'statement' is not one that a node answered");
+  TRY(call.node.admit_list(call, log));
+  TRY(const std::uint64_t from, api::number_or(call.body, "from_ms", 0, 0, UINT64_MAX));
+  TRY(const std::uint64_t to, api::number_or(call.body, "to_ms", UINT64_MAX, 0, UINT64_MAX));
+  constexpr std::uint16_t kVersion = 2;  // the first version with a field for the statement
+  TRY(const std::uint64_t version,
+      api::number_or(call.body, "version", kVersion, kVersion, UINT16_MAX));
+  TRY(ledger::EvidenceDraft draft,
+      draft_list(call, log, TimeMs{from}, TimeMs{to}, static_cast<std::uint16_t>(version)));
+  TRY(draft.add_person(*statement, call.services.chain, crypto::ed25519_verifier()));
+  return finish_when_certified(call, draft);
+}
+
+Result<std::string> audit_evidence(const ApiCall& call) {
+  TRY(const std::uint64_t asked, api::query_number(call.http, "version", 1));
+  const auto version = static_cast<std::uint16_t>(std::min<std::uint64_t>(asked, UINT16_MAX));
+  if (call.http.query.contains("height")) {
+    TRY(const std::uint64_t height, api::query_number(call.http, "height", 0));
+    TRY(const std::uint64_t leaf, api::query_number(call.http, "leaf", 0));
+    if (leaf > UINT32_MAX) return fail(Errc::not_found, "the block has no such operation");
+    TRY(const ledger::EvidenceDraft draft,
+        ledger::draft_operation_evidence(call.services.chain, Height{height},
+                                         static_cast<std::uint32_t>(leaf), contracts::fact_reader(),
+                                         version));
+    TRY(call.node.admit_operation(draft.facts()));
+    return finish_when_certified(call, draft);
+  }
+  TRY(const ledger::LogId log, query_log(call.http));
+  TRY(const std::uint64_t from, api::query_number(call.http, "from_ms", 0));
+  TRY(const std::uint64_t to, api::query_number(call.http, "to_ms", UINT64_MAX));
+  TRY(call.node.admit_list(call, log));
+  TRY(const ledger::EvidenceDraft draft, draft_list(call, log, TimeMs{from}, TimeMs{to}, version));
+  return finish_when_certified(call, draft);
+}
+
+}  // namespace
+
+std::vector<ApiRoute> evidence_routes() {
+  return {
+      {.method = "GET",
+       .path = "/v1/audit/log",
+       .summary = "A page of a list that the chain keeps.",
+       .roles = kAuditRoles,
+       .parameters = api::window_fields() +
+                     Fields{{"kind"}, {"id"}, {"limit", Field::count}, {"after", Field::number}},
+       .answer = "...LogPage",
+       .handler = audit_log},
+      {.method = "GET",
+       .path = "/v1/audit/evidence",
+       .summary = "Evidence of a list or an operation.",
+       .roles = kAuditRoles,
+       .parameters = api::window_fields() + Fields{{"kind"},
+                                                   {"id"},
+                                                   {"height", Field::number},
+                                                   {"leaf", Field::number},
+                                                   {"version", Field::number}},
+       .answer = "*:any",
+       .handler = audit_evidence},
+      {.method = "POST",
+       .path = "/v1/audit/evidence",
+       .summary = "Evidence of a list that names its person.",
+       .roles = kAuditRoles,
+       .members = api::window_fields() + Fields{required({"kind"}),
+                                                required({"id"}),
+                                                required({"statement"}),
+                                                {"version", Field::number}},
+       .answer = "*:any",
+       .handler = person_evidence},
+  };
+}
+
+}  // namespace baolian::node

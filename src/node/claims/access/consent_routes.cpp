@@ -1,0 +1,305 @@
+#include <algorithm>
+
+#include "contracts/consent/consent.h"
+#include "contracts/events.h"
+#include "contracts/operations.h"
+#include "core/clock.h"
+#include "node/claims/decisions/public_contents.h"
+#include "node/persons/attestation/attestation_client.h"
+#include "node/persons/attestation/shown_persons.h"
+#include "node/persons/consents/api_attestation.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/api/api_fields.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/store/tables.h"
+
+namespace baolian::node {
+
+using api::json;
+using contracts::ConsentGive;
+using contracts::ConsentRevoke;
+
+namespace {
+
+const char* consent_state(const contracts::ConsentState& consent, TimeMs now) {
+  if (consent.revoked_at.value != 0) return "revoked";
+  if (consent.terms.to <= now) return "expired";
+  if (consent.attested_at == TimeMs{}) return "not_confirmed";
+  return now < consent.terms.from ? "not_yet_valid" : "effective";
+}
+
+/// Adds the cosignature of this institution's attestor, or of another institution's if `ask` is
+/// true. Returns the reason if there is none; the consent is then recorded without effect.
+Result<std::string> attest_consent(AttestationClient& client, const api::ConsentRequest& request,
+                                   bool ask, ledger::Operation& operation) {
+  const ShownForm& form = request.forms.forms.front();
+  const bool has_paper = !read_reference(form.kept.form).paper.empty();
+  Attestor& attestor = client.attestor();
+  if (form.code.empty() && attestor.may_attest_for(request.terms.grantee)) {
+    if (!has_paper) {
+      return std::string(
+          "no signed form is named: the consent has no effect. Give it again with --form and the "
+          "number of the paper, scan or recording");
+    }
+    TRY(const ledger::Cosignature own, attestor.sign_own(operation, request.forms));
+    operation.cosignatures.push_back(own);
+  } else if (ask || !form.code.empty()) {
+    TRY(const ledger::Cosignature other, client.ask(operation, request.forms));
+    operation.cosignatures.push_back(other);
+  } else {
+    return std::string(
+        "no attestor signed: the consent has no effect. Give it again with --attest and the "
+        "person's evidence (docs/claims.md, Consents)");
+  }
+  return std::string();
+}
+
+/// Whether the chain accepts the revocation from this hospital or pharmacy without an attestor: it
+/// recorded the consent, and another institution is the grantee.
+bool may_revoke_alone(const Services& services, const ConsentId& id) {
+  const auto consent = contracts::find_consent(services.state(), id);
+  return consent &&
+         (api::is_own_kind(services, ledger::InstitutionKind::hospital) ||
+          api::is_own_kind(services, ledger::InstitutionKind::pharmacy)) &&
+         consent->submitted_by == services.self && consent->terms.grantee != services.self;
+}
+
+/// A form as evidence for a court, with the member who took it down.
+json form_json(const Services& services, const KeptForms& operation, const Commitment& commitment) {
+  const auto kept =
+      std::find_if(operation.forms.begin(), operation.forms.end(),
+                   [&](const KeptForm& one) { return commitment_of(one) == commitment; });
+  json out = {{"person", kept->form.person},
+              {"form", kept->form.reference},
+              {"salt", kept->salt.hex()},
+              {"canonical", to_hex(encode(kept->form))},
+              {"commitment", commitment.hex()}};
+  if (operation.taken_by.is_zero()) return out;
+  const auto member = member_of_key(services.state(), operation.taken_by);
+  out["taken_by"] = member ? member->member.id.hex() : "";
+  out["taken_by_key"] = operation.taken_by.hex();
+  if (!operation.taker_salt.is_zero()) out["taker_salt"] = operation.taker_salt.hex();
+  return out;
+}
+
+Result<std::string> give_consent(const ApiCall& call) {
+  const Stopwatch watch;
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(auto written, api::written_before<ConsentGive>(call.services, id));
+  std::string reason;
+  if (!written) {
+    TRY(const api::ConsentRequest request,
+        api::read_consent(call.services, call.body, id, call.member.member.signing_key));
+    const ConsentGive content{{}, request.terms};
+    call.services.forms.keep(request.kept);
+    ledger::Operation operation = contracts::make_operation(content, id);
+    TRY(const bool person_signs, api::flag_or(call.body, "person_signs", false));
+    const api::StaffAction action{call, "consent give", request.terms.id.hex()};
+    TRY(action.log_form(request.forms.forms.front(), person_signs));
+    if (person_signs) return api::to_sign(call, operation).dump();
+    TRY(const bool attest, api::flag_or(call.body, "attest", false));
+    TRY(reason, action.step(attest_consent(call.node.attestation, request, attest, operation)));
+    TRY(auto outcome, action.step(api::send(call.services, std::move(operation))));
+    written = {std::move(outcome), content, /*repeated=*/false};
+  }
+  const auto given = contracts::find_event<contracts::ConsentGiven>(written->outcome.receipt);
+  json out = api::write_fields(*written, watch.ms());
+  out["consent"] = written->content.terms.id.hex();
+  out["attestation"] = given && given->attestation != contracts::Attestation::grantee_attested
+                           ? "attested"
+                           : "grantee_attested";
+  if (!reason.empty()) out["reason"] = reason;
+  api::add_consent_effects(call.services, written->outcome.receipt, out);
+  return out.dump();
+}
+
+Result<std::string> revoke_consent(const ApiCall& call) {
+  ConsentRevoke content;
+  TRY(content.consent, api::id_from<ConsentId>(call.path[2], "the consent"));
+  return api::write_request(call, content, contracts::id_cast<Hash>(content.consent),
+                            "consent revoke",
+                            call.node.attestation.attestor().can_attest() ||
+                                !may_revoke_alone(call.services, content.consent));
+}
+
+/// Who brought the lists on which the bureau confirmed a consent. There is no form then.
+Result<std::string> agreed_lists_of(const ApiCall& call, const contracts::ConsentState& consent) {
+  json lists = json::array();
+  const contracts::ConsentTerms& terms = consent.terms;
+  TRY(const auto noted, call.services.store.get(kListsOfPseudonyms, terms.subject.value));
+  for (const AgreedListHead& head :
+       noted ? noted->heads
+             : call.node.attestation.attestor().lists().heads(terms.subject, terms.grantee)) {
+    lists.push_back({{"agreed_ms", head.agreed_at.value},
+                     {"taken_ms", head.taken_at.value},
+                     {"taken_by", head.officer.hex()}});
+  }
+  if (lists.empty()) {
+    return fail(Errc::not_found,
+                "this institution confirmed the consent with a one-time code: `baolian audit "
+                "staff` names who gave it");
+  }
+  return json{{"consent", consent.terms.id.hex()}, {"agreed_lists", std::move(lists)}}.dump();
+}
+
+Result<std::string> consent_form(const ApiCall& call) {
+  TRY(const ConsentId id, api::id_from<ConsentId>(call.path[2], "the consent"));
+  const auto consent = contracts::find_consent(call.services.state(), id);
+  // Evidence of a revocation, a withdrawal or a review is named by its commitment.
+  const Commitment evidence =
+      consent ? consent->terms.evidence : contracts::id_cast<Commitment>(id);
+  const auto operation = call.services.forms.find_operation(evidence);
+  TRY(const auto signed_by,
+      call.services.store.scan_of(kPersonSignatures, evidence, api::kPageMax));
+  json signatures = json::array();
+  for (const auto& row : signed_by) signatures.push_back(to_hex(encode(row.value.cosignature)));
+  if (!operation && !signatures.empty()) {
+    return json{{"consent", id.hex()}, {"person_signatures", signatures}}.dump();
+  }
+  if (!operation && !consent) {
+    return fail(Errc::not_found, "the chain knows no such consent, and no such form is kept here");
+  }
+  if (!operation && consent->attested_by == call.services.self &&
+      call.node.attestation.attestor().can_attest()) {
+    return agreed_lists_of(call, *consent);
+  }
+  if (!operation && operation.error().code == Errc::not_found && !consent->attested_by.is_zero() &&
+      consent->attested_by != call.services.self) {
+    return fail(Errc::not_found, "the form of this consent is not kept here. Ask " +
+                                     institution_name(call.services.state(), consent->attested_by) +
+                                     ", which confirmed it");
+  }
+  if (!operation) return operation.error();
+  json out = form_json(call.services, *operation, evidence);
+  if (!signatures.empty()) out["person_signatures"] = signatures;
+  // Some forms are about a consent or claim that exists, and have no number.
+  const std::string person = out["person"];
+  if (!person.empty()) {
+    TRY(const Height recorded,
+        call.services.access.record_question(call.member, "consent form", person));
+    if (recorded.value > 0) out["access_height"] = recorded.value;
+  }
+  out["consent"] = consent ? id.hex() : operation->forms.front().form.consent.hex();
+  return out.dump();
+}
+
+/// Tells the consents of two enrolments at one insurer apart.
+void add_served_policy(const ApiCall& call, const ConsentId& consent, json& out) {
+  const ledger::StateReader& state = call.services.state();
+  const PolicyId id = contracts::enrolled_policy(consent);
+  const auto policy = contracts::find_policy(state, id);
+  if (!policy) return;
+  out["policy"] = id.hex();
+  const auto terms = contracts::find_product(state, policy->product, policy->product_version);
+  if (!terms) return;
+  if (const auto product = call.node.contents.product(terms->content)) {
+    out["product_name"] = product->name.zh;
+    out["product_name_en"] = product->name.en;
+  }
+}
+
+Result<std::string> query_consents(const ApiCall& call) {
+  TRY(const std::string person, api::person_number(call.services, call.body));
+  const bool is_for_all = api::text_or(call.body, "grantee", "").empty();
+  TRY(const InstitutionId grantee, api::id_or(call.body, "grantee", InstitutionId{}));
+  TRY(const Height recorded,
+      call.services.access.record_question(call.member, "consent list", person));
+  TRY(json out, consents_json(call, person, is_for_all ? std::nullopt : std::optional(grantee)));
+  if (recorded.value > 0) out["access_height"] = recorded.value;
+  return out.dump();
+}
+
+}  // namespace
+
+Result<json> consents_json(const ApiCall& call, const std::string& person,
+                           const std::optional<InstitutionId>& grantee) {
+  const Services& services = call.services;
+  // An idle chain makes no blocks.
+  const TimeMs now =
+      std::max(services.clock(), services.chain.header(services.chain.height())->timestamp);
+  json consents = json::array();
+  ConsentsLeftOut left_out;
+  TRY(const Person found, services.pseudonyms.find(person));
+  for (const contracts::SubjectId& subject : services.pseudonyms.with_consents(found)) {
+    for (const auto& consent : consents_of(services.state(), subject, &left_out)) {
+      const auto& terms = consent.terms;
+      if (grantee && terms.grantee != *grantee) continue;
+      consents.push_back({{"consent", terms.id.hex()},
+                          {"grantee", terms.grantee.hex()},
+                          {"grantee_name", institution_name(services.state(), terms.grantee)},
+                          {"purposes", api::enum_list(terms.purposes)},
+                          {"classes", api::enum_list(terms.classes)},
+                          {"level_max", static_cast<unsigned>(terms.level_ceiling)},
+                          {"giver", std::string(enum_name(terms.giver))},
+                          {"from_ms", terms.from.value},
+                          {"to_ms", terms.to.value},
+                          {"attestation", std::string(enum_name(consent.attestation))},
+                          {"state", consent_state(consent, now)}});
+      if (consent.revoked_at.value != 0) consents.back()["revoked_ms"] = consent.revoked_at.value;
+      if (terms.encounter) consents.back()["encounter"] = terms.encounter->hex();
+      add_served_policy(call, terms.id, consents.back());
+    }
+  }
+  json out = {{"consents", consents}};
+  if (left_out.unattested > 0) out["not_confirmed_left_out"] = left_out.unattested;
+  if (left_out.attested > 0) out["consents_left_out"] = left_out.attested;
+  return out;
+}
+
+std::vector<ApiRoute> consent_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/consents",
+       .summary = "Records the consent of a person.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .members = api::scope_fields() + Fields{api::person_field(),
+                                               {"grantee"},
+                                               {"from"},
+                                               {"to"},
+                                               {"encounter"},
+                                               {"per_claim", Field::flag},
+                                               {"automatic", Field::flag},
+                                               {"attest", Field::flag},
+                                               {"form"},
+                                               {"guardian"},
+                                               {"code"},
+                                               {"person_signs", Field::flag}},
+       .answer = "...Written? request_id to_sign?:ToSign consent? attestation? reason? note?",
+       .handler = give_consent},
+      {.method = "POST",
+       .path = "/v1/consents/query",
+       .summary = "The consents of a person.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
+       .members = {required(api::person_field()), {"grantee"}},
+       .answer =
+           "consents:[Consent={consent grantee grantee_name purposes:[Purpose] "
+           "classes:[RecordClass] level_max:int giver revoked_ms?:int from_ms:int to_ms:int "
+           "encounter? policy? product_name? product_name_en? "
+           "attestation state:'revoked'|'expired'|'not_confirmed'|'not_yet_valid'|'effective'}] "
+           "not_confirmed_left_out?:int consents_left_out?:int access_height?:int",
+       .handler = query_consents},
+      {.method = "POST",
+       .path = "/v1/consents/*/revoke",
+       .summary = "Revokes a consent at the request of its person.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .members = api::evidence_fields() + Fields{{"consent"}},
+       .withdraws_right = true,
+       .answer = "...WrittenOrToSign",
+       .handler = revoke_consent},
+      {.method = "GET",
+       .path = "/v1/consents/*/form",
+       .summary = "The form behind a commitment on the chain.",
+       .roles = {Role::compliance, Role::data_officer},
+       .records_access = true,
+       .answer =
+           "consent person? form? salt? canonical? commitment? taken_by? taken_by_key? taker_salt? "
+           "person_signatures?:[text] access_height?:int agreed_lists?:[{agreed_ms:int "
+           "taken_ms:int "
+           "taken_by}]",
+       .handler = consent_form},
+  };
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,76 @@
+/// The requests with which a hospital's counter settles a bill (docs/settlement.md).
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <mutex>
+#include <optional>
+
+#include "node/claims/counter/preview.h"
+#include "node/claims/counter/split.h"
+#include "node/claims/decisions/stay_ledger.h"
+#include "node/claims/discharges/reported_stays.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/api_route.h"
+
+namespace baolian::node {
+
+struct DischargeOutcome;
+struct GateOptions;
+
+/// Records that a member of the hospital reads the newest bill of one of its stays.
+Result<RecordReading> read_own_bill(const ApiCall& call, const EncounterId& stay,
+                                    const contracts::EncounterState& reported);
+
+/// Threads: safe for concurrent use.
+class Counter {
+ public:
+  /// All arguments outlive this object.
+  Counter(const SplitReader& splits, const Previewer& previews, const ReportedStays& reported,
+          StayLedger& stays)
+      : splits_(splits), previews_(previews), reported_(reported), stays_(stays) {}
+
+  std::vector<ApiRoute> routes();
+
+  /// The members of a Split. They follow from the bill, so the access is recorded first; one entry
+  /// serves a member for 15 minutes. Returns: the errors of SplitReader::read() and of the access.
+  Result<api::json> show(const ApiCall& call, const EncounterId& stay);
+
+  /// One page of the stays with open points, as `stays` and `next`.
+  Result<api::json> list_open(const ApiCall& call) const;
+
+  /// The members of a Split in the notation of answer_shape.h. `is_optional`: all or none.
+  static std::string split_shape(bool is_optional = false);
+
+  /// Returns whether the member has a look at this version of a bill already.
+  bool note_look(const ApiCall& call, const Commitment& bill, bool is_recorded);
+
+ private:
+  Result<Cover> cover(const ApiCall& call) const;
+  Result<Preview> preview(const ApiCall& call) const;
+  Result<std::string> settle(const ApiCall& call);
+  Result<std::string> reverse(const ApiCall& call);
+  /// Adds the faults that only the counter stops for. Returns the BillHashes::bill of the bill.
+  Result<Hash> check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item,
+                          GateOptions& gate) const;
+  /// `sent`: of check_bill(); none for a reversal.
+  Result<std::string> answer_report(const ApiCall& call, const DischargeOutcome& outcome,
+                                    std::chrono::steady_clock::time_point end,
+                                    const std::optional<Hash>& sent);
+  /// Asks the insurers that wait for a paper or a person why, but not after `end`.
+  void add_reasons(Split& split, std::chrono::steady_clock::time_point end) const;
+  Result<std::string> leave(const ApiCall& call);
+  Result<Split> certified_split(const ApiCall& call, const EncounterId& stay) const;
+  Result<void> record_look(const ApiCall& call, const EncounterId& stay);
+
+  const SplitReader splits_;
+  const Previewer previews_;
+  const ReportedStays& reported_;
+  StayLedger& stays_;
+  std::mutex mutex_;  // guards looks_
+  /// When an access was recorded, by member and the commitment to a version of a bill.
+  std::map<std::pair<MemberId, Commitment>, TimeMs> looks_;
+};
+
+}  // namespace baolian::node

@@ -1,0 +1,225 @@
+#include "node/claims/counter/split.h"
+
+#include <algorithm>
+
+#include "claims/claim_rows.h"
+#include "contracts/calendar.h"
+#include "contracts/consent/consent.h"
+#include "node/claims/counter/kept_previews.h"
+#include "node/claims/counter/waiting_reasons.h"
+#include "node/claims/decisions/stay_ledger.h"
+#include "node/claims/discharges/reported_stays.h"
+#include "node/persons/correspondence/claimant_index.h"
+#include "node/persons/correspondence/notice_channel.h"
+#include "node/runtime/store/stored_bills.h"
+#include "node/runtime/store/tables.h"
+#include "node/runtime/submit/readiness.h"
+
+namespace baolian::node {
+namespace {
+
+using contracts::ClaimPhase;
+
+bool may_program_read(const ledger::StateReader& state, const contracts::ClaimState& claim) {
+  const auto consent = contracts::find_consent(state, claim.consent);
+  return !consent || consent->terms.automatic != contracts::AutomaticReading::refused;
+}
+
+/// What this node knows without asking the insurer.
+void add_known_reason(const Services& services, const contracts::ClaimState& claim,
+                      SplitPayer& payer) {
+  const CounterText* text = nullptr;
+  if (payer.state == PayerState::no_answer && !services.readiness.since(claim.insurer())) {
+    text = &kInsurerOffline;
+  }
+  if (payer.state == PayerState::person_decides && !may_program_read(services.state(), claim)) {
+    text = &kNoProgramMayRead;
+  }
+  if (text == nullptr) return;
+  payer.reason = text->en;
+  payer.reason_zh = text->zh;
+}
+
+PayerState state_of(const ledger::StateReader& state, const claims::ClaimOfStay& one) {
+  if (claims::current_payout(state, one) || contracts::has_final_payout(state, one.id, one.claim)) {
+    return PayerState::agreed;
+  }
+  if (one.claim.phase == ClaimPhase::waiting_paper) return PayerState::needs_paper;
+  return one.claim.phase == ClaimPhase::in_review || !may_program_read(state, one.claim)
+             ? PayerState::person_decides
+             : PayerState::no_answer;
+}
+
+SplitPayer split_payer(const SplitReader& reader, const claims::ClaimOfStay& one,
+                       const claims::StayMoney& money) {
+  const ledger::StateReader& state = reader.services.state();
+  SplitPayer out;
+  out.claim = one.id;
+  out.policy = one.claim.policy;
+  out.insurer_name = institution_name(state, one.claim.insurer());
+  if (const auto row =
+          contracts::find_product(state, one.claim.product, one.claim.product_version)) {
+    if (const auto product = reader.contents.product(row->content)) {
+      out.product_name = product->name.zh;
+      out.product_name_en = product->name.en;
+    }
+  }
+  const std::uint32_t newest = money.versions.back().number;
+  const claims::StayPayout* const standing = money.standing(one.id);
+  // By the payouts that were read, so that state and amounts are of one moment.
+  out.state = standing != nullptr && standing->version == newest ? PayerState::agreed
+                                                                 : state_of(state, one);
+  if (out.state == PayerState::agreed && (standing == nullptr || standing->version != newest)) {
+    out.state = PayerState::no_answer;
+  }
+  if (standing == nullptr) return out;
+  out.pays_fen = standing->payout;
+  out.kept_fen = standing->kept;
+  out.benefit_fen = standing->benefit;
+  for (const claims::StayPayout& payout : money.payouts) {
+    if (payout.claim != one.id) continue;
+    (payout.payee == claims::PayeeKind::person ? out.by_bank_fen : out.to_hospital_fen) +=
+        payout.difference;
+    if (newest > 1 && payout.version == newest) out.difference_fen += payout.difference;
+  }
+  return out;
+}
+
+/// Whether money has become available for a kept part, so that the insurer's node decides again.
+bool falls_again(const ledger::StateReader& state, const claims::ClaimOfStay& one,
+                 const claims::PatientAccount& account, const SplitPayer& payer) {
+  return payer.state == PayerState::agreed && payer.kept_fen > 0 &&
+         account.terms_of(one.id).available > 0 && contracts::is_decided(one.claim.phase) &&
+         may_program_read(state, one.claim);
+}
+
+/// Tells two policies of one product apart, and says why one of them pays nothing.
+void add_days_of_policy(const Services& services, const StayTimes& times, SplitPayer& payer) {
+  const auto policy = contracts::find_policy(services.state(), payer.policy);
+  if (!policy || payer.state != PayerState::agreed || payer.pays_fen != 0U) return;
+  // By the dates of items, a policy pays for its part of a stay.
+  const auto claim = contracts::find_claim(services.state(), payer.claim);
+  const auto product =
+      claim ? contracts::find_product(services.state(), claim->product, claim->product_version)
+            : std::nullopt;
+  if (product && product->cover_basis == contracts::CoverBasis::item_date) return;
+  const auto day = [&](TimeMs time) {
+    return contracts::civil_day(time, services.genesis.utc_offset_minutes);
+  };
+  if (const auto text = outside_cover_text(policy->from_day, policy->to_day, day(times.admitted),
+                                           day(times.discharged))) {
+    payer.reason = text->en;
+    payer.reason_zh = text->zh;
+  }
+}
+
+/// Several stays can have one number, so the clerk must see whose this is.
+void add_person_and_days(const Services& services, const std::optional<StayTimes>& times,
+                         Split& out) {
+  if (const auto person = ClaimantIndex(services.store).find(out.stay)) {
+    out.person = masked_recipient(*person);
+  }
+  if (!times) return;
+  const auto offset = services.genesis.utc_offset_minutes;
+  out.admitted = contracts::civil_date_text(contracts::civil_day(times->admitted, offset));
+  out.discharged = contracts::civil_date_text(contracts::civil_day(times->discharged, offset));
+}
+
+void add_correction(const claims::StayMoney& money, Split& out) {
+  const std::uint32_t paid_for = money.departure ? money.departure->version : 1;
+  if (money.is_at_counter || out.bill_version <= paid_for) return;
+  if (money.versions.back().is_of_other_person) {
+    // The refund of such a version goes to the insurers. The patient gets all that was paid.
+    const std::int64_t paid = std::max<std::int64_t>(out.paid_fen, 0);
+    out.patient_gets_back_fen = static_cast<std::uint64_t>(paid);
+    out.certain_fen =
+        static_cast<std::uint64_t>(std::clamp<std::int64_t>(-out.due_now_fen, 0, paid));
+    return;
+  }
+  // Beyond the rise of the bill, insurers took money that the patient had not got yet.
+  std::uint64_t rise = 0;
+  for (std::size_t v = 1; v < money.versions.size(); ++v) {
+    const std::uint64_t open = money.versions[v].open;
+    if (money.versions[v].number > paid_for) {
+      rise += open - std::min(open, money.versions[v - 1].open);
+    }
+  }
+  const std::int64_t back = std::max(money.gets_back(), -static_cast<std::int64_t>(rise));
+  (back >= 0 ? out.patient_gets_back_fen : out.patient_pays_more_fen) =
+      static_cast<std::uint64_t>(std::abs(back));
+  // The fall of a bill gives back only what the hospital holds.
+  const auto limit = [](std::uint64_t amount, std::int64_t most) {
+    return std::min(amount, static_cast<std::uint64_t>(std::max<std::int64_t>(most, 0)));
+  };
+  if (out.patient_gets_back_fen) {
+    out.patient_gets_back_fen =
+        limit(*out.patient_gets_back_fen, out.paid_fen - money.due_to_hospital());
+  }
+  out.certain_fen = limit(money.certain(), -out.due_now_fen);
+}
+
+}  // namespace
+
+Result<Split> SplitReader::read(const EncounterId& stay) const {
+  TRY(const claims::StayMoney money, read_stay_money(services, stay));
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported) return fail(Errc::not_found, "this hospital has no such stay");
+  TRY(const auto totals, services.store.get(kBillTotals, reported->record_list));
+  const claims::BillVersion& bill = money.versions.back();
+  Split out;
+  out.stay = stay;
+  out.number = stay_number(services, stay, reported->record_list);
+  out.kind = reported->kind;
+  out.bill_version = bill.number;
+  out.interim = totals && totals->is_interim;
+  out.reversed = reported->invoices.empty();
+  out.at_counter = money.is_at_counter;
+  out.currency = services.genesis.currency;
+  out.total = totals ? bill.total : 0;  // not known without the row
+  out.public_funds = out.total - std::min(out.total, bill.open);
+  out.complete = true;
+  bool is_final = true;
+  TRY(const claims::PatientAccount account, patient_account(services, stay, money));
+  TRY(const auto times, services.store.get(kStayTimes, reported->record_list));
+  add_person_and_days(services, times, out);
+  for (const claims::ClaimOfStay& one : claims::payers_of(services.state(), stay)) {
+    SplitPayer& payer = out.payers.emplace_back(split_payer(*this, one, money));
+    if (payer.state == PayerState::no_answer && !out.complete &&
+        one.claim.phase == ClaimPhase::opened) {
+      payer.state = PayerState::waits_for_earlier;
+    }
+    add_known_reason(services, one.claim, payer);
+    if (times) add_days_of_policy(services, *times, payer);
+    if (falls_again(services.state(), one, account, payer)) {
+      payer.reason = "not final, the insurer is about to take back kept money";
+      payer.reason_zh = "尚非最终金额，保险公司即将收回多付部分";
+      is_final = false;
+    }
+    out.complete = out.complete && payer.state == PayerState::agreed;
+  }
+  out.complete = out.complete && is_final;
+  const auto waiting = out.reversed ? std::nullopt : unfiled.waiting(reported->record_list);
+  const ClaimFiler::Fileable left = waiting ? filer.find(*waiting) : ClaimFiler::Fileable{};
+  out.consent_missing = left.lacks_consent;
+  out.premium_pending = left.awaits_premium;
+  out.patient_pays_fen = money.patients_share();
+  out.share_is_unknown = !is_open_amount_known(services, *reported);
+  out.paid_fen = account.counted();
+  out.paid_is_assumed = account.is_assumed;
+  out.receipt_missing = account.lacks_receipt();
+  TRY(out.refund_unconfirmed, is_refund_unconfirmed(services, stay, money));
+  out.due_now_fen = out.share_is_unknown ? 0 : account.due_now();
+  if (!out.receipt_missing && !out.share_is_unknown) add_correction(money, out);
+  add_previewed(services, out);
+  return out;
+}
+
+bool is_being_decided(const ledger::StateReader& state, const EncounterId& stay) {
+  for (const claims::ClaimOfStay& one : claims::payers_of(state, stay)) {
+    const PayerState found = state_of(state, one);
+    if (found != PayerState::agreed) return found == PayerState::no_answer;
+  }
+  return false;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,366 @@
+// What a hospital's counter asks about stays: before the report, and what came of it.
+#include <algorithm>
+
+#include "claims/claim_rows.h"
+#include "claims/self_pay.h"
+#include "contracts/adjudication/rules.h"
+#include "contracts/calendar.h"
+#include "contracts/claims/encounter_id.h"
+#include "crypto/random.h"
+#include "node/claims/counter/counter_routes.h"
+#include "node/claims/counter/looks.h"
+#include "node/claims/decisions/claim_index.h"
+#include "node/claims/discharges/discharge_reporter.h"
+#include "node/claims/discharges/reported_numbers.h"
+#include "node/claims/discharges/tag_scope.h"
+#include "node/interfaces/phone/person_routes.h"
+#include "node/persons/correspondence/letter_figures.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/access/record_access.h"
+#include "node/records/access/record_index.h"
+#include "node/records/access/search_words.h"
+#include "node/runtime/api/api_answer.h"
+#include "node/runtime/api/api_fields.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/base/refusal.h"
+#include "node/runtime/monitoring/monitor.h"
+#include "node/runtime/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+using api::json;
+
+struct StayParts {
+  const ReportedStays& reported;
+  const UnfiledEncounters& unfiled;
+  const ClaimFiler& filer;
+  Counter& counter;
+};
+
+json stay_row(const StayParts& parts, const Services& services, const EarlierReport& report) {
+  json claims = json::array();
+  for (const auto& [id, claim] : report.claims) {
+    claims.push_back({{"claim", id.hex()},
+                      {"insurer_name", institution_name(services.state(), claim.insurer())},
+                      {"state", enum_name(claim.phase)}});
+  }
+  json withdrawn_from = json::array();
+  for (const auto& [id, claim] :
+       baolian::claims::claims_of_stay(services.state(), report.encounter)) {
+    if (claim.phase == contracts::ClaimPhase::withdrawn)
+      withdrawn_from.push_back(institution_name(services.state(), claim.insurer()));
+  }
+  const auto waiting = parts.unfiled.waiting(report.state.record_list);
+  const auto left = waiting ? parts.filer.find(*waiting) : ClaimFiler::Fileable{};
+  const char* waits_for = "nothing";
+  if (waiting && claims.empty() && left.policies == 0 && left.own_policies.empty())
+    waits_for = "policy";
+  if (left.policies > 0 && left.filings.empty())
+    waits_for = left.gone.empty() ? "consent" : "insurer";
+  return {{"id", report.encounter.hex()},
+          {"number", stay_number(services, report.encounter, report.state.record_list)},
+          {"reversed", report.state.invoices.empty()},
+          {"reported_ms", report.state.reported_at.value},
+          {"lapses_ms", report.state.lapses_at.value},
+          {"outcome", !claims.empty()      ? "filed"
+                      : left.lacks_consent ? "invited"
+                                           : "unfiled"},
+          {"waits_for", waits_for},
+          {"withdrawn_from", withdrawn_from},
+          {"claims", claims}};
+}
+
+Result<std::string> list_waiting_stays(const StayParts& parts, const ApiCall& call) {
+  TRY(const std::size_t limit, api::query_limit(call.http));
+  TRY(const Commitment after, api::query_after<Commitment>(call.http));
+  TRY(const auto page, call.services.store.scan(kStays, after, limit));
+  json out = {{"stays", json::array()}, {"next", nullptr}};
+  for (const auto& [list, stay] : page) {
+    const auto report = parts.reported.report_of(stay.encounter);
+    if (report && report->state.record_list == list)
+      out["stays"].push_back(stay_row(parts, call.services, *report));
+  }
+  if (page.size() == limit) out["next"] = page.back().key.hex();
+  return out.dump();
+}
+
+Result<std::string> list_open_stays(const StayParts& parts, const ApiCall& call) {
+  TRY(json out, parts.counter.list_open(call));
+  std::vector<EncounterId> shown;
+  for (json& split : out["stays"]) {
+    TRY(const EncounterId stay, api::id_member<EncounterId>(split, "stay"));
+    const auto report = parts.reported.report_of(stay);
+    if (report) split.update(stay_row(parts, call.services, *report));
+    shown.push_back(stay);
+  }
+  TRY(record_looks(parts.counter, call, shown));
+  return out.dump();
+}
+
+Result<std::string> list_stays(const StayParts& parts, const ApiCall& call) {
+  if (const auto state = call.http.query.find("state"); state != call.http.query.end()) {
+    if (state->second == "open") return list_open_stays(parts, call);
+    if (state->second != "waiting")
+      return api::bad_body("'state' must be waiting or open, or left out");
+    return list_waiting_stays(parts, call);
+  }
+  const Services& services = call.services;
+  const ledger::LogId log{ledger::LogKind::reports_of_institution,
+                          contracts::id_cast<Hash>(services.self)};
+  TRY(const std::size_t limit, api::query_limit(call.http));
+  TRY(const std::uint64_t after, api::query_number(call.http, "after", UINT64_MAX));
+  const std::uint64_t first = services.chain.first_log_index(log);
+  const std::uint64_t end = std::clamp(after, first, services.chain.log_frontier(log).count);
+  std::uint64_t begin = end - std::min<std::uint64_t>(end - first, limit);
+  const auto entries = services.chain.log_entries(log, {}, TimeMs{UINT64_MAX}, begin, end - begin);
+  json stays = json::array();
+  for (auto one = entries.rbegin(); one != entries.rend(); ++one) {
+    const auto leaves = services.chain.read_leaves(one->entry.height);
+    if (!leaves && leaves.error().code != Errc::pruned) return leaves.error();
+    if (!leaves) {
+      begin = first;  // older blocks are in the archive too
+      break;
+    }
+    TRY(const auto operation,
+        decode<ledger::Operation>(leaves->at(one->entry.operation).operation));
+    const auto sent = contracts::content_of<contracts::ClaimsReport>(operation);
+    if (!sent) continue;
+    const auto report =
+        parts.reported.report_of(contracts::encounter_id(services.self, sent->encounter));
+    if (report && report->state.payload.record == sent->payload.record)
+      stays.push_back(stay_row(parts, services, *report));
+  }
+  return json{{"stays", stays}, {"next", begin > first ? json(std::to_string(begin)) : json()}}
+      .dump();
+}
+
+Result<std::string> find_stays(const StayParts& parts, const ApiCall& call) {
+  const Services& services = call.services;
+  if (call.body.contains("person") == call.body.contains("number")) {
+    return api::bad_body("name either 'person' or the 'number' of a stay");
+  }
+  std::vector<EncounterId> found;
+  if (call.body.contains("person")) {
+    TRY(const std::string person, api::person_number(services, call.body));
+    if (!services.pseudonyms.can_derive(kCare)) {
+      return fail(Errc::not_authorized, "this node has no key for the pseudonyms of patients");
+    }
+    TRY(const Person patient,
+        services.pseudonyms.find(person, {kCare, 0, services.pseudonyms.today()}));
+    TRY(services.access.record_question(call.member, "stay list", person));
+    TRY(call.node.index.wait_for_records());
+    TRY(const auto visits, records_of_visits(services, patient));
+    for (const RecordId& record : visits.records) {
+      const auto stay = stay_of_bill(services, record);
+      if (stay && !ClaimantIndex(services.store).is_of_other_person(*stay, record))
+        found.push_back(*stay);
+    }
+  } else if (services.pseudonyms.can_tag()) {
+    const std::string number = api::text_or(call.body, "number", "");
+    TagScope tags(services);
+    tags.add_stay(services.self, number);
+    TRY(tags.ask());
+    const auto tag = reported_stay(services, number);
+    if (tag) found.push_back(contracts::encounter_id(services.self, *tag));
+    TRY(const bool wants_all, api::flag_or(call.body, "all", false));
+    TRY(const std::vector<Hash> further, stays_with_number(services, number));
+    for (const Hash& one : further) {
+      const auto id = contracts::id_cast<EncounterId>(one);
+      const auto stay = contracts::find_encounter(services.state(), id);
+      if (stay && stay->reporter == services.self && !std::ranges::count(found, id))
+        found.push_back(id);
+    }
+    // Once the right person has a stay, the number means that one.
+    const auto is_wrong = [&](const EncounterId& id) {
+      const auto stay = contracts::find_encounter(services.state(), id);
+      return stay && is_of_wrong_person(services, *stay);
+    };
+    if (!wants_all && !std::ranges::all_of(found, is_wrong)) std::erase_if(found, is_wrong);
+  }
+  json stays = json::array();
+  for (const EncounterId& id : found) {
+    if (const auto report = parts.reported.report_of(id))
+      stays.push_back(stay_row(parts, services, *report));
+  }
+  std::sort(stays.begin(), stays.end(),
+            [](const json& a, const json& b) { return a["reported_ms"] > b["reported_ms"]; });
+  return json{{"stays", stays}, {"next", nullptr}}.dump();
+}
+
+/// The id can also be that of the stay's bill or of one of its claims.
+Result<EarlierReport> stay_in_path(const StayParts& parts, const ApiCall& call) {
+  TRY(EncounterId id, api::id_from<EncounterId>(call.path[2], "the stay"));
+  TRY(call.node.index.wait_for_records());
+  const auto claim = contracts::find_claim(call.services.state(), contracts::id_cast<ClaimId>(id));
+  id = stay_of_bill(call.services, claim ? claim->payload.record : contracts::id_cast<RecordId>(id))
+           .value_or(id);
+  const auto report = parts.reported.report_of(id);
+  if (report && report->state.reporter == call.services.self) return *report;
+  return fail(Errc::not_found, "this hospital has no such stay, or a correction has replaced it");
+}
+
+Result<std::string> show_stay(const StayParts& parts, const ApiCall& call) {
+  TRY(const EarlierReport report, stay_in_path(parts, call));
+  json out = stay_row(parts, call.services, report);
+  TRY(const std::uint64_t amounts, api::query_number(call.http, "amounts", 1));
+  if (amounts == 1 && call.services.rules().has_settlement && call.member.has(Role::data_officer)) {
+    TRY(const json split, parts.counter.show(call, report.encounter));
+    out.update(split);
+  }
+  return out.dump();
+}
+
+/// What a cashier needs of a bill: no diagnoses, and only the items that lack something.
+json bill_summary(const contracts::ClaimPayload& bill) {
+  using contracts::Invoice;
+  // aid_fen includes other funds on all chains.
+  const std::vector<Invoice> invoices = without_format_3(bill).invoices;
+  const auto sum = [&](std::optional<std::uint64_t> Invoice::*part) {
+    std::uint64_t out = 0;
+    for (const Invoice& invoice : invoices)
+      out += std::min((invoice.*part).value_or(0), UINT64_MAX - out);
+    return out;
+  };
+  json unclassified = json::array();
+  for (std::size_t i = 0; i < bill.items.size(); ++i) {
+    const contracts::Item& item = bill.items[i];
+    if (item.catalogue_class != contracts::CatalogueClass::unknown) continue;
+    unclassified.push_back(
+        {{"item", i}, {"name", item.name}, {"amount_fen", item.amount.value_or(0)}});
+  }
+  return {{"number", bill.encounter_number},
+          {"person", vault::normalize_person_id(bill.person.value)},
+          {"admitted", contracts::civil_date_text(bill.admitted_day)},
+          {"discharged", contracts::civil_date_text(bill.discharged_day)},
+          {"kind", enum_name(bill.details.kind)},
+          {"interim", bill.details.is_interim},
+          {"reversed", bill.invoices.empty()},
+          {"total_fen", sum(&Invoice::total)},
+          {"basic_pool_fen", sum(&Invoice::basic_pool)},
+          {"serious_illness_fen", sum(&Invoice::serious_illness)},
+          {"aid_fen", sum(&Invoice::aid)},
+          {"has_payment_split", std::ranges::all_of(bill.invoices, contracts::has_payment_split)},
+          {"items", bill.items.size()},
+          {"items_without_class", unclassified},
+          {"problems", claims::problem_texts(bill)}};
+}
+
+Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(const EarlierReport asked, stay_in_path(parts, call));
+  TRY(call.node.monitor.expect_blocks());
+  TRY(const RecordReading read, read_own_bill(call, asked.encounter, asked.state));
+  parts.counter.note_look(call, asked.state.payload.commitment, true);
+  TRY(const crypto::Secret plain,
+      services.access.open_read({asked.state.payload.record, asked.state.payload.version},
+                                read.outcome));
+  TRY(const contracts::ClaimPayload bill, contracts::decode_bill(plain.view()));
+  json out = stay_row(parts, services, asked);
+  for (std::size_t i = 0; i < asked.claims.size(); ++i) {
+    const auto& [id, claim] = asked.claims[i];
+    const auto payable =
+        payable_up_to(services, id, static_cast<std::uint16_t>(claim.next_decision - 1));
+    if (payable) out["claims"][i]["payable_fen"] = *payable;
+  }
+  out["bill"] = bill_summary(bill);
+  out["currency"] = services.genesis.currency;
+  out["corrected_too_late"] = is_corrected_too_late(services.state(), asked.encounter);
+  out["access_height"] = read.outcome.height.value;
+  return out.dump();
+}
+
+Result<std::string> check_discharges(const ApiCall& call) {
+  TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
+  TRY(const std::uint64_t is_draft, api::query_number(call.http, "draft", 0));
+  TagScope tags(call.services);
+  TRY(const fhir::DischargeFile file,
+      call.node.discharges.check(
+          call.http.body, adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
+          tags, is_draft == 1 ? kDraftDaysAhead : 0));
+  json out = {
+      {"bills", json::array()}, {"skipped", json::array()}, {"passed_over", file.passed_over}};
+  TRY(const std::vector<ExaminedBill> examined, call.node.discharges.examine(file.discharges));
+  for (std::size_t i = 0; i < examined.size(); ++i) {
+    const fhir::Discharge& one = file.discharges[i];
+    const std::optional<EarlierReport>& earlier = examined[i].place.earlier;
+    json bill = bill_summary(one.payload);
+    bill["faults"] = api::answer_json(examined[i].faults);
+    bill["report"] = !earlier                               ? "new"
+                     : is_repetition(*earlier, one.payload) ? "repeated"
+                     : earlier->has_decision || !takes_corrections(call.services, *earlier)
+                         ? "too_late"
+                         : "correction";
+    out["bills"].push_back(std::move(bill));
+  }
+  for (const auto& stay : file.skipped) {
+    out["skipped"].push_back({{"encounter", stay.encounter_number},
+                              {"error", errc_name(stay.error.code)},
+                              {"message", stay.error.context}});
+  }
+  return out.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEncounters& unfiled,
+                                  const ClaimFiler& filer, Counter& counter) {
+  const StayParts parts{reported, unfiled, filer, counter};
+  return {
+      {.method = "POST",
+       .path = "/v1/discharges/check",
+       .summary = "Checks the stays of a file without reporting them.",
+       .roles = {Role::clinician, Role::data_officer},
+       .parameters = {{"base_cost_item", Field::flag}, {"draft", Field::flag}},
+       .takes_file = true,
+       .allows_token = true,
+       .answer = "bills:[{...BillSummary report:'new'|'repeated'|'correction'|'too_late' faults:[" +
+                 api::shape_of<BillFault>() +
+                 "]}] "
+                 "skipped:[{encounter error message}] passed_over:[text]",
+       .handler = check_discharges},
+      {.method = "GET",
+       .path = "/v1/stays",
+       .summary = "The stays that this hospital reported.",
+       .roles = {Role::clinician, Role::data_officer},
+       .parameters = {{"state"}, {"limit", Field::count}, {"after"}},
+       .allows_token = true,
+       .answer =
+           "stays:[Stay={id number reversed:bool reported_ms:int lapses_ms:int "
+           "outcome:'filed'|'invited'|'unfiled' waits_for:'nothing'|'consent'|'policy'|'insurer' "
+           "withdrawn_from:[text] claims:[{claim insurer_name state payable_fen?:int}] " +
+           Counter::split_shape(true) + "}] next:text|null",
+       .handler = std::bind_front(list_stays, parts)},
+      {.method = "POST",
+       .path = "/v1/stays/query",
+       .summary = "The stays of a person, or those with a number.",
+       .roles = {Role::clinician, Role::data_officer},
+       .members = {api::person_field(), {"number"}, {"all", Field::flag}},
+       .answer = "stays:[Stay] next:null",
+       .handler = std::bind_front(find_stays, parts)},
+      {.method = "GET",
+       .path = "/v1/stays/*",
+       .summary = "One stay with the states of its claims; for a data officer, who pays what.",
+       .roles = {Role::clinician, Role::data_officer},
+       .parameters = {{"amounts", Field::flag}},
+       .allows_token = true,
+       .answer = "...Stay",
+       .handler = std::bind_front(show_stay, parts)},
+      {.method = "POST",
+       .path = "/v1/stays/*/payers",
+       .summary = "Who bears the bill of a stay.",
+       .roles = {Role::clinician, Role::data_officer},
+       .records_access = true,
+       .answer = "...Stay currency corrected_too_late:bool access_height:int "
+                 "bill:BillSummary={number person admitted discharged total_fen:int "
+                 "kind:'inpatient_discharge'|'special_outpatient'|'pharmacy_sale'|'therapy_course' "
+                 "interim:bool reversed:bool "
+                 "basic_pool_fen:int serious_illness_fen:int aid_fen:int has_payment_split:bool "
+                 "items:int problems:[text] "
+                 "items_without_class:[{item:int name amount_fen:int}]}",
+       .handler = std::bind_front(show_payers, parts)},
+  };
+}
+
+}  // namespace baolian::node

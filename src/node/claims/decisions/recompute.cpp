@@ -1,0 +1,166 @@
+#include "node/claims/decisions/recompute.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "claims/decision_sums.h"
+#include "contracts/adjudication/explain.h"
+#include "contracts/adjudication/payout.h"
+#include "core/assertion_scope.h"
+#include "crypto/pedersen.h"
+#include "node/claims/decisions/term_facts.h"
+#include "node/runtime/store/commitment_openings.h"
+
+namespace baolian::node {
+namespace {
+
+using contracts::ClaimsDecide;
+
+bool opens_payout(const contracts::PayoutLine& line, const BalanceOpening& opening) {
+  return claims::opens(line.payout, opening);
+}
+
+bool opens_balance(const contracts::PayoutLine& line, const BalanceOpening& opening) {
+  const auto after = crypto::subtract(line.balance_before, line.payout);
+  return after && claims::opens(*after, opening);
+}
+
+bool total_opens(const ClaimsDecide& content, const DecisionFile& file) {
+  const auto total = claims::total_after(content);
+  return total && file.total && claims::opens(*total, *file.total);
+}
+
+std::uint64_t sum(const std::vector<BalanceOpening>& openings) {
+  std::uint64_t out = 0;
+  for (const auto& opening : openings) out += opening.amount;
+  return out;
+}
+
+/// The engine copies the lines of the decision that it replaces.
+bool fits_product(const contracts::Decision& standing, const contracts::Product& product) {
+  const auto is_known = [&](const auto& one) {
+    return product.find_liability(one.liability) != nullptr;
+  };
+  const auto is_possible = [&](const contracts::DecisionLine& line) {
+    return is_known(line) && line.expense_before <= line.expense_after &&
+           line.expense_after <= contracts::kExpenseMax;
+  };
+  return std::ranges::all_of(standing.lines, is_possible) &&
+         (!standing.replacement || std::ranges::all_of(standing.replacement->kept, is_known));
+}
+
+/// The insurer wrote all of `input` but product and bill. Whatever else it makes the engine assume
+/// wrongly must not end this node, neither here nor where the result is encoded or explained.
+Result<contracts::Decision> decide_on_stated(const contracts::DecisionInput& input) {
+  const core::AssertionScope scope;
+  try {
+    TRY(contracts::check_ruling(input));
+    contracts::Decision out = contracts::decide(input);
+    (void)encode(out);
+    for (const auto language : {contracts::Language::zh, contracts::Language::en}) {
+      (void)contracts::explain(input.product, input.payload, out, language);
+    }
+    return out;
+  } catch (const core::AssertionFailed&) {
+    return fail(Errc::bad_argument,
+                "no decision can be computed from the values that the insurer has sealed");
+  }
+}
+
+}  // namespace
+
+std::vector<Recomputation::Check> check_openings(const PolicyId& policy,
+                                                 const ClaimsDecide& content,
+                                                 const KeptDecision& kept) {
+  const DecisionFile& file = kept.file;
+  const auto decided = decode<contracts::Decision>(file.decision);
+  const auto opens_accumulator = [&](const auto& line, const AccumulatorOpening& opening) {
+    return line.id == opening.id && line.after == accumulator_commitment(policy, opening);
+  };
+  const BalanceOpening part = file.settlement ? file.settlement->kept : BalanceOpening{};
+  const BalanceOpening benefit = file.settlement ? file.settlement->benefit : BalanceOpening{};
+  const contracts::Settlement posted = content.settlement.value_or(contracts::Settlement{});
+  const bool opens_others =
+      claims::opens(posted.kept, part) && claims::opens(posted.benefit, benefit);
+  return {{"the decision opens its commitment",
+           decision_commitment(file.decision_salt, file.decision) == content.decision},
+          {"the payouts open",
+           opens_others && std::ranges::equal(content.lines, file.payouts, opens_payout)},
+          {"their sum is what was decided",
+           decided && benefit.amount == decided->benefit() &&
+               sum(file.payouts) + benefit.amount + part.amount == decided->payable},
+          {"the balances afterwards open",
+           std::ranges::equal(content.lines, file.balances, opens_balance)},
+          {"the policy's total afterwards opens", total_opens(content, file)},
+          {"the accumulators afterwards open",
+           std::ranges::equal(content.accumulators, file.accumulators, opens_accumulator)},
+          {"the escrow is the one named", escrow_hash(kept.escrow) == content.escrow}};
+}
+
+Result<contracts::Decision> decide_again(const CaseFile& file, const KeptDecision& kept,
+                                         const contracts::Decision& decided) {
+  if (decided.engine > contracts::kEngineVersion) {
+    return fail(Errc::unknown_version, "version " + std::to_string(decided.engine) +
+                                           " of the engine made this decision, and this node's "
+                                           "program is older; upgrade it to compute the payout");
+  }
+  if (kept.file.standings.size() != file.payload.invoices.size()) {
+    return fail(Errc::bad_argument, "the insurer computed the decision from " +
+                                        std::to_string(kept.file.standings.size()) +
+                                        " invoices, and the bill has " +
+                                        std::to_string(file.payload.invoices.size()) +
+                                        ": it is not the decision about this bill");
+  }
+  contracts::DecisionInput input =
+      file.input(kept.file.standings, decided.before, kept.file.ruling, decided.engine);
+  // The division of the kept part depends on other claims, which a verifier does not open.
+  if (decided.replacement) input.settlement.falls_last = decided.replacement->kept;
+  // The insurer wrote these, and the engine relies on them.
+  if (input.settlement.standing && !fits_product(*input.settlement.standing, file.product)) {
+    return fail(Errc::bad_argument,
+                "the earlier decision that the insurer has sealed is none under this product");
+  }
+  for (const contracts::EarlierPayer& payer : input.settlement.earlier) {
+    if (payer.payouts.size() == file.payload.invoices.size()) continue;
+    return fail(Errc::bad_argument, "the payouts of an earlier payer are not those for this bill");
+  }
+  return decide_on_stated(input);
+}
+
+bool Recomputation::holds() const {
+  return decided.payable == recomputed && std::ranges::all_of(checks, &Check::holds);
+}
+
+Result<Recomputation> recompute(const Services& services, const PublicContents& contents,
+                                CaseFile file, const ClaimsDecide& content,
+                                const contracts::MemberState* person) {
+  TRY(const KeptDecision kept, services.openings.find(content.decision));
+  TRY(const contracts::Decision decided, decode<contracts::Decision>(kept.file.decision));
+  const bool is_newest = content.payload_version == file.claim.payload.version;
+  TRY(file, case_as_decided(services, contents, std::move(file), kept.file, person));
+  // Use the code map of the decision, not the newest one.
+  if (!content.map.is_zero()) {
+    TRY(file.map, contents.code_map(content.map, file.payload));
+  }
+  Recomputation out;
+  TRY(const contracts::Decision again, decide_again(file, kept, decided));
+  out.decided = decided;
+  out.recomputed = again.payable;
+  out.checks = check_openings(file.claim.policy, content, kept);
+  out.checks.insert(out.checks.begin(), {"the engine decides the same to the last byte",
+                                         encode(again) == kept.file.decision});
+  // The state has the report of the newest version only.
+  if (is_newest) {
+    out.checks.insert(out.checks.begin(),
+                      {"the bill is what was reported", file.differences.empty()});
+  }
+  if (kept.file.settlement) {
+    TRY(const bool are_right, do_terms_hold(services, contents, file, content, kept.file));
+    out.checks.push_back({std::string(kTermsCheck), are_right});
+  }
+  std::tie(out.explanation_zh, out.explanation_en) =
+      explanations(services, file, content.number, again, kept.file.ruling);
+  return out;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,355 @@
+#include "node/claims/decisions/stay_ledger.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include "claims/claim_rows.h"
+#include "contracts/adjudication/payout.h"
+#include "crypto/commitment.h"
+#include "formats/fhir/money.h"
+#include "node/runtime/base/refusal.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/receipts.h"
+#include "node/runtime/store/store_history.h"
+#include "node/runtime/store/stored_bills.h"
+#include "node/runtime/store/tables.h"
+#include "node/runtime/submit/submitter.h"
+
+namespace baolian::node {
+namespace {
+
+/// A block with an earlier time may still be on its way.
+constexpr std::uint64_t kLastBlockMs = 800;
+
+const Salt& this_run() {
+  static const Salt run = crypto::new_salt();
+  return run;
+}
+
+/// Without its row, only the open amount of the newest bill is known, and no money is available.
+claims::BillVersion version_from_openings(const Services& services,
+                                          const contracts::EncounterState& stay) {
+  claims::BillVersion out{stay.payload.version};
+  for (const InvoiceTag& tag : stay.invoices) {
+    const auto invoice = contracts::find_invoice(services.state(), tag, stay.reporter);
+    const auto opening = invoice ? services.openings.sum(invoice->reported) : std::nullopt;
+    if (opening) out.open += std::min(opening->amount, contracts::kExpenseMax - out.open);
+  }
+  out.total = out.open;
+  return out;
+}
+
+/// Decisions from before protocol version 3 come first, and add to each other.
+Result<std::vector<claims::StayPayout>> payouts_of_stay(const Services& services,
+                                                        const EncounterId& stay) {
+  std::multimap<std::int64_t, claims::StayPayout> in_order;
+  for (const auto& [id, claim] : claims::claims_of_stay(services.state(), stay)) {
+    std::uint64_t payout = 0;
+    for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
+      const auto decision = contracts::find_decision(services.state(), id, number);
+      if (!decision) continue;
+      const auto amounts = services.openings.amounts(services.state(), id, number);
+      if (!amounts) {
+        return fail(Errc::not_found,
+                    "the amounts of a decision on this stay have not arrived from " +
+                        institution_name(services.state(), claim.insurer()));
+      }
+      payout = amounts->payout + (decision->settled ? 0 : payout);
+      in_order.emplace(decision->settled ? std::int64_t{decision->settled->sequence} : -1,
+                       claims::StayPayout{id, decision->payload_version, amounts->payee, payout,
+                                          amounts->kept, amounts->difference, amounts->benefit});
+    }
+  }
+  std::vector<claims::StayPayout> out;
+  for (const auto& [sequence, one] : in_order) out.push_back(one);
+  return out;
+}
+
+/// Whether the hospital's system has said something about the receipt that the node has left out.
+Result<bool> has_unrecorded_statement(const Services& services, const EncounterId& stay) {
+  TRY(const auto at, services.store.get(kUnrecordedStatements, stay));
+  if (!at) return false;
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported) return false;
+  TRY(const auto stated, services.store.get(kStatedReceipts, reported->record_list));
+  return !stated || stated->at < *at;
+}
+
+Result<std::int64_t> never_paid(const Services& services, const EncounterId& stay) {
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported) return std::int64_t{0};
+  TRY(const auto totals, services.store.get(kBillTotals, reported->record_list));
+  return totals ? totals->never_paid : 0;
+}
+
+/// Keeps an assumption from replacing a receipt that a clerk records at the same time.
+std::mutex& receipts_mutex() {
+  static std::mutex mutex;
+  return mutex;
+}
+
+}  // namespace
+
+Result<bool> may_have_left(const Services& services, const contracts::EncounterState& stay) {
+  TRY(const TimeMs lost_at, last_loss(services.store));
+  return stay.reported_at < lost_at;
+}
+
+bool is_open_amount_known(const Services& services, const contracts::EncounterState& stay) {
+  const auto is_opened = [&](const InvoiceTag& tag) {
+    const auto invoice = contracts::find_invoice(services.state(), tag, stay.reporter);
+    return invoice && services.openings.sum(invoice->reported);
+  };
+  return services.store.has(kBillTotals, stay.record_list) ||
+         std::ranges::all_of(stay.invoices, is_opened);
+}
+
+Result<std::optional<CounterReceipt>> find_receipt(const Services& services,
+                                                   const EncounterId& stay) {
+  TRY(std::optional<CounterReceipt> out, services.store.get(kCounterReceipts, stay));
+  if (out && out->unanswered_in == this_run()) out.reset();
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported) return out;
+  TRY(const auto stated, services.store.get(kStatedReceipts, reported->record_list));
+  if (!stated && !out) return out;
+  TRY(const auto recorded, services.store.get(kReceiptTimes, stay));
+  TimeMs at = recorded ? recorded->at : TimeMs{};
+  if (stated && (!recorded || recorded->at < stated->at)) {
+    out = CounterReceipt{{}, out ? out->departure : std::nullopt, stated->paid};
+    at = stated->at;
+  }
+  // A clerk may have corrected the receipt, or paid its refund, in rows that were lost since.
+  TRY(const TimeMs lost_at, last_loss(services.store));
+  if (at < lost_at) out->is_assumed = true;
+  return out;
+}
+
+CounterReceipt receipt_without_answer(const claims::BillVersion& bill, bool is_waiting) {
+  return {{},
+          claims::Departure{bill.number, 0},
+          static_cast<std::int64_t>(bill.open),
+          is_waiting ? this_run() : Salt{},
+          /*is_assumed=*/true};
+}
+
+std::vector<claims::BillVersion> bill_versions(const Services& services,
+                                               const contracts::EncounterState& stay) {
+  const auto totals = or_throw(services.store.get(kBillTotals, stay.record_list));
+  return totals ? totals->versions : std::vector{version_from_openings(services, stay)};
+}
+
+Result<claims::StayMoney> read_stay_money(const Services& services, const EncounterId& stay) {
+  claims::StayMoney out;
+  // The payouts first: each of them is then on a version that is read below.
+  TRY(out.payouts, payouts_of_stay(services, stay));
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported || reported->reporter != services.self) {
+    return fail(Errc::not_found, "this hospital has no such stay");
+  }
+  TRY(const auto totals, services.store.get(kBillTotals, reported->record_list));
+  out.versions = totals ? totals->versions : bill_versions(services, *reported);
+  TRY(const auto receipt, find_receipt(services, stay));
+  if (receipt) out.departure = receipt->departure;
+  if (totals && totals->was_at_counter && !out.departure) {
+    TRY(out.is_departure_lost, may_have_left(services, *reported));
+    out.is_at_counter = !out.is_departure_lost;
+  }
+  return out;
+}
+
+Result<void> assume_lost_receipt(const Services& services, const EncounterId& stay) {
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported || services.store.has(kBillTotals, reported->record_list) ||
+      services.records.contains({reported->payload.record, reported->payload.version}) ||
+      !is_open_amount_known(services, *reported)) {
+    return ok();
+  }
+  const std::lock_guard lock(receipts_mutex());
+  const auto money = read_stay_money(services, stay);
+  // This follows the last decision that arrives.
+  if (!money) return money.error().code == Errc::not_found ? ok() : Result<void>(money.error());
+  const claims::BillVersion& bill = money->versions.back();
+  TRY(const auto kept, find_receipt(services, stay));
+  TRY(const auto recorded, services.store.get(kReceiptTimes, stay));
+  if (kept && !kept->is_assumed &&
+      ((recorded && recorded->bill_version == bill.number) ||
+       (kept->departure && kept->departure->version == bill.number))) {
+    return ok();
+  }
+  CounterReceipt receipt = receipt_without_answer(bill, /*is_waiting=*/false);
+  receipt.departure->decisions = static_cast<std::uint32_t>(money->payouts.size());
+  receipt.paid = money->due_to_hospital();
+  services.store.put(kCounterReceipts, stay, receipt);
+  return ok();
+}
+
+Result<claims::PatientAccount> patient_account(const Services& services, const EncounterId& stay,
+                                               const claims::StayMoney& money) {
+  TRY(const auto receipt, find_receipt(services, stay));
+  // A patient at the counter has a receipt only after an interim bill.
+  if (money.is_at_counter && !receipt) return claims::PatientAccount{money};
+  TRY(const std::int64_t denied, never_paid(services, stay));
+  const bool is_assumed = !receipt || receipt->is_assumed;
+  const std::int64_t paid = receipt ? receipt->paid
+                            : money.is_departure_lost
+                                ? money.due_to_hospital()
+                                : static_cast<std::int64_t>(money.versions.front().open);
+  TRY(const bool has_statement, has_unrecorded_statement(services, stay));
+  const bool is_in_doubt = has_statement || (money.is_departure_lost && is_assumed);
+  return claims::PatientAccount{money, paid - denied, is_assumed || is_in_doubt,
+                                services.config.refund_assumed_receipts != 0 && !is_in_doubt,
+                                is_in_doubt};
+}
+
+Result<void> check_receipt(const Services& services, const claims::PatientAccount& account,
+                           std::int64_t paid) {
+  if (!account.is_above_bill(paid)) return ok();
+  const auto text = [&](std::uint64_t amount) {
+    return fhir::format_money(amount, services.genesis.minor_digits, services.genesis.currency);
+  };
+  return fail(Errc::rejected,
+              "receipt_above_bill: nothing was done. The receipt of " +
+                  text(static_cast<std::uint64_t>(paid)) + " is above the bill's open amount of " +
+                  text(account.money.versions.back().open) +
+                  ". Correct it, or confirm it with --above-bill (above_bill in a request)");
+}
+
+Result<bool> is_refund_unconfirmed(const Services& services, const EncounterId& stay,
+                                   const claims::StayMoney& money) {
+  TRY(const auto refund, services.store.get(kStatedRefunds, stay));
+  const auto reported = refund ? contracts::find_encounter(services.state(), stay) : std::nullopt;
+  if (!reported || money.is_at_counter) return false;
+  TRY(const auto stated, services.store.get(kStatedReceipts, reported->record_list));
+  return (!stated || stated->at <= refund->at) && money.versions.back().open < refund->open_before;
+}
+
+Result<void> record_shown(const Services& services, const EncounterId& stay,
+                          std::optional<std::int64_t> in_all) {
+  TRY(const auto before, services.store.get(kShownAmounts, stay));
+  if (before && !in_all) services.store.erase(kShownAmounts, stay);
+  if (in_all && (!before || before->in_all != *in_all)) {
+    services.store.put(kShownAmounts, stay, ShownAmount{{}, *in_all});
+  }
+  return ok();
+}
+
+void watch_stay(const Services& services, const EncounterId& stay) {
+  Changes changes;
+  changes.put(kCounterStays, stay, Mark());
+  services.store.commit_later(std::move(changes));
+}
+
+StayLedger::StayLedger(const Services& services)
+    : services_(services), earlier_run_ends_(services.clock() + kCounterSignatureMs) {}
+
+Result<claims::PayoutTerms> StayLedger::terms(const EncounterId& stay, const ClaimId& claim) {
+  const auto locked = stays_.lock({stay});
+  TRY(const claims::StayMoney money, read_stay_money(services_, stay));
+  TRY(const claims::PatientAccount account, patient_account(services_, stay, money));
+  return account.terms_of(claim);
+}
+
+Result<bool> StayLedger::admit(const EncounterId& stay, const claims::StayPayout& payout,
+                               std::uint16_t number, TimeMs now) {
+  const auto locked = stays_.lock({stay});
+  TRY(const claims::StayMoney money, read_stay_money(services_, stay));
+  TRY(const claims::PatientAccount account, patient_account(services_, stay, money));
+  if (const auto checked = account.check(payout); !checked) {
+    const Error& error = checked.error();
+    if (error.code != Errc::bad_argument) return error;
+    return refuse(error.code, contracts::Code::payee_wrong, error.context);
+  }
+  if (!money.is_at_counter) {
+    if (payout.payee == claims::PayeeKind::institution) watch_stay(services_, stay);
+    return false;
+  }
+  const std::lock_guard lock(mutex_);
+  std::erase_if(signed_,
+                [&](const auto& one) { return one.second.not_after + kLastBlockMs < now; });
+  signed_.emplace(stay, Signature{{payout.claim, number}, now + kCounterSignatureMs});
+  return true;
+}
+
+void StayLedger::answered(const EncounterId& stay) {
+  const auto locked = stays_.lock({stay});
+  const auto receipt = or_throw(services_.store.get(kCounterReceipts, stay));
+  if (receipt && receipt->unanswered_in == this_run())
+    services_.store.erase(kCounterReceipts, stay);
+}
+
+Result<void> StayLedger::leave(const EncounterId& stay, std::optional<std::int64_t> paid,
+                               bool is_above_bill) {
+  const auto locked = stays_.lock({stay});
+  std::unique_lock lock(mutex_);
+  std::vector<Signature> signatures;
+  for (auto [at, end] = signed_.equal_range(stay); at != end; ++at)
+    signatures.push_back(at->second);
+  lock.unlock();
+  for (const auto& [id, claim] : claims::claims_of_stay(services_.state(), stay)) {
+    if (!contracts::is_decidable(claim.phase)) continue;
+    signatures.push_back({{id, claim.next_decision}, earlier_run_ends_});
+  }
+  wait_for(signatures);
+  return write_receipt(stay, paid, is_above_bill);
+}
+
+void StayLedger::wait_for(const std::vector<Signature>& signatures) const {
+  const auto began = std::chrono::steady_clock::now();
+  const TimeMs now = services_.clock();
+  for (const Signature& one : signatures) {
+    const std::uint64_t left_ms = std::max(one.not_after + kLastBlockMs, now).value - now.value;
+    const auto has_arrived = [&] {
+      const auto claim = contracts::find_claim(services_.state(), one.decision.claim);
+      return !claim || claim->next_decision > one.decision.number;
+    };
+    services_.submitter.wait_until(
+        has_arrived,
+        began + std::chrono::milliseconds(std::min(left_ms, kCounterSignatureMs + kLastBlockMs)));
+  }
+}
+
+Result<void> StayLedger::write_receipt(const EncounterId& stay, std::optional<std::int64_t> paid,
+                                       bool is_above_bill) const {
+  const std::lock_guard lock(receipts_mutex());
+  TRY(const claims::StayMoney money, read_stay_money(services_, stay));
+  TRY(const claims::PatientAccount account, patient_account(services_, stay, money));
+  const auto reported = contracts::find_encounter(services_.state(), stay);
+  if (!reported) return fail(Errc::not_found, "this hospital has no such stay");
+  TRY(const bool is_unconfirmed, is_refund_unconfirmed(services_, stay, money));
+  if (!paid &&
+      (account.lacks_receipt() || is_unconfirmed || !is_open_amount_known(services_, *reported))) {
+    return fail(
+        Errc::rejected,
+        "receipt_missing: nothing was done. This node does not know what is due for this "
+        "stay. Record what the patient has paid in all with --paid (paid_fen in a request)");
+  }
+  if (paid && !is_above_bill) TRY(check_receipt(services_, account, *paid));
+  TRY(const std::int64_t denied, never_paid(services_, stay));
+  CounterReceipt receipt{
+      {}, money.departure, paid.value_or(account.paid + account.due_now()) + denied};
+  if (money.is_at_counter) {
+    receipt.departure = {money.versions.back().number,
+                         static_cast<std::uint32_t>(money.payouts.size())};
+  }
+  // It replaces a stated receipt also if the clock was set back.
+  TRY(const auto stated, services_.store.get(kStatedReceipts, reported->record_list));
+  const TimeMs at = std::max(services_.clock(), stated ? stated->at : TimeMs{});
+  // A clerk who names no amount has taken the one that was shown. If an insurer has changed it
+  // since, the receipt is not known.
+  TRY(const auto shown, services_.store.get(kShownAmounts, stay));
+  Changes changes;
+  if (!paid && shown && shown->in_all != receipt.paid - denied) {
+    changes.put(kUnrecordedStatements, stay, services_.clock());
+  } else {
+    changes.erase(kUnrecordedStatements, stay);
+  }
+  changes.erase(kShownAmounts, stay);
+  changes.erase(kStatedRefunds, stay);
+  changes.put(kCounterReceipts, stay, receipt);
+  changes.put(kReceiptTimes, stay, {{}, at, money.versions.back().number});
+  changes.put(kCounterStays, stay, Mark());
+  services_.store.commit(std::move(changes));
+  return ok();
+}
+
+}  // namespace baolian::node

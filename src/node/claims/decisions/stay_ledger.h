@@ -1,0 +1,112 @@
+/// A hospital's account of its stays: reads the money of a stay from the chain and the local store,
+/// and knows whether the patient is at the counter.
+///
+/// A payout to the hospital means that the counter deducts it from what the patient pays. So the
+/// patient leaves only after each such signature has reached the chain or has expired.
+///
+/// Threads: safe for concurrent use. While a patient leaves, questions about that stay wait.
+#pragma once
+
+#include <map>
+#include <mutex>
+#include <set>
+
+#include "claims/patient_account.h"
+#include "node/runtime/base/services.h"
+#include "node/runtime/scheduling/key_locks.h"
+#include "node/runtime/store/stored_bills.h"
+
+namespace baolian::node {
+
+/// The versions of a bill that this hospital reported, the newest last.
+std::vector<claims::BillVersion> bill_versions(const Services& services,
+                                               const contracts::EncounterState& stay);
+
+/// Returns: Errc::not_found if this hospital has no such stay, or lacks the openings of a payout.
+Result<claims::StayMoney> read_stay_money(const Services& services, const EncounterId& stay);
+
+/// Whether the node has lost rows since the report, which may have said that the patient has paid
+/// and left. Such a patient does not count as waiting. Returns: as last_loss().
+Result<bool> may_have_left(const Services& services, const contracts::EncounterState& stay);
+
+/// False if the newest bill was lost with a disk, and no insurer has decided on it.
+bool is_open_amount_known(const Services& services, const contracts::EncounterState& stay);
+
+/// The later one of what a clerk recorded and what came with a report. This function and those
+/// below return the errors of LocalStore::get().
+Result<std::optional<CounterReceipt>> find_receipt(const Services& services,
+                                                   const EncounterId& stay);
+
+/// A clerk who gets no answer lets the patient pay the open amount, and insurers then pay by bank.
+/// `is_waiting`: this receipt counts only if the node ends before StayLedger::answered().
+CounterReceipt receipt_without_answer(const claims::BillVersion& bill, bool is_waiting);
+
+/// If the receipt was lost with the newest bill, assumes that the patient has paid what was due.
+Result<void> assume_lost_receipt(const Services& services, const EncounterId& stay);
+
+/// `money` outlives the result.
+Result<claims::PatientAccount> patient_account(const Services& services, const EncounterId& stay,
+                                               const claims::StayMoney& money);
+
+/// Returns: Errc::rejected with the code receipt_above_bill.
+Result<void> check_receipt(const Services& services, const claims::PatientAccount& account,
+                           std::int64_t paid);
+
+/// Puts the stay on the counter's list, which drops it once nothing is open.
+void watch_stay(const Services& services, const EncounterId& stay);
+
+/// Whether a cancelled settlement has lowered the bill since the last receipt. The calls do not
+/// show whether the hospital's own cashier has paid that back, so the counter must ask.
+Result<bool> is_refund_unconfirmed(const Services& services, const EncounterId& stay,
+                                   const claims::StayMoney& money);
+
+/// Keeps what the counter was told that the patient pays in all; nullopt: the split was final.
+Result<void> record_shown(const Services& services, const EncounterId& stay,
+                          std::optional<std::int64_t> in_all);
+
+class StayLedger {
+ public:
+  /// How long a signature for a payout at the counter is valid.
+  static constexpr std::uint64_t kCounterSignatureMs = 4'000;
+
+  /// `services` outlives this object.
+  explicit StayLedger(const Services& services);
+
+  /// Returns: as read_stay_money().
+  Result<claims::PayoutTerms> terms(const EncounterId& stay, const ClaimId& claim);
+
+  /// Checks a decision that this node is about to countersign. Returns whether the patient is at
+  /// the counter: the signature must then end kCounterSignatureMs after `now`. Returns: the errors
+  /// of PatientAccount::check() and of read_stay_money().
+  Result<bool> admit(const EncounterId& stay, const claims::StayPayout& payout,
+                     std::uint16_t number, TimeMs now);
+
+  /// The clerk gets the split of this stay.
+  void answered(const EncounterId& stay);
+
+  /// Lets the patient go, and records what the patient has paid in all. nullopt: exactly what is
+  /// due now has changed hands. Takes at most five seconds. Returns: as read_stay_money(); as
+  /// check_receipt(), unless `is_above_bill`; Errc::rejected with the code receipt_missing if what
+  /// is due rests on an assumption.
+  Result<void> leave(const EncounterId& stay, std::optional<std::int64_t> paid,
+                     bool is_above_bill = false);
+
+ private:
+  struct Signature {
+    contracts::DecisionRef decision;
+    TimeMs not_after;
+  };
+
+  void wait_for(const std::vector<Signature>& signatures) const;
+  Result<void> write_receipt(const EncounterId& stay, std::optional<std::int64_t> paid,
+                             bool is_above_bill) const;
+
+  const Services& services_;
+  /// Signatures of an earlier run are not known here, and have expired by this time.
+  const TimeMs earlier_run_ends_;
+  KeyLocks<EncounterId> stays_;
+  std::mutex mutex_;  // guards the member below
+  std::multimap<EncounterId, Signature> signed_;
+};
+
+}  // namespace baolian::node

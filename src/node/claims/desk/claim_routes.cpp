@@ -1,0 +1,566 @@
+#include <algorithm>
+#include <chrono>
+#include <map>
+
+#include "contracts/claims/claims.h"
+#include "contracts/operations.h"
+#include "core/clock.h"
+#include "crypto/commitment.h"
+#include "crypto/random.h"
+#include "node/claims/decisions/claim_adjudicator.h"
+#include "node/claims/decisions/claim_index.h"
+#include "node/claims/decisions/public_contents.h"
+#include "node/claims/decisions/recompute.h"
+#include "node/claims/payments/decision_json.h"
+#include "node/claims/payments/payment_outbox.h"
+#include "node/persons/attestation/allowed_writes.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/persons/correspondence/letter_figures.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/api/api_fields.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/base/audit_log_page.h"
+#include "node/runtime/base/decision_id.h"
+#include "node/runtime/base/refusal.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/posted_openings.h"
+#include "node/runtime/store/tables.h"
+#include "vault/envelope.h"
+
+namespace baolian::node {
+
+using api::json;
+using contracts::ClaimPhase;
+
+namespace {
+
+Result<contracts::ClaimState> visible_claim(const Services& services, const ClaimId& id) {
+  auto claim = contracts::find_claim(services.state(), id);
+  if (!claim || !may_see(services, *claim)) return fail(Errc::not_found, "no such claim here");
+  return *std::move(claim);
+}
+
+Result<contracts::ClaimState> own_claim(const Services& services, const ClaimId& id) {
+  TRY(contracts::ClaimState claim, visible_claim(services, id));
+  if (claim.insurer() != services.self && claim.reporter != services.self) {
+    return fail(Errc::not_found,
+                "only the claim's insurer and hospital have its decisions; a regulator opens them "
+                "with `baolian audit claim`");
+  }
+  return claim;
+}
+
+/// Checks whether a member's role may see decisions. If the chain records denials, the chain checks
+/// this itself, so that refused attempts are recorded too.
+Result<void> check_may_view(const Services& services, const contracts::MemberState& member) {
+  if (services.access.records_denials()) return ok();
+  return Roles({Role::claims_adjuster, Role::compliance, Role::auditor}).require(member);
+}
+
+/// One decision with the data that this node keeps about it.
+struct DecisionFacts {
+  PostedDecision posted;
+  std::optional<KeptDecision> kept;
+  std::optional<contracts::Decision> decision;
+  std::optional<PaymentOrder> payment;
+};
+
+json facts_json(const DecisionFacts& facts) {
+  json out = json::object();
+  if (facts.decision) {
+    out = decision_json(*facts.decision, facts.posted.content);
+    out["explanation_zh"] = facts.kept->explanation_zh;
+    out["explanation_en"] = facts.kept->explanation_en;
+  }
+  if (facts.payment) out["payment"] = payment_json(*facts.payment, /*with_amount=*/true);
+  return out;
+}
+
+/// The chain would refuse the paper but keep its record, which then belongs to no claim. The block
+/// with the insurer's question may still be on its way to this node.
+Result<void> check_waits_for_paper(const Services& services, const ClaimId& id) {
+  const auto waits = [&] {
+    const auto claim = contracts::find_claim(services.state(), id);
+    return claim && claim->phase == contracts::ClaimPhase::waiting_paper;
+  };
+  const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(2);
+  if (services.submitter.wait_until(waits, end)) return ok();
+  return node::refuse(Errc::rejected, contracts::Code::claim_state,
+                      "the claim does not wait for a paper; nothing was stored");
+}
+
+/// Which claims a list has. An institution of zeros stands for any.
+struct ClaimFilter {
+  ClaimPhase phase = kAnyPhase;
+  InstitutionId reporter;
+  InstitutionId insurer;
+  TimeMs filed_from;
+  TimeMs filed_to;  ///< not included
+  std::optional<TimeMs> due_before;
+  bool is_newest_first = false;
+
+  bool takes(const contracts::ClaimState& claim) const {
+    const bool is_due =
+        !due_before || (claim.due_kind != contracts::DeadlineKind::none && claim.due < *due_before);
+    return (phase == kAnyPhase || phase == claim.phase) &&
+           (reporter.is_zero() || reporter == claim.reporter) &&
+           (insurer.is_zero() || insurer == claim.insurer()) && claim.filed_at < filed_to && is_due;
+  }
+};
+
+Result<ClaimFilter> read_claim_filter(const net::HttpRequest& http) {
+  ClaimFilter out;
+  const json query = http.query;
+  if (query.contains("state")) {
+    TRY(out.phase, api::one_of<ClaimPhase>(http.query.at("state"), "state"));
+  }
+  TRY(out.reporter, api::id_or(query, "reporter", InstitutionId()));
+  TRY(out.insurer, api::id_or(query, "insurer", InstitutionId()));
+  TRY(out.filed_from.value, api::query_number(http, "filed_from_ms", 0));
+  TRY(out.filed_to.value, api::query_number(http, "filed_to_ms", UINT64_MAX));
+  if (query.contains("due_before_ms")) {
+    TRY(const std::uint64_t due, api::query_number(http, "due_before_ms", 0));
+    out.due_before = TimeMs{due};
+  }
+  TRY(const std::uint64_t newest, api::query_number(http, "newest", 0));
+  out.is_newest_first = newest == 1;
+  for (const char* name :
+       {"reporter", "insurer", "filed_from_ms", "filed_to_ms", "due_before_ms"}) {
+    out.is_newest_first = out.is_newest_first || query.contains(name);
+  }
+  return out;
+}
+
+/// Visits the claims that an index has for the filter after `after`, until `visit` returns true.
+/// They come in the order of their ids, or the newest first.
+Result<void> find_listed(const Services& services, const ClaimFilter& filter, const ClaimId& after,
+                         const std::function<bool(const ClaimId&)>& visit) {
+  const LocalStore& store = services.store;
+  const ClaimPhase phase = filter.phase;
+  if (!filter.is_newest_first && phase == kAnyPhase)
+    return store.find_key(kIndexedClaims, after, visit);
+  if (!filter.is_newest_first) {
+    return store.find_key(kClaimsByPhase, std::pair(phase, after),
+                          [&](const auto& key) { return key.first != phase || visit(key.second); });
+  }
+  const auto last = contracts::find_claim(services.state(), after);
+  if (!last && !after.is_zero()) return fail(Errc::bad_argument, "'after' names no claim");
+  const std::pair place(phase,
+                        std::pair(newest_first(last ? last->filed_at : filter.filed_to), after));
+  const auto ends = [&](const auto& key) {
+    return key.first != phase || newest_first(key.second.first) < filter.filed_from ||
+           visit(key.second.second);
+  };
+  for (const InstitutionId& party : {filter.reporter, filter.insurer}) {
+    if (party.is_zero() || party == services.self) continue;
+    return store.find_key(kClaimsOfParties, std::pair(party, place),
+                          [&](const auto& key) { return key.first != party || ends(key.second); });
+  }
+  return store.find_key(kClaimsByTime, place, ends);
+}
+
+/// Only open claims have deadlines, so a filter by deadline reads the indexes of their phases.
+std::vector<ClaimPhase> phases_to_read(const ClaimFilter& filter) {
+  const std::vector<ClaimPhase> open = {ClaimPhase::filed,         ClaimPhase::opened,
+                                        ClaimPhase::waiting_paper, ClaimPhase::in_review,
+                                        ClaimPhase::decided,       ClaimPhase::paid};
+  if (filter.due_before && filter.phase == kAnyPhase) return open;
+  if (filter.due_before && std::ranges::count(open, filter.phase) == 0) return {};
+  return {filter.phase};
+}
+
+/// The number of the claim's last payable decision; 0: it has none.
+std::uint16_t last_payable(const ledger::StateReader& state, const ClaimId& id,
+                           const contracts::ClaimState& claim) {
+  for (std::uint16_t number = claim.next_decision; number-- > 1;) {
+    if (contracts::find_decision(state, id, number)) return number;
+  }
+  return 0;
+}
+
+/// Adds the payouts that stand to the listed claims, once the access to each is recorded.
+Result<void> add_listed_payouts(const ApiCall& call, json& out) {
+  const Services& services = call.services;
+  if (!api::is_own_kind(services, ledger::InstitutionKind::insurer)) {
+    return api::bad_body(
+        "only insurers list claims with amounts; 'baolian counter show' has those of a stay");
+  }
+  TRY(check_may_view(services, call.member));
+  out["currency"] = services.genesis.currency;
+  std::vector<ClaimId> decided;
+  std::vector<std::pair<json*, json>> payouts;
+  for (json& row : out["claims"]) {
+    TRY(const ClaimId id, api::id_member<ClaimId>(row, "claim"));
+    TRY(const contracts::ClaimState claim, visible_claim(services, id));
+    if (claim.insurer() != services.self) continue;
+    const std::uint16_t number = last_payable(services.state(), id, claim);
+    const auto decision = contracts::find_decision(services.state(), id, number);
+    const auto amounts = services.openings.amounts(services.state(), id, number);
+    const auto whole = payable_up_to(services, id, number);
+    if (!decision || !amounts || !whole) continue;
+    decided.push_back(id);
+    json& payout =
+        payouts.emplace_back(&row, payout_change_json(*amounts, decision->payload_version)).second;
+    payout["payable_fen"] = *whole;
+    payout["decided_version"] = decision->payload_version;
+    payout.erase("bill_version");  // the row has the newest one
+  }
+  if (decided.empty()) return ok();
+  TRY(const ClaimView view,
+      services.access.view_claims(call.member, decided, "payouts of listed claims"));
+  for (const auto& denial : view.denied) {
+    if (contracts::Code{denial.second} != contracts::Code::originator_role) continue;
+    return node::refuse(Errc::rejected, contracts::Code::originator_role,
+                        "your role may not see payouts; list the claims without amounts");
+  }
+  out["access_height"] = view.height.value;
+  for (std::size_t i = 0; i < decided.size(); ++i) {
+    if (view.shows(decided[i])) payouts[i].first->update(payouts[i].second);
+  }
+  return ok();
+}
+
+Result<std::string> list_claims(const ApiCall& call) {
+  TRY(const std::uint64_t with_amounts, api::query_number(call.http, "amounts", 0));
+  TRY(const std::size_t limit, api::query_limit(call.http));
+  TRY(ClaimFilter filter, read_claim_filter(call.http));
+  TRY(const ClaimId after, api::query_after<ClaimId>(call.http));
+  TRY(call.node.index.wait());
+  std::map<std::pair<TimeMs, ClaimId>, contracts::ClaimState> found;
+  for (const ClaimPhase phase : phases_to_read(filter)) {
+    filter.phase = phase;
+    const std::size_t full = found.size() + limit;
+    TRY(find_listed(call.services, filter, after, [&](const ClaimId& id) {
+      const auto claim = contracts::find_claim(call.services.state(), id);
+      if (claim && may_see(call.services, *claim) && filter.takes(*claim)) {
+        found.emplace(
+            std::pair(filter.is_newest_first ? newest_first(claim->filed_at) : TimeMs{}, id),
+            *claim);
+      }
+      return found.size() >= full;
+    }));
+  }
+  json claims = json::array();
+  json next = nullptr;
+  for (const auto& [place, claim] : found) {
+    if (claims.size() == limit) break;
+    claims.push_back(claim_json(call.services.state(), place.second, claim));
+    if (claims.size() == limit) next = place.second.hex();
+  }
+  std::sort(claims.begin(), claims.end(), [](const json& a, const json& b) {
+    return a["filed_ms"].get<std::uint64_t>() < b["filed_ms"].get<std::uint64_t>();
+  });
+  json out = {{"claims", claims}, {"next", next}};
+  if (with_amounts == 1) TRY(add_listed_payouts(call, out));
+  return out.dump();
+}
+
+Result<std::string> show_claim(const ApiCall& call) {
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  TRY(const contracts::ClaimState claim, visible_claim(call.services, id));
+  return claim_json(call.services.state(), id, claim).dump();
+}
+
+/// When a claim reached each step, with its last payable decision on the newest bill; 0: not yet.
+json steps_json(const ledger::StateReader& state, const ClaimId& id,
+                const contracts::ClaimState& claim) {
+  const auto encounter = contracts::find_encounter(state, claim.encounter);
+  auto decision = contracts::find_decision(state, id, last_payable(state, id, claim));
+  if (decision && decision->payload_version != claim.payload.version) decision.reset();
+  return {{"reported_ms", encounter ? encounter->reported_at.value : 0},
+          {"opened_ms", claim.phase == ClaimPhase::filed ? 0 : claim.opened_at.value},
+          {"decided_ms", decision ? decision->decided_at.value : 0},
+          {"countersigned",
+           decision && decision->countersigning == contracts::Countersigning::countersigned},
+          {"paid_ms", decision ? decision->paid_at.value : 0}};
+}
+
+Result<std::string> claim_timeline(const ApiCall& call) {
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  TRY(const contracts::ClaimState claim, visible_claim(call.services, id));
+  const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(id)};
+  const auto found =
+      call.services.chain.log_entries(log, TimeMs{0}, TimeMs{UINT64_MAX}, 0, SIZE_MAX);
+  const auto views = views_of(call.services.chain, found);
+  json entries = json::array();
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    const ledger::LogEntry& entry = found[i].entry;
+    entries.push_back({{"time_ms", entry.time.value},
+                       {"height", entry.height.value},
+                       {"leaf", entry.operation},
+                       {"operation", views[i].operation},
+                       {"event", views[i].outcome},
+                       {"institution_name", views[i].institution}});
+  }
+  return json{{"claim", id.hex()},
+              {"steps", steps_json(call.services.state(), id, claim)},
+              {"first_index_here", call.services.chain.first_log_index(log)},
+              {"entries", entries}}
+      .dump();
+}
+
+Result<std::string> explain_claim(const ApiCall& call) {
+  TRY(check_may_view(call.services, call.member));
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  TRY(const contracts::ClaimState claim, own_claim(call.services, id));
+  TRY(auto decided, decisions_of(call.services.chain, id));
+  std::vector<DecisionFacts> all;
+  bool has_facts = false;
+  for (auto& posted : decided) {
+    DecisionFacts& one = all.emplace_back(DecisionFacts{std::move(posted), {}, {}, {}});
+    if (auto kept = find_posted(call.services.store, one.posted.content)) {
+      one.kept = *std::move(kept);
+      if (auto decision = decode<contracts::Decision>(one.kept->file.decision)) {
+        one.decision = *std::move(decision);
+      }
+    }
+    if (auto order = call.node.payments.find(decision_id(id, one.posted.content.number))) {
+      one.payment = *std::move(order);
+    }
+    has_facts = has_facts || one.decision || one.payment;
+  }
+  json out = {{"claim", id.hex()},
+              {"state", std::string(enum_name(claim.phase))},
+              {"currency", call.services.genesis.currency}};
+  if (const auto note = call.node.adjudication.note_of(id)) {
+    out["waits_for"] = note->reason;
+    out["attempts"] = note->attempts;
+  }
+  if (has_facts) {
+    TRY(const ClaimView view,
+        call.services.access.view_claims(call.member, {id}, "explanation of claim " + id.hex()));
+    out["access_height"] = view.height.value;
+    has_facts = view.shows(id);
+    if (!has_facts) api::add_denial(out, view.denied.at(id));
+  }
+  out["decisions"] = json::array();
+  for (const DecisionFacts& one : all) {
+    json shown = has_facts ? facts_json(one) : json::object();
+    shown["number"] = one.posted.content.number;
+    shown["outcome"] = std::string(enum_name(one.posted.content.outcome));
+    add_deciders(shown, one.posted);
+    out["decisions"].push_back(std::move(shown));
+  }
+  return out.dump();
+}
+
+Result<std::string> supplement_claim(const ApiCall& call) {
+  const Stopwatch watch;
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  TRY(const RequestId request, api::request_id(call, call.body));
+  TRY(const auto before, api::written_before<contracts::ClaimsSupplement>(call.services, request));
+  if (before) {
+    json out = api::write_fields(*before, watch.ms());
+    out["claim"] = before->content.claim.hex();
+    for (const auto& one : before->content.records) out["record"] = one.record.hex();
+    return out.dump();
+  }
+  const auto claim = contracts::find_claim(call.services.state(), id);
+  const auto encounter =
+      claim ? contracts::find_encounter(call.services.state(), claim->encounter) : std::nullopt;
+  if (!encounter || !encounter->care_subject ||
+      !serves_claim(call.services.state(), call.services.self, *claim)) {
+    return fail(Errc::not_found,
+                "no such claim here; its insurer, its hospital and the bureau take papers");
+  }
+  TRY(check_insurer_stays(call.services.state(), claim->insurer()));
+  TRY(const Bytes plain, api::base64_member(call.body, "content_base64"));
+  if (plain.empty()) return api::bad_body("the paper is empty; scan it again");
+  TRY(const std::string reference, api::form_reference(call.body));
+  const api::StaffAction action{call, "claim supplement", id.hex()};
+  TRY(action.step(check_waits_for_paper(call.services, id)));
+
+  contracts::RecordsRegister record;
+  record.record = {crypto::random_id<RecordId>(), 1};
+  record.subject = *encounter->care_subject;
+  record.record_class = contracts::RecordClass::bill;
+  record.level = contracts::Level::three;
+  TRY(const vault::SealedRecord sealed, vault::seal_record(record.record, plain));
+  TRY(call.services.records.put(sealed));
+  record.commitment = sealed.commitment;
+  record.vault = call.services.vault_member;
+  contracts::ClaimsSupplement content;
+  content.claim = id;
+  content.records = {record.record};
+  // The salt is derived from the request id and a key of this node, so that the owner of the paper
+  // can open the commitment later.
+  content.note =
+      crypto::commit(crypto::domain::kSalted, call.services.keys.salt_of("claim-form", request),
+                     as_bytes(reference));
+  TRY(action.log(api::logged_form(reference)));
+  auto sent = call.services.submitter.submit_and_wait(
+      call.services.gateway_key(),
+      {contracts::make_operation(record, crypto::random_id<RequestId>()),
+       contracts::make_operation(content, request)});
+  if (!sent && sent.error().code == Errc::already_exists) {
+    return fail(Errc::not_certified, "this request is being carried out; ask again shortly");
+  }
+  TRY(const std::vector<OperationOutcome> outcomes, std::move(sent));
+  for (const auto& outcome : outcomes) {
+    if (outcome.receipt.status != ledger::ReceiptStatus::applied) {
+      return action.log_refusal(receipt_error(outcome.receipt));
+    }
+  }
+  json out = api::write_fields(outcomes.back(), watch.ms());
+  out["claim"] = id.hex();
+  out["record"] = record.record.record.hex();
+  return out.dump();
+}
+
+Result<std::string> withdraw_claim(const ApiCall& call) {
+  contracts::ClaimsWithdraw content;
+  TRY(content.claim, api::id_from<ClaimId>(call.path[2], "the claim"));
+  return api::write_request(call, content, contracts::id_cast<Hash>(content.claim),
+                            "claim withdraw");
+}
+
+Result<std::string> request_review(const ApiCall& call) {
+  contracts::ClaimsRequestReview content;
+  TRY(content.claim, api::id_from<ClaimId>(call.path[2], "the claim"));
+  const auto claim = contracts::find_claim(call.services.state(), content.claim);
+  if (claim) TRY(check_insurer_stays(call.services.state(), claim->insurer()));
+  return api::write_request(call, content, contracts::id_cast<Hash>(content.claim),
+                            "claim request-review");
+}
+
+Result<std::string> recompute_payout(const ApiCall& call) {
+  TRY(check_may_view(call.services, call.member));
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  TRY(const contracts::ClaimState claim, own_claim(call.services, id));
+  if (claim.insurer() != call.services.self) {
+    return fail(Errc::not_authorized, "only the insurer's node holds all openings of a decision");
+  }
+  json decisions = json::array();
+  bool holds = true;
+  TRY(auto decided, decisions_of(call.services.chain, id));
+  std::erase_if(decided, [](const PostedDecision& one) {
+    return one.content.outcome != contracts::Outcome::payable;
+  });
+  CaseFile file;
+  if (!decided.empty()) {
+    TRY(file, open_case(call.services, call.node.contents, id, &call.member));
+  }
+  for (const auto& [content, at, adjusters] : decided) {
+    TRY(const Recomputation result,
+        recompute(call.services, call.node.contents, file, content, &call.member));
+    holds = holds && result.holds();
+    json checks = json::array();
+    for (const auto& check : result.checks) {
+      checks.push_back({{"what", check.what}, {"holds", check.holds}});
+    }
+    json row = payout_change_json(result.decided, content.payload_version, payee_in(content));
+    row.update({{"number", content.number},
+                {"recomputed_fen", result.recomputed},
+                {"checks", checks},
+                {"explanation_zh", result.explanation_zh},
+                {"explanation_en", result.explanation_en}});
+    decisions.push_back(std::move(row));
+  }
+  return json{{"claim", id.hex()},
+              {"holds", holds},
+              {"currency", call.services.genesis.currency},
+              {"decisions", decisions}}
+      .dump();
+}
+
+Fields claim_list_fields() {
+  return {{"state"},
+          {"limit", Field::count},
+          {"after"},
+          {"newest", Field::flag},
+          {"reporter"},
+          {"insurer"},
+          {"filed_from_ms", Field::number},
+          {"filed_to_ms", Field::number},
+          {"due_before_ms", Field::number},
+          {"amounts", Field::flag}};
+}
+
+constexpr const char* kClaimListShape =
+    "claims:[Claim={claim state:ClaimState insurer insurer_name reporter reporter_name policy "
+    "product consent encounter filed_ms:int due due_ms:int record version:int bill_version:int "
+    "kind "
+    "payable_fen?:int difference_fen?:int kept_fen?:int benefit_fen?:int decided_version?:int "
+    "payee?:'person'|'hospital'}] next:text|null currency? access_height?:int";
+
+constexpr const char* kExplanationShape =
+    "claim state:ClaimState currency waits_for? attempts?:int access_height?:int outcome?:'denied' "
+    "code? decisions:[{number:int outcome ...Deciders ...Amounts? explanation_zh? explanation_en? "
+    "payment?:Payment}]";
+
+constexpr const char* kTimelineShape =
+    "claim first_index_here:int steps:{reported_ms:int opened_ms:int decided_ms:int "
+    "countersigned:bool paid_ms:int} entries:[{time_ms:int height:int leaf:int operation event "
+    "institution_name}]";
+
+}  // namespace
+
+std::vector<ApiRoute> claim_routes() {
+  return {
+      {.method = "GET",
+       .path = "/v1/claims",
+       .summary = "The claims that this institution may see.",
+       .roles = kAnyMember,
+       .parameters = claim_list_fields(),
+       .records_access = true,
+       .allows_token = true,
+       .answer = kClaimListShape,
+       .handler = list_claims},
+      {.method = "GET",
+       .path = "/v1/claims/*",
+       .summary = "One claim.",
+       .roles = kAnyMember,
+       .allows_token = true,
+       .answer = "...Claim",
+       .handler = show_claim},
+      {.method = "GET",
+       .path = "/v1/claims/*/timeline",
+       .summary = "What happened to a claim, in order.",
+       .roles = kAnyMember,
+       .allows_token = true,
+       .answer = kTimelineShape,
+       .handler = claim_timeline},
+      {.method = "GET",
+       .path = "/v1/claims/*/explanation",
+       .summary = "The decisions on a claim with their reasons.",
+       .roles = kAnyMember,
+       .records_access = true,
+       .allows_token = true,
+       .answer = kExplanationShape,
+       .handler = explain_claim},
+      {.method = "POST",
+       .path = "/v1/claims/*/supplement",
+       .summary = "Adds a paper to a claim.",
+       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .members = {required({"content_base64"}), {"form"}},
+       .allows_token = true,
+       .answer = "...Written claim? record?",
+       .handler = supplement_claim},
+      {.method = "POST",
+       .path = "/v1/claims/*/withdraw",
+       .summary = "Withdraws a claim at the request of its person.",
+       .roles = {Role::clinician, Role::data_officer},
+       .members = api::evidence_fields() + Fields{{"claim"}},
+       .withdraws_right = true,
+       .answer = "...WrittenOrToSign",
+       .handler = withdraw_claim},
+      {.method = "POST",
+       .path = "/v1/claims/*/review",
+       .summary = "Asks for a review of the decision.",
+       .roles = {Role::clinician, Role::data_officer},
+       .members = api::evidence_fields() + Fields{{"claim"}},
+       .answer = "...WrittenOrToSign",
+       .handler = request_review},
+      {.method = "POST",
+       .path = "/v1/claims/*/recompute",
+       .summary = "Computes the payout again from the bill.",
+       .roles = kAnyMember,
+       .records_access = true,
+       .answer = "claim holds:bool currency decisions:[{number:int payable_fen:int ...PayoutChange "
+                 "recomputed_fen:int checks:[Check] explanation_zh explanation_en}]",
+       .handler = recompute_payout},
+  };
+}
+
+}  // namespace baolian::node

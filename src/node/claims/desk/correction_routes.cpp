@@ -1,0 +1,163 @@
+/// What the claims desk does after a correction: compare the versions of the bill, and book money
+/// that the person returned.
+#include "contracts/claims/amounts.h"
+#include "node/claims/decisions/claim_adjudicator.h"
+#include "node/claims/desk/bill_changes.h"
+#include "node/claims/desk/desk_routes.h"
+#include "node/claims/payments/decision_json.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/store/commitment_openings.h"
+
+namespace baolian::node {
+namespace {
+
+using api::json;
+
+constexpr std::size_t kBankReferenceBytesMax = 128;
+
+/// The version that a parameter names, or else the newest one here up to `last`. An insurer has
+/// only those that it fetched: a correction can overtake another one.
+Result<std::uint32_t> held_version(const ApiCall& call, const RecordId& bill, const char* name,
+                                   std::uint32_t last) {
+  const auto is_held = [&](std::uint32_t one) {
+    return call.services.records.contains({bill, one});
+  };
+  if (!call.http.query.contains(name)) {
+    for (std::uint32_t one = last; one > 0; --one) {
+      if (is_held(one)) return one;
+    }
+    return fail(Errc::not_found,
+                "this insurer has no two versions of the bill to compare; 'baolian claim bill' "
+                "shows the newest one");
+  }
+  TRY(const std::uint64_t number, api::query_number(call.http, name, 0));
+  if (number == 0 || number > last) {
+    return api::bad_body(
+        "versions count from 1: 'from' must be below 'to', and 'to' at most the claim's "
+        "bill_version");
+  }
+  if (is_held(static_cast<std::uint32_t>(number))) return static_cast<std::uint32_t>(number);
+  return fail(Errc::not_found, "version " + std::to_string(number) +
+                                   " of the bill has not arrived at this insurer; name another");
+}
+
+/// Of the last payable decision on one of these versions; null if there is none.
+json payout_on(const Services& services, const ClaimId& id, const contracts::ClaimState& claim,
+               std::uint32_t first, std::uint32_t last) {
+  for (std::uint16_t number = claim.next_decision; number-- > 1;) {
+    const auto decision = contracts::find_decision(services.state(), id, number);
+    if (!decision || decision->payload_version > last) continue;
+    const auto payout = services.openings.payout(decision->decision);
+    return payout && decision->payload_version >= first ? json(*payout) : json();
+  }
+  return nullptr;
+}
+
+Result<std::string> compare_versions(const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  const auto claim = contracts::find_claim(services.state(), id);
+  if (!claim || claim->insurer() != services.self) {
+    return fail(Errc::not_found, "this insurer has no such claim");
+  }
+  const RecordId& bill = claim->payload.record;
+  TRY(const std::uint32_t to, held_version(call, bill, "to", claim->payload.version));
+  TRY(const std::uint32_t from, held_version(call, bill, "from", to - 1));
+  const std::vector<contracts::RecordRef> versions = {{bill, from}, {bill, to}};
+  TRY(const auto plain, services.access.open_claim(id, versions, &call.member));
+  TRY(const contracts::ClaimPayload before, contracts::decode_bill(plain[0].view()));
+  TRY(const contracts::ClaimPayload after, contracts::decode_bill(plain[1].view()));
+  json out = desk::changes_json(before, after);
+  out.update({{"claim", id.hex()},
+              {"newest", claim->payload.version},
+              {"from", from},
+              {"to", to},
+              {"currency", services.genesis.currency},
+              {"payout_before_fen", payout_on(services, id, *claim, 1, from)},
+              {"payout_after_fen", payout_on(services, id, *claim, to, to)}});
+  return out.dump();
+}
+
+/// `book` posts a decision with a lower kept part and returns its number.
+Result<std::string> lower_kept_part(
+    const ApiCall& call, const char* command, const std::string& detail,
+    const std::function<Result<std::uint16_t>(const ClaimId&)>& book) {
+  const Services& services = call.services;
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  const api::StaffAction action{call, command, id.hex()};
+  TRY(action.log(detail));
+  const auto claim = contracts::find_claim(services.state(), id);
+  if (claim && claim->insurer() == services.self) {
+    // Also a refusal and a repetition tell something about the kept part.
+    TRY(const ClaimView view, services.access.view_claims(call.member, {id}, "money back"));
+    if (!view.shows(id)) return fail(Errc::not_authorized, "the chain denied the access");
+  }
+  TRY(const std::uint16_t number, action.step(book(id)));
+  const auto decision = contracts::find_decision(services.state(), id, number);
+  const auto amounts = services.openings.amounts(services.state(), id, number);
+  if (!decision || !amounts) {
+    return fail(Errc::not_found, "the money is booked, but this node cannot open the decision");
+  }
+  json out = payout_change_json(*amounts, decision->payload_version);
+  out.update({{"claim", id.hex()}, {"decision", number}, {"currency", services.genesis.currency}});
+  return out.dump();
+}
+
+Result<std::string> take_money_back(const ApiCall& call) {
+  TRY(const std::uint64_t amount,
+      api::number_or(call.body, "amount_fen", 0, 1, contracts::kAmountMax));
+  TRY(const std::string reference, api::text(call.body, "reference"));
+  if (reference.empty() || reference.size() > kBankReferenceBytesMax) {
+    return api::bad_body("'reference' must be the bank's reference of the payment, 1 to 128 bytes");
+  }
+  return lower_kept_part(call, "claim money-back", reference, [&](const ClaimId& id) {
+    return call.node.adjudication.book_money_back(id, amount, reference, call.member);
+  });
+}
+
+Result<std::string> lower_payment(const ApiCall& call) {
+  return lower_kept_part(call, "claim lower-payment", "", [&](const ClaimId& id) {
+    return call.node.adjudication.lower_payment(id, call.node.payments, call.member);
+  });
+}
+
+}  // namespace
+
+std::vector<ApiRoute> correction_routes() {
+  return {
+      {.method = "GET",
+       .path = "/v1/claims/*/versions",
+       .summary = "The difference between two versions of a claim's bill.",
+       .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
+       .parameters = {{"from", Field::count}, {"to", Field::count}},
+       .records_access = true,
+       .answer = "claim newest:int from:int to:int currency before:BillSums={total_fen:int "
+                 "public_fen:int admitted discharged} after:BillSums invoices:[{number "
+                 "change:'added'|'removed'|'changed'|'same' before_fen:int|null "
+                 "after_fen:int|null}] items:[{change:'added'|'removed'|'changed' name code "
+                 "invoice before:{amount_fen:int|null class}|null after:{amount_fen:int|null "
+                 "class}|null}] diagnoses:[{change:'added'|'removed' code}] "
+                 "payout_before_fen:int|null payout_after_fen:int|null",
+       .handler = compare_versions},
+      {.method = "POST",
+       .path = "/v1/claims/*/money-back",
+       .summary = "Books money that the person returned of a kept part.",
+       .roles = {Role::claims_adjuster},
+       .members = {required({"amount_fen", Field::count}), required({"reference"})},
+       .records_access = true,
+       .answer = "claim decision:int currency payable_fen:int ...PayoutChange",
+       .handler = take_money_back},
+      {.method = "POST",
+       .path = "/v1/claims/*/lower-payment",
+       .summary = "Takes the kept part off a bank order that is held.",
+       .roles = {Role::claims_adjuster},
+       .records_access = true,
+       .answer = "claim decision:int currency payable_fen:int ...PayoutChange",
+       .handler = lower_payment},
+  };
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,174 @@
+/// Routes by which an insurer's staff decides claims.
+#include "contracts/claims/decision_operations.h"
+#include "core/clock.h"
+#include "crypto/base64.h"
+#include "node/claims/cases/ruling_json.h"
+#include "node/claims/decisions/claim_adjudicator.h"
+#include "node/claims/payments/decision_json.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/store/staff_note.h"
+#include "node/runtime/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+using api::json;
+
+/// Reads the caller's own signature on a decision.
+Result<ledger::Cosignature> approval_of(const ApiCall& call, const char* name) {
+  TRY(const Bytes bytes, api::hex_member(call.body, name));
+  TRY(ledger::Cosignature out, decode<ledger::Cosignature>(bytes));
+  if (out.key != call.member.member.signing_key ||
+      out.capacity != ledger::Capacity::second_approver) {
+    return api::bad_body("'" + std::string(name) +
+                         "' must be the caller's own, as second_approver");
+  }
+  return out;
+}
+
+Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) {
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  TRY(const std::uint64_t access, api::number_or(call.body, "access", 0, 0, UINT64_MAX));
+  Proposal proposal;
+  if (call.body.contains("content_hash")) {
+    TRY(const Hash content_hash, api::id_member<Hash>(call.body, "content_hash"));
+    TRY(proposal, adjudicator.proposed(id, content_hash, call.member, Height{access}));
+  } else {
+    TRY(const contracts::Ruling ruling, read_ruling(call.body));
+    TRY(proposal,
+        adjudicator.propose(id, ruling, call.member, Height{access}, chosen_diagnoses(call.body)));
+  }
+  return proposal_answer(call, id, proposal);
+}
+
+Result<std::string> approve(ClaimAdjudicator& adjudicator, const ApiCall& call) {
+  const Stopwatch watch;
+  TRY(const Hash content_hash, api::id_member<Hash>(call.body, "content_hash"));
+  TRY(const ledger::Cosignature cosignature, approval_of(call, "cosignature"));
+  std::optional<ledger::Cosignature> alone;
+  if (call.body.contains("cosignature_alone")) {
+    TRY(alone, approval_of(call, "cosignature_alone"));
+  }
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  // The insurer's auditors see this entry also if the chain never gets a decision.
+  const api::StaffAction action{call, "claim review", id.hex()};
+  TRY(action.log());
+  TRY(const auto approval, action.step(adjudicator.approve(id, content_hash, cosignature, alone)));
+  if (approval.needs_person) return json{{"outcome", "another_person_must_sign"}}.dump();
+  if (!approval.outcome) {
+    return json{{"outcome", "signed"}, {"waits_for", approval.waits_for}}.dump();
+  }
+  json out = api::write_fields(*approval.outcome, watch.ms());
+  out["outcome"] = "decided";
+  return out.dump();
+}
+
+Result<std::string> pass_to_person(ClaimAdjudicator& adjudicator, const ApiCall& call) {
+  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  const api::StaffAction action{call, "claim to-person", id.hex()};
+  TRY(action.log());
+  TRY(const OperationOutcome outcome, action.step(adjudicator.pass_to_person(id, call.member)));
+  return json{{"claim", id.hex()},
+              {"state", "in_review"},
+              {"height", outcome.height.value},
+              {"request_id", outcome.request_id.hex()}}
+      .dump();
+}
+
+}  // namespace
+
+json bill_doubts_json(const std::vector<BillDoubt>& doubts) {
+  json out = json::array();
+  for (const BillDoubt& one : doubts) {
+    out.push_back({{"code", one.code}, {"text_zh", one.text_zh}, {"text_en", one.text_en}});
+  }
+  return out;
+}
+
+Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
+                                    const Proposal& proposal) {
+  TRY(const bool with_bill, api::flag_or(call.body, "with_bill", false));
+  TRY(const auto content, decode<contracts::ClaimsDecide>(proposal.content));
+  json out = decision_json(proposal.decision, content);
+  out["claim"] = id.hex();
+  out["access_height"] = call.services.access.access_height(id, call.member.member.id).value;
+  out["content"] = to_hex(proposal.content);
+  out["content_hash"] = proposal.content_hash.hex();
+  out["kind"] = static_cast<std::uint16_t>(contracts::ClaimsDecide::kKind);
+  if (proposal.content_alone != proposal.content) {
+    out["content_alone"] = to_hex(proposal.content_alone);
+  }
+  out["payouts"] = json::array();
+  for (const BalanceOpening& one : proposal.payouts) {
+    out["payouts"].push_back({{"amount_fen", one.amount}, {"blinding", one.blinding.hex()}});
+  }
+  out["kept_blinding"] = proposal.kept.blinding.hex();
+  out["benefit_blinding"] = proposal.benefit.blinding.hex();
+  out["due_ms"] = proposal.due.value;
+  out["persons_needed"] = proposal.persons_needed;
+  out["explanation_zh"] = proposal.explanation_zh;
+  out["explanation_en"] = proposal.explanation_en;
+  out["doubts"] = bill_doubts_json(proposal.doubts);
+  const auto claim = contracts::find_claim(call.services.state(), id);
+  TRY(const auto note, call.services.store.get(kHeldPolicies, claim ? claim->policy : PolicyId()));
+  if (note) out["policy_note"] = note->reason;
+  if (with_bill) {
+    out["bill_base64"] = crypto::base64_encode(contracts::encode_bill(proposal.bill));
+    out["papers"] = json::array();
+    for (const auto& paper : proposal.papers) out["papers"].push_back(paper.record.hex());
+  }
+  return out.dump();
+}
+
+std::map<Hash, SignedProposal> open_proposals(const Services& services,
+                                              const PendingDecisions& pending, const ClaimId& id,
+                                              const contracts::ClaimState& claim) {
+  if (claim.phase != contracts::ClaimPhase::in_review) return {};
+  std::map<Hash, SignedProposal> out = pending.signed_for(id);
+  std::erase_if(out, [&](const auto& one) {
+    const auto content = decode<contracts::ClaimsDecide>(one.second.content);
+    return !content || !is_current(services, claim, *content);
+  });
+  return out;
+}
+
+std::vector<MemberId> signers_of(const Services& services, const SignedProposal& proposal) {
+  std::vector<MemberId> out;
+  for (const ledger::Cosignature& one : proposal.approvals) {
+    if (const auto signer = member_of_key(services.state(), one.key))
+      out.push_back(signer->member.id);
+  }
+  return out;
+}
+
+std::vector<ApiRoute> review_routes(ClaimAdjudicator& adjudicator) {
+  return {
+      {.method = "POST",
+       .path = "/v1/claims/*/proposal",
+       .summary = "The decision that would follow from a ruling.",
+       .roles = {Role::claims_adjuster},
+       .members = ruling_fields() +
+                  Fields{{"content_hash"}, {"with_bill", Field::flag}, {"access", Field::number}},
+       .records_access = true,
+       .answer = "...ProposedDecision",
+       .handler = std::bind_front(propose, std::ref(adjudicator))},
+      {.method = "POST",
+       .path = "/v1/claims/*/decision",
+       .summary = "Signs a proposed decision.",
+       .roles = {Role::claims_adjuster},
+       .members = {required({"content_hash"}), {"cosignature"}, {"cosignature_alone"}},
+       .answer = "...Written? outcome:'decided'|'signed'|'another_person_must_sign' waits_for?",
+       .handler = std::bind_front(approve, std::ref(adjudicator))},
+      {.method = "POST",
+       .path = "/v1/claims/*/to-person",
+       .summary = "Takes a claim from the program.",
+       .roles = {Role::claims_adjuster},
+       .answer = "claim state:ClaimState height:int request_id",
+       .handler = std::bind_front(pass_to_person, std::ref(adjudicator))},
+  };
+}
+
+}  // namespace baolian::node

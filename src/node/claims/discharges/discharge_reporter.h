@@ -1,0 +1,250 @@
+/// Reports a hospital's discharges: converts a FHIR bundle into sealed bills and claims.report
+/// operations (docs/architecture.md, "From a discharge to a paid claim").
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "contracts/operations.h"
+#include "core/clock.h"
+#include "formats/fhir/fhir.h"
+#include "node/claims/decisions/public_contents.h"
+#include "node/claims/discharges/bill_gate.h"
+#include "node/claims/discharges/bill_versions.h"
+#include "node/claims/discharges/claim_filer.h"
+#include "node/claims/discharges/reported_stays.h"
+#include "node/claims/discharges/unsent_discharges.h"
+#include "node/claims/discharges/version1_bills.h"
+#include "node/persons/correspondence/claimant_index.h"
+#include "node/runtime/base/services.h"
+#include "node/runtime/scheduling/schedule.h"
+#include "node/runtime/submit/submitter.h"
+#include "replica/work_queue.h"
+
+namespace baolian::node {
+
+/// How far the discharge of a previewed bill may lie in the future.
+constexpr std::uint32_t kDraftDaysAhead = 7;
+
+class TagScope;
+
+struct ReportedClaim {
+  ClaimId claim;
+  InstitutionId insurer;
+};
+
+/// Result of one discharge.
+struct DischargeOutcome {
+  std::string encounter_number;
+  std::string outcome;  ///< filed, invited (insured, no consent), unfiled (not insured), rejected
+  std::string code;     ///< of a rejection
+  std::string message;  ///< what the outcome means, if outcome and code do not explain it
+  bool is_repeated = false;       ///< the result is that of an equal report, or of a newer file
+  bool is_corrected = false;      ///< replaces an earlier report
+  bool was_overtaken = false;     ///< it was new when it was sent, and refused as known
+  std::vector<BillFault> faults;  ///< for which it was rejected, or in spite of which it was sent
+  /// The stay was reversed because the bill names another person. These were its invoices.
+  std::optional<std::vector<InvoiceTag>> reversed;
+  std::vector<InvoiceTag> taken_invoices;  ///< of the bill, if the chain knew one of them
+  EncounterId encounter;
+  RecordId payload;
+  std::vector<ReportedClaim> claims;
+  std::vector<std::string> problems;
+  Height height;
+  std::uint32_t leaf = 0;
+  TimeMs started;                  ///< civil time at which the request arrived
+  std::uint64_t sealed_ms = 0;     ///< time from the request until all bills were sealed
+  std::uint64_t certified_ms = 0;  ///< time from the request until the result
+};
+
+/// Result of a whole file.
+struct DischargeReport {
+  std::vector<DischargeOutcome> outcomes;
+  std::vector<fhir::SkippedStay> skipped;  ///< stays that were not reported
+  std::vector<std::string> passed_over;    ///< as in fhir::DischargeFile
+};
+
+/// What a request says about the faults of its bills.
+struct GateOptions {
+  bool anyway = false;             ///< a person has decided to report the bills with their faults
+  std::string anyway_for{};        ///< the same for the stay with this number only
+  std::vector<BillFault> found{};  ///< by the counter, in its one bill
+};
+
+/// What a report of a bill would meet now.
+struct ExaminedBill {
+  ReportedStays::Place place;
+  std::vector<BillFault> faults;
+  /// The number of the stay because of which it would be rejected, also with `anyway`: that stay
+  /// has the same bill, or one of its invoices.
+  std::optional<std::string> reported_as;
+  bool reverses_other_person = false;  ///< place.earlier names another person
+};
+
+class DischargeReporter {
+ public:
+  /// All members outlive the reporter.
+  struct Stores {
+    const PublicContents& contents;
+    const ClaimantIndex& claimants;
+    UnfiledEncounters& stays;
+    const ReportedStays& reported;
+    const UnsentDischarges& unsent;
+  };
+  /// Gets a bureau's signature over an operation that has the commitment to this settlement.
+  using Confirm = std::function<Result<ledger::Cosignature>(
+      const ledger::Operation&, const contracts::PublicSettlement&, const Salt&)>;
+  /// What a bureau contradicts in a bill.
+  using Compare = std::function<std::vector<BillFault>(const contracts::ClaimPayload&)>;
+
+  DischargeReporter(const Services& services, const Stores& stores, ClaimFiler& filings,
+                    Confirm confirm = nullptr, Compare compare = nullptr);
+  ~DischargeReporter() { stop(); }
+  void stop() { sender_.close(); }
+  /// Reports the files that were kept, if that is due. It does not wait for them.
+  void work(TimeMs now);
+
+  /// Reports every valid discharge of a file and waits for the receipts, which takes some block
+  /// times. Several threads may call it; a bill waits for other calls with the same person. A bill
+  /// with faults (BillGate) is rejected, unless `gate` lets it pass.
+  ///
+  /// A stay that was reported before is corrected if its content differs and no claim of it has a
+  /// final payout. The same content returns the first result. If the network does not answer in
+  /// time, the file is kept and reported again until it is accepted. If `network` says that it does
+  /// not answer now, the call does not wait for it. `wait_ms`: when the client needs the answer;
+  /// the later that is, the less a large file delays others. Returns: the error of the first stay
+  /// if no stay is valid; the errors of fhir::read_discharges; Errc::not_authorized if this node
+  /// has no keys for tags; Errc::busy if another call takes too long; Errc::not_certified if the
+  /// file was kept.
+  Result<DischargeReport> report(std::string_view file, fhir::BaseCostItem base_cost_item,
+                                 const Result<void>& network = ok(),
+                                 std::uint64_t wait_ms = kWaitMs,
+                                 const CounterOptions& counter = {}, const GateOptions& gate = {});
+  static constexpr std::uint64_t kWaitMs = 65'000;
+  /// As report(), for a patient at the counter. A file that the network does not take is kept only
+  /// without a refund, and reported later as if the patient had left.
+  Result<DischargeReport> settle(std::string_view file, fhir::BaseCostItem base_cost_item,
+                                 const Result<void>& network, std::optional<std::uint64_t> refund,
+                                 const GateOptions& gate);
+
+  /// Reports the version without invoices of a stay whose newest bill is `bill`. Returns: as
+  /// report(), but nothing is kept for later.
+  Result<DischargeReport> reverse_stay(const EncounterId& stay, const contracts::ClaimPayload& bill,
+                                       const Result<void>& network, const CounterOptions& counter);
+
+  /// The stays of a file that report() would take, and those that it would skip. Stores no bill.
+  /// `days_ahead`: how far a discharge may lie in the future; above 0, the file is a draft.
+  Result<fhir::DischargeFile> check(std::string_view file, fhir::BaseCostItem base_cost_item,
+                                    TagScope& tags, std::uint32_t days_ahead = 0);
+
+  /// The checks of report() for the stays of check(), in their order. It asks no bureau. Requires:
+  /// the TagScope of check(). Returns: the errors of BillGate::lock().
+  Result<std::vector<ExaminedBill>> examine(const std::vector<fhir::Discharge>& discharges);
+
+  /// Number of stays that may still be filed with an insurer.
+  std::size_t pending_count() const { return stores_.stays.size(); }
+
+  /// Whether this node has the keys for the pseudonyms in a report.
+  bool can_report() const;
+
+ private:
+  struct Prepared;
+  Result<void> check_reportable(fhir::Discharge& discharge, const fhir::NamedCodes& named) const;
+  struct Open;
+  using Locked = BillGate::Locked;
+  /// A file. While it waited, later files may have replaced what it says about a stay.
+  struct Source {
+    std::string_view content;
+    fhir::BaseCostItem base_cost_item;
+    TimeMs arrived;
+    bool was_kept = false;
+    Result<void> network = ok();  ///< an error: no blocks are made, so nothing is sent
+    std::uint64_t wait_ms = kWaitMs;
+    CounterOptions counter{};
+    const fhir::Discharge* reversal = nullptr;  ///< in place of the content
+    GateOptions gate{};
+  };
+  /// The valid stays of a file. `report` has the others.
+  struct Reportable {
+    std::vector<fhir::Discharge> discharges;
+    fhir::NamedCodes named;
+    DischargeReport report;
+    TimeMs started;
+    Stopwatch watch;
+  };
+
+  Result<DischargeReport> report_or_keep(Source source);
+  Result<DischargeReport> report_file(const Source& source);
+  Result<fhir::DischargeFile> read_source(const Source& source) const;
+  Result<Reportable> read_reportable(const Source& source, TagScope& tags);
+  Result<DischargeReport> report_once(const Locked& locked, Reportable file, const Source& source);
+  void wait_for_invoices(const DischargeReport& report) const;
+  void send_unsent();
+  void send_unsent_later();
+  void end_kept(const Source& source, const Result<DischargeReport>& report) const;
+  std::vector<fhir::Discharge> take_reportable(fhir::DischargeFile file,
+                                               const fhir::NamedCodes& named,
+                                               DischargeReport& out) const;
+  std::vector<std::size_t> order_of(const std::vector<fhir::Discharge>& discharges,
+                                    TimeMs arrived) const;
+  Result<std::vector<Open>> prepare_all(const Locked& locked,
+                                        std::vector<fhir::Discharge> discharges,
+                                        const fhir::NamedCodes& named, const Source& source);
+  std::string copy_message(const contracts::ClaimPayload& bill, const BillHashes& hashes,
+                           const EncounterId& stay, const StaysOfFile& others) const;
+  Result<Prepared> take_back(const EarlierReport& earlier, const contracts::ClaimPayload& bill,
+                             const Hash& hash) const;
+  bool is_other_persons(const EarlierReport& earlier, const contracts::ClaimPayload& bill) const;
+  Result<bool> pass_gate(const Locked& locked, const fhir::Discharge& discharge,
+                         const ReportedStays::Place& place, const Source& source,
+                         const StaysOfFile& others, Open& out) const;
+  Result<DischargeOutcome> answer_again(const Locked& locked, const fhir::Discharge& discharge,
+                                        const ReportedStays::Place& place, const Source& source,
+                                        bool is_same, bool is_newer);
+  Result<Open> open_one(const Locked& locked, fhir::Discharge discharge,
+                        const fhir::NamedCodes& named, const Source& source, StaysOfFile& others);
+  Result<Open> open_new_bill(Open out, fhir::Discharge discharge, const ReportedStays::Place& place,
+                             const BillHashes& hashes, const fhir::NamedCodes& named,
+                             const Source& source, StaysOfFile& others);
+  Result<Prepared> prepare(fhir::Discharge discharge, const ReportedStays::Place& place,
+                           const BillHashes& hashes, const std::vector<InvoiceTag>& tags,
+                           const Source& source);
+  Result<void> seal(fhir::Discharge& discharge, const contracts::EncounterState* amended,
+                    Prepared& out) const;
+  Result<void> add_filings(const contracts::EncounterState* amended, Prepared& out) const;
+  void add_report(const contracts::ClaimPayload& bill, bool is_amendment, Prepared& out) const;
+  Result<Prepared> reverse(const contracts::ClaimPayload& bill, const ReportedStays::Place& place,
+                           const Source& source);
+  Result<void> check_repeated(const EarlierReport& earlier, const Source& source) const;
+  void close_counter(const Prepared& prepared) const;
+  void send(const Locked& locked, Open& open);
+  Result<void> confirm_report(const EarlierReport& report,
+                              const contracts::ClaimPayload& bill) const;
+  Result<void> keep_earlier(const EarlierReport& earlier, const std::string& person) const;
+  DischargeOutcome first_result(const EarlierReport& earlier,
+                                const contracts::ClaimPayload& payload) const;
+  void conclude(const Prepared& prepared, const std::vector<OperationOutcome>& outcomes,
+                DischargeOutcome& result);
+  void conclude_amendment(const Prepared& prepared, const ledger::Receipt& receipt,
+                          DischargeOutcome& result);
+  std::string wait_for_keys() const;
+
+  const Services& services_;
+  const Stores stores_;
+  ClaimFiler& filings_;
+  const Confirm confirm_;
+  const Compare compare_;
+  Version1Bills version1_;
+  BillGate gate_;
+  Schedule<int> sending_;  ///< of kept files; one key
+  Height failed_at_;     ///< certified height when the network last took no kept file; sender_ only
+  TimeMs next_attempt_;  ///< sender_ only
+  /// By kept file: invoices that a wrong person's stay still holds; sender_ only.
+  std::map<std::string, std::vector<InvoiceTag>> awaited_;
+  WorkQueue sender_;  // last member: its thread uses the others
+};
+
+}  // namespace baolian::node

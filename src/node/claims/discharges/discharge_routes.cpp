@@ -1,0 +1,164 @@
+
+#include <algorithm>
+#include <charconv>
+
+#include "contracts/adjudication/payout.h"
+#include "node/claims/discharges/discharge_reporter.h"
+#include "node/claims/discharges/stated_receipts.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/runtime/api/api_answer.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/monitoring/monitor.h"
+#include "node/runtime/store/rejected_stays.h"
+
+namespace baolian::node {
+
+using api::json;
+
+namespace {
+
+/// From the header `Prefer: wait=SECONDS` of RFC 7240, by which unknown preferences are ignored.
+std::uint64_t preferred_wait_ms(const net::HttpRequest& request) {
+  constexpr std::string_view kName = "wait=";
+  const std::string_view text = net::find_header(request.headers, "prefer").value_or("");
+  std::uint32_t seconds = 0;
+  if (const std::size_t at = text.find(kName); at != std::string_view::npos) {
+    std::from_chars(text.data() + at + kName.size(), text.data() + text.size(), seconds);
+  }
+  return seconds * std::uint64_t{1000};
+}
+
+Result<PaymentStatement> read_payment_statement(const ApiCall& call) {
+  PaymentStatement out;
+  for (const auto& [name, amount] : {std::pair("paid", &out.paid), {"refund", &out.refund}}) {
+    if (!call.http.query.contains(name)) continue;
+    TRY(*amount, api::query_number(call.http, name, 0));
+    if (*amount > contracts::kExpenseMax) {
+      return api::bad_body(std::string("'") + name + "' is above the highest amount of a bill");
+    }
+  }
+  if (!out.is_empty() && !call.services.rules().has_settlement) {
+    return api::bad_body("a receipt or refund needs protocol version 3; send the file without it");
+  }
+  TRY(const std::uint64_t is_above_bill, api::query_number(call.http, "above_bill", 0));
+  out.is_above_bill = is_above_bill == 1;
+  out.at = call.services.clock();
+  if (!out.is_empty()) TRY(Roles{Role::data_officer}.require(call.member));
+  return out;
+}
+
+Result<std::string> report_discharges(const ApiCall& call) {
+  TRY(const PaymentStatement statement, read_payment_statement(call));
+  TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
+  GateOptions gate;
+  TRY(const std::uint64_t anyway, api::query_number(call.http, "anyway", 0));
+  gate.anyway = anyway == 1;
+  if (const auto one = call.http.query.find("anyway_for"); one != call.http.query.end()) {
+    gate.anyway_for = one->second;
+  }
+  TRY(const DischargeReport report,
+      call.node.discharges.report(
+          call.http.body, adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
+          call.node.monitor.expect_blocks(), preferred_wait_ms(call.http), options_of(statement),
+          gate));
+  json discharges = json::array();
+  for (const auto& outcome : report.outcomes) {
+    json claims = json::array();
+    for (const auto& claim : outcome.claims) {
+      claims.push_back({{"claim", claim.claim.hex()},
+                        {"insurer", claim.insurer.hex()},
+                        {"insurer_name", institution_name(call.services.state(), claim.insurer)}});
+    }
+    discharges.push_back(
+        {{"encounter", outcome.encounter_number},
+         {"outcome", outcome.outcome},
+         {"code", outcome.code},
+         {"message", outcome.message},
+         {"faults", api::answer_json(outcome.faults)},
+         {"repeated", outcome.is_repeated},
+         {"corrected", outcome.is_corrected},
+         {"record", outcome.payload.hex()},
+         {"claims", claims},
+         {"problems", outcome.problems},
+         {"height", outcome.height.value},
+         {"leaf", outcome.leaf},
+         {"started_ms", outcome.started.value},
+         {"stages_ms", {{"sealed", outcome.sealed_ms}, {"certified", outcome.certified_ms}}}});
+  }
+  json skipped = json::array();
+  for (const auto& stay : report.skipped) {
+    skipped.push_back({{"encounter", stay.encounter_number},
+                       {"error", std::string(errc_name(stay.error.code))},
+                       {"message", stay.error.context}});
+  }
+  return json{{"discharges", discharges},
+              {"skipped", std::move(skipped)},
+              {"passed_over", report.passed_over}}
+      .dump();
+}
+
+Result<std::string> list_rejected_stays(const ApiCall& call) {
+  TRY(auto rows, call.services.store.scan(kRejectedStays, std::nullopt, LocalStore::kAllRows));
+  std::ranges::stable_sort(rows, {}, [](const auto& row) { return row.value.arrived; });
+  json stays = json::array();
+  for (const auto& [key, stay] : rows) {
+    stays.push_back({{"id", key.hex()},
+                     {"number", stay.number},
+                     {"code", stay.code},
+                     {"arrived_ms", stay.arrived.value}});
+  }
+  return json{{"stays", stays}}.dump();
+}
+
+Result<std::string> close_rejected_stay(const ApiCall& call) {
+  TRY(const Salt id, api::id_from<Salt>(call.path[2], "the rejected stay"));
+  TRY(const auto stay, call.services.store.get(kRejectedStays, id));
+  if (!stay) return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");
+  TRY(api::log_action(call.services, call.member, "stay rejected --close", stay->number, ""));
+  call.services.store.erase(kRejectedStays, id);
+  return json{{"number", stay->number}}.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> discharge_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/discharges",
+       .summary = "Reports the stays of a file (FHIR, or calls of the national interface) and "
+                  "files their claims.",
+       .roles = {Role::clinician, Role::data_officer},
+       .parameters = {{"base_cost_item", Field::flag},
+                      {"paid", Field::number},
+                      {"refund", Field::number},
+                      {"above_bill", Field::flag},
+                      {"anyway", Field::flag},
+                      {"anyway_for"}},
+       .takes_file = true,
+       .is_known_by_content = true,
+       .allows_token = true,
+       .answer = "discharges:[Discharge={encounter outcome code message faults:[" +
+                 api::shape_of<BillFault>() +
+                 "] repeated:bool "
+                 "corrected:bool record claims:[{claim insurer insurer_name}] problems:[text] "
+                 "height:int leaf:int started_ms:int stages_ms:{sealed:int certified:int}}] "
+                 "skipped:[{encounter error message}] passed_over:[text]",
+       .handler = report_discharges},
+      {.method = "GET",
+       .path = "/v1/rejected-stays",
+       .summary = "Stays of kept files that were rejected after their sender had gone.",
+       .roles = {Role::clinician, Role::data_officer},
+       .allows_token = true,
+       .answer = "stays:[{id number code arrived_ms:int}]",
+       .handler = list_rejected_stays},
+      {.method = "POST",
+       .path = "/v1/rejected-stays/*/close",
+       .summary = "Takes a stay that needs no report off that list.",
+       .roles = {Role::data_officer},
+       .answer = "number",
+       .handler = close_rejected_stay},
+  };
+}
+
+}  // namespace baolian::node

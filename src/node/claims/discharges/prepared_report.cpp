@@ -1,0 +1,258 @@
+/// DischargeReporter: seals one bill and makes the operations that report it.
+#include "node/claims/discharges/prepared_report.h"
+
+#include <algorithm>
+
+#include "claims/self_pay.h"
+#include "contracts/calendar.h"
+#include "contracts/claims/encounter_id.h"
+#include "crypto/commitment.h"
+#include "crypto/hash.h"
+#include "crypto/pedersen.h"
+#include "node/claims/decisions/stay_ledger.h"
+#include "node/claims/discharges/call_history.h"
+#include "node/claims/discharges/other_stays.h"
+#include "node/claims/discharges/stated_receipts.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/tables.h"
+#include "vault/envelope.h"
+
+namespace baolian::node {
+namespace {
+
+using contracts::RecordRef;
+
+Result<std::vector<contracts::InvoiceLine>> invoice_lines(const Services& services,
+                                                          const std::vector<InvoiceTag>& tags,
+                                                          contracts::ClaimPayload& payload) {
+  std::vector<contracts::InvoiceLine> lines;
+  SumOpenings balances;
+  for (std::size_t i = 0; i < payload.invoices.size(); ++i) {
+    // If the total of a bill is unknown or inconsistent, the payable balance is 0. The problems of
+    // the report name the reason.
+    auto balance = contracts::initial_balance(payload.invoices[i]);
+    const contracts::BalanceOpening opening{balance ? *balance : 0, crypto::new_blinding()};
+    TRY(const GroupElement commitment, crypto::pedersen_commit(opening.amount, opening.blinding));
+    lines.push_back({tags[i], commitment});
+    balances.sums.push_back({commitment, opening});
+    payload.openings.balances.push_back(opening);
+  }
+  std::sort(lines.begin(), lines.end());
+  // This node countersigns payouts later and then needs the openings of these balances.
+  services.openings.keep(balances);
+  return lines;
+}
+
+Result<contracts::ClaimsReport> unsealed_report(const Services& services, const EncounterTag& stay,
+                                                const std::vector<InvoiceTag>& tags,
+                                                contracts::ClaimPayload& payload) {
+  contracts::ClaimsReport out;
+  out.kind = payload.details.kind;
+  out.encounter = stay;
+  out.first_month = static_cast<std::uint16_t>(contracts::civil_month(payload.admitted_day));
+  out.last_month = static_cast<std::uint16_t>(contracts::civil_month(payload.discharged_day));
+  TRY(out.invoices, invoice_lines(services, tags, payload));
+  return out;
+}
+
+/// What later bills are checked against.
+Changes rows_of_version(const Services& services, const fhir::Discharge& discharge,
+                        const UnfiledEncounter& stay, const BillTotals& totals) {
+  Changes out;
+  add_reported_calls(services, discharge, stay.list(), out);
+  index_invoices(services, discharge, stay.encounter, out);
+  index_charges(services, discharge.payload, totals.bills.back(), out);
+  out.put(kBillTotals, stay.list(), totals);
+  return out;
+}
+
+void note_dropped_invoices(const Services& services, const contracts::EncounterState& amended,
+                           const fhir::Discharge& next, std::string& note) {
+  const auto reported = or_throw(services.store.get(kBillTotals, amended.record_list));
+  if (!reported) return;
+  std::string numbers;
+  for (const std::string& number : dropped_invoices(*reported, next)) {
+    numbers += (numbers.empty() ? "" : ", ") + number;
+  }
+  if (numbers.empty()) return;
+  add_to_message(note, "invoices of the earlier bill are missing and now count as reversed: " +
+                           numbers + ". If they are valid, send the stay with all its invoices");
+}
+
+}  // namespace
+
+/// The source bundle and the bill are two records. The report registers the bill. `amended`: the
+/// stay, if this is its next version.
+Result<void> DischargeReporter::seal(fhir::Discharge& discharge,
+                                     const contracts::EncounterState* amended,
+                                     Prepared& out) const {
+  contracts::ClaimPayload& payload = discharge.payload;
+  contracts::ClaimsReport& report = out.report;
+  const RecordRef bundle{crypto::random_id<RecordId>(), 1};
+  TRY(const vault::SealedRecord sealed_bundle,
+      vault::seal_record(bundle, as_bytes(discharge.source_bundle)));
+  TRY(services_.records.put(sealed_bundle));
+  out.stay.list_salt = crypto::new_salt();
+  out.stay.records = {bundle};
+  out.stay.record_commitments = {sealed_bundle.commitment};
+
+  TRY(contracts::SubjectId care,
+      services_.pseudonyms.known(out.stay.person).visit(out.stay.admitted_day));
+  services_.pseudonyms.remember(care, out.stay.person, /*is_synced=*/false);
+  if (amended != nullptr) care = amended->care_subject.value_or(care);
+  payload.openings.subject = {care, crypto::new_salt()};
+  payload.openings.record_list_salt = out.stay.list_salt;
+  payload.records = out.stay.records;
+  if (!payload.details.settlement_number.empty())
+    payload.details.settlement_salt = crypto::new_salt();
+  report.subject_commitment =
+      crypto::commit(crypto::domain::kSubject, payload.openings.subject.salt, encode(care));
+  report.record_list = out.stay.list();
+
+  Bytes plain = contracts::encode_bill(payload);
+  const RecordRef bill = amended != nullptr
+                             ? RecordRef{amended->payload.record, amended->payload.version + 1}
+                             : RecordRef{crypto::random_id<RecordId>(), 1};
+  auto sealed = vault::seal_record(bill, plain);
+  crypto::wipe(plain);
+  if (!sealed) return std::move(sealed).error();
+  report.payload = {bill.record, bill.version, kPayloadLevel, sealed->commitment};
+  report.vault = services_.vault_member;
+  if (amended == nullptr) return services_.records.put(*sealed);
+  keep_unplaced(services_, *sealed);
+  return ok();
+}
+
+Result<void> DischargeReporter::add_filings(const contracts::EncounterState* amended,
+                                            Prepared& out) const {
+  contracts::ClaimsReport& report = out.report;
+  if (!report.invoices.empty())
+    report.filings = filings_.find(out.stay, out.corrects.has_value()).filings;
+  const bool was_filed = amended != nullptr && amended->care_subject;
+  if (report.filings.empty() && !was_filed) return ok();
+  TRY(report.disclosure, filings_.disclose(out.stay));
+  if (was_filed) report.disclosure->care_subject = *amended->care_subject;
+  out.operations = filings_.registrations(out.stay);
+  return ok();
+}
+
+/// With a bureau's signature if it gives one. The bill is reported in any case.
+void DischargeReporter::add_report(const contracts::ClaimPayload& bill, bool is_amendment,
+                                   Prepared& out) const {
+  const auto operation_of = [&](const contracts::ClaimsReport& report) {
+    const auto id = crypto::random_id<RequestId>();
+    return is_amendment ? contracts::make_operation(as_amendment(report, out.stay.encounter), id)
+                        : contracts::make_operation(report, id);
+  };
+  out.operations.push_back(operation_of(out.report));
+  if (!confirm_ || bill.details.settlement_number.empty() || bill.invoices.empty()) return;
+  const contracts::PublicSettlement settlement = contracts::public_settlement(bill);
+  contracts::ClaimsReport confirmed = out.report;
+  confirmed.settlement = contracts::commit_settlement(bill.details.settlement_salt, settlement);
+  ledger::Operation operation = operation_of(confirmed);
+  const auto signature = confirm_(operation, settlement, bill.details.settlement_salt);
+  if (!signature) {
+    out.note = "no bureau has confirmed the public settlement: " + signature.error().context;
+    return;
+  }
+  operation.cosignatures = {*signature};
+  out.operations.back() = std::move(operation);
+}
+
+Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge discharge,
+                                                               const ReportedStays::Place& place,
+                                                               const BillHashes& hashes,
+                                                               const std::vector<InvoiceTag>& tags,
+                                                               const Source& source) {
+  contracts::ClaimPayload& payload = discharge.payload;
+  const std::optional<EarlierReport>& earlier = place.earlier;
+  Prepared out;
+  out.hashes = hashes;
+  out.problems = claims::problem_texts(payload);
+  out.stay = stay_without_records(contracts::encounter_id(services_.self, place.tag), payload);
+  const bool is_correction = earlier && takes_corrections(services_, *earlier);
+  if (is_correction) (services_.rules().has_settlement ? out.amends : out.corrects) = earlier;
+  const contracts::EncounterState* const amended = out.amends ? &out.amends->state : nullptr;
+  if (payload.invoices.empty() && amended == nullptr) {
+    return fail(Errc::rejected,
+                "encounter_already_reported: this node cannot reverse the stay, because it lacks "
+                "what it kept of the bill. Speak with the insurer");
+  }
+  std::optional<StatedReceipt> receipt;
+  ReceiptOfCalls of_calls;
+  if (services_.rules().has_settlement) {
+    CounterOptions counter = source.counter;
+    // The refund of a kept file went with the reversal of a wrong person's stay.
+    if (source.was_kept && !out.amends) counter.refund.reset();
+    TRY(out.totals, add_version(services_, out.amends, counter, payload));
+    out.totals->bills.push_back(hashes.bill);
+    if (!discharge.calls.empty() && !counter.paid && !counter.is_present) {
+      TRY(of_calls, receipt_of_calls(services_, out.amends, *out.totals, discharge));
+      counter.paid = of_calls.paid;
+      counter.paid_at = source.arrived;
+    }
+    TRY(receipt, next_receipt(services_, out.amends, *out.totals, counter, source.was_kept));
+  }
+  TRY(out.report, unsealed_report(services_, place.tag, tags, payload));
+  TRY(seal(discharge, amended, out));
+  if (out.amends) {
+    // A stay that was given to another person by mistake is this person's again.
+    TRY(const auto later, stores_.claimants.later_persons(amended->payload.record));
+    if (!later.empty() && !payload.invoices.empty()) TRY(keep_earlier(*earlier, out.stay.person));
+    stores_.reported.keep_corrected(*earlier);
+  }
+  TRY(add_filings(amended, out));
+  if (out.corrects) out.take_back(*earlier);
+  add_report(payload, out.amends.has_value(), out);
+  if (amended != nullptr) note_dropped_invoices(services_, *amended, discharge, out.note);
+
+  Changes changes =
+      out.totals ? rows_of_version(services_, discharge, out.stay, *out.totals) : Changes();
+  if (of_calls.is_in_doubt) changes.put(kUnrecordedStatements, out.stay.encounter, source.arrived);
+  if (of_calls.fell_from)
+    changes.put(kStatedRefunds, out.stay.encounter, {{}, source.arrived, *of_calls.fell_from});
+  if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
+  if (!earlier && payload.details.is_at_counter) {
+    changes.put(kCounterReceipts, out.stay.encounter,
+                receipt_without_answer(out.totals->versions.back(), /*is_waiting=*/true));
+  } else if (!earlier && out.totals) {
+    changes.erase(kCounterReceipts, out.stay.encounter);  // of an attempt that never arrived
+  }
+  if (amended != nullptr && payload.details.is_at_counter) {
+    TRY(keep_assumed_receipt(services_, *out.amends, changes));
+  }
+  if (receipt) changes.put(kStatedReceipts, out.stay.list(), *receipt);
+  if (out.amends || payload.details.is_at_counter || receipt || of_calls.is_in_doubt)
+    changes.put(kCounterStays, out.stay.encounter, Mark());
+  if (out.totals) services_.store.commit_later(std::move(changes));  // durable with the next line
+  stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, source.arrived);
+  stores_.stays.keep(out.stay);
+  if (out.corrects) TRY(keep_earlier(*earlier, out.stay.person));
+  // The chain refuses this report if it corrects nothing, and the stay remains the first person's.
+  if (!earlier || is_correction || !stores_.claimants.find(out.stay.encounter)) {
+    stores_.claimants.keep(out.stay.encounter, out.stay.person);
+  }
+  return out;
+}
+
+/// Reverses the stay that `bill` would have corrected. Requires: place.earlier.
+Result<DischargeReporter::Prepared> DischargeReporter::reverse(const contracts::ClaimPayload& bill,
+                                                               const ReportedStays::Place& place,
+                                                               const Source& source) {
+  const auto first = stores_.claimants.find(place.earlier->encounter);
+  fhir::Discharge reversal = reversal_of(bill, first ? *first : bill.person.value);
+  const BillHashes hashes = hashes_of(reversal.payload);
+  Source without_receipt = source;  // that belongs to the stay which has the bill
+  without_receipt.counter.paid.reset();
+  return prepare(std::move(reversal), place, hashes, {}, without_receipt);
+}
+
+void DischargeReporter::close_counter(const Prepared& prepared) const {
+  if (!prepared.totals || !prepared.totals->was_at_counter || prepared.amends) return;
+  services_.store.put(
+      kCounterReceipts, prepared.stay.encounter,
+      receipt_without_answer(prepared.totals->versions.back(), /*is_waiting=*/false));
+}
+
+}  // namespace baolian::node

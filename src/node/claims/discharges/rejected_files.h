@@ -1,0 +1,29 @@
+/// The sender of a kept file does not learn that the node has rejected one of its stays. So the
+/// node lists the stay until a clerk closes the entry, or the hospital sends the stay again.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/claims/discharges/discharge_reporter.h"
+#include "node/runtime/store/rejected_stays.h"
+
+namespace baolian::node {
+
+/// Each with its number and code; file and time are missing.
+std::vector<RejectedStay> rejected_stays_of(const DischargeReport& report);
+
+/// Durable when it returns.
+void list_rejected(const Services& services, std::string_view file, TimeMs arrived,
+                   std::vector<RejectedStay> stays);
+
+/// A client gets this answer to this file. Returns: the errors of LocalStore::scan().
+Result<void> close_answered(const Services& services, std::string_view file,
+                            const Result<DischargeReport>& answer);
+
+/// For the operator; nullopt if no stay is listed.
+std::optional<std::string> rejected_stays_warning(const LocalStore& store);
+
+}  // namespace baolian::node

@@ -1,0 +1,314 @@
+/// DischargeReporter: reports a file again if another report was in its way, or if the network did
+/// not take it.
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <chrono>
+
+#include "node/claims/discharges/prepared_report.h"
+#include "node/claims/discharges/rejected_files.h"
+#include "node/claims/discharges/stated_receipts.h"
+#include "node/claims/discharges/stay_persons.h"
+#include "node/claims/discharges/tag_scope.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr std::uint64_t kUnsentEveryMs = 5'000;
+constexpr std::uint64_t kUnsentPauseMs = 600'000;
+/// For the insurers of a reversed stay to decide again.
+constexpr auto kInvoicesFreeAfter = std::chrono::seconds(8);
+
+/// The stays of a kept file that are not reported. An error of the file concerns all that it has.
+std::vector<RejectedStay> left_unreported(const Result<DischargeReport>& report,
+                                          const Result<fhir::DischargeFile>& file) {
+  if (report) return rejected_stays_of(*report);
+  const std::string code(errc_name(report.error().code));
+  if (!file) return {{{}, "", code, {}, {}}};
+  std::vector<RejectedStay> out = rejected_stays_of({{}, file->skipped, {}});
+  for (const fhir::Discharge& one : file->discharges) {
+    out.push_back({{}, one.payload.encounter_number, code, {}, {}});
+  }
+  return out;
+}
+
+/// Whether the stay lacks the receipt or the refund that came with a kept file.
+bool lacks_statement(const Services& services, const CounterOptions& stated,
+                     const DischargeOutcome& outcome) {
+  if (stated.refund.value_or(0) > 0 && !outcome.is_corrected && !outcome.is_repeated) return true;
+  if (!stated.paid) return false;
+  const Result<bool> is_recorded = has_receipt(services, outcome.encounter, stated);
+  return !is_recorded || !*is_recorded;
+}
+
+/// The invoices of those bills that the chain takes once insurers have decided again.
+std::vector<InvoiceTag> awaited_invoices(const Services& services, const DischargeReport& report) {
+  std::vector<InvoiceTag> out;
+  for (const DischargeOutcome& one : report.outcomes) {
+    for (const InvoiceTag& tag : one.taken_invoices) {
+      if (waits_for_invoice(services, {tag})) out.push_back(tag);
+    }
+  }
+  return out;
+}
+
+/// Whether the invoices of a refused bill have become free since.
+bool is_freed(const Services& services, const DischargeOutcome& outcome) {
+  const auto is_held = [&](const InvoiceTag& tag) {
+    return contracts::find_invoice(services.state(), tag, services.self).has_value();
+  };
+  return !outcome.taken_invoices.empty() && std::ranges::none_of(outcome.taken_invoices, is_held);
+}
+
+}  // namespace
+
+/// For a bill that is the reported one, or whose stay a newer file has reported.
+Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
+                                                         const fhir::Discharge& discharge,
+                                                         const ReportedStays::Place& place,
+                                                         const Source& source, bool is_same,
+                                                         bool is_newer) {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  const EarlierReport& earlier = *place.earlier;
+  DischargeOutcome out;
+  if (!is_same) {
+    // Yet older files may share more with this version than with the newest one.
+    stores_.reported.keep_version(place, bill, source.arrived + 1);
+    TRY(const auto conflict, gate_.check_overtaken(locked, discharge, earlier));
+    if (conflict) {
+      out.encounter_number = bill.encounter_number;
+      out.outcome = "rejected";
+      out.code = kBillHasFaults;
+      out.faults = {*conflict};
+      out.message = faults_message(out.faults);
+      return out;
+    }
+    gate_.keep_cancelled(locked, discharge);
+  }
+  // A file that is only sent again must not overtake its correction, which may still be kept.
+  if (source.gate.anyway || !services_.rules().has_settlement) {
+    stores_.reported.keep_repeated(earlier, source.arrived);
+  }
+  if (!is_newer) TRY(confirm_report(earlier, bill));
+  TRY(check_repeated(earlier, source));
+  TRY(restate_receipt(services_, earlier, source.counter, source.was_kept || is_newer));
+  out = first_result(earlier, bill);
+  if (is_same) return out;
+  out.message = "a newer file has this stay; this is its result";
+  out.problems.clear();
+  return out;
+}
+
+void DischargeReporter::wait_for_invoices(const DischargeReport& report) const {
+  const auto end = std::chrono::steady_clock::now() + kInvoicesFreeAfter;
+  for (const DischargeOutcome& one : report.outcomes) {
+    for (const InvoiceTag& tag : one.reversed.value_or(std::vector<InvoiceTag>())) {
+      services_.submitter.wait_until(
+          [&] { return !contracts::find_invoice(services_.state(), tag, services_.self); }, end);
+    }
+  }
+}
+
+/// Another report can overtake one of this file: another hospital's with the same invoice number
+/// and no code, or this node's own from before a restart. The second attempt finds it on the chain.
+/// It also reports a bill for the right person, after the first one has reversed the wrong stay.
+Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
+  const auto is_unfinished = [](const DischargeOutcome& one) {
+    return one.was_overtaken || one.reversed;
+  };
+  TagScope tags(services_);
+  TRY(Reportable file, read_reportable(source, tags));
+  // For both attempts: between them, a stay can be half corrected.
+  TRY(const Locked locked, gate_.lock(file.discharges));
+  auto out = report_once(locked, std::move(file), source);
+  if (!out || std::ranges::none_of(out->outcomes, is_unfinished)) return out;
+  wait_for_invoices(*out);
+  Source second = source;
+  second.counter.refund.reset();
+  TagScope second_tags(services_);
+  TRY(Reportable same_file, read_reportable(second, second_tags));
+  TRY(DischargeReport again, report_once(locked, std::move(same_file), second));
+  if (again.outcomes.size() != out->outcomes.size()) return out;
+  for (std::size_t i = 0; i < out->outcomes.size(); ++i) {
+    DischargeOutcome& outcome = out->outcomes[i];
+    // The first attempt may have reversed the stay for which it rejected another bill.
+    const bool is_taken_now =
+        outcome.outcome == "rejected" && again.outcomes[i].outcome != "rejected";
+    if (!is_unfinished(outcome) && !is_taken_now) continue;
+    const bool was_reversed = outcome.reversed.has_value();
+    outcome = std::move(again.outcomes[i]);
+    if (!was_reversed) continue;
+    outcome.is_corrected = true;
+    outcome.message =
+        wrong_person_note(source.counter.is_present) +
+        (is_duplicate(outcome.code) ? ". Its invoice is free once that person's insurers have "
+                                      "decided again; send this bill again then"
+         : outcome.message.empty()  ? ""
+                                    : "; " + outcome.message);
+  }
+  return out;
+}
+
+Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
+  const GateOptions& gate = source.gate;
+  if (services_.rules().has_settlement && !gate.anyway && gate.anyway_for.empty()) {
+    // A kept file that is only sent again must not overtake the corrections that came after it.
+    TRY(const auto first, stores_.unsent.arrival_of(source.content, source.base_cost_item));
+    source.arrived = first.value_or(source.arrived);
+  }
+  auto out = report_file(source);
+  if (out || !is_unanswered(out.error())) {
+    const bool is_answered = out || out.error().code != Errc::busy;
+    // The report counts also if the list cannot be read; the node's warning stays then.
+    if (is_answered) (void)close_answered(services_, source.content, out);
+    return out;
+  }
+  if (source.counter.is_present && source.counter.refund) return out;
+  // Only the counter finds these faults, so they would not stop the kept file.
+  if (!gate.found.empty()) return out;
+  // A kept file does not record the confirmed stay, so that stay would be rejected unnoticed.
+  if (!gate.anyway && !gate.anyway_for.empty()) return out;
+  keep_statement(services_, source.content, source.counter);
+  if (!stores_.unsent.keep(source.content, source.base_cost_item, source.arrived, gate.anyway)) {
+    return out;
+  }
+  send_unsent_later();
+  return fail(Errc::not_certified,
+              "the network has not answered in time. This node keeps the file and reports it as "
+              "soon as the network answers; the same file sent again shows the result (" +
+                  cause_of(out.error()) + ")");
+}
+
+Result<DischargeReport> DischargeReporter::report(
+    std::string_view file, fhir::BaseCostItem base_cost_item, const Result<void>& network,
+    std::uint64_t wait_ms, const CounterOptions& counter, const GateOptions& gate) {
+  return report_or_keep({file, base_cost_item, services_.clock(), false, network,
+                         std::max(wait_ms, kWaitMs), counter, nullptr, gate});
+}
+
+Result<DischargeReport> DischargeReporter::settle(std::string_view file,
+                                                  fhir::BaseCostItem base_cost_item,
+                                                  const Result<void>& network,
+                                                  std::optional<std::uint64_t> refund,
+                                                  const GateOptions& gate) {
+  Source source{file, base_cost_item, services_.clock(), false, network, kWaitMs, {true, refund}};
+  source.gate = gate;
+  return report_or_keep(std::move(source));
+}
+
+Result<DischargeReport> DischargeReporter::reverse_stay(const EncounterId& stay,
+                                                        const contracts::ClaimPayload& bill,
+                                                        const Result<void>& network,
+                                                        const CounterOptions& counter) {
+  fhir::Discharge reversal = reversal_of(bill, bill.person.value);
+  reversal.has_bill = reversal.is_reversed = true;
+  TagScope tags(services_);
+  TRY(ask_for_stays(services_, {reversal}, tags));
+  const TimeMs now = services_.clock();
+  const auto earlier = stores_.reported.place_of(reversal.payload, {}, now).earlier;
+  if (!earlier || earlier->encounter != stay) {
+    return fail(Errc::request_conflict,
+                "another stay has the same number, person and time; send this one's bill with "
+                "its invoices cancelled");
+  }
+  return report_file(
+      {"", fhir::BaseCostItem::leave_out, now, false, network, kWaitMs, counter, &reversal});
+}
+
+void DischargeReporter::send_unsent_later() { sending_.add(0, services_.clock() + kUnsentEveryMs); }
+
+void DischargeReporter::work(TimeMs now) {
+  if (sending_.take_due(now)) sender_.post([this] { send_unsent(); });
+}
+
+/// Each attempt seals the bills again. So it waits until there are new blocks, or until the node
+/// knows no reason why the network should not answer.
+void DischargeReporter::send_unsent() {
+  const Height height = services_.chain.certified_height();
+  const bool may_succeed = height > failed_at_ || services_.submitter.warnings().empty() ||
+                           services_.clock() >= next_attempt_;
+  if (!may_succeed) return send_unsent_later();
+  std::vector<UnsentDischarges::File> files = stores_.unsent.files();
+  const std::size_t count = files.size();
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    const UnsentDischarges::File file = files[i];
+    // One free invoice is reason enough, or a silent insurer would hold back the bills of others.
+    const auto is_held = [&](const InvoiceTag& tag) { return waits_for_invoice(services_, {tag}); };
+    if (awaited_.contains(file.name) && std::ranges::all_of(awaited_[file.name], is_held)) {
+      send_unsent_later();
+      continue;
+    }
+    awaited_.erase(file.name);
+    const auto content = stores_.unsent.content(file);
+    const auto stated = content ? kept_statement(services_, as_text(content->view()))
+                                : Result<CounterOptions>(content.error());
+    if (!stated) {
+      spdlog::error("the discharges in unsent-discharges/{}.sealed cannot be read: {}", file.name,
+                    errc_name(stated.error().code));
+      continue;
+    }
+    Source source{as_text(content->view()), file.base_cost_item, file.arrived, /*was_kept=*/true};
+    source.counter = *stated;
+    source.gate.anyway = file.anyway;
+    const auto report = report_file(source);
+    if (!report && report.error().code == Errc::busy) {
+      send_unsent_later();  // only a stay of this file waits
+      continue;
+    }
+    if (!report && is_unanswered(report.error())) {
+      failed_at_ = services_.chain.certified_height();
+      next_attempt_ = services_.clock() + kUnsentPauseMs;
+      return send_unsent_later();
+    }
+    if (auto awaited = report ? awaited_invoices(services_, *report) : std::vector<InvoiceTag>();
+        !awaited.empty()) {
+      spdlog::warn("a kept discharge waits until insurers have decided a reversed stay again");
+      awaited_[file.name] = std::move(awaited);
+      send_unsent_later();
+      continue;
+    }
+    // An older file may correct the stay that has an invoice of this one by mistake, or remove
+    // the cause of a fault. So this file has a second turn after all older ones.
+    const auto may_pass = [&](const DischargeOutcome& one) {
+      return (is_duplicate(one.code) || one.code == kBillHasFaults) &&
+             (i + 1 < count || is_freed(services_, one));
+    };
+    if (report && i < count && std::ranges::any_of(report->outcomes, may_pass)) {
+      files.insert(files.begin() + static_cast<std::ptrdiff_t>(count), file);
+      continue;
+    }
+    end_kept(source, report);
+    stores_.unsent.forget(file);
+    forget_statement(services_, source.content);
+  }
+}
+
+/// The client of a kept file has gone. Numbers of stays do not belong in the log.
+void DischargeReporter::end_kept(const Source& source,
+                                 const Result<DischargeReport>& report) const {
+  std::vector<RejectedStay> rejected =
+      left_unreported(report, report ? fhir::DischargeFile{} : read_source(source));
+  if (report && rejected.empty() && report->outcomes.size() == 1 &&
+      lacks_statement(services_, source.counter, report->outcomes[0])) {
+    spdlog::warn("the receipt or refund of a kept discharge was left out; see `counter show`");
+    Changes changes;
+    changes.put(kUnrecordedStatements, report->outcomes[0].encounter, source.counter.paid_at);
+    changes.put(kCounterStays, report->outcomes[0].encounter, Mark());
+    services_.store.commit(std::move(changes));
+  }
+  if (report) {
+    const auto reported = std::ranges::count_if(
+        report->outcomes, [](const DischargeOutcome& one) { return one.outcome != "rejected"; });
+    if (reported > 0) {
+      spdlog::info("{} discharges that waited for the network were reported", reported);
+    }
+  }
+  std::map<std::string, std::size_t> counts;
+  for (const RejectedStay& one : rejected) ++counts[one.code];
+  for (const auto& [code, count] : counts) {
+    spdlog::warn("{} discharges that waited for the network were refused with {}", count, code);
+  }
+  list_rejected(services_, source.content, source.arrived, std::move(rejected));
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,178 @@
+#include "node/claims/discharges/stated_receipts.h"
+
+#include <algorithm>
+#include <span>
+
+#include "node/claims/decisions/stay_ledger.h"
+#include "node/runtime/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+Salt statement_key(const Services& services, std::string_view file) {
+  return services.keys.keyed_hash("unsent statement", as_bytes(file));
+}
+
+/// Requires: counter.paid.
+Result<void> check_stated_receipt(const Services& services,
+                                  const std::optional<EarlierReport>& earlier,
+                                  const BillTotals& totals, const CounterOptions& counter) {
+  claims::StayMoney money;
+  std::int64_t before = 0;
+  if (earlier) {
+    auto known = read_stay_money(services, earlier->encounter);
+    if (!known && known.error().code != Errc::not_found) return known.error();
+    if (known) {
+      money = *std::move(known);
+      TRY(const claims::PatientAccount account,
+          patient_account(services, earlier->encounter, money));
+      if (!account.is_assumed) before = account.paid;
+    }
+  }
+  if (money.is_at_counter) {
+    return fail(Errc::bad_argument,
+                "the patient is still at the counter. Send the bill without a receipt, and record "
+                "the payment with 'baolian counter leave'");
+  }
+  if (counter.is_above_bill) return ok();
+  money.versions = totals.versions;
+  return check_receipt(services, {money, before}, static_cast<std::int64_t>(*counter.paid));
+}
+
+}  // namespace
+
+CounterOptions options_of(const PaymentStatement& statement) {
+  CounterOptions out;
+  out.refund = statement.refund;
+  out.paid = statement.paid;
+  out.is_above_bill = statement.is_above_bill;
+  out.paid_at = statement.at;
+  return out;
+}
+
+Result<void> check_one_stay(const CounterOptions& counter, const fhir::DischargeFile& file) {
+  const std::size_t stays = file.discharges.size() + file.skipped.size();
+  if (stays <= 1 || (!counter.paid && !counter.refund)) return ok();
+  return fail(Errc::bad_argument, "a receipt or refund is for one stay, and this file has " +
+                                      std::to_string(stays) + "; send each stay alone");
+}
+
+Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
+                                                  const std::optional<EarlierReport>& earlier,
+                                                  const BillTotals& totals,
+                                                  const CounterOptions& counter, bool was_kept) {
+  std::optional<StatedReceipt> before;
+  TimeMs last;
+  if (earlier) {
+    TRY(before, services.store.get(kStatedReceipts, earlier->state.record_list));
+    TRY(const auto recorded, services.store.get(kReceiptTimes, earlier->encounter));
+    last = std::max(before ? before->at : TimeMs{}, recorded ? recorded->at : TimeMs{});
+  }
+  // A clerk or a newer report may have recorded the receipt while the file waited.
+  if (!counter.paid || (was_kept && counter.paid_at <= last)) return before;
+  if (const auto checked = check_stated_receipt(services, earlier, totals, counter); !checked) {
+    if (!was_kept) return checked.error();
+    return before;
+  }
+  return std::optional(StatedReceipt{{},
+                                     static_cast<std::int64_t>(*counter.paid) + totals.never_paid,
+                                     std::max(counter.paid_at, last + 1)});
+}
+
+Result<ReceiptOfCalls> receipt_of_calls(const Services& services,
+                                        const std::optional<EarlierReport>& earlier,
+                                        const BillTotals& totals,
+                                        const fhir::Discharge& discharge) {
+  std::uint64_t paid = 0;
+  for (const contracts::Invoice& one : discharge.payload.invoices) {
+    paid += one.account.value_or(0) + one.cash.value_or(0);
+  }
+  if (discharge.payload.details.is_at_counter || paid != totals.versions.back().open) {
+    return ReceiptOfCalls{};
+  }
+  const auto before = std::span(totals.versions).first(totals.versions.size() - 1);
+  std::uint64_t highest = 0;
+  for (const claims::BillVersion& one : before) highest = std::max(highest, one.open);
+  const ReceiptOfCalls in_doubt{std::nullopt, true};
+  if (discharge.highest_receipt > std::max(highest, paid)) return in_doubt;
+  // The refund of one invoice may or may not have been set off against the next one.
+  const auto is_settlement = [](const std::string& call) { return call.starts_with("2304"); };
+  const auto invoices = std::ssize(discharge.payload.invoices);
+  const bool has_changed = !earlier || paid != before.back().open;
+  if (has_changed && invoices > 1 &&
+      std::ranges::count_if(discharge.calls, is_settlement) > invoices) {
+    return in_doubt;
+  }
+  if (!earlier) return ReceiptOfCalls{paid};
+  if (paid < before.back().open) return ReceiptOfCalls{.fell_from = highest};
+  if (paid == before.back().open) return ReceiptOfCalls{};
+  TRY(const auto receipt, find_receipt(services, earlier->encounter));
+  TRY(const bool may_be_lost, may_have_left(services, earlier->state));
+  if (may_be_lost || totals.never_paid != 0 ||
+      (receipt && receipt->paid != static_cast<std::int64_t>(highest))) {
+    return in_doubt;
+  }
+  return paid > highest ? ReceiptOfCalls{paid} : ReceiptOfCalls{};
+}
+
+Result<void> restate_receipt(const Services& services, const EarlierReport& report,
+                             const CounterOptions& counter, bool was_kept) {
+  if (!counter.paid) return ok();
+  const Commitment& list = report.state.record_list;
+  TRY(auto totals, services.store.get(kBillTotals, list));
+  if (!totals) totals.emplace().versions = bill_versions(services, report.state);
+  // A client that got no answer must not undo a refund that a clerk has recorded since.
+  TRY(const auto before, services.store.get(kStatedReceipts, list));
+  if (before && before->paid - totals->never_paid == static_cast<std::int64_t>(*counter.paid)) {
+    return ok();
+  }
+  TRY(const auto receipt, next_receipt(services, report, *totals, counter, was_kept));
+  if (!receipt) return ok();
+  Changes changes;
+  changes.put(kStatedReceipts, list, *receipt);
+  changes.put(kCounterStays, report.encounter, Mark());
+  services.store.commit(std::move(changes));
+  return ok();
+}
+
+Result<void> keep_assumed_receipt(const Services& services, const EarlierReport& report,
+                                  Changes& changes) {
+  TRY(const auto totals, services.store.get(kBillTotals, report.state.record_list));
+  TRY(const auto receipt, find_receipt(services, report.encounter));
+  if (!totals || totals->was_at_counter || receipt) return ok();
+  CounterReceipt assumed = receipt_without_answer(totals->versions.front(), /*is_waiting=*/false);
+  assumed.departure.reset();
+  changes.put(kCounterReceipts, report.encounter, assumed);
+  return ok();
+}
+
+Result<bool> has_receipt(const Services& services, const EncounterId& stay,
+                         const CounterOptions& counter) {
+  const auto report = contracts::find_encounter(services.state(), stay);
+  if (!report) return false;
+  TRY(const auto stated, services.store.get(kStatedReceipts, report->record_list));
+  TRY(const auto recorded, services.store.get(kReceiptTimes, stay));
+  return (recorded && recorded->at >= counter.paid_at) ||
+         (stated && (stated->at >= counter.paid_at ||
+                     stated->paid == static_cast<std::int64_t>(counter.paid.value_or(0))));
+}
+
+void keep_statement(const Services& services, std::string_view file,
+                    const CounterOptions& counter) {
+  const PaymentStatement statement{
+      {}, counter.paid, counter.refund, counter.is_above_bill, counter.paid_at};
+  if (statement.is_empty()) return;
+  services.store.put(kUnsentStatements, statement_key(services, file), statement);
+}
+
+Result<CounterOptions> kept_statement(const Services& services, std::string_view file) {
+  TRY(const auto kept, services.store.get(kUnsentStatements, statement_key(services, file)));
+  return kept ? options_of(*kept) : CounterOptions{};
+}
+
+void forget_statement(const Services& services, std::string_view file) {
+  const Salt key = statement_key(services, file);
+  if (services.store.has(kUnsentStatements, key)) services.store.erase(kUnsentStatements, key);
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,25 @@
+/// What an adjuster is told of the doubts that the node has besides those of the engine. The
+/// sentences have no fact of another bill, so showing them is no access to it.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "contracts/adjudication/decision.h"
+#include "node/claims/duplicates/duplicate_check.h"
+
+namespace baolian::node {
+
+struct BillDoubt {
+  std::string code;
+  std::string text_zh;
+  std::string text_en;
+};
+
+std::vector<BillDoubt> duplicate_doubts(const Comparison& comparison);
+
+/// Empty unless counting the self-pay parts of the bill as class C changes what the ruling of
+/// `input` pays.
+std::vector<BillDoubt> self_pay_doubts(const contracts::DecisionInput& input);
+
+}  // namespace baolian::node

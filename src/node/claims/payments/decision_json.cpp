@@ -1,0 +1,85 @@
+#include "node/claims/payments/decision_json.h"
+
+#include <nlohmann/json.hpp>
+
+namespace baolian::node {
+
+using nlohmann::json;
+
+json claim_json(const ledger::StateReader& state, const ClaimId& id,
+                const contracts::ClaimState& claim) {
+  const auto stay = contracts::find_encounter(state, claim.encounter);
+  return {{"claim", id.hex()},
+          {"state", std::string(enum_name(claim.phase))},
+          {"insurer", claim.insurer().hex()},
+          {"insurer_name", institution_name(state, claim.insurer())},
+          {"reporter", claim.reporter.hex()},
+          {"reporter_name", institution_name(state, claim.reporter)},
+          {"policy", claim.policy.hex()},
+          {"product", claim.product.hex()},
+          {"consent", claim.consent.hex()},
+          {"encounter", claim.encounter.hex()},
+          {"filed_ms", claim.filed_at.value},
+          {"due", std::string(enum_name(claim.due_kind))},
+          {"due_ms", claim.due.value},
+          {"record", claim.payload.record.hex()},
+          {"version", claim.payload.version},
+          {"bill_version", claim.payload.version},
+          {"kind", enum_name(stay ? stay->kind : contracts::ReportKind::inpatient_discharge)}};
+}
+
+json payout_change_json(const DecisionAmounts& amounts, std::uint32_t bill_version) {
+  return {{"payable_fen", amounts.payout},
+          {"difference_fen", amounts.difference},
+          {"kept_fen", amounts.kept},
+          {"benefit_fen", amounts.benefit},
+          {"bill_version", bill_version},
+          {"payee", amounts.payee == PayeeKind::person ? "person" : "hospital"}};
+}
+
+json payout_change_json(const contracts::Decision& decision, std::uint32_t bill_version,
+                        PayeeKind payee) {
+  const std::uint64_t before = decision.replacement ? decision.replacement->paid_before : 0;
+  const auto difference = static_cast<std::int64_t>(decision.payable - before);
+  return payout_change_json(
+      {decision.payable, decision.kept(), difference, {}, payee, decision.benefit()}, bill_version);
+}
+
+PayeeKind payee_in(const contracts::ClaimsDecide& content) {
+  return content.settlement ? content.settlement->payee : PayeeKind::person;
+}
+
+json decision_json(const contracts::Decision& decision, const contracts::ClaimsDecide& content) {
+  json reasons = json::array();
+  for (const auto& reason : decision.reasons) {
+    reasons.push_back({{"code", std::string(enum_name(reason.code))}, {"detail", reason.detail}});
+  }
+  json out = payout_change_json(decision, content.payload_version, payee_in(content));
+  out.update({{"outcome", std::string(enum_name(decision.outcome))},
+              {"billed_fen", decision.billed},
+              {"withheld", std::string(enum_name(decision.withheld))},
+              {"reasons", reasons}});
+  return out;
+}
+
+void add_deciders(json& decision, const PostedDecision& posted) {
+  decision["decided_ms"] = posted.at.value;
+  decision["adjusters"] = json::array();
+  for (const MemberId& one : posted.adjusters) decision["adjusters"].push_back(one.hex());
+}
+
+json payment_json(const PaymentOrder& order, bool with_amount) {
+  json out = {{"claim", order.claim.hex()},
+              {"decision", order.number},
+              {"currency", order.instruction.currency},
+              {"state", std::string(enum_name(order.state))},
+              {"attempts", order.attempts},
+              {"reason", order.last_reason},
+              {"reference", order.answer ? order.answer->reference : std::string()},
+              {"ordered_ms", order.ordered_at.value},
+              {"next_attempt_ms", order.next_attempt.value}};
+  if (with_amount) out["amount_fen"] = order.instruction.amount;
+  return out;
+}
+
+}  // namespace baolian::node

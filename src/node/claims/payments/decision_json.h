@@ -1,0 +1,29 @@
+/// A decision and its payment as JSON for the API.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "contracts/adjudication/decision.h"
+#include "node/claims/payments/payment_outbox.h"
+#include "node/runtime/base/services.h"
+#include "node/runtime/store/commitment_openings.h"
+
+namespace baolian::node {
+
+nlohmann::json claim_json(const ledger::StateReader& state, const ClaimId& id,
+                          const contracts::ClaimState& claim);
+/// The whole payout, the difference that moves, the kept part, the bill's version and the payee.
+nlohmann::json payout_change_json(const DecisionAmounts& amounts, std::uint32_t bill_version);
+nlohmann::json payout_change_json(const contracts::Decision& decision, std::uint32_t bill_version,
+                                  PayeeKind payee);
+PayeeKind payee_in(const contracts::ClaimsDecide& content);
+/// `content`: the operation that commits to the decision.
+nlohmann::json decision_json(const contracts::Decision& decision,
+                             const contracts::ClaimsDecide& content);
+
+/// Adds when the decision was posted and which adjusters signed it. None: the program decided.
+void add_deciders(nlohmann::json& decision, const PostedDecision& posted);
+
+nlohmann::json payment_json(const PaymentOrder& order, bool with_amount);
+
+}  // namespace baolian::node

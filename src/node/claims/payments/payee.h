@@ -1,0 +1,32 @@
+/// Who gets the payouts of a policy by bank.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "node/runtime/base/services.h"
+
+namespace baolian::node {
+
+struct PayeeScope {
+  bool is_of_minor = false;
+  std::vector<PolicyId> policies;
+};
+/// The policies for which a payee counts that is named today: all of this policy's person, except
+/// that a minor's payee does not count for a policy that the person begins as an adult.
+Result<PayeeScope> payee_scope(const Services& services, const PolicyId& policy);
+
+/// The number that two members set for this policy or an earlier one; empty if there is none.
+Result<std::string> named_payee(const Services& services, const PolicyId& policy);
+
+/// The named payee; else the guardian who consented, unless the policy begins for an adult; else
+/// `insured`. Returns: the errors of LocalStore::get(), so that a damaged row stops the payment.
+Result<std::string> payee_of_claim(const Services& services, const contracts::ClaimState& claim,
+                                   std::string insured);
+
+/// The key of a normalized number in kReportedDeaths.
+Salt death_key(const Services& services, std::string_view person);
+/// Whether this insurer has ended a policy for the death of the person with this normalized number.
+Result<bool> is_dead(const Services& services, const std::string& person);
+
+}  // namespace baolian::node

@@ -1,0 +1,192 @@
+#include "node/claims/payments/payment_service.h"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <charconv>
+#include <filesystem>
+
+#include "core/file.h"
+#include "crypto/random.h"
+#include "ledger/json.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr std::string_view kRefuseFile = "/refuse";
+constexpr std::string_view kDelayFile = "/delay_ms";
+constexpr std::uint64_t kDelayMsMax = 86'400'000;
+constexpr ledger::JsonBounds kFileBounds{.bytes_max = 16 * 1024, .depth_max = 4, .values_max = 64};
+using ReferenceBytes = FixedBytes<struct ReferenceTag, 8>;
+
+/// Removes white space at both ends.
+std::string_view trimmed(std::string_view text) {
+  constexpr std::string_view kSpaces = " \t\r\n";
+  const std::size_t first = text.find_first_not_of(kSpaces);
+  if (first == std::string_view::npos) return {};
+  return text.substr(first, text.find_last_not_of(kSpaces) - first + 1);
+}
+
+Result<PaymentFile> read_payment(BytesView file) {
+  TRY(const ledger::Json json, ledger::parse_json_text(as_text(file), kFileBounds));
+  return ledger::from_json_form<PaymentFile>(json);
+}
+
+PaymentAnswer answer_of(const PaymentFile& file) {
+  return {PaymentOutcome::paid, file.reference, "", file.paid_at};
+}
+
+}  // namespace
+
+Result<void> check_instruction(const PaymentInstruction& instruction) {
+  if (!is_text_within(instruction.payee, PaymentInstruction::kPayeeBytesMax)) {
+    return fail(Errc::bad_argument, "a payment needs a payee of 1 to 128 bytes of UTF-8");
+  }
+  if (!is_text_within(instruction.currency, PaymentInstruction::kCurrencyBytesMax)) {
+    return fail(Errc::bad_argument, "a payment needs a currency code of 1 to 8 bytes");
+  }
+  if (instruction.amount == 0) {
+    return fail(Errc::bad_argument, "a payment of nothing: close the claim without one");
+  }
+  return ok();
+}
+
+EmbeddedPaymentService::EmbeddedPaymentService(std::string directory, std::function<TimeMs()> clock)
+    : directory_(std::move(directory)), clock_(std::move(clock)) {}
+
+Result<std::unique_ptr<EmbeddedPaymentService>> EmbeddedPaymentService::open(
+    std::string directory, std::function<TimeMs()> clock) {
+  TRY(files::make_directory(directory));
+  TRY(files::sync_directory(directory + "/.."));
+  std::unique_ptr<EmbeddedPaymentService> out(
+      new EmbeddedPaymentService(std::move(directory), std::move(clock)));
+  out->thread_ = std::thread([service = out.get()] { service->run(); });
+  return out;
+}
+
+void EmbeddedPaymentService::stop() {
+  {
+    const std::lock_guard lock(mutex_);
+    stopping_ = true;
+  }
+  wake_.notify_all();
+  if (thread_.joinable()) thread_.join();
+}
+
+void EmbeddedPaymentService::instruct(const PaymentInstruction& instruction, Done done) {
+  {
+    const std::lock_guard lock(mutex_);
+    if (requests_.size() + late_.size() >= kWaitingMax) return;  // the outbox asks again later
+    requests_.push_back({instruction, std::move(done)});
+  }
+  wake_.notify_one();
+}
+
+void EmbeddedPaymentService::recall(const Hash& decision, const Done& done) {
+  {
+    const std::lock_guard lock(mutex_);
+    if (requests_.size() + late_.size() >= kWaitingMax) return;
+    requests_.push_back({{decision, PayeeKind::person, "", 0, ""}, done, /*is_recall=*/true});
+  }
+  wake_.notify_one();
+}
+
+std::optional<PaymentAnswer> EmbeddedPaymentService::look_up(const Hash& decision) const {
+  const std::string path = directory_ + "/" + decision.hex() + ".json";
+  std::error_code error;
+  if (!std::filesystem::exists(path, error) && !error) return refusal("not paid");
+  const auto file = files::read_file(path);
+  if (!file || !files::sync_directory(directory_)) return std::nullopt;
+  const auto known = read_payment(*file);
+  return known ? std::optional(answer_of(*known)) : std::nullopt;
+}
+
+void EmbeddedPaymentService::run() {
+  std::unique_lock lock(mutex_);
+  while (!stopping_) {
+    if (!late_.empty() && late_.begin()->first <= std::chrono::steady_clock::now()) {
+      const LateAnswer late = std::move(late_.extract(late_.begin()).mapped());
+      lock.unlock();
+      late.done(late.answer);
+      lock.lock();
+    } else if (!requests_.empty()) {
+      Request request = std::move(requests_.front());
+      requests_.pop_front();
+      lock.unlock();
+      const auto lateness = delay();
+      auto answer = request.is_recall ? look_up(request.instruction.decision)
+                                      : carry_out(request.instruction);
+      const Instant due = std::chrono::steady_clock::now() + lateness;
+      lock.lock();
+      if (answer) late_.emplace(due, LateAnswer{std::move(*answer), std::move(request.done)});
+    } else if (!late_.empty()) {
+      const Instant due = late_.begin()->first;  // copied, because wait_until() releases the lock
+      wake_.wait_until(lock, due);
+    } else {
+      wake_.wait(lock);
+    }
+  }
+}
+
+std::optional<PaymentAnswer> EmbeddedPaymentService::carry_out(
+    const PaymentInstruction& instruction) {
+  if (auto checked = check_instruction(instruction); !checked) {
+    return refusal(checked.error().context);
+  }
+  Result<PaymentAnswer> answer = pay(instruction);
+  if (answer) return *std::move(answer);
+  // The result may not be durable. Give no answer, so that the instruction is repeated.
+  spdlog::warn("payment service: decision {} stays unanswered: {}", instruction.decision.hex(),
+               errc_name(answer.error().code));
+  return std::nullopt;
+}
+
+Result<PaymentAnswer> EmbeddedPaymentService::pay(const PaymentInstruction& instruction) const {
+  const std::string path = directory_ + "/" + instruction.decision.hex() + ".json";
+  if (const auto known = files::read_file(path)) return answer_known(instruction, *known);
+
+  const std::string refuse = directory_ + std::string(kRefuseFile);
+  if (const auto reason = files::read_file(refuse)) {
+    TRY(files::remove_file(refuse));
+    return refusal(std::string(trimmed(as_text(*reason))));
+  }
+  const PaymentFile file{
+      {}, instruction, "EP-" + crypto::random_id<ReferenceBytes>().hex(), clock_()};
+  const std::string text = ledger::json_text(ledger::to_json_form(file)) + "\n";
+  const auto created = files::create_file(path, as_bytes(text));
+  if (created) return answer_of(file);
+  if (created.error().code != Errc::already_exists) return created.error();
+  TRY(const Bytes first, files::read_file(path));  // another service on this directory paid
+  return answer_known(instruction, first);
+}
+
+Result<PaymentAnswer> EmbeddedPaymentService::answer_known(const PaymentInstruction& instruction,
+                                                           BytesView file) const {
+  // A crash may have occurred before the directory was synced, so the file name may not be durable.
+  TRY(files::sync_directory(directory_));
+  const auto known = read_payment(file);
+  if (!known || known->instruction.decision != instruction.decision) {
+    return refusal("the file of an earlier payment of this decision cannot be read; restore it");
+  }
+  if (known->instruction != instruction) {
+    return refusal("this decision was paid with another payee, amount or currency");
+  }
+  return answer_of(*known);
+}
+
+std::chrono::milliseconds EmbeddedPaymentService::delay() const {
+  const auto file = files::read_file(directory_ + std::string(kDelayFile));
+  if (!file) return {};
+  const std::string_view text = trimmed(as_text(*file));
+  std::uint64_t value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  const bool is_number = error == std::errc() && end == text.data() + text.size();
+  return std::chrono::milliseconds(is_number ? std::min(value, kDelayMsMax) : 0);
+}
+
+PaymentAnswer EmbeddedPaymentService::refusal(std::string reason) const {
+  if (!is_text_within(reason, PaymentAnswer::kReasonBytesMax)) reason = "refused";
+  return {PaymentOutcome::refused, "", std::move(reason), clock_()};
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,129 @@
+/// The service that carries out an insurer's payments: a bank, or a treasury system connected to
+/// one. The durable outbox (payment_outbox.h) needs its interface to be asynchronous and
+/// idempotent.
+///
+/// The embedded service has its own thread, queue and directory. Refusals, late answers and crashes
+/// therefore occur between it and the outbox as with an external service.
+#pragma once
+
+#include <chrono>
+#include <condition_variable>
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <thread>
+
+#include "core/codec.h"
+#include "core/ids.h"
+#include "core/result.h"
+#include "node/runtime/store/payment_order.h"
+
+namespace baolian::node {
+
+/// Returns: Errc::bad_argument if payee or currency is empty, too long or not UTF-8, or if the
+/// amount is zero. The text names the field but not its value.
+Result<void> check_instruction(const PaymentInstruction& instruction);
+
+/// Interface to a payment service.
+class PaymentService {
+ public:
+  using Done = std::function<void(PaymentAnswer)>;
+
+  virtual ~PaymentService() = default;
+
+  /// Requests a payment; does not block. For a decision that was already paid, returns the first
+  /// reference and pays nothing. Refuses a decision that was paid with another payee, amount or
+  /// currency. After a refusal nothing was paid, and a later instruction may succeed.
+  ///
+  /// `done` is called on any thread, at most once. Without an answer, for example after a crash,
+  /// the caller must repeat the instruction.
+  virtual void instruct(const PaymentInstruction& instruction, Done done) = 0;
+
+  /// Finds out what came of the earlier instructions, stops one that is still open, and never pays.
+  /// A refusal means that none was paid or will be. A service that cannot tell gives no answer.
+  virtual void recall(const Hash& /*decision*/, const Done& /*done*/) {}
+
+  /// Whether an instruction for this decision waits or is being carried out.
+  virtual bool is_busy_with(const Hash& /*decision*/) const { return false; }
+};
+
+/// One payment of the embedded service, in <decision>.json, mode 0600, in the JSON form of this
+/// type (ledger/json.h). A payment was made if and only if its file exists. It is not encrypted.
+struct PaymentFile {
+  Version<1> version;
+  PaymentInstruction instruction;
+  std::string reference;
+  TimeMs paid_at;
+
+  FIELDS(PaymentFile){
+      FIELD(instruction, "what was paid"),
+      FIELD(reference, between(1, PaymentAnswer::kReferenceBytesMax), "the service's reference"),
+      FIELD(paid_at, "when the file was made, ms"),
+  };
+};
+
+/// Writes the payment's file durably before it answers. After a crash in between, the next
+/// instruction gets the same reference.
+///
+/// For tests by operators, two files in its directory change its behaviour:
+///   refuse     the next payment is refused with the text of this file as the reason; the file is
+///              removed durably before the answer
+///   delay_ms   a decimal number of milliseconds by which answers are delayed while the file
+///              exists; at most one day; any other text means no delay
+///
+/// Bounds:   kWaitingMax instructions and delayed answers; more instructions are dropped.
+/// Threads:  instruct() on any thread; `done` on the service's own, without a lock held.
+/// Lifetime: like a crash, stop() leaves open instructions unanswered.
+class EmbeddedPaymentService final : public PaymentService {
+ public:
+  static constexpr std::size_t kWaitingMax = 10'000;
+
+  /// Creates the directory; its parent must exist. `clock` gives the time of payments. Returns:
+  /// Errc::io_failed.
+  static Result<std::unique_ptr<EmbeddedPaymentService>> open(std::string directory,
+                                                              std::function<TimeMs()> clock);
+  ~EmbeddedPaymentService() override { stop(); }
+  EmbeddedPaymentService(const EmbeddedPaymentService&) = delete;
+  EmbeddedPaymentService& operator=(const EmbeddedPaymentService&) = delete;
+
+  void instruct(const PaymentInstruction& instruction, Done done) override;
+  void recall(const Hash& decision, const Done& done) override;
+  void stop();
+
+ private:
+  using Instant = std::chrono::steady_clock::time_point;
+  struct Request {
+    PaymentInstruction instruction;
+    Done done;
+    bool is_recall = false;
+  };
+  struct LateAnswer {
+    PaymentAnswer answer;
+    Done done;
+  };
+
+  EmbeddedPaymentService(std::string directory, std::function<TimeMs()> clock);
+  void run();
+  /// Returns the answer after its effects are durable; nullopt if they could not be stored.
+  std::optional<PaymentAnswer> carry_out(const PaymentInstruction& instruction);
+  Result<PaymentAnswer> answer_known(const PaymentInstruction& instruction, BytesView file) const;
+  std::optional<PaymentAnswer> look_up(const Hash& decision) const;
+  Result<PaymentAnswer> pay(const PaymentInstruction& instruction) const;
+  std::chrono::milliseconds delay() const;
+  PaymentAnswer refusal(std::string reason) const;
+
+  const std::string directory_;
+  const std::function<TimeMs()> clock_;
+  std::mutex mutex_;
+  std::condition_variable wake_;
+  std::deque<Request> requests_;
+  std::multimap<Instant, LateAnswer> late_;
+  bool stopping_ = false;
+  std::thread thread_;
+};
+
+}  // namespace baolian::node

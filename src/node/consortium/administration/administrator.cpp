@@ -1,0 +1,190 @@
+// Findings about the node, its backups, proposals in words, and names of members.
+#include <algorithm>
+
+#include "core/clock.h"
+#include "formats/input/table.h"
+#include "node/consortium/administration/backup_list.h"
+#include "node/consortium/administration/objections.h"
+#include "node/consortium/administration/routes.h"
+#include "node/runtime/api/api_answer.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::uint32_t kMemberNameBytesMax = 128;
+
+struct NodeFindings {
+  std::vector<Finding> findings;
+
+  FIELDS(NodeFindings){FIELD(findings, at_most(1000), "those of the doctor, and the backup")};
+};
+
+struct ListedBackups {
+  std::vector<ListedBackup> backups;
+  std::optional<TimeMs> next;
+  bool lacks_key_parts = false;
+
+  FIELDS(ListedBackups){
+      FIELD(backups, at_most(api::kPageMax), "the newest first"),
+      FIELD(next, "for `after`; null at the end"),
+      FIELD(lacks_key_parts, "this evaluator has key parts that the newest backup lacks"),
+  };
+};
+
+struct ProposalInWords {
+  std::vector<Words> changes;
+  Words tolerates;
+  std::vector<Words> warnings;
+  std::optional<Objection> objection;
+  bool has_voted = false;
+
+  FIELDS(ProposalInWords){
+      FIELD(changes, at_most(1000), "a sentence for each"),
+      FIELD(tolerates, "validators and failures, now and afterwards"),
+      FIELD(warnings, at_most(1000), "effects that are easily overlooked"),
+      FIELD(objection, "against this institution's approval"),
+      FIELD(has_voted, "this institution"),
+  };
+};
+
+struct SuspensionCheck {
+  std::optional<Objection> objection;
+
+  FIELDS(SuspensionCheck){FIELD(objection, "null if nothing speaks against it")};
+};
+
+struct NamedMember {
+  MemberId member;
+  std::string name;
+
+  FIELDS(NamedMember){FIELD(member, "its id"),
+                      FIELD(name, at_most(kMemberNameBytesMax), "as stored")};
+};
+
+/// The rules read answers of the API, because the command line applies them to older nodes too.
+Result<json> own_answer(const std::vector<ApiRoute>& routes, std::string_view path,
+                        const ApiCall& call) {
+  const auto route = std::ranges::find(routes, path, &ApiRoute::path);
+  ASSERT(route != routes.end());
+  TRY(const std::string text, route->handler(call));
+  return json::parse(text);
+}
+
+Result<NodeFindings> list_findings(const ApiCall& call) {
+  TRY(const json status, own_answer(status_routes(), "/v1/status", call));
+  NodeFindings out{examine_status(status)};
+  out.findings.push_back(examine_backups(call.services.config.data_directory,
+                                         call.services.store.rows(), wall_clock()));
+  return out;
+}
+
+Result<ListedBackups> list_backups(const ApiCall& call) {
+  TRY(const std::size_t limit, api::query_limit(call.http));
+  TRY(const std::uint64_t after, api::query_number(call.http, "after", UINT64_MAX));
+  ListedBackups out;
+  TRY(out.backups, read_backup_list(call.services.config.data_directory));
+  out.lacks_key_parts = lacks_key_parts(out.backups, call.services.store.rows());
+  // After a wrong clock the times are not in the order of the list.
+  const auto last = std::ranges::find(out.backups, TimeMs{after}, &ListedBackup::time_ms);
+  if (last != out.backups.end()) {
+    out.backups.erase(out.backups.begin(), last + 1);
+  } else {
+    std::erase_if(out.backups, [&](const ListedBackup& one) { return one.time_ms.value >= after; });
+  }
+  if (out.backups.size() > limit) {
+    out.backups.resize(limit);
+    out.next = out.backups.back().time_ms;
+  }
+  return out;
+}
+
+Result<ProposalInWords> explain_proposal(const std::vector<ApiRoute>& governance,
+                                         const ApiCall& call) {
+  TRY(const ProposalId id, api::id_from<ProposalId>(call.path[2], "the proposal"));
+  const auto proposal = ledger::read_as<contracts::ProposalState>(call.services.state(),
+                                                                  contracts::keys::proposal(id));
+  if (!proposal) return fail(Errc::not_found, "no such proposal");
+  GovernanceView view;
+  TRY(view.answer, own_answer(governance, "/v1/governance", call));
+  const InstitutionId& self = call.services.self;
+  const auto& changes = proposal->changes;
+  const auto votes = std::ranges::count(proposal->approvals, self) +
+                     std::ranges::count(proposal->rejections, self);
+  std::vector<Words> sentences = words_of(changes, view);
+  for (const Words& one : words_of(proposal->pseudonyms, view)) sentences.push_back(one);
+  return ProposalInWords{std::move(sentences), strength_of(changes, view).text(),
+                         side_effects(changes, view), objection_to_vote(self, changes, view),
+                         votes > 0};
+}
+
+Result<MemberId> member_in_path(const ApiCall& call) {
+  TRY(const MemberId id, api::id_from<MemberId>(call.path[2], "the member"));
+  if (member_by_id(call.services.state(), call.services.self, id)) return id;
+  return fail(Errc::not_found, "this institution has no such member");
+}
+
+Result<SuspensionCheck> check_suspension(const std::vector<ApiRoute>& governance,
+                                         const ApiCall& call) {
+  TRY(const MemberId id, member_in_path(call));
+  TRY(const json members, own_answer(governance, "/v1/members", call));
+  return SuspensionCheck{objection_to_suspension(members, id, call.services.clock(),
+                                                 call.services.genesis.utc_offset_minutes)};
+}
+
+Result<NamedMember> name_member(const ApiCall& call) {
+  TRY(const MemberId id, member_in_path(call));
+  TRY(const std::string name, api::text(call.body, "name"));
+  if (name.empty() || name.size() > kMemberNameBytesMax || input::printable(name) != name) {
+    return api::bad_body("'name' must have 1 to 128 bytes and no invisible characters");
+  }
+  call.services.store.put(kMemberNames, id, name);
+  return NamedMember{id, name};
+}
+
+}  // namespace
+
+std::vector<ApiRoute> administrator_routes(const std::vector<ApiRoute>& governance) {
+  constexpr Roles kAdministrators = {Role::system_admin, Role::security_admin, Role::audit_admin};
+  return {
+      {.method = "GET",
+       .path = "/v1/findings",
+       .summary = "The state of each part of this node, and what to do.",
+       .roles = kAdministrators,
+       .names_its_height = true,
+       .answer = api::members_of<NodeFindings>(),
+       .handler = api::answer(list_findings)},
+      {.method = "GET",
+       .path = "/v1/backups",
+       .summary = "The backups that were made of this node.",
+       .roles = kAdministrators,
+       .parameters = {{"limit", Field::count}, {"after", Field::number}},
+       .answer = api::members_of<ListedBackups>(),
+       .handler = api::answer(list_backups)},
+      {.method = "GET",
+       .path = "/v1/governance/*",
+       .summary = "A proposal in words, with warnings.",
+       .roles = kAnyMember,
+       .answer = api::members_of<ProposalInWords>(),
+       .handler = api::answer(std::bind_front(explain_proposal, governance))},
+      {.method = "GET",
+       .path = "/v1/members/*/suspension",
+       .summary = "What speaks against suspending a member.",
+       .roles = {Role::security_admin},
+       .answer = api::members_of<SuspensionCheck>(),
+       .handler = api::answer(std::bind_front(check_suspension, governance))},
+      {.method = "POST",
+       .path = "/v1/members/*/name",
+       .summary = "Gives a member a name that only this node keeps.",
+       .roles = {Role::security_admin},
+       .members = {required({"name"})},
+       .answer = api::members_of<NamedMember>(),
+       .handler = api::answer(name_member)},
+  };
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,191 @@
+// Who is insured: the counts of a product's enrolment, and the policies of one person.
+#include <algorithm>
+#include <map>
+
+#include "contracts/calendar.h"
+#include "node/claims/decisions/public_contents.h"
+#include "node/claims/discharges/claim_filer.h"
+#include "node/consortium/administration/routes.h"
+#include "node/insurance/policies/enrolment_routes.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/api/api_answer.h"
+#include "node/runtime/api/api_fields.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+/// Bounds time and memory of one request. A city's product has millions of policies.
+constexpr std::uint32_t kPoliciesCounted = 100'000;
+
+struct EnrolmentDay {
+  std::string day;
+  std::uint64_t enrolled = 0;
+  std::uint64_t confirmed = 0;
+
+  FIELDS(EnrolmentDay){
+      FIELD(day, at_most(16), "of the enrolment"),
+      FIELD(enrolled, "policies"),
+      FIELD(confirmed, "those of them whose consent an attestor has confirmed since"),
+  };
+};
+
+struct OpenConsents {
+  std::string reason;
+  std::uint64_t count = 0;
+
+  FIELDS(OpenConsents){
+      FIELD(reason, at_most(32), "as `consent` of a person's policy"),
+      FIELD(count, "policies"),
+  };
+};
+
+struct EnrolmentCounts {
+  std::vector<EnrolmentDay> days;
+  std::vector<OpenConsents> open;
+  std::optional<PolicyId> next;
+
+  FIELDS(EnrolmentCounts){
+      FIELD(days, at_most(kPoliciesCounted), "ascending"),
+      FIELD(open, at_most(32), "consents without effect"),
+      FIELD(next, "for `after`; add the counts of all pages"),
+  };
+};
+
+struct PersonPolicy {
+  PolicyId policy;
+  ProductId product;
+  std::uint32_t product_version = 0;
+  std::optional<contracts::BothLanguages> product_name;
+  std::string from;
+  std::string to;
+  std::string state;
+  std::string consent;
+  bool manual_review = false;
+
+  FIELDS(PersonPolicy){
+      FIELD(policy, "its id"),
+      FIELD(product, "its product"),
+      FIELD(product_version, "by which it pays"),
+      FIELD(product_name, "null for a product without content"),
+      FIELD(from, at_most(16), "first day of cover"),
+      FIELD(to, at_most(16), "last one"),
+      FIELD(state, at_most(16), "as in the list of all policies"),
+      FIELD(consent, at_most(32), "confirmed, revoked, not_asked, or the attestor's last answer"),
+      FIELD(manual_review, "whether persons decide all its claims"),
+  };
+};
+
+struct PersonPolicies {
+  std::vector<PersonPolicy> policies;
+  std::optional<Height> access_height;
+
+  FIELDS(PersonPolicies){
+      FIELD(policies, at_most(UINT32_MAX), "with this insurer; the latest cover first"),
+      FIELD(access_height, "null if the question is recorded in the node's staff log"),
+  };
+};
+
+std::string enrolment_state(const Services& services, const PolicyId& id,
+                            const contracts::EnrolmentConsent& consent) {
+  const bool has_own = consent.attested_at != TimeMs{} && consent.revoked_at == TimeMs{} &&
+                       consent.to > services.clock();
+  if (has_own || has_confirmed_consent(services, id, /*for_all_stays=*/true)) return "confirmed";
+  if (consent.revoked_at != TimeMs{}) return "revoked";
+  if (consent.to <= services.clock()) return "consent_over";
+  return or_throw(services.store.get(kAttestorAnswers, id)).value_or("not_asked");
+}
+
+Result<EnrolmentCounts> count_enrolment(const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(const ProductId product, api::id_from<ProductId>(call.path[2], "the product"));
+  const api::json query = call.http.query;
+  TRY(const std::uint32_t from, api::civil_day_or(query, "from", 0));
+  TRY(const std::uint32_t to, api::civil_day_or(query, "to", UINT32_MAX));
+  if (to < from) return api::bad_body("'to' is before 'from'");
+  TRY(const std::size_t limit, api::query_limit(call.http, kPoliciesCounted));
+  TRY(const PolicyId after, api::query_after<PolicyId>(call.http));
+  const auto first = contracts::find_product(services.state(), product, 1);
+  if (!first || first->insurer != services.self) {
+    return fail(Errc::not_found, "this institution has no such product");
+  }
+  Bytes begin = contracts::keys::policy(after);
+  begin.push_back(0);
+  const auto rows = services.state().scan(as_bytes("policy/"), begin, limit);
+  std::map<std::uint32_t, EnrolmentDay> days;
+  std::map<std::string, std::uint64_t> open;
+  for (const ledger::KeyValue& row : rows) {
+    TRY(const auto policy, decode<contracts::PolicyState>(row.value));
+    const auto day = contracts::civil_day(policy.enrolled_at, services.genesis.utc_offset_minutes);
+    if (policy.product != product || day < from || day > to) continue;
+    ++days[day].enrolled;
+    if (policy.consent.attested_at != TimeMs{}) ++days[day].confirmed;
+    ++open[enrolment_state(services, contracts::keys::last_id<PolicyId>(row.key), policy.consent)];
+  }
+  open.erase("confirmed");
+  EnrolmentCounts out;
+  for (const auto& [day, counts] : days) {
+    out.days.push_back({contracts::civil_date_text(day), counts.enrolled, counts.confirmed});
+  }
+  for (const auto& [reason, count] : open) out.open.push_back({reason, count});
+  if (rows.size() == limit) out.next = contracts::keys::last_id<PolicyId>(rows.back().key);
+  return out;
+}
+
+Result<PersonPolicies> query_policies(const ApiCall& call) {
+  const Services& services = call.services;
+  if (!api::is_own_kind(services, ledger::InstitutionKind::insurer)) {
+    return fail(Errc::not_authorized, "only an insurer has policies");
+  }
+  TRY(const std::string person, api::person_number(services, call.body));
+  TRY(const Person insured, services.pseudonyms.find(person, {.audience = services.self}));
+  TRY(const Height recorded, services.access.record_question(call.member, "policy list", person));
+  PersonPolicies out;
+  if (recorded.value > 0) out.access_height = recorded;
+  const auto add = [&](const ledger::KeyValue& row) {
+    const auto id = contracts::keys::last_id<PolicyId>(row.key);
+    const auto policy = contracts::find_policy(services.state(), id);
+    if (!policy) return;
+    const auto product =
+        contracts::find_product(services.state(), policy->product, policy->product_version);
+    const auto terms = call.node.contents.product(product ? product->content : Hash{});
+    out.policies.push_back(
+        {id, policy->product, policy->product_version,
+         terms ? std::optional(terms->name) : std::nullopt,
+         contracts::civil_date_text(policy->from_day), contracts::civil_date_text(policy->to_day),
+         std::string(shown_policy_state(*policy)), enrolment_state(services, id, policy->consent),
+         services.store.has(kHeldPolicies, id)});
+  };
+  for (const contracts::SubjectId& subject : insured.lasting(services.self)) {
+    ledger::for_each_row(services.state(), contracts::keys::subject_policies(subject), add);
+  }
+  std::ranges::reverse(out.policies);
+  return out;
+}
+
+}  // namespace
+
+std::vector<ApiRoute> insured_routes() {
+  constexpr Roles kOfficers = {Role::claims_adjuster, Role::compliance, Role::data_officer};
+  return {
+      {.method = "GET",
+       .path = "/v1/products/*/enrolment",
+       .summary = "How many persons were enrolled each day, and why consents have no effect.",
+       .roles = kOfficers,
+       .parameters = {{"from"}, {"to"}, {"limit", Field::count}, {"after"}},
+       .answer = api::members_of<EnrolmentCounts>(),
+       .handler = api::answer(count_enrolment)},
+      {.method = "POST",
+       .path = "/v1/policies/query",
+       .summary = "The policies of a person. The question is recorded.",
+       .roles = kOfficers,
+       .members = {required(api::person_field())},
+       .answer = api::members_of<PersonPolicies>(),
+       .handler = api::answer(query_policies)},
+  };
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,92 @@
+#include "node/consortium/governance/governance_agent.h"
+
+#include <spdlog/spdlog.h>
+
+#include "contracts/events.h"
+#include "contracts/membership/governance.h"
+#include "core/clock.h"
+#include "crypto/random.h"
+#include "node/runtime/scheduling/backoff.h"
+#include "node/runtime/submit/submitter.h"
+
+namespace baolian::node {
+namespace {
+
+namespace keys = contracts::keys;
+
+constexpr std::uint64_t kEveryMs = 1'000;
+
+}  // namespace
+
+void GovernanceAgent::on_event(const ledger::Event& event) {
+  const auto kind = static_cast<contracts::EventKind>(event.kind);
+  const auto closed = contracts::event_as<contracts::ProposalClosed>(event);
+  if (closed && closed->outcome == contracts::ProposalOutcome::approved) may_apply_ = true;
+  if (kind == contracts::EventKind::member_changed ||
+      kind == contracts::EventKind::proposal_closed || kind == contracts::EventKind::epoch_fixed) {
+    has_new_members_ = true;
+  }
+}
+
+void GovernanceAgent::work(TimeMs now) {
+  refresh_members();
+  if (!Backoff::is_due(next_.value, now.value, kEveryMs) || !services_.rules().has_governance)
+    return;
+  next_ = now + kEveryMs;
+  has_new_members_ = has_new_members_ || services_.directory.is_outdated();
+  if (is_waiting_) return;
+  report_synced();
+  if (!is_waiting_) apply_waiting();
+}
+
+/// Reads all members, so it is done once for many events, and takes at most a tenth of the thread's
+/// time. Otherwise an institution that enrols thousands of members would delay all claims.
+void GovernanceAgent::refresh_members() {
+  const std::uint64_t start = steady_ms();
+  if (!has_new_members_ || start < next_refresh_ms_) return;
+  has_new_members_ = false;
+  services_.directory.refresh();
+  const std::uint64_t end = steady_ms();
+  next_refresh_ms_ = end + 9 * (end - start);
+}
+
+template <typename Content>
+void GovernanceAgent::submit(const Content& content) {
+  is_waiting_ = true;
+  services_.submitter.submit(services_.agent_key(),
+                             {contracts::make_operation(content, crypto::random_id<RequestId>())},
+                             [this](const Result<std::vector<OperationOutcome>>& outcomes) {
+                               // A rejection is tried again: another change may be pending.
+                               is_waiting_ = false;
+                               if (!outcomes) return;
+                               const ledger::Receipt& receipt = outcomes->front().receipt;
+                               if (receipt.status != ledger::ReceiptStatus::applied) {
+                                 spdlog::debug("governance: {}", receipt_error(receipt).context);
+                               }
+                             });
+}
+
+void GovernanceAgent::report_synced() {
+  const PublicKey own = services_.keys.consensus().public_key();
+  const auto node = ledger::read_as<contracts::NodeState>(services_.state(), keys::node(own));
+  if (!node || node->duty != contracts::NodeDuty::syncs) return;
+  spdlog::info("this node has all blocks; it reports that it can vote");
+  submit(contracts::MembershipNodeSynced{{}, own, services_.chain.height()});
+}
+
+/// One validator's operation suffices. The others' are rejected without effect.
+void GovernanceAgent::apply_waiting() {
+  if (!may_apply_) return;
+  const Epoch epoch = services_.members().epoch().epoch;
+  if (services_.chain.epoch(epoch.next())) return;  // still pending
+  may_apply_ =
+      ledger::find_row(services_.state(), keys::proposals(), [&](const ledger::KeyValue& row) {
+        const auto proposal = decode<contracts::ProposalState>(row.value);
+        ASSERT(proposal.has_value());
+        if (proposal->outcome != contracts::ProposalOutcome::approved) return false;
+        submit(contracts::MembershipApply{{}, keys::last_id<ProposalId>(row.key)});
+        return true;
+      });
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,84 @@
+#include "node/consortium/governance/network_card.h"
+
+#include <chrono>
+#include <thread>
+
+#include "contracts/state_keys.h"
+#include "ledger/json.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr int kTriesMax = 100;
+constexpr auto kTryEvery = std::chrono::milliseconds(50);
+constexpr std::size_t kCardBytesMax = 64 * 1024 * 1024;
+
+/// All rows of one height; nothing if a block was executed in between.
+std::optional<std::vector<ProvedNode>> prove_nodes(const ledger::Chain& chain, Height& at) {
+  std::vector<ProvedNode> out;
+  at = chain.height();
+  const Bytes prefix = contracts::keys::nodes();
+  for (const ledger::KeyValue& row : chain.state().scan({prefix, {}, {}}, SIZE_MAX)) {
+    auto answer = chain.prove_state(row.key);
+    if (answer.at != at || !answer.value) return std::nullopt;
+    auto node = decode<contracts::NodeState>(*answer.value);
+    ASSERT(node.has_value());
+    out.push_back({*std::move(node), std::move(answer.proof)});
+  }
+  return out;
+}
+
+}  // namespace
+
+Result<NetworkCard> make_network_card(const ledger::Chain& chain) {
+  if (!chain.read_state(contracts::keys::governance())) {
+    return fail(Errc::unsupported,
+                "this network has protocol version 1: its nodes are those of genesis.json");
+  }
+  for (int i = 0; i < kTriesMax; ++i) {
+    NetworkCard out;
+    Height at;
+    auto nodes = prove_nodes(chain, at);
+    const auto header = chain.header(at);
+    const auto certificate = chain.certificate(at);
+    if (nodes && header && certificate) {
+      out.chain_id = chain.chain_id();
+      TRY(out.trail, chain.trail(header->epoch));
+      out.header = *header;
+      out.certificate = *certificate;
+      out.nodes = *std::move(nodes);
+      return out;
+    }
+    std::this_thread::sleep_for(kTryEvery);
+  }
+  return fail(Errc::not_certified,
+              "the newest block has no certificate yet; ask again, or see 'baolian node status'");
+}
+
+std::string network_card_to_json(const NetworkCard& card) {
+  return ledger::json_text(ledger::to_json_form(card)) + "\n";
+}
+
+Result<contracts::NodesAt> read_network_card(std::string_view json,
+                                             const ledger::Genesis& genesis) {
+  TRY(const ledger::Json parsed, ledger::parse_json_text(json, {.bytes_max = kCardBytesMax}));
+  TRY(const NetworkCard card, ledger::from_json_form<NetworkCard>(parsed));
+  const ChainId chain = ledger::chain_id_of(genesis);
+  if (card.chain_id != chain) {
+    return fail(Errc::wrong_chain, "the network card is of another chain than the genesis");
+  }
+  const crypto::Verifier& verifier = crypto::ed25519_verifier();
+  TRY(const crypto::EpochRecord epoch, ledger::follow_trail(genesis, chain, card.trail, verifier));
+  TRY(ledger::check_header(card.header, chain, epoch));
+  TRY(ledger::check_certified(card.header, card.certificate, chain, epoch, verifier));
+  contracts::NodesAt out{card.header.height, {}};
+  for (const ProvedNode& one : card.nodes) {
+    TRY(ledger::check_state_proof(card.header.state_root,
+                                  contracts::keys::node(one.node.node.consensus_key),
+                                  encode(one.node), one.proof));
+    out.nodes.push_back(one.node);
+  }
+  return out;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,303 @@
+// Policies after their enrolment: confirming consents, and cover that starts in the past.
+#include <map>
+#include <set>
+
+#include "contracts/calendar.h"
+#include "contracts/policies/policies.h"
+#include "contracts/state.h"
+#include "core/clock.h"
+#include "crypto/base64.h"
+#include "node/claims/discharges/claim_filer.h"
+#include "node/insurance/policies/enrolment.h"
+#include "node/persons/attestation/chosen_pseudonyms.h"
+#include "node/persons/attestation/shown_persons.h"
+#include "node/persons/consents/api_attestation.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/runtime/api/api_fields.h"
+#include "node/runtime/api/api_json.h"
+#include "vault/subject_keys.h"
+
+namespace baolian::node {
+
+using api::json;
+using contracts::PoliciesEnrol;
+
+namespace {
+
+constexpr std::size_t kPoliciesOfCall = 1'000;
+/// Bounds the time of one request, also if few of a city's consents are open.
+constexpr std::size_t kFormsOfCall = 20'000;
+
+/// Policies whose consents have no effect yet, with their forms.
+class OpenPolicies {
+ public:
+  OpenPolicies(const Services& services, std::map<std::string, std::string> codes)
+      : services_(services), codes_(std::move(codes)) {}
+
+  /// Adds the policies of one enrolment; only those in `wanted`, if it is given.
+  void take(const KeptForms& kept, const std::set<PolicyId>* wanted) {
+    for (const KeptForm& form : kept.forms) {
+      if (!form.form.consent.is_zero() || form.form.person.empty()) continue;
+      PolicyId id;
+      for (const auto& subject :
+           services_.pseudonyms.known(form.form.person).lasting(services_.self)) {
+        id = contracts::policy_id(subject, commitment_of(form));
+        if (contracts::find_policy(services_.state(), id)) break;
+      }
+      if (wanted != nullptr && !wanted->contains(id)) continue;
+      const auto policy = contracts::find_policy(services_.state(), id);
+      if (!policy) continue;
+      found_.insert(id);
+      const auto& consent = policy->consent;
+      const bool is_open = consent.attestation == contracts::Attestation::grantee_attested &&
+                           consent.revoked_at.value == 0 && consent.to > services_.clock();
+      if (wanted == nullptr &&
+          (!is_open || has_confirmed_consent(services_, id, /*for_all_stays=*/true)))
+        continue;
+      const auto code = codes_.find(vault::normalize_person_id(form.form.person));
+      forms.forms.push_back({contracts::enrolment_consent(id), form,
+                             code == codes_.end() ? std::string() : code->second});
+    }
+  }
+  bool has_found(const PolicyId& id) const { return found_.contains(id); }
+
+  ShownForms forms;
+
+ private:
+  const Services& services_;
+  const std::map<std::string, std::string> codes_;
+  std::set<PolicyId> found_;
+};
+
+/// Reads "codes": [{"person": {"value"}, "code"}] into a map by normalized person id.
+Result<std::map<std::string, std::string>> read_codes_of_persons(const Services& services,
+                                                                 const json& body) {
+  std::map<std::string, std::string> out;
+  for (const json& item : api::list_member(body, "codes")) {
+    TRY(const std::string person, api::known_person(services, item));
+    auto code = api::read_one_time_code(item);
+    if (!code) {
+      return api::bad_body("code " + std::to_string(out.size() + 1) + ": " + code.error().context);
+    }
+    out[person] = *std::move(code);
+  }
+  return out;
+}
+
+Result<std::set<PolicyId>> read_policies(const json& body) {
+  std::set<PolicyId> out;
+  const json& list = api::list_member(body, "policies");
+  if (list.size() > kPoliciesOfCall) {
+    return api::bad_body("'policies' must be a list of at most 1,000 ids");
+  }
+  for (const json& item : list) {
+    TRY(const PolicyId id, api::id_from<PolicyId>(item.get<std::string>(), "each policy"));
+    out.insert(id);
+  }
+  return out;
+}
+
+/// Finds the forms of the named policies.
+Result<void> find_named(const Services& services, const std::set<PolicyId>& wanted,
+                        OpenPolicies& open) {
+  for (const PolicyId& id : wanted) {
+    const auto policy = contracts::find_policy(services.state(), id);
+    if (!policy || policy->insurer() != services.self) {
+      return fail(Errc::not_found, "this institution has no policy " + id.hex());
+    }
+    if (open.has_found(id)) continue;  // enrolled together with an earlier one
+    if (const auto kept = services.forms.find_operation(policy->consent.evidence)) {
+      open.take(*kept, &wanted);
+    }
+    if (!open.has_found(id)) return fail(Errc::not_found, "the form of a policy is not kept here");
+  }
+  return ok();
+}
+
+/// Adds the next policies in the order of their forms. Returns where to go on, or an empty string
+/// at the end.
+Result<std::string> find_next(const Services& services, const std::string& after,
+                              OpenPolicies& open) {
+  std::optional<Commitment> last;
+  if (!after.empty()) {
+    TRY(last, api::id_from<Commitment>(after, "'after'"));
+  }
+  for (std::size_t looked_at = 0; looked_at < kFormsOfCall;) {
+    TRY(const auto next, services.forms.after(last, 1));
+    if (next.empty()) return std::string();
+    const KeptForms& kept = next.front().value;
+    const std::size_t before = open.forms.forms.size();
+    if (before > 0 && before + kept.forms.size() > kPoliciesOfCall) break;
+    open.take(kept, nullptr);
+    looked_at += kept.forms.size();
+    last = next.front().key;
+  }
+  return last->hex();
+}
+
+/// How long an officer's signature is valid: the file must travel to the other institution and
+/// back. Protocol version 1 allows only an hour, because there the signature gives effect to
+/// consents and a revocation in the meantime would be ignored.
+std::uint64_t officer_signature_ms(const Services& services) {
+  constexpr std::uint64_t kHourMs = 3600ULL * 1000;
+  return services.rules().confirms_each_consent ? 7 * 24 * kHourMs : kHourMs;
+}
+
+}  // namespace
+
+Result<std::string> AttestationApi::confirm_policies(const ApiCall& call) {
+  TRY(const std::set<PolicyId> wanted, read_policies(call.body));
+  TRY(auto codes, read_codes_of_persons(services_, call.body));
+  OpenPolicies open(services_, std::move(codes));
+  json out = {{"next", nullptr}, {"lines", json::array()}};
+  if (wanted.empty()) {
+    TRY(const std::string next, find_next(services_, api::text_or(call.body, "after", ""), open));
+    if (!next.empty()) out["next"] = next;
+  } else {
+    TRY(find_named(services_, wanted, open));
+  }
+  std::size_t confirmed = 0;
+  if (!open.forms.forms.empty()) {
+    // A refusal of the evaluators must not look like a silent attestor. Their answers are kept for
+    // the next step.
+    TRY(encode_for_attestor(services_, open.forms, std::nullopt));
+    const auto states = client_.confirm(open.forms, services_.chain.certified_height());
+    for (std::size_t i = 0; i < states.size(); ++i) {
+      if (states[i] == AttestationState::confirmed) ++confirmed;
+      out["lines"].push_back(api::note_state(
+          services_, contracts::enrolled_policy(open.forms.forms[i].consent), states[i]));
+    }
+  }
+  out["confirmed"] = confirmed;
+  return out.dump();
+}
+
+// Cover that starts in the past -------------------------------------------------------------------
+
+Result<std::string> AttestationApi::prepare_past_cover(const ApiCall& call) {
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(api::read_line_codes(call.body));
+  TRY(api::EnrolmentRequest enrolment, api::read_enrolment(call, call.body));
+  TRY(api::leave_out_enrolled(services_, call.body, enrolment));
+  if (enrolment.content.lines.empty()) {
+    return fail(Errc::already_exists, "every person of the list has a policy of this product");
+  }
+  if (!api::has_past_cover(services_, enrolment.content)) {
+    return api::bad_body("no cover starts in the past: use baolian policy enrol");
+  }
+  api::keep_enrolment(call, enrolment);
+  TRY(const Bytes sealed, client_.seal_to_bureau(api::shown_enrolment(
+                              enrolment.content, enrolment.forms, enrolment.codes())));
+  return json{{"request_id", id.hex()},
+              {"chain_id", services_.chain.chain_id().hex()},
+              {"institution", services_.self.hex()},
+              {"institution_name", institution_name(services_.state(), services_.self)},
+              {"persons", enrolment.content.lines.size()},
+              {"content_base64",
+               crypto::base64_encode(encode(in_order_of_pseudonyms(services_, enrolment.content)))},
+              {"forms_base64", crypto::base64_encode(sealed)}}
+      .dump();
+}
+
+Result<std::string> AttestationApi::check_past_cover(const ApiCall& call) {
+  TRY(const InstitutionId insurer, api::id_member<InstitutionId>(call.body, "institution"));
+  TRY(const Bytes content_bytes, api::base64_member(call.body, "content_base64"));
+  TRY(const Bytes forms_bytes, api::base64_member(call.body, "forms_base64"));
+  TRY(const Attestor::PastCover cover,
+      client_.attestor().check_past_cover(insurer, content_bytes, forms_bytes));
+  TRY(api::log_action(
+      services_, call.member, "policy approve", institution_name(services_.state(), insurer),
+      "cover in the past of " + std::to_string(cover.content.lines.size()) + " persons"));
+  json lines = json::array();
+  for (std::size_t i = 0; i < cover.content.lines.size(); ++i) {
+    const auto& line = cover.content.lines[i];
+    lines.push_back({{"person", cover.forms.forms[i].kept.form.person},
+                     {"from", contracts::civil_date_text(line.from_day)},
+                     {"to", contracts::civil_date_text(line.to_day)}});
+  }
+  return json{{"institution_name", institution_name(services_.state(), insurer)},
+              {"product", cover.content.product.hex()},
+              {"signature_ms", officer_signature_ms(services_)},
+              {"lines", lines}}
+      .dump();
+}
+
+Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
+  const Stopwatch watch;
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(const Bytes content_bytes, api::base64_member(call.body, "content_base64"));
+  TRY(const PoliciesEnrol enrolment, decode<PoliciesEnrol>(content_bytes));
+  TRY(Bytes forms_bytes, api::base64_member(call.body, "forms_base64"));
+  TRY(auto written, api::written_before<PoliciesEnrol>(services_, id));
+  const auto kept = services_.forms.find_operation(enrolment.lines.front().evidence);
+  const KeptForms forms = kept ? *kept : KeptForms();
+  const auto as_listed = [&](const PoliciesEnrol& content) {
+    return kept ? in_order_of_forms(shown(forms), content) : content;
+  };
+  if (!written) {
+    const api::EnrolmentRequest request{as_listed(enrolment), forms};
+    TRY(const auto locked, client_.lock_persons(api::subjects_of(services_, request)));
+    if (api::has_enrolled(services_, request)) {
+      return fail(
+          Errc::already_exists,
+          "a person of this file got a policy of this product since it was prepared. Nobody "
+          "was enrolled: prepare it again with 'policy enrol-past --skip-enrolled'");
+    }
+    ledger::Operation operation = contracts::make_operation(enrolment, id);
+    TRY(const Bytes signature_bytes, api::hex_member(call.body, "cosignature"));
+    TRY(operation.cosignatures.emplace_back(), decode<ledger::Cosignature>(signature_bytes));
+    TRY(OperationOutcome outcome, api::send(services_, std::move(operation)));
+    written = {std::move(outcome), enrolment, /*repeated=*/false};
+  }
+  json out = api::write_fields(*written, watch.ms());
+  written->content = as_listed(written->content);
+  const auto states = client_.confirm_sealed(std::move(forms_bytes), written->outcome.height);
+  const std::size_t count = written->content.lines.size();
+  api::add_states(services_, out, written->content,
+                  states && states->size() == count
+                      ? *states
+                      : std::vector<AttestationState>(count, AttestationState::not_answered));
+  api::add_policies(out, written->content);
+  return out.dump();
+}
+
+std::vector<ApiRoute> AttestationApi::enrolment_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/policies/confirm",
+       .summary = "Has the consents of policies confirmed.",
+       .roles = {Role::claims_adjuster, Role::data_officer},
+       .members = {{"policies", Field::texts},
+                   {"codes", Field::objects, {api::person_field(), {"code"}}},
+                   {"after"}},
+       .allows_token = true,
+       .answer = "lines:[EnrolmentLine] confirmed:int next:text|null",
+       .handler = std::bind_front(&AttestationApi::confirm_policies, this)},
+      {.method = "POST",
+       .path = "/v1/policies/past",
+       .summary = "Prepares an enrolment whose cover starts in the past.",
+       .roles = {Role::claims_adjuster, Role::data_officer},
+       .members = api::enrolment_fields(),
+       .answer = "request_id chain_id institution institution_name persons:int content_base64 "
+                 "forms_base64",
+       .handler = std::bind_front(&AttestationApi::prepare_past_cover, this)},
+      {.method = "POST",
+       .path = "/v1/policies/past/check",
+       .summary = "Shows such an enrolment to the officer who signs it.",
+       .roles = {Role::attestor},
+       .members = {required({"institution"}), required({"content_base64"}),
+                   required({"forms_base64"})},
+       .answer = "institution_name product signature_ms:int lines:[{person from to}]",
+       .handler = std::bind_front(&AttestationApi::check_past_cover, this)},
+      {.method = "POST",
+       .path = "/v1/policies/past/send",
+       .summary = "Sends an enrolment that the officer has signed.",
+       .roles = {Role::claims_adjuster, Role::data_officer},
+       .members = {required({"content_base64"}), required({"forms_base64"}), {"cosignature"}},
+       .answer = "...Written lines:[EnrolmentLine] attested:bool policies:[text] consents:[text]",
+       .handler = std::bind_front(&AttestationApi::send_past_cover, this)},
+  };
+}
+
+}  // namespace baolian::node

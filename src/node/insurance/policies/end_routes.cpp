@@ -1,0 +1,289 @@
+/// The early end of policies. The checks repeat those of the chain, so that one bad line does not
+/// stop the others.
+#include <algorithm>
+#include <array>
+
+#include "contracts/calendar.h"
+#include "contracts/policies/policies.h"
+#include "node/claims/payments/payee.h"
+#include "node/insurance/policies/enrolment.h"
+#include "node/insurance/policies/life_requests.h"
+#include "node/insurance/policies/life_routes.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/runtime/store/policy_life.h"
+#include "node/runtime/store/reported_deaths.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr std::size_t kEndLinesMax = 500;
+constexpr std::size_t kEndRowsOfCall = 20'000;
+
+enum class EndReason : std::uint8_t { unpaid = 1, no_consent, left, death, request };
+constexpr auto enum_names(EndReason) {
+  return std::to_array<std::string_view>({"", "unpaid", "no_consent", "left", "death", "request"});
+}
+
+struct EndRequest {
+  EndReason reason{EndReason::request};
+  std::optional<std::uint32_t> last_day;  ///< nullopt: it never began
+  std::string paper;
+  std::string code;
+  bool person_signs = false;
+  bool officer_signs = false;
+  bool takes_all = false;
+
+  bool is_of_one_policy() const { return person_signs || !code.empty(); }
+};
+
+Result<void> check_end_evidence(const EndRequest& end) {
+  const int signers = int{end.person_signs} + int{end.officer_signs} + int{!end.code.empty()};
+  if (end.reason == EndReason::request && signers != 1) {
+    return api::bad_body(
+        "show in one way that the person wants the end: with a one-time code (--code-file), the "
+        "person's own key (--person-key), or a form that an officer of the bureau approves "
+        "(--form, --output)");
+  }
+  if (end.reason != EndReason::request && end.is_of_one_policy()) {
+    return api::bad_body("a code or a key is only for the reason 'request'");
+  }
+  if (end.reason <= EndReason::no_consent && end.officer_signs) {
+    return api::bad_body("an officer signs only for the reasons left, death and request");
+  }
+  if (end.officer_signs && !has_paper_number({{}, {}, "", end.paper})) {
+    return api::bad_body(
+        "'form' must be the number of the certificate or form for the officer, with at least one "
+        "digit");
+  }
+  return ok();
+}
+
+Result<EndRequest> read_end(const ApiCall& call) {
+  const api::json& body = call.body;
+  EndRequest out;
+  TRY(out.reason, api::one_of<EndReason>(api::text_or(body, "reason", ""), "reason"));
+  TRY(out.paper, api::form_reference(body));
+  if (enum_name(out.reason).size() + 1 + out.paper.size() > ConsentForm::kReferenceBytesMax) {
+    return api::bad_body("'form' is too long");
+  }
+  TRY(out.code, api::read_one_time_code(body));
+  TRY(out.person_signs, api::flag_or(body, "person_signs", false));
+  TRY(out.officer_signs, api::flag_or(body, "officer_signs", false));
+  TRY(out.takes_all, api::flag_or(body, "all", false));
+  const bool is_death = out.reason == EndReason::death;
+  out.officer_signs |= is_death;
+  TRY(check_end_evidence(out));
+  const bool never_began = out.reason <= EndReason::no_consent;
+  if (out.takes_all && (!never_began || body.contains("lines"))) {
+    return api::bad_body("'all' stands in place of 'lines', for the reasons unpaid and no_consent");
+  }
+  if (never_began) {
+    if (body.contains("last_day")) return api::bad_body("such a policy has no 'last_day'");
+    return out;
+  }
+  const std::uint32_t today = api::civil_today(call.services);
+  TRY(out.last_day,
+      api::civil_day_or(body, "last_day", is_death ? std::nullopt : std::optional(today)));
+  if (is_death && *out.last_day > today) return api::bad_body("'last_day' is yet to come");
+  if (!is_death && *out.last_day < today) {
+    return api::bad_body("'last_day' must be today or later; only a death ends cover in the past");
+  }
+  return out;
+}
+
+Result<bool> judge_end(const Services& services, const EndRequest& end, const PolicyId& id,
+                       const contracts::PolicyState& policy) {
+  if (!policy.holds_its_days()) return false;
+  if (end.reason == EndReason::unpaid && policy.phase != contracts::PolicyPhase::pending) {
+    return api::bad_body("the premium of this policy is paid");
+  }
+  if (end.is_of_one_policy() && policy.phase == contracts::PolicyPhase::pending) {
+    return api::bad_body("this policy waits for its premium; end it with the reason unpaid");
+  }
+  if (end.reason == EndReason::no_consent) {
+    const Bytes others = contracts::keys::subject_consents(policy.subject);
+    if (policy.consent.attested_at != TimeMs{} ||
+        !services.state().scan(others, others, 1).empty()) {
+      return api::bad_body("the person has given a consent");
+    }
+    if (services.state().read(contracts::keys::policy_total(id))) {
+      return api::bad_body(
+          "this policy has payouts or opening balances; get its consent with 'baolian policy "
+          "confirm', or end it for another reason");
+    }
+    if (services.clock() < policy.enrolled_at + contracts::kConsentWaitMs) {
+      return api::bad_body("the person has 30 days from the enrolment to consent");
+    }
+  }
+  if (end.reason == EndReason::left &&
+      policy.premium_source != contracts::PremiumSource::policyholder) {
+    return api::bad_body(
+        "no policyholder pays for this policy, so the person must ask for the end");
+  }
+  if (!end.last_day || *end.last_day < policy.to_day) {
+    if (end.reason != EndReason::left || end.officer_signs ||
+        contracts::is_group_product(services.state(), policy)) {
+      return true;
+    }
+    return api::bad_body(
+        "persons can also pay for this product themselves, so an officer of the bureau approves "
+        "the policyholder's notice (--form, --output)");
+  }
+  if (policy.life.ended_at != TimeMs{}) return false;
+  return api::bad_body("the cover ends on " + contracts::civil_date_text(policy.to_day) +
+                       " in any case");
+}
+
+/// The next page of all policies whose time to pay or to consent is over. Sets `next`.
+Result<PolicyChoice> choose_overdue(const ApiCall& call, const EndRequest& end, api::json& next) {
+  const Services& services = call.services;
+  TRY(const ProductId product, api::id_or(call.body, "product", ProductId{}));
+  Bytes from;
+  if (call.body.contains("after")) {
+    TRY(from, api::hex_member(call.body, "after"));
+    from.push_back(0);
+  }
+  const auto rows =
+      services.state().scan(contracts::keys::insurer_policies(services.self), from, kEndRowsOfCall);
+  PolicyChoice out;
+  if (rows.size() == kEndRowsOfCall) next = to_hex(rows.back().key);
+  for (const ledger::KeyValue& row : rows) {
+    const auto id = contracts::keys::last_id<PolicyId>(row.key);
+    const auto policy = contracts::find_policy(services.state(), id);
+    if (!policy || (!product.is_zero() && policy->product != product)) continue;
+    if (const auto fits = judge_end(services, end, id, *policy); !fits || !*fits) continue;
+    if (end.reason == EndReason::unpaid) {
+      TRY(const auto refusal, services.store.get(kPremiumRefusals, id));
+      if (!refusal || api::civil_today(services) <= refusal->pay_by()) continue;
+    }
+    out.policies.push_back({0, id, *policy});
+    if (out.policies.size() < kEndLinesMax) continue;
+    next = to_hex(row.key);
+    break;
+  }
+  return out;
+}
+
+/// A death also keeps the person out of the lists of later years.
+void note_deaths(const Services& services, EndReason reason, const PolicyChoice& choice) {
+  Changes changes;
+  for (const ChosenPolicy& one : choice.policies) {
+    const auto row = or_throw(services.store.get(kEnrolledPolicies, one.id));
+    if (!row) continue;
+    const Salt key = death_key(services, row->person);
+    if (reason == EndReason::death) {
+      changes.put(kReportedDeaths, key, one.id);
+    } else if (one.state.life.ended_at == TimeMs{} &&
+               or_throw(services.store.get(kReportedDeaths, key)) == one.id) {
+      changes.erase(kReportedDeaths, key);  // no officer has signed it
+    }
+  }
+  if (changes.size() > 0) services.store.commit(std::move(changes));
+}
+
+/// The chain has an end, but not its reason: the note of a death may be lost with local/, or the
+/// policy ended before the death.
+Result<void> note_deaths_of_ended(const ApiCall& call, const PolicyChoice& choice) {
+  const Services& services = call.services;
+  for (const ChosenPolicy& one : choice.done) {
+    if (one.state.life.ended_at == TimeMs{}) continue;
+    TRY(const auto row, services.store.get(kEnrolledPolicies, one.id));
+    if (!row) {
+      return fail(Errc::not_found, "the death is not recorded: the person of policy " +
+                                       one.id.hex() + " is not kept here; restore local/");
+    }
+    TRY(const bool is_noted, is_dead(services, row->person));
+    if (is_noted) continue;
+    TRY(api::log_action(services, call.member, "policy end", one.id.hex(), "death"));
+    services.store.put(kReportedDeaths, death_key(services, row->person), one.id);
+  }
+  return ok();
+}
+
+Result<api::json> write_end(const ApiCall& call, const RequestId& id, const EndRequest& end,
+                            const PolicyChoice& choice) {
+  if (choice.policies.empty()) return changed_json(choice);
+  if (end.is_of_one_policy() && choice.policies.size() > 1) {
+    return api::bad_body("a code or a key ends one policy; name it or its product");
+  }
+  const std::string reference =
+      std::string(enum_name(end.reason)) + (end.paper.empty() ? "" : " " + end.paper);
+  KeptForms forms;
+  forms.taken_by = call.member.member.signing_key;
+  contracts::PoliciesEnd content;
+  for (const ChosenPolicy& one : choice.policies) {
+    forms.forms.push_back(new_form(contracts::enrolment_consent(one.id), "", reference));
+    const bool began = end.last_day && one.state.phase != contracts::PolicyPhase::pending;
+    const std::uint32_t never = std::min(end.last_day.value_or(UINT32_MAX), one.state.from_day - 1);
+    content.lines.push_back(
+        {one.id, began ? *end.last_day : never, commitment_of(forms.forms.back())});
+  }
+  call.services.forms.keep(forms);
+  note_deaths(call.services, end.reason, choice);
+  ledger::Operation operation = contracts::make_operation(content, id);
+  if (end.officer_signs) {
+    return for_officer(call, operation, {.version = {}, .ends = forms.forms}, choice);
+  }
+  if (end.is_of_one_policy()) {
+    ShownForms evidence = shown(forms);
+    evidence.forms.front().code = end.code;
+    const api::StaffAction action{call, "policy end", content.lines.front().policy.hex()};
+    TRY(action.log_form(evidence.forms.front(), end.person_signs));
+    if (end.person_signs) {
+      api::json out = changed_json(choice);
+      out.update(api::to_sign(call, operation));
+      return out;
+    }
+    TRY(operation.cosignatures.emplace_back(),
+        action.step(call.node.attestation.attest(operation, evidence)));
+  }
+  return write_change(call, "policy end", operation, choice);
+}
+
+Result<std::string> end_policies_early(const ApiCall& call) {
+  TRY(require_policy_life(call.services));
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(const auto before, changed_before(call, id));
+  if (before) return before->dump();
+  TRY(const EndRequest end, read_end(call));
+  const auto judge = [&](const PolicyId& policy, const contracts::PolicyState& state) {
+    return judge_end(call.services, end, policy, state);
+  };
+  api::json next;
+  TRY(PolicyChoice choice, end.takes_all
+                               ? choose_overdue(call, end, next)
+                               : choose_policies(call, kEndLinesMax, /*takes_several=*/true, judge,
+                                                 /*takes_person=*/end.reason == EndReason::death));
+  if (end.officer_signs) {
+    TRY(refuse_without_forms(call.services, choice));
+  }
+  if (end.reason == EndReason::death) TRY(note_deaths_of_ended(call, choice));
+  TRY(api::json out, write_end(call, id, end, choice));
+  if (end.takes_all) out["next"] = next;
+  return out.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> policy_end_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/policies/end",
+       .summary = "Ends policies early, or prepares that for a signature.",
+       .roles = {Role::data_officer},
+       .members = {required({"reason"}),
+                   {"last_day"},
+                   {"product"},
+                   {"lines", Field::objects, named_policy_fields()},
+                   {"all", Field::flag},
+                   {"after"},
+                   {"form"},
+                   {"code"},
+                   {"person_signs", Field::flag},
+                   {"officer_signs", Field::flag}},
+       .withdraws_right = true,
+       .answer = std::string(kChangedShape) + kForOfficerShape + "next?:text|null to_sign?:ToSign",
+       .handler = end_policies_early}};
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,666 @@
+#include "node/insurance/policies/enrolment.h"
+
+#include <algorithm>
+#include <map>
+
+#include "contracts/operations.h"
+#include "contracts/parameters.h"
+#include "contracts/policies/policies.h"
+#include "core/clock.h"
+#include "core/normalized_text.h"
+#include "formats/input/sheet.h"
+#include "formats/input/table.h"
+#include "node/claims/cases/payout_checks.h"
+#include "node/claims/decisions/public_contents.h"
+#include "node/claims/discharges/claim_filer.h"
+#include "node/claims/payments/payee.h"
+#include "node/persons/attestation/attestation_client.h"
+#include "node/persons/attestation/chosen_pseudonyms.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/runtime/api/api_fields.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/store/reported_deaths.h"
+#include "node/runtime/submit/idempotent_submission.h"
+
+namespace baolian::node::api {
+namespace {
+
+using contracts::PremiumSource;
+using input::LineCode;
+using input::LineNote;
+
+/// A bill may arrive up to two years after the last day of cover.
+constexpr std::uint32_t kDaysAfterCover = 730;
+
+bool refuses_lines(const json& body) { return body.value("refuse_lines", false); }
+
+void add_refusal(EnrolmentRequest& request, std::size_t place, const LineNote& note) {
+  request.refused.push_back(
+      {{"line", place}, {"code", input::code_name(note.code)}, {"reason", note.reason()}});
+}
+
+/// Reads the lines of one enrolment. Without "refuse_lines" it leaves to the chain what the chain
+/// checks, and its errors are the chain's.
+class EnrolLineReader {
+ public:
+  EnrolLineReader(const Services& services, const json& body, EnrolledProduct product)
+      : services_(services),
+        product_(std::move(product)),
+        terms_(product_.terms.value_or(input::EnrolmentTerms())),
+        holder_(text_or(body, "holder", "")),
+        is_list_(refuses_lines(body)),
+        today_(civil_today(services)) {}
+
+  struct Read {
+    contracts::EnrolLine line{};
+    EnrolmentRequest::Line own{};
+    std::string reference{};
+    LineNote note{};  ///< why it is refused
+  };
+  /// An error has set `out.note` too.
+  Result<void> read(const json& item, Read& out) const {
+    EnrolledPolicy& row = out.own.row;
+    out.note = {LineCode::wrong_number};
+    TRY(row.person, person_number(services_, item));
+    out.note = {LineCode::wrong_day};
+    TRY(out.line.from_day, civil_day_or(item, "from", std::nullopt));
+    TRY(out.line.to_day, civil_day_or(item, "to", std::nullopt));
+    out.note = {LineCode::wrong_birth};
+    TRY(const std::optional<std::int32_t> birth, read_birth(item, row.person));
+    out.note = {LineCode::unreadable};
+    TRY(out.own.code, read_one_time_code(item));
+    TRY(out.reference, form_reference(item));
+    row.holder = holder_;
+    row.county = input::printable(text_or(item, "county", ""));
+    if (row.county.size() > EnrolledPolicy::kTextBytesMax) {
+      return bad_body("'county' may have 128 bytes at most");
+    }
+    out.note = {LineCode::wrong_guardian};
+    if (!is_list_ || input::is_under_18(birth, today_)) TRY(take_guardian(item, out));
+    out.note = {LineCode::wrong_source};
+    TRY(out.line.premium_source, read_source(item));
+    out.note = {LineCode::wrong_payer};
+    TRY(row.payer, read_payer(item, out.line.premium_source, row.person));
+    const std::optional<int> age = input::age_on(birth, out.line.from_day);
+    if (age) row.age = static_cast<std::uint8_t>(std::clamp(*age, 0, UINT8_MAX));
+    out.note = check_terms(text_or(item, "class", ""), age, out.line);
+    if (out.note.code == LineCode::unknown_class && !product_.has_classes && !is_list_) {
+      return bad_body("'class' must be adult or minor");
+    }
+    return ok();
+  }
+
+ private:
+  Result<std::optional<std::int32_t>> read_birth(const json& item,
+                                                 const std::string& person) const {
+    TRY(const auto number, read_person_number(person, services_.genesis.person_id_systems));
+    const std::optional<std::int32_t> own = input::birth_day(number);
+    if (!item.contains("birth")) return own;
+    const auto day = input::read_day(text_or(item, "birth", ""));
+    if (day && own.value_or(*day) == *day) return std::optional(*day);
+    return bad_body("'birth' must be a date such as 1980-11-22 that fits the number");
+  }
+
+  Result<void> take_guardian(const json& item, Read& out) const {
+    TRY(const auto guardian, read_guardian(services_, item, out.own.row.person));
+    if (!guardian) return ok();
+    if (!services_.rules().manages_policies) {
+      if (is_list_) return ok();  // the attestor answers needs_guardian
+      return bad_body("a guardian's consent in an enrolment needs protocol version 3");
+    }
+    out.own.row.guardian = *guardian;
+    out.reference = guardian_reference(*guardian, out.reference);
+    if (out.reference.size() <= ConsentForm::kReferenceBytesMax) return ok();
+    return bad_body("'form' is too long beside the number of a guardian");
+  }
+
+  Result<PremiumSource> read_source(const json& item) const {
+    const bool holder_pays = !holder_.empty() && terms_.allows(PremiumSource::policyholder);
+    return one_of<PremiumSource>(
+        text_or(item, "premium_source", holder_pays ? "policyholder" : "cash"), "premium_source");
+  }
+
+  Result<std::string> read_payer(const json& item, PremiumSource source,
+                                 const std::string& person) const {
+    const bool is_own = source == PremiumSource::own_account;
+    if (!item.contains("payer")) {
+      if (source != PremiumSource::lineal_account || !terms_.debits_accounts) {
+        return is_own ? person : std::string();
+      }
+      return bad_body("a relative's account needs that person's number in 'payer'");
+    }
+    auto payer =
+        read_person_number(text_or(item, "payer", ""), services_.genesis.person_id_systems);
+    if (!payer) return bad_body("'payer': " + payer.error().context);
+    if (contracts::is_account(source) && is_own == (payer->number == person)) return payer->number;
+    return bad_body("'payer' does not fit 'premium_source'");
+  }
+
+  LineNote check_terms(std::string named, std::optional<int> age,
+                       contracts::EnrolLine& line) const {
+    if (!is_list_ && !product_.has_classes) {  // such a class changes neither premium nor payout
+      if (named.empty()) named = "adult";
+      age.reset();
+    }
+    LineNote note;
+    const contracts::ProductClass* const chosen = terms_.choose_class(named, age, note);
+    if (chosen == nullptr) return note;
+    line.premium_class = chosen->id;
+    note = terms_.check_source(line.premium_source, *chosen);
+    if (!is_list_) return note.code == LineCode::no_premium ? note : LineNote();
+    if (note) return note;
+    note = terms_.check_days(line.from_day, line.to_day);
+    if (note) return note;
+    if (services_.rules().has_evaluators && line.from_day > today_ + PersonScope::kDaysUntilCover) {
+      return {LineCode::outside_product};
+    }
+    const bool is_short =
+        services_.rules().checks_cover && line.to_day - line.from_day + 1 < days_min_;
+    return {is_short ? LineCode::wrong_cover : LineCode::none};
+  }
+
+  const Services& services_;
+  const EnrolledProduct product_;
+  const input::EnrolmentTerms terms_;
+  const std::string holder_;
+  const bool is_list_;
+  const std::uint32_t today_;
+  const std::uint64_t days_min_ =
+      contracts::parameter(services_.chain.epoch_at(services_.chain.height().next()),
+                           contracts::ParameterId::cover_days_min);
+};
+
+Subjects subjects_of_line(const Services& services, const EnrolmentRequest& request,
+                          std::size_t i) {
+  const auto& forms = request.forms.forms;
+  Subjects out;
+  if (i < forms.size())
+    out = services.pseudonyms.known(forms[i].form.person).lasting(services.self);
+  const contracts::SubjectId& own = request.content.lines[i].subject;
+  if (std::ranges::count(out, own) == 0) out.push_back(own);
+  return out;
+}
+
+/// What the policies of a line's person, under the pseudonyms of all years, mean for the line.
+struct EarlierPolicies {
+  std::optional<PolicyId> until_the_end{};  ///< of this product; it lasts as long as the line
+  std::optional<PolicyId> renewed{};        ///< the last one of this product
+  bool overlaps = false;
+  bool has_ended = false;
+  bool has_died = false;
+  std::vector<PolicyId> ended_in_year{};  ///< of this product, and begun less than a year before
+  std::size_t running = 0;                ///< of all products, under the line's pseudonym
+};
+
+/// Whether the line is for the year of a policy that ended early, and could have its terms.
+bool is_of_ended_year(const Services& services, const contracts::PolicyState& policy,
+                      const contracts::EnrolLine& line) {
+  if (!may_be_of_ended_year(policy, line.from_day)) return false;
+  const auto product =
+      contracts::find_product(services.state(), policy.product, policy.product_version);
+  return product && line.from_day <= product->to_day;
+}
+
+EarlierPolicies earlier_policies(const Services& services, const EnrolmentRequest& request,
+                                 std::size_t i) {
+  const ledger::StateReader& state = services.state();
+  const contracts::EnrolLine& line = request.content.lines[i];
+  const std::uint32_t today = civil_today(services);
+  const std::uint32_t since =
+      std::min(today, line.from_day - std::min(line.from_day, contracts::kCoverDaysMax));
+  const std::uint64_t shortest =
+      contracts::parameter(services.chain.epoch_at(services.chain.height().next()),
+                           contracts::ParameterId::cover_days_min);
+  EarlierPolicies out;
+  std::uint32_t renewed_from = 0;
+  out.has_died = i < request.lines.size() && has_died(services, request.lines[i].row.person);
+  for (const contracts::SubjectId& subject : subjects_of_line(services, request, i)) {
+    for (const auto& row : state.scan(contracts::keys::subject_policies(subject),
+                                      contracts::keys::subject_policies_from(subject, since),
+                                      contracts::kPoliciesScannedMax)) {
+      const auto id = contracts::keys::last_id<PolicyId>(row.key);
+      const auto policy = contracts::find_policy(state, id);
+      if (!policy) continue;
+      if (subject == line.subject && contracts::takes_place(*policy, today, shortest))
+        ++out.running;
+      if (policy->product != request.content.product || policy->from_day > line.to_day) continue;
+      out.has_ended = out.has_ended || is_of_ended_year(services, *policy, line);
+      if (policy->from_day >= renewed_from) {
+        renewed_from = policy->from_day;
+        out.renewed = id;
+      }
+      if (may_be_of_ended_year(*policy, line.from_day)) out.ended_in_year.push_back(id);
+      if (!policy->holds_its_days() || policy->to_day < line.from_day) continue;
+      out.overlaps = true;
+      if (policy->to_day >= line.to_day) out.until_the_end = id;
+    }
+  }
+  return out;
+}
+
+/// Whether one of the policies has payouts or opening balances, or a claim that can get a payout.
+Result<bool> has_expenses(const Services& services, const std::vector<PolicyId>& policies) {
+  if (policies.empty()) return false;
+  const ledger::StateReader& state = services.state();
+  const auto has_total = [&](const PolicyId& id) {
+    return state.read(contracts::keys::policy_total(id)).has_value();
+  };
+  if (std::ranges::any_of(policies, has_total)) return true;
+  TRY(const auto filed, services.store.keys_of(kClaimsOfPolicies, policies));
+  return std::ranges::any_of(filed, [&](const auto& row) {
+    const auto claim = contracts::find_claim(state, row.second);
+    return claim && !contracts::is_over(claim->phase);
+  });
+}
+
+/// A mark that the node made itself is about the sums of one year, and stays with that policy.
+Result<std::optional<StaffNote>> mark_of_renewed(const Services& services,
+                                                 const EarlierPolicies& earlier) {
+  if (!earlier.renewed) return std::optional<StaffNote>();
+  TRY(std::optional<StaffNote> note, services.store.get(kHeldPolicies, *earlier.renewed));
+  if (note && note->by == services.vault_member) note.reset();
+  return note;
+}
+
+Error second_policy_refusal(std::size_t place) {
+  return bad_body("person " + std::to_string(place) +
+                  " had a policy of this product that ended early, and its year has expenses. A "
+                  "second policy would begin with new deductibles and limits. Nobody was enrolled. "
+                  "To enrol anyway, use --new-policy-year ('new_policy_year' in a request); "
+                  "'baolian policy set-balances' can then carry the sums over");
+}
+
+LineCode code_for_list(const EarlierPolicies& earlier, bool again) {
+  if (earlier.has_died) return LineCode::died;
+  if (earlier.until_the_end) return LineCode::already;
+  if (earlier.has_ended && !again) return LineCode::ended;
+  if (earlier.overlaps) return LineCode::overlaps;
+  const bool is_full = earlier.running >= contracts::kPoliciesPerSubjectMax;
+  return is_full ? LineCode::too_many_policies : LineCode::none;
+}
+
+void set_guardians(EnrolmentRequest& request) {
+  request.content.by_guardian.clear();
+  for (std::size_t i = 0; i < request.lines.size(); ++i) {
+    if (request.lines[i].row.guardian.empty()) continue;
+    request.content.by_guardian.push_back(static_cast<std::uint16_t>(i));
+  }
+}
+
+/// True if the bureau's attestor must sign the whole enrolment: before protocol version 3 the chain
+/// takes a premium from a relative's account only with the bureau's signature.
+bool needs_bureau(const Services& services, const contracts::PoliciesEnrol& content) {
+  return !services.rules().manages_policies &&
+         std::ranges::any_of(content.lines, [](const auto& line) {
+           return line.premium_source == PremiumSource::lineal_account;
+         });
+}
+
+Result<Written<contracts::PoliciesEnrol>> write_enrolment(const ApiCall& call, bool attest,
+                                                          const RequestId& id,
+                                                          EnrolmentRequest& request) {
+  if (has_past_cover(call.services, request.content)) {
+    return bad_body(
+        "cover that starts in the past is an operation of its own, which an officer of the bureau "
+        "signs: baolian policy enrol-past");
+  }
+  keep_enrolment(call, request);
+  ledger::Operation operation =
+      contracts::make_operation(in_order_of_pseudonyms(call.services, request.content), id);
+  if (attest && needs_bureau(call.services, request.content)) {
+    TRY(const ledger::Cosignature cosignature,
+        call.node.attestation.ask(
+            operation, shown_enrolment(request.content, request.forms, request.codes())));
+    operation.cosignatures.push_back(cosignature);
+  }
+  TRY(OperationOutcome outcome, send(call.services, std::move(operation)));
+  return Written<contracts::PoliciesEnrol>{std::move(outcome), request.content, /*repeated=*/false};
+}
+
+/// The response if no line is left, so that nothing was written.
+json nobody_enrolled(const Services& services) {
+  return {{"height", services.chain.certified_height().value},
+          {"certified_ms", 0},
+          {"attested", true},
+          {"pending", 0},
+          {"policies", json::array()},
+          {"consents", json::array()},
+          {"lines", json::array()}};
+}
+
+/// Has the consents of written policies confirmed, if `forms` is given, and makes the response.
+json confirm_enrolled(const ApiCall& call, const Written<contracts::PoliciesEnrol>& written,
+                      const KeptForms* forms, const std::vector<std::string>& codes,
+                      std::uint64_t certified_ms) {
+  const contracts::PoliciesEnrol& content = written.content;
+  json out = write_fields(written, certified_ms);
+  out["attested"] = false;
+  out["pending"] = std::ranges::count_if(content.lines, [&](const auto& line) {
+    return call.services.rules().manages_policies && contracts::is_account(line.premium_source);
+  });
+  if (forms != nullptr) {
+    add_states(call.services, out, content,
+               call.node.attestation.confirm(shown_enrolment(content, *forms, codes),
+                                             written.outcome.height));
+  }
+  add_policies(out, content);
+  return out;
+}
+
+/// An import that stopped after the enrolment left consents about which no attestor has answered.
+void confirm_unanswered(const ApiCall& call, const std::vector<PolicyId>& policies) {
+  const Services& services = call.services;
+  std::map<Commitment, KeptForm> forms;
+  ShownForms open;
+  for (const PolicyId& id : policies) {
+    const auto policy = contracts::find_policy(services.state(), id);
+    if (!policy || policy->consent.attested_at != TimeMs{}) continue;
+    const std::string answer =
+        or_throw(services.store.get(kAttestorAnswers, id)).value_or("not_answered");
+    if (answer != "not_answered" && answer != "not_written") continue;
+    const Commitment& evidence = policy->consent.evidence;
+    if (!forms.contains(evidence)) {
+      const auto kept = services.forms.find_operation(evidence);
+      if (!kept) continue;
+      forms.clear();
+      for (const KeptForm& form : kept->forms) forms.emplace(commitment_of(form), form);
+    }
+    open.forms.push_back({contracts::enrolment_consent(id), forms.at(evidence), ""});
+  }
+  if (open.forms.empty()) return;
+  const auto states = call.node.attestation.confirm(open, services.chain.certified_height());
+  for (std::size_t i = 0; i < states.size() && i < open.forms.size(); ++i) {
+    note_state(services, contracts::enrolled_policy(open.forms[i].consent), states[i]);
+  }
+}
+
+Result<std::string> enrol_persons(const ApiCall& call) {
+  const Stopwatch watch;
+  TRY(const RequestId id, request_id(call, call.body));
+  if (refuses_lines(call.body)) {
+    TRY(const json answer, enrol_list_part(call, call.body));
+    return answer.dump();
+  }
+  TRY(auto written, written_before<contracts::PoliciesEnrol>(call.services, id));
+  TRY(const bool attest, flag_or(call.body, "attest", true));
+  TRY(std::vector<std::string> codes, read_line_codes(call.body));
+  std::size_t skipped = 0;
+  if (!written) {
+    TRY(EnrolmentRequest request, read_enrolment(call, call.body));
+    TRY(const auto locked, call.node.attestation.lock_persons(subjects_of(call.services, request)));
+    TRY(leave_out_enrolled(call.services, call.body, request));
+    skipped = request.skipped.size();
+    codes = request.codes();
+    if (!request.lines.empty()) {
+      TRY(written, write_enrolment(call, attest, id, request));
+    }
+  }
+  json out = nobody_enrolled(call.services);
+  if (written) {
+    const std::uint64_t certified_ms = watch.ms();
+    contracts::PoliciesEnrol& content = written->content;
+    const auto forms = call.services.forms.find_operation(content.lines.front().evidence);
+    if (forms && written->repeated) content = in_order_of_forms(shown(*forms), content);
+    if (attest && (!forms || forms->forms.size() != content.lines.size())) {
+      return fail(Errc::io_failed, "enrolled, but the forms kept here cannot be read");
+    }
+    out = confirm_enrolled(call, *written, attest ? &*forms : nullptr, codes, certified_ms);
+  }
+  out["skipped_enrolled"] = skipped;
+  return out.dump();
+}
+
+/// The newest version that has all first days of the body; otherwise the newest. Persons still join
+/// in December, when next year's version is published.
+std::uint32_t fitting_version(const Services& services, const ProductId& id, const json& body) {
+  std::uint32_t newest = 1;
+  while (services.state().read(contracts::keys::product(id, newest + 1))) ++newest;
+  std::set<std::uint32_t> days;
+  const auto add_day = [&](const json& item) {
+    if (const auto day = civil_day_or(item, "from", std::nullopt)) days.insert(*day);
+  };
+  add_day(body);
+  for (const json& line : list_member(body, "lines")) add_day(line);
+  for (std::uint32_t version = newest; version > 0 && !days.empty(); --version) {
+    const auto one = contracts::find_product(services.state(), id, version);
+    if (one && one->from_day <= *days.begin() && *days.rbegin() <= one->to_day) return version;
+  }
+  return newest;
+}
+
+}  // namespace
+
+Result<EnrolledProduct> read_enrolled_product(const ApiCall& call, const json& body,
+                                              bool must_exist) {
+  const Services& services = call.services;
+  EnrolledProduct out;
+  TRY(out.id, id_member<ProductId>(body, "product"));
+  TRY(const std::uint64_t version,
+      number_or(body, "version", fitting_version(services, out.id, body), 1, UINT32_MAX));
+  out.version = static_cast<std::uint32_t>(version);
+  const auto registered = contracts::find_product(services.state(), out.id, out.version);
+  if (!registered || registered->insurer != services.self) {
+    if (!must_exist) return out;
+    return fail(Errc::not_found, "this institution has no such product, or not in this version");
+  }
+  input::EnrolmentTerms terms;
+  terms.debits_accounts = services.rules().manages_policies;
+  if (!registered->content.is_zero()) {
+    const auto content = call.node.contents.product(registered->content);
+    if (!content && terms.debits_accounts) {  // it may have classes
+      return fail(Errc::not_found, "this node lacks the terms of the product; try again shortly");
+    }
+    if (content) {
+      terms.classes = content->classes();
+      terms.minor_digits = content->minor_digits;
+      out.has_classes = !content->policies.classes.empty();
+    }
+  }
+  terms.sources = registered->premium_sources;
+  terms.from_day = registered->from_day;
+  terms.to_day = registered->to_day;
+  terms.earliest_day = civil_today(services);
+  out.terms = std::move(terms);
+  return out;
+}
+
+std::vector<std::string> EnrolmentRequest::codes() const {
+  std::vector<std::string> out;
+  for (const Line& line : lines) out.push_back(line.code);
+  return out;
+}
+
+Result<EnrolmentRequest> read_enrolment(const ApiCall& call, const json& body) {
+  const Services& services = call.services;
+  EnrolmentRequest out;
+  TRY(EnrolledProduct product, read_enrolled_product(call, body, refuses_lines(body)));
+  out.content.product = product.id;
+  out.content.product_version = product.version;
+  TRY(read_limits(body, out.content.purposes, out.content.classes, out.content.level_ceiling));
+  out.content.automatic = contracts::AutomaticReading::allowed;
+  out.content.text_version = 1;
+  const json& lines = list_member(body, "lines");
+  if (lines.empty() || lines.size() > 1000) {
+    return bad_body("'lines' must be a list of 1 to 1,000 persons");
+  }
+  const std::string holder = text_or(body, "holder", "");
+  if (holder.size() > EnrolledPolicy::kTextBytesMax || holder != input::printable(holder)) {
+    return bad_body("'holder' may have 128 bytes at most, and no control characters");
+  }
+  const EnrolLineReader reader(services, body, std::move(product));
+  for (std::size_t place = 1; place <= lines.size(); ++place) {
+    EnrolLineReader::Read read;
+    const Result<void> is_read = reader.read(lines[place - 1], read);
+    if (read.note && refuses_lines(body)) {
+      if (!is_read) read.note.detail = is_read.error().context;
+      add_refusal(out, place, read.note);
+      continue;
+    }
+    TRY(is_read);
+    if (read.note) return bad_body("line " + std::to_string(place) + ": " + read.note.reason());
+    TRY(const std::uint32_t until,
+        civil_day_or(body, "consent_to",
+                     std::max(read.line.to_day, civil_today(services)) + kDaysAfterCover));
+    read.line.consent_to = day_start(services, until + 1);
+    out.forms.forms.push_back(new_form({}, read.own.row.person, std::move(read.reference)));
+    read.line.evidence = commitment_of(out.forms.forms.back());
+    out.content.lines.push_back(read.line);
+    read.own.place = place;
+    out.lines.push_back(std::move(read.own));
+  }
+  set_guardians(out);
+  if (!out.lines.empty()) TRY(set_subjects(services, out.forms, out.content));
+  return out;
+}
+
+bool has_enrolled(const Services& services, const EnrolmentRequest& request) {
+  for (std::size_t i = 0; i < request.content.lines.size(); ++i) {
+    if (earlier_policies(services, request, i).overlaps) return true;
+  }
+  return false;
+}
+
+std::set<contracts::SubjectId> subjects_of(const Services& services,
+                                           const EnrolmentRequest& request) {
+  std::set<contracts::SubjectId> out;
+  for (std::size_t i = 0; i < request.content.lines.size(); ++i) {
+    for (const auto& subject : subjects_of_line(services, request, i)) out.insert(subject);
+  }
+  return out;
+}
+
+Result<void> leave_out_enrolled(const Services& services, const json& body,
+                                EnrolmentRequest& request) {
+  const bool is_list = refuses_lines(body);
+  std::set<std::string> seen;
+  std::vector<contracts::EnrolLine> on_chain;
+  std::vector<KeptForm> forms;
+  std::vector<EnrolmentRequest::Line> lines;
+  for (std::size_t i = 0; i < request.lines.size(); ++i) {
+    const EnrolmentRequest::Line& line = request.lines[i];
+    const EarlierPolicies earlier = earlier_policies(services, request, i);
+    if (earlier.has_died && !is_list && !body.value("again", false)) {
+      return bad_body("this insurer has recorded the death of person " +
+                      std::to_string(line.place) +
+                      ". Nobody was enrolled. If that record is wrong, use 'baolian policy enrol "
+                      "--again' ('again' in a request)");
+    }
+    LineCode code = earlier.overlaps ? LineCode::already : LineCode::none;
+    const bool is_new_year = body.value("new_policy_year", false);
+    if (is_list) code = code_for_list(earlier, is_new_year || body.value("again", false));
+    // Sums belong to a policy, so a second one would grant the year's limits again.
+    if (!is_new_year && (code == LineCode::none || code == LineCode::ended)) {
+      TRY(const bool is_used, has_expenses(services, earlier.ended_in_year));
+      if (is_used && !is_list) return second_policy_refusal(line.place);
+      if (is_used) code = LineCode::year_has_expenses;
+    }
+    if (code != LineCode::none && code != LineCode::already) {
+      add_refusal(request, line.place, {code});
+      continue;
+    }
+    const bool is_first = seen.insert(line.row.person).second;
+    if (code == LineCode::already || !is_first) {
+      request.skipped.push_back(line.place);
+      if (is_first && earlier.until_the_end) request.policies_had.push_back(*earlier.until_the_end);
+      continue;
+    }
+    on_chain.push_back(request.content.lines[i]);
+    forms.push_back(request.forms.forms[i]);
+    lines.push_back(line);
+    TRY(lines.back().manual_review, mark_of_renewed(services, earlier));
+  }
+  if (!request.skipped.empty() && !is_list && !body.value("skip_enrolled", false)) {
+    return fail(Errc::already_exists,
+                std::to_string(request.skipped.size()) +
+                    " of the persons have a policy of this product for these days already, or "
+                    "appear twice in the list; the first is person " +
+                    std::to_string(request.skipped.front()) +
+                    ". Nobody was enrolled. To enrol the others, repeat the command with "
+                    "--skip-enrolled");
+  }
+  request.content.lines = std::move(on_chain);
+  request.forms.forms = std::move(forms);
+  request.lines = std::move(lines);
+  set_guardians(request);
+  return ok();
+}
+
+Salt holder_key(const Services& services, std::string_view holder) {
+  return services.keys.keyed_hash("holder", as_bytes(normalized(holder)));
+}
+
+bool has_died(const Services& services, const std::string& person) {
+  return or_throw(is_dead(services, person));
+}
+
+void keep_enrolment(const ApiCall& call, EnrolmentRequest& request) {
+  request.forms.taken_by = call.member.member.signing_key;
+  Changes changes;
+  put_forms(changes, request.forms);
+  const std::string& holder = request.lines.front().row.holder;
+  const Salt key = holder_key(call.services, holder);
+  for (std::size_t i = 0; i < request.lines.size(); ++i) {
+    const PolicyId policy = contracts::policy_id(request.content.lines[i]);
+    changes.put(kEnrolledPolicies, policy, request.lines[i].row);
+    if (const auto& note = request.lines[i].manual_review)
+      changes.put(kHeldPolicies, policy, *note);
+    if (call.body.value("new_policy_year", false)) changes.put(kNewPolicyYears, policy, {});
+    if (!holder.empty()) changes.put(kPoliciesOfHolders, {key, policy}, {});
+  }
+  call.services.store.commit(std::move(changes));
+}
+
+Result<json> enrol_list_part(const ApiCall& call, const json& body) {
+  const Services& services = call.services;
+  const Stopwatch watch;
+  const bool attest = body.value("attest", true);
+  TRY(EnrolmentRequest request, read_enrolment(call, body));
+  std::optional<Written<contracts::PoliciesEnrol>> written;
+  {
+    TRY(const auto locked, call.node.attestation.lock_persons(subjects_of(services, request)));
+    // The state cannot show a part that is still on its way, for example after a crash. Its request
+    // id does. The id is on the chain, so the hash of the persons has a key.
+    const std::string content = request.content.product.hex() + body["lines"].dump();
+    const auto id = next_request_id(
+        services, "enrol", Hash::from(services.keys.keyed_hash("list", as_bytes(content)).view()));
+    if (!id) return fail(Errc::busy, "these lines are being enrolled; ask again shortly");
+    TRY(leave_out_enrolled(services, body, request));
+    if (!request.lines.empty()) {
+      TRY(written, write_enrolment(call, attest, *id, request));
+    }
+  }
+  json out = written ? confirm_enrolled(call, *written, attest ? &request.forms : nullptr,
+                                        request.codes(), watch.ms())
+                     : nobody_enrolled(services);
+  if (attest) confirm_unanswered(call, request.policies_had);
+  std::sort(request.refused.begin(), request.refused.end(),
+            [](const json& one, const json& other) { return one["line"] < other["line"]; });
+  out["refused"] = std::move(request.refused);
+  out["skipped"] = request.skipped;
+  out["skipped_without_consent"] = std::ranges::count_if(
+      request.policies_had, [&](const auto& had) { return !has_confirmed_consent(services, had); });
+  out["skipped_enrolled"] = request.skipped.size();
+  return out;
+}
+
+}  // namespace baolian::node::api
+
+namespace baolian::node {
+
+std::vector<ApiRoute> policy_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/policies",
+       .summary = "Enrols persons in a product.",
+       .roles = {Role::claims_adjuster, Role::data_officer},
+       .members = api::enrolment_fields() + Fields{{"refuse_lines", Field::flag}},
+       .allows_token = true,
+       .answer = "...Written? height:int certified_ms:int attested:bool skipped_enrolled:int "
+                 "policies:[text] consents:[text] lines?:[EnrolmentLine] pending:int "
+                 "refused?:[{line:int code reason}] skipped?:[int] skipped_without_consent?:int",
+       .handler = api::enrol_persons},
+  };
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,68 @@
+/// From the body of an enrolment to its policies.
+#pragma once
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "formats/input/lists/enrolment_rules.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/store/consent_forms.h"
+#include "node/runtime/store/enrolled_policies.h"
+#include "node/runtime/store/staff_note.h"
+
+namespace baolian::node::api {
+
+struct EnrolledProduct {
+  ProductId id;
+  std::uint32_t version = 0;
+  std::optional<input::EnrolmentTerms> terms{};  ///< nullopt: this institution has no such version
+  bool has_classes = false;                      ///< its own, not adult and minor
+};
+/// Reads "product" and "version". Returns: Errc::not_found if `must_exist` and it has no terms.
+Result<EnrolledProduct> read_enrolled_product(const ApiCall& call, const json& body,
+                                              bool must_exist);
+
+struct EnrolmentRequest {
+  struct Line {
+    std::size_t place = 0;  ///< in the body, from 1
+    std::string code{};
+    EnrolledPolicy row{};
+    std::optional<StaffNote> manual_review{};  ///< of the policy that it renews
+  };
+  // One item for each person, in the same order.
+  contracts::PoliciesEnrol content;
+  KeptForms forms;
+  std::vector<Line> lines{};
+
+  json refused = json::array();
+  std::vector<std::size_t> skipped{};    ///< places
+  std::vector<PolicyId> policies_had{};  ///< by the skipped persons
+
+  std::vector<std::string> codes() const;
+};
+/// With "refuse_lines" it leaves out bad lines; without it the first one is the error.
+Result<EnrolmentRequest> read_enrolment(const ApiCall& call, const json& body);
+/// Whether a person of the list has a policy of this product for some of these days.
+bool has_enrolled(const Services& services, const EnrolmentRequest& request);
+/// The pseudonyms of its persons, also those of other years.
+std::set<contracts::SubjectId> subjects_of(const Services& services,
+                                           const EnrolmentRequest& request);
+/// Removes persons who already have a policy of this product for some of these days, in any
+/// version, and persons listed twice: a second enrolment would pay twice.
+/// Returns: Errc::already_exists if there are any and the body does not allow it.
+Result<void> leave_out_enrolled(const Services& services, const json& body,
+                                EnrolmentRequest& request);
+/// Stores the forms and the rows of the policies, durably. Call it before they are sent.
+void keep_enrolment(const ApiCall& call, EnrolmentRequest& request);
+
+/// The answer of POST /v1/policies to a body with "refuse_lines".
+Result<json> enrol_list_part(const ApiCall& call, const json& body);
+
+/// The first part of a key in kPoliciesOfHolders.
+Salt holder_key(const Services& services, std::string_view holder);
+/// Whether this insurer has ended a policy for the death of the person with this normalized number.
+bool has_died(const Services& services, const std::string& person);
+
+}  // namespace baolian::node::api

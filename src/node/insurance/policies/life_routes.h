@@ -1,0 +1,16 @@
+/// The routes that change a policy after its enrolment (docs/policies.md).
+#pragma once
+
+#include <vector>
+
+#include "node/runtime/api/api_route.h"
+
+namespace baolian::node {
+
+std::vector<ApiRoute> policy_end_routes();
+std::vector<ApiRoute> policy_balance_routes();
+std::vector<ApiRoute> policy_officer_routes();
+/// A premium that the insurer received, and the payee.
+std::vector<ApiRoute> policy_money_routes();
+
+}  // namespace baolian::node

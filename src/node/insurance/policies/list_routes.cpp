@@ -1,0 +1,232 @@
+// The policies of an insurer: their list, and one with its sums.
+#include <algorithm>
+#include <map>
+
+#include "contracts/calendar.h"
+#include "node/claims/decisions/claim_index.h"
+#include "node/claims/decisions/public_contents.h"
+#include "node/claims/payments/payee.h"
+#include "node/insurance/policies/enrolment.h"
+#include "node/insurance/policies/enrolment_routes.h"
+#include "node/persons/correspondence/notice_channel.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/api/api_answer.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/policy_life.h"
+
+namespace baolian::node {
+namespace {
+
+/// Bounds the time of one request. A city's product has millions of policies.
+constexpr std::size_t kPoliciesLookedAt = 20'000;
+constexpr std::size_t kPoliciesOfPage = 100;
+
+constexpr std::string_view kPolicyRowShape =
+    "policy product product_version:int premium_class:int class_name:{zh en}|null premium_source "
+    "from to state holder county by_guardian:bool enrolled_ms:int waits_since_ms:int|null "
+    "ended_ms:int|null premium_refusal? pay_by?";
+
+/// Describes policies, without a person's number. Reads each product once.
+class PolicyRows {
+ public:
+  explicit PolicyRows(const ApiCall& call) : call_(call) {}
+
+  api::json row(const PolicyId& id, const contracts::PolicyState& policy) {
+    const auto own =
+        or_throw(call_.services.store.get(kEnrolledPolicies, id)).value_or(EnrolledPolicy());
+    const auto time_if = [](bool has_it, TimeMs time) {
+      return has_it ? api::json(time.value) : api::json();
+    };
+    api::json out = {{"policy", id.hex()},
+                     {"product", policy.product.hex()},
+                     {"product_version", policy.product_version},
+                     {"premium_class", policy.premium_class},
+                     {"class_name", class_name(policy)},
+                     {"premium_source", enum_name(policy.premium_source)},
+                     {"from", contracts::civil_date_text(policy.from_day)},
+                     {"to", contracts::civil_date_text(policy.to_day)},
+                     {"state", shown_policy_state(policy)},
+                     {"holder", own.holder},
+                     {"county", own.county},
+                     {"by_guardian", policy.life.is_by_guardian},
+                     {"enrolled_ms", policy.enrolled_at.value},
+                     {"waits_since_ms",
+                      time_if(policy.phase == contracts::PolicyPhase::pending, policy.enrolled_at)},
+                     {"ended_ms", time_if(policy.life.ended_at != TimeMs{}, policy.life.ended_at)}};
+    if (policy.phase != contracts::PolicyPhase::pending) return out;
+    if (const auto refusal = or_throw(call_.services.store.get(kPremiumRefusals, id))) {
+      out["premium_refusal"] = enum_name(refusal->reason);
+      out["pay_by"] = contracts::civil_date_text(refusal->pay_by());
+    }
+    return out;
+  }
+
+ private:
+  api::json class_name(const contracts::PolicyState& policy) {
+    const auto [known, is_new] = classes_.try_emplace({policy.product, policy.product_version});
+    std::vector<contracts::ProductClass>& classes = known->second;
+    if (is_new) {
+      const auto product =
+          contracts::find_product(call_.services.state(), policy.product, policy.product_version);
+      if (product && product->content.is_zero()) {
+        classes = contracts::Product().classes();
+      } else if (const auto terms =
+                     call_.node.contents.product(product ? product->content : Hash())) {
+        classes = terms->classes();
+      }
+    }
+    const auto found =
+        std::ranges::find(classes, policy.premium_class, &contracts::ProductClass::id);
+    return found == classes.end() ? api::json() : api::answer_json(found->name);
+  }
+
+  const ApiCall& call_;
+  std::map<std::pair<ProductId, std::uint32_t>, std::vector<contracts::ProductClass>> classes_;
+};
+
+using VisitPolicy = std::function<bool(const PolicyId&, const contracts::PolicyState*)>;
+
+/// Visits the policies after `after`, of one holder or of all, until `visit` returns true. The
+/// state is null for an enrolment that never reached the chain.
+Result<void> visit_policies(const Services& services, const std::string& holder,
+                            const PolicyId& after, const VisitPolicy& visit) {
+  if (!holder.empty()) {
+    const Salt key = api::holder_key(services, holder);
+    return services.store.find_key(kPoliciesOfHolders, std::pair(key, after), [&](const auto& one) {
+      if (one.first != key) return true;
+      const auto policy = contracts::find_policy(services.state(), one.second);
+      return visit(one.second, policy ? &*policy : nullptr);
+    });
+  }
+  for (Bytes from = contracts::keys::policy(after);;) {
+    from.push_back(0);
+    const auto rows = services.state().scan(as_bytes("policy/"), from, api::kPageMax);
+    for (const ledger::KeyValue& row : rows) {
+      TRY(const auto policy, decode<contracts::PolicyState>(row.value));
+      if (visit(contracts::keys::last_id<PolicyId>(row.key), &policy)) return ok();
+    }
+    if (rows.size() < api::kPageMax) return ok();
+    from = rows.back().key;
+  }
+}
+
+Result<std::string> list_policies(const ApiCall& call) {
+  if (!api::is_own_kind(call.services, ledger::InstitutionKind::insurer)) {
+    return fail(Errc::not_authorized, "only an insurer has policies");
+  }
+  const api::json query = call.http.query;
+  const std::string state = api::text_or(query, "state", "");
+  if (!state.empty() && state != "ended" && !enum_from_name<contracts::PolicyPhase>(state)) {
+    return api::bad_body(
+        "'state' must be one of active, pending, ended, lapsed, refund_due, refunded");
+  }
+  TRY(const ProductId product, api::id_or(query, "product", ProductId()));
+  TRY(const std::uint64_t limit, api::query_number(call.http, "limit", kPoliciesOfPage));
+  TRY(const PolicyId after, api::query_after<PolicyId>(call.http));
+  PolicyRows rows(call);
+  api::json out = {{"policies", api::json::array()}, {"next", nullptr}};
+  api::json& page = out["policies"];
+  std::size_t looked_at = 0;
+  const auto visit = [&](const PolicyId& id, const contracts::PolicyState* policy) {
+    if (policy != nullptr && policy->insurer() == call.services.self &&
+        (product.is_zero() || policy->product == product) &&
+        (state.empty() || shown_policy_state(*policy) == state)) {
+      page.push_back(rows.row(id, *policy));
+    }
+    const bool is_full = page.size() >= std::min<std::uint64_t>(limit, api::kPageMax) ||
+                         ++looked_at == kPoliciesLookedAt;
+    if (is_full) out["next"] = id.hex();
+    return is_full;
+  };
+  TRY(visit_policies(call.services, api::text_or(query, "holder", ""), after, visit));
+  return out.dump();
+}
+
+/// Decided claims of a policy, from which its totals are computed.
+Result<std::vector<ClaimId>> decided_claims(const ApiCall& call, const PolicyId& policy) {
+  TRY(call.node.index.wait());
+  TRY(const auto rows,
+      call.services.store.scan_of(kClaimsOfPolicies, policy, LocalStore::kAllRows));
+  std::vector<ClaimId> out;
+  for (const auto& row : rows) {
+    const ClaimId& id = row.key.second;
+    const auto claim = contracts::find_claim(call.services.state(), id);
+    if (claim && claim->next_decision > 1 && !contracts::is_over(claim->phase)) out.push_back(id);
+  }
+  return out;
+}
+
+Result<std::string> show_policy(const ApiCall& call) {
+  TRY(const PolicyId id, api::id_from<PolicyId>(call.path[2], "the policy"));
+  const auto policy = contracts::find_policy(call.services.state(), id);
+  if (!policy || policy->insurer() != call.services.self) {
+    return fail(Errc::not_found, "no such policy here");
+  }
+  api::json out = PolicyRows(call).row(id, *policy);
+  out["currency"] = call.services.genesis.currency;
+  TRY(const std::string payee, named_payee(call.services, id));
+  if (!payee.empty()) out["payee"] = masked_recipient(payee);
+  TRY(const auto chosen, call.services.store.get(kPayees, id));
+  if (chosen && !chosen->proposed.empty())
+    out["proposed_payee"] = masked_recipient(chosen->proposed);
+  const auto total = ledger::read_as<contracts::PolicyTotal>(call.services.state(),
+                                                             contracts::keys::policy_total(id));
+  const auto paid = call.services.openings.sum(total ? total->total : GroupElement{});
+  auto values = api::json::array();
+  const Bytes prefix = contracts::keys::accumulators(id);
+  for (const auto& row : call.services.state().scan(prefix, prefix, 256)) {
+    const auto state = decode<contracts::AccumulatorState>(row.value);
+    const auto opening = state ? call.services.openings.accumulator(state->amount) : std::nullopt;
+    if (opening) values.push_back({{"id", opening->id}, {"amount_fen", opening->amount}});
+  }
+  // The totals are computed from the bills of these claims. Before the first decision there are
+  // none.
+  TRY(const std::vector<ClaimId> claims, decided_claims(call, id));
+  if (!claims.empty()) {
+    TRY(const ClaimView view,
+        call.services.access.view_claims(call.member, claims, "sums of policy " + id.hex()));
+    out["access_height"] = view.height.value;
+    if (!view.denied.empty()) {
+      api::add_denial(out, view.denied.begin()->second);
+      return out.dump();
+    }
+  }
+  if (paid) out["paid_fen"] = paid->amount;
+  out["accumulators"] = values;
+  return out.dump();
+}
+
+}  // namespace
+
+std::string_view shown_policy_state(const contracts::PolicyState& policy) {
+  const bool has_ended =
+      policy.phase == contracts::PolicyPhase::active && policy.life.ended_at != TimeMs{};
+  return has_ended ? "ended" : enum_name(policy.phase);
+}
+
+std::vector<ApiRoute> policy_list_routes() {
+  return {
+      {.method = "GET",
+       .path = "/v1/policies",
+       .summary = "The policies of this insurer, without their persons.",
+       .roles = kAnyMember,
+       .parameters = {{"holder"}, {"state"}, {"product"}, {"limit", Field::count}, {"after"}},
+       .allows_token = true,
+       .answer = "policies:[{" + std::string(kPolicyRowShape) + "}] next:text|null",
+       .handler = list_policies},
+      {.method = "GET",
+       .path = "/v1/policies/*",
+       .summary = "A policy with its claims and sums.",
+       .roles = kAnyMember,
+       .records_access = true,
+       .allows_token = true,
+       .answer = std::string(kPolicyRowShape) +
+                 " currency payee? proposed_payee? access_height?:int outcome?:'denied' code? "
+                 "paid_fen?:int "
+                 "accumulators?:[{id:int amount_fen:int}]",
+       .handler = show_policy},
+  };
+}
+
+}  // namespace baolian::node

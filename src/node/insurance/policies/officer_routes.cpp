@@ -1,0 +1,224 @@
+/// Changes of policies that an officer of the bureau signs: the officer's node shows what stands
+/// behind the commitments, and the insurer's node sends the signed operation.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "claims/claim_rows.h"
+#include "contracts/calendar.h"
+#include "crypto/sealed_box.h"
+#include "node/insurance/policies/life_requests.h"
+#include "node/insurance/policies/life_routes.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/policy_life.h"
+
+namespace baolian::node {
+namespace {
+
+/// The file must travel to the bureau and back.
+constexpr std::uint64_t kChangeSignatureMs = 7ULL * 86'400'000;
+
+Result<ledger::Operation> read_change(const api::json& body, const RequestId& id) {
+  TRY(const Bytes content, api::base64_member(body, "content_base64"));
+  const std::string kind = api::text_or(body, "kind", "");
+  if (kind == "end") {
+    TRY(const auto end, decode<contracts::PoliciesEnd>(content));
+    return contracts::make_operation(end, id);
+  }
+  if (kind != "balances") return api::bad_body("'kind' must be end or balances");
+  TRY(const auto balances, decode<contracts::PoliciesSetBalances>(content));
+  return contracts::make_operation(balances, id);
+}
+
+Result<OfficerPapers> open_papers(const ApiCall& call, const char* name) {
+  TRY(const Bytes sealed, api::base64_member(call.body, name));
+  const auto plain = crypto::open_sealed(call.services.keys.vault_encryption(), sealed);
+  if (!plain) return api::bad_body("this file is damaged, or sealed to another institution");
+  return decode<OfficerPapers>(plain->view());
+}
+
+Error papers_differ() {
+  return api::bad_body("the file shows something else than the operation says; prepare it again");
+}
+
+/// An operation has another order than the insurer's list, so this names the policy too.
+Error line_refused(std::size_t index, const PolicyId& policy, const char* why) {
+  return api::bad_body(fmt::format(
+      "line {}, policy {}: {}. The insurer prepares the file again; if this line fails again, "
+      "without it",
+      index + 1, policy.hex(), why));
+}
+
+const char* why_no_person(const std::optional<contracts::PolicyState>& policy,
+                          const InstitutionId& insurer) {
+  if (!policy) return "this node knows no such policy; it may be behind the insurer's node";
+  if (policy->insurer() != insurer) return "it is another insurer's policy";
+  return "the file does not prove whose policy it is";
+}
+
+Result<void> check_balances(const contracts::PoliciesSetBalances& content,
+                            const OfficerPapers& papers) {
+  if (papers.balances.size() != content.lines.size()) return papers_differ();
+  for (std::size_t i = 0; i < content.lines.size(); ++i) {
+    const auto line = commit_balance(content.lines[i].policy, papers.balances[i]);
+    const auto is_same = [](const auto& one, const auto& other) {
+      return one.id == other.id && one.after == other.after;
+    };
+    if (!line || line->total != content.lines[i].total ||
+        !std::ranges::equal(line->accumulators, content.lines[i].accumulators, is_same)) {
+      return line_refused(i, content.lines[i].policy,
+                          "the file shows other amounts than the operation has");
+    }
+  }
+  return ok();
+}
+
+std::string opening_sum_name(std::uint16_t id) {
+  const auto number = static_cast<std::uint16_t>(id & 0xFFU);
+  if (id == contracts::group_accumulator(number)) return fmt::format("expense of group {}", number);
+  if (id == contracts::pre_existing_accumulator(number)) {
+    return fmt::format("pre-existing expense of group {}", number);
+  }
+  if (id == contracts::liability_accumulator(number)) {
+    return fmt::format("paid by liability {}", number);
+  }
+  return fmt::format("sum {}", id);
+}
+
+Result<void> add_ends(const contracts::PoliciesEnd& content, const OfficerPapers& papers,
+                      api::json& lines) {
+  if (papers.ends.size() != content.lines.size()) return papers_differ();
+  for (std::size_t i = 0; i < content.lines.size(); ++i) {
+    if (commitment_of(papers.ends[i]) != content.lines[i].evidence) {
+      return line_refused(i, content.lines[i].policy,
+                          "the file shows another reason or form than the operation has");
+    }
+    const std::string& reference = papers.ends[i].form.reference;
+    const std::size_t space = std::min(reference.find(' '), reference.size());
+    lines[i]["reason"] = reference.substr(0, space);
+    lines[i]["form"] = reference.substr(std::min(space + 1, reference.size()));
+    lines[i]["last_day"] = contracts::civil_date_text(content.lines[i].last_day);
+  }
+  return ok();
+}
+
+void add_balances(const OfficerPapers& papers, api::json& lines) {
+  for (std::size_t i = 0; i < papers.balances.size(); ++i) {
+    lines[i]["paid_fen"] = papers.balances[i].total.amount;
+    lines[i]["sums"] = api::json::array();
+    for (const AccumulatorOpening& sum : papers.balances[i].sums) {
+      lines[i]["sums"].push_back(
+          {{"id", sum.id}, {"name", opening_sum_name(sum.id)}, {"amount_fen", sum.amount}});
+    }
+  }
+}
+
+Result<std::string> check_change(const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(const InstitutionId insurer, api::id_member<InstitutionId>(call.body, "institution"));
+  TRY(const ledger::Operation operation, read_change(call.body, RequestId{}));
+  TRY(const OfficerPapers papers, open_papers(call, "forms_base64"));
+  const auto persons = persons_of_policies(services, insurer, papers.shown);
+  api::json lines = api::json::array();
+  for (const PolicyId& id : changed_policies(operation)) {
+    const auto policy = contracts::find_policy(services.state(), id);
+    if (!persons.contains(id))
+      return line_refused(lines.size(), id, why_no_person(policy, insurer));
+    lines.push_back({{"policy", id.hex()},
+                     {"person", persons.at(id)},
+                     {"from", contracts::civil_date_text(policy->from_day)},
+                     {"to", contracts::civil_date_text(policy->to_day)}});
+  }
+  const auto end = contracts::content_of<contracts::PoliciesEnd>(operation);
+  if (end) {
+    TRY(add_ends(*end, papers, lines));
+  } else {
+    TRY(check_balances(*contracts::content_of<contracts::PoliciesSetBalances>(operation), papers));
+    add_balances(papers, lines);
+  }
+  const std::string name = institution_name(services.state(), insurer);
+  TRY(api::log_action(services, call.member, "policy approve", name,
+                      fmt::format("{} of {} policies", end ? "end" : "balances", lines.size())));
+  return api::json{{"institution_name", name},
+                   {"currency", services.genesis.currency},
+                   {"signature_ms", kChangeSignatureMs},
+                   {"lines", lines}}
+      .dump();
+}
+
+/// Also for an operation that the chain has: a restored node gets the openings back from the file.
+/// Returns how many of the policies have these totals on the chain.
+Result<std::size_t> keep_balances(const ApiCall& call,
+                                  const contracts::PoliciesSetBalances& content) {
+  TRY(const OfficerPapers papers, open_papers(call, "own_base64"));
+  TRY(check_balances(content, papers));
+  Changes changes;
+  std::size_t out = 0;
+  for (std::size_t i = 0; i < content.lines.size(); ++i) {
+    const contracts::BalanceLine& line = content.lines[i];
+    const OpenedBalance& opened = papers.balances[i];
+    changes.put(kSums, {line.total, Hash()}, opened.total);
+    changes.put(kOpeningTotals, {line.policy, line.total}, opened.total);
+    for (std::size_t sum = 0; sum < opened.sums.size(); ++sum) {
+      changes.put(kAccumulators, {line.accumulators[sum].after, Hash()}, opened.sums[sum]);
+    }
+    if (claims::total_of(call.services.state(), line.policy) == line.total) ++out;
+  }
+  call.services.store.commit(std::move(changes));
+  return out;
+}
+
+Result<std::string> send_change(const ApiCall& call) {
+  TRY(require_policy_life(call.services));
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(ledger::Operation operation, read_change(call.body, id));
+  const auto balances = contracts::content_of<contracts::PoliciesSetBalances>(operation);
+  PolicyChoice choice;
+  if (balances) {
+    TRY(choice.unchanged, keep_balances(call, *balances));
+  }
+  // The file does not say whether an end is a death, and payouts depend on that.
+  const auto end = contracts::content_of<contracts::PoliciesEnd>(operation);
+  if (end && !end->lines.empty() && !call.services.forms.find(end->lines.front().evidence)) {
+    return fail(Errc::not_found,
+                "this node lacks the reasons of these ends, as after a restore; run 'baolian "
+                "policy end' again");
+  }
+  TRY(const auto before, changed_before(call, id));
+  if (before) return before->dump();
+  if (balances && choice.unchanged == balances->lines.size()) return changed_json(choice).dump();
+  TRY(const Bytes signature, api::hex_member(call.body, "cosignature"));
+  TRY(operation.cosignatures.emplace_back(), decode<ledger::Cosignature>(signature));
+  TRY(const api::json out, write_change(call, "policy send", operation, PolicyChoice()));
+  return out.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> policy_officer_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/policies/changes/check",
+       .summary = "Shows ends or opening balances to the officer who signs them.",
+       .roles = {Role::attestor},
+       .members = {required({"kind"}), required({"institution"}), required({"content_base64"}),
+                   required({"forms_base64"})},
+       .answer = "institution_name currency signature_ms:int lines:[{policy person from to reason? "
+                 "form? last_day? paid_fen?:int sums?:[{id:int name amount_fen:int}]}]",
+       .handler = check_change},
+      {.method = "POST",
+       .path = "/v1/policies/changes/send",
+       .summary = "Sends ends or opening balances that the officer has signed.",
+       .roles = {Role::data_officer},
+       .members = {required({"kind"}),
+                   required({"content_base64"}),
+                   {"own_base64"},
+                   required({"cosignature"})},
+       .withdraws_right = true,
+       .answer = kChangedShape,
+       .handler = send_change},
+  };
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,282 @@
+#include "node/insurance/pricing/bill_reader.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <set>
+#include <sstream>
+#include <tuple>
+#include <utility>
+
+#include "core/normalized_text.h"
+#include "formats/fhir/json_tree.h"
+#include "node/insurance/pricing/bill_table.h"
+#include "node/insurance/pricing/texts.h"
+
+namespace baolian::node::pricing {
+namespace {
+
+constexpr std::size_t kWaitingBytesMax = std::size_t{8} << 20;
+constexpr std::size_t kWaitingBundlesMax = 1024;
+constexpr std::size_t kTableBillsMax = 2'000'000;
+constexpr std::size_t kOtherLinesMax = 1'000;  ///< titles, totals and empty ones
+
+enum class FileKind : std::uint8_t { other, table, bundle, lines };
+
+FileKind kind_of_file(const std::string& name) {
+  const std::string end = normalized(std::filesystem::path(name).extension().string());
+  // The reader of sheets names the way out of .xls.
+  if (end == ".CSV" || end == ".TSV" || end == ".XLSX" || end == ".XLS") return FileKind::table;
+  if (end == ".JSON" || end == ".XML") return FileKind::bundle;
+  return end == ".NDJSON" ? FileKind::lines : FileKind::other;
+}
+
+Error other_kind(const std::string& name) {
+  return fail(Errc::bad_argument,
+              name + ": the name of a file of bills must end in .csv, .xlsx, .json or .ndjson");
+}
+
+/// For persons whose number does not tell it.
+std::optional<std::int32_t> patient_birth(const fhir::Discharge& discharge) {
+  const auto bundle = fhir::parse_json(discharge.source_bundle);
+  if (!bundle) return std::nullopt;
+  for (const fhir::JsonNode& entry : bundle->items_of("entry")) {
+    const fhir::JsonNode* const type = fhir::member_in(entry.find("resource"), "resourceType");
+    const fhir::JsonNode* const birth = fhir::member_in(entry.find("resource"), "birthDate");
+    if (type == nullptr || type->text != "Patient" || birth == nullptr) continue;
+    // A year alone would be taken for a spreadsheet's day number.
+    if (birth->text.size() < std::string_view("1980-01-31").size()) continue;
+    if (const auto day = input::read_day(birth->text)) return *day;
+  }
+  return std::nullopt;
+}
+
+using PlacedBills = std::vector<std::pair<std::string, Result<Bill>>>;
+
+PlacedBills bills_of_bundle(const std::string& place, std::string_view text,
+                            const fhir::FhirOptions& options) {
+  PlacedBills out;
+  const auto file = fhir::read_discharges(text, options);
+  if (!file) {
+    out.emplace_back(place, file.error());
+    return out;
+  }
+  for (const fhir::Discharge& discharge : file->discharges) {
+    const contracts::ClaimPayload& payload = discharge.payload;
+    Bill bill = bill_of_person(payload.person.value, options.person_id_systems);
+    if (!bill.birth) bill.birth = patient_birth(discharge);
+    bill.discharged_day = payload.discharged_day;
+    bill.discharged_ms = payload.discharged.value;
+    // Hospitals can give the same number to different stays.
+    bill.stay = payload.encounter_number + ' ' + std::to_string(payload.admitted_day) + ' ' +
+                std::to_string(payload.discharged_day);
+    bill.calls = discharge.calls.size();
+    if (bill.calls > 0) bill.stay = payload.encounter_number;  // the platform has made it
+    bill.payload = contracts::encode_bill(payload);
+    out.emplace_back(std::string(), std::move(bill));
+  }
+  for (const fhir::SkippedStay& stay : file->skipped) {
+    out.emplace_back(place + ", stay " + stay.encounter_number, stay.error);
+  }
+  return out;
+}
+
+/// In the order of their names, without hidden files and the lock files of office programs.
+Result<std::vector<std::string>> files_below(const std::string& folder) {
+  std::vector<std::string> out;
+  std::error_code error;
+  for (std::filesystem::recursive_directory_iterator at(folder, error), end; !error && at != end;
+       at.increment(error)) {
+    const std::string name = at->path().filename().string();
+    std::error_code unused;
+    if (name.starts_with('.') || name.starts_with("~$")) {
+      at.disable_recursion_pending();
+    } else if (kind_of_file(name) != FileKind::other && at->is_regular_file(unused)) {
+      out.push_back(at->path().string());
+    }
+  }
+  if (error) return fail(Errc::io_failed, folder + " cannot be read: " + error.message());
+  std::sort(out.begin(), out.end());
+  return out;
+}
+
+/// Keeps the newest copy of each stay, which may be a correction. Returns: how many were removed.
+std::size_t remove_repeated(std::vector<Bill>& bills) {
+  std::map<std::pair<std::string_view, std::string_view>, Bill*> newest;
+  for (Bill& bill : bills) {
+    if (bill.is_from_table()) continue;
+    Bill*& kept = newest[{bill.person, bill.stay}];
+    Bill* older = kept != nullptr && kept->calls > bill.calls ? &bill : std::exchange(kept, &bill);
+    if (older != nullptr) older->payload.clear();
+  }
+  return std::erase_if(bills, [](const Bill& one) { return one.payload.empty(); });
+}
+
+}  // namespace
+
+BillReader::BillReader(fhir::FhirOptions options, Workers workers,
+                       const input::TableChoices& choices, std::size_t bills_max)
+    : options_(std::move(options)), workers_(std::move(workers)), bills_max_(bills_max) {
+  options_.has_settlement = true;
+  const std::size_t lines = std::min(bills_max, kTableBillsMax) + kOtherLinesMax;
+  table_rules_ = {.choices = choices,
+                  .meanings = BillColumns::meanings(),
+                  .limits = {.lines = lines, .cells = 100 * lines, .text_bytes = 1024 * lines}};
+  if (bills_max < kTableBillsMax) {
+    table_rules_.limits.advice = "use the command baolian product simulate";
+    out_.bills.reserve(bills_max);  // pages that stay unused cost no memory; growing would
+  }
+}
+
+Result<void> BillReader::add_path(const std::string& path) {
+  std::error_code error;
+  const auto status = std::filesystem::status(path, error);
+  if (error) return fail(Errc::io_failed, path + " cannot be read: " + error.message());
+  if (!std::filesystem::is_directory(status)) return add_file(path);
+  TRY(const std::vector<std::string> files, files_below(path));
+  for (const std::string& file : files) TRY(add_file(file));
+  return ok();
+}
+
+Result<void> BillReader::add_file(const std::string& path) {
+  const FileKind kind = kind_of_file(path);
+  if (kind == FileKind::other) return other_kind(path);
+  if (kind == FileKind::table)
+    return add_table(path, input::Sheet::open(path, BillColumns::is_heading, table_rules_));
+  if (kind == FileKind::lines) {
+    std::ifstream lines(path, std::ios::binary);
+    return add_lines(path, lines);
+  }
+  auto text = fhir::read_bundle_file(path);
+  return text ? add_bundle({path, *std::move(text)}) : take(path, text.error());
+}
+
+Result<void> BillReader::add_bytes(const std::string& name, std::string bytes) {
+  const FileKind kind = kind_of_file(name);
+  if (kind == FileKind::other) return other_kind(name);
+  if (kind == FileKind::table) {
+    return add_table(name,
+                     input::Sheet::of_bytes(bytes, name, BillColumns::is_heading, table_rules_));
+  }
+  if (kind == FileKind::bundle) return add_bundle({name, std::move(bytes)});
+  std::istringstream lines(std::move(bytes));
+  return add_lines(name, lines);
+}
+
+Result<void> BillReader::add_table(const std::string& name, Result<input::Sheet> sheet) {
+  TRY(read_waiting());
+  if (!sheet && sheet.error().code == Errc::limit_exceeded) return sheet.error();
+  if (!sheet) return take(name, sheet.error());
+  BillColumns columns(*sheet);
+  if (const auto checked = columns.check(); !checked) return take(name, checked.error());
+  while (true) {
+    TRY(const std::optional<input::SheetRow> row, fhir::with_place(name, sheet->next_data()));
+    if (!row) break;
+    TRY(take(name + ", line " + std::to_string(row->line), columns.read(*row, options_)));
+  }
+  for (const std::string& note : parts_of(sheet->notes().summary(), "\n")) {
+    if (!note.empty()) out_.notes.emplace_back(name).append(": ").append(note);
+  }
+  return fhir::with_place(name, columns.check_persons());
+}
+
+/// A refund can be in another file than its bill, such as that of the next month.
+Result<void> BillReader::cancel_refunded() {
+  if (refunds_.empty()) return ok();
+  const std::size_t cancelled = std::erase_if(out_.bills, [&](const Bill& one) {
+    return !refunds_.extract({one.person, one.payload}).empty();
+  });
+  out_.notes.push_back("bills that a negative line cancels: " + std::to_string(cancelled));
+  for (const Bill& one : out_.bills) {
+    const auto refund = refunds_.lower_bound({one.person, {}});
+    if (refund == refunds_.end() || refund->first.first != one.person) continue;
+    return fail(Errc::bad_argument,
+                refund->second +
+                    ": the amounts are negative, but no bill of this person has the same "
+                    "days, diagnoses and amounts; deduct them from their bill, or leave the line "
+                    "out with --rows ignore=LINES");
+  }
+  for (const auto& one : std::exchange(refunds_, {})) {
+    TRY(take(one.second, fail(Errc::bad_amount, "total: a refund without its bill")));
+  }
+  return ok();
+}
+
+/// Each line is a Bundle, or all lines are the resources of one, as in FHIR Bulk Data.
+Result<void> BillReader::add_lines(const std::string& name, std::istream& lines) {
+  std::string resources;
+  std::optional<bool> has_bundles;
+  std::string line;
+  for (std::size_t number = 1; std::getline(lines, line); ++number) {
+    if (line.find_first_not_of(" \t\r") == std::string::npos) continue;
+    if (!has_bundles) has_bundles = line.find("\"Bundle\"") != std::string::npos;
+    if (*has_bundles) {
+      TRY(add_bundle({name + ", line " + std::to_string(number), line}));
+      continue;
+    }
+    resources.append(line).push_back('\n');
+    if (resources.size() > options_.bytes_max) {
+      return take(name, fail(Errc::fhir_too_large,
+                             "the file is too large for one Bundle; write one Bundle in a line"));
+    }
+  }
+  if (!lines.eof()) return take(name, fail(Errc::io_failed, "the file cannot be read"));
+  return has_bundles.value_or(false) ? ok() : add_bundle({name, std::move(resources)});
+}
+
+Result<void> BillReader::add_bundle(Bundle bundle) {
+  waiting_bytes_ += bundle.text.size();
+  waiting_.push_back(std::move(bundle));
+  const bool is_enough = waiting_.size() >= kWaitingBundlesMax ||
+                         waiting_bytes_ >= kWaitingBytesMax * workers_.threads;
+  return is_enough ? read_waiting() : ok();
+}
+
+Result<void> BillReader::read_waiting() {
+  std::vector<PlacedBills> read(waiting_.size());
+  workers_.for_each(waiting_.size(), [&](std::size_t i, unsigned) {
+    read[i] = bills_of_bundle(waiting_[i].place, waiting_[i].text, options_);
+  });
+  waiting_.clear();
+  waiting_bytes_ = 0;
+  for (PlacedBills& bills : read) {
+    for (auto& one : bills) TRY(take(one.first, std::move(one.second)));
+  }
+  return ok();
+}
+
+Result<void> BillReader::take(const std::string& place, Result<Bill> bill) {
+  if (out_.bills.size() + refunds_.size() + out_.unreadable_count >= bills_max_) {
+    return fail(Errc::limit_exceeded, "there are more than " + std::to_string(bills_max_) +
+                                          " bills; use the command baolian product simulate");
+  }
+  if (bill && bill->is_refund) {
+    refunds_.emplace(std::pair(std::move(bill->person), std::move(bill->payload)), place);
+  } else if (bill) {
+    bill->payload.shrink_to_fit();
+    out_.bills.push_back(*std::move(bill));
+  } else if (++out_.unreadable_count <= kUnreadableNamed) {
+    out_.unreadable.push_back({place, bill.error().context});
+  }
+  workers_.progress("bills read", out_.bills.size(), 0);
+  return ok();
+}
+
+Result<Bills> BillReader::finish() && {
+  TRY(read_waiting());
+  TRY(cancel_refunded());
+  if (out_.bills.empty()) {
+    if (out_.unreadable.empty()) return fail(Errc::bad_argument, "the files contain no bill");
+    const UnreadableBill& first = out_.unreadable.front();
+    return fail(Errc::bad_argument, "no bill can be read. " + first.place + ": " + first.message);
+  }
+  out_.repeated = remove_repeated(out_.bills);
+  std::stable_sort(out_.bills.begin(), out_.bills.end(), [](const Bill& a, const Bill& b) {
+    return std::tie(a.person, a.discharged_day, a.discharged_ms) <
+           std::tie(b.person, b.discharged_day, b.discharged_ms);
+  });
+  return std::move(out_);
+}
+
+}  // namespace baolian::node::pricing

@@ -1,0 +1,64 @@
+/// A table with one bill in a line (docs/products.md, Simulation).
+#pragma once
+
+#include <array>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+#include "formats/fhir/fhir.h"
+#include "formats/input/sheet.h"
+#include "node/insurance/pricing/bill.h"
+
+namespace baolian::node::pricing {
+
+class BillColumns {
+ public:
+  /// Ownership: refers to the sheet, and tells it which columns are used.
+  explicit BillColumns(input::Sheet& sheet);
+
+  static std::vector<std::string_view> meanings();
+  /// Whether enough cells name a column, so that a heading that lacks one is still found.
+  static bool is_heading(const std::vector<std::string>& cells);
+  /// Returns: Errc::bad_argument, naming the columns that are missing or doubled.
+  Result<void> check() const;
+  /// Notes a doubt for what can make other lines wrong too. Returns: an error that names the
+  /// column, without its value.
+  Result<Bill> read(const input::SheetRow& row, const fhir::FhirOptions& options);
+  /// After the last row. Returns: Errc::bad_argument if the numbers have lost their last digits.
+  Result<void> check_persons() const;
+
+ private:
+  enum Column : std::uint8_t {
+    person,
+    admitted,
+    discharged,
+    diagnosis,
+    total,
+    paid_by_basic,
+    class_c,
+    birth,  ///< this one and the following ones may be missing
+    premium_class,
+    pre_existing,
+    other_fund,  ///< any number of columns, which are added to paid_by_basic
+    kColumns
+  };
+
+  std::string_view cell(const input::SheetRow& row, Column column) const;
+  Result<contracts::ClaimPayload> read_stay(const input::SheetRow& row,
+                                            int utc_offset_minutes) const;
+  Result<Bill> read_person(const input::SheetRow& row, const fhir::FhirOptions& options);
+  Result<Bill> read_bill(const input::SheetRow& row, const fhir::FhirOptions& options,
+                         bool is_refund);
+  Result<void> read_invoice(const input::SheetRow& row, unsigned minor_digits, bool is_refund,
+                            contracts::ClaimPayload& out) const;
+
+  std::array<std::vector<std::size_t>, kColumns> places_;
+  input::TableNotes& notes_;
+  std::vector<std::size_t> unread_funds_;
+  std::unordered_map<std::string, std::int32_t> births_;  ///< where the number does not tell it
+  std::size_t long_numbers_ = 0;
+  std::size_t rounded_numbers_ = 0;
+};
+
+}  // namespace baolian::node::pricing

@@ -1,0 +1,111 @@
+#include "node/insurance/pricing/simulation_routes.h"
+
+#include <algorithm>
+#include <memory>
+#include <mutex>
+
+#include "formats/fhir/json_tree.h"
+#include "node/insurance/pricing/bill_reader.h"
+#include "node/insurance/pricing/product_upload.h"
+#include "node/insurance/pricing/simulation.h"
+#include "node/runtime/api/api_answer.h"
+#include "node/runtime/api/api_json.h"
+
+namespace baolian::node::pricing {
+namespace {
+
+// The node has other work, so it runs one small simulation at a time, on one thread.
+constexpr std::size_t kUploadedProductsMax = 2;
+constexpr std::size_t kUploadedFilesMax = 1'000;
+constexpr std::size_t kUploadedBytesMax = std::size_t{16} << 20;
+constexpr std::size_t kUploadedNameBytesMax = 1024;
+constexpr std::size_t kUploadedBillsMax = 100'000;
+constexpr std::size_t kSimulatedDecisionsMax = 400'000;
+
+Result<Plan> requested_plan(const ApiCall& call) {
+  const nlohmann::json& products = api::list_member(call.body, "products");
+  if (products.empty() || products.size() > kUploadedProductsMax) {
+    return api::bad_body("'products' must have one or two products");
+  }
+  std::vector<Design> designs;
+  for (const nlohmann::json& one : products) {
+    const std::string place = "products[" + std::to_string(designs.size()) + "]";
+    TRY(const Bytes text, fhir::with_place(place, api::base64_member(one, "file_base64")));
+    TRY(const input::ProductFile file, fhir::with_place(place, read_product_upload(text, one)));
+    TRY(auto lists, fhir::with_place(place, lists_of_upload(call, file)));
+    designs.push_back({file.product, std::move(lists)});
+  }
+  PlanTexts texts{api::text_or(call.body, "insured", ""),
+                  api::text_or(call.body, "weight", ""),
+                  api::text_or(call.body, "growth", ""),
+                  {}};
+  for (const nlohmann::json& one : api::list_member(call.body, "changes")) {
+    texts.changes.push_back(one.get<std::string>());
+  }
+  return make_plan(std::move(designs), texts);
+}
+
+Result<Bills> uploaded_bills(const ApiCall& call, const Plan& plan) {
+  const contracts::Product& product = plan.designs.front().product;
+  const ledger::Genesis& genesis = call.services.genesis;
+  BillReader reader({.person_id_systems = genesis.person_id_systems,
+                     .currency = product.currency,
+                     .minor_digits = product.minor_digits,
+                     .utc_offset_minutes = genesis.utc_offset_minutes},
+                    Workers(),
+                    {api::text_or(call.body, "columns", ""), api::text_or(call.body, "rows", ""),
+                     api::text_or(call.body, "sheet", "")},
+                    std::min(kUploadedBillsMax, kSimulatedDecisionsMax / plan.designs.size()));
+  const nlohmann::json& files = api::list_member(call.body, "bills");
+  std::size_t bytes = 0;
+  for (const nlohmann::json& one : files) {
+    TRY(const std::string name, api::text(one, "name"));
+    if (name.size() > kUploadedNameBytesMax) return api::bad_body("a file's 'name' is too long");
+    TRY(const Bytes file, api::base64_member(one, "file_base64"));
+    bytes += file.size();
+    if (files.size() > kUploadedFilesMax || bytes > kUploadedBytesMax) {
+      return fail(Errc::limit_exceeded,
+                  "a node takes at most 1,000 files and 16 MiB of bills; use the command baolian "
+                  "product simulate");
+    }
+    TRY(reader.add_bytes(name, std::string(as_text(file))));
+  }
+  return std::move(reader).finish();
+}
+
+Result<Report> simulate_upload(const ApiCall& call) {
+  TRY(const Plan plan, requested_plan(call));
+  TRY(const Bills bills, uploaded_bills(call, plan));
+  return simulate(plan, bills, Workers());
+}
+
+}  // namespace
+
+std::vector<ApiRoute> simulation_routes() {
+  const auto running = std::make_shared<std::mutex>();
+  const auto handler = [running](const ApiCall& call) -> Result<Report> {
+    if (!api::is_own_kind(call.services, ledger::InstitutionKind::insurer)) {
+      return fail(Errc::not_authorized, "only an insurer's node simulates products");
+    }
+    const std::unique_lock lock(*running, std::try_to_lock);
+    if (!lock) return fail(Errc::busy, "this node is running another simulation");
+    return simulate_upload(call);
+  };
+  return {{.method = "POST",
+           .path = "/v1/products/simulate",
+           .summary = "What one or two products would pay for a set of bills. Stores nothing.",
+           .roles = kAnyMember,
+           .members = {required({"products", Field::objects, {{"file_base64"}, lists_field()}}),
+                       required({"bills", Field::objects, {{"name"}, {"file_base64"}}}),
+                       {"columns"},
+                       {"rows"},
+                       {"sheet"},
+                       {"insured"},
+                       {"weight"},
+                       {"growth"},
+                       {"changes", Field::texts}},
+           .answer = api::members_of<Report>(),
+           .handler = api::answer(handler)}};
+}
+
+}  // namespace baolian::node::pricing

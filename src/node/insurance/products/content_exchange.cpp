@@ -1,0 +1,145 @@
+#include "node/insurance/products/content_exchange.h"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+
+#include "core/clock.h"
+#include "node/claims/decisions/claim_messages.h"
+#include "node/runtime/submit/readiness.h"
+
+namespace baolian::node {
+
+void ContentExchange::start() {
+  ledger::for_each_row(services_.state(), to_bytes("product/"), [&](const ledger::KeyValue& row) {
+    const auto product = decode<contracts::ProductState>(row.value);
+    if (product) want(product->content, product->insurer);
+  });
+  ledger::for_each_row(services_.state(), to_bytes("catalog/"), [&](const ledger::KeyValue& row) {
+    const auto catalog = decode<contracts::CatalogState>(row.value);
+    if (catalog) want(catalog->content, catalog->publisher);
+  });
+}
+
+void ContentExchange::want(const Hash& content, const InstitutionId& publisher) {
+  if (content.is_zero()) return;
+  if (const std::uintmax_t size = contents_.size_of(content); size > 0) {
+    stored_bytes_[publisher] += size;
+    return;
+  }
+  if (publisher == services_.self) return want_again(content);
+  std::vector<InstitutionId>& publishers = wanted_[content].publishers;
+  if (std::ranges::count(publishers, publisher) == 0) publishers.push_back(publisher);
+}
+
+void ContentExchange::want_again(const Hash& content) {
+  spdlog::warn("contents/{}.content was lost or damaged; other nodes are asked for it",
+               content.hex());
+  Wanted& wanted = wanted_[content];
+  wanted.was_here = true;
+  wanted.publishers.clear();
+  for (const ledger::Institution& one : services_.members().institutions()) {
+    if (one.id != services_.self) wanted.publishers.push_back(one.id);
+  }
+  if (wanted.publishers.empty()) wanted_.erase(content);
+}
+
+void ContentExchange::on_product(const contracts::ProductRegistered& event) {
+  const auto product =
+      contracts::find_product(services_.state(), event.product, event.product_version);
+  if (product) want(product->content, event.insurer);
+}
+
+void ContentExchange::on_catalog(const contracts::CatalogPublished& event) {
+  const auto catalog = ledger::read_as<contracts::CatalogState>(
+      services_.state(), contracts::keys::catalog(event.catalog, event.catalog_version));
+  if (catalog) want(catalog->content, event.publisher);
+}
+
+void ContentExchange::on_request(const InstitutionId& from, BytesView message) {
+  const auto request = decode<ContentRequest>(message);
+  if (!request || !contents_.contains(request->content)) return;
+  {
+    const std::lock_guard lock(mutex_);
+    const std::uint64_t now = steady_ms();
+    const auto [last, is_first] = answered_ms_.try_emplace({from, request->content}, now);
+    if (!is_first && now < last->second + kAnswerAgainMs) return;
+    last->second = now;
+  }
+  auto bytes = contents_.bytes(request->content);
+  if (bytes) services_.send(from, encode(ContentReply{{}, *std::move(bytes)}));
+}
+
+void ContentExchange::on_reply(BytesView message) {
+  const auto reply = decode<ContentReply>(message);
+  if (!reply) return;
+  const Hash hash = public_hash(reply->bytes);
+  // Store only requested contents, so that other nodes cannot fill the disk.
+  const auto wanted = wanted_.find(hash);
+  if (wanted == wanted_.end()) return;
+  const auto stored_bytes = [&](const InstitutionId& one) { return stored_bytes_[one]; };
+  const InstitutionId publisher =
+      *std::ranges::min_element(wanted->second.publishers, {}, stored_bytes);
+  const auto stored = store(reply->bytes, publisher);
+  if (stored || stored.error().code != Errc::io_failed) wanted_.erase(wanted);
+  if (!stored) {
+    spdlog::warn("content {} of {} is not stored: {}", hash.hex().substr(0, 12),
+                 institution_name(services_.state(), publisher), stored.error().context);
+  }
+}
+
+Result<void> ContentExchange::store(BytesView bytes, const InstitutionId& publisher) {
+  TRY(PublicContents::check(bytes));
+  std::uintmax_t& sum = stored_bytes_[publisher];
+  if (sum + bytes.size() > kShareBytes) {
+    return fail(Errc::limit_exceeded, "this node keeps 256 MiB of that institution's already");
+  }
+  TRY(contents_.put(bytes));
+  sum += bytes.size();
+  return ok();
+}
+
+void ContentExchange::work(TimeMs now) {
+  for (const Hash& content : contents_.take_lost()) want_again(content);
+  // One institution can name any number of contents. They must not take up this thread.
+  if (walked_at_ <= now && now < walked_at_ + wanted_.size() / 10) return;
+  walked_at_ = now;
+  for (auto& [content, wanted] : wanted_) {
+    if (now < wanted.asked_at + wanted.pause_ms) continue;
+    const InstitutionId publisher = wanted.publishers[wanted.asked++ % wanted.publishers.size()];
+    const bool is_there = services_.readiness.since(publisher).has_value();
+    wanted.pause_ms =
+        is_there ? std::clamp(2 * wanted.pause_ms, kAskAgainMinMs, kAskAgainMaxMs) : kAskAgainMinMs;
+    wanted.asked_at = now;
+    if (wanted.since == TimeMs{}) wanted.since = now;
+    services_.send(publisher, encode(ContentRequest{{}, content}));
+  }
+  const std::optional<std::string> text = missing_text(now);
+  if (text != std::exchange(reported_, text)) report_(text);
+}
+
+/// Claims do not wait for ever: one institution could stop them. So the operator must know.
+std::optional<std::string> ContentExchange::missing_text(TimeMs now) const {
+  std::map<InstitutionId, std::size_t> missing;
+  for (const auto& [content, wanted] : wanted_) {
+    const std::uint64_t patience_ms = wanted.was_here ? kLostMs : kMapOnItsWayMs;
+    if (wanted.since == TimeMs{} || now < wanted.since + patience_ms) continue;
+    if (wanted.was_here) {
+      return "contents/" + content.hex() +
+             ".content was lost or damaged, and no other node has sent it; claims that need it "
+             "wait. Restore it: `baolian restore BACKUP --missing`";
+    }
+    ++missing[wanted.publishers.front()];
+  }
+  if (missing.empty()) return std::nullopt;
+  std::string counts;
+  for (const auto& [publisher, count] : missing) {
+    counts += (counts.empty() ? "" : ", ") + std::to_string(count) + " of " +
+              institution_name(services_.state(), publisher);
+  }
+  return "a published product, code map or list has not arrived (" + counts +
+         "); claims are decided by the older code map or list. Ask each publisher to start its "
+         "node";
+}
+
+}  // namespace baolian::node

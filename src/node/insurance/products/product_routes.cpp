@@ -1,0 +1,425 @@
+
+#include <algorithm>
+#include <memory>
+#include <mutex>
+
+#include "contracts/adjudication/product.h"
+#include "contracts/adjudication/terms.h"
+#include "contracts/policies/state.h"
+#include "core/clock.h"
+#include "crypto/base64.h"
+#include "crypto/random.h"
+#include "formats/input/list_json.h"
+#include "formats/input/product_json.h"
+#include "node/claims/decisions/public_contents.h"
+#include "node/claims/decisions/publishable.h"
+#include "node/claims/decisions/term_facts.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/base/refusal.h"
+
+namespace baolian::node {
+
+using api::json;
+namespace keys = contracts::keys;
+
+namespace {
+
+/// The check for double enrolment compares product ids, so under two ids one bill would be paid
+/// twice.
+Result<void> check_published_once(const Services& services,
+                                  const contracts::ProductRegister& next) {
+  std::string earlier;
+  const Bytes prefix = keys::products();
+  ledger::find_row(services.state(), prefix, [&](const ledger::KeyValue& row) {
+    const auto product = decode<contracts::ProductState>(row.value);
+    const auto id = ProductId::from(BytesView(row.key).subspan(prefix.size(), ProductId::kSize));
+    const bool is_same = product && product->insurer == services.self &&
+                         product->content == next.content && id != next.product;
+    if (is_same) earlier = id.hex();
+    return is_same;
+  });
+  if (earlier.empty()) return ok();
+  return fail(Errc::already_exists, "this insurer has published these terms as product " + earlier +
+                                        ": enrol persons in that one, or change the terms");
+}
+
+/// The file travels to each sharer and back.
+constexpr std::uint64_t kSharerSignatureMs = 7ULL * 24 * 3600 * 1000;
+
+Result<std::vector<contracts::Sharer>> sharers_of(const Services& services,
+                                                  const contracts::Product& product,
+                                                  const InstitutionId& lead) {
+  std::vector<contracts::Sharer> out;
+  for (const contracts::ProductSharer& named : product.policies.sharers) {
+    const std::vector<InstitutionId> meant = insurers_called(services, named.institution);
+    const std::string place = "sharers: '" + named.institution + "' ";
+    if (meant.size() != 1) {
+      return api::bad_body(place +
+                           "is not the name of exactly one insurer of this chain; write a "
+                           "name or an id as in `baolian gov nodes`");
+    }
+    if (meant[0] == lead ||
+        std::ranges::count(out, meant[0], &contracts::Sharer::institution) > 0) {
+      return api::bad_body(place + "is the lead insurer, which bears the rest, or is named twice");
+    }
+    out.push_back({meant[0], named.share});
+  }
+  std::ranges::sort(out);
+  return out;
+}
+
+struct Publication {
+  Bytes bytes;
+  contracts::Product product;
+  contracts::ProductRegister registration;
+};
+
+/// A sharer's node derives the registration from the content as the lead insurer's does, so a
+/// signature fits only the terms that its signer saw.
+Result<Publication> read_publication(const ApiCall& call, const InstitutionId& lead) {
+  Publication out;
+  TRY(out.bytes, api::base64_member(call.body, "content_base64"));
+  TRY(out.product, contracts::decode_product(out.bytes));
+  const contracts::Product& product = out.product;
+  TRY(contracts::check_product(product));
+  TRY(check_fits_chain(call.services, product));
+  contracts::ProductRegister& content = out.registration;
+  TRY(content.product, api::id_or(call.body, "product", crypto::random_id<ProductId>()));
+  TRY(const std::uint64_t version, api::number_or(call.body, "version", 1, 1, UINT32_MAX));
+  content.product_version = static_cast<std::uint32_t>(version);
+  content.insurer = lead;
+  // The chain's copy of these fields must match the product's content.
+  content.cover_basis = product.cover_basis;
+  content.authorization = product.authorization;
+  content.payer_rank = product.payer_rank;
+  content.premium_sources = product.premium_sources;
+  content.from_day = product.from_day;
+  content.to_day = product.to_day;
+  TRY(content.sharers, sharers_of(call.services, product, lead));
+  content.content = public_hash(out.bytes);
+  return out;
+}
+
+/// The first publisher of a list owns its id, and each later version changes the cover of existing
+/// policies.
+Result<void> check_list_keepers(const ApiCall& call, const Publication& publication) {
+  TRY(const bool is_allowed, api::flag_or(call.body, "foreign_lists", false));
+  if (is_allowed) return ok();
+  const ledger::StateReader& state = call.services.state();
+  for (const CatalogId& id : publication.product.lists()) {
+    const auto first = ledger::read_as<contracts::CatalogState>(state, keys::catalog(id, 1));
+    if (!first || first->publisher == call.services.self ||
+        std::ranges::count(publication.registration.sharers, first->publisher,
+                           &contracts::Sharer::institution) > 0) {
+      continue;
+    }
+    const auto keeper = contracts::find_institution(state, first->publisher);
+    if (!keeper || !keeper->is(ledger::InstitutionKind::insurer)) continue;
+    return fail(Errc::bad_argument,
+                "the list " + id.hex() + " is kept by another insurer, " + keeper->name +
+                    ", which could change what this product covers. For a list of your own, give "
+                    "its file another \"publisher\" and no \"id\". To accept that one, use "
+                    "'baolian product publish --foreign-lists' ('foreign_lists' in a request)");
+  }
+  return ok();
+}
+
+/// Two policies in a row share a stay rightly only if they look at the same day of it.
+Result<void> check_cover_basis(const ApiCall& call, const contracts::ProductRegister& next) {
+  TRY(const bool is_allowed, api::flag_or(call.body, "change_cover_basis", false));
+  const auto earlier =
+      contracts::find_product(call.services.state(), next.product, next.product_version - 1);
+  if (is_allowed || !earlier || earlier->cover_basis == next.cover_basis) return ok();
+  return fail(Errc::bad_argument,
+              "cover_basis: version " + std::to_string(next.product_version - 1) + " has '" +
+                  std::string(enum_name(earlier->cover_basis)) + "', and this one has '" +
+                  std::string(enum_name(next.cover_basis)) +
+                  "'. A stay across a renewal would be paid by neither policy, or by both. Keep "
+                  "the basis, or use 'baolian product publish --change-cover-basis' "
+                  "('change_cover_basis' in a request)");
+}
+
+Result<void> check_terms_chosen(const ApiCall& call, const Publication& publication) {
+  TRY(check_list_keepers(call, publication));
+  return check_cover_basis(call, publication.registration);
+}
+
+/// The chain would refuse it too, but without naming the sharer.
+Result<void> check_sharers_signed(const Services& services,
+                                  const contracts::ProductRegister& content,
+                                  const std::vector<ledger::Cosignature>& signatures) {
+  std::string missing;
+  for (const contracts::Sharer& sharer : content.sharers) {
+    const auto is_of_sharer = [&](const ledger::Cosignature& one) {
+      const auto member = member_of_key(services.state(), one.key);
+      return member && member->institution == sharer.institution;
+    };
+    if (std::ranges::any_of(signatures, is_of_sharer)) continue;
+    missing +=
+        (missing.empty() ? "" : ", ") + institution_name(services.state(), sharer.institution);
+  }
+  if (missing.empty()) return ok();
+  return node::refuse(
+      Errc::rejected, contracts::Code::sharer_signature_missing,
+      missing + " must sign: baolian product publish --output FILE, then approve and send");
+}
+
+/// Holds `publishing` from the check of the product until the chain has it.
+Result<std::string> publish_product(std::mutex& publishing, const ApiCall& call) {
+  const Stopwatch watch;
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(const Publication publication, read_publication(call, call.services.self));
+  const contracts::ProductRegister& content = publication.registration;
+  ledger::Operation operation = contracts::make_operation(content, id);
+  TRY(operation.cosignatures, api::read_cosignatures(api::list_member(call.body, "cosignatures")));
+  if (operation.cosignatures.size() > content.sharers.size()) {
+    return api::bad_body("'cosignatures' has one signature of each sharer, and no other");
+  }
+  const std::lock_guard lock(publishing);
+  TRY(auto written, api::written_before<contracts::ProductRegister>(call.services, id));
+  if (!written) {
+    TRY(check_sharers_signed(call.services, content, operation.cosignatures));
+    TRY(check_published_once(call.services, content));
+    // A shared product is checked before its sharers sign.
+    if (content.sharers.empty()) TRY(check_terms_chosen(call, publication));
+    TRY(call.node.contents.put(publication.bytes));
+    TRY(OperationOutcome outcome, api::send(call.services, std::move(operation)));
+    written = {std::move(outcome), content, /*repeated=*/false};
+  }
+  json out = api::write_fields(*written, watch.ms());
+  out["product"] = written->content.product.hex();
+  out["version"] = written->content.product_version;
+  out["content"] = written->content.content.hex();
+  return out.dump();
+}
+
+Result<std::string> show_registration(const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(const InstitutionId lead, api::id_or(call.body, "institution", services.self));
+  TRY(const Publication publication, read_publication(call, lead));
+  const contracts::ProductRegister& content = publication.registration;
+  if (content.sharers.empty()) return api::bad_body("the product has no sharers: nobody signs it");
+  if (lead == services.self) TRY(check_published_once(services, content));
+  if (!call.body.contains("institution")) TRY(check_terms_chosen(call, publication));
+  json sharers = json::array();
+  json own_share;
+  for (const contracts::Sharer& one : content.sharers) {
+    sharers.push_back({{"institution", one.institution.hex()},
+                       {"name", institution_name(services.state(), one.institution)},
+                       {"share", one.share}});
+    if (one.institution == services.self) own_share = one.share;
+  }
+  if (own_share.is_null() && lead != services.self) {
+    return api::bad_body("this institution is no sharer of the product");
+  }
+  const bool is_officer = call.member.has(Role::data_officer) || call.member.has(Role::compliance);
+  const contracts::BothLanguages& name = publication.product.name;
+  return json{{"institution", lead.hex()},
+              {"institution_name", institution_name(services.state(), lead)},
+              {"product", content.product.hex()},
+              {"version", content.product_version},
+              {"content", content.content.hex()},
+              {"name", {{"zh", name.zh}, {"en", name.en}}},
+              {"terms", input::write_product_json(publication.product)},
+              {"sharers", sharers},
+              {"own_share", own_share},
+              {"may_sign", is_officer && !own_share.is_null()},
+              {"registration_base64", crypto::base64_encode(encode(content))},
+              {"signature_ms", kSharerSignatureMs}}
+      .dump();
+}
+
+Result<std::string> register_product(const std::shared_ptr<std::mutex>& publishing,
+                                     const ApiCall& call) {
+  const Stopwatch watch;
+  if (call.body.contains("content_base64")) return publish_product(*publishing, call);
+  contracts::ProductRegister content;
+  content.product = crypto::random_id<ProductId>();
+  content.insurer = call.services.self;
+  TRY(content.cover_basis, api::one_of<contracts::CoverBasis>(
+                               api::text_or(call.body, "cover_basis", "discharge"), "cover_basis"));
+  TRY(const bool per_claim, api::flag_or(call.body, "per_claim_authorization", false));
+  content.authorization = per_claim ? contracts::ClaimAuthorization::per_claim
+                                    : contracts::ClaimAuthorization::standing;
+  TRY(const std::uint64_t rank, api::number_or(call.body, "payer_rank", 10, 0, 1000));
+  content.payer_rank = static_cast<std::uint16_t>(rank);
+  TRY(content.premium_sources,
+      api::enum_set<contracts::PremiumSource>(call.body, "premium_sources"));
+  TRY(content.from_day, api::civil_day_or(call.body, "from", std::nullopt));
+  TRY(content.to_day, api::civil_day_or(call.body, "to", std::nullopt));
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(const auto written, api::write_once(call.services, content, id));
+  json out = api::write_fields(written, watch.ms());
+  out["product"] = written.content.product.hex();
+  return out.dump();
+}
+
+/// An adjuster publishes products, and so their new lists. A later version changes the cover of
+/// policies that exist.
+Result<void> check_publisher(const ApiCall& call, const contracts::CatalogPublish& content) {
+  const bool is_new_list =
+      content.kind != contracts::CatalogKind::code_map && content.catalog_version == 1;
+  if (is_new_list || call.member.has(Role::data_officer) || call.member.has(Role::compliance)) {
+    return ok();
+  }
+  return fail(
+      Errc::not_authorized,
+      "a code map, or the next version of a list, needs the role data_officer or compliance");
+}
+
+/// Without a version, a list gets the next one, or the newest one if that has the same content.
+Result<contracts::CatalogPublish> list_to_publish(const ApiCall& call,
+                                                  const contracts::CodeList& list) {
+  if (!call.services.rules().manages_policies) {
+    return fail(Errc::bad_argument,
+                "lists need protocol version 3, and this chain has an earlier one");
+  }
+  TRY(contracts::check_list(list));
+  contracts::CatalogPublish out;
+  out.kind = list.kind;
+  out.content = contracts::list_content_hash(list);
+  TRY(out.catalog, api::id_member<CatalogId>(call.body, "catalog"));
+  const auto versions = catalog_versions(call.services.state(), out.catalog);
+  if (!versions.empty() && versions.back().publisher != call.services.self) {
+    return fail(Errc::not_authorized,
+                "the list with this id belongs to " +
+                    institution_name(call.services.state(), versions.back().publisher) +
+                    "; for one of your own, give its file another \"publisher\" or name");
+  }
+  const bool is_same = !versions.empty() && versions.back().content == out.content;
+  out.catalog_version = static_cast<std::uint32_t>(versions.size() + (is_same ? 0 : 1));
+  return out;
+}
+
+Result<contracts::CatalogPublish> catalog_to_publish(const ApiCall& call, BytesView bytes) {
+  if (const auto list = decode<contracts::CodeList>(bytes)) return list_to_publish(call, *list);
+  TRY(const contracts::CodeMap map, decode<contracts::CodeMap>(bytes));
+  TRY(contracts::check_code_map(map));
+  contracts::CatalogPublish out;
+  TRY(out.catalog, api::id_or(call.body, "catalog", crypto::random_id<CatalogId>()));
+  return out;
+}
+
+Result<std::string> show_catalog(const ApiCall& call) {
+  TRY(const CatalogId id, api::id_from<CatalogId>(call.path[2], "the list or code map"));
+  const auto versions = catalog_versions(call.services.state(), id);
+  if (versions.empty()) return fail(Errc::not_found, "no list or code map has this id");
+  json out = {{"catalog", id.hex()},
+              {"kind", enum_name(versions[0].kind)},
+              {"publisher", versions[0].publisher.hex()},
+              {"publisher_name", institution_name(call.services.state(), versions[0].publisher)},
+              {"versions", json::array()}};
+  for (std::size_t i = 0; i < versions.size(); ++i) {
+    out["versions"].push_back({{"version", i + 1},
+                               {"content", versions[i].content.hex()},
+                               {"published_ms", versions[i].published_at.value}});
+  }
+  return out.dump();
+}
+
+Result<std::string> check_list_file(const ApiCall& call) {
+  TRY(const Bytes bytes, api::base64_member(call.body, "file_base64"));
+  TRY(const input::ListFile file, input::read_list_json(as_text(bytes)));
+  const Hash content = contracts::list_content_hash(file.list);
+  const auto versions = catalog_versions(call.services.state(), file.id);
+  return json{
+      {"catalog", file.id.hex()},
+      {"name", {{"zh", file.list.name.zh}, {"en", file.list.name.en}}},
+      {"entries", file.list.entries.size()},
+      {"content_base64", crypto::base64_encode(encode(file.list))},
+      {"is_published",
+       std::ranges::any_of(versions, [&](const auto& one) { return one.content == content; })}}
+      .dump();
+}
+
+Result<std::string> publish_catalog(const ApiCall& call) {
+  const Stopwatch watch;
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(const Bytes bytes, api::base64_member(call.body, "content_base64"));
+  TRY(contracts::CatalogPublish content, catalog_to_publish(call, bytes));
+  TRY(const std::uint64_t version,
+      api::number_or(call.body, "version", content.catalog_version, 1, UINT32_MAX));
+  content.catalog_version = static_cast<std::uint32_t>(version);
+  TRY(const auto before, api::written_before<contracts::CatalogPublish>(call.services, id));
+  const auto stands = ledger::read_as<contracts::CatalogState>(
+      call.services.state(), keys::catalog(content.catalog, content.catalog_version));
+  if (!before && stands && stands->content == content.content) {
+    return json{{"catalog", content.catalog.hex()},
+                {"version", version},
+                {"content", content.content.hex()},
+                {"unchanged", true}}
+        .dump();
+  }
+  TRY(check_publisher(call, content));
+  TRY(content.content, call.node.contents.put(bytes));
+  TRY(const auto written, api::write_once(call.services, content, id));
+  json out = api::write_fields(written, watch.ms());
+  out["catalog"] = written.content.catalog.hex();
+  out["version"] = written.content.catalog_version;
+  out["content"] = written.content.content.hex();
+  return out.dump();
+}
+
+}  // namespace
+
+std::vector<ApiRoute> product_routes() {
+  return {
+      {.method = "POST",
+       .path = "/v1/products",
+       .summary = "Publishes an insurance product.",
+       .roles = {Role::claims_adjuster, Role::data_officer},
+       .members = {{"content_base64"},
+                   {"product"},
+                   {"version", Field::number},
+                   {"cosignatures", Field::texts},
+                   {"foreign_lists", Field::flag},
+                   {"change_cover_basis", Field::flag},
+                   {"content_hash"},
+                   {"cover_basis"},
+                   {"per_claim_authorization", Field::flag},
+                   {"payer_rank", Field::number},
+                   {"premium_sources", Field::texts},
+                   {"from"},
+                   {"to"}},
+       .answer = "...Written product version?:int content?",
+       .handler = std::bind_front(register_product, std::make_shared<std::mutex>())},
+      {.method = "POST",
+       .path = "/v1/products/registration",
+       .summary = "What the sharers of a product sign. Stores nothing.",
+       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
+       .members = {required({"content_base64"}),
+                   {"product"},
+                   {"version", Field::number},
+                   {"institution"},
+                   {"foreign_lists", Field::flag},
+                   {"change_cover_basis", Field::flag}},
+       .answer = "institution institution_name product version:int content name:{zh en} terms "
+                 "sharers:[{institution name share:int}] own_share:int|null may_sign:bool "
+                 "registration_base64 signature_ms:int",
+       .handler = show_registration},
+      {.method = "POST",
+       .path = "/v1/catalog",
+       .summary = "Publishes a code map or a list.",
+       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
+       .members = {required({"content_base64"}), {"catalog"}, {"version", Field::number}},
+       .answer = "...Written? catalog version:int content unchanged?:bool",
+       .handler = publish_catalog},
+      {.method = "POST",
+       .path = "/v1/catalog/check",
+       .summary = "Checks a list's file and gives its canonical form. Stores nothing.",
+       .roles = kAnyMember,
+       .members = {required({"file_base64"})},
+       .answer = "catalog name:{zh en} entries:int content_base64 is_published:bool",
+       .handler = check_list_file},
+      {.method = "GET",
+       .path = "/v1/catalog/*",
+       .summary = "The versions of a list or a code map.",
+       .roles = kAnyMember,
+       .answer = "catalog kind publisher publisher_name versions:[{version:int content "
+                 "published_ms:int}]",
+       .handler = show_catalog},
+  };
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,315 @@
+#include "node/insurance/products/statistics.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+
+#include "contracts/calendar.h"
+#include "contracts/products/figures.h"
+#include "node/claims/decisions/public_contents.h"
+#include "node/insurance/products/person_counts.h"
+#include "node/runtime/api/api_answer.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
+#include "replica/chain_clock.h"
+
+namespace baolian::node {
+namespace {
+
+using contracts::kPartsPerMillion;
+
+/// Further names count as `other`: an insurer can report new ones every day.
+constexpr std::uint32_t kStatisticsNamesMax = 5'000;
+
+struct CountyPersons {
+  std::string county;
+  std::uint64_t persons = 0;
+
+  FIELDS(CountyPersons){FIELD(county, at_most(64), "as reported"), FIELD(persons, "paid")};
+};
+
+struct AgeBandPersons {
+  std::string age_band;
+  std::uint64_t persons = 0;
+
+  FIELDS(AgeBandPersons){FIELD(age_band, at_most(16), "as reported"), FIELD(persons, "paid")};
+};
+
+struct DayPersons {
+  std::string day;
+  std::uint64_t paid = 0;
+  std::uint64_t cancelled = 0;
+  bool reported = true;
+
+  FIELDS(DayPersons){
+      FIELD(day, at_most(16), "civil day"),
+      FIELD(paid, "policies whose cover was paid"),
+      FIELD(cancelled, "paid policies that ended without having begun"),
+      FIELD(reported, "whether the insurer has reported those that were paid"),
+  };
+};
+
+struct ClassPremium {
+  std::uint32_t version = 0;
+  std::uint8_t id = 0;
+  std::optional<contracts::BothLanguages> name{};
+  std::uint64_t persons = 0;
+  std::optional<std::uint64_t> premium_each_fen{};
+  std::optional<std::uint64_t> premium_fen{};
+
+  FIELDS(ClassPremium){
+      FIELD(version, "of the product"),
+      FIELD(id, "the class"),
+      FIELD(name, "null if the terms are not here or lack the class"),
+      FIELD(persons, "paid less cancelled"),
+      FIELD(premium_each_fen, "null if the product names none"),
+      FIELD(premium_fen, "of all its persons"),
+  };
+};
+
+struct SharedPart {
+  InstitutionId institution;
+  std::string name;
+  std::uint32_t share = 0;
+  std::uint64_t amount_fen = 0;
+
+  FIELDS(SharedPart){
+      FIELD(institution, "an insurer"),
+      FIELD(name, at_most(128), "its name"),
+      FIELD(share, "parts per million"),
+      FIELD(amount_fen, "what it bears"),
+  };
+};
+
+struct MonthPayouts {
+  std::string month;
+  std::uint32_t payouts = 0;
+  std::optional<std::string> opened_with{};
+  std::optional<std::uint64_t> amount_fen{};
+  std::vector<SharedPart> parts{};
+
+  FIELDS(MonthPayouts){
+      FIELD(month, at_most(16), "such as 2027-01"),
+      FIELD(payouts, "claims that got their first payout in it"),
+      FIELD(opened_with, at_most(16), "the last month of its opened sum; null = not opened"),
+      FIELD(amount_fen, "that sum, in its last month"),
+      FIELD(parts, at_most(contracts::kSharersMax + 1), "of that sum; the lead insurer first"),
+  };
+};
+
+struct ProductStatistics {
+  ProductId product;
+  std::optional<contracts::BothLanguages> name;
+  InstitutionId insurer;
+  std::string insurer_name;
+  std::string currency;
+  std::optional<std::uint32_t> version;
+  std::uint64_t persons = 0;
+  std::uint64_t cancelled = 0;
+  std::uint64_t not_reported = 0;
+  std::vector<CountyPersons> counties;
+  std::vector<AgeBandPersons> age_bands;
+  std::vector<DayPersons> days;
+  std::vector<ClassPremium> classes;
+  std::optional<std::uint64_t> premium_fen;
+  std::vector<MonthPayouts> months;
+  std::uint64_t paid_fen = 0;
+  std::optional<std::uint64_t> payout_ratio;
+  std::optional<std::string> persons_not_reported_since;
+  std::optional<std::string> payouts_not_opened_since;
+  bool payouts_wait = false;
+
+  FIELDS(ProductStatistics){
+      FIELD(product, "its id"),
+      FIELD(name, "null without content"),
+      FIELD(insurer, "who published it"),
+      FIELD(insurer_name, at_most(128), "its name"),
+      FIELD(currency, at_most(8), "of the amounts"),
+      FIELD(version, "of the persons and the premium; null = all"),
+      FIELD(persons, "paid less cancelled"),
+      FIELD(cancelled, "paid policies that never began"),
+      FIELD(not_reported, "paid on days without a report"),
+      FIELD(counties, at_most(kStatisticsNamesMax + 1), "the largest first, `other` last"),
+      FIELD(age_bands, at_most(kStatisticsNamesMax + 1), "ascending"),
+      FIELD(days, at_most(UINT32_MAX), "ascending"),
+      FIELD(classes, at_most(UINT32_MAX), "by version and class"),
+      FIELD(premium_fen, "null if that of a class is not known"),
+      FIELD(months, at_most(UINT16_MAX), "of all versions, ascending"),
+      FIELD(paid_fen, "all opened sums"),
+      FIELD(payout_ratio, "paid / premium, parts per million"),
+      FIELD(persons_not_reported_since, at_most(16), "the oldest past day without its report"),
+      FIELD(payouts_not_opened_since, at_most(16), "the oldest past month that is not opened"),
+      FIELD(payouts_wait, "those months have fewer than 10 payouts"),
+  };
+};
+
+using PersonsByName = std::map<std::string, std::uint64_t>;
+
+void count_under(PersonsByName& names, const std::string& name, std::uint64_t persons) {
+  const bool has_room = names.size() < kStatisticsNamesMax || names.contains(name);
+  names[has_room ? name : kOtherPersons] += persons;
+}
+
+void add_persons(const ledger::StateReader& state, std::uint32_t today, ProductStatistics& out) {
+  PersonsByName counties;
+  PersonsByName bands;
+  std::map<std::uint32_t, DayPersons> days;
+  std::map<std::pair<std::uint32_t, std::uint8_t>, std::int64_t> classes;
+  const auto add = [&](const ledger::KeyValue& row) {
+    const auto one = decode<contracts::ProductPersons>(row.value);
+    if (!one || (out.version && one->product_version != *out.version)) return;
+    DayPersons& day = days[one->day];
+    for (const contracts::ClassCount& count : one->classes) {
+      day.paid += count.paid;
+      day.cancelled += count.cancelled;
+      classes[{one->product_version, count.premium_class}] +=
+          std::int64_t{count.paid} - std::int64_t{count.cancelled};
+    }
+    for (const contracts::PersonRow& reported : one->rows) {
+      count_under(counties, reported.county, reported.persons);
+      count_under(bands, reported.age_band, reported.persons);
+    }
+    if (!one->rows.empty() || one->paid() == 0) return;
+    day.reported = false;
+    out.not_reported += one->paid();
+  };
+  ledger::for_each_row(state, contracts::keys::product_persons(out.product), add);
+  for (auto& [number, day] : days) {
+    day.day = contracts::civil_date_text(number);
+    out.cancelled += day.cancelled;
+    if (!day.reported && number < today && !out.persons_not_reported_since) {
+      out.persons_not_reported_since = day.day;
+    }
+    out.days.push_back(day);
+  }
+  for (const auto& [key, persons] : classes) {
+    // A policy from the day of the change to version 3 can be cancelled without being counted.
+    const auto insured = static_cast<std::uint64_t>(std::max<std::int64_t>(persons, 0));
+    out.classes.push_back({.version = key.first, .id = key.second, .persons = insured});
+    out.persons += insured;
+  }
+  for (const auto& [county, persons] : counties) out.counties.push_back({county, persons});
+  std::ranges::stable_sort(out.counties, std::greater(), [](const CountyPersons& one) {
+    return one.county == kOtherPersons ? 0 : one.persons;
+  });
+  for (const auto& [band, persons] : bands) out.age_bands.push_back({band, persons});
+}
+
+void add_premiums(const ApiCall& call, ProductStatistics& out) {
+  std::uint32_t version = 0;
+  std::vector<contracts::ProductClass> known;
+  out.premium_fen = 0;
+  for (ClassPremium& one : out.classes) {
+    if (std::exchange(version, one.version) != one.version) {
+      const auto row = contracts::find_product(call.services.state(), out.product, version);
+      const auto terms = call.node.contents.product(row ? row->content : Hash{});
+      known = terms ? terms->classes() : std::vector<contracts::ProductClass>();
+    }
+    const auto found = std::ranges::find(known, one.id, &contracts::ProductClass::id);
+    if (found != known.end()) {
+      one.name = found->name;
+      one.premium_each_fen = found->premium;
+    }
+    if (one.premium_each_fen) one.premium_fen = *one.premium_each_fen * one.persons;
+    if (!one.premium_fen) out.premium_fen.reset();
+    if (out.premium_fen) *out.premium_fen += *one.premium_fen;
+  }
+}
+
+/// All versions of a product have the same sharers.
+std::vector<SharedPart> parts_of(const Services& services, const contracts::ProductState& terms,
+                                 const contracts::ProductPayouts& month) {
+  if (terms.sharers.empty()) return {};
+  const ledger::StateReader& state = services.state();
+  std::vector<SharedPart> out = {
+      {terms.insurer, institution_name(state, terms.insurer), kPartsPerMillion, month.amount}};
+  for (const contracts::Sharer& one : terms.sharers) {
+    const std::uint64_t part = month.amount / kPartsPerMillion * one.share +
+                               month.amount % kPartsPerMillion * one.share / kPartsPerMillion;
+    out.front().share -= one.share;
+    out.front().amount_fen -= part;
+    out.push_back({one.institution, institution_name(state, one.institution), one.share, part});
+  }
+  return out;
+}
+
+void add_payouts(const Services& services, const std::vector<contracts::ProductState>& versions,
+                 std::uint32_t today, ProductStatistics& out) {
+  std::uint64_t unopened = 0;
+  const auto add = [&](const ledger::KeyValue& row) {
+    const auto one = decode<contracts::ProductPayouts>(row.value);
+    if (!one) return;
+    MonthPayouts month{contracts::civil_month_text(one->month), one->payouts};
+    if (one->opened_with != 0) {
+      month.opened_with = contracts::civil_month_text(one->opened_with);
+    } else if (one->month < contracts::civil_month(today)) {
+      if (!out.payouts_not_opened_since) out.payouts_not_opened_since = month.month;
+      unopened += one->payouts;
+    }
+    if (one->opened_with == one->month) {
+      month.amount_fen = one->amount;
+      month.parts = parts_of(services, versions.front(), *one);
+      out.paid_fen += one->amount;
+    }
+    out.months.push_back(std::move(month));
+  };
+  ledger::for_each_row(services.state(), contracts::keys::product_payouts(out.product), add);
+  out.payouts_wait = out.payouts_not_opened_since && unopened < contracts::kFigureMin;
+  // The payouts are those of all versions, so the premium of one gives no ratio.
+  if (out.premium_fen.value_or(0) == 0 || (out.version && versions.size() > 1)) return;
+  const double ratio = static_cast<double>(out.paid_fen) / static_cast<double>(*out.premium_fen);
+  out.payout_ratio = static_cast<std::uint64_t>(std::min(ratio, 1e9) * kPartsPerMillion + 0.5);
+}
+
+Result<ProductStatistics> show_statistics(const ApiCall& call) {
+  const Services& services = call.services;
+  if (!services.rules().manages_policies) {
+    return api::bad_body(
+        "the chain counts persons and payouts from protocol version 3 on; until then an insurer "
+        "has `baolian product enrolment`");
+  }
+  ProductStatistics out;
+  TRY(out.product, api::id_from<ProductId>(call.path[2], "the product"));
+  std::vector<contracts::ProductState> versions;
+  for (std::uint32_t next = 1;; ++next) {
+    auto one = contracts::find_product(services.state(), out.product, next);
+    if (!one) break;
+    versions.push_back(*std::move(one));
+  }
+  if (versions.empty()) return fail(Errc::not_found, "no such product");
+  TRY(const std::uint64_t version, api::query_number(call.http, "version", 0));
+  if (version > versions.size()) {
+    return fail(Errc::not_found,
+                "the product has the versions 1 to " + std::to_string(versions.size()));
+  }
+  if (version != 0) out.version = static_cast<std::uint32_t>(version);
+  const contracts::ProductState& shown = version == 0 ? versions.back() : versions[version - 1];
+  if (const auto terms = call.node.contents.product(shown.content)) out.name = terms->name;
+  out.insurer = shown.insurer;
+  out.insurer_name = institution_name(services.state(), shown.insurer);
+  out.currency = services.genesis.currency;
+  const std::uint32_t today = contracts::civil_day(expiry_base(services.chain, services.clock()),
+                                                   services.genesis.utc_offset_minutes);
+  add_persons(services.state(), today, out);
+  add_premiums(call, out);
+  add_payouts(services, versions, today, out);
+  return out;
+}
+
+}  // namespace
+
+std::vector<ApiRoute> statistics_routes() {
+  return {
+      {.method = "GET",
+       .path = "/v1/products/*/statistics",
+       .summary =
+           "Insured persons, premium and payouts of a product, and the parts of its sharers.",
+       .roles = kAnyMember,
+       .parameters = {{"version", Field::count}},
+       .allows_token = true,
+       .answer = api::members_of<ProductStatistics>(),
+       .handler = api::answer(show_statistics)},
+  };
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,31 @@
+/// Routes of the counter and of insured persons. Parameters must outlive the routes.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "node/interfaces/phone/phones.h"
+#include "node/runtime/api/api_route.h"
+
+namespace baolian::node {
+
+class ClaimFiler;
+class Counter;
+class LetterCounter;
+class ReportedStays;
+class UnfiledEncounters;
+
+std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEncounters& unfiled,
+                                  const ClaimFiler& filer, Counter& counter);
+/// Registration and removal of phones, and what a phone signs.
+std::vector<ApiRoute> phone_routes(Phones& phones);
+/// What a person reads.
+std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters);
+
+using OwnerHandler = std::function<Result<std::string>(const ApiCall&, const PhoneOwner&)>;
+enum class PhoneStage : std::uint8_t { admitted, registered };
+/// Finds the person who signed the request, and counts it.
+ApiHandler for_owner(Phones& phones, OwnerHandler handler,
+                     PhoneStage at_least = PhoneStage::registered);
+
+}  // namespace baolian::node

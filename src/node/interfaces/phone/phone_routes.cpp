@@ -1,0 +1,367 @@
+#include <algorithm>
+
+#include "attestation/person_number.h"
+#include "contracts/membership/membership.h"
+#include "crypto/hash.h"
+#include "crypto/random.h"
+#include "node/claims/decisions/claim_index.h"
+#include "node/interfaces/phone/own_data.h"
+#include "node/interfaces/phone/person_routes.h"
+#include "node/persons/attestation/allowed_writes.h"
+#include "node/persons/attestation/key_history.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/api/api_fields.h"
+#include "node/runtime/monitoring/monitor.h"
+
+namespace baolian::node {
+namespace {
+
+using api::json;
+using contracts::ConsentRegisterKey;
+
+Result<std::string> admit_phone(Phones& phones, const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(call.node.attestation.attestor().require_key());
+  PhoneOwner owner;
+  TRY(owner.number, api::person_number(services, call.body));
+  TRY(const Person holder, services.pseudonyms.find(owner.number));
+  TRY(owner.care, subject_of_key(services, holder, kCare));
+  TRY(owner.key, api::id_member<PublicKey>(call.body, "key"));
+  TRY(const std::string form, api::form_reference(call.body));
+  if (!has_paper_number({{}, {}, {}, form})) {
+    return api::bad_body("'form' must be the number of the form that the person signed");
+  }
+  TRY(const auto person, read_person_number(owner.number, services.genesis.person_id_systems));
+  if (is_minor(person, civil_date(api::civil_today(services)))) {
+    return api::bad_body("a person under 18 cannot register a phone; the guardian asks here");
+  }
+  const TimeMs until = services.clock() + Phones::kAdmissionMs;
+  const auto present = key_of_subject(services, owner.care);
+  const bool is_registered = present && present->key == owner.key;
+  if (is_registered) {
+    TRY(call.node.attestation.attestor().check_not_stopped(owner.key));
+  } else {
+    TRY(check_may_replace_key(services, owner.care));
+    if (is_key_taken(services, owner.key)) {
+      return fail(Errc::already_exists, "this code was used before; let the phone start again");
+    }
+    owner.admission = {form, call.member.member.signing_key, until};
+    const api::StaffAction action{call, "phone register", owner.number};
+    TRY(action.log(api::logged_form(form)));
+    TRY(action.step(phones.admit(owner)));
+  }
+  return json{{"registered", is_registered}, {"expires_ms", until.value}}.dump();
+}
+
+Result<std::string> show_phone(const Phones& phones, const ApiCall& call) {
+  TRY(const PublicKey key, api::id_from<PublicKey>(call.path[2], "the key"));
+  const auto owner = phones.owner_of(key);
+  return json{{"state", !owner ? "unknown" : owner->admission ? "admitted" : "registered"}}.dump();
+}
+
+Result<std::string> find_phone(const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(const std::string person, api::person_number(services, call.body));
+  TRY(const Height recorded, services.access.record_question(call.member, "phone list", person));
+  json keys = json::array();
+  TRY(const Person holder, services.pseudonyms.find(person));
+  for (const auto& subject : holder.lasting()) {
+    const auto key = key_of_subject(services, subject);
+    if (!key) continue;
+    keys.push_back(
+        {{"key", key->key.hex()},
+         {"audience_name",
+          subject.is_care() ? "care" : institution_name(services.state(), subject.audience)},
+         {"registered_ms", key->registered_at.value},
+         {"attested_by_name", institution_name(services.state(), key->attested_by)}});
+  }
+  return json{{"keys", keys}, {"access_height", recorded.value}}.dump();
+}
+
+Result<std::string> remove_phone(Phones& phones, const ApiCall& call) {
+  const Services& services = call.services;
+  TRY(call.node.attestation.attestor().require_key());
+  TRY(const std::string person, api::person_number(services, call.body));
+  TRY(const std::string form, api::form_reference(call.body));
+  if (!has_paper_number({{}, {}, {}, form})) {
+    return api::bad_body("'form' must be the number of the form that the person signed");
+  }
+  TRY(call.node.monitor.expect_blocks());
+  const api::StaffAction action{call, "phone remove", person};
+  TRY(action.log(api::logged_form(form)));
+  std::size_t removed = 0;
+  Height height = services.chain.certified_height();
+  TRY(const Person holder, services.pseudonyms.find(person));
+  for (const auto& subject : holder.lasting()) {
+    phones.end_admission(subject);
+    if (!key_of_subject(services, subject)) continue;
+    // One commitment or transaction for all keys would connect the pseudonyms.
+    const KeptForms forms = taken_form({}, person, form, call.member.member.signing_key);
+    services.forms.keep(forms);
+    const ConsentRegisterKey content{{}, subject, std::nullopt, commitment_of(forms.forms.front())};
+    auto operation = contracts::make_operation(content, crypto::random_id<RequestId>());
+    operation.cosignatures.push_back(AttestationClient::own(services, operation));
+    TRY(const auto outcome, action.step(api::send(services, std::move(operation))));
+    height = outcome.height;
+    ++removed;
+  }
+  return json{{"removed", removed}, {"height", height.value}}.dump();
+}
+
+/// Names the audience, by which the phone selects its key.
+json for_phone(const ApiCall& call, const ledger::Operation& operation,
+               const InstitutionId& audience) {
+  json out = api::to_sign(call, operation)["to_sign"];
+  out["audience"] = audience.hex();
+  return out;
+}
+
+Result<std::string> prepare_keys(const ApiCall& call, const PhoneOwner& owner) {
+  const Services& services = call.services;
+  if (!owner.admission) return fail(Errc::already_exists, "this phone is registered already");
+  std::map<InstitutionId, PublicKey, std::greater<>> keys;  // care is the last one
+  for (const json& one : api::list_member(call.body, "keys")) {
+    TRY(const auto audience, api::id_member<InstitutionId>(one, "audience"));
+    TRY(keys[audience], api::id_member<PublicKey>(one, "key"));
+  }
+  keys[InstitutionId{}] = owner.key;
+  json prepared = json::array();
+  for (const auto& [audience, key] : keys) {
+    TRY(const auto subject, subject_of_key(services, owner.person, audience));
+    const auto present = key_of_subject(services, subject);
+    if (present && present->key == key) continue;
+    if (is_key_taken(services, key)) return fail(Errc::already_exists, "a key was used before");
+    const KeptForms forms =
+        taken_form({}, owner.number, owner.admission->form, owner.admission->clerk);
+    services.forms.keep(forms);
+    const ConsentRegisterKey content{{}, subject, key, commitment_of(forms.forms.front())};
+    ledger::Operation operation = contracts::make_operation(content, RequestId{});
+    TRY(const auto attested, call.node.attestation.attestor().sign_own(operation, shown(forms)));
+    operation.cosignatures.push_back(attested);
+    prepared.push_back(for_phone(call, operation, audience));
+  }
+  return json{{"to_sign", prepared}}.dump();
+}
+
+/// The subject of a revocation, withdrawal or request for a review, if it is the owner's.
+Result<contracts::SubjectId> subject_of_request(const Services& services, const PhoneOwner& owner,
+                                                const ledger::Operation& operation) {
+  const auto is_employee = [&](const auto& named) {
+    return named && named != program_for_person(services);
+  };
+  if (const auto revoke = contracts::content_of<contracts::ConsentRevoke>(operation)) {
+    if (is_employee(revoke->employee)) return api::bad_body("'content' names an employee");
+    TRY(const auto consent, consent_of_owner(services, owner, revoke->consent));
+    return consent.terms.subject;
+  }
+  const auto withdraw = contracts::content_of<contracts::ClaimsWithdraw>(operation);
+  const auto review = contracts::content_of<contracts::ClaimsRequestReview>(operation);
+  if (!withdraw && !review) return api::bad_body("'kind' and 'content' are no request of a person");
+  if (is_employee(review ? review->employee : withdraw->employee)) {
+    return api::bad_body("'content' names an employee");
+  }
+  TRY(const OwnClaim claim,
+      claim_of_owner(services, owner, review ? review->claim : withdraw->claim));
+  if (review) TRY(check_insurer_stays(services.state(), claim.state.insurer()));
+  return claim.state.subject;
+}
+
+template <typename Content, typename Id>
+Result<std::string> prepare_request(const ApiCall& call, const PhoneOwner& owner) {
+  TRY(const Id about, api::id_from<Id>(call.path[3], "the id in the path"));
+  // The signature is the evidence. The form is the same each time, so requests fill no disk.
+  KeptForms forms;
+  forms.forms.push_back(
+      {{{}, contracts::id_cast<ConsentId>(about), "", ""},
+       call.services.keys.salt_of("own-request",
+                                  RequestId::from(about.view().first(RequestId::kSize)))});
+  Content content{{}, about, commitment_of(forms.forms.front())};
+  TRY(auto subject,
+      subject_of_request(call.services, owner, contracts::make_operation(content, RequestId{})));
+  const bool has_key = key_of_subject(call.services, subject).has_value();
+  if (!has_key && call.services.rules().has_evaluators) {
+    content.employee = program_for_person(call.services);
+    subject = owner.care;
+  } else if (!has_key) {
+    return fail(
+        Errc::not_authorized,
+        "this phone has no key for that insurer; ask at a counter, or register the phone again");
+  }
+  call.services.forms.keep(forms);
+  const auto operation = contracts::make_operation(content, RequestId{});
+  return json{{"to_sign", for_phone(call, operation, subject.audience)}}.dump();
+}
+
+Result<void> check_owner_may_send(const Services& services, const PhoneOwner& owner,
+                                  const ledger::Operation& operation) {
+  // Without it the chain would take the operation as this institution's own word.
+  const auto& all = operation.cosignatures;
+  if (all.size() > 2 ||
+      std::ranges::count(all, ledger::Capacity::person, &ledger::Cosignature::capacity) != 1) {
+    return api::bad_body("'cosignatures' must hold those that were prepared and the person's own");
+  }
+  if (!owner.admission) {
+    TRY(subject_of_request(services, owner, operation));
+    return ok();
+  }
+  const auto key = contracts::content_of<ConsentRegisterKey>(operation);
+  if (key && owner.person.has(key->subject)) return ok();
+  return fail(Errc::not_authorized, "this phone must register its keys first");
+}
+
+/// The staff log has the registration of the keys already.
+Result<void> log_request(const Phones& phones, const PhoneOwner& owner, const ApiCall& call,
+                         const ledger::Operation& operation) {
+  if (owner.admission) return ok();
+  TRY(const PersonRequest request, request_in(operation, call.services.state()));
+  return phones.log_use(owner, "my " + std::string(enum_name(request.act)), request.about.hex());
+}
+
+/// An officer may be suspended between the scan of the phone and its registration.
+Result<void> check_key_works(const ApiCall& call, const PhoneOwner& owner) {
+  if (!owner.admission) return call.node.attestation.attestor().check_not_stopped(owner.key);
+  const auto clerk = member_of_key(call.services.state(), owner.admission->clerk);
+  TRY(const bool has_officer,
+      has_key_officer(call.services, clerk ? clerk->member.id : MemberId{}));
+  if (has_officer) return ok();
+  return fail(Errc::not_authorized, "let a data officer scan the code of this phone again");
+}
+
+Result<std::string> send_for_owner(const Phones& phones, const ApiCall& call,
+                                   const PhoneOwner& owner) {
+  const Stopwatch watch;
+  call.is_signed_by_person = true;
+  ledger::Operation operation;
+  TRY(const RequestId asked, api::id_or(call.body, "request_id", crypto::random_id<RequestId>()));
+  // A person must not use up the request ids of members or of the node's programs.
+  const Hash own_id =
+      crypto::hash_in_domain("step", {as_bytes("person"), owner.key.view(), asked.view()});
+  operation.request_id = RequestId::from(own_id.view().first(RequestId::kSize));
+  call.request_id = asked;
+  TRY(call.bind(operation.request_id, api::asked_content(call.http, call.body)));
+  TRY(const std::uint64_t kind, api::number_or(call.body, "kind", 0, 1, UINT16_MAX));
+  operation.kind = static_cast<std::uint16_t>(kind);
+  TRY(operation.content, api::hex_member(call.body, "content"));
+  TRY(operation.cosignatures, api::read_cosignatures(api::list_member(call.body, "cosignatures")));
+  TRY(const auto earlier, api::find_earlier(call.services, operation.request_id));
+  if (earlier &&
+      (earlier->operation.kind != kind || earlier->operation.content != operation.content)) {
+    return fail(Errc::request_conflict, "this request id was used for another operation");
+  }
+  if (!earlier) {
+    TRY(check_owner_may_send(call.services, owner, operation));
+    TRY(call.node.attestation.attest_signature(operation, owner.number));
+    TRY(log_request(phones, owner, call, operation));
+  }
+  TRY(OperationOutcome outcome, earlier ? Result<OperationOutcome>(earlier->outcome)
+                                        : api::send(call.services, std::move(operation)));
+  outcome.request_id = asked;
+  json out = api::write_fields(outcome, watch.ms());
+  if (earlier) out["repeated"] = true;
+  return out.dump();
+}
+
+std::vector<ApiRoute> signing_routes(Phones& phones) {
+  return {
+      {.method = "POST",
+       .path = "/v1/my/keys",
+       .summary = "Prepares the registration of the keys of an admitted phone.",
+       .roles = kPerson,
+       .members = {{"keys", Field::objects, {{"audience"}, {"key"}}}},
+       .answer = "to_sign:[PhoneToSign={...ToSign audience}]",
+       .handler = for_owner(phones, prepare_keys, PhoneStage::admitted)},
+      {.method = "POST",
+       .path = "/v1/my/consents/*/revoke",
+       .summary = "Prepares the revocation of an own consent.",
+       .roles = kPerson,
+       .withdraws_right = true,
+       .answer = "to_sign:PhoneToSign",
+       .handler = for_owner(phones, prepare_request<contracts::ConsentRevoke, ConsentId>)},
+      {.method = "POST",
+       .path = "/v1/my/claims/*/review",
+       .summary = "Prepares the request for a review of an own claim.",
+       .roles = kPerson,
+       .answer = "to_sign:PhoneToSign",
+       .handler = for_owner(phones, prepare_request<contracts::ClaimsRequestReview, ClaimId>)},
+      {.method = "POST",
+       .path = "/v1/my/claims/*/withdraw",
+       .summary = "Prepares the withdrawal of an own claim.",
+       .roles = kPerson,
+       .withdraws_right = true,
+       .answer = "to_sign:PhoneToSign",
+       .handler = for_owner(phones, prepare_request<contracts::ClaimsWithdraw, ClaimId>)},
+      {.method = "POST",
+       .path = "/v1/my/operations",
+       .summary = "Sends a prepared operation with the signature of the person.",
+       .roles = kPerson,
+       .members = {{"kind", Field::number}, required({"content"}), {"cosignatures", Field::texts}},
+       .answer = "...Written",
+       .handler = for_owner(phones, std::bind_front(send_for_owner, std::cref(phones)),
+                            PhoneStage::admitted)},
+  };
+}
+
+}  // namespace
+
+std::vector<ApiRoute> phone_routes(Phones& phones) {
+  const std::vector<ApiRoute> at_counter = {
+      {.method = "POST",
+       .path = "/v1/phones",
+       .summary = "Lets the phone of the person at the counter register its keys.",
+       .roles = {Role::data_officer},
+       .members = {required(api::person_field()), required({"key"}), required({"form"})},
+       .answer = "registered:bool expires_ms:int",
+       .handler = std::bind_front(admit_phone, std::ref(phones))},
+      {.method = "GET",
+       .path = "/v1/phones/*",
+       .summary = "How far the registration of a phone is.",
+       .roles = {Role::clinician, Role::data_officer},
+       .answer = "state:'unknown'|'admitted'|'registered'",
+       .handler = std::bind_front(show_phone, std::ref(phones))},
+      {.method = "POST",
+       .path = "/v1/phones/query",
+       .summary = "The keys of a person.",
+       .roles = {Role::clinician, Role::data_officer},
+       .members = {required(api::person_field())},
+       .answer = "keys:[{key audience_name registered_ms:int attested_by_name}] access_height:int",
+       .handler = find_phone},
+      {.method = "POST",
+       .path = "/v1/phones/remove",
+       .summary = "Removes all keys of a person.",
+       .roles = {Role::attestor, Role::data_officer},
+       .members = {required(api::person_field()), required({"form"})},
+       .withdraws_right = true,
+       .answer = "removed:int height:int",
+       .handler = std::bind_front(remove_phone, std::ref(phones))},
+  };
+  return joined({at_counter, signing_routes(phones)});
+}
+
+ApiHandler for_owner(Phones& phones, OwnerHandler handler, PhoneStage at_least) {
+  return [&phones, serve = std::move(handler),
+          at_least](const ApiCall& call) -> Result<std::string> {
+    auto owner = phones.owner_of(call.key);
+    if (!owner || (owner->admission && at_least == PhoneStage::registered)) {
+      return fail(Errc::not_authorized,
+                  "this key is not registered at this node for a person and the audience care; a "
+                  "key for an insurer only signs consents and requests to that insurer");
+    }
+    TRY(phones.count_request(owner->key));
+    TRY(check_key_works(call, *owner));
+    if (!contracts::may_act(contracts::standing_of(call.services.state(), call.services.self))) {
+      return fail(Errc::not_authorized, "this institution is suspended; ask at another counter");
+    }
+    // Such a node may not know that the key was removed, or that a stay was corrected.
+    if (const Health health = judge(call.node.monitor.facts()); !follows_chain(health)) {
+      return fail(Errc::busy, health.message);
+    }
+    TRY(call.node.index.wait_for_records());
+    // Stored, because a phone asks again and again.
+    TRY(owner->person, call.services.pseudonyms.find(owner->number, {.is_own = true}));
+    TRY(owner->records, records_of_visits(call.services, owner->person));
+    return serve(call, *owner);
+  };
+}
+
+}  // namespace baolian::node

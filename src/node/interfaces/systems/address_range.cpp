@@ -1,0 +1,35 @@
+#include "node/interfaces/systems/address_range.h"
+
+#include <arpa/inet.h>
+
+#include <charconv>
+
+namespace baolian::node {
+
+std::optional<AddressRange> AddressRange::parse(const std::string& text) {
+  const std::size_t slash = text.find('/');
+  const bool is_ipv4 = text.find(':') == std::string::npos;
+  const std::string address = std::string(is_ipv4 ? "::ffff:" : "").append(text, 0, slash);
+  if (is_ipv4 && address.find('.') == std::string::npos) return std::nullopt;
+  if (address.find('\0') != std::string::npos) return std::nullopt;
+  AddressRange out;
+  if (::inet_pton(AF_INET6, address.c_str(), out.bytes_.data()) != 1) return std::nullopt;
+  if (slash == std::string::npos) return out;
+  const char* const end = text.data() + text.size();
+  const auto read = std::from_chars(text.data() + slash + 1, end, out.bits_);
+  if (read.ec != std::errc{} || read.ptr != end || out.bits_ > (is_ipv4 ? 32U : 128U))
+    return std::nullopt;
+  if (is_ipv4) out.bits_ += 96;
+  return out;
+}
+
+bool AddressRange::contains(const std::string& address) const {
+  const auto other = parse(address.substr(0, address.find('%')));  // without the interface
+  if (!other) return false;
+  for (std::size_t bit = 0; bit < bits_; ++bit) {
+    if (((bytes_[bit / 8] ^ other->bytes_[bit / 8]) & (0x80 >> (bit % 8))) != 0) return false;
+  }
+  return true;
+}
+
+}  // namespace baolian::node

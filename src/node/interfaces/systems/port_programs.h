@@ -1,0 +1,85 @@
+/// Programs of the institution that send notices and pay (docs/integration.md). Each run gets one
+/// JSON object on its standard input.
+#pragma once
+
+#include <atomic>
+#include <functional>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "node/claims/payments/payment_service.h"
+#include "node/persons/correspondence/notice_channel.h"
+#include "node/runtime/base/config.h"
+#include "replica/work_queue.h"
+
+namespace baolian::node {
+
+struct PortRun {
+  const Config& config;
+  const std::atomic<bool>& stopping;
+  bool is_test = false;
+};
+/// Returns: the errors of run_program().
+Result<void> run_notice_program(const PortRun& run, const Notice& notice);
+/// nullopt: pending. After an error nobody knows whether the program has paid. Errors have none of
+/// its output, which may name a person.
+Result<std::optional<PaymentAnswer>> run_payment_program(const PortRun& run,
+                                                         const PaymentInstruction& instruction);
+/// Looks the order up, and cancels it if it is still open. A refusal: it is unpaid for good.
+Result<std::optional<PaymentAnswer>> run_inquiry_program(const PortRun& run, const Hash& decision);
+
+/// Tells the operator why the last run failed; nullopt: it did not.
+using ReportProblem = std::function<void(std::optional<std::string>)>;
+
+class NoticeProgram final : public NoticeChannel {
+ public:
+  NoticeProgram(const Config& config, ReportProblem report)
+      : config_(config), report_(std::move(report)) {}
+
+  Result<std::string> deliver(const Notice& notice) override;
+  bool takes_groups() const override { return false; }
+  Result<std::string> deliver_to_group(const GroupNotice& notice) override;
+  void stop() { stopping_ = true; }
+
+ private:
+  const Config& config_;
+  const ReportProblem report_;
+  std::atomic<bool> stopping_ = false;
+};
+
+/// Invariant: at most one run for a decision at a time.
+class PaymentProgram final : public PaymentService {
+ public:
+  static constexpr std::size_t kRunsAtOnce = 4;
+  /// Asked just before a run: a decision can become void while it waits behind slow runs.
+  using IsOwed = std::function<bool(const Hash& decision)>;
+
+  PaymentProgram(const Config& config, IsOwed is_owed, ReportProblem report)
+      : config_(config), is_owed_(std::move(is_owed)), report_(std::move(report)) {}
+
+  void instruct(const PaymentInstruction& instruction, Done done) override;
+  void recall(const Hash& decision, const Done& done) override;
+  bool is_busy_with(const Hash& decision) const override;
+  /// Kills the runs. Their orders stay open.
+  void stop();
+
+ private:
+  void begin(const Hash& decision, std::function<std::optional<PaymentAnswer>()> work, Done done);
+  std::optional<PaymentAnswer> run(const PaymentInstruction& instruction);
+  void report_failures(const Hash& decision, const Result<std::optional<PaymentAnswer>>& answer);
+
+  const Config& config_;
+  const IsOwed is_owed_;
+  const ReportProblem report_;
+  std::atomic<bool> stopping_ = false;
+  mutable std::mutex mutex_;
+  std::set<Hash> begun_;  ///< waiting or running
+  std::mutex failures_mutex_;
+  std::map<Hash, Error> failures_;  ///< payments whose last run gave no usable answer
+  WorkQueue runs_{"payments", kRunsAtOnce};
+};
+
+}  // namespace baolian::node

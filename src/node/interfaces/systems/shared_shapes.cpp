@@ -1,0 +1,108 @@
+#include "contracts/operations.h"
+#include "node/interfaces/systems/answer_shape.h"
+#include "node/runtime/api/api_answer.h"
+
+namespace baolian::node {
+namespace {
+
+/// A comment names the function that writes the object.
+constexpr const char* kSharedObjects[] = {
+    "Error={code message what_to_do request_id faults?:[{code text text_zh invoice:int|null "
+    "item:int|null}]}",
+    "Readiness={ready:bool reason message what_to_do}",
+    // write_fields()
+    "Written={request_id tx_id height:int leaf:int block_time_ms:int certified_ms:int status code "
+    "repeated?:bool}",
+    // to_sign()
+    "ToSign={kind:int content institution cosignatures:[text]}",
+    // write_request()
+    "WrittenOrToSign={...Written? request_id to_sign?:ToSign nonce? due_ms?:int "
+    "other_consents?:int}",
+    // note_state()
+    "EnrolmentLine={policy state reason?}",
+    // payout_change_json(), without payable_fen
+    "PayoutChange={difference_fen:int kept_fen:int benefit_fen:int bill_version:int "
+    "payee:'person'|'hospital'}",
+    // decision_json()
+    "Amounts={billed_fen:int payable_fen:int ...PayoutChange withheld reasons:[{code detail:int}]}",
+    // proposal_answer()
+    "ProposedDecision={claim outcome ...Amounts access_height:int content content_hash kind:int "
+    "content_alone? due_ms:int persons_needed:int explanation_zh explanation_en policy_note? "
+    "bill_base64? papers?:[text] payouts:[{amount_fen:int blinding}] kept_blinding "
+    "benefit_blinding doubts:[Doubt]}",
+    // bill_doubts_json()
+    "Doubt={code text_zh text_en}",
+    // payout_json()
+    "Payout={outcome ruling:Ruling|null payable_fen:int ...PayoutChange paid_before_fen:int "
+    "lines:[PayoutLine] "
+    "shares:[{bearer amount_fen:int}] item_liabilities:[int]}",
+    // signatures_json()
+    "Signatures={content_hash signed_by:[text] signer_names:[text] signed_ms:int|null}",
+    // add_deciders()
+    "Deciders={decided_ms:int adjusters:[text]}",
+    "Check={what holds:bool}",
+    // payment_json()
+    "Payment={claim decision:int currency state attempts:int reason reference ordered_ms:int "
+    "next_attempt_ms:int amount_fen?:int may_be_paid?:bool "
+    "held?:'bill_corrected'|'money_kept'|'payee_dead'|'payee_changed'|'unreadable'|"
+    "'paused'|'overpayment'}",
+    // access_json(); the height is null in an entry of the staff log
+    "Access={time_ms:int height:int|null leaf:int outcome reader reader_name member:text|null "
+    "member_name? roles:[Role] read_by:'person'|'program' purpose:Purpose basis basis_id:text|null "
+    "signed_by record version:int custodian? custodian_name? asked_by? asked_by_roles?:[Role] "
+    "asked_by_not_in_evidence?:bool registration?:'none'|'not_checked' "
+    "for_unnamed_person?:bool letter_for_name? grant? delivered_ms?:int code? why? cause?}",
+    // add_window()
+    "Period={from_ms:int to_ms:int|null}",
+    // recorded_json()
+    "Recorded={request_id height:int leaf:int time_ms:int repeated?:bool}",
+    // log_json()
+    "ChainList={kind id count:int}",
+    // ReportedLists::add_to()
+    "ReportedRow={time_ms:int before_ms:int reader reader_name code:text|null member:text|null "
+    "member_name? "
+    "roles:[Role] read_by:'person'|'program' kind:AccessKind count:int pseudonym system report:int "
+    "height:int leaf:int}",
+    // key_rows(); the height is null if this node lacks the block
+    "KeyChange={time_ms:int height:int|null leaf:int change:'registered'|'removed' key:text|null "
+    "institution institution_name audience_name member? member_name?}",
+    // left_out_row()
+    "LeftOut={what institution:text|null institution_name:text|null standing? from_ms?:int "
+    "to_ms?:int records?:[text]}",
+    // add_gaps() and its callers
+    "Coverage={...Period lists:[ChainList] left_out:[LeftOut] unreadable:int missing:int "
+    "more_from_ms:int|null}",
+    // ask_about_person(), add_coverage()
+    "PersonQuestion={...Coverage question recorded:Recorded statement?:{id canonical} "
+    "statements?:[{id canonical}] lists_elsewhere:[text] not_in_evidence:int}",
+    // log_page_json()
+    "LogEntry={index:int time_ms:int height:int leaf:int operation outcome institution_name "
+    "claim?:text|null}",
+    "LogPage={...ChainList first_index_here:int entries:[LogEntry] left_out:[{what}] "
+    "next:int|null}",
+    // claim_facts()
+    "AuditedClaim={claim record bill_version:int papers:[text] state:ClaimState policy "
+    "insurer_name reporter_name "
+    "filed_ms:int currency lists:[ChainList]}",
+    // opened_escrow_json(), opening_json()
+    "OpenedEscrow={...Amounts engine:int rule_set:int checks:[Check] holds:bool "
+    "lines:[{liability:int invoice:int eligible_fen:int expense_before_fen:int "
+    "expense_after_fen:int by_tiers_fen:int paid_fen:int}] ruling?:{verdict reason "
+    "item_classes?:[{item:int class}] refused_items?:[{item:int reason}] expenses?:[{liability:int "
+    "amount_fen:int}]} pre_existing?:bool opening?:{decision salt}}",
+};
+
+}  // namespace
+
+Shape shared_shapes() {
+  Shape out{"shared shapes", ""};
+  const auto define = [&out](const std::string& type) { out.members += " shared:" + type; };
+  for (const char* object : kSharedObjects) define(object);
+  define("Role=" + api::shape_of<Role>());
+  define("Purpose=" + api::shape_of<contracts::Purpose>());
+  define("RecordClass=" + api::shape_of<contracts::RecordClass>());
+  define("ClaimState=" + api::shape_of<contracts::ClaimPhase>());
+  return out;
+}
+
+}  // namespace baolian::node

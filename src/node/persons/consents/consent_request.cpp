@@ -1,0 +1,345 @@
+#include "node/persons/consents/consent_request.h"
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <set>
+
+#include "attestation/person_number.h"
+#include "contracts/calendar.h"
+#include "contracts/claims/encounter_id.h"
+#include "contracts/codes.h"
+#include "contracts/consent/consent.h"
+#include "contracts/parameters.h"
+#include "contracts/policies/policies.h"
+#include "formats/fhir/text_encoding.h"
+#include "node/claims/discharges/reported_stays.h"
+#include "node/claims/discharges/tag_scope.h"
+#include "node/persons/attestation/authorization_codes.h"
+#include "node/persons/attestation/chosen_pseudonyms.h"
+#include "node/persons/attestation/shown_persons.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/base/attested_consents.h"
+#include "node/runtime/base/refusal.h"
+#include "node/runtime/store/tables.h"
+
+namespace baolian::node::api {
+namespace {
+
+using contracts::AutomaticReading;
+
+constexpr std::uint64_t kDayMs = 86'400'000;
+
+/// The encounter to which a consent is limited, from the hospital's own number. Only that hospital
+/// can derive its id.
+Result<std::optional<EncounterId>> read_encounter(const Services& services, const json& body,
+                                                  const std::string& person) {
+  if (body.contains("per_claim")) {
+    return bad_body("name the stay in 'encounter' in place of 'per_claim'");
+  }
+  if (!body.contains("encounter")) return std::optional<EncounterId>{};
+  TRY(const std::string number, text(body, "encounter"));
+  if (number.empty()) return bad_body("'encounter' is the number of a stay");
+  TRY(fhir::check_visible(number, "'encounter'"));
+  if (!services.pseudonyms.can_tag()) {
+    return fail(Errc::not_authorized,
+                "a consent for one stay is taken down by the hospital of the stay");
+  }
+  TagScope tags(services);
+  tags.add_stay(services.self, number);
+  TRY(tags.ask());
+  const EncounterId stay =
+      contracts::encounter_id(services.self, newest_stay(services, number, person));
+  if (!services.pseudonyms.are_evaluated()) services.store.put(kStaysOfConsents, stay, {});
+  return std::optional(stay);
+}
+
+/// What the clerk would not expect of a consent to an insurer; empty if it serves as intended.
+std::string consent_note(const Services& services, const contracts::ConsentGiven& given) {
+  constexpr std::uint32_t kDaysForBills = 90;
+  constexpr std::uint32_t kDaysAfterCover = 2 * 365;
+  const ledger::StateReader& state = services.state();
+  std::optional<std::uint32_t> cover_to;
+  ledger::for_each_row(
+      state, contracts::keys::subject_policies(given.subject), [&](const auto& row) {
+        const auto policy =
+            contracts::find_policy(state, contracts::keys::last_id<PolicyId>(row.key));
+        cover_to =
+            std::max(cover_to.value_or(0), policy && policy->holds_its_days() ? policy->to_day : 0);
+      });
+  if (!cover_to) {
+    return "the person has no policy at this insurer, and the consent serves no later one. Give it "
+           "again after the enrolment";
+  }
+  const auto consent = contracts::find_consent(state, given.consent);
+  if (!consent || consent->terms.encounter ||
+      consent->terms.to > day_start(services, *cover_to + kDaysForBills)) {
+    return "";
+  }
+  const std::uint32_t end =
+      contracts::civil_day(consent->terms.to, services.genesis.utc_offset_minutes);
+  return "the consent ends on " + contracts::civil_date_text(end - 1) + " and the cover on " +
+         contracts::civil_date_text(*cover_to) +
+         ". A bill that is reported after the consent has ended gets no claim. If the person "
+         "agrees, give it again with a later last day (--to " +
+         contracts::civil_date_text(*cover_to + kDaysAfterCover) + ")";
+}
+
+}  // namespace
+
+InstitutionId audience_of(const ledger::StateReader& state, const InstitutionId& grantee) {
+  const auto found = contracts::find_institution(state, grantee);
+  return found && found->is(ledger::InstitutionKind::insurer) ? grantee : InstitutionId{};
+}
+
+TimeMs day_start(const Services& services, std::uint32_t day) {
+  const auto utc = static_cast<std::int64_t>(day) * static_cast<std::int64_t>(kDayMs) -
+                   std::int64_t{services.genesis.utc_offset_minutes} * 60'000;
+  return TimeMs{utc < 0 ? 0 : static_cast<std::uint64_t>(utc)};
+}
+
+std::uint32_t civil_today(const Services& services) {
+  return contracts::civil_day(services.clock(), services.genesis.utc_offset_minutes);
+}
+
+Result<InstitutionId> read_grantee(const Services& services, const json& body) {
+  TRY(const InstitutionId out, id_member<InstitutionId>(body, "grantee"));
+  if (services.state().read(contracts::keys::institution(out))) return out;
+  return bad_body("'grantee' is no institution of this chain");
+}
+
+Result<void> read_limits(const json& body, std::vector<contracts::Purpose>& purposes,
+                         std::vector<contracts::RecordClass>& classes, contracts::Level& level) {
+  TRY(purposes, enum_set<contracts::Purpose>(body, "purposes"));
+  TRY(classes, enum_set<contracts::RecordClass>(body, "classes"));
+  TRY(const std::uint64_t highest, number_or(body, "level_max", 3, 1, 5));
+  level = static_cast<contracts::Level>(highest);
+  return ok();
+}
+
+Result<AgreedScope> read_scope(const Services& services, const json& body) {
+  AgreedScope out;
+  TRY(out.grantee, read_grantee(services, body));
+  TRY(read_limits(body, out.purposes, out.classes, out.level));
+  TRY(const std::uint32_t to, civil_day_or(body, "to", std::nullopt));
+  if (to < civil_today(services)) return bad_body("'to' is the last day and lies in the past");
+  out.to = day_start(services, to + 1);
+  return out;
+}
+
+Result<std::optional<std::string>> read_guardian(const Services& services, const json& body,
+                                                 const std::string& person) {
+  const std::string guardian = text_or(body, "guardian", "");
+  if (guardian.empty()) return std::optional<std::string>{};
+  const auto& systems = services.genesis.person_id_systems;
+  const auto number = read_person_number(guardian, systems);
+  if (!number) return bad_body("'guardian': " + number.error().context);
+  if (is_minor(*number, civil_date(civil_today(services)))) {
+    return bad_body("'guardian' is the number of a person under 18");
+  }
+  const auto ward = read_person_number(person, systems);
+  if (ward && ward->birth && !is_minor(*ward, civil_date(civil_today(services)))) {
+    return bad_body("the person is an adult and consents alone: leave out 'guardian'");
+  }
+  if (number->number == vault::normalize_person_id(person)) {
+    return bad_body("'guardian' is the person's own number");
+  }
+  return std::optional(number->number);
+}
+
+Result<std::string> read_one_time_code(const json& object) {
+  const std::string typed = text_or(object, "code", "");
+  if (typed.empty()) return typed;
+  TRY(CodeText code, read_code(typed));
+  return std::move(code.symbols);
+}
+
+Result<void> StaffAction::log_form(const ShownForm& evidence, bool person_signs) const {
+  const std::string& paper = evidence.kept.form.reference;
+  std::string kind = person_signs             ? "the person's own key"
+                     : !evidence.code.empty() ? "one-time code"
+                                              : "";
+  if (!paper.empty()) kind += (kind.empty() ? "form " : ", form ") + paper;
+  return call.services.access.staff_log().add({call.services.clock(), call.member.member.id, name,
+                                               about, std::move(kind),
+                                               commitment_of(evidence.kept)});
+}
+
+Result<void> log_action(const Services& services, const contracts::MemberState& member,
+                        std::string action, const Hash& about, std::string evidence) {
+  return log_action(services, member, std::move(action), about.hex(), std::move(evidence));
+}
+
+Result<void> log_action(const Services& services, const contracts::MemberState& member,
+                        std::string action, std::string about, std::string evidence) {
+  const StaffEntry entry{services.clock(), member.member.id,    std::move(action),
+                         std::move(about), std::move(evidence), Commitment{}};
+  return services.access.staff_log().add(entry);
+}
+
+Result<void> StaffAction::log(std::string evidence) const {
+  return log_action(call.services, call.member, name, about, std::move(evidence));
+}
+
+Error StaffAction::log_refusal(const Error& error) const {
+  constexpr std::array kRefusals = {Errc::rejected,  Errc::not_authorized, Errc::bad_argument,
+                                    Errc::not_found, Errc::already_exists, Errc::request_conflict};
+  const auto code = refusal_code(error);
+  const bool is_refused =
+      code || std::find(kRefusals.begin(), kRefusals.end(), error.code) != kRefusals.end();
+  if (!is_refused) return error;  // it may still be carried out
+  const std::string reason(code ? contracts::code_name(static_cast<std::uint16_t>(*code))
+                                : errc_name(error.code));
+  const auto kept = log(std::string(StaffEntry::kRefused) + reason);
+  return kept ? error : kept.error();
+}
+
+Result<RequestEvidence> take_evidence(const StaffAction& action, const Hash& about) {
+  const ApiCall& call = action.call;
+  RequestEvidence out;
+  TRY(std::string reference, form_reference(call.body));
+  TRY(out.person_signs, flag_or(call.body, "person_signs", false));
+  TRY(const bool employee_signs, flag_or(call.body, "employee_signs", false));
+  if (call.services.rules().employees_sign) {
+    using contracts::SignedBy;
+    out.employee = {call.services.self, call.member.member.id,
+                    employee_signs && !out.person_signs ? SignedBy::member : SignedBy::institution};
+  }
+  TRY(std::string code, read_one_time_code(call.body));
+  out.kept = taken_form(contracts::id_cast<ConsentId>(about), "", std::move(reference),
+                        call.member.member.signing_key);
+  const KeptForm& form = out.kept.forms.front();
+  if (!out.person_signs && code.empty() && !has_paper_number(form.form)) {
+    return bad_body(
+        "nothing shows that the person wants this. Give the number of the form that the person "
+        "signed at this counter (--form, --reference; with a digit) or the person's one-time code "
+        "(--code-file), or let the person sign with an own key (--person-key)");
+  }
+  call.services.forms.keep(out.kept);
+  out.forms = shown(out.kept);
+  out.forms.forms.front().code = std::move(code);
+  TRY(action.log_form(out.forms.forms.front(), out.person_signs));
+  return out;
+}
+
+json for_employee(const ApiCall& call, const ledger::Operation& operation) {
+  // Several requests of one member can wait for their signature.
+  static std::atomic<std::uint64_t> prepared = 0;
+  const auto used = ledger::read_as<contracts::NonceWindow>(
+      call.services.state(), contracts::keys::nonce(call.member.member.signing_key));
+  json out = to_sign(call, operation);
+  out["nonce"] = std::to_string((used ? used->highest.value : 0) + 1 + prepared++ % 64);
+  return out;
+}
+
+void add_consent_effects(const Services& services, const ledger::Receipt& receipt, json& out) {
+  const auto given = contracts::find_event<contracts::ConsentGiven>(receipt);
+  if (given && given->subject.audience == given->grantee) {
+    if (std::string note = consent_note(services, *given); !note.empty()) out["note"] = note;
+  }
+  const auto revoked = contracts::find_event<contracts::ConsentRevoked>(receipt);
+  if (!revoked) return;
+  const TimeMs now = services.chain.header(services.chain.height())->timestamp;
+  std::size_t others = 0;
+  services.consents.for_each(revoked->subject, [&](const contracts::ConsentState& consent) {
+    if (consent.terms.grantee == revoked->grantee && is_effective(consent, now)) ++others;
+  });
+  if (others > 0) out["other_consents"] = others;
+}
+
+Result<ConsentRequest> read_consent(const Services& services, const json& body,
+                                    const RequestId& request, const PublicKey& taken_by) {
+  ConsentRequest out;
+  contracts::ConsentTerms& terms = out.terms;
+  TRY(const std::string person, person_number(services, body));
+  TRY(std::string reference, form_reference(body));
+  terms.id = ConsentId::from(services.keys.salt_of("consent", request).view());
+  TRY(terms.grantee, id_member<InstitutionId>(body, "grantee"));
+  TRY(terms.encounter, read_encounter(services, body, person));
+  TRY(terms.subject,
+      subject_of_consent(services, person, audience_of(services.state(), terms.grantee),
+                         terms.encounter));
+  TRY(read_limits(body, terms.purposes, terms.classes, terms.level_ceiling));
+  TRY(const std::uint32_t from, civil_day_or(body, "from", 0));
+  TRY(const std::uint32_t to, civil_day_or(body, "to", civil_today(services) + 365));
+  terms.from = from == 0 ? TimeMs{0} : day_start(services, from);
+  terms.to = day_start(services, to + 1);
+  TRY(const bool automatic, flag_or(body, "automatic", true));
+  terms.automatic = automatic ? AutomaticReading::allowed : AutomaticReading::refused;
+  terms.text_version = 1;
+  TRY(const auto guardian, read_guardian(services, body, person));
+  if (guardian) {
+    terms.giver = contracts::Giver::guardian;
+    reference = guardian_reference(*guardian, reference);
+    if (reference.size() > ConsentForm::kReferenceBytesMax) {
+      return bad_body("'form' is too long beside the number of a guardian");
+    }
+  }
+  out.kept = taken_form(terms.id, person, std::move(reference), taken_by);
+  out.forms = shown(out.kept);
+  TRY(out.forms.forms.front().code, read_one_time_code(body));
+  terms.evidence = commitment_of(out.kept.forms.front());
+  return out;
+}
+
+Result<std::vector<std::string>> read_line_codes(const json& body) {
+  std::vector<std::string> out;
+  for (const json& item : list_member(body, "lines")) {
+    auto code = read_one_time_code(item);
+    if (!code) {
+      return bad_body("line " + std::to_string(out.size() + 1) + ": " + code.error().context);
+    }
+    out.push_back(*std::move(code));
+  }
+  return out;
+}
+
+ShownForms shown_enrolment(const contracts::PoliciesEnrol& content, const KeptForms& forms,
+                           const std::vector<std::string>& codes) {
+  ASSERT(content.lines.size() == forms.forms.size());
+  ShownForms out;
+  for (std::size_t i = 0; i < content.lines.size(); ++i) {
+    const PolicyId policy = contracts::policy_id(content.lines[i]);
+    out.forms.push_back({contracts::enrolment_consent(policy), forms.forms[i],
+                         i < codes.size() ? codes[i] : std::string()});
+  }
+  return out;
+}
+
+bool has_past_cover(const Services& services, const contracts::PoliciesEnrol& content) {
+  const std::uint32_t today = civil_today(services);
+  return std::ranges::any_of(content.lines,
+                             [&](const auto& line) { return line.from_day < today; });
+}
+
+json note_state(const Services& services, const PolicyId& policy, AttestationState state) {
+  json out = {{"policy", policy.hex()}, {"state", std::string(enum_name(state))}};
+  if (state == AttestationState::confirmed) return out;
+  out["reason"] = std::string(attestation_sentence(state));
+  Changes reason;
+  reason.put(kAttestorAnswers, policy, std::string(enum_name(state)));
+  services.store.commit_later(std::move(reason));
+  return out;
+}
+
+void add_policies(json& out, const contracts::PoliciesEnrol& content) {
+  for (const auto& line : content.lines) {
+    const PolicyId policy = contracts::policy_id(line);
+    out["policies"].push_back(policy.hex());
+    out["consents"].push_back(contracts::enrolment_consent(policy).hex());
+  }
+}
+
+void add_states(const Services& services, json& out, const contracts::PoliciesEnrol& content,
+                const std::vector<AttestationState>& states) {
+  out["lines"] = json::array();
+  for (std::size_t i = 0; i < states.size() && i < content.lines.size(); ++i) {
+    out["lines"].push_back(note_state(services, contracts::policy_id(content.lines[i]), states[i]));
+  }
+  const auto is_confirmed = [](auto state) { return state == AttestationState::confirmed; };
+  out["attested"] =
+      states.size() == content.lines.size() && std::ranges::all_of(states, is_confirmed);
+}
+
+}  // namespace baolian::node::api

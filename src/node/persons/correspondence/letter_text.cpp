@@ -1,0 +1,118 @@
+#include "node/persons/correspondence/letter_text.h"
+
+#include "contracts/adjudication/explain_words.h"
+#include "contracts/calendar.h"
+#include "contracts/state.h"
+#include "node/persons/correspondence/notice_channel.h"
+
+namespace baolian::node {
+namespace {
+
+using contracts::filled;
+using contracts::Language;
+using contracts::Words;
+
+std::string filled_in(Language language, const Words& words,
+                      std::initializer_list<std::string> values) {
+  return filled(language == Language::zh ? words.zh : words.en, values);
+}
+
+/// For example "15 天". Spans below a day occur only in test networks.
+std::string span_text(std::uint64_t ms, Language language) {
+  constexpr std::uint64_t kMinute = 60'000;
+  constexpr std::uint64_t kHour = 60 * kMinute;
+  constexpr std::uint64_t kDay = 24 * kHour;
+  const auto text = [&](const Words& words, std::uint64_t count) {
+    return filled_in(language, words, {std::to_string(count)});
+  };
+  if (ms >= kDay) return text({"{} 天", "{} days"}, ms / kDay);
+  if (ms >= kHour) return text({"{} 小时", "{} hours"}, ms / kHour);
+  return text({"{} 分钟", "{} minutes"}, (ms + kMinute - 1) / kMinute);
+}
+
+Words money_words(MoneyWay way) {
+  if (way == MoneyWay::bank) {
+    return {"本次应付的赔款将转入您的银行账户。",
+            "What this decision adds goes to your bank account."};
+  }
+  if (way == MoneyWay::counter) {
+    return {
+        "赔款由医院或药店在结算时从您应付的费用中直接抵扣，不再转入您的银行账户。"
+        "各项赔款合计超过应付费用的，超出部分由其在窗口支付给您，金额见结算单。",
+        "The hospital or pharmacy deducts the payout from what you pay at its counter. It does "
+        "not go to your bank account. If all payouts together are more than you owe, the "
+        "counter pays you the rest; its printout names the amount."};
+  }
+  return {
+      "本次差额由保险公司与医院或药店结算，不经过您的银行账户；由其据此向您退款或补收费用。"
+      "已离院或离店且尚有款项未结清的，请携带本通知到其结算窗口领取应退款项或补交费用。",
+      "The difference is settled with the hospital or pharmacy, which pays or charges you "
+      "accordingly. It does not go through your bank account. If you have left already and "
+      "an amount is still open, take this letter to its counter and collect or pay it there."};
+}
+
+}  // namespace
+
+MoneyWay way_of_money(const contracts::Decision& decision, contracts::PayeeKind payee,
+                      const contracts::SettlementFacts& facts, std::uint32_t bill_version) {
+  const std::uint64_t before = decision.replacement ? decision.replacement->paid_before : 0;
+  if (decision.payable == before) return MoneyWay::none;
+  if (payee == contracts::PayeeKind::person) {
+    return decision.payable > before ? MoneyWay::bank : MoneyWay::none;
+  }
+  const bool is_at_counter = facts.standing ? !facts.available : bill_version == 1;
+  return is_at_counter && decision.payable > 0 ? MoneyWay::counter : MoneyWay::hospital;
+}
+
+std::vector<std::uint16_t> decisions_before(const ledger::StateReader& state, const ClaimId& claim,
+                                            std::uint16_t number) {
+  std::vector<std::uint16_t> out;
+  for (std::uint16_t n = 1; n < number; ++n) {
+    if (contracts::find_decision(state, claim, n)) out.push_back(n);
+  }
+  return out;
+}
+
+std::string letter_text(const LetterFacts& facts, std::string_view explanation, Language language) {
+  std::string out;
+  const auto line = [&](const Words& words, std::initializer_list<std::string> values) {
+    out += filled_in(language, words, values) + '\n';
+  };
+  line(facts.paper_day ? Words{"{} 补充材料通知书", "{}: papers that your claim needs"}
+                       : Words{"{} 理赔决定通知书", "{}: decision on your claim"},
+       {facts.insurer});
+  line({"致：{}", "To: {}"}, {masked_recipient(facts.person)});
+  line({"日期：{}", "Date: {}"}, {contracts::civil_date_text(facts.day)});
+  line({"理赔编号：{}", "Claim number: {}"}, {facts.claim.hex()});
+  if (facts.earlier_decisions > 0) {
+    line({"这是本次理赔的第 {} 份决定；与此前的通知不一致之处，以本通知为准。",
+          "This is decision {} on this claim. Where it differs from earlier letters, it replaces "
+          "them."},
+         {std::to_string(facts.earlier_decisions + 1)});
+  }
+  out += '\n';
+  out += explanation;
+  out += '\n';
+  if (facts.money && facts.money != MoneyWay::none) line(money_words(*facts.money), {});
+  if (facts.paper_day) {
+    line({"请在 {} 之前把材料交到{}。", "Bring the papers before {} to {}."},
+         {contracts::civil_date_text(*facts.paper_day), facts.counters.papers.text(language)});
+  } else if (!facts.counters.requests.empty()) {
+    line({"如果不同意本决定：请携带本信和有效证件到{}，要求由工作人员复核。您随时可以提出，"
+          "没有截止日期。保险公司的两名工作人员须在 {} 内作出决定。",
+          "If you do not agree: take this letter and your identity card to {} and ask for a review "
+          "by people. You can ask at any time; there is no last day. Two members of the insurer's "
+          "staff then decide within {}."},
+         {facts.counters.requests.text(language), span_text(facts.review_ms, language)});
+  }
+  if (facts.money) {
+    line({"复核可以追加赔付。如医院或药店更正账单，保险公司将重新决定并另行通知。",
+          "A review can raise the payout. If the hospital or pharmacy corrects the bill, the claim "
+          "is decided again and you get a new letter."},
+         {});
+  }
+  line({"如有疑问，请联系{}。", "If you have questions, ask {}."}, {facts.insurer});
+  return out;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,195 @@
+#include "node/persons/correspondence/notice_channel.h"
+
+#include <sys/stat.h>
+
+#include <algorithm>
+
+#include "core/assert.h"
+#include "core/file.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr std::size_t kShownCharacters = 4;
+constexpr std::size_t kMaskedAtLeast = 8;
+constexpr std::size_t kShortIdDigits = 16;
+
+/// "{}" is replaced by the institution and names such as "{letters}" by places. A part in [] is
+/// omitted if one of its places is empty.
+std::string_view words_of(NoticeKind kind) {
+  switch (kind) {
+    case NoticeKind::filed:
+      return "您好：就医医院已按您的授权为您提交保险理赔申请，您无需另行递交材料，"
+             "审核有结果后会再通知您。"
+             "[如果您不同意，请携带有效证件到{requests}撤回授权；"
+             "保险公司作出决定之前，也可以在那里撤回申请。]\n";
+    case NoticeKind::released:
+      return "您好：就医医院已按您的授权，把本次理赔所需的账单提供给您投保的保险公司，"
+             "仅用于审核本次申请。"
+             "[如果这不符合您的意愿，请携带有效证件到{requests}撤回授权。]\n";
+    case NoticeKind::needs_paper:
+      return "您好：{}在审核您的理赔申请时，还需要您补充材料。"
+             "[需要哪些材料，写在给您的信中，请携带有效证件到{letters}领取。]"
+             "[材料请交到{papers}，工作人员会代您提交。]\n";
+    case NoticeKind::decided:
+      return "您好：{}已对您的理赔申请作出决定。"
+             "[决定内容和理由写在给您的信中，请携带有效证件到{letters}领取。]"
+             "[如果不认同，您可以到{requests}要求由工作人员进行人工复核，"
+             "复核不会减少已经决定给付的部分。]\n";
+    case NoticeKind::decided_in_letter:
+      return "您好：{}已对您的理赔申请作出决定。"
+             "[作出了什么决定、理由是什么，写在给您的信中，请携带有效证件到{letters}领取。]"
+             "[如果不认同，您可以到{requests}要求由工作人员进行人工复核。]\n";
+    case NoticeKind::paid:
+      return "您好：{}已安排支付您的理赔款，款项正在划转途中，到账时间以收款账户的银行为准。"
+             "如果一段时间后仍未到账，或对款项有疑问，请联系{}。\n";
+    case NoticeKind::settled:
+      return "您好：{}已对您的理赔申请作出决定。[本案赔款合计 {amount}。]"
+             "本次款项由保险公司与医院或药店直接结算，不经过您的银行账户，请与结算单核对。"
+             "[决定内容和理由写在给您的信中，请携带有效证件到{letters}领取。]"
+             "[如果金额不符或不认同，请携带结算单到{requests}反映，也可以要求人工复核。]\n";
+    case NoticeKind::invited:
+      return "您好：您近期的一笔费用可以申请保险理赔。"
+             "[如果您同意保险公司为理赔调阅本次账单，请携带有效证件到{requests}办理授权，"
+             "授权后系统会自动为您提交申请。]"
+             "授权后，预结算时保险公司会得知您在哪家机构结算、费用有多少；"
+             "已赔付的账单如有更正，保险公司有权调阅更正后的账单。是否授权由您决定。\n";
+    case NoticeKind::in_review:
+      return "您好：您的理赔申请已转由{}的工作人员人工审核，您无需操作，有结果后会通知您。\n";
+    case NoticeKind::enrolled:
+      return "您好：有保险公司为您登记了参保。"
+             "如选择用医保个人账户缴费，保费经账户持有人同意后从该账户扣缴。"
+             "[如果您不知情或不同意，请携带有效证件到{requests}"
+             "核实；您也可以在那里查询和撤回授权。]"
+             "没有您的授权，保险公司不能调阅您的账单。\n";
+    case NoticeKind::revoked:
+      return "您好：您的一项信息授权已撤回，今后不会再依据该授权提供您的资料。"
+             "[如果这不是您本人的要求，请携带有效证件到{requests}核实，也可以在那里重新办理授权。]"
+             "\n";
+    case NoticeKind::withdrawn:
+      return "您好：您的一项理赔申请已撤回，保险公司不再审核该申请。"
+             "[如果这不是您本人的要求，请携带有效证件到{requests}核实；"
+             "如仍需理赔，请在那里重新办理授权。]\n";
+    case NoticeKind::premium_refused:
+      return "您好：您在{}的保费未能从医保个人账户扣缴，保单尚未生效。"
+             "请在 7 日内联系该公司，改用其他方式缴费。"
+             "保障起始日之后缴费的，保障自缴费次日起生效。\n";
+    case NoticeKind::policy_ended:
+      return "您好：您在{}的一份保单已提前终止，终止前保障期间内的费用仍可申请理赔。"
+             "[如果您不知情或不同意，请携带有效证件到{requests}核实。]\n";
+    case NoticeKind::key_registered:
+      return "您好：已以您的名义登记一部手机（或个人密钥），可用于查询您的资料、办理授权和理赔事项"
+             "。"
+             "[如非您本人办理，请尽快携带有效证件到{requests}核实并注销。]\n";
+    case NoticeKind::key_removed:
+      return "您好：以您的名义登记的手机（或个人密钥）已注销，不能继续使用。"
+             "[如非您本人办理，请携带有效证件到{requests}核实，也可以在那里重新登记。]\n";
+  }
+  ASSERT(false);
+  return {};
+}
+
+/// The value of a placeholder such as "{letters}".
+std::string_view value_of(std::string_view gap, std::string_view institution,
+                          const NoticePlaces& places) {
+  if (gap == "{letters}") return places.letters;
+  if (gap == "{requests}") return places.requests;
+  if (gap == "{papers}") return places.papers;
+  if (gap == "{amount}") return places.amount;
+  return institution;
+}
+
+/// Replaces the placeholders of a part. Returns an empty text if one of the values is empty.
+std::string fill_part(std::string_view part, std::string_view institution,
+                      const NoticePlaces& places) {
+  std::string out;
+  while (true) {
+    const std::size_t begin = part.find('{');
+    if (begin == std::string_view::npos) return out.append(part);
+    const std::size_t end = part.find('}', begin) + 1;
+    const std::string_view value = value_of(part.substr(begin, end - begin), institution, places);
+    if (value.empty()) return "";
+    out.append(part.substr(0, begin)).append(value);
+    part.remove_prefix(end);
+  }
+}
+
+/// Byte offsets at which the characters of a UTF-8 text begin.
+std::vector<std::size_t> character_starts(std::string_view text) {
+  std::vector<std::size_t> out;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const bool continues = (static_cast<std::uint8_t>(text[i]) & 0xC0U) == 0x80U;
+    if (!continues) out.push_back(i);
+  }
+  return out;
+}
+
+Result<std::uint64_t> file_time_ms(const std::string& path) {
+  struct stat info {};
+  if (::stat(path.c_str(), &info) != 0) {
+    return fail(Errc::io_failed, "a delivered notice cannot be looked at; check notices/");
+  }
+  return static_cast<std::uint64_t>(info.st_mtim.tv_sec) * 1'000 +
+         static_cast<std::uint64_t>(info.st_mtim.tv_nsec) / 1'000'000;
+}
+
+}  // namespace
+
+std::string notice_text(NoticeKind kind, std::string_view institution_name,
+                        const NoticePlaces& places) {
+  std::string_view rest = words_of(kind);
+  std::string out;
+  while (!rest.empty()) {
+    const bool is_optional = rest.front() == '[';
+    const std::size_t end = std::min(rest.size(), rest.find(is_optional ? ']' : '['));
+    out += fill_part(rest.substr(is_optional ? 1 : 0, end - (is_optional ? 1 : 0)),
+                     institution_name, places);
+    rest.remove_prefix(end + (is_optional ? 1 : 0));
+  }
+  return out;
+}
+
+std::string masked_recipient(std::string_view person) {
+  const auto starts = character_starts(person);
+  std::string out(kMaskedAtLeast, '*');
+  if (starts.size() >= kMaskedAtLeast + kShownCharacters) {
+    out.append(person.substr(starts[starts.size() - kShownCharacters]));
+  }
+  return out;
+}
+
+Result<FileChannel> FileChannel::open(std::string directory) {
+  TRY(files::make_directory(directory));
+  TRY(files::sync_directory(directory + "/.."));
+  return FileChannel(std::move(directory));
+}
+
+Result<std::string> FileChannel::write(const Hash& id, NoticeKind kind,
+                                       const std::string& content) const {
+  const std::string name =
+      id.hex().substr(0, kShortIdDigits) + "-" + std::string(enum_name(kind)) + ".txt";
+  const std::string path = directory_ + "/" + name;
+  const auto created = files::create_file(path, as_bytes(content));
+  if (!created) {
+    if (created.error().code != Errc::already_exists) return created.error();
+    // Delivered before a crash. The file's name may not be durable yet.
+    TRY(files::sync_directory(directory_));
+  }
+  TRY(const std::uint64_t time_ms, file_time_ms(path));
+  return name + " " + std::to_string(time_ms);
+}
+
+Result<std::string> FileChannel::deliver(const Notice& notice) {
+  return write(notice.id, notice.kind,
+               "致：" + masked_recipient(notice.recipient) + "\n\n" + notice.text);
+}
+
+Result<std::string> FileChannel::deliver_to_group(const GroupNotice& notice) {
+  std::string content;
+  for (const auto& recipient : notice.recipients) {
+    content.append("致：").append(masked_recipient(recipient)).append("\n");
+  }
+  return write(notice.id, notice.kind, content + "\n" + notice.text);
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,175 @@
+#include "node/persons/pseudonyms/pseudonym_agent.h"
+
+#include <spdlog/spdlog.h>
+
+#include "core/clock.h"
+#include "core/thread_name.h"
+#include "node/runtime/store/tables.h"
+
+namespace baolian::node {
+namespace {
+
+using Institutions = std::set<InstitutionId>;
+
+constexpr std::size_t kEvaluatorThreads = 4;
+constexpr std::uint64_t kKeysWithinMs = 10'000;
+constexpr std::uint32_t kJuly = 6;
+constexpr std::uint32_t kWarnedDays = 7;
+
+Institutions late_evaluators(const KeyCalendar& calendar, std::uint32_t today) {
+  Institutions out;
+  for (const std::uint32_t keys : owed_keys(calendar, today, kJuly)) {
+    const auto* row = calendar.row(keys);
+    for (unsigned place = 0; place < contracts::kEvaluators; ++place) {
+      const bool is_done = row != nullptr && (row->confirmed >> place & 1) != 0;
+      if (!is_done) out.insert(calendar.evaluators.places[place]);
+    }
+  }
+  return out;
+}
+
+Institutions wrong_evaluators(const Services& services, const Institutions& evaluators) {
+  Institutions out;
+  const std::pair since{CivilDay{services.pseudonyms.today() - kWarnedDays}, InstitutionId()};
+  (void)services.store.find_key(kWrongAnswers, since, [&](const auto& key) {
+    if (evaluators.contains(key.second)) out.insert(key.second);
+    return false;
+  });
+  return out;
+}
+
+Institutions refused_today(const Services& services) {
+  Institutions out;
+  const auto rows = services.store.scan_of(kQuestionCounts, {services.pseudonyms.today()});
+  if (!rows) return out;
+  for (const auto& [key, counts] : *rows) {
+    if (counts.refused > 0) out.insert(key.second);
+  }
+  return out;
+}
+
+}  // namespace
+
+PseudonymAgent::PseudonymAgent(const Services& services, Ports ports)
+    : services_(services),
+      ports_(std::move(ports)),
+      evaluator_(services),
+      client_(services,
+              {ports_.connected,
+               [this](const auto& request) { return evaluator_.answer(services_.self, request); }}),
+      pseudonyms_(services, std::bind_front(&EvaluatorClient::ask, &client_)),
+      parts_(services),
+      requests_(std::bind_front(&PseudonymAgent::answer, this)) {}
+
+void PseudonymAgent::start() {
+  const MutexLock lock(mutex_);
+  if (stopping_) return;
+  requests_.start(kEvaluatorThreads);
+  thread_ = std::thread([this] {
+    name_thread("pseudonyms");
+    run();
+  });
+}
+
+void PseudonymAgent::stop() {
+  {
+    const MutexLock lock(mutex_);
+    stopping_ = true;
+  }
+  stopped_.notify_all();
+  client_.stop();
+  if (thread_.joinable()) thread_.join();
+  requests_.stop();
+}
+
+void PseudonymAgent::on_message(const InstitutionId& from, Bytes message) {
+  if (message.front() == kEvaluateReply) return client_.on_reply(from, message);
+  requests_.add(from, std::move(message));
+}
+
+std::optional<Height> PseudonymAgent::answer(const InstitutionId& from, BytesView message,
+                                             bool is_last) {
+  if (message.front() == kKeyPartRequest) parts_.on_request(from, message);
+  if (message.front() == kKeyPartReply) parts_.on_reply(from, message);
+  const auto request = decode<EvaluateRequest>(message);
+  // Nobody waits for a late answer, and it would count against the limit.
+  if (!request || is_last) return std::nullopt;
+  const bool is_behind = request->height > services_.chain.height();
+  const EvaluateReply reply = evaluator_.answer(from, *request);
+  if (reply.refusal == EvaluatorRefusal::lacks_keys && is_behind) return request->height;
+  services_.send(from, encode(reply));
+  return std::nullopt;
+}
+
+void PseudonymAgent::run() {
+  const Stopwatch running;
+  std::uint64_t settled_at_ms = 0;
+  std::size_t lacking = 0;
+  for (;;) {
+    bool is_urgent = false;
+    if (services_.rules().has_evaluators) {
+      const std::size_t before = std::exchange(lacking, parts_.work());
+      if (before > 0 && lacking == 0) spdlog::info("this evaluator has all its key parts");
+      const bool is_open =
+          lacking > 0 || !owed_keys(*pseudonyms_.calendar(), pseudonyms_.today()).empty();
+      if (!is_open) settled_at_ms = running.ms();
+      const bool is_stuck = running.ms() > settled_at_ms + kKeysWithinMs;
+      is_urgent = is_open && !is_stuck;
+      report_problems(lacking, is_stuck);
+      pseudonyms_.work();
+    } else {
+      settled_at_ms = running.ms();
+    }
+    const MutexLock lock(mutex_);
+    const auto pause = std::chrono::milliseconds(is_urgent ? 100 : 1'000);
+    if (!stopping_) stopped_.wait_until(mutex_, std::chrono::steady_clock::now() + pause);
+    if (stopping_) return;
+  }
+}
+
+void PseudonymAgent::report_problems(std::size_t lacking_parts, bool is_stuck) const {
+  const auto calendar = pseudonyms_.calendar();
+  const auto& places = calendar->evaluators.places;
+  const Institutions evaluators(places.begin(), places.end());
+  const auto warn = [&](const char* subject, bool holds, std::string text) {
+    ports_.set_problem(subject, holds ? std::optional(std::move(text)) : std::nullopt);
+  };
+  const auto name = [&](const char* subject, const Institutions& some, std::string text) {
+    for (const InstitutionId& one : some) {
+      text += (one == *some.begin() ? ": " : ", ") + institution_name(services_.state(), one);
+    }
+    warn(subject, !some.empty(), std::move(text));
+  };
+  warn("no evaluators", places.empty(),
+       "the network has no evaluators, so it still uses the old pseudonym keys and reports no "
+       "accesses: `baolian gov propose --evaluators A,B,C`");
+  warn("few evaluators", evaluators.size() < places.size(),
+       "one institution has several places of evaluators and can name all persons: use this "
+       "network for trials only");
+  warn("key parts", is_stuck && lacking_parts > 0,
+       "this evaluator lacks key parts and answers no question about them. It gets them when both "
+       "other evaluators run. If they do, restore its newest backup with `baolian restore "
+       "--missing`");
+  name("pseudonym keys",
+       is_stuck ? late_evaluators(*calendar, pseudonyms_.today()) : Institutions(),
+       "new pseudonym keys are overdue. All three evaluators must run, or a vote must replace "
+       "one. An evaluator also waits while the next one withholds its part. Check values are "
+       "missing from");
+  name("wrong answers", wrong_evaluators(services_, evaluators),
+       "an evaluator gave wrong answers, which this node did not use. `baolian audit pseudonyms` "
+       "has the evidence for a vote against");
+  name("refused questions", refused_today(services_),
+       "this evaluator refused questions for pseudonyms today (`baolian audit pseudonyms`). "
+       "Somebody may be trying numbers at");
+}
+
+std::map<InstitutionId, std::string_view> PseudonymAgent::unable_evaluators() {
+  std::map<InstitutionId, std::string_view> out;
+  for (const InstitutionId& one : client_.at_limit()) {
+    out[one] = "this institution has reached today's limit of questions, pseudonyms_a_day";
+  }
+  for (const InstitutionId& one : parts_.lacking_evaluators()) out[one] = "lacks key parts";
+  return out;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,68 @@
+/// Receives records for this institution: stores deliveries in its vault and confirms them on the
+/// chain. A bill that does not arrive comes through a keeper (records/access/bill_deposits.h).
+#pragma once
+
+#include <condition_variable>
+#include <map>
+#include <mutex>
+#include <string>
+#include <vector>
+
+#include "contracts/events.h"
+#include "contracts/operations.h"
+#include "node/records/access/delivery_parts.h"
+#include "node/records/access/storage_shares.h"
+#include "node/runtime/base/services.h"
+#include "vault/release_gate.h"
+
+namespace baolian::node {
+
+class DeliveryReceiver {
+ public:
+  /// `vault_directory` is on the disk that the records fill.
+  DeliveryReceiver(const Services& services, vault::ReleaseGate& gate, std::string vault_directory);
+
+  /// An event of a certified block. Dispatcher's thread.
+  void on_received(const contracts::Received& event);
+
+  /// Collects a part of a delivery from a node of `from`. Stores and confirms a complete delivery.
+  /// Dispatcher's thread.
+  void on_delivery_part(const InstitutionId& from, BytesView message);
+  /// Takes early parts, and asks again for parts that did not arrive. Dispatcher's thread.
+  void work();
+
+  /// Blocks until the chain has the receipt of a delivery. Returns false if its content did not
+  /// match the record, after the time limit, or when stop() is called.
+  bool wait_received(const GrantId& grant, std::uint64_t timeout_ms);
+  /// How much of a delivery has arrived.
+  IncomingDeliveries::Progress progress(const GrantId& grant) const;
+  /// Ends all calls of wait_received().
+  void stop();
+
+ private:
+  static constexpr std::size_t kFinishedMax = 10'000;
+
+  bool is_expected(const GrantId& grant, const InstitutionId& from) const;
+  bool is_early(const GrantId& grant, const InstitutionId& from) const;
+  bool lacks_new_key() const;
+  bool has_room(const InstitutionId& from);
+  void accept(const InstitutionId& from, const GrantId& grant, const Bytes& delivery);
+  void confirm(const GrantId& grant);
+
+  const Services& services_;
+  vault::ReleaseGate& gate_;
+  const std::string vault_directory_;
+  // Dispatcher's thread.
+  StorageShares shares_;
+  std::map<InstitutionId, std::vector<Bytes>> early_;  ///< parts that came before their release
+  std::uint64_t warned_at_ms_ = 0;
+  /// Checked deliveries whose confirmation is not on the chain yet.
+  std::map<GrantId, contracts::RecordsReceive> accepted_;
+  mutable std::mutex mutex_;  // guards the members below
+  std::condition_variable arrived_;
+  IncomingDeliveries incoming_;
+  std::map<GrantId, contracts::ReceiveResult> finished_;
+  bool stopping_ = false;
+};
+
+}  // namespace baolian::node

@@ -1,0 +1,309 @@
+// The part of KeptLogs that knows the hospital's patients and staff.
+#include "formats/access_log/log_time.h"
+#include "node/records/reports/kept_logs.h"
+
+namespace baolian::node {
+namespace {
+
+contracts::AccessReader reader_code(BytesView id) {
+  return contracts::AccessReader::from(id.first(contracts::AccessReader::kSize));
+}
+
+/// Puts a holder between those before and after `holder.since`. A neighbour of the same name and
+/// department is the same holder, whose time is corrected. Returns a note, or null.
+const char* insert_holder(std::vector<LoginHolder>& holders, LoginHolder holder, bool has_code) {
+  const auto is_same = [&](const LoginHolder& other) {
+    return other.name == holder.name && other.department == holder.department &&
+           (!holder.name.empty() || other.code == holder.code);
+  };
+  const auto next = std::ranges::upper_bound(holders.begin() + 1, holders.end(), holder.since, {},
+                                             &LoginHolder::since);
+  const auto before = std::prev(next);
+  const auto same = is_same(*before)                          ? before
+                    : next != holders.end() && is_same(*next) ? next
+                                                              : holders.end();
+  if (same != holders.end()) {
+    if (has_code) same->code = holder.code;
+    const bool has_moved =
+        same != holders.begin() && std::exchange(same->since, holder.since) != holder.since;
+    return has_moved ? "this holder had another 'since', which is corrected" : nullptr;
+  }
+  const bool is_last = next == holders.end();
+  holders.insert(before->since == holder.since ? holders.erase(before) : next, std::move(holder));
+  return is_last ? nullptr : "a later holder keeps this login from that holder's time on";
+}
+
+/// `ids`: as bare_ids_of() gives them.
+bool has_id_among(const std::string& patient, const std::vector<std::string_view>& ids) {
+  return std::ranges::any_of(access_log::ids_of(patient), [&](const access_log::PatientId& one) {
+    return std::ranges::binary_search(ids, std::string_view(one.id));
+  });
+}
+
+/// A hospital may have sent one id under the headings patient and 住院号; both entries are wrong then.
+void correct_twins(const std::string& patient, const std::string& number,
+                   const access_log::ListedPerson& list, std::map<std::string, std::string>& out) {
+  const std::string id(access_log::first_id(patient));
+  for (const std::string_view range : access_log::kIdRanges) {
+    const std::string in_range = access_log::PatientId{id, std::string(range)}.text();
+    if ((patient == id || patient == in_range) && list(id) == list(in_range))
+      out.try_emplace(patient == id ? in_range : id, number);
+  }
+}
+
+/// Sorted, and without their issuers.
+std::vector<std::string_view> bare_ids_of(const auto& numbers) {
+  std::vector<std::string_view> out;
+  out.reserve(numbers.size());
+  for (const auto& [patient, number] : numbers) out.push_back(access_log::first_id(patient));
+  std::ranges::sort(out);
+  return out;
+}
+
+}  // namespace
+
+access_log::ListedPerson KeptLogs::patient_list() const {
+  return [this](const std::string& id) {
+    return or_throw(store_.get(kPatientNumbers, mark_of("#patient", as_bytes(id)))).value_or("");
+  };
+}
+
+access_log::Issuers KeptLogs::issuers_of(const std::string& system) const {
+  return or_throw(store_.get(kLogIssuers, system_id(system))).value_or(access_log::Issuers{});
+}
+
+std::string KeptLogs::person_of(const std::string& system, const std::string& patient) const {
+  return issuers_of(system).person_of(patient, patient_list());
+}
+
+std::vector<std::string> KeptLogs::learn_issuers(System& system,
+                                                 const std::set<std::string_view>& patients) const {
+  const access_log::Issuers before = system.issuers;
+  std::vector<std::string> notes = system.issuers.learn(patients, patient_list());
+  if (system.issuers != before)
+    store_.put(kLogIssuers, system_id(system.kept.name), system.issuers);
+  if (system.issuers.own != before.own) {
+    for (auto& [key, held] : system.held) held.due = {};
+  }
+  return notes;
+}
+
+Result<std::uint64_t> KeptLogs::set_issuers(const std::string& name,
+                                            const access_log::Issuers& issuers) {
+  const MutexLock lock(mutex_);
+  TRY(check_system(name));
+  store_.put(kLogIssuers, system_id(name), issuers);
+  if (systems_.contains(name)) systems_[name].issuers = issuers;
+  return release_if([](const Held& held) { return !held.patients.empty(); });
+}
+
+Result<std::vector<KeptLogs::FoundPart>> KeptLogs::parts_with(const Corrections& corrections) {
+  const TimeMs oldest{day_start(services_.clock()).value -
+                      access_log::kDaysBack * access_log::kDayMs};
+  const auto ids = bare_ids_of(corrections);
+  const auto is_corrected = [&](const KeptAccess& one) { return has_id_among(one.patient, ids); };
+  std::vector<FoundPart> out;
+  for (auto& [name, system] : systems_) {
+    const SystemId id = system_id(name);
+    for (const auto* table : {&kHeldLogParts, &kLogParts}) {
+      std::vector<LogPartKey> keys;
+      TRY(store_.find_key(*table, part_key(id, oldest), [&](const LogPartKey& key) {
+        if (key.first == id) keys.push_back(key);
+        return key.first != id;
+      }));
+      for (const LogPartKey& key : keys) {
+        TRY(auto part, store_.get(*table, key));
+        if (!part || std::ranges::none_of(part->accesses, is_corrected)) continue;
+        out.push_back({&system, key, table == &kHeldLogParts, *std::move(part)});
+      }
+    }
+  }
+  return out;
+}
+
+/// A reported part stays, because it opens the hash of its report. Its accesses are queued again.
+Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
+  TakenPatients out;
+  if (corrections.empty()) return out;
+  TRY(const std::vector<FoundPart> parts, parts_with(corrections));
+  const auto ids = bare_ids_of(corrections);
+  const access_log::ListedPerson before = patient_list();
+  const access_log::ListedPerson after = [&](const std::string& id) {
+    return corrections.contains(id) ? corrections.at(id) : before(id);
+  };
+  const auto is_wrong = [&](const System& system, const KeptAccess& one) {
+    if (one.person.empty() || !has_id_among(one.patient, ids)) return false;
+    const std::string right = system.issuers.person_of(one.patient, after);
+    const std::string listed = system.issuers.person_of(one.patient, before);
+    // Its issuer may have counted as the list's own when the line came.
+    const bool is_from_list =
+        one.person ==
+        (listed.empty() ? before(std::string(access_log::first_id(one.patient))) : listed);
+    return is_from_list && !right.empty() && right != one.person;
+  };
+  std::map<std::pair<TimeMs, LogMark>, bool> marks;  // as they are afterwards
+  for (const auto& [system, key, is_held, part] : parts) {
+    if (!is_held && !system->queue.contains(key)) continue;
+    for (const KeptAccess& one : part.accesses) {
+      if (is_wrong(*system, one)) marks[person_mark(*system, one)] = false;
+    }
+  }
+  Changes changes;
+  for (const auto& [system, key, is_held, part] : parts) {
+    const bool is_reported = (is_held ? system->held.erase(key) : system->queue.erase(key)) == 0;
+    if (!is_reported) changes.erase(is_held ? kHeldLogParts : kLogParts, key);
+    if (!is_held) changes.erase(kQueuedLogParts, key);
+    LogPart again = part.emptied();
+    for (KeptAccess one : part.accesses) {
+      if (is_wrong(*system, one)) {
+        if (is_reported) ++out.misreported;
+        one.person = system->issuers.person_of(one.patient, after);
+        // The right person may have it already, as after a correction that undoes another.
+        const auto mark = person_mark(*system, one);
+        if (std::exchange(marks.try_emplace(mark, store_.has(kLogMarks, mark)).first->second, true))
+          continue;
+        ++out.moved;
+      } else if (is_reported) {
+        continue;
+      }
+      again.add(one, part.lines.at(one.line));
+    }
+    if (!again.accesses.empty()) place(*system, again, services_.clock(), changes);
+  }
+  for (const auto& [mark, is_set] : marks) {
+    if (is_set) {
+      changes.put(kLogMarks, mark, {});
+    } else {
+      changes.erase(kLogMarks, mark);
+    }
+  }
+  for (const auto& [patient, number] : corrections) {
+    changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), number);
+  }
+  store_.commit(std::move(changes));
+  return out;
+}
+
+Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list,
+                                             std::vector<std::string>& notes) {
+  TRY(check_reporter());
+  const MutexLock lock(mutex_);
+  Changes changes;
+  Corrections corrections;
+  std::set<std::string_view> corrected;
+  bool has_namesake = false;
+  const access_log::ListedPerson listed = patient_list();
+  for (const auto& [patient, number] : list.numbers) {
+    const std::string before = listed(patient);
+    if (before == number) continue;
+    // Until now, the same id with another issuer, or with none, may have stood for this one.
+    const std::string other =
+        access_log::Issuers().person_of(std::string(access_log::first_id(patient)), listed);
+    if (before.empty() && (other.empty() || other == number)) {
+      changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), number);
+    } else {
+      corrections[patient] = number;
+      if (!before.empty()) {
+        corrected.insert(patient);
+        correct_twins(patient, number, listed, corrections);
+      }
+      has_namesake = has_namesake || before.empty();
+    }
+    if (changes.size() > 10'000) store_.commit(std::exchange(changes, {}));
+  }
+  store_.commit(std::move(changes));
+  TRY(TakenPatients out, correct(corrections));
+  if (list.has_plain_digits)
+    store_.put(kPatientNumbers, mark_of("#patient", as_bytes(access_log::kPlainDigits)), "yes");
+  out.corrected = corrected.size();
+  if (has_namesake) {
+    notes.emplace_back(
+        "some ids stay in the list for another person, with another issuer or none; if that is "
+        "wrong, send them under that issuer too, or under the heading patient");
+  }
+  const auto ids = bare_ids_of(list.numbers);
+  const auto is_named = [&](const std::string& patient) { return has_id_among(patient, ids); };
+  for (auto& [name, system] : systems_) {
+    std::set<std::string_view> waiting;
+    for (const auto& [key, held] : system.held)
+      waiting.insert(held.patients.begin(), held.patients.end());
+    for (const std::string& note : learn_issuers(system, waiting))
+      notes.emplace_back(name).append(": ").append(note);
+  }
+  TRY(out.assigned,
+      release_if([&](const Held& held) { return std::ranges::any_of(held.patients, is_named); }));
+  return out;
+}
+
+KeptReader KeptLogs::reader_of(const std::string& login) const {
+  if (login.empty()) return {{}, {LoginHolder{}}};
+  const LogMark mark = mark_of("#login", as_bytes(login));
+  const LoginHolder unnamed{{}, reader_code(mark.view()), {}, {}};
+  return or_throw(store_.get(kLogReaders, mark)).value_or(KeptReader{{}, {unnamed}});
+}
+
+/// `code`: zeros if the holder has none yet. Returns a note, or null.
+const char* KeptLogs::add_holder(KeptReader& reader, const access_log::StaffLogin& login,
+                                 contracts::AccessReader code) const {
+  std::vector<LoginHolder>& holders = reader.holders;
+  if (holders.size() == KeptReader::kHoldersMax) holders.erase(holders.begin());
+  LoginHolder& last = holders.back();
+  const LogMark own =
+      mark_of("#holder", as_bytes(login.login + "\n" + login.name + "\n" + login.department));
+  const LoginHolder holder{login.since.value_or(std::max(last.since, services_.clock())),
+                           code.is_zero() ? reader_code(own.view()) : code, login.name,
+                           login.department};
+  if (login.since) return insert_holder(holders, holder, !code.is_zero());
+  const auto of_login = reader_code(mark_of("#login", as_bytes(login.login)).view());
+  const bool has_same_name = last.name == login.name && (!last.name.empty() || code.is_zero());
+  const bool was_unnamed = last.name.empty() && last.code == of_login;
+  if (has_same_name || was_unnamed || last.code == code) {
+    last = {last.since, code.is_zero() ? last.code : code, login.name, login.department};
+    return nullptr;
+  }
+  holders.push_back(holder);
+  return "another person had this login, and keeps its accesses until now; the column 'since' "
+         "names an earlier day";
+}
+
+Result<std::vector<std::string>> KeptLogs::add_staff(
+    const std::vector<access_log::StaffLogin>& list) {
+  TRY(check_reporter());
+  std::multimap<std::string, MemberId> known;  // by name, and by the first digits of the id
+  const ledger::Members members = services_.members();
+  if (const auto own = members.institution(services_.self)) {
+    for (const ledger::Member& member : own->members) {
+      for (const std::size_t digits : {8U, 12U, 16U, 64U})
+        known.emplace(member.id.hex().substr(0, digits), member.id);
+      TRY(const auto name, store_.get(kMemberNames, member.id));
+      if (name) known.emplace(*name, member.id);
+    }
+  }
+  const MutexLock lock(mutex_);
+  Changes changes;
+  std::vector<std::string> notes;
+  std::map<std::string, KeptReader> readers;
+  std::size_t line = 0;
+  contracts::AccessReader code;  // all logins of a line get that of its member or first login
+  for (const access_log::StaffLogin& one : list) {
+    if (std::exchange(line, one.line) != one.line) {
+      code = {};
+      if (!one.member.empty() && known.count(one.member) == 1) {
+        code = reader_code(known.find(one.member)->second.view());
+      } else if (!one.member.empty()) {
+        code = reader_code(mark_of("#member", as_bytes(one.member)).view());
+        access_log::add_note(notes, one.line,
+                             "its member is not in `baolian member list`; the reader gets a code");
+      }
+    }
+    KeptReader& reader = readers.try_emplace(one.login, reader_of(one.login)).first->second;
+    if (const char* note = add_holder(reader, one, code))
+      access_log::add_note(notes, one.line, note);
+    code = reader.at(one.since.value_or(TimeMs{UINT64_MAX})).code;
+    changes.put(kLogReaders, mark_of("#login", as_bytes(one.login)), reader);
+  }
+  store_.commit(std::move(changes));
+  return notes;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,201 @@
+/// Takes the access logs of this institution's systems exactly once, and keeps the originals.
+///
+/// One commit stores some lines of a file, the marks by which they are known, and their place in
+/// the queue. Another replaces places in the queue by numbered reports. So a crash loses nothing
+/// and doubles nothing.
+///
+/// Threads: safe for concurrent use.
+#pragma once
+
+#include <map>
+#include <set>
+
+#include "core/mutex.h"
+#include "formats/access_log/lists.h"
+#include "node/records/reports/kept_rows.h"
+#include "node/runtime/base/services.h"
+
+namespace baolian::node {
+
+SystemId system_id(std::string_view name);
+inline LogPartKey part_key(const SystemId& system, TimeMs hour, const LogMark& id = {}) {
+  return {system, {hour, id}};
+}
+inline TimeMs hour_of(const LogPartKey& key) { return key.second.first; }
+
+struct TakenLog {
+  access_log::Counts counts;
+  std::optional<std::uint64_t> missing;
+  std::vector<std::string> notes;
+};
+
+struct TakenPatients {
+  std::uint64_t assigned = 0;
+  std::uint64_t corrected = 0;
+  std::uint64_t moved = 0;
+  std::uint64_t misreported = 0;
+
+  FIELDS(TakenPatients){
+      FIELD(assigned, "accesses that got their person"),
+      FIELD(corrected, "patient ids that had another number"),
+      FIELD(moved, "their accesses that go to the right person"),
+      FIELD(misreported, "their accesses that the chain has for the wrong person"),
+  };
+};
+
+/// A system as only its own node knows it.
+struct SystemView {
+  std::string name;
+  std::string last_number;
+  TimeMs last_time;
+  LogStanding standing;
+  LogStanding reported;
+  std::uint64_t reports = 0;
+  bool has_numbers = false;
+  bool fills_report = false;    ///< 1,000 rows wait
+  bool has_late_lines = false;  ///< of an hour that the chain calls complete
+  std::uint64_t queued = 0;     ///< accesses for the next report
+  std::uint64_t waiting = 0;    ///< accesses from the future
+  access_log::Issuers issuers;
+  std::vector<std::string> warnings;
+};
+
+class KeptLogs {
+ public:
+  static constexpr const char* kProgram = "program";
+
+  explicit KeptLogs(const Services& services);
+  /// Call it first. Returns: errors of the local store.
+  Result<void> load();
+
+  /// All five are durable when they return. Returns: Errc::rejected before protocol version 3;
+  /// Errc::bad_argument; errors of the local store.
+  Result<TakenLog> take(const std::string& system, const access_log::Log& log,
+                        const std::string& sender);
+  /// Messages that arrived together, by system; those of no system under the empty name. No report
+  /// sees the gaps that one of these logs leaves for another.
+  Result<void> take_syslog(const std::map<std::string, access_log::Log>& logs);
+  /// Returns how many accesses got their person.
+  Result<std::uint64_t> set_issuers(const std::string& system, const access_log::Issuers& issuers);
+  /// Another number for a known id corrects the accesses that the chain still takes.
+  Result<TakenPatients> add_patients(const access_log::PatientList& list,
+                                     std::vector<std::string>& notes);
+  /// Returns notes about members that the institution does not have, and logins that change hands.
+  Result<std::vector<std::string>> add_staff(const std::vector<access_log::StaffLogin>& list);
+  /// Returns: Errc::not_found.
+  Result<void> end(const std::string& system);
+
+  /// Queues accesses whose time has come, and gives up those that became too old.
+  Result<void> release_due();
+  /// Erases old marks and originals.
+  Result<void> sweep();
+
+  std::vector<SystemView> systems() const;
+  /// The system and its queue at one moment, oldest hour first. Requires: a name of systems(), here
+  /// and below.
+  std::pair<SystemView, std::vector<LogPartKey>> queue_of(const std::string& system);
+  /// Returns: Errc::busy if a correction has replaced this part of the queue.
+  Result<void> check_queued(const LogPartKey& part) const;
+  /// `reports` follow each other and have the rows of `parts`. `changes` go into the same commit.
+  /// Returns: as check_queued().
+  Result<void> replace_by_reports(const std::vector<LogPartKey>& parts, const Salt& salt,
+                                  const std::vector<contracts::RecordsReport>& reports,
+                                  Changes changes);
+  /// For a report that the chain no longer takes. Its accesses count as missing from now on.
+  void give_up_rows(contracts::RecordsReport& report);
+  /// Takes the numbers of an export, unless they open new gaps: it may count in its own way.
+  void fill_gaps(const std::string& system, const access_log::Log& log,
+                 const std::vector<access_log::NumberRun>& numbers);
+  /// The node has all lines of an export of this period, so none of it is unreadable any more.
+  void forget_unreadable(const std::string& system, TimeMs first, TimeMs last);
+
+  /// Reads a log as take() does, but as if all its lines were new.
+  access_log::Intake read_anew(const std::string& system, const access_log::Log& log) const;
+  KeptAccess kept_form(const std::string& system, const access_log::Access& access) const;
+  /// Empty if it is not known.
+  std::string person_of(const std::string& system, const std::string& patient) const;
+  KeptReader reader_of(const std::string& login) const;
+  /// In any system. Known for 31 days.
+  bool has_access(const std::string& person, TimeMs day_start) const;
+
+ private:
+  /// Why a part is not in the queue.
+  struct Held {
+    std::vector<std::string> patients;
+    TimeMs due;  ///< of the next look
+    TimeMs newest;
+    std::uint64_t unassigned = 0;
+    std::uint64_t waiting = 0;
+  };
+  struct System {
+    KeptSystem kept;
+    access_log::Issuers issuers;
+    std::set<LogMark> senders;
+    std::map<LogPartKey, std::uint64_t> queue;
+    std::map<LogPartKey, Held> held;
+    std::set<Hash> rows;  ///< of the queue, as far as they fill a report
+    access_log::UnreadableLines unreadable_lines;
+    std::string unreadable;  ///< the last reason
+    TimeMs unreadable_at;
+  };
+
+  /// The right numbers, by PatientId::text().
+  using Corrections = std::map<std::string, std::string>;
+  struct FoundPart {
+    System* system = nullptr;
+    LogPartKey key;
+    bool is_held = false;
+    LogPart part;
+  };
+
+  Result<std::vector<FoundPart>> parts_with(const Corrections& corrections) REQUIRES(mutex_);
+  Result<TakenPatients> correct(const Corrections& corrections) REQUIRES(mutex_);
+  const char* add_holder(KeptReader& reader, const access_log::StaffLogin& login,
+                         contracts::AccessReader code) const;
+  /// The key of kLogMarks which says that the access is kept for its present person.
+  std::pair<TimeMs, LogMark> person_mark(const System& system, const KeptAccess& access) const;
+  LogMark mark_of(std::string_view kind, BytesView of) const;
+  TimeMs day_start(TimeMs time) const;
+  TimeMs safe_now() const;
+  Result<void> check_reporter() const;
+  Result<void> check_system(const std::string& name) const REQUIRES(mutex_);
+  access_log::ListedPerson patient_list() const;
+  access_log::Issuers issuers_of(const std::string& system) const;
+  std::vector<std::string> learn_issuers(System& system,
+                                         const std::set<std::string_view>& patients) const;
+  /// `issuers` must outlive the result.
+  access_log::Surroundings surroundings(const access_log::Issuers& issuers, TimeMs now) const;
+  Result<TakenLog> take_locked(const std::string& name, const access_log::Log& log,
+                               const std::string& sender) REQUIRES(mutex_);
+  void keep(System& system, const std::vector<access_log::Access>& accesses, const LogPart& empty,
+            Changes& changes) const;
+  // kept_senders.cpp
+  Result<void> load_senders() REQUIRES(mutex_);
+  Result<void> check_senders(const access_log::SenderNumbers& numbers) const REQUIRES(mutex_);
+  /// `system` may be null.
+  void count_senders(System* system, const access_log::SenderNumbers& numbers, Changes& changes)
+      REQUIRES(mutex_);
+  void fill_sender(const LogMark& mark, const std::vector<access_log::NumberRun>& numbers,
+                   Changes& changes) REQUIRES(mutex_);
+  void forget_silent_senders(TimeMs now);
+  /// nullopt: the log has no numbers.
+  std::optional<std::uint64_t> gaps_of(const System& system) const REQUIRES(mutex_);
+
+  static void note_lines(System& system, const access_log::Log& log, const LogPart& arrival,
+                         bool is_repeated, Changes& changes);
+  SystemView view_of(const System& system) const REQUIRES(mutex_);
+  void place(System& system, const LogPart& part, TimeMs now, Changes& changes) const;
+  Held held_of(const LogPart& part, TimeMs now) const;
+  Result<std::uint64_t> release(System& system, const LogPartKey& key) const;
+  Result<std::uint64_t> release_if(const std::function<bool(const Held&)>& is_due) REQUIRES(mutex_);
+
+  const Services& services_;
+  const LocalStore& store_;
+  const std::int16_t zone_;
+  const Salt key_;
+  mutable Mutex mutex_;
+  std::map<std::string, System> systems_ GUARDED_BY(mutex_);
+  std::map<LogMark, KeptSender> senders_ GUARDED_BY(mutex_);
+};
+
+}  // namespace baolian::node

@@ -1,0 +1,285 @@
+// Requests that bring logs and lists to the node, and the state of each system.
+#include "contracts/calendar.h"
+#include "contracts/parameters.h"
+#include "formats/access_log/log_time.h"
+#include "node/claims/discharges/unfiled_encounters.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/records/reports/access_reports.h"
+#include "node/records/reports/fhir_answers.h"
+#include "node/runtime/api/api_answer.h"
+#include "node/runtime/api/api_json.h"
+
+namespace baolian::node {
+namespace {
+
+using api::json;
+
+constexpr Roles kLogSenderRoles = {Role::gateway, Role::agent, Role::data_officer};
+
+input::TableChoices choices_of_log_request(const ApiCall& call) {
+  const auto given = [&](const char* name) {
+    return call.http.query.contains(name) ? call.http.query.at(name) : "";
+  };
+  return {given("columns"), given("rows"), given("sheet")};
+}
+
+Result<access_log::Log> lines_of_request(const ApiCall& call) {
+  return access_log::read_log(call.http.body,
+                              {.utc_offset_minutes = call.services.genesis.utc_offset_minutes,
+                               .keeps_unreadable_file = true,
+                               .table = choices_of_log_request(call)});
+}
+
+Result<std::string> take_lines(KeptLogs& logs, const ApiCall& call, const access_log::Log& log) {
+  // A failed export leaves such a file too.
+  if (log.format == access_log::Format::empty) {
+    return api::bad_body(
+        "the file is empty, so nothing is known about the log. If the system was not used, send "
+        "the heading of its table alone, such as: time,reader,patient");
+  }
+  const Result<void> is_readable = access_log::check_readable(log);
+  // The lines of a known system count as missing, although the file is refused.
+  if (!is_readable && !system_of_request(logs, call)) return is_readable.error();
+  TRY(const TakenLog taken, logs.take(call.path[2], log, sender_of_request(call)));
+  TRY(is_readable);
+  json out = api::answer_json(taken.counts);
+  out["missing"] = api::answer_json(taken.missing);
+  out["notes"] = taken.notes;
+  if (!log.left_out.empty()) out["left_out"] = log.left_out;
+  return out.dump();
+}
+
+Result<std::string> take_log(KeptLogs& logs, const ApiCall& call) {
+  TRY(const access_log::Log log, lines_of_request(call));
+  if (log.batch.empty() || !is_fhir_client(call.http)) return take_lines(logs, call, log);
+  TRY(std::string response, response_to_batch(call, log));
+  TRY(take_lines(logs, call, log));
+  return response;
+}
+
+Result<std::string> take_audit_event(KeptLogs& logs, const ApiCall& call) {
+  TRY(const access_log::Log log, lines_of_request(call));
+  TRY(const std::string counts, take_lines(logs, call, log));
+  return outcome_of_create(call, log, counts);
+}
+
+Result<std::string> name_issuers(KeptLogs& logs, const ApiCall& call) {
+  TRY(const auto issuers,
+      access_log::Issuers::named(call.body["issuers"].get<std::vector<std::string>>()));
+  TRY(const std::uint64_t assigned, logs.set_issuers(call.path[2], issuers));
+  TRY(api::log_action(call.services, call.member, "access issuers", call.path[2], ""));
+  return json{{"issuers", issuers.own}, {"assigned", assigned}}.dump();
+}
+
+Result<std::string> take_patients(KeptLogs& logs, const ApiCall& call) {
+  TRY(auto list, access_log::read_patients(call.http.body, call.services.genesis.person_id_systems,
+                                           choices_of_log_request(call)));
+  TRY(const TakenPatients taken, logs.add_patients(list, list.notes));
+  if (taken.corrected > 0 || taken.moved > 0) {
+    TRY(api::log_action(call.services, call.member, "access patients",
+                        std::to_string(taken.corrected) + " numbers corrected", ""));
+  }
+  json out = api::answer_json(taken);
+  out.update({{"patients", list.numbers.size()},
+              {"without_number", list.without_number},
+              {"unreadable", list.unreadable},
+              {"notes", list.notes},
+              {"left_out", list.left_out}});
+  return out.dump();
+}
+
+Result<std::string> take_staff(KeptLogs& logs, const ApiCall& call) {
+  TRY(const auto list,
+      access_log::read_staff(call.http.body, call.services.genesis.utc_offset_minutes,
+                             choices_of_log_request(call)));
+  TRY(const auto notes, logs.add_staff(list.logins));
+  TRY(api::log_action(call.services, call.member, "access staff",
+                      std::to_string(list.logins.size()) + " logins", ""));
+  return json{{"logins", list.logins.size()}, {"notes", notes}, {"left_out", list.left_out}}.dump();
+}
+
+json own_system_json(const AccessReports& reports, const Services& services,
+                     const SystemView& view) {
+  auto source = contracts::find_access_source(services.state(), services.self, view.name)
+                    .value_or(contracts::AccessSourceState{});
+  source.institution = services.self;
+  source.system = view.name;
+  json out = system_json(services, source);
+  const bool knows_missing = view.has_numbers || view.standing.missing > 0;
+  out["at_node"] = {{"complete_until_ms", view.standing.complete_until.value},
+                    {"missing", knows_missing ? json(view.standing.missing) : json()},
+                    {"unassigned", view.standing.unassigned},
+                    {"queued", view.queued},
+                    {"waiting", view.waiting},
+                    {"issuers", view.issuers.own},
+                    {"warnings", reports.warnings(view)}};
+  return out;
+}
+
+Result<std::string> report_now(AccessReports& reports, const ApiCall& call) {
+  TRY(system_of_request(reports.logs(), call));
+  TRY(reports.sender().send_now(call.path[2]));
+  TRY(const SystemView view, system_of_request(reports.logs(), call));
+  return own_system_json(reports, call.services, view).dump();
+}
+
+Result<std::string> end_system(AccessReports& reports, const ApiCall& call) {
+  TRY(reports.logs().end(call.path[2]));
+  TRY(api::log_action(call.services, call.member, "access end", call.path[2], ""));
+  return report_now(reports, call);
+}
+
+/// Somebody opens the chart of each patient who is admitted. Stays without that show logs that lack
+/// lines. Looks at the days from `first_day` until before `end_day`.
+Result<json> stays_without_access(const KeptLogs& logs, const Services& services,
+                                  std::uint32_t first_day, std::uint32_t end_day) {
+  const TimeMs lapse =
+      api::day_start(services, first_day) +
+      contracts::parameter(services.epoch(), contracts::ParameterId::filing_lapse_ms);
+  std::uint64_t claimed = 0;
+  std::uint64_t without = 0;
+  TRY(services.store.find_key(
+      kFiledStays, std::pair{day_of_lapse(lapse), EncounterId{}}, [&](const auto& key) {
+        const auto stay = or_throw(services.store.get(kFiledStays, key));
+        if (!stay || stay->admitted_day < first_day || stay->admitted_day >= end_day) return false;
+        ++claimed;
+        if (!logs.has_access(stay->person, api::day_start(services, stay->admitted_day))) ++without;
+        return false;
+      }));
+  return json{{"from", contracts::civil_date_text(first_day)},
+              {"to", contracts::civil_date_text(end_day - 1)},
+              {"claimed", claimed},
+              {"without_access", without}};
+}
+
+Result<std::string> list_systems(AccessReports& reports, const ApiCall& call) {
+  const Services& services = call.services;
+  const std::int16_t zone = services.genesis.utc_offset_minutes;
+  json out = {{"systems", json::array()}};
+  std::set<std::string> own;
+  for (const SystemView& view : reports.logs().systems()) {
+    out["systems"].push_back(own_system_json(reports, services, view));
+    own.insert(view.name);
+  }
+  std::uint32_t first_day = UINT32_MAX;
+  std::uint32_t end_day = 0;
+  for (const auto& source : contracts::stored_access_sources(services.state())) {
+    if (source.institution != services.self || !own.contains(source.system)) {
+      out["systems"].push_back(system_json(services, source));
+    } else if (source.first_day > 0) {
+      first_day = std::min(first_day, source.first_day);
+      end_day = std::max(end_day, contracts::civil_day(source.complete_until, zone));
+    }
+  }
+  first_day =
+      std::max(first_day, contracts::civil_day(services.clock(), zone) - access_log::kDaysBack);
+  if (first_day < end_day) {
+    TRY(out["stays"], stays_without_access(reports.logs(), services, first_day, end_day));
+  }
+  return out.dump();
+}
+
+/// They change nothing: answers are JSON.
+Fields fhir_client_parameters() { return {{"_format"}, {"_pretty"}}; }
+
+std::vector<ApiRoute> file_routes(KeptLogs& logs) {
+  const auto route = [&](const char* path, const char* summary, std::string answer, auto handler) {
+    return ApiRoute{.method = "POST",
+                    .path = path,
+                    .summary = summary,
+                    .roles = kLogSenderRoles,
+                    .parameters = {{"columns"}, {"rows"}, {"sheet"}},
+                    .takes_file = true,
+                    .is_known_by_content = true,
+                    .allows_token = true,
+                    .answer = std::move(answer),
+                    .handler = std::bind_front(handler, std::ref(logs))};
+  };
+  ApiRoute log = route(
+      "/v1/accesses/*", "Takes lines of a system's access log.",
+      api::members_of<access_log::Counts>() + "missing:int|null notes:[text] left_out?:[text]",
+      take_log);
+  log.parameters = log.parameters + fhir_client_parameters();
+  ApiRoute event = route("/v1/accesses/*/AuditEvent", "The same, for a FHIR client.",
+                         "resourceType id? issue:[{severity code diagnostics}]", take_audit_event);
+  event.parameters = fhir_client_parameters();
+  // The first route that matches counts.
+  return {
+      route("/v1/accesses/patients", "Takes the persons' numbers of the hospital's patient ids.",
+            api::members_of<TakenPatients>() +
+                "patients:int without_number:int unreadable:int notes:[text] left_out:[text]",
+            take_patients),
+      route("/v1/accesses/staff", "Takes the logins of the staff.",
+            "logins:int notes:[text] left_out:[text]", take_staff),
+      log, event};
+}
+
+}  // namespace
+
+Result<access_log::Log> log_of_request(const ApiCall& call) {
+  TRY(access_log::Log log, lines_of_request(call));
+  TRY(access_log::check_readable(log));
+  return log;
+}
+
+std::string sender_of_request(const ApiCall& call) {
+  return call.member.member.id.hex() + " from " + call.http.remote_address;
+}
+
+Result<SystemView> system_of_request(const KeptLogs& logs, const ApiCall& call) {
+  for (SystemView& view : logs.systems()) {
+    if (view.name == call.path[2]) return std::move(view);
+  }
+  return fail(Errc::not_found, "no system has this name; `baolian audit reports` lists them");
+}
+
+std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
+  const std::vector<ApiRoute> others = {
+      {.method = "GET",
+       .path = "/v1/accesses/*/metadata",
+       .summary = "The CapabilityStatement for a FHIR client that sends AuditEvents.",
+       .roles = kLogSenderRoles,
+       .parameters = fhir_client_parameters() + Fields{{"mode"}},
+       .allows_token = true,
+       .answer = "resourceType status kind date fhirVersion format:[text] software:object "
+                 "implementation:object rest:[object]",
+       .handler = audit_capabilities},
+      {.method = "POST",
+       .path = "/v1/accesses/*/issuers",
+       .summary = "Names the issuers in a system's log whose ids the list of patients has.",
+       .roles = {Role::data_officer},
+       .members = {required({"issuers", Field::texts})},
+       .is_known_by_content = true,
+       .answer = "issuers:[text] assigned:int",
+       .handler = std::bind_front(name_issuers, std::ref(reports.logs()))},
+      {.method = "POST",
+       .path = "/v1/accesses/*/report",
+       .summary = "Reports the queued accesses of a system at once.",
+       .roles = kLogSenderRoles,
+       .is_known_by_content = true,
+       .allows_token = true,
+       .answer = "...ReportingSystem",
+       .handler = std::bind_front(report_now, std::ref(reports))},
+      {.method = "POST",
+       .path = "/v1/accesses/*/end",
+       .summary = "Reports that a system has ended.",
+       .roles = {Role::data_officer},
+       .is_known_by_content = true,
+       .answer = "...ReportingSystem",
+       .handler = std::bind_front(end_system, std::ref(reports))},
+      {.method = "GET",
+       .path = "/v1/audit/reports",
+       .summary = "The systems that report accesses.",
+       .roles = kAuditRoles,
+       .answer = "systems:[ReportingSystem={institution institution_name system "
+                 "state:'reporting'|'overdue'|'ended' reports:int complete_from_ms:int "
+                 "complete_until_ms:int due_ms:int|null "
+                 "missing:int unassigned:int at_node?:{complete_until_ms:int missing:int|null "
+                 "unassigned:int queued:int waiting:int issuers:[text] warnings:[text]}}] "
+                 "stays?:{from to claimed:int without_access:int}",
+       .handler = std::bind_front(list_systems, std::ref(reports))},
+  };
+  return joined({file_routes(reports.logs()), others});
+}
+
+}  // namespace baolian::node

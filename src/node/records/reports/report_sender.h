@@ -1,0 +1,54 @@
+/// Makes reports of the queued accesses and brings them to the chain. A report is stored with its
+/// number before it is sent, and the chain takes each number once. So it can be sent any number of
+/// times.
+#pragma once
+
+#include <atomic>
+
+#include "node/records/reports/kept_logs.h"
+
+namespace baolian::node {
+
+/// RecordsReport::log. `line_hashes`: the SHA-256 of each original, one after the other.
+Commitment commit_lines(const Salt& salt, BytesView line_hashes);
+
+/// Threads: one thread calls send_due(); the other functions are safe for concurrent use.
+class ReportSender {
+ public:
+  ReportSender(const Services& services, KeptLogs& logs, const std::atomic<bool>& stopping)
+      : services_(services), logs_(logs), stopping_(stopping) {}
+
+  /// Waits for evaluators and blocks.
+  void send_due();
+  /// Waits until all that the system has queued is on the chain. Returns: why it is not yet; the
+  /// node goes on trying.
+  Result<void> send_now(const std::string& system);
+  /// Why the system's last attempt failed.
+  std::optional<Error> problem(const std::string& system) const;
+
+ private:
+  struct Turns {
+    std::uint64_t wanted = 0;  ///< counts send_now()
+    std::uint64_t served = 0;
+    std::uint64_t next_ms = 0;  ///< by the steady clock
+    std::uint64_t last_ms = 0;
+    std::uint32_t failures = 0;
+    std::optional<Error> problem;
+  };
+  struct Round;
+
+  Result<void> send_all(const std::string& system);
+  Result<void> send_open(const std::string& system);
+  Result<Round> read_round(std::span<const LogPartKey> queue) const;
+  Result<std::vector<contracts::ReportedAccess>> rows_of(const Round& round) const;
+  contracts::AccessSourceState on_chain(const std::string& system) const;
+
+  const Services& services_;
+  KeptLogs& logs_;
+  const std::atomic<bool>& stopping_;
+  mutable Mutex mutex_;
+  ConditionVariable served_;
+  std::map<std::string, Turns> turns_ GUARDED_BY(mutex_);
+};
+
+}  // namespace baolian::node

@@ -1,0 +1,620 @@
+#include "node/runtime/api/api.h"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "core/thread_name.h"
+#include "crypto/hash.h"
+#include "node/persons/consents/consent_request.h"
+#include "node/runtime/api/api_errors.h"
+#include "node/runtime/api/api_fields.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/base/version.h"
+#include "node/runtime/monitoring/monitor.h"
+#include "node/runtime/store/local_store.h"
+#include "node/runtime/submit/withdrawals.h"
+
+namespace baolian::node {
+namespace {
+
+using api::error_response;
+using api::json;
+
+constexpr const char* kOctets = "application/octet-stream";
+/// Each queued write holds a connection (HttpsServerConfig::connections_max). The limit leaves
+/// connections for reads while writes wait for a quorum.
+constexpr std::size_t kWritesMax = 512;
+constexpr std::size_t kJobsMax = 10'000;
+/// Threads that may wait for a height; fewer than there are for questions.
+constexpr std::size_t kWaitingMax = 24;
+constexpr auto kHeightWait = std::chrono::seconds(5);
+
+std::vector<std::string> segments(const std::string& path) {
+  std::vector<std::string> out;
+  std::string part;
+  for (const char c : path + "/") {
+    if (c != '/') {
+      part.push_back(c);
+    } else if (!part.empty()) {
+      out.push_back(std::move(part));
+      part.clear();
+    }
+  }
+  return out;
+}
+
+/// True for a list about a person: the question is recorded, so a GET waits for a certificate.
+bool is_person_list(const net::HttpRequest& request) {
+  const auto kind = request.query.find("kind");
+  return kind != request.query.end() && kind->second.ends_with("_of_subject");
+}
+
+bool is_transactions(const net::HttpRequest& request) {
+  return request.method == "POST" && request.path == "/v1/transactions";
+}
+
+/// The method by which a route is found. HEAD is a GET whose body the server omits (RFC 9110,
+/// 9.3.2); load balancers and monitors use it.
+std::string_view routed_method(const net::HttpRequest& request) {
+  return request.method == "HEAD" ? "GET" : std::string_view(request.method);
+}
+
+/// True for a health check. A server thread answers it directly, without a queue.
+bool is_health(const net::HttpRequest& request) {
+  return routed_method(request) == "GET" && request.path == "/healthz";
+}
+
+/// True for paths that need no signature.
+bool is_open(const net::HttpRequest& request) {
+  return request.path == "/healthz" || request.path == "/readyz" || request.path == "/version" ||
+         request.path == "/openapi.json";
+}
+
+std::string lower_ascii(std::string_view text) {
+  std::string out(text);
+  for (char& c : out) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c + 32) : c;
+  return out;
+}
+
+bool only_asks(const net::HttpRequest& request) {
+  return (routed_method(request) == "GET" && request.path != "/v1/status") ||
+         request.path.starts_with("/v1/audit") || request.path.ends_with("/query");
+}
+
+std::optional<std::string_view> bearer_token(const net::HttpRequest& request) {
+  constexpr std::string_view kBearer = "bearer ";
+  const std::string_view header = net::find_header(request.headers, "authorization").value_or("");
+  if (lower_ascii(header.substr(0, kBearer.size())) != kBearer) return std::nullopt;
+  return header.substr(kBearer.size());
+}
+
+/// RFC 6750, 3.1.
+net::HttpResponse refused_token_response(const Error& error) {
+  const bool lacks_route = error.code == Errc::rejected;
+  if (!lacks_route && error.code != Errc::not_authorized) return error_response(error);
+  net::HttpResponse out =
+      error_response(fail(Errc::not_authorized, error.context), {},
+                     "ask the security administrator for a token that allows this");
+  out.status = lacks_route ? 403 : 401;
+  out.headers.emplace_back("WWW-Authenticate", lacks_route ? R"(Bearer error="insufficient_scope")"
+                                                           : R"(Bearer error="invalid_token")");
+  return out;
+}
+
+/// The chain names the member of an access, but only the institution of other writes.
+Result<void> log_token_write(const ApiRoute& route, const ApiCall& call) {
+  if (!call.key.is_zero() || route.records_access || only_asks(call.http)) return ok();
+  // The lines of an access log are kept with their sender, and may come one by one.
+  if (route.path.starts_with("/v1/accesses/*")) return ok();
+  return api::log_action(call.services, call.member, "token use", route_name(route),
+                         "from " + call.http.remote_address);
+}
+
+/// The lists of claims and cases have amounts only on request. Without them they need no quorum.
+bool waits_for_entry(const ApiRoute& route, const net::HttpRequest& request) {
+  const bool is_list = route.path == "/v1/claims" || route.path == "/v1/cases";
+  return route.records_access && (!is_list || request.query.contains("amounts"));
+}
+
+/// Routes that judge a request by the state, and bind no request id. A write that binds one waits
+/// in accept_work(), a reversal in its handler, and a report of stays in DischargeReporter, which
+/// keeps its order of arrival.
+constexpr std::string_view kPathsJudgedByState[] = {
+    "/v1/claims/*/to-person",     "/v1/counter/preview",  "/v1/discharges/check",
+    "/v1/policies/changes/check", "/v1/policies/confirm", "/v1/policies/import",
+    "/v1/policies/past/check"};
+
+/// Otherwise an answer could be final, and an older request could still take effect after it.
+Result<void> follow_earlier_writes(Submitter& submitter, const Monitor& monitor) {
+  if (!submitter.has_unanswered()) return ok();
+  TRY(monitor.expect_blocks());
+  return submitter.wait_for_unanswered();
+}
+
+/// Routes for signed operations take several kinds, so the operation in the body decides.
+bool sends_withdrawal(const ApiRoute& route, const json& body) {
+  if (!route.path.ends_with("/operations")) return route.withdraws_right;
+  const auto kind = api::number_or(body, "kind", 0, 1, UINT16_MAX);
+  auto content = api::hex_member(body, "content");
+  if (!kind || !content) return false;
+  ledger::Operation operation;
+  operation.kind = static_cast<std::uint16_t>(*kind);
+  operation.content = *std::move(content);
+  return withdraws_right(operation);
+}
+
+Error unsigned_error() { return fail(Errc::not_authorized, "the request is not signed"); }
+
+/// True for JSON and for types that HTTP clients send by default. A file may also be XML: its
+/// reader recognizes the format by itself.
+bool has_readable_type(const ApiRoute& route, const net::HttpRequest& request) {
+  const std::string type =
+      lower_ascii(net::find_header(request.headers, "content-type").value_or(""));
+  if (route.takes_file && type.find("xml") != std::string::npos) return true;
+  if (route.takes_file && route.path.starts_with("/v1/accesses/")) {
+    return !type.starts_with("multipart/");
+  }
+  return type.empty() || type.find("json") != std::string::npos || type.starts_with("text/plain") ||
+         type.starts_with(kOctets) || type.starts_with("application/x-www-form-urlencoded");
+}
+
+/// FHIR's answer to a create has the status 201 and the address of the new resource.
+void mark_created(const net::HttpRequest& request, net::HttpResponse& response) {
+  if (response.status != 200) return;
+  const std::string id = json::parse(response.body).value("id", "");
+  if (id.empty()) return;
+  response.status = 201;
+  response.headers.emplace_back("Location",
+                                "/v1/accesses/" + segments(request.path)[2] + "/AuditEvent/" + id);
+}
+
+/// Ends the request ids that api::request_id() began, on every way out of the call.
+class RequestEnd {
+ public:
+  RequestEnd(Submitter& submitter, const ApiCall& call) : submitter_(submitter), call_(call) {}
+  ~RequestEnd() {
+    for (const RequestId& id : begun) submitter_.end_request(id, call_.waits_for_person);
+  }
+  RequestEnd(const RequestEnd&) = delete;
+  RequestEnd& operator=(const RequestEnd&) = delete;
+
+  std::vector<RequestId> begun;
+
+ private:
+  Submitter& submitter_;
+  const ApiCall& call_;
+};
+
+}  // namespace
+
+std::string route_name(const ApiRoute& route) {
+  return std::string(route.method).append(" ").append(route.path);
+}
+
+std::vector<ApiRoute> resource_routes() {
+  return joined({status_routes(), product_routes(), policy_routes(), consent_routes(),
+                 person_key_routes(), record_routes(), discharge_routes(), claim_routes(),
+                 payment_routes(), evidence_routes()});
+}
+
+std::vector<ApiRoute> with_list_of_routes(const std::vector<ApiRoute>& routes) {
+  const ApiRoute list = {
+      .method = "GET",
+      .path = "/v1/routes",
+      .summary = "All routes that need a signature.",
+      .roles = kAnyMember,
+      .answer = "routes:[{method path summary records_access:bool allows_token:bool roles:[Role]}]",
+      .handler = {}};
+  std::vector<ApiRoute> out = joined({{list}, routes});
+  json rows = json::array();
+  for (const ApiRoute& route : out) {
+    rows.push_back({{"method", route.method},
+                    {"path", route.path},
+                    {"summary", route.summary},
+                    {"records_access", route.records_access},
+                    {"allows_token", route.allows_token},
+                    {"roles", route.roles.names()}});
+  }
+  out.front().handler = [text = json{{"routes", rows}}.dump()](const ApiCall&) { return text; };
+  return out;
+}
+
+Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions,
+         Height recovered_at, const Hash& certificate_fingerprint, std::vector<ApiRoute> routes,
+         ApiDescription description, TokenCheck check_token)
+    : services_(services),
+      parts_(std::move(parts)),
+      transactions_(transactions),
+      recovered_at_(recovered_at),
+      authenticator_(services.chain.chain_id(), crypto::ed25519_verifier(),
+                     {.server = certificate_fingerprint,
+                      .started = services.clock(),
+                      .may_ask =
+                          [this](const PublicKey& key) {
+                            return member_of_key(services_.state(), key) || is_person_key(key);
+                          }}),
+      routes_(std::move(routes)),
+      description_(std::move(description)),
+      check_token_(std::move(check_token)) {}
+
+Api::~Api() { stop(); }
+
+void Api::stop() {
+  {
+    const std::lock_guard lock(mutex_);
+    stopping_ = true;
+    for (Queue* queue : {&writes_, &accesses_, &questions_}) {
+      queue->jobs.clear();  // destroyed responders answer 500
+      queue->wake.notify_all();
+    }
+  }
+  for (auto& thread : threads_) {
+    if (thread.joinable()) thread.join();
+  }
+}
+
+Api::Queue& Api::queue_of(const net::HttpRequest& request) {
+  if (is_transactions(request) || is_open(request)) return questions_;
+  const ApiRoute* const route = find_route(routed_method(request), segments(request.path));
+  if (route != nullptr && route->is_frequent) return accesses_;
+  if (routed_method(request) != "GET") return writes_;
+  const bool waits =
+      route != nullptr && (waits_for_entry(*route, request) || is_person_list(request));
+  return waits ? writes_ : questions_;
+}
+
+net::HttpHandler Api::handler() {
+  return [this](net::HttpRequest request, net::Responder responder) {
+    if (is_health(request)) {
+      net::HttpResponse running;
+      running.body = "{\"ok\":true}";
+      responder.respond(std::move(running));
+      return;
+    }
+    Queue& queue = queue_of(request);
+    bool refused = false;
+    {
+      const std::lock_guard lock(mutex_);
+      refused = stopping_ ||
+                (&queue == &questions_ ? queue.jobs.size() >= kJobsMax
+                                       : writes_.jobs.size() + accesses_.jobs.size() >= kWritesMax);
+      if (!refused) queue.jobs.push_back({std::move(request), responder});
+      if (!refused && queue.jobs.size() > queue.idle && queue.threads_left > 0) {
+        --queue.threads_left;
+        ++queue.idle;
+        threads_.emplace_back([this, &queue] { run(queue); });
+      }
+    }
+    if (refused) {
+      responder.respond(error_response(fail(Errc::busy, "too many requests wait")));
+    } else {
+      queue.wake.notify_one();
+    }
+  };
+}
+
+void Api::run(Queue& queue) {
+  name_thread("api");
+  std::unique_lock lock(mutex_);
+  while (true) {
+    queue.wake.wait(lock, [&] { return stopping_ || !queue.jobs.empty(); });
+    if (stopping_) return;
+    Job job = std::move(queue.jobs.front());
+    queue.jobs.pop_front();
+    --queue.idle;
+    lock.unlock();
+    if (is_transactions(job.request)) {
+      take_transactions(std::move(job));
+    } else {
+      net::HttpResponse out = answer_safely(job);
+      if (!job.is_answered_later) job.responder.respond(std::move(out));
+    }
+    lock.lock();
+    ++queue.idle;
+  }
+}
+
+/// Each transaction has its own signature, so the request needs none. The response is sent when the
+/// last transaction is certified; no thread waits for it.
+void Api::take_transactions(Job job) {
+  auto message = decode<SignedTransactions>(as_bytes(job.request.body));
+  if (message && message->transactions.empty()) {
+    message = fail(Errc::bad_argument, "the call holds no transaction");
+  }
+  if (!message) {
+    job.responder.respond(error_response(message.error()));
+    return;
+  }
+  auto accepted = parts_.monitor.accept_work();
+  if (!accepted && std::ranges::all_of(message->transactions, only_withdraws_rights))
+    accepted = ok();
+  if (accepted) accepted = parts_.monitor.expect_blocks();
+  if (!accepted) {
+    job.responder.respond(error_response(accepted.error()));
+    return;
+  }
+  transactions_.submit(std::move(message->transactions),
+                       [responder = std::move(job.responder)](const TransactionOutcomes& outcomes) {
+                         net::HttpResponse out;
+                         out.content_type = kOctets;
+                         out.body = std::string(as_text(encode(outcomes)));
+                         responder.respond(std::move(out));
+                       });
+}
+
+/// Returns the key that signed the request, if the signature is valid.
+Result<PublicKey> Api::authenticate(const net::HttpRequest& request) {
+  const auto header = net::find_header(request.headers, "authorization");
+  if (!header) return unsigned_error();
+  const auto* const admission =
+      static_cast<const ApiAuthenticator::Admission*>(request.admission.get());
+  return authenticator_.check(*header, request.method, request.target, request.body,
+                              services_.clock(), admission);
+}
+
+/// Returns the member with this key, if the member belongs to this node's institution.
+Result<contracts::MemberState> Api::admit(const PublicKey& key) const {
+  const auto member = member_of_key(services_.state(), key);
+  const auto block_time = services_.chain.header(services_.chain.height())->timestamp;
+  const TimeMs now = std::max(block_time, services_.clock());
+  // A replaced key works for some more minutes, but not after the member was locked out.
+  const auto present =
+      member ? member_by_id(services_.state(), member->institution, member->member.id) : member;
+  if (!member || !member->is_valid_at(now) || !present || !present->is_valid_at(now)) {
+    return fail(Errc::not_authorized, "this key is no valid member of the chain");
+  }
+  if (member->institution != services_.self) {
+    return fail(Errc::not_authorized, "this node serves the members of another institution");
+  }
+  return *member;
+}
+
+bool Api::is_person_key(const PublicKey& key) const {
+  return parts_.is_person_key && parts_.is_person_key(key);
+}
+
+Result<contracts::MemberState> Api::admit_person(const PublicKey& key) const {
+  if (is_person_key(key)) return contracts::MemberState{};
+  return fail(Errc::not_authorized, "this path is for a person's key that is registered here");
+}
+
+/// Requires an acceptable signature header or token before the server reads a body, because
+/// bodies use memory.
+net::HttpHeaderCheck Api::header_check() {
+  return [this](net::HttpRequest& request) -> std::optional<net::HttpResponse> {
+    if (is_transactions(request) || is_open(request)) return std::nullopt;
+    if (const auto token = bearer_token(request)) {
+      const auto key =
+          check_token_(*token, request, find_route(routed_method(request), segments(request.path)));
+      if (!key) return refused_token_response(key.error());
+      request.client = key->hex();
+      return std::nullopt;
+    }
+    const auto header = net::find_header(request.headers, "authorization");
+    if (!header) return api::unsigned_response(unsigned_error());
+    auto admitted = authenticator_.admit(*header, services_.clock());
+    if (!admitted) return api::unsigned_response(admitted.error());
+    request.client = (*admitted)->key.hex();
+    request.admission = *std::move(admitted);
+    return std::nullopt;
+  };
+}
+
+/// An exception in a handler must not end the node.
+net::HttpResponse Api::answer_safely(Job& job) {
+  try {
+    return answer(job);
+  } catch (const UnreadableRow& row) {
+    return error_response(fail(row.code, row.what()));
+  } catch (const std::exception& error) {
+    spdlog::error("{} {}: {}", job.request.method, job.request.path, error.what());
+    return error_response(fail(Errc::internal, "this node could not handle the request"));
+  }
+}
+
+Result<void> Api::reach_certified(Height height, std::chrono::milliseconds patience) {
+  const ledger::Chain& chain = services_.chain;
+  const auto behind = [&] {
+    return "this node is at certified height " + std::to_string(chain.certified_height().value) +
+           ", the answer needs " + std::to_string(height.value);
+  };
+  if (chain.certified_height() >= height) return ok();
+  if (waiting_.fetch_add(1) >= kWaitingMax) {
+    --waiting_;
+    return fail(Errc::busy, behind() + ", and others wait already");
+  }
+  services_.submitter.wait_until([&] { return chain.certified_height() >= height; },
+                                 std::chrono::steady_clock::now() + patience);
+  --waiting_;
+  if (chain.certified_height() < height) return fail(Errc::timed_out, behind());
+  return ok();
+}
+
+/// After a crash the store lacks the newest blocks, and the node executes them again from its log.
+/// The older state would refuse a write for what the chain already has, and would show a paid claim
+/// as open again.
+Result<void> Api::reach_recovered() {
+  if (reach_certified(recovered_at_, kHeightWait)) return ok();
+  return fail(Errc::busy, "this node has just started and is at certified height " +
+                              std::to_string(services_.chain.certified_height().value) +
+                              " of at least " + std::to_string(recovered_at_.value) +
+                              "; ask again shortly");
+}
+
+/// Waits for the height in `min_height`. A client whose write was acknowledged at a height on any
+/// node can thereby see it on this node too (RULES.md X5).
+Result<void> Api::reach_min_height(const net::HttpRequest& request) {
+  TRY(const std::uint64_t wanted, api::query_number(request, "min_height", 0));
+  return reach_certified(Height{wanted}, kHeightWait);
+}
+
+/// Answers requests that need no signature.
+net::HttpResponse Api::answer_open(const net::HttpRequest& request) const {
+  if (routed_method(request) != "GET") return api::method_response("GET, HEAD");
+  if (request.path == "/openapi.json") return {.body = description_.openapi};
+  net::HttpResponse out;
+  if (request.path == "/version") {
+    out.body = json{{"version", version_number()}, {"commit", commit_id()}}.dump();
+    return out;
+  }
+  const Health health = judge(parts_.monitor.facts());
+  out.status = health.is_ready ? 200 : 503;
+  out.body = json{{"ready", health.is_ready},
+                  {"reason", health.reason},
+                  {"message", health.message},
+                  {"what_to_do", health.what_to_do}}
+                 .dump();
+  return out;
+}
+
+net::HttpResponse Api::answer(Job& job) {
+  if (is_open(job.request)) return answer_open(job.request);
+  return with_chain_headers(answer_signed(job), only_asks(job.request));
+}
+
+LaterAnswer Api::answer_later(const ApiRoute& route, Job& job) const {
+  job.is_answered_later = true;
+  return [this, &route, responder = job.responder,
+          is_question = only_asks(job.request)](Result<std::string> body) {
+    responder.respond(with_chain_headers(route_response(route, std::move(body), {}), is_question));
+  };
+}
+
+/// The newest block time goes with each answer: clients that sign with an expiry count from it if
+/// it is ahead of their clock (expiry_base).
+net::HttpResponse Api::with_chain_headers(net::HttpResponse out, bool is_question) const {
+  const auto newest = services_.chain.header(services_.chain.certified_height());
+  if (newest) {
+    out.headers.emplace_back(api::kBlockTimeHeader, std::to_string(newest->timestamp.value));
+  }
+  if (is_question && out.status == 200) {
+    const Health health = judge(parts_.monitor.facts());
+    if (!follows_chain(health)) out.headers.emplace_back(api::kBehindHeader, health.message);
+  }
+  return out;
+}
+
+net::HttpResponse Api::answer_signed(Job& job) {
+  const net::HttpRequest& request = job.request;
+  const std::vector<std::string> path = segments(request.path);
+  const ApiRoute* const route = find_route(routed_method(request), path);
+  const auto token = bearer_token(request);
+  const auto key = token ? check_token_(*token, request, route) : authenticate(request);
+  if (!key)
+    return token ? refused_token_response(key.error()) : api::unsigned_response(key.error());
+  auto member = route != nullptr && route->roles.is_person() ? admit_person(*key) : admit(*key);
+  if (!member) return error_response(member.error());
+  if (route == nullptr) return no_route(path);
+  const Result<json> body = api::check_fields(*route, request);
+  if (!body) return error_response(body.error());
+  if (route->method == "GET") {
+    if (auto reached = reach_min_height(request); !reached) {
+      return error_response(reached.error());
+    }
+  } else if (!request.body.empty() && !has_readable_type(*route, request)) {
+    net::HttpResponse out =
+        error_response(fail(Errc::bad_argument, "the body's Content-Type is not JSON"), {},
+                       "send JSON, with Content-Type: application/json");
+    out.status = 415;
+    return out;
+  }
+  if (!route->names_its_height) {
+    if (auto recovered = reach_recovered(); !recovered) return error_response(recovered.error());
+  }
+  return answer_route(
+      *route,
+      {services_, parts_, request, *body, std::move(*member), path, token ? PublicKey{} : *key},
+      job);
+}
+
+/// Refuses new work while the disk is almost full, or while no block can be made. With a full disk,
+/// a read of a record goes on, because it may be urgent and writes little. So does whatever
+/// withdraws a right. A repeated request whose operation was sent before always goes on.
+Result<void> Api::accept_work(const ApiRoute& route, const ApiCall& call,
+                              const RequestId& id) const {
+  auto accepted = route.records_access ? ok() : parts_.monitor.accept_work();
+  if (!accepted && sends_withdrawal(route, call.body)) accepted = ok();
+  if (accepted) accepted = parts_.monitor.expect_blocks();
+  if (accepted && !services_.submitter.has_unanswered()) return ok();
+  const auto earlier = services_.submitter.outcome_of(id);
+  if (earlier || earlier.error().code != Errc::not_found) return ok();
+  if (!accepted) return accepted;
+  return follow_earlier_writes(services_.submitter, parts_.monitor);
+}
+
+/// Runs the handler. While it works, request ids are bound to the content of the request.
+net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call, Job& job) {
+  if (const auto checked = kept_.check_id(route, call); !checked) {
+    return error_response(checked.error(), call.request_id);
+  }
+  auto allowed = route.roles.is_person() ? ok() : route.roles.require(call.member);
+  if (allowed) allowed = api::check_required(route, call.body);
+  if (!allowed) return error_response(allowed.error(), {});
+  RequestEnd end(services_.submitter, call);
+  call.answer_later = [&] { return answer_later(route, job); };
+  call.reach_certified = std::bind_front(&Api::reach_certified, this);
+  call.begin_change = [](std::uint32_t) -> Result<void> { return ok(); };
+  call.bind = [&](const RequestId& id, const Hash& asked) -> Result<void> {
+    TRY(accept_work(route, call, id));
+    const Hash keyed =
+        crypto::hmac_sha256(services_.keys.salt_of("request-content", id).view(), {asked.view()});
+    const auto content = RequestContent::from(keyed.view().first(RequestContent::kSize));
+    if (call.is_signed_by_person) {
+      services_.submitter.begin_signed_request(id, content);
+    } else {
+      TRY(services_.submitter.begin_request(id, content));
+    }
+    end.begun.push_back(id);
+    return ok();
+  };
+  auto accepted = route.is_known_by_content ? parts_.monitor.accept_work() : ok();
+  // An answer that waits for its entry on the chain would wait in vain.
+  if (accepted && route.method == "GET" && waits_for_entry(route, call.http)) {
+    accepted = parts_.monitor.expect_blocks();
+  }
+  if (accepted && std::ranges::count(kPathsJudgedByState, route.path) > 0) {
+    accepted = follow_earlier_writes(services_.submitter, parts_.monitor);
+  }
+  if (accepted) accepted = log_token_write(route, call);
+  auto body = accepted ? kept_.answer(route, call) : Result<std::string>(accepted.error());
+  if (job.is_answered_later) return {};
+  net::HttpResponse out = route_response(route, std::move(body), call.request_id);
+  if (route.path == "/v1/accesses/*/AuditEvent") mark_created(call.http, out);
+  return out;
+}
+
+net::HttpResponse Api::route_response(const ApiRoute& route, Result<std::string> body,
+                                      const std::optional<RequestId>& request_id) const {
+  if (!body) return error_response(body.error(), request_id);
+  if (route.path == "/v1/accesses/*" && body->starts_with(R"({"resourceType":"Bundle")"))
+    return {.content_type = "application/fhir+json", .body = *std::move(body)};
+  if (description_.check_answer) description_.check_answer(route, *body);
+  return {.content_type = std::string(route.content_type), .body = *std::move(body)};
+}
+
+/// 405 if the path supports other methods.
+net::HttpResponse Api::no_route(const std::vector<std::string>& path) const {
+  std::string methods = path == std::vector<std::string>{"v1", "transactions"} ? "POST" : "";
+  for (const ApiRoute& route : routes_) {
+    if (!route.has_path(path) || methods.find(route.method) != std::string::npos) {
+      continue;
+    }
+    methods += (methods.empty() ? "" : ", ") + std::string(route.method);
+    if (route.method == "GET") methods += ", HEAD";
+  }
+  if (!methods.empty()) return api::method_response(methods);
+  return error_response(fail(Errc::not_found, "the API has no such path"), {},
+                        "GET /v1/routes lists all; docs/api.md describes them");
+}
+
+const ApiRoute* Api::find_route(std::string_view method,
+                                const std::vector<std::string>& path) const {
+  const auto found = std::find_if(routes_.begin(), routes_.end(), [&](const ApiRoute& route) {
+    return route.method == method && route.has_path(path);
+  });
+  return found == routes_.end() ? nullptr : &*found;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,150 @@
+/// The declaration of a route of the HTTPS API. It stands beside its handler. The checks of roles
+/// and fields, the list in GET /v1/routes and the OpenAPI document read it.
+#pragma once
+
+#include <chrono>
+#include <functional>
+#include <initializer_list>
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "contracts/state.h"
+#include "core/result.h"
+#include "net/http_message.h"
+
+namespace baolian::node {
+
+using ledger::Role;
+struct ApiParts;
+struct Services;
+
+/// Takes what a handler would return. Call it once, on any thread, while the API exists.
+using LaterAnswer = std::function<void(Result<std::string>)>;
+
+/// An authenticated request.
+struct ApiCall {
+  const Services& services;
+  const ApiParts& node;
+  const net::HttpRequest& http;
+  const nlohmann::json& body;     ///< an object with the route's members; empty for a GET or a file
+  contracts::MemberState member;  ///< empty in a route for kPerson
+  std::vector<std::string> path;  ///< segments, "v1" first
+  PublicKey key = {};             ///< that signed the request; zeros with a token
+  /// Frees the thread: what the handler returns is ignored. This ApiCall ends with the handler.
+  std::function<LaterAnswer()> answer_later = {};
+  /// Binds a request id to the content of the request, until the call ends and for everything
+  /// written in the meantime (Submitter::begin_request).
+  std::function<Result<void>(const RequestId&, const Hash& asked)> bind = {};
+  /// For a write to something that also changes without a request id, such as a bill: call it with
+  /// the version, just before the change. Refuses the repeat of an interrupted request that began
+  /// on another version (kept_requests.h).
+  std::function<Result<void>(std::uint32_t version)> begin_change = {};
+  /// Waits for a height to be certified here (Api::reach_certified).
+  std::function<Result<void>(Height, std::chrono::milliseconds patience)> reach_certified = {};
+  /// Request id of a write, set as soon as it is known. Error responses contain it, so that the
+  /// client can retry.
+  mutable std::optional<RequestId> request_id = std::nullopt;
+  /// True if the response is an operation that a person's device must sign before it is sent.
+  mutable bool waits_for_person = false;
+  /// True if the request returns such an operation.
+  mutable bool is_signed_by_person = false;
+};
+
+/// A member needs one of these roles.
+class Roles {
+ public:
+  Roles() = delete;  // so a route without roles does not compile
+  constexpr Roles(std::initializer_list<Role> roles) {
+    for (const Role role : roles) bits_ |= bit(role);
+  }
+  static constexpr Roles any() { return Roles(~0U); }
+  static constexpr Roles person() { return Roles(0U); }
+  constexpr bool is_person() const { return bits_ == 0; }
+  constexpr Roles operator|(Role more) const { return Roles(bits_ | bit(more)); }
+
+  std::vector<std::string_view> names() const;
+  bool allow(const contracts::MemberState& member) const;
+  /// Returns: Errc::not_authorized, with the roles that would be allowed.
+  Result<void> require(const contracts::MemberState& member) const;
+
+ private:
+  explicit constexpr Roles(std::uint32_t bits) : bits_(bits) {}
+  static constexpr std::uint32_t bit(Role role) { return 1U << static_cast<unsigned>(role); }
+  std::vector<Role> list() const;
+
+  std::uint32_t bits_ = 0;
+};
+
+inline constexpr Roles kAnyMember = Roles::any();
+/// No member: an insured person's key signs the request (ApiParts::is_person_key).
+inline constexpr Roles kPerson = Roles::person();
+/// Those who may see complete lists.
+inline constexpr Roles kAuditRoles = {Role::auditor, Role::compliance, Role::audit_admin,
+                                      Role::data_officer, Role::lawful_access};
+
+/// A parameter of the query, or a member of the JSON body.
+struct Field {
+  enum Kind : std::uint8_t {
+    text,
+    number,   ///< an integer from 0 on
+    count,    ///< an integer from 1 on
+    flag,     ///< true or false; as a parameter 1 or 0
+    texts,    ///< a list of strings
+    list,     ///< of any type; the handler checks each item
+    object,   ///< with `members`; without them, any object
+    objects,  ///< a list of such objects
+  };
+  std::string_view name;
+  Kind kind = text;
+  std::vector<Field> members = {};
+  bool is_required = false;   ///< only for members of the body itself
+  std::uint64_t maximum = 0;  ///< of a number, for the OpenAPI document; 0: none
+};
+inline Field number_up_to(std::string_view name, std::uint64_t maximum) {
+  return {.name = name, .kind = Field::number, .maximum = maximum};
+}
+inline Field required(Field field) {
+  field.is_required = true;
+  return field;
+}
+using Fields = std::vector<Field>;
+Fields operator+(Fields left, const Fields& right);
+
+/// Returns the JSON text of the answer.
+using ApiHandler = std::function<Result<std::string>(const ApiCall&)>;
+
+struct ApiRoute {
+  std::string_view method;
+  std::string_view path;  ///< "/v1/claims/*": a star matches one segment
+  std::string_view summary;
+  Roles roles;  ///< the handler may require more, for example a member of a bureau
+  Fields parameters = {};
+  Fields members = {};
+  bool takes_file = false;  ///< the body is JSON or XML with rules of its own
+  /// A write that does not call `bind`, and is refused while the disk is almost full.
+  bool is_known_by_content = false;
+  /// It prepares or sends an operation of runtime/submit/withdrawals.h, so it works on a full disk.
+  bool withdraws_right = false;
+  /// The response may contain medical facts, so the access is recorded first (record_access.h).
+  /// Then even a GET waits for a certificate.
+  bool records_access = false;
+  /// Systems send thousands a second, so the route has many threads, and only it uses them.
+  bool is_frequent = false;
+  /// The answer says for which block it holds, so it does not wait for the recovery after a crash.
+  bool names_its_height = false;
+  /// A token may list the route. Not for decisions, cosignatures, votes, members or audits.
+  bool allows_token = false;
+  std::string_view content_type = "application/json";  ///< of the answer
+  /// The members of the answer, in the notation of interfaces/systems/answer_shape.h.
+  std::string answer = {};
+  ApiHandler handler;
+
+  bool has_path(const std::vector<std::string>& segments) const;
+};
+
+std::vector<ApiRoute> joined(std::initializer_list<std::vector<ApiRoute>> lists);
+
+}  // namespace baolian::node

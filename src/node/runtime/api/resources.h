@@ -1,0 +1,63 @@
+/// The routes of the API. Each file has those of one resource. Parameters must outlive the routes.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "ledger/evidence/evidence.h"
+#include "node/runtime/api/api_route.h"
+
+namespace baolian::node {
+
+class AttestationClient;
+class ClaimAdjudicator;
+class ClaimIndex;
+class ClaimWork;
+class ConsentMatcher;
+class DeliveryReceiver;
+class DischargeReporter;
+class Monitor;
+class PaymentOutbox;
+class PayoutChecker;
+class PendingDecisions;
+class PublicContents;
+class Replica;
+class ReportedLists;
+
+/// The parts of the node that handlers use besides Services. They must outlive the API.
+struct ApiParts {
+  DischargeReporter& discharges;
+  DeliveryReceiver& reading;
+  ConsentMatcher& matcher;
+  AttestationClient& attestation;
+  ClaimAdjudicator& adjudication;
+  const ClaimIndex& index;
+  PaymentOutbox& payments;
+  PublicContents& contents;
+  const Replica& replica;
+  const Monitor& monitor;
+  /// Refuse lists and operations that the member may not see (node/audit/list_rights.h).
+  std::function<Result<void>(const ApiCall&, const ledger::LogId&)> admit_list;
+  std::function<Result<void>(const std::vector<ledger::FactGroup>&)> admit_operation;
+  /// Whether a key may sign requests to the routes for kPerson. It runs on the server's threads,
+  /// before a signature is verified, so it must be quick.
+  std::function<bool(const PublicKey&)> is_person_key = {};
+  ReportedLists* reported = nullptr;
+};
+
+std::vector<ApiRoute> status_routes();
+std::vector<ApiRoute> product_routes();
+std::vector<ApiRoute> policy_routes();
+std::vector<ApiRoute> consent_routes();
+std::vector<ApiRoute> person_key_routes();
+std::vector<ApiRoute> record_routes();
+std::vector<ApiRoute> discharge_routes();
+std::vector<ApiRoute> claim_routes();
+std::vector<ApiRoute> case_routes(const Services& services, const PublicContents& contents,
+                                  const PendingDecisions& pending, ClaimWork& work,
+                                  PayoutChecker& payouts);
+std::vector<ApiRoute> review_routes(ClaimAdjudicator& adjudicator);
+std::vector<ApiRoute> payment_routes();
+std::vector<ApiRoute> evidence_routes();
+
+}  // namespace baolian::node

@@ -1,0 +1,246 @@
+#include "node/runtime/founding/first_genesis.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "contracts/membership/pseudonym_state.h"
+#include "contracts/parameters.h"
+#include "contracts/rules.h"
+#include "crypto/hash.h"
+#include "ledger/members.h"
+#include "node/runtime/base/parameter_limits.h"
+
+namespace baolian::node {
+namespace {
+
+using ledger::InstitutionKind;
+
+constexpr std::size_t kValidatorsWanted = 4;  // the fewest of which one may be dishonest
+
+/// Institutions must differ in id and in name: people tell them apart by the name. Of two nodes
+/// with one address, the others would reach only one.
+Result<void> check_different(const std::vector<InstitutionCard>& cards) {
+  std::set<InstitutionId> ids;
+  std::set<std::string> names;
+  std::map<std::string, std::string> owners;  // by address
+  for (const InstitutionCard& card : cards) {
+    if (!ids.insert(card.institution.id).second) {
+      return fail(Errc::bad_argument, "two cards are of one institution, " + card.institution.name +
+                                          "; keep the one that it uses");
+    }
+    if (!names.insert(card.institution.name).second) {
+      return fail(Errc::bad_argument, "two institutions are called " + card.institution.name +
+                                          "; ask whether one of them made its keys twice");
+    }
+    for (const ledger::Node& node : card.institution.nodes) {
+      const auto [owner, is_new] = owners.emplace(node.address, card.institution.name);
+      if (is_new) continue;
+      return fail(Errc::bad_argument, "the nodes of " + owner->second + " and " +
+                                          card.institution.name + " both have the address " +
+                                          node.address + "; one of them must make its keys again");
+    }
+  }
+  return ok();
+}
+
+/// Gives votes to the named institutions only. Without names, the cards decide.
+Result<void> set_votes(std::vector<InstitutionCard>& cards,
+                       const std::vector<std::string>& voters) {
+  if (voters.empty()) return ok();
+  for (const std::string& name : voters) {
+    const auto count = std::ranges::count(cards, name, &InstitutionCard::short_name);
+    if (count == 1) continue;
+    return fail(Errc::bad_argument,
+                (count == 0 ? "no card has" : "several cards have") + (" the short name " + name));
+  }
+  for (InstitutionCard& card : cards) {
+    const bool votes = std::find(voters.begin(), voters.end(), card.short_name) != voters.end();
+    for (ledger::Node& node : card.institution.nodes) node.votes = votes;
+  }
+  return ok();
+}
+
+Result<PseudonymChecks> join_checks(const std::vector<InstitutionCard>& cards) {
+  PseudonymChecks out;
+  std::string creator;
+  for (const InstitutionCard& card : cards) {
+    out.subject_keys.insert(out.subject_keys.end(), card.subject_key_checks.begin(),
+                            card.subject_key_checks.end());
+    if (!card.invoice_tag_check) continue;
+    if (!creator.empty()) {
+      return fail(Errc::bad_argument, creator + " and " + card.institution.name +
+                                          " both created the shared keys; one of them must make "
+                                          "its keys again without --creates-shared-keys");
+    }
+    creator = card.institution.name;
+    out.invoice_tag = *card.invoice_tag_check;
+    out.day_tag = *card.day_tag_check;
+  }
+  if (!creator.empty()) return out;
+  return fail(Errc::bad_argument,
+              "no card has check values of the shared keys (care, invoice, day); one hospital or "
+              "medical_insurance bureau must make its keys with --creates-shared-keys");
+}
+
+bool has_institution_of(const ledger::Members& members, InstitutionKind kind) {
+  const auto& all = members.institutions();
+  return std::any_of(all.begin(), all.end(), [&](const auto& one) { return has_kind(one, kind); });
+}
+
+}  // namespace
+
+Result<void> check_parameters(const GenesisTerms& terms) {
+  const auto known = contracts::default_parameters(terms.protocol_version);
+  for (const crypto::Parameter& own : terms.parameters) {
+    if (std::ranges::find(known, own.id, &crypto::Parameter::id) == known.end()) {
+      return fail(Errc::bad_argument, "parameter " + std::to_string(own.id) +
+                                          " is unknown in protocol version " +
+                                          std::to_string(terms.protocol_version));
+    }
+  }
+  crypto::EpochRecord first;
+  first.protocol_version = terms.protocol_version;
+  if (!contracts::set_parameters(first, terms.parameters)) {
+    return fail(Errc::bad_argument, std::string(contracts::kParameterRules));
+  }
+  return check_parameter_limits(terms.parameters, first);
+}
+
+Result<std::vector<InstitutionId>> choose_evaluators(const GenesisTerms& terms,
+                                                     std::vector<NamedInstitution> all) {
+  std::vector<InstitutionId> out;
+  if (!contracts::Rules{terms.protocol_version}.has_evaluators) {
+    if (terms.evaluators.empty()) return out;
+    return fail(Errc::bad_argument, "--evaluators needs --protocol-version 3");
+  }
+  for (const std::string& name : terms.evaluators) {
+    if (std::ranges::count(all, name, &NamedInstitution::first) != 1) {
+      return fail(Errc::bad_argument,
+                  "--evaluators: " + name + " is not the short name of one institution");
+    }
+    out.push_back(std::ranges::find(all, name, &NamedInstitution::first)->second->id);
+  }
+  if (out.size() == contracts::kEvaluators) return out;
+  if (!out.empty()) return fail(Errc::bad_argument, "--evaluators takes three short names: A,B,C");
+  std::ranges::sort(all, {}, [](const NamedInstitution& one) {
+    const auto is = [&](InstitutionKind kind) { return has_kind(*one.second, kind); };
+    return std::tuple(is(InstitutionKind::insurer), !is(InstitutionKind::medical_insurance),
+                      !is(InstitutionKind::regulator), one.first, one.second->id);
+  });
+  for (const auto& [name, institution] : all) {
+    out.push_back(institution->id);
+    if (has_kind(*institution, InstitutionKind::insurer)) break;
+  }
+  out.resize(contracts::kEvaluators, InstitutionId(out.front()));
+  return out;
+}
+
+Result<ledger::Genesis> make_genesis(const GenesisTerms& terms, TimeMs created,
+                                     std::vector<ledger::Institution> institutions,
+                                     PseudonymChecks checks) {
+  ledger::Genesis genesis;
+  genesis.name = terms.chain_name;
+  genesis.created = created;
+  genesis.utc_offset_minutes = terms.utc_offset_minutes;
+  genesis.currency = terms.currency;
+  genesis.minor_digits = terms.minor_digits;
+  genesis.epoch.first_height = Height{1};
+  genesis.epoch.consensus_kind = terms.consensus;
+  genesis.epoch.protocol_version = terms.protocol_version;
+  genesis.epoch.parameters = contracts::default_parameters(terms.protocol_version);
+  for (const crypto::Parameter& own : terms.parameters) {
+    for (crypto::Parameter& one : genesis.epoch.parameters) {
+      if (one.id == own.id) one.value = own.value;
+    }
+  }
+  for (const auto& institution : institutions) {
+    for (const auto& node : institution.nodes) {
+      if (node.votes) genesis.epoch.validators.push_back(node.consensus_key);
+    }
+  }
+  std::sort(genesis.epoch.validators.begin(), genesis.epoch.validators.end());
+  genesis.institutions = std::move(institutions);
+  genesis.subject_key_checks = std::move(checks.subject_keys);
+  std::sort(genesis.subject_key_checks.begin(), genesis.subject_key_checks.end());
+  genesis.invoice_tag_check = checks.invoice_tag;
+  genesis.day_tag_check = checks.day_tag;
+  genesis.subject_id_scheme = checks.evaluators.empty() ? 0 : 1;
+  genesis.evaluators = std::move(checks.evaluators);
+  genesis.person_id_systems = {"urn:oid:2.16.156.10011.1.3", "http://hl7.org/fhir/sid/us-ssn",
+                               "https://github.com/synthetichealth/synthea"};
+  genesis.person_id_systems.insert(genesis.person_id_systems.end(), terms.person_id_systems.begin(),
+                                   terms.person_id_systems.end());
+  genesis.attestor_kinds = {InstitutionKind::hospital, InstitutionKind::medical_insurance};
+  // An operator sees no persons. But the same cards must give the same genesis of a released
+  // version with every program.
+  if (terms.protocol_version < 3) genesis.attestor_kinds.push_back(InstitutionKind::operator_);
+  genesis.second_generator = std::string(crypto::domain::kPedersenH);
+  TRY(ledger::check_genesis(genesis));
+  return genesis;
+}
+
+Result<ledger::Genesis> build_genesis(std::vector<InstitutionCard> cards,
+                                      const GenesisTerms& terms) {
+  if (cards.empty()) return fail(Errc::bad_argument, "name the cards of all institutions");
+  for (const InstitutionCard& card : cards) TRY(check_card(card));
+  TRY(check_parameters(terms));
+  TRY(check_different(cards));
+  TRY(set_votes(cards, terms.voters));
+  std::vector<NamedInstitution> named;
+  for (const InstitutionCard& card : cards) named.emplace_back(card.short_name, &card.institution);
+  PseudonymChecks checks;
+  TRY(checks.evaluators, choose_evaluators(terms, named));
+  if (checks.evaluators.empty()) {
+    TRY(checks, join_checks(cards));
+  }
+  // Insurers under protocol version 1 ask the first attestor in the genesis, which must be the
+  // bureau's.
+  std::sort(cards.begin(), cards.end(), [](const InstitutionCard& a, const InstitutionCard& b) {
+    const bool a_is_bureau = has_kind(a.institution, InstitutionKind::medical_insurance);
+    const bool b_is_bureau = has_kind(b.institution, InstitutionKind::medical_insurance);
+    return a_is_bureau != b_is_bureau ? a_is_bureau : a.institution.id < b.institution.id;
+  });
+  TimeMs created;
+  std::vector<ledger::Institution> institutions;
+  for (InstitutionCard& card : cards) {
+    created = std::max(created, card.created);
+    institutions.push_back(std::move(card.institution));
+  }
+  return make_genesis(terms, created, std::move(institutions), std::move(checks));
+}
+
+std::vector<std::string> trial_warnings(const ledger::Genesis& genesis) {
+  std::vector<std::string> out;
+  if (std::set(genesis.evaluators.begin(), genesis.evaluators.end()).size() <
+      genesis.evaluators.size()) {
+    out.push_back("one institution has several places of evaluators and can name all persons");
+  }
+  return out;
+}
+
+std::vector<std::string> genesis_warnings(const ledger::Genesis& genesis) {
+  const ledger::Members members = ledger::first_members(genesis);
+  std::vector<std::string> out = trial_warnings(genesis);
+  if (!has_institution_of(members, InstitutionKind::regulator)) {
+    out.push_back(
+        "no institution is a regulator: no claim can be paid, because each payable "
+        "decision is also encrypted for one");
+  }
+  if (!has_institution_of(members, InstitutionKind::medical_insurance)) {
+    out.push_back(
+        "no institution is a medical_insurance bureau: nobody keeps lists of persons who "
+        "agreed to an enrolment, and no cover can start in the past");
+  }
+  const std::size_t voting = members.epoch().validators.size();
+  const crypto::Quorum quorum{voting};
+  if (voting < kValidatorsWanted) {
+    const std::size_t failing = quorum.crashed_max(members.epoch().consensus_kind);
+    out.push_back("there are " + std::to_string(voting) + " validators, fewer than four: " +
+                  (failing == 0 ? "if one of them stops, the network stops"
+                                : "one may stop, but none may be dishonest"));
+  }
+  return out;
+}
+
+}  // namespace baolian::node

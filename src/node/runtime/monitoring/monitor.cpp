@@ -1,0 +1,280 @@
+#include "node/runtime/monitoring/monitor.h"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <set>
+
+#include "contracts/membership/governance_state.h"
+#include "contracts/membership/membership.h"
+#include "contracts/state_keys.h"
+#include "core/clock.h"
+#include "node/runtime/base/services.h"
+#include "node/runtime/base/version.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr std::uint64_t kMib = 1ULL << 20;
+/// Restarts of validators and changes of the leader take less time. Writes wait for them.
+constexpr std::uint64_t kOutageMs = 10'000;
+
+/// The reserve holds at least the next two files of the consensus log: the node ends if it cannot
+/// make one.
+DiskGuard::Limits disk_limits(const Config& config) {
+  const std::uint64_t reserve_mib =
+      config.disk_reserve_mib == 0 ? 0
+                                   : std::max(config.disk_reserve_mib, 2 * config.log_segment_mib);
+  return {config.disk_warning_mib * kMib, reserve_mib * kMib};
+}
+
+/// Why this validator signs nothing, or others do not count what it signs.
+std::string vote_problem(const Replica& replica, const MeshTransport& mesh) {
+  if (!replica.is_validator()) return {};
+  const std::string_view silent = replica.silent_because();
+  if (silent == kEndedVotes) return "it reported for an emergency plan";
+  if (!silent.empty() || mesh.are_votes_ignored()) return "it needs a new key";
+  return mesh.may_vote() ? "" : "it waits for answers of the other validators";
+}
+
+EvaluatorFacts evaluator_facts(const ledger::StateReader& state, const Needs& needs,
+                               const std::set<InstitutionId>& reached) {
+  EvaluatorFacts out{.places = needs.evaluators.size(), .has_keys = needs.has_keys};
+  for (const InstitutionId& id : needs.evaluators) {
+    const auto unable = needs.unable.find(id);
+    if (reached.contains(id) && unable == needs.unable.end()) {
+      ++out.answering;
+      continue;
+    }
+    out.missing += (out.missing.empty() ? "" : ", ") + institution_name(state, id);
+    if (reached.contains(id)) out.missing += " (" + std::string(unable->second) + ")";
+  }
+  return out;
+}
+
+}  // namespace
+
+std::string removed_by(const ledger::StateReader& state, const PublicKey& node,
+                       const InstitutionId& institution) {
+  std::string out;
+  ledger::find_row(state, contracts::keys::proposals(), [&](const ledger::KeyValue& row) {
+    const auto proposal = decode<contracts::ProposalState>(row.value);
+    if (!proposal || proposal->outcome != contracts::ProposalOutcome::applied) return false;
+    const contracts::GovernanceChanges& changes = proposal->changes;
+    const bool is_removed =
+        std::ranges::find(changes.nodes_removed, node) != changes.nodes_removed.end() ||
+        std::ranges::any_of(changes.standings, [&](const contracts::StandingChange& one) {
+          return one.id == institution && one.standing == contracts::Standing::removed;
+        });
+    if (is_removed) out = "proposal " + contracts::keys::last_id<ProposalId>(row.key).hex();
+    return is_removed;
+  });
+  return out;
+}
+
+Monitor::Monitor(const Parts& parts, std::function<void(ReplicaId, Bytes)> send)
+    : parts_(parts),
+      started_at_ms_(steady_ms()),
+      disk_(parts.config.data_directory, disk_limits(parts.config)),
+      reports_({std::move(send),
+                [] {
+                  return PeerReports::Reading{wall_clock(), steady_ms()};
+                },
+                [&replica = parts.replica] { return replica.chain().certified_height(); },
+                version_number() + " (" + commit_id() + ")"}),
+      had_leader_ms_(started_at_ms_),
+      could_write_ms_(started_at_ms_),
+      changes_(started_at_ms_) {
+  disk_.look();
+}
+
+std::map<ReplicaId, NetworkNode> Monitor::nodes() const {
+  std::map<ReplicaId, NetworkNode> out;
+  for (NetworkNode& one : parts_.replica.nodes()) {
+    const auto moved = parts_.config.peer_addresses.find(one.node.consensus_key);
+    if (moved != parts_.config.peer_addresses.end()) one.node.address = moved->second;
+    out.emplace(one.id, std::move(one));
+  }
+  return out;
+}
+
+void Monitor::watch() {
+  disk_.look();
+  const auto known = nodes();
+  for (const MeshTransport::Peer& peer : parts_.mesh.peers()) {
+    if (!known.contains(peer.id)) continue;
+    if (peer.connected) {
+      reports_.ask_if_due(peer.id);
+    } else {
+      reports_.forget(peer.id);
+    }
+  }
+  const NodeFacts now = facts();
+  if (has_quorum(now)) had_quorum_ = true;
+  if (knows_leader(now)) had_leader_ms_ = steady_ms();
+  if (can_write(now)) could_write_ms_ = steady_ms();
+  reports_.set_own({{}, now.is_validator && no_vote_because(now).empty(), knows_leader(now)});
+  std::vector<std::string> lines;
+  {
+    const std::lock_guard lock(mutex_);
+    lines = changes_.look(now, steady_ms());
+  }
+  for (const std::string& line : lines) spdlog::info("{}", line);
+}
+
+PeerFacts Monitor::peer_facts(const MeshTransport::Peer& peer,
+                              const std::map<ReplicaId, NetworkNode>& known) const {
+  PeerFacts out;
+  out.name = peer.institution;
+  out.is_connected = peer.connected;
+  const auto node = known.find(peer.id);
+  if (node == known.end()) return out;
+  out.votes = node->second.votes;
+  out.is_refused = peer.is_refused;
+  out.is_new = reports_.is_new(peer.id);
+  out.address = node->second.node.address;
+  if (const auto report = reports_.report(peer.id)) {
+    out.can_vote = !report->voter || report->voter->can_vote;
+    out.has_leader = !report->voter || report->voter->has_leader;
+    out.is_silent = report->is_silent;
+    out.height = report->height;
+    out.behind = report->behind;
+    out.clock_ms = report->clock_ms;
+    out.version = report->program;
+  }
+  const std::lock_guard lock(mutex_);
+  const auto problem = problems_.find(peer.institution);
+  if (problem != problems_.end() && !peer.connected) out.problem = problem->second;
+  return out;
+}
+
+void Monitor::add_peers(const std::map<ReplicaId, NetworkNode>& known, NodeFacts& out) const {
+  std::shared_ptr<const Needs> needs;
+  {
+    const std::lock_guard lock(mutex_);
+    needs = needs_;
+  }
+  std::set<InstitutionId> reached = {parts_.config.institution};
+  std::vector<InstitutionId> homes;
+  for (const MeshTransport::Peer& peer : parts_.mesh.peers()) {
+    const auto node = known.find(peer.id);
+    homes.push_back(node == known.end() ? InstitutionId() : node->second.institution);
+    out.peers.push_back(peer_facts(peer, known));
+    if (out.peers.back().is_reachable()) reached.insert(homes.back());
+  }
+  for (std::size_t i = 0; i < homes.size(); ++i) {
+    const auto duty = needs->duties.find(homes[i]);
+    // One node of an institution suffices.
+    const bool has_stand_in = !out.peers[i].is_reachable() && reached.contains(homes[i]);
+    if (duty != needs->duties.end() && !has_stand_in) out.peers[i].duty = duty->second;
+  }
+  out.evaluators = evaluator_facts(parts_.replica.chain().state(), *needs, reached);
+}
+
+NodeFacts Monitor::facts() const {
+  const Replica::Status status = parts_.replica.status();
+  const ledger::Chain& chain = parts_.replica.chain();
+  const crypto::EpochRecord epoch = chain.epoch_at(chain.height().next());
+  const crypto::Quorum quorum{epoch.validators.size()};
+  NodeFacts out;
+  const auto known = nodes();
+  add_peers(known, out);
+  const auto& leader = status.consensus.leader;
+  if (status.consensus.active && leader && *leader < epoch.validators.size()) {
+    for (const auto& [id, one] : known) {
+      if (one.node.consensus_key != epoch.validators[*leader]) continue;
+      out.leader = institution_name(chain.state(), one.institution);
+    }
+  }
+  out.validators = epoch.validators.size();
+  out.quorum = quorum.quorum(epoch.consensus_kind);
+  out.lying_max = quorum.lying_max(epoch.consensus_kind);
+  out.view = status.consensus.view.value;
+  out.is_raft = epoch.consensus_kind == crypto::ConsensusKind::raft;
+  out.is_validator = parts_.replica.is_validator();
+  out.is_active = status.consensus.active;
+  out.is_leader = status.consensus.is_leader;
+  out.vote_problem = vote_problem(parts_.replica, parts_.mesh);
+  if (!known.contains(parts_.replica.self())) {
+    out.removed_by = removed_by(chain.state(), parts_.own_key, parts_.config.institution);
+  }
+  out.is_stopped = status.consensus.stopped || is_stopped_;
+  out.is_suspended = contracts::standing_of(chain.state(), parts_.config.institution) ==
+                     contracts::Standing::suspended;
+  out.have_programs_ended = have_programs_ended_;
+  out.lacks_keys = lacks_keys_;
+  out.is_joining = status.transfer.height.value > 0;
+  out.executed = chain.height();
+  out.certified = chain.certified_height();
+  out.highest_seen = status.consensus.highest_seen;
+  out.disk = disk_.state();
+  if (!knows_leader(out)) out.leaderless_ms = steady_ms() - had_leader_ms_;
+  const std::lock_guard lock(mutex_);
+  out.certificate = certificate_;
+  return out;
+}
+
+std::uint64_t Monitor::view_changes() const {
+  const std::lock_guard lock(mutex_);
+  return changes_.view_changes();
+}
+
+std::vector<std::string> Monitor::obstacles() const {
+  NodeFacts now = facts();
+  const bool is_starting = !had_quorum_ && steady_ms() < started_at_ms_ + ChangeLog::kStartMs;
+  if (is_starting) now.quorum = now.leaderless_ms = 0;
+  return node::obstacles(now);
+}
+
+std::vector<std::string> Monitor::approaching() const {
+  const NodeFacts now = facts();
+  std::vector<std::string> out = node::approaching(now, wall_clock());
+  const bool is_starting = steady_ms() < started_at_ms_ + ChangeLog::kStartMs;
+  if (auto text = evaluator_warning(now.evaluators); text && !is_starting) {
+    out.push_back(*std::move(text));
+  }
+  const std::lock_guard lock(mutex_);
+  for (const auto& [subject, text] : found_) out.push_back(text);
+  return out;
+}
+
+Result<void> Monitor::expect_blocks() const {
+  if (steady_ms() < could_write_ms_ + kOutageMs) return ok();
+  const NodeFacts now = facts();
+  if (can_write(now)) {
+    could_write_ms_ = steady_ms();  // update() may notice the end of an outage later than a client
+    return ok();
+  }
+  return fail(Errc::not_certified, node::obstacles(now).front() + ". Nothing was done");
+}
+
+bool Monitor::has_caught_up() {
+  const NodeFacts now = facts();
+  const std::lock_guard lock(mutex_);
+  return catch_up_.is_done(now);
+}
+
+void Monitor::set_problem(const std::string& subject, std::optional<std::string> text) {
+  const std::lock_guard lock(mutex_);
+  found_.erase(subject);
+  if (text) found_.emplace(subject, *std::move(text));
+}
+
+void Monitor::set_needs(Needs needs) {
+  auto shared = std::make_shared<const Needs>(std::move(needs));
+  const std::lock_guard lock(mutex_);
+  needs_ = std::move(shared);
+}
+
+void Monitor::on_problem(const std::string& institution, const Error& error) {
+  const std::lock_guard lock(mutex_);
+  problems_[institution] =
+      error.context.empty() ? std::string(errc_name(error.code)) : error.context;
+}
+
+void Monitor::set_certificate(const net::CertificateDates& dates) {
+  const std::lock_guard lock(mutex_);
+  certificate_ = dates;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,74 @@
+/// What a hospital's node keeps beside kCounterReceipts. Of a receipt that came with a report and
+/// one that a clerk recorded, the later one counts (claims/decisions/stay_ledger.h).
+#pragma once
+
+#include <optional>
+
+#include "core/ids.h"
+#include "node/runtime/store/local_store.h"
+
+namespace baolian::node {
+
+struct StatedReceipt {
+  Version<1> version;
+  std::int64_t paid = 0;
+  TimeMs at;
+
+  FIELDS(StatedReceipt){FIELD(paid, "as in CounterReceipt"), FIELD(at, "when the report arrived")};
+};
+
+struct ReceiptTime {
+  Version<1> version;
+  TimeMs at;
+  std::uint32_t bill_version = 0;
+
+  FIELDS(ReceiptTime){FIELD(at, "when a clerk recorded it"), FIELD(bill_version, "at that time")};
+};
+
+struct StatedRefund {
+  Version<1> version;
+  TimeMs at;
+  std::uint64_t open_before = 0;
+
+  FIELDS(StatedRefund){FIELD(at, "when the report arrived"),
+                       FIELD(open_before, "open amount of the bill before it fell, minor units")};
+};
+
+struct ShownAmount {
+  Version<1> version;
+  std::int64_t in_all = 0;
+
+  FIELDS(ShownAmount){FIELD(in_all, "what the patient was to pay, minor units")};
+};
+
+/// What a hospital's system says about the patient's money when it reports a stay.
+struct PaymentStatement {
+  Version<1> version;
+  std::optional<std::uint64_t> paid{};
+  std::optional<std::uint64_t> refund{};
+  bool is_above_bill = false;
+  TimeMs at{};
+
+  bool is_empty() const { return !paid && !refund; }
+
+  FIELDS(PaymentStatement){
+      FIELD(paid, "by the patient in all, less refunds that were handed out, minor units"),
+      FIELD(refund, "what the hospital pays back for this correction"),
+      FIELD(is_above_bill, "the system confirms a receipt above the bill"),
+      FIELD(at, "when the report arrived"),
+  };
+};
+
+/// By the commitment to the record list, so that a row counts only with its version of the bill.
+inline constexpr Table<Commitment, StatedReceipt> kStatedReceipts{208, "stated_receipts"};
+inline constexpr Table<EncounterId, ReceiptTime> kReceiptTimes{209, "receipt_times"};
+/// Of files that wait for the network, by a hash of the file under a key of this node.
+inline constexpr Table<Salt, PaymentStatement> kUnsentStatements{210, "unsent_statements"};
+/// When such a file arrived, if its receipt or refund was left out. The receipt is then missing.
+inline constexpr Table<EncounterId, TimeMs> kUnrecordedStatements{195, "unrecorded_statements"};
+/// Cancelled settlements of the national interface, until a clerk records what was paid.
+inline constexpr Table<EncounterId, StatedRefund> kStatedRefunds{171, "stated_refunds"};
+/// From the last split that the counter saw, if that was not final.
+inline constexpr Table<EncounterId, ShownAmount> kShownAmounts{172, "shown_amounts"};
+
+}  // namespace baolian::node

@@ -1,0 +1,62 @@
+#include "node/runtime/store/store_copy.h"
+
+#include <spdlog/spdlog.h>
+
+#include <chrono>
+#include <filesystem>
+#include <thread>
+
+#include "core/clock.h"
+#include "core/file.h"
+#include "core/thread_name.h"
+
+namespace baolian::node {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::string wanted_file(const std::string& data) { return data + "/local.wanted"; }
+std::string copy_folder(const std::string& data) { return data + "/local.copy"; }
+
+}  // namespace
+
+void StoreCopier::watch() {
+  const bool is_copying =
+      copying_.valid() && copying_.wait_for(std::chrono::seconds(0)) != std::future_status::ready;
+  std::error_code error;
+  if (is_copying || !fs::exists(wanted_file(data_), error)) return;
+  copying_ = std::async(std::launch::async, [this] { copy(); });
+}
+
+void StoreCopier::copy() const {
+  name_thread("store copy");
+  std::error_code error;
+  fs::remove_all(copy_folder(data_), error);  // of a command that was interrupted
+  if (const auto copied = store_.rows().copy_to(copy_folder(data_)); !copied) {
+    spdlog::error("no copy for the backup: {}", copied.error().context);
+  }
+  fs::remove(wanted_file(data_), error);
+}
+
+Result<std::string> request_store_copy(const std::string& data_directory) {
+  constexpr std::uint64_t kWaitMs = 60'000;
+  constexpr auto kLookEvery = std::chrono::milliseconds(100);
+  const std::string wanted = wanted_file(data_directory);
+  std::error_code error;
+  fs::remove_all(copy_folder(data_directory), error);
+  TRY(files::replace_file(wanted, {}));
+  for (const std::uint64_t until_ms = steady_ms() + kWaitMs; fs::exists(wanted, error);) {
+    if (steady_ms() >= until_ms) {
+      fs::remove(wanted, error);
+      return fail(
+          Errc::timed_out,
+          "the node did not copy its local store within a minute: try again when it is less "
+          "busy, or stop it first");
+    }
+    std::this_thread::sleep_for(kLookEvery);
+  }
+  if (fs::exists(copy_folder(data_directory), error)) return copy_folder(data_directory);
+  return fail(Errc::io_failed, "the node could not copy its local store; its log says why");
+}
+
+}  // namespace baolian::node

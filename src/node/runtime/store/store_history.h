@@ -1,0 +1,50 @@
+/// When the local store was made, and for which periods it may lack rows. The facts are in the
+/// keys, so commands read them without the storage key.
+#pragma once
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "node/runtime/store/tables.h"
+
+namespace baolian::node {
+
+/// From the first time until the second. A period from zero: the store has nothing older.
+using StoreGap = std::pair<TimeMs, TimeMs>;
+inline constexpr Table<StoreGap, Mark> kStoreGaps{223, "store_gaps"};
+/// At most one row; a store that an earlier program made has none. Not in kTables: a restore that
+/// brings the rows of an earlier store back replaces it.
+inline constexpr Table<TimeMs, Mark> kStoreMade{224, "store_made"};
+/// When rows were lost that staff may have entered to steer money: payees, deaths, marks for manual
+/// review, receipts. An insurer pays nothing until staff have resumed after each of these times.
+/// Neither table is in kTables, because a restore must not end a pause.
+inline constexpr Table<TimeMs, Mark> kPayoutPauses{193, "payout_pauses"};
+inline constexpr Table<TimeMs, Mark> kEndedPauses{194, "ended_pauses"};
+
+/// Those of kPayoutPauses that have not ended. Returns: as LocalStore::keys().
+Result<std::vector<TimeMs>> open_pauses(const LocalStore& store);
+/// Zero if the node has never lost such rows. Returns: as LocalStore::keys().
+Result<TimeMs> last_loss(const LocalStore& store);
+/// True also if the tables cannot be read.
+bool are_payouts_paused(const LocalStore& store);
+inline constexpr const char* kPayoutsPaused =
+    "payouts are paused, because this node has lost what staff entered since its backup. Enter "
+    "payees, deaths and marks for manual review again; then an adjuster runs `baolian payment "
+    "resume`";
+
+/// Zero if it is not known. Returns: as RowStore::scan().
+Result<TimeMs> store_made_at(const ledger::RowStore& store);
+/// Returns: as RowStore::scan().
+Result<std::vector<StoreGap>> store_gaps(const ledger::RowStore& store);
+/// From when on the store has all rows; zero if it is not known to lack any. Returns: as
+/// RowStore::scan().
+Result<TimeMs> store_whole_since(const ledger::RowStore& store);
+
+/// For a restore: the store is the copy of this time.
+Result<void> note_restored_store(const std::string& data_directory, TimeMs copied);
+/// For the node's start: turns that note into a gap.
+Result<void> take_note_of_restore(const std::string& data_directory, const LocalStore& store,
+                                  TimeMs now);
+
+}  // namespace baolian::node

@@ -1,0 +1,108 @@
+#include "node/runtime/submit/readiness.h"
+
+#include <algorithm>
+
+#include "crypto/validator_set.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr std::uint64_t kAskEveryMs = 1'000;
+constexpr std::uint64_t kWithoutAnswerMs = 60'000;
+/// A lost connection is normally restored within seconds. If an institution keeps writing to the
+/// chain for this long without a connection, the link is broken.
+constexpr std::uint64_t kBrokenLinkMs = 5 * 60'000;
+/// A node under load is less behind than this; one that is catching up is further behind.
+constexpr std::uint64_t kReadyBehindMax = 64;
+
+/// Whether the span has passed. Also true if the clock was set back after `since`.
+bool has_passed(TimeMs since, std::uint64_t span_ms, TimeMs now) {
+  return now < since || now >= since + span_ms;
+}
+
+}  // namespace
+
+std::optional<TimeMs> Readiness::since(const InstitutionId& institution) const {
+  if (institution == self_) return TimeMs{};
+  const std::lock_guard lock(mutex_);
+  const auto found = peers_.find(institution);
+  return found == peers_.end() ? std::nullopt : found->second.ready_at;
+}
+
+std::uint16_t Readiness::protocol_version_max(const InstitutionId& institution) const {
+  if (institution == self_) return crypto::kProtocolVersionMax;
+  const std::lock_guard lock(mutex_);
+  const auto found = peers_.find(institution);
+  if (found == peers_.end()) return 1;
+  return std::max<std::uint16_t>(found->second.protocol_version,
+                                 found->second.has_answered ? 2 : 1);
+}
+
+/// Requires: the lock is held.
+void Readiness::look_at_away(Peer& peer, TimeMs now) {
+  if (!peer.away_since) {
+    peer = {.away_since = peer.connected_at ? now : *started_at_, .written_at = peer.written_at};
+  }
+  const bool works =
+      peer.written_at >= *peer.away_since + kBrokenLinkMs && peer.written_at + kBrokenLinkMs >= now;
+  if (!works) {
+    peer.ready_at.reset();
+  } else if (!peer.ready_at) {
+    peer.ready_at = now;
+  }
+}
+
+void Readiness::on_written(const InstitutionId& institution, TimeMs at) {
+  const std::lock_guard lock(mutex_);
+  peers_[institution].written_at = at;
+}
+
+/// Returns the institutions that must be asked for their height.
+std::vector<InstitutionId> Readiness::look_at_peers(TimeMs now) {
+  const std::set<InstitutionId> connected = ports_.connected();
+  std::vector<InstitutionId> out;
+  const std::lock_guard lock(mutex_);
+  if (!started_at_) started_at_ = now;
+  for (const InstitutionId& id : connected) peers_.try_emplace(id);
+  for (auto& [id, peer] : peers_) {
+    if (!connected.contains(id)) {
+      look_at_away(peer, now);
+      continue;
+    }
+    peer.away_since.reset();
+    if (!peer.connected_at) peer.connected_at = now;
+    if (peer.ready_at) continue;
+    if (!peer.has_answered && has_passed(*peer.connected_at, kWithoutAnswerMs, now)) {
+      peer.ready_at = now;
+    } else if (!peer.asked_at || has_passed(*peer.asked_at, kAskEveryMs, now)) {
+      peer.asked_at = now;
+      out.push_back(id);
+    }
+  }
+  return out;
+}
+
+void Readiness::work(TimeMs now) {
+  for (const InstitutionId& id : look_at_peers(now)) ports_.send(id, encode(ReadinessQuestion{}));
+}
+
+void Readiness::on_question(const InstitutionId& from) const {
+  ports_.send(from, encode(ReadinessAnswer{{}, ports_.height()}));
+}
+
+void Readiness::on_answer(const InstitutionId& from, BytesView message, TimeMs now) {
+  if (const auto rules = decode<KnownRules>(message)) {
+    const std::lock_guard lock(mutex_);
+    if (peers_.contains(from)) peers_[from].protocol_version = rules->protocol_version;
+  }
+  const auto answer = decode<ReadinessAnswer>(message);
+  if (!answer) return;
+  const Height here = ports_.height();
+  const std::lock_guard lock(mutex_);
+  const auto found = peers_.find(from);
+  if (found == peers_.end() || !found->second.connected_at || found->second.ready_at) return;
+  found->second.has_answered = true;
+  if (answer->height.value + kReadyBehindMax >= here.value) found->second.ready_at = now;
+}
+
+}  // namespace baolian::node

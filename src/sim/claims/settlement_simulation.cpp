@@ -1,0 +1,67 @@
+#include "sim/claims/settlement_simulation.h"
+
+#include <deque>
+
+#include "sim/claims/party_run.h"
+#include "sim/claims/settlement_audit.h"
+
+namespace baolian::sim {
+namespace {
+
+class SettlementSimulation {
+ public:
+  explicit SettlementSimulation(const ClaimsConfig& config)
+      : run_(config),
+        stays_(draw_stays(run_.world, config.persons, script_, run_.prng.fork(2))),
+        feed_(run_.stage),
+        channel_(run_.stage.events, run_.prng.fork(3)),
+        claims_{run_.world, script_, run_.stage, feed_, channel_, tally_},
+        scene_{claims_, stays_},
+        hospital_(scene_, run_.prng.fork(4)),
+        attestor_(claims_, run_.prng.fork(5)) {}
+
+  ClaimsReport run() {
+    run_.start(claims_);
+    run_.add("hospital", hospital_);
+    run_.add("attestor", attestor_);
+    std::vector<const SettlementBook*> books;
+    for (std::size_t i = 0; i < run_.world.insurers.size(); ++i) {
+      SettlingInsurer& insurer = insurers_.emplace_back(scene_, hospital_, i, run_.prng.fork(6));
+      insurer.start();
+      run_.add("insurer " + std::to_string(i), insurer, [&insurer] { return insurer.busy_text(); });
+      books.push_back(&insurer.book());
+    }
+    run_.play_round();
+    while (scene_.round <= kLastClaimsRound && !run_.has_failed()) {
+      // Nobody waits for an earlier payer across a leap. The last one ends every month.
+      const std::uint64_t days = scene_.round == kLastClaimsRound ? 32 : run_.prng.between(4, 24);
+      run_.leap(days * kLeapDayMs);
+      ++scene_.round;
+      run_.play_round();
+    }
+    return run_.report([&] {
+      return audit_settlements(scene_, hospital_, books, run_.stage.nodes.front()->chain());
+    });
+  }
+
+ private:
+  PartyRun run_;
+  ClaimScript script_;
+  std::vector<Stay> stays_;
+  CertifiedFeed feed_;
+  PartyChannel channel_;
+  ClaimTally tally_;
+  ClaimScene claims_;
+  SettlementScene scene_;
+  SettlingHospital hospital_;
+  Attestor attestor_;
+  std::deque<SettlingInsurer> insurers_;
+};
+
+}  // namespace
+
+ClaimsReport simulate_settlements(const ClaimsConfig& config) {
+  return SettlementSimulation(config).run();
+}
+
+}  // namespace baolian::sim

@@ -1,0 +1,153 @@
+#include "node/claims/decisions/claim_work.h"
+
+#include "ledger/fixture.h"
+#include "support/catch.h"
+
+namespace baolian::node {
+namespace {
+
+using claims::Step;
+using claims::StepKind;
+using ledger::test::numbered;
+
+struct Worker {
+  TimeMs now{1'000'000};
+  std::optional<TimeMs> hospital_since = TimeMs{1};
+  InstitutionId hospital = numbered<InstitutionId>(1);
+  std::size_t wakes = 0;
+  ClaimWork work{[this] { return now; }, [this](const InstitutionId&) { return hospital_since; },
+                 [this] { ++wakes; }};
+  ClaimId claim = numbered<ClaimId>(1);
+  std::vector<Step> steps = {{.kind = StepKind::decide, .when_back = hospital}};
+
+  bool begins() { return !work.plan(claim, steps).empty(); }
+  void fails() { work.end({claim, steps[0].kind}, fail(Errc::busy, "not now")); }
+  /// One turn of the dispatcher. Returns the number of attempts that began.
+  std::size_t turn(std::uint64_t later_ms = 0) {
+    now = now + later_ms;
+    work.wake();
+    std::size_t out = 0;
+    while (const auto due = work.take_due()) out += work.plan(*due, steps).size();
+    return out;
+  }
+};
+
+TEST_CASE("a step has one attempt at a time, and pauses that double", "[node][steps]") {
+  Worker worker;
+  CHECK(worker.begins());
+  CHECK_FALSE(worker.begins());
+  for (const std::uint64_t pause : {1'000U, 2'000U, 4'000U}) {
+    worker.fails();
+    CHECK(worker.turn(pause - 1) == 0);
+    CHECK_FALSE(worker.begins());  // an event does not end the pause
+    CHECK(worker.turn(1) == 1);
+  }
+  CHECK(worker.work.note_of(worker.claim)->attempts == 3);
+  CHECK(worker.work.note_of(worker.claim)->reason == "busy: not now");
+}
+
+TEST_CASE("the end of an attempt wakes the thread that begins the next step", "[node][steps]") {
+  Worker worker;
+  REQUIRE(worker.begins());
+  CHECK(worker.wakes == 0);
+  worker.work.end({worker.claim, StepKind::decide}, ok());
+  CHECK(worker.wakes == 1);
+  CHECK(worker.work.take_due() == worker.claim);
+}
+
+TEST_CASE("a step that is owed again begins anew", "[node][steps]") {
+  Worker worker;
+  REQUIRE(worker.begins());
+  CHECK(worker.work.plan(worker.claim, {}).empty());
+  CHECK(worker.work.count(StepKind::decide) == 1);  // its attempt has not ended
+  worker.fails();
+  CHECK(worker.work.plan(worker.claim, {}).empty());
+  CHECK(worker.work.count(StepKind::decide) == 0);
+  CHECK_FALSE(worker.work.note_of(worker.claim).has_value());
+  CHECK(worker.begins());
+}
+
+TEST_CASE("a step waits for its time and says why", "[node][steps]") {
+  Worker worker;
+  worker.steps[0].from = worker.now + 5'000;
+  worker.steps[0].waits_for = "another payer";
+  CHECK_FALSE(worker.begins());
+  CHECK(worker.work.note_of(worker.claim)->reason == "another payer");
+  CHECK(worker.turn(4'999) == 0);
+  CHECK(worker.turn(1) == 1);
+}
+
+TEST_CASE("the return of a node ends a pause, its presence does not", "[node][steps]") {
+  Worker worker;
+  REQUIRE(worker.begins());
+  worker.work.end({worker.claim, StepKind::decide}, ok(), claims::kNever);
+  CHECK(worker.turn(60'000) == 0);
+  worker.hospital_since.reset();
+  CHECK(worker.turn(60'000) == 0);
+  worker.hospital_since = worker.now;
+  CHECK(worker.turn() == 1);
+  worker.hospital_since = worker.now + 1;  // away and back during the attempt
+  worker.work.end({worker.claim, StepKind::decide}, ok(), claims::kNever);
+  CHECK(worker.turn() == 1);
+}
+
+TEST_CASE("thousands of claims that wait go on two hundred a second", "[node][steps]") {
+  Worker worker;
+  worker.hospital_since.reset();
+  for (std::uint64_t i = 0; i < 250; ++i) {
+    worker.claim = numbered<ClaimId>(i);
+    REQUIRE(worker.begins());
+    worker.work.end({worker.claim, StepKind::decide}, ok(), claims::kNever);
+  }
+  CHECK(worker.turn() == 0);
+  worker.hospital_since = worker.now;
+  CHECK(worker.turn() == 1);
+  worker.work.look_in_turn(numbered<InstitutionId>(2), numbered<ClaimId>(1'000));
+  CHECK(worker.turn() == 1);  // another hospital does not wait for them
+  CHECK(worker.turn(500) == 100);
+  CHECK(worker.turn(1'000) == 149);
+}
+
+TEST_CASE("a paid claim does not wait for the looks at a bulk", "[node][steps]") {
+  Worker worker;
+  worker.work.look_in_turn(worker.hospital, numbered<ClaimId>(0));
+  for (std::uint64_t i = 1; i <= 100; ++i) worker.work.look_at(numbered<ClaimId>(i));
+  worker.work.look_first(numbered<ClaimId>(50));
+  CHECK(worker.work.take_due() == numbered<ClaimId>(50));
+  CHECK(worker.work.take_due() != numbered<ClaimId>(0));
+}
+
+TEST_CASE("steps do not wait for a clock that was ahead", "[node][steps]") {
+  Worker worker;
+  REQUIRE(worker.begins());
+  worker.fails();
+  CHECK(worker.turn() == 0);
+  worker.now = TimeMs{1'000};
+  CHECK(worker.turn() == 1);
+}
+
+TEST_CASE("the node leaves a signed decision to the adjuster who waits for it", "[node][steps]") {
+  Worker worker;
+  worker.steps = {{.kind = StepKind::post_signed}, {.kind = StepKind::review}};
+  worker.work.begin({worker.claim, StepKind::post_signed});
+  CHECK_FALSE(worker.begins());
+  worker.fails();
+  worker.steps.erase(worker.steps.begin());  // it was dropped
+  CHECK(worker.turn() == 0);
+  CHECK(worker.work.note_of(worker.claim)->reason == "busy: not now");
+}
+
+TEST_CASE("of two times for one key the earlier counts", "[node][steps]") {
+  Schedule<int> schedule;
+  schedule.add(1, TimeMs{9'000});
+  schedule.add(2, TimeMs{2'000});
+  schedule.add(1, TimeMs{1'000});
+  schedule.add(2, TimeMs{3'000});
+  CHECK_FALSE(schedule.take_due(TimeMs{999}).has_value());
+  CHECK(schedule.take_due(TimeMs{2'000}) == 1);
+  CHECK(schedule.take_due(TimeMs{2'000}) == 2);
+  CHECK_FALSE(schedule.take_due(TimeMs{90'000}).has_value());
+}
+
+}  // namespace
+}  // namespace baolian::node

@@ -1,0 +1,289 @@
+// An insurer's node asks a hospital's node to countersign what the rules of settlement forbid.
+#include <chrono>
+#include <future>
+
+#include "claims/claim_rows.h"
+#include "contracts/claims/claims.h"
+#include "contracts/policies/state.h"
+#include "crypto/hash.h"
+#include "crypto/pedersen.h"
+#include "crypto/random.h"
+#include "crypto/sealed_box.h"
+#include "node/claims/decisions/decision_countersigner.h"
+#include "node/hospital_node.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/posted_openings.h"
+#include "node/runtime/store/stored_bills.h"
+#include "node/runtime/store/tables.h"
+#include "support/catch.h"
+
+namespace baolian::node {
+namespace {
+
+using contracts::ClaimPhase;
+using contracts::PayeeKind;
+using ledger::test::numbered;
+using namespace std::chrono_literals;
+namespace keys = contracts::keys;
+
+constexpr PayeeKind kPerson = PayeeKind::person;
+constexpr PayeeKind kHospital = PayeeKind::institution;
+constexpr std::uint64_t kDayMs = 24 * 3'600'000ULL;
+
+GroupElement commitment_to(const BalanceOpening& opening) {
+  return crypto::pedersen_commit(opening.amount, opening.blinding).value();
+}
+
+/// A stay with one invoice of 1,000.00 and a claim. The test writes what the chain would write.
+class SettledStay {
+ public:
+  explicit SettledStay(bool is_at_counter) {
+    node.upgrade(3);
+    node.move_clock(10 * StayLedger::kCounterSignatureMs);  // the node has been running for a while
+    node.on_sent = [this](const InstitutionId&, const Bytes& message) {
+      reply_ = decode<CountersignReply>(message).value();
+    };
+    stay_.reporter = node.self();
+    stay_.invoices = {invoice_};
+    stay_.record_list = numbered<Commitment>(1);
+    totals_.was_at_counter = is_at_counter;
+    claim_ = add_claim(id_, 20);
+    report(100'000);
+  }
+
+  /// A claim that has the bill and is not decided.
+  contracts::ClaimState add_claim(const ClaimId& id, std::uint16_t rank) {
+    contracts::ClaimState out;
+    out.subject = {node.insurer(), numbered<Pseudonym>(1)};
+    out.reporter = node.self();
+    out.encounter = encounter;
+    out.policy = numbered<PolicyId>(rank);
+    out.product = numbered<ProductId>(rank);
+    out.product_version = 1;
+    out.payload = {numbered<RecordId>(3), 1};
+    out.phase = ClaimPhase::opened;
+    out.opened_at = node.clock();
+    out.next_decision = 1;
+    contracts::ProductState product;
+    product.content = numbered<Hash>(rank);
+    product.payer_rank = rank;
+    product.premium_sources = {contracts::PremiumSource::cash};
+    node.write(keys::product(out.product, 1), product);
+    contracts::PolicyState policy;
+    policy.subject = out.subject;
+    policy.consent.purposes = {contracts::Purpose::hpaymt};
+    policy.consent.classes = {contracts::RecordClass::bill};
+    node.write(keys::policy(out.policy), policy);
+    node.write(keys::claim(id), out);
+    node.write(keys::encounter_claim(encounter, out.policy), contracts::ClaimPointer{{}, id});
+    return out;
+  }
+
+  /// The next version of the bill.
+  void report(std::uint64_t open, std::optional<std::uint64_t> refund = std::nullopt) {
+    const auto version = static_cast<std::uint32_t>(totals_.versions.size() + 1);
+    totals_.versions.push_back({version, open, open, refund});
+    node.services().store.put(kBillTotals, stay_.record_list, totals_);
+    stay_.payload.version = claim_.payload.version = version;
+    claim_.phase = ClaimPhase::opened;
+    const BalanceOpening opening{open, crypto::new_blinding()};
+    reported_ = commitment_to(opening);
+    node.services().openings.keep(SumOpenings{{}, {{reported_, opening}}});
+    write(reported_);
+  }
+
+  /// "signed", or the hospital's reason.
+  std::string ask(std::uint64_t on_invoice, PayeeKind payee, std::uint64_t kept = 0) {
+    CountersignBody body;
+    body.escrow = Bytes(escrow_bytes, 1);
+    body.payouts = {{on_invoice, crypto::new_blinding()}};
+    if (claim_.next_decision > 1) body.others.push_back({kept, crypto::new_blinding()});
+    asked_ = {};
+    asked_.claim = id_;
+    asked_.number = claim_.next_decision;
+    asked_.outcome = contracts::Outcome::payable;
+    asked_.payload_version = claim_.payload.version;
+    asked_.decision = numbered<Commitment>(++questions_);
+    asked_.escrow = escrow_hash(body.escrow);
+    asked_.lines.resize(1);
+    asked_.lines[0].invoice = invoice_;
+    asked_.lines[0].payout = commitment_to(body.payouts[0]);
+    asked_.lines[0].balance_before = reported_;
+    asked_.settlement = {payee,
+                         claim_.next_decision > 1 ? commitment_to(body.kept()) : GroupElement{},
+                         stay_.settlement.decisions};
+    body.content = encode(asked_);
+    const auto vault = vault_key_of(node.services().members(), node.self()).value();
+    const CountersignRequest request{
+        {}, numbered<RequestId>(questions_), {}, crypto::seal(vault, encode(body)).value()};
+    reply_.reset();
+    countersigner.on_countersign_request(node.insurer(), encode(request));
+    return reply_.value().cosignature ? "signed" : reply_->reason;
+  }
+
+  /// The decision of the last question reaches the chain.
+  void post() {
+    contracts::DecisionState decision;
+    decision.payload_version = asked_.payload_version;
+    decision.invoices = {invoice_};
+    decision.decision = asked_.decision;
+    decision.settled = {asked_.settlement->payee, static_cast<std::uint16_t>(asked_.number - 1),
+                        stay_.settlement.decisions++};
+    node.write(keys::decision(id_, asked_.number), decision);
+    node.write(keys::payout(id_), contracts::PayoutState{{},
+                                                         asked_.number,
+                                                         asked_.payload_version,
+                                                         {{invoice_, asked_.lines[0].payout}},
+                                                         asked_.settlement->kept,
+                                                         asked_.number});
+    ++claim_.next_decision;
+    claim_.phase = ClaimPhase::closed;
+    write(crypto::subtract(reported_, asked_.lines[0].payout).value());
+  }
+
+  void decide(std::uint64_t on_invoice, PayeeKind payee, std::uint64_t kept = 0) {
+    REQUIRE(ask(on_invoice, payee, kept) == "signed");
+    post();
+  }
+
+  /// Keeps a decision that pays nothing, has the commitment of the last question and is stored
+  /// before that one.
+  KeptDecision keep_copy(const ClaimId& claim) {
+    contracts::ClaimsDecide copy = asked_;
+    copy.claim = claim;
+    KeptDecision out;
+    out.escrow = Bytes(64, 2);
+    do {
+      out.file.payouts = {{0, crypto::new_blinding()}};
+      copy.lines[0].payout = commitment_to(out.file.payouts[0]);
+      out.file.content = encode(copy);
+    } while (crypto::sha256(out.file.content) > crypto::sha256(encode(asked_)));
+    node.services().openings.keep(out);
+    return out;
+  }
+
+  const ClaimId& id() const { return id_; }
+
+  test::HospitalNode node;
+  DecisionCountersigner countersigner{node.services()};
+  const EncounterId encounter = numbered<EncounterId>(2);
+  std::size_t escrow_bytes = 64;
+
+ private:
+  void write(const GroupElement& balance) {
+    node.write(keys::invoice(invoice_),
+               contracts::InvoiceState{{}, encounter, reported_, balance, std::nullopt});
+    node.write(keys::encounter(encounter), stay_);
+    node.write(keys::claim(id_), claim_);
+  }
+
+  const ClaimId id_ = numbered<ClaimId>(4);
+  const InvoiceTag invoice_ = numbered<InvoiceTag>(5);
+  contracts::EncounterState stay_;
+  contracts::ClaimState claim_;
+  BillTotals totals_;
+  GroupElement reported_;
+  contracts::ClaimsDecide asked_;
+  std::uint8_t questions_ = 0;
+  std::optional<CountersignReply> reply_;
+};
+
+using Catch::Contains;
+
+}  // namespace
+
+TEST_CASE("settlement: no money goes back for an unchanged bill", "[countersign]") {
+  const bool is_at_counter = GENERATE(false, true);
+  SettledStay stay(is_at_counter);
+  const PayeeKind first = is_at_counter ? kHospital : kPerson;
+  stay.decide(60'000, first);
+  CHECK_THAT(stay.ask(59'999, kHospital), Contains("unchanged bill"));
+  CHECK_THAT(stay.ask(59'999, kPerson), Contains("unchanged bill"));
+  CHECK_THAT(stay.ask(50'000, first, 10'000), Contains("unchanged bill"));
+  CHECK_THAT(stay.ask(100'001, first), Contains("above what remains"));
+  CHECK(stay.ask(60'001, first) == "signed");
+}
+
+TEST_CASE("settlement: a copied commitment does not hide a payout", "[countersign]") {
+  SettledStay stay(false);
+  const Services& services = stay.node.services();
+  stay.decide(60'000, kPerson);
+  const KeptDecision posted = find_posted(services.store, services.state(), stay.id(), 1).value();
+  const bool is_own_draft = GENERATE(false, true);
+  stay.keep_copy(is_own_draft ? stay.id() : numbered<ClaimId>(8));
+  CHECK(read_stay_money(services, stay.encounter).value().payouts.at(0).payout == 60'000);
+  const Commitment copied = contracts::find_decision(services.state(), stay.id(), 1)->decision;
+  CHECK(find_escrow(services.store, copied, escrow_hash(posted.escrow)).value() == posted.escrow);
+  if (is_own_draft) {
+    Changes changes;
+    put_posted(services.store, changes, posted);
+    services.store.commit(std::move(changes));
+  }
+  stay.decide(70'000, kPerson);
+  CHECK(services.openings.amounts(services.state(), stay.id(), 2).value().difference == 10'000);
+}
+
+TEST_CASE("settlement: one version of a bill takes few large escrows", "[countersign]") {
+  SettledStay stay(false);
+  stay.escrow_bytes = 3U << 20U;
+  for (int i = 0; i < 3; ++i) stay.decide(60'000, kPerson);
+  CHECK_THAT(stay.ask(60'000, kPerson), Contains("too many large decisions"));
+  stay.report(110'000);
+  CHECK(stay.ask(60'000, kHospital) == "signed");
+}
+
+TEST_CASE("settlement: a payout falls no further than money is available", "[countersign]") {
+  SettledStay stay(false);
+  stay.decide(60'000, kPerson);
+  stay.report(50'000, 20'000);
+  CHECK_THAT(stay.ask(39'999, kHospital), Contains("further than money is available"));
+  CHECK_THAT(stay.ask(10'000, kHospital, 29'999), Contains("further than money is available"));
+  CHECK_THAT(stay.ask(10'000, kHospital, 50'001), Contains("more is kept than was paid"));
+  stay.decide(10'000, kHospital, 30'000);
+  // The refund is used up, so only the person can return what was kept.
+  CHECK_THAT(stay.ask(10'000, kHospital, 29'999), Contains("further than money is available"));
+  CHECK(stay.ask(10'000, kPerson, 29'999) == "signed");
+}
+
+TEST_CASE("settlement: the hospital signs only for the right payee", "[countersign]") {
+  SettledStay stay(true);
+  CHECK_THAT(stay.ask(60'000, kPerson), Contains("goes to the hospital"));
+  REQUIRE(stay.countersigner.stays().leave(stay.encounter, std::nullopt));
+  CHECK_THAT(stay.ask(60'000, kHospital), Contains("not at the counter"));
+  stay.decide(60'000, kPerson);
+  stay.report(120'000);
+  CHECK_THAT(stay.ask(70'000, kPerson), Contains("goes to the hospital"));
+  CHECK(stay.ask(70'000, kHospital) == "signed");
+}
+
+TEST_CASE("settlement: a payer goes before an earlier one only after three days", "[countersign]") {
+  SettledStay stay(false);
+  stay.add_claim(numbered<ClaimId>(8), 30);
+  CHECK(stay.ask(60'000, kPerson) == "signed");
+  stay.add_claim(numbered<ClaimId>(9), 10);
+  CHECK_THAT(stay.ask(60'000, kPerson), Contains("earlier payer"));
+  stay.node.move_clock(3 * kDayMs - 600'000);
+  CHECK_THAT(stay.ask(60'000, kPerson), Contains("earlier payer"));
+  stay.node.move_clock(600'000);
+  CHECK(stay.ask(60'000, kPerson) == "signed");
+}
+
+TEST_CASE("settlement: the patient leaves only when no signature is on its way", "[countersign]") {
+  SettledStay stay(true);
+  REQUIRE(stay.ask(60'000, kHospital) == "signed");
+  auto left = std::async(std::launch::async, [&] {
+    return stay.countersigner.stays().leave(stay.encounter, std::nullopt).has_value();
+  });
+  CHECK(left.wait_for(200ms) == std::future_status::timeout);
+  const bool is_posted = GENERATE(true, false);
+  if (is_posted) {
+    stay.post();
+  } else {
+    stay.node.move_clock(2 * StayLedger::kCounterSignatureMs);
+  }
+  REQUIRE(left.get());
+  const auto receipt = stay.node.services().store.get(kCounterReceipts, stay.encounter).value();
+  CHECK(receipt.value().paid == (is_posted ? 40'000 : 100'000));
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,121 @@
+#include "contracts/catalog/state.h"
+#include "contracts/policies/state.h"
+#include "core/file.h"
+#include "node/claims/decisions/case_file.h"
+#include "node/claims/decisions/claim_messages.h"
+#include "node/hospital_node.h"
+#include "node/insurance/products/content_exchange.h"
+#include "support/catch.h"
+
+namespace baolian::node {
+namespace {
+
+using ledger::test::numbered;
+namespace keys = contracts::keys;
+
+constexpr std::uint64_t kMinuteMs = 60'000;
+
+TEST_CASE("code maps: decisions wait only for institutions that send them", "[contents]") {
+  test::HospitalNode node;
+  const auto contents = PublicContents::open(node.path("contents")).value();
+  const auto publish = [&](std::uint64_t number, const InstitutionId& publisher) {
+    const contracts::CatalogState state{{}, publisher, numbered<Hash>(number), node.clock()};
+    node.write(keys::catalog(numbered<CatalogId>(number), 1), state);
+  };
+  // A claim that was opened now.
+  const auto wait_for_maps = [&] { return check_maps(node.services(), *contents, node.clock()); };
+  CHECK(wait_for_maps().has_value());
+  publish(1, node.insurer());
+  CHECK_FALSE(wait_for_maps().has_value());
+  node.move_clock(11 * kMinuteMs);
+  CHECK(wait_for_maps().has_value());
+
+  publish(2, node.insurer());
+  CHECK(wait_for_maps().has_value());
+  publish(3, node.self());
+  CHECK_FALSE(wait_for_maps().has_value());
+  const TimeMs long_ago{node.clock().value - 11 * kMinuteMs};
+  CHECK(check_maps(node.services(), *contents, long_ago).has_value());
+}
+
+TEST_CASE("code maps: any coding of a diagnosis selects one, in any spelling", "[contents]") {
+  test::HospitalNode node;
+  const auto contents = PublicContents::open(node.path("contents")).value();
+  contracts::CodeMap codes;
+  codes.source.system = "urn:clinical";
+  codes.target.system = "urn:insurance";
+  codes.name = {"对照", "map"};
+  codes.provenance = "made for this test";
+  const contracts::CatalogState state{
+      {}, node.self(), contents->put(encode(codes)).value(), node.clock()};
+  node.write(keys::catalog(numbered<CatalogId>(1), 1), state);
+  const auto has_map = [&](const std::string& first, const std::string& second) {
+    CaseFile file;
+    file.payload.diagnoses.emplace_back().system = first;
+    file.payload.additions.diagnosis_codes = {{0, second, "Z37"}};
+    choose_map(node.services(), *contents, file);
+    return file.map_hash == state.content;
+  };
+  CHECK(has_map("URN:clinical ", "urn:other"));
+  CHECK(has_map("urn:local", "urn:clinical"));
+  CHECK_FALSE(has_map("urn:local", "urn:other"));
+}
+
+TEST_CASE("contents: a damaged file is fetched again from anybody", "[contents]") {
+  test::HospitalNode node;
+  const auto contents = PublicContents::open(node.path("contents")).value();
+  contracts::CodeMap codes;
+  codes.source.system = "urn:clinical";
+  codes.target.system = "urn:insurance";
+  codes.name = {"对照", "map"};
+  codes.provenance = "made for this test";
+  const Bytes map = encode(codes);
+  const Hash content = contents->put(map).value();
+  const std::string file = node.path("contents/" + content.hex() + ".content");
+  REQUIRE(files::replace_file(file, as_bytes("damaged")).has_value());
+  CHECK(contents->bytes(content).error().context.find(content.hex()) != std::string::npos);
+  std::set<InstitutionId> asked;
+  node.on_sent = [&](const InstitutionId& to, const Bytes&) { asked.insert(to); };
+  std::optional<std::string> problem;
+  ContentExchange exchange(node.services(), *contents, [&](const auto& text) { problem = text; });
+  for (int i = 0; i < 3; ++i) {
+    exchange.work(node.clock());
+    node.move_clock(kMinuteMs);
+  }
+  CHECK(asked.size() == 2);  // the insurer and the bureau
+  CHECK(problem.value_or("").find("baolian restore") != std::string::npos);
+  exchange.on_reply(encode(ContentReply{{}, map}));
+  exchange.work(node.clock());
+  CHECK_FALSE(problem);
+  CHECK(contents->bytes(content).value() == map);
+}
+
+TEST_CASE("contents: each institution that named a content is asked for it", "[contents]") {
+  test::HospitalNode node;
+  const auto contents = PublicContents::open(node.path("contents")).value();
+  const std::array publishers = {numbered<InstitutionId>(7), node.insurer()};
+  for (std::uint64_t i = 0; i < publishers.size(); ++i) {
+    contracts::ProductState product;
+    product.insurer = publishers.at(i);
+    product.content = numbered<Hash>(1);
+    product.premium_sources = {contracts::PremiumSource::cash};
+    node.write(keys::product(numbered<ProductId>(i), 1), product);
+  }
+  std::set<InstitutionId> asked;
+  node.on_sent = [&](const InstitutionId& to, const Bytes&) { asked.insert(to); };
+  std::optional<std::string> problem;
+  ContentExchange exchange(node.services(), *contents, [&](const auto& text) { problem = text; });
+  exchange.start();
+  for (int i = 0; i < 2; ++i) {
+    exchange.work(node.clock());
+    node.move_clock(kMinuteMs);
+  }
+  CHECK(asked == std::set<InstitutionId>(publishers.begin(), publishers.end()));
+  CHECK_FALSE(problem);
+  node.move_clock(kMapOnItsWayMs);
+  exchange.work(node.clock());
+  CHECK(problem);
+}
+
+}  // namespace
+}  // namespace baolian::node

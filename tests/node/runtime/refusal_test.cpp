@@ -1,0 +1,42 @@
+#include "node/runtime/base/refusal.h"
+
+#include "support/catch.h"
+
+namespace baolian::node {
+namespace {
+
+std::optional<contracts::Code> code_in(std::string text) {
+  return refusal_code(fail(Errc::not_authorized, std::move(text)));
+}
+
+}  // namespace
+
+TEST_CASE("refusals: the code is found behind words of this node", "[node]") {
+  const Error own = refuse(Errc::bad_argument, contracts::Code::stale_balance, "it has changed");
+  CHECK(own == fail(Errc::bad_argument, "stale_balance: it has changed"));
+  CHECK(refusal_code(own) == contracts::Code::stale_balance);
+  CHECK(code_in("the reporter refused to countersign: " + own.context) ==
+        contracts::Code::stale_balance);
+}
+
+TEST_CASE("refusals: texts of release 90ad32a are understood", "[node]") {
+  CHECK(code_in("stale_payload: there is a newer version of the bill") ==
+        contracts::Code::stale_payload);
+  CHECK(code_in("stale_balance: that balance is not known here") == contracts::Code::stale_balance);
+}
+
+TEST_CASE("refusals: other texts name no code", "[node]") {
+  for (const char* text : {"", ":", ": ", "its node is away", "a stale_balance somewhere",
+                           "what: stale_balance", "stale_balances: no"}) {
+    CHECK(code_in(text) == std::nullopt);
+  }
+}
+
+TEST_CASE("refusals: a long reason is cut between characters", "[node]") {
+  std::string text(511, 'x');
+  CHECK(reason_text(fail(Errc::busy, text)) == text);
+  CHECK(reason_text(fail(Errc::busy, text + "中")) == text);
+  CHECK(reason_text(fail(Errc::busy, text + "xy")) == text + "x");
+}
+
+}  // namespace baolian::node

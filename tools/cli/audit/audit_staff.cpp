@@ -1,0 +1,57 @@
+// What members of the own institution did in the name of persons, and what they asked about them.
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+
+#include "cli/audit/audit_query.h"
+#include "cli/records/reported_rows.h"
+#include "cli/runtime/commands.h"
+#include "cli/runtime/output.h"
+#include "formats/input/table.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+Result<json> ask_staff(Context& context, const AuditQuery& query) {
+  TRY(const Period period, read_period(query));
+  TRY(ApiClient client, context.connect());
+  return client.request_list("/v1/audit/staff?" + period_target(period, 0), "entries");
+}
+
+void print_staff(const json& answer) {
+  input::Table table(
+      {{"time (" + zone_text() + ")"}, {"member"}, {"action"}, {"about"}, {"evidence"}});
+  for (const json& entry : answer["entries"]) {
+    const bool is_member =
+        exact_text_at(entry, "member").find_first_not_of('0') != std::string::npos;
+    table.add_row({table_time(number_at(entry, "time_ms")),
+                   is_member ? named_member(entry, "member") : "-", text_at(entry, "action"),
+                   text_at(entry, "about"), text_at(entry, "evidence")});
+  }
+  fmt::print("{}{} {}\n", table.text(), counted(answer["entries"].size(), "entry", "entries"),
+             period_text(answer));
+  print_lost(answer);
+  if (!answer["next"].is_null()) fmt::print("INCOMPLETE: ask for shorter periods\n");
+}
+
+}  // namespace
+
+void add_staff_command(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand(
+      "staff", "What your staff did in the name of persons, and asked about them");
+  command->footer(
+      "Consents, revocations, withdrawals, reviews, letters and one-time codes at this\n"
+      "institution's counters, with the employee and the evidence, also attempts that the\n"
+      "chain or the attestor refused. Adjusters' decisions, also to ask for a paper, as\n"
+      "\"claim review\". Questions about persons by clinicians and adjusters.\n"
+      "Questions by auditing roles are on the chain:\n"
+      "baolian audit log --kind reads_by_institution.\n\n"
+      "Example:\n  baolian audit staff --from 2026-12-01 --to 2026-12-31");
+  auto* query = add_action<AuditQuery>(*command, context, ask_staff, print_staff);
+  command->add_option("--from", query->from, "first day");
+  command->add_option("--to", query->to, "last day, included");
+}
+
+}  // namespace baolian::cli

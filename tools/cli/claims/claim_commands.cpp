@@ -1,0 +1,186 @@
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+
+#include "cli/audit/audit_query.h"
+#include "cli/interfaces/interface_commands.h"
+#include "cli/records/record_reading.h"
+#include "cli/runtime/commands.h"
+#include "cli/runtime/institutions.h"
+#include "cli/runtime/output.h"
+#include "formats/input/table.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+struct ClaimListOptions {
+  std::string state;
+  std::string hospital;
+  std::string insurer;
+  std::string from;
+  std::string to;
+  std::string due_by;
+  std::size_t limit = 0;  ///< only the newest so many; 0: all
+  bool with_amounts = false;
+};
+
+Result<std::string> claim_filter(const Context& context, const ClaimListOptions& options) {
+  std::string out = options.state.empty() ? "" : "&state=" + options.state;
+  for (const auto& [name, text] :
+       {std::pair("reporter", options.hospital), std::pair("insurer", options.insurer)}) {
+    if (text.empty()) continue;
+    TRY(const InstitutionId id, find_institution(context, text));
+    out += fmt::format("&{}={}", name, id.hex());
+  }
+  if (!options.from.empty()) {
+    TRY(const std::uint64_t ms, parse_time(options.from));
+    out += fmt::format("&filed_from_ms={}", ms);
+  }
+  for (const auto& [name, text] :
+       {std::pair("filed_to_ms", options.to), std::pair("due_before_ms", options.due_by)}) {
+    if (text.empty()) continue;
+    TRY(const std::uint64_t ms, parse_end_time(text));
+    out += fmt::format("&{}={}", name, ms);
+  }
+  return out;
+}
+
+Result<json> list_claims(Context& context, const ClaimListOptions& options) {
+  const std::size_t limit = options.limit;
+  TRY(const std::string filter, claim_filter(context, options));
+  TRY(ApiClient client, context.connect());
+  std::string target =
+      limit == 0 ? "/v1/claims?limit=1000" : fmt::format("/v1/claims?newest=1&limit={}", limit);
+  target += filter + (options.with_amounts ? "&amounts=1" : "");
+  TRY(json out,
+      limit == 0 ? client.request_list(target, "claims") : client.request_json("GET", target));
+  std::stable_sort(out["claims"].begin(), out["claims"].end(), [](const json& a, const json& b) {
+    return number_at(a, "filed_ms") < number_at(b, "filed_ms");
+  });
+  return out;
+}
+
+void print_claim(const json& claim) {
+  for (const auto& [name, value] : claim.items()) {
+    const bool is_time = name.ends_with("_ms") && value.is_number_unsigned();
+    const std::uint64_t time = is_time ? value.get<std::uint64_t>() : 0;
+    const std::string text = time > 0 ? iso_time(time) : text_at(claim, name.c_str());
+    fmt::print("{:<16} {}\n", input::printable(name), is_time && time == 0 ? "-" : text);
+  }
+}
+
+void print_timeline(const json& answer) {
+  input::Table table({{"time"},
+                      {"ms", input::Align::right},
+                      {"height", input::Align::right},
+                      {"operation"},
+                      {"event"},
+                      {"by"}});
+  std::uint64_t first = 0;
+  for (const auto& entry : answer["entries"]) {
+    const std::uint64_t time = number_at(entry, "time_ms");
+    if (first == 0) first = time;
+    table.add_row({iso_time(time), fmt::format("+{}", time - first),
+                   std::to_string(number_at(entry, "height")), text_at(entry, "operation"),
+                   text_at(entry, "event"), text_at(entry, "institution_name")});
+  }
+  fmt::print("{}", table.text());
+  print_gaps({{"missing", number_at(answer, "first_index_here")}});
+}
+
+void add_bill(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("bill", "The hospital's bill of a claim, as tables");
+  command->footer(
+      "Diagnoses, invoices and items. The access is recorded in your name. Papers that were "
+      "brought\n"
+      "to the claim are listed; `baolian record read` shows them.\n\nExamples:\n"
+      "  baolian claim bill 41d0…\n"
+      "  baolian claim bill 41d0… --language zh\n"
+      "  baolian claim bill 41d0… --output bill.bin");
+  auto options = std::make_shared<ReadOptions>();
+  options->purpose = "HPAYMT";
+  options->as_text = true;
+  command->add_option("claim", options->record, "claim id")->required();
+  command->add_option("--purpose", options->purpose, "HPAYMT without this option; it is recorded");
+  command->add_option("--output", options->output, "write the stored bytes to this file");
+  command->add_option("--language", options->language, "en or zh")
+      ->check(CLI::IsMember({"en", "zh"}));
+  on_run(*command, context, [options, &context]() -> Result<void> {
+    TRY(ApiClient client, context.connect());
+    TRY(const json claim, client.request_json("GET", "/v1/claims/" + options->record));
+    // The bill comes to the insurer's vault after the filing; until then the hospital is asked.
+    options->request = claim.value("state", "") == "filed";
+    return read_record(context, client, *options);
+  });
+}
+
+}  // namespace
+
+void print_claims(const json& answer) {
+  constexpr auto kRight = input::Align::right;
+  const std::string currency = exact_text_at(answer, "currency");  // only with amounts
+  std::vector<input::Table::Column> columns = {
+      {"claim"}, {"state"}, {"insurer"}, {"reported by"}, {"filed"}, {"kind"}, {"version", kRight}};
+  if (!currency.empty()) {
+    columns.insert(columns.end(),
+                   {{"payout", kRight}, {"difference", kRight}, {"kept", kRight}, {"payee"}});
+  }
+  input::Table table(columns);
+  for (const auto& claim : answer["claims"]) {
+    std::vector<std::string> row = {text_at(claim, "claim"),
+                                    text_at(claim, "state"),
+                                    text_at(claim, "insurer_name"),
+                                    text_at(claim, "reporter_name"),
+                                    iso_time(number_at(claim, "filed_ms")),
+                                    text_at(claim, "kind"),
+                                    text_at(claim, "version")};
+    if (!currency.empty()) {
+      for (const char* name : {"payable_fen", "difference_fen", "kept_fen"})
+        row.push_back(money_at(claim, name, currency));
+      row.push_back(text_at(claim, "payee"));
+    }
+    table.add_row(std::move(row));
+  }
+  fmt::print("{}", table.text());
+}
+
+void add_claim_commands(CLI::App& app, Context& context) {
+  auto* group = add_group(app, "claim", "Claims of the node's institution");
+
+  add_decision_commands(*group, context);
+  add_bill(*group, context);
+  add_review_commands(*group, context);
+
+  auto* list = group->add_subcommand("list", "All claims, newest last");
+  list->footer(
+      "--amounts adds each claim's payout, the difference of its last decision and its kept part.\n"
+      "The access to each decided claim is then recorded in your name.\n\nExamples:\n"
+      "  baolian claim list --state opened --limit 20\n"
+      "  baolian claim list --from 2026-03-01 --to 2026-03-31 --amounts");
+  auto* filter = add_action<ClaimListOptions>(*list, context, list_claims, print_claims);
+  list->add_option("--state", filter->state, "only claims in this state");
+  list->add_option("--hospital", filter->hospital, "name or id of the hospital that reported");
+  list->add_option("--insurer", filter->insurer, "name or id of the insurer");
+  list->add_option("--from", filter->from, "first day on which a claim was filed");
+  list->add_option("--to", filter->to, "last day, included");
+  list->add_option("--due-by", filter->due_by, "only claims with a deadline up to this day");
+  list->add_flag("--amounts", filter->with_amounts, "with payouts; recorded");
+  list->add_option("--limit", filter->limit, "only the newest so many")->check(CLI::Range(1, 1000));
+
+  auto id = std::make_shared<std::string>();
+  auto* one = group->add_subcommand("show", "One claim with all its fields");
+  one->add_option("claim", *id, "claim id")->required();
+  one->footer("Example:\n  baolian claim show 41d0…");
+  one->callback([id, &context] { show(context, context.get("/v1/claims/" + *id), print_claim); });
+
+  auto* timeline = group->add_subcommand("timeline", "What happened to a claim, with times");
+  timeline->add_option("claim", *id, "claim id")->required();
+  timeline->footer("Example:\n  baolian claim timeline 41d0…");
+  timeline->callback([id, &context] {
+    show(context, context.get("/v1/claims/" + *id + "/timeline"), print_timeline);
+  });
+}
+
+}  // namespace baolian::cli

@@ -1,0 +1,126 @@
+// The claims desk after a correction: what changed in the bill, and money that comes back.
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+
+#include "cli/claims/bill_view.h"
+#include "cli/claims/desk_commands.h"
+#include "formats/fhir/money.h"
+#include "formats/input/table.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+void print_bill_changes(const json& answer) {
+  constexpr auto kRight = input::Align::right;
+  const std::string currency = answer.value("currency", "CNY");
+  const auto amount = [&](const json& of, const char* name) {
+    return money_at(of, name, currency);
+  };
+  const json& before = answer["before"];
+  const json& after = answer["after"];
+  print_filled(answer, "claim {claim}: the newest version of the bill is {newest:d}\n");
+  input::Table table({{"what"},
+                      {"change"},
+                      {"version " + text_at(answer, "from"), kRight},
+                      {"version " + text_at(answer, "to"), kRight}});
+  table.add_row({"total", "", amount(before, "total_fen"), amount(after, "total_fen")});
+  table.add_row({"public funds", "", amount(before, "public_fen"), amount(after, "public_fen")});
+  table.add_row(
+      {"payout", "", amount(answer, "payout_before_fen"), amount(answer, "payout_after_fen")});
+  for (const char* day : {"admitted", "discharged"}) {
+    if (before[day] != after[day])
+      table.add_row({day, "changed", text_at(before, day), text_at(after, day)});
+  }
+  for (const json& one : answer["invoices"]) {
+    table.add_row({"invoice " + text_at(one, "number"), text_at(one, "change"),
+                   amount(one, "before_fen"), amount(one, "after_fen")});
+  }
+  const auto side = [&](const json& item) -> std::string {
+    if (item.is_null()) return "-";
+    return fmt::format("{}, class {}", amount(item, "amount_fen"), text_at(item, "class"));
+  };
+  for (const json& one : answer["items"]) {
+    table.add_row({fmt::format("item {} {}", text_at(one, "code"), text_at(one, "name")),
+                   text_at(one, "change"), side(one["before"]), side(one["after"])});
+  }
+  for (const json& one : answer["diagnoses"]) {
+    table.add_row({"diagnosis " + text_at(one, "code"), text_at(one, "change"), "", ""});
+  }
+  fmt::print("{}", table.text());
+}
+
+void add_bill_changes(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("changes", "What a correction changed in the bill");
+  command->footer(
+      "Compares the two newest versions that your insurer has, or those that you name. The\n"
+      "access to both is recorded in your name.\n\nExamples:\n"
+      "  baolian claim changes 41d0…\n"
+      "  baolian claim changes 41d0… --from 1 --to 3");
+  const auto id = add_required(*command, "claim", "claim id");
+  const auto from = add_optional(*command, "--from", "the earlier version, from 1");
+  const auto to = add_optional(*command, "--to", "the later version");
+  for (const char* name : {"--from", "--to"})
+    command->get_option(name)->check(CLI::Range(1, 65536));
+  command->callback([id, from, to, &context] {
+    std::string query = from->empty() ? "" : "?from=" + *from;
+    if (!to->empty()) query += (query.empty() ? "?to=" : "&to=") + *to;
+    show(context, context.get("/v1/claims/" + *id + "/versions" + query), print_bill_changes);
+  });
+}
+
+void print_money_back(const json& answer) {
+  const std::string currency = answer.value("currency", "CNY");
+  fmt::print("booked as decision {}: the payout is {}, of which {} are still kept\n",
+             number_at(answer, "decision"), money_at(answer, "payable_fen", currency),
+             money_at(answer, "kept_fen", currency));
+}
+
+void add_money_back(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("money-back", "Book money that the person returned");
+  command->footer(
+      "For a claim that 'claim cases' lists with kept money. A new decision lowers the payout by\n"
+      "the amount; the hospital's node countersigns it. The same reference again books nothing.\n"
+      "'payment list' shows the money as a negative amount.\n\nExample:\n"
+      "  baolian claim money-back 41d0… --amount 998667.00 --reference BANK-0071");
+  const auto id = add_required(*command, "claim", "claim id");
+  const auto amount = add_required(*command, "--amount", "what arrived, at most the kept part");
+  const auto reference = add_required(*command, "--reference", "the bank's reference");
+  on_run(*command, context, [id, amount, reference, &context]() -> Result<void> {
+    const auto minor = fhir::parse_amount(*amount, bill_money(context).minor_digits);
+    if (!minor || *minor == 0) {
+      return fail(Errc::bad_argument, "--amount must be above 0 and written as 1250.00");
+    }
+    show(context,
+         context.post("/v1/claims/" + *id + "/money-back",
+                      {{"amount_fen", *minor}, {"reference", *reference}}),
+         print_money_back);
+    return ok();
+  });
+}
+
+void add_lower_payment(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("lower-payment", "Take kept money off a held bank order");
+  command->footer(
+      "An unpaid order is held if a correction shows that it is too high.\n"
+      "This lowers it by the kept part and sends the rest; an order with no rest is cancelled.\n"
+      "A new decision lowers the payout. Repeating the command changes nothing.\n\nExample:\n"
+      "  baolian claim lower-payment 41d0…");
+  const auto id = add_required(*command, "claim", "claim id");
+  command->callback([id, &context] {
+    show(context, context.post("/v1/claims/" + *id + "/lower-payment", json::object()),
+         print_money_back);
+  });
+}
+
+}  // namespace
+
+void add_correction_commands(CLI::App& claim_group, Context& context) {
+  add_bill_changes(claim_group, context);
+  add_money_back(claim_group, context);
+  add_lower_payment(claim_group, context);
+}
+
+}  // namespace baolian::cli

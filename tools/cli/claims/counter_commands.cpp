@@ -1,0 +1,283 @@
+#include "cli/claims/counter_commands.h"
+
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+
+#include "cli/claims/settlement_commands.h"
+#include "cli/persons/person_file.h"
+#include "cli/persons/person_key.h"
+#include "cli/records/reported_rows.h"
+#include "cli/runtime/short_ids.h"
+#include "formats/input/table.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+struct CounterOptions {
+  std::string id;
+  std::string person;
+  std::string person_file;
+  std::string form;
+  std::string after;
+  std::string language = "zh";
+  bool waiting = false;
+  KeyOptions key;
+
+  void add_person(CLI::App& command) {
+    command.add_option("--person", person, "the person's number");
+    command.add_option("--person-file", person_file, "file with that number; - = stdin");
+  }
+  Result<json> post_about_person(Context& context, const std::string& target,
+                                 json body = json::object()) const {
+    TRY(const std::string number, read_one_person(context, person, person_file));
+    body["person"] = {{"value", number}};
+    return context.post(target, body);
+  }
+};
+
+std::string gap_words(std::string what) {
+  if (what == "reported_elsewhere") return "accesses in other hospitals' own systems";
+  std::ranges::replace(what, '_', ' ');
+  return what;
+}
+
+/// Prints these members of each row of a list.
+std::function<void(const json&)> counter_table(const char* list, std::vector<std::string> columns) {
+  return [list, columns](const json& answer) {
+    std::vector<input::Table::Column> heads;
+    for (const std::string& name : columns)
+      heads.push_back({name.substr(0, std::min(name.find("_ms"), name.find("_name")))});
+    input::Table table(heads);
+    for (const json& row : answer[list]) {
+      std::vector<std::string> cells;
+      for (const std::string& name : columns) {
+        const bool is_time = name.ends_with("_ms") && row.contains(name);
+        const bool is_id =
+            (name == "claim" || name == "consent" || name == "encounter") && row.contains(name);
+        cells.push_back(is_time ? iso_time(number_at(row, name.c_str()))
+                        : is_id ? short_id(row[name])
+                                : text_at(row, name.c_str()));
+      }
+      table.add_row(cells);
+    }
+    fmt::print("{}", answer[list].empty() ? fmt::format("no {} found\n", list) : table.text());
+    for (const json& gap : answer.value("left_out", json::array())) {
+      const std::string name = exact_text_at(gap, "institution_name");
+      fmt::print("NOT INCLUDED: {}; ask at the counter of {}\n", gap_words(text_at(gap, "what")),
+                 name.empty() ? "the bureau" : text_at(gap, "institution_name"));
+    }
+    if (number_at(answer, "missing") + number_at(answer, "unreadable") +
+            number_at(answer, "more_from_ms") + number_at(answer, "reported_more_from_ms") >
+        0) {
+      fmt::print("INCOMPLETE: ask at the counter of the bureau\n");
+    }
+    if (!exact_text_at(answer, "next").empty()) print_filled(answer, "more: --after {next}\n");
+  };
+}
+
+void print_my_accesses(json answer) {
+  auto& rows = answer["accesses"].get_ref<json::array_t&>();
+  for (json row : answer.value("reported", json::array())) {
+    row["class"] = row["system"];
+    row["outcome"] = reported_outcome(row);
+    rows.push_back(std::move(row));
+  }
+  for (json row : answer.value("keys", json::array())) {
+    row["reader_name"] = row["institution_name"];
+    row["outcome"] = "KEY " + text_at(row, "change");
+    rows.push_back(std::move(row));
+  }
+  std::ranges::stable_sort(rows, {}, [](const json& row) { return number_at(row, "time_ms"); });
+  counter_table("accesses", {"time_ms", "reader_name", "read_by", "class", "purpose", "outcome",
+                             "repeated"})(answer);
+  print_reporters(answer);
+  if (number_at(answer, "reported_listed") > 0)
+    print_filled(answer, "times in the results of a search: {reported_listed:d}\n");
+}
+
+Result<json> ask_for_stays(Context& context, const CounterOptions& options) {
+  if (!options.id.empty())
+    return context.post("/v1/stays/query", {{"number", options.id}, {"all", true}});
+  if (!options.person.empty() || !options.person_file.empty())
+    return options.post_about_person(context, "/v1/stays/query");
+  return context.get(std::string("/v1/stays?limit=50") + (options.waiting ? "&state=waiting" : "") +
+                     (options.after.empty() ? "" : "&after=" + options.after));
+}
+
+Result<json> ask_for_payers(Context& context, const CounterOptions& options) {
+  TRY(const std::string id, named_stay(context, options.id, StayUse::look, "encounter,claim"));
+  return context.post("/v1/stays/" + id + "/payers", json::object());
+}
+
+void print_stay_payers(const json& answer) {
+  const auto amount = [&](const json& of, const char* name) {
+    return of.contains(name) ? money(number_at(of, name), text_at(answer, "currency")) : "-";
+  };
+  const json& bill = answer["bill"];
+  print_filled(bill, "stay {number}, {admitted} to {discharged}\n");
+  input::Table table({{"payer"}, {"state"}, {"amount"}});
+  table.add_row({"basic insurance", "", amount(bill, "basic_pool_fen")});
+  table.add_row({"serious illness", "", amount(bill, "serious_illness_fen")});
+  table.add_row({"medical aid", "", amount(bill, "aid_fen")});
+  for (const json& claim : answer["claims"]) {
+    table.add_row(
+        {text_at(claim, "insurer_name"), text_at(claim, "state"), amount(claim, "payable_fen")});
+  }
+  fmt::print("{}of a bill of {}\n", table.text(), amount(bill, "total_fen"));
+}
+
+/// After closing the stay with the number or id in `options`, if there is one.
+Result<json> ask_for_rejected(Context& context, const CounterOptions& options) {
+  const std::string target = "/v1/rejected-stays";
+  TRY(json listed, context.get(target));
+  if (options.id.empty()) return listed;
+  bool is_found = false;
+  for (const json& one : listed["stays"]) {
+    const std::string id = exact_text_at(one, "id");
+    if (one["number"] != options.id && (options.id.size() < 8 || !id.starts_with(options.id))) {
+      continue;
+    }
+    TRY(context.post(fmt::format("{}/{}/close", target, id), json::object()));
+    is_found = true;
+  }
+  if (is_found) return context.get(target);
+  return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");
+}
+
+void add_rejected_command(CLI::App& group, Context& context) {
+  auto* rejected =
+      group.add_subcommand("rejected", "Stays that were rejected after waiting for the network");
+  rejected->footer(
+      "The node keeps a file while the network does not answer. If it has to reject a stay later,\n"
+      "it lists the stay here. Send the same file again to see why, or send a corrected bill;\n"
+      "either ends the entry.\n\n"
+      "Examples:\n  baolian stay rejected\n  baolian stay rejected --close ZY-2026-0311");
+  auto* options =
+      add_action<CounterOptions>(*rejected, context, ask_for_rejected,
+                                 counter_table("stays", {"id", "number", "arrived_ms", "code"}));
+  rejected->add_option("--close", options->id, "number or id of a stay that needs no report");
+}
+
+void add_stay_commands(CLI::App& group, Context& context) {
+  auto* list = group.add_subcommand("list", "Reported stays, the newest first");
+  list->footer(
+      "Examples:\n  baolian stay list --waiting\n  baolian stay list --number ZY-2026-0311");
+  auto* options = add_action<CounterOptions>(
+      *list, context, ask_for_stays,
+      counter_table("stays", {"id", "number", "reported_ms", "outcome", "waits_for"}));
+  options->add_person(*list);
+  auto* number = list->add_option("--number", options->id, "the number of a stay")
+                     ->excludes("--person", "--person-file");
+  list->add_flag("--waiting", options->waiting, "only those for which a claim can still be filed")
+      ->excludes(number)
+      ->excludes("--person", "--person-file");
+  list->add_option("--after", options->after, "where the page before ended");
+  auto* payers = group.add_subcommand("payers", "Who bears the bill of a stay");
+  payers->footer(
+      "The access to the bill is recorded.\n\nExample:\n  baolian stay payers ZY-2026-0311");
+  options = add_action<CounterOptions>(*payers, context, ask_for_payers, print_stay_payers);
+  payers->add_option("stay", options->id, "its number or id")->required();
+  add_rejected_command(group, context);
+}
+
+void add_phone_commands(CLI::App& group, Context& context) {
+  auto* add =
+      group.add_subcommand("register", "Let the phone of the person at the counter register");
+  add->footer(
+      "For data officers. Check the identity card first. An earlier phone stops working, and the\n"
+      "person gets a notice. A hospital replaces only phones that it registered itself.\n\n"
+      "Example:\n  baolian phone "
+      "register 01c4… --person-file - --form 2026-0117");
+  auto* options = add_action<CounterOptions>(
+      *add, context,
+      [](Context& in, const CounterOptions& given) {
+        return given.post_about_person(in, "/v1/phones", {{"key", given.id}, {"form", given.form}});
+      },
+      "the phone can register until {expires_ms:time}\n");
+  add->add_option("key", options->id, "the code that the phone shows")->required();
+  options->add_person(*add);
+  add->add_option("--form", options->form, "number of the signed form")->required();
+  auto* list = group.add_subcommand("list", "The keys with which a person signs");
+  list->footer("Example:\n  baolian phone list --person-file -");
+  add_action<CounterOptions>(
+      *list, context,
+      [](Context& in, const CounterOptions& given) {
+        return given.post_about_person(in, "/v1/phones/query");
+      },
+      counter_table("keys", {"audience_name", "registered_ms", "attested_by_name"}))
+      ->add_person(*list);
+  auto* remove = group.add_subcommand("remove", "Remove all keys of a person, as for a lost phone");
+  remove->footer("Example:\n  baolian phone remove --person-file - --form 2026-0118");
+  options = add_action<CounterOptions>(
+      *remove, context,
+      [](Context& in, const CounterOptions& given) {
+        return given.post_about_person(in, "/v1/phones/remove", {{"form", given.form}});
+      },
+      "{removed:d} keys removed\n");
+  options->add_person(*remove);
+  remove->add_option("--form", options->form, "number of the signed form")->required();
+}
+
+void add_my_command(CLI::App& group, Context& context, const std::string& name, const char* what,
+                    const std::function<void(const json&)>& print) {
+  const bool is_letter = name == "letter";
+  const auto ask = [name, is_letter](Context& in, const CounterOptions& given) -> Result<json> {
+    TRY(Profile profile, in.profile());
+    profile.member = {};
+    profile.keystore_file = given.key.file;
+    profile.passphrase_file = given.key.passphrase_file;
+    TRY(ApiClient client, ApiClient::connect(profile, in.timeout_ms));
+    TRY(const json rows, client.request_json("GET", "/v1/my/" + (is_letter ? "claims" : name)));
+    if (!is_letter) return rows;
+    for (const json& claim : rows["claims"]) {
+      const std::string id = exact_text_at(claim, "claim");
+      if (given.id.size() < 8 || !id.starts_with(given.id)) continue;
+      return client.request_json("POST", "/v1/my/claims/" + id + "/letter",
+                                 {{"language", given.language}});
+    }
+    return fail(Errc::not_found, "you have no such claim");
+  };
+  auto* command = group.add_subcommand(name, what);
+  command->footer(
+      "The profile only names the node at whose counter the key was registered.\n\nExample:\n  "
+      "baolian my " +
+      name + (is_letter ? " 41d07c2e" : "") +
+      " --person-key my.key --key-passphrase-file words.txt");
+  auto* options = add_action<CounterOptions>(*command, context, ask, print);
+  options->key.add_to(*command, "--person-key");
+  command->get_option("--person-key")->required();
+  if (!is_letter) return;
+  command->add_option("claim", options->id, "claim id")->required();
+  command->add_option("--language", options->language, "zh or en");
+}
+
+}  // namespace
+
+void add_counter_commands(CLI::App& app, Context& context) {
+  add_settlement_commands(app, context);
+  add_stay_commands(*add_group(app, "stay", "Stays that this hospital reported"), context);
+  add_phone_commands(*add_group(app, "phone", "Phones of insured persons"), context);
+  CLI::App& my = *add_group(app, "my", "What an insured person sees with an own key");
+  add_my_command(my, context, "accesses", "Who saw my data", print_my_accesses);
+  add_my_command(my, context, "consents", "Who may see my data",
+                 counter_table("consents", {"consent", "grantee_name", "to_ms", "state",
+                                            "product_name", "encounter"}));
+  add_my_command(my, context, "claims", "My claims", [](json answer) {
+    for (json& claim : answer["claims"]) {
+      if (claim["state"] == "paid") claim["state"] = "settled";  // also a declined one
+    }
+    counter_table("claims", {"claim", "insurer_name", "filed_ms", "state", "letter"})(answer);
+    if (!answer.value("all_hospitals", true)) {
+      fmt::print("NOT INCLUDED: claims of other hospitals; ask at the counter of the bureau\n");
+    }
+  });
+  add_my_command(my, context, "reminders", "What ends or waits",
+                 counter_table("reminders", {"what", "institution_name", "due_ms"}));
+  add_my_command(my, context, "letter", "The letter about one of my claims",
+                 [](const json& answer) { print_printable(answer.value("letter", "")); });
+}
+
+}  // namespace baolian::cli

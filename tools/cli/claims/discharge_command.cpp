@@ -1,0 +1,327 @@
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+
+#include "cli/claims/settlement_commands.h"
+#include "cli/runtime/commands.h"
+#include "cli/runtime/output.h"
+#include "formats/fhir/dates.h"
+#include "formats/fhir/fhir.h"
+#include "formats/fhir/money.h"
+#include "formats/fhir/text_encoding.h"
+#include "formats/input/dry_run.h"
+#include "formats/input/table.h"
+#include "net/http_target.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+struct DischargeOptions {
+  std::vector<std::string> files;
+  bool dry_run = false;
+  bool base_cost_item = false;
+  bool anyway = false;
+  std::string anyway_for;
+  std::string currency = "CNY";
+  int utc_offset_minutes = 480;
+  std::optional<std::string> paid;
+  std::optional<std::string> refund;
+  bool above_bill = false;
+};
+
+/// A text to report, and the file that it is from; no file for several ones together.
+struct Source {
+  std::string file;
+  std::string text;
+};
+
+bool is_high(char c) { return static_cast<unsigned char>(c) >= 0x80; }
+
+/// Whether the text has one resource on each line, as a file of a Bulk Data export.
+bool has_resource_lines(std::string_view text) {
+  const std::size_t begin = std::min(text.find_first_not_of(" \t\r\n"), text.size());
+  const std::string_view line = text.substr(begin, text.find('\n', begin) - begin);
+  const json first = json::parse(line, nullptr, false);
+  return first.is_object() && first.contains("resourceType") && first["resourceType"] != "Bundle";
+}
+
+/// Joins the files of an export. Their encoding is recognised better in all of them together.
+Result<Source> joined(const std::vector<Source>& files) {
+  Source all;
+  const Source* in_utf8 = nullptr;
+  const Source* in_other = nullptr;
+  for (const Source& one : files) {
+    const auto text = fhir::to_utf8(one.text);
+    if (text && text->empty()) continue;  // only a byte-order mark
+    const bool is_utf16 = text && one.text.find('\0') != std::string::npos;
+    const std::string& part = is_utf16 ? *text : one.text;
+    if (!text || !part.ends_with(*text)) {
+      if (std::ranges::any_of(part, is_high)) in_other = &one;
+    } else if (fhir::has_three_bytes(part)) {
+      in_utf8 = &one;
+    }
+    if (all.text.size() + part.size() > fhir::kBundleBytesMax) {
+      return fail(Errc::fhir_too_large, "the files have more than " +
+                                            std::to_string(fhir::kBundleBytesMax) +
+                                            " bytes together; report fewer stays at once");
+    }
+    all.text += (all.text.empty() ? "" : "\n") + part;
+  }
+  if (in_utf8 == nullptr || in_other == nullptr) return all;
+  return fail(Errc::bad_json, in_utf8->file + " and " + in_other->file +
+                                  " have different encodings; save all files as UTF-8");
+}
+
+/// Several Bundles are reported one after the other. Files with one resource on each line refer to
+/// each other: they are one text.
+Result<std::vector<Source>> read_files(const DischargeOptions& options) {
+  std::vector<Source> out;
+  const std::string* with_lines = nullptr;
+  const std::string* other = nullptr;
+  for (const std::string& path : options.files) {
+    auto bytes = fhir::read_bundle_file(path == "-" ? "/dev/stdin" : path);
+    if (!bytes) return fail(bytes.error().code, path + ": " + bytes.error().context);
+    if (options.files.size() > 1) {
+      auto text = fhir::to_utf8(*bytes);
+      if (!text) {  // too short to show its encoding, or empty
+        text = *bytes;
+        std::ranges::replace_if(*text, is_high, '?');
+      }
+      // An export has an empty file for a type without resources.
+      const bool is_empty = text->find_first_not_of(" \t\r\n") == std::string::npos;
+      if (!is_empty) (has_resource_lines(*text) ? with_lines : other) = &path;
+    }
+    out.push_back({path, *std::move(bytes)});
+  }
+  if (with_lines == nullptr) return out;
+  if (other != nullptr) {
+    return fail(Errc::bad_json, *with_lines + " has one resource on each line, but " + *other +
+                                    " has not; report the files of an export apart from others");
+  }
+  TRY(Source all, joined(out));
+  return std::vector<Source>{std::move(all)};
+}
+
+template <typename T>
+void add_all(std::vector<T>& to, std::vector<T>&& from) {
+  to.insert(to.end(), std::move_iterator(from.begin()), std::move_iterator(from.end()));
+}
+
+/// Of several files, the error names the one that it is about.
+Error in_file(Error error, const Source& source, const std::vector<Source>& all) {
+  if (all.size() > 1) error.context = source.file + ": " + error.context;
+  return error;
+}
+
+void dry_run(Context& context, const DischargeOptions& options) {
+  fhir::FhirOptions fhir;
+  fhir.currency = options.currency == "any" ? std::string() : options.currency;
+  fhir.minor_digits = fhir::currency_minor_digits(options.currency);
+  fhir.utc_offset_minutes = options.utc_offset_minutes;
+  fhir.has_settlement = true;
+  if (options.base_cost_item) fhir.base_cost_item = fhir::BaseCostItem::add;
+  const auto sources = read_files(options);
+  if (!sources) return context.failed(sources.error());
+  if (const auto today = fhir::civil_day(now_ms(), options.utc_offset_minutes)) fhir.today = *today;
+  fhir::DischargeFile all;
+  for (const Source& source : *sources) {
+    auto file = fhir::read_discharges(source.text, fhir);
+    if (!file) return context.failed(in_file(file.error(), source, *sources));
+    add_all(all.discharges, std::move(file->discharges));
+    add_all(all.skipped, std::move(file->skipped));
+    add_all(all.passed_over, std::move(file->passed_over));
+  }
+  std::fputs(context.json ? input::dry_run_json(all).c_str()
+                          : input::dry_run_text(all, options.utc_offset_minutes).c_str(),
+             stdout);
+  if (!all.skipped.empty()) context.exit = Exit::failed;
+}
+
+/// For the answer's way from the node.
+constexpr std::uint32_t kAnswerMs = 10'000;
+
+/// A node that has time reports a large file slowly enough for others to go first.
+std::uint32_t time_for_size_ms(const std::vector<Source>& sources) {
+  constexpr std::size_t kBytesPerMs = 20;
+  constexpr std::size_t kMaxMs = 300'000;
+  std::size_t bytes = 0;
+  for (const Source& source : sources) bytes = std::max(bytes, source.text.size());
+  return static_cast<std::uint32_t>(std::min(bytes / kBytesPerMs, kMaxMs));
+}
+
+/// Adds the receipt and the refund to the query of a request.
+Result<void> add_payment_statement(const Context& context, const DischargeOptions& options,
+                                   std::size_t files, std::string& target) {
+  const auto add = [&](const std::string& name, std::uint64_t value) {
+    target +=
+        fmt::format("{}{}={}", target.find('?') == std::string::npos ? '?' : '&', name, value);
+  };
+  for (const auto& [name, text] :
+       {std::pair(std::string("paid"), options.paid), {"refund", options.refund}}) {
+    if (!text) continue;
+    if (files > 1) return fail(Errc::bad_argument, "--" + name + " is for one stay; send it alone");
+    TRY(const std::uint64_t amount, counter_amount(context, *text, ("--" + name).c_str()));
+    add(name, amount);
+  }
+  if (options.above_bill) add("above_bill", 1);
+  return ok();
+}
+
+void add_payment_options(CLI::App& command, DischargeOptions& options) {
+  command.add_option("--paid", options.paid,
+                     "for one stay: what the patient has paid in all, less refunds that were\n"
+                     "handed out. Without a receipt, a correction refunds nothing");
+  command.add_option("--refund", options.refund,
+                     "for one corrected stay: what the hospital pays back; 0.00 if only the\n"
+                     "report was wrong");
+  command.add_flag("--above-bill", options.above_bill, "confirm a receipt above the bill");
+}
+
+/// Names only the options that are given, because a node refuses those that it does not know.
+std::string discharges_target(const DischargeOptions& options) {
+  std::string query;
+  if (options.base_cost_item) query += "&base_cost_item=1";
+  if (options.anyway) query += "&anyway=1";
+  if (!options.anyway_for.empty())
+    query += "&anyway_for=" + net::percent_encode(options.anyway_for);
+  if (!query.empty()) query.front() = '?';
+  return "/v1/discharges" + query;
+}
+
+Result<json> post(Context& context, const DischargeOptions& options) {
+  TRY(const std::vector<Source> sources, read_files(options));
+  if (context.timeout_ms == ApiClient::kTimeoutMs) context.timeout_ms += time_for_size_ms(sources);
+  TRY(ApiClient client, context.connect());
+  const std::uint32_t wait_ms = context.timeout_ms - std::min(context.timeout_ms, kAnswerMs);
+  const net::HttpHeaders prefer = {{"Prefer", fmt::format("wait={}", wait_ms / 1000)}};
+  std::string target = discharges_target(options);
+  TRY(add_payment_statement(context, options, sources.size(), target));
+  json out;
+  for (const Source& source : sources) {
+    const auto answer =
+        client.request_text("POST", target, source.text, "application/fhir+json", prefer);
+    if (!answer) {
+      Error error = in_file(answer.error(), source, sources);
+      if (!out.is_null()) error.context += "; the files before it were reported";
+      return error;
+    }
+    json parsed = json::parse(*answer, nullptr, false);
+    if (parsed.is_discarded()) return fail(Errc::bad_json, "the node's answer is no JSON");
+    if (out.is_null()) {
+      out = std::move(parsed);
+      continue;
+    }
+    for (const char* const rows : {"discharges", "skipped", "passed_over"}) {
+      for (json& row : parsed[rows]) out[rows].push_back(std::move(row));
+    }
+  }
+  return out;
+}
+
+bool has_rejected(const json& answer) {
+  const auto& discharges = answer["discharges"];
+  return std::any_of(discharges.begin(), discharges.end(), [](const json& discharge) {
+    return discharge.value("outcome", "") == "rejected";
+  });
+}
+
+void print_discharges(const json& answer) {
+  for (const auto& discharge : answer["discharges"]) {
+    fmt::print("{}  {}  reported in {} ms\n", text_at(discharge, "encounter"),
+               text_at(discharge, "outcome"),
+               number_at(discharge.value("stages_ms", json::object()), "certified"));
+    if (discharge.value("repeated", false)) {
+      fmt::print("  reported before with the same content; this is what came of it\n");
+    }
+    if (discharge.value("corrected", false)) {
+      fmt::print("  corrected: this bill replaces the earlier one\n");
+    }
+    for (const auto& claim : discharge.value("claims", json::array())) {
+      print_filled(claim, "  claim {claim} at {insurer_name}\n");
+    }
+    for (const auto& problem : discharge.value("problems", json::array())) {
+      fmt::print("  problem: {}\n", input::printable(problem.get<std::string>()));
+    }
+    if (discharge.value("outcome", "") == "rejected") {
+      print_filled(discharge, "  rejected: {code}\n");
+      const std::string message = discharge.value("message", "");
+      if (!message.empty()) fmt::print("  {}\n", message);
+    } else if (!discharge.value("message", "").empty()) {
+      print_filled(discharge, "  note: {message}\n");
+    } else if (discharge.value("outcome", "") == "unfiled" &&
+               !discharge.value("corrected", false)) {
+      fmt::print(
+          "  note: this node knows no paid policy of the person that covers the days of the "
+          "stay\n");
+    }
+    if (discharge.value("outcome", "") == "rejected") continue;
+    for (const auto& fault : discharge.value("faults", json::array())) {
+      print_filled(fault, "  reported in spite of this fault: {text}\n");
+    }
+  }
+  const auto& skipped = answer.value("skipped", json::array());
+  for (const auto& stay : skipped) {
+    print_filled(stay, "{encounter}  not reported: {message}\n");
+  }
+  for (const auto& what : answer.value("passed_over", json::array())) {
+    fmt::print("note: {}\n", input::printable(what.get<std::string>()));
+  }
+  if (!skipped.empty()) {
+    fmt::print("{} of {} stays were not reported; correct them and send the file again\n",
+               skipped.size(), skipped.size() + answer["discharges"].size());
+  }
+}
+
+}  // namespace
+
+void add_discharge_command(CLI::App& app, Context& context) {
+  auto* command =
+      app.add_subcommand("discharge", "Report the discharges of a file of the hospital system");
+  command->footer(
+      "Each finished inpatient stay, special outpatient visit, therapy course, interim bill or\n"
+      "pharmacy sale becomes one report. Where a policy and an effective consent exist, a claim\n"
+      "is filed by itself.\n\n"
+      "To correct a bill, send the stay again: its claims remain and insurers decide again. A\n"
+      "stay whose Claims are all cancelled is reversed.\n\n"
+      "A bill that may be outdated, or may repeat another stay, is rejected with its faults, and\n"
+      "the exit code is 3. If it is right all the same, send it again with --anyway-for.\n\n"
+      "A stay that cannot be read is listed with the reason, the others are reported, and the\n"
+      "exit code is 1. Files: Bundles in JSON or XML, or one resource a line (NDJSON), also in\n"
+      "several files; or the calls of the national insurance interface\n"
+      "(docs/national-interface.md); in UTF-8, UTF-16 or GB18030.\n\n"
+      "Chains of protocol versions 1 and 2 take only finished inpatient stays, and no correction\n"
+      "after a decision (docs/fhir-profile.md).\n\nExamples:\n"
+      "  baolian discharge examples/discharges/published_case.json\n"
+      "  baolian discharge Patient.ndjson Encounter.ndjson Claim.ndjson Condition.ndjson\n"
+      "  baolian --json discharge bundle.json --dry-run --currency USD --base-cost-item");
+  auto options = std::make_shared<DischargeOptions>();
+  command->add_option("file", options->files, "FHIR, or national calls; '-' reads standard input")
+      ->required();
+  command->add_flag("--dry-run", options->dry_run, "read the file only; no node is needed");
+  command->add_flag("--anyway", options->anyway, "report all bills, also those with faults");
+  command->add_option("--anyway-for", options->anyway_for,
+                      "the same for the stay with this number only");
+  command->add_flag("--base-cost-item", options->base_cost_item,
+                    "where the items of an invoice are less than its total, add one line of the\n"
+                    "difference, named as added: Synthea puts an encounter's base cost into the\n"
+                    "total only. Said as the problem base_cost_item_added");
+  command->add_option("--currency", options->currency,
+                      "with --dry-run: ISO 4217 code the amounts must be in, or 'any'");
+  command->add_option("--utc-offset", options->utc_offset_minutes,
+                      "with --dry-run: time zone in minutes east of UTC");
+  add_payment_options(*command, *options);
+  command->add_flag("--json", context.json, "JSON for programs");
+  command->callback([options, &context] {
+    if (options->dry_run) return dry_run(context, *options);
+    const auto answer = post(context, *options);
+    show(context, answer, print_discharges);
+    if (!answer) return;
+    if (!answer->value("skipped", json::array()).empty()) context.exit = Exit::failed;
+    if (has_rejected(*answer)) context.exit = Exit::refused;
+  });
+}
+
+}  // namespace baolian::cli

@@ -1,0 +1,611 @@
+// What an insurer's staff does with claims that no program can decide.
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <CLI/CLI.hpp>
+#include <charconv>
+#include <filesystem>
+#include <iostream>
+#include <map>
+
+#include "claims/decision_sums.h"
+#include "cli/claims/bill_view.h"
+#include "cli/runtime/commands.h"
+#include "cli/runtime/output.h"
+#include "contracts/claims/decision_operations.h"
+#include "crypto/hash.h"
+#include "formats/fhir/money.h"
+#include "formats/input/table.h"
+#include "ledger/transaction.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+/// Of a signature on a decision whose review is overdue already.
+constexpr std::uint64_t kOverdueLifeMs = 24 * 3600 * 1000;
+constexpr std::size_t kProposalBytesMax = 16 * 1024 * 1024;
+constexpr const char* kAskPaper = "ask_paper";
+
+struct ReviewOptions {
+  std::string claim;
+  std::string verdict = "accept";
+  std::string reason;
+  std::vector<std::string> item_classes;
+  std::vector<std::string> refused_items;
+  std::vector<std::string> expenses;
+  std::vector<std::string> diagnoses;
+  std::string pre_existing;
+  std::string proposal;
+  std::string language = "zh";
+  bool is_preview = false;
+  bool may_pay_nothing = false;
+  bool anyway = false;
+};
+
+/// "3=C" as a number and a text.
+struct Entry {
+  std::uint16_t number = 0;
+  std::string value;
+};
+
+Result<Entry> read_entry(const std::string& text, const char* option, const char* example) {
+  const std::size_t equals = text.find('=');
+  Entry out;
+  const auto parsed =
+      std::from_chars(text.data(), text.data() + std::min(equals, text.size()), out.number);
+  const bool is_whole = equals != std::string::npos && equals + 1 < text.size() &&
+                        parsed.ec == std::errc{} && parsed.ptr == text.data() + equals;
+  if (!is_whole) {
+    return fail(Errc::bad_argument,
+                fmt::format("{} must be written as {}, not '{}'", option, example, text));
+  }
+  out.value = text.substr(equals + 1);
+  return out;
+}
+
+/// The ruling as the API takes it.
+Result<json> ruling_body(const ReviewOptions& options, const BillMoney& money) {
+  json out = {{"verdict", options.verdict}, {"reason", options.reason}, {"with_bill", true}};
+  if (!options.pre_existing.empty()) out["pre_existing"] = options.pre_existing == "yes";
+  if (!options.diagnoses.empty()) out["diagnoses"] = options.diagnoses;
+  for (const std::string& text : options.item_classes) {
+    TRY(const Entry one, read_entry(text, "--item-class", "ITEM=CLASS, such as 3=C"));
+    out["item_classes"].push_back({{"item", one.number}, {"class", one.value}});
+  }
+  for (const std::string& text : options.refused_items) {
+    TRY(const Entry one, read_entry(text, "--refuse", "ITEM=REASON, such as 3=整形项目"));
+    out["refused_items"].push_back({{"item", one.number}, {"reason", one.value}});
+  }
+  for (const std::string& text : options.expenses) {
+    TRY(const Entry one, read_entry(text, "--expense", "LIABILITY=AMOUNT, such as 2=50000.00"));
+    TRY(const std::uint64_t amount, fhir::parse_amount(one.value, money.minor_digits));
+    out["expenses"].push_back({{"liability", one.number}, {"amount_fen", amount}});
+  }
+  return out;
+}
+
+/// A claim that was accepted and pays nothing is over: mostly a class or a paper was missing.
+Result<void> check_pays(const ReviewOptions& options, const json& proposal) {
+  // What a first signer decided is no accident.
+  const bool pays_nothing = options.proposal.empty() && options.verdict == "accept" &&
+                            number_at(proposal, "payable_fen") == 0;
+  const bool is_reversed =
+      number_at(proposal, "bill_version") > 1 && number_at(proposal, "billed_fen") == 0;
+  if (!pays_nothing || is_reversed || options.may_pay_nothing) return ok();
+  return fail(Errc::bad_argument,
+              "this decision would pay 0.00 and end the claim, so it was not signed. --preview "
+              "shows why; --pay-nothing decides it so");
+}
+
+/// Whether the signed lines, benefit and kept part add up to the payout that is shown.
+Result<bool> opens_to_payout(const json& proposal, const contracts::ClaimsDecide& content) {
+  if (!proposal.contains("payouts")) return true;  // older nodes do not open the lines
+  const json& payouts = proposal["payouts"];
+  if (payouts.size() != content.lines.size()) return false;
+  contracts::BalanceOpening opening{number_at(proposal, "kept_fen"), {}};
+  contracts::BalanceOpening benefit{number_at(proposal, "benefit_fen"), {}};
+  if (content.settlement) {
+    TRY(opening.blinding, crypto::Scalar::from_hex_text(exact_text_at(proposal, "kept_blinding")));
+    TRY(benefit.blinding,
+        crypto::Scalar::from_hex_text(exact_text_at(proposal, "benefit_blinding")));
+  }
+  const contracts::Settlement settled = content.settlement.value_or(contracts::Settlement{});
+  std::uint64_t rest = number_at(proposal, "payable_fen");
+  if (!claims::opens(settled.kept, opening) || !claims::opens(settled.benefit, benefit) ||
+      benefit.amount > rest) {
+    return false;
+  }
+  rest -= benefit.amount;
+  for (std::size_t i = 0; opening.amount <= rest; ++i) {
+    rest -= opening.amount;
+    if (i == payouts.size()) return rest == 0;
+    opening.amount = number_at(payouts[i], "amount_fen");
+    TRY(opening.blinding, crypto::Scalar::from_hex_text(exact_text_at(payouts[i], "blinding")));
+    if (!claims::opens(content.lines[i].payout, opening)) break;
+  }
+  return false;
+}
+
+/// The adjuster's own signature over the decision that the node prepared, in the form that the
+/// proposal holds under `form`. It holds until the review is due: the hospital may be away.
+Result<std::string> sign_proposal(const Context& context, const json& proposal,
+                                  const ReviewOptions& options, const std::string& form) {
+  TRY(const std::unique_ptr<crypto::Signer> signer, context.signer());
+  TRY(const Profile profile, context.profile());
+  ledger::Operation operation;
+  operation.kind = static_cast<std::uint16_t>(contracts::ClaimsDecide::kKind);
+  TRY(operation.content, from_hex(proposal.value(form, "")));
+  TRY(const contracts::ClaimsDecide content, decode<contracts::ClaimsDecide>(operation.content));
+  // A person signs a decision on this claim, and nothing else that a node might prepare.
+  const std::string hash = crypto::sha256(operation.content).hex();
+  const auto wanted =
+      options.verdict == kAskPaper ? contracts::Outcome::needs_paper : contracts::Outcome::payable;
+  const bool is_asked = content.claim.hex() == options.claim && content.outcome == wanted &&
+                        (form != "content" || hash == proposal.value("content_hash", ""));
+  TRY(const bool is_shown, opens_to_payout(proposal, content));
+  if (!is_asked || !is_shown)
+    return fail(Errc::bad_argument, "the node prepared something else; not signed");
+  const ledger::Cosignature cosignature = ledger::cosign(
+      operation, ledger::Capacity::second_approver, profile.institution, Nonce{},
+      std::max(TimeMs{proposal.value("due_ms", std::uint64_t{0})}, now_ms() + kOverdueLifeMs),
+      profile.chain_id, *signer);
+  return to_hex(encode(cosignature));
+}
+
+Result<json> prepare(const Context& context, ApiClient& client, const ReviewOptions& options) {
+  if (options.proposal.empty()) {
+    TRY(const json body, ruling_body(options, bill_money(context)));
+    return client.request_json("POST", "/v1/claims/" + options.claim + "/proposal", body);
+  }
+  if (!std::filesystem::exists(options.proposal) && options.proposal.size() >= 8) {
+    TRY(const json waiting, client.request_list("/v1/proposals", "proposals"));
+    for (const json& one : waiting["proposals"]) {
+      const std::string hash = exact_text_at(one, "content_hash");
+      if (one["claim"] != options.claim || !hash.starts_with(options.proposal)) continue;
+      return client.request_json("POST", "/v1/proposals/" + hash, {{"with_bill", true}});
+    }
+  }
+  TRY(const std::string text, read_json_file(options.proposal, kProposalBytesMax));
+  const json proposal = json::parse(text, nullptr, false);
+  if (!proposal.is_object()) return fail(Errc::bad_json, "the proposal's file is no JSON object");
+  // Only its name is taken from the file. What is shown and signed comes from the node.
+  return client.request_json(
+      "POST", "/v1/claims/" + options.claim + "/proposal",
+      {{"content_hash", exact_text_at(proposal, "content_hash")}, {"with_bill", true}});
+}
+
+/// Items may belong to a liability that persons decide. Plain acceptance pays them under the other
+/// liabilities. Returns what the claim pays under each such liability, and with which expense.
+json other_payouts(const Context& context, ApiClient& client, const ReviewOptions& options,
+                   const json& proposal) {
+  json out = json::array();
+  const json reasons = proposal.value("reasons", json::array());
+  const auto is_left = [](const json& one) {
+    return text_at(one, "code") == "liability_by_person";
+  };
+  auto body = ruling_body(options, bill_money(context));
+  if (!options.proposal.empty() || options.verdict != "accept" || !body ||
+      std::none_of(reasons.begin(), reasons.end(), is_left))
+    return out;
+  body->erase("with_bill");
+  (*body)["access"] = number_at(proposal, "access_height");
+  const auto shown = client.request_json("POST", "/v1/claims/" + options.claim + "/options", *body);
+  if (!shown) return out;
+  for (const json& question : (*shown)["questions"]) {
+    for (const json& choice : question["choices"]) {
+      if (choice["choice"] != "belongs" || choice["payable_fen"] == proposal["payable_fen"])
+        continue;
+      for (json expense : choice["ruling"]["expenses"]) {
+        if (expense["liability"] != question["liability"]) continue;
+        expense["payable_fen"] = choice["payable_fen"];
+        out.push_back(std::move(expense));
+      }
+    }
+  }
+  return out;
+}
+
+std::string money_text(const json& answer, const char* name, const BillMoney& money) {
+  return fhir::format_money(number_at(answer, name), money.minor_digits, money.currency);
+}
+
+/// What speaks against the payout.
+void print_objections(const json& answer, const BillMoney& money) {
+  for (const json& one : answer.value("doubts", json::array())) {
+    print_filled(one, "note: {text_en} (see 'claim options')\n");
+  }
+  for (const json& one : answer.value("other_payouts", json::array())) {
+    std::string expense = fhir::format_money(number_at(one, "amount_fen"), money.minor_digits, "");
+    std::erase(expense, ',');
+    fmt::print(
+        "note: items may belong to liability {0}, on which persons decide. Without it the claim\n"
+        "pays {1}; with '--expense {0}={2}' it pays {3}\n",
+        number_at(one, "liability"), money_text(answer, "payable_fen", money), expense,
+        money_text(one, "payable_fen", money));
+  }
+}
+
+/// Only a person at a terminal is asked. A program has `other_payouts`, and a doubt stops it.
+Result<void> confirm_payout(const Context& context, const ReviewOptions& options,
+                            const json& proposal) {
+  const bool can_ask = !context.json && ::isatty(STDIN_FILENO) != 0;
+  const bool has_doubts = !options.anyway && !proposal.value("doubts", json::array()).empty();
+  if (has_doubts && !can_ask) {
+    return fail(Errc::bad_argument,
+                "nothing was signed: " + text_at(proposal["doubts"][0], "text_en") +
+                    ". 'claim options' shows the facts; --anyway signs in spite of the doubt");
+  }
+  if (!can_ask || (proposal["other_payouts"].empty() && !has_doubts)) return ok();
+  const BillMoney money = bill_money(context);
+  print_objections(proposal, money);
+  fmt::print("Sign the decision that pays {}? [y/N]\n", money_text(proposal, "payable_fen", money));
+  std::fflush(stdout);
+  std::string typed;
+  std::getline(std::cin, typed);
+  if (typed == "y" || typed == "Y" || typed == "yes") return ok();
+  if (has_doubts) return fail(Errc::bad_argument, "nothing was signed; see 'claim options'");
+  return fail(
+      Errc::bad_argument,
+      "nothing was signed; decide again, with --expense if the items belong to that liability");
+}
+
+Result<json> review(Context& context, const ReviewOptions& options) {
+  TRY(ApiClient client, context.connect());
+  TRY(json proposal, prepare(context, client, options));
+  proposal["other_payouts"] = other_payouts(context, client, options, proposal);
+  if (options.is_preview) {
+    proposal["outcome"] = "preview";
+    const auto bill = bill_in(proposal);
+    if (bill) proposal["bill"] = bill_json(*bill, bill_money(context));
+    return proposal;
+  }
+  TRY(check_pays(options, proposal));
+  TRY(confirm_payout(context, options, proposal));
+  json body = {{"content_hash", proposal.value("content_hash", "")}};
+  TRY(body["cosignature"], sign_proposal(context, proposal, options, "content"));
+  if (proposal.contains("content_alone")) {
+    TRY(body["cosignature_alone"], sign_proposal(context, proposal, options, "content_alone"));
+  }
+  TRY(json answer, client.request_json("POST", "/v1/claims/" + options.claim + "/decision", body));
+  for (const char* name :
+       {"payable_fen", "billed_fen", "withheld", "content", "content_alone", "content_hash",
+        "due_ms", "explanation_zh", "explanation_en", "persons_needed", "reasons", "difference_fen",
+        "kept_fen", "benefit_fen", "bill_version", "payee", "other_payouts", "doubts"}) {
+    if (proposal.contains(name)) answer[name] = proposal[name];
+  }
+  answer["claim"] = options.claim;
+  return answer;
+}
+
+/// Who, what and how much: what an adjuster must see before he signs.
+void print_preview(const Context& context, const ReviewOptions& options, const json& answer) {
+  const BillMoney money = bill_money(context);
+  if (const auto bill = bill_in(answer)) {
+    fmt::print("{}\n", bill_text(*bill, money, options.language));
+  }
+  for (const auto& paper : answer.value("papers", json::array())) {
+    fmt::print("a paper was brought: baolian record read {} --purpose HPAYMT\n",
+               paper.get<std::string>());
+  }
+  fmt::print("{}\n",
+             exact_text_at(answer, options.language == "zh" ? "explanation_zh" : "explanation_en"));
+  const std::string change = payout_change_text(answer, money.currency);
+  // Declining does not take back what an earlier decision paid.
+  const std::string declined =
+      change.empty() ? "; decline pays " + fhir::format_money(0, money.minor_digits, money.currency)
+                     : " in all";
+  fmt::print("{}{} pays {}{}. {} must sign.\n", change, options.verdict,
+             money_text(answer, "payable_fen", money), declined,
+             number_at(answer, "persons_needed") > 1 ? "Two adjusters" : "One adjuster");
+  print_objections(answer, money);
+  if (answer.contains("policy_note")) {
+    print_filled(answer, "note: staff decides the claims of this policy: {policy_note}\n");
+  }
+}
+
+void print_review(const Context& context, const ReviewOptions& options, const json& answer) {
+  if (options.is_preview) return print_preview(context, options, answer);
+  fmt::print("{}\n{}", text_at(answer, "outcome"),
+             exact_text_at(answer, options.language == "zh" ? "explanation_zh" : "explanation_en"));
+  const BillMoney money = bill_money(context);
+  fmt::print("{}", payout_change_text(answer, money.currency));
+  print_objections(answer, money);
+  if (answer.contains("waits_for")) {
+    print_filled(answer, "signed; it is posted by itself. Waits for: {waits_for}\n");
+  }
+}
+
+void add_entries(CLI::App& command, ReviewOptions& options) {
+  const auto add = [&](const char* name, std::vector<std::string>& values, const char* what) {
+    // One value each time, so that the claim's id may follow.
+    command.add_option(name, values, what)->allow_extra_args(false);
+  };
+  add("--item-class", options.item_classes,
+      "ITEM=CLASS: the catalogue class of an item, A, B or C; may be repeated");
+  add("--refuse", options.refused_items, "ITEM=REASON: pay nothing for an item; may be repeated");
+  add("--diagnosis", options.diagnoses,
+      "CODE=CANDIDATE: what an ambiguous diagnosis means, as 'claim options' lists\n"
+      "it; may be repeated");
+  add("--expense", options.expenses,
+      "LIABILITY=AMOUNT: the expense to count for a liability, after what others\n"
+      "paid; deductible and limits apply; may be repeated");
+  command
+      .add_option("--pre-existing", options.pre_existing,
+                  "yes or no: the person was treated for a disease of the product's\n"
+                  "pre_existing before the cover began; overrules the bureau")
+      ->check(CLI::IsMember({"yes", "no"}));
+}
+
+void add_review(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("review", "Decide a claim that waits for an adjuster");
+  command->footer(
+      "The node opens the bill (a recorded access), decides by the product with your ruling, and\n"
+      "you sign the decision with your own key; then the hospital countersigns. If its node is\n"
+      "away, the decision is made when it is back; you need not come back. After a requested\n"
+      "review, and for a payout above the product's person_above, a second adjuster signs the "
+      "same\n"
+      "proposal (--proposal, the first one's JSON answer). Whoever enrolled the person cannot "
+      "sign.\n"
+      "--preview shows the bill and what the ruling would pay, and why; nothing is signed. Items\n"
+      "count from 0, as it shows them.\n\n"
+      "Examples:\n"
+      "  baolian claim review 41d0… --reason 诊断已人工核对 --preview\n"
+      "  baolian claim review 41d0… --reason 已核对病历 --diagnosis K80.200=K80.500\n"
+      "  baolian claim review 41d0… --reason 已核对发票 --item-class 3=C --refuse 5=整形项目\n"
+      "  baolian claim review 41d0… --reason 属于特定药品目录 --expense 2=50000.00\n"
+      "  baolian claim review 41d0… --verdict decline --reason 不属于保障范围\n"
+      "  baolian claim review 41d0… --proposal first.json");
+  auto options = std::make_shared<ReviewOptions>();
+  command->add_option("claim", options->claim, "claim id")->required();
+  command->add_option("--verdict", options->verdict, "accept or decline")
+      ->check(CLI::IsMember({"accept", "decline"}));
+  command->add_option("--reason", options->reason, "in words; the person will read it");
+  add_entries(*command, *options);
+  command->add_option("--proposal", options->proposal,
+                      "its id from 'claim proposals', or the JSON answer of the first signer");
+  command->add_option("--language", options->language, "en or zh")
+      ->check(CLI::IsMember({"en", "zh"}));
+  command->add_flag("--preview", options->is_preview, "show the decision and sign nothing");
+  command->add_flag("--pay-nothing", options->may_pay_nothing,
+                    "sign also a decision that accepts the claim and pays 0.00");
+  command->add_flag("--anyway", options->anyway,
+                    "sign in spite of a doubt about the bill, such as a probable duplicate");
+  command->callback([options, &context] {
+    show(context, review(context, *options),
+         [&](const json& answer) { print_review(context, *options, answer); });
+  });
+}
+
+void add_ask_paper(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("ask-paper", "Ask the person for a paper");
+  command->footer(
+      "For a claim in review. The person gets a letter with your words. The claim comes back to\n"
+      "you when the paper is there ('claim supplement'), or when its time is over.\n\n"
+      "Example:\n"
+      "  baolian claim ask-paper 41d0… --reason 请提供出院小结");
+  auto* options = add_action<ReviewOptions>(
+      *command, context, review,
+      "asked; the claim waits for the paper, certified at height {height:d}\n");
+  options->verdict = kAskPaper;
+  command->add_option("claim", options->claim, "claim id")->required();
+  command->add_option("--reason", options->reason, "which paper, and what for")->required();
+}
+
+void add_to_person(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("to-person", "Take a claim from the program to your staff");
+  command->footer(
+      "For the insurer's adjusters, while a claim waits for a paper: you learned the answer by\n"
+      "telephone, or the paper will not come. Then decide with 'claim review'. The node opens the\n"
+      "bill, which is recorded.\n\n"
+      "Example:\n"
+      "  baolian claim to-person 41d0…");
+  const auto id = add_required(*command, "claim", "claim id");
+  command->callback([id, &context] {
+    show(context, context.post("/v1/claims/" + *id + "/to-person", json::object()),
+         "in review, certified at height {height:d}; decide with: baolian claim review {claim}\n");
+  });
+}
+
+/// nullopt for a case of another kind.
+std::optional<std::string> payout_case_text(const json& one, const std::string& currency) {
+  static const std::map<std::string, std::string> causes = {
+      {"year_differs", "the policy year differs from the terms"},
+      {"decided_late", "a later payer decided first, without deducting our share"},
+      {"earlier_payer_late", "an earlier payer decided after us; ask it for its share"},
+      {"earlier_payer_kept",
+       "an earlier payer may have set kept money off against this bill; ask it for its share"},
+      {"paid_without_cover", "paid for days that are no longer covered"},
+      {"cover_ends_in_stay", "the cover ended during the stay"},
+      {"gap_closed", "a later enrolment made the cover unbroken; a review corrects it"},
+      {"second_policy", "deductibles and limits began anew in the year of an ended policy"},
+      {"paid_duplicate", "a correction made the bill a probable duplicate of another one"},
+      {"duplicate_gone",
+       "declined as a duplicate, but the other bill is gone; a review corrects it"},
+      {"own_stay", "own stay under own policy: settle it outside the network"}};
+  const auto cause = causes.find(text_at(one, "case"));
+  if (cause == causes.end()) return std::nullopt;
+  std::string out = cause->first + ": " + cause->second;
+  if (one.contains("paid_fen")) out += "; paid " + money_at(one, "paid_fen", currency);
+  if (!one.contains("by_terms_fen")) return out;
+  const std::uint64_t paid = number_at(one, "paid_fen");
+  const std::uint64_t due = number_at(one, "by_terms_fen");
+  if (paid > due) out += ", " + money(paid - due, currency) + " too much";
+  if (paid < due) out += ", " + money(due - paid, currency) + " too little";
+  return out;
+}
+
+std::string case_text(const json& one, const std::string& currency) {
+  if (const auto text = payout_case_text(one, currency)) return *text;
+  const std::string name = one.value("work", text_at(one, "case"));
+  const bool is_signed = one.value("signed", false);
+  if (name == "money_kept") {
+    const std::string amount =
+        one.contains("kept_fen") ? money_at(one, "kept_fen", currency) : "money";
+    const std::uint64_t taken_over = one.value("taken_over_fen", std::uint64_t{0});
+    if (taken_over == 0) return amount + " was kept: 'claim money-back' or 'claim close-case'";
+    if (taken_over == number_at(one, "kept_fen")) {
+      return "nothing is owed for this claim: another bill takes over the kept " + amount +
+             "; 'claim close-case'";
+    }
+    return money(number_at(one, "kept_fen") - taken_over, currency) +
+           " is owed: another bill takes over the rest of the kept " + amount;
+  }
+  if (name == "bill_corrected") return "the hospital corrected the bill after the decision";
+  if (is_signed) return "signed; waits for the hospital";
+  if (name == "second_signature") return "waits for a second signature: see 'claim proposals'";
+  if (name == "waits_for_colleague") return "you signed; waits for another adjuster";
+  if (name == "paper_arrived") return "the paper has arrived: decide";
+  if (name == "review_requested") return "the person asked for a review: two adjusters";
+  return "decide";
+}
+
+void print_cases(const json& answer) {
+  input::Table table({{"claim"}, {"what to do"}, {"due"}, {"product"}, {"reported by"}});
+  for (const auto& one : answer["cases"]) {
+    const bool has_claim = !one.value("claim", "").empty();
+    table.add_row({text_at(one, has_claim ? "claim" : "stay"),
+                   case_text(one, answer.value("currency", "CNY")),
+                   one.contains("due_ms") ? iso_time(number_at(one, "due_ms")) : "-",
+                   text_at(one, "product_name"), text_at(one, "reporter_name")});
+  }
+  const bool is_checked = answer.value("payouts_checked", true);
+  if (!answer["cases"].empty()) {
+    fmt::print("{}", table.text());
+  } else if (is_checked) {
+    fmt::print("no open cases\n");
+  }
+  if (!is_checked) fmt::print("the node has not checked all payouts yet, so cases may follow\n");
+}
+
+/// Amounts are asked for only if a case has one: the question is recorded, and needs a quorum.
+Result<json> ask_cases(Context& context, std::size_t limit) {
+  TRY(ApiClient client, context.connect());
+  const std::string target = limit == 0 ? "/v1/cases" : fmt::format("/v1/cases?limit={}", limit);
+  TRY(const json plain, client.request_json("GET", target));
+  const auto has_amount = [](const json& one) {
+    return one["case"] == "money_kept" || payout_case_text(one, "").has_value();
+  };
+  if (std::none_of(plain["cases"].begin(), plain["cases"].end(), has_amount)) return plain;
+  auto full = client.request_json("GET", target + (limit == 0 ? "?amounts=1" : "&amounts=1"));
+  return full ? *std::move(full) : plain;
+}
+
+void add_cases(CLI::App& group, Context& context) {
+  auto* list = group.add_subcommand("cases", "Claims that wait for an adjuster, most urgent first");
+  list->footer(
+      "A case of kept money or of a payout has amounts, so the access to its claim is recorded in\n"
+      "your name.\n\n"
+      "Example:\n  baolian claim cases --limit 20");
+  auto limit = std::make_shared<std::size_t>(0);
+  list->add_option("--limit", *limit, "only the most urgent so many claims")
+      ->check(CLI::PositiveNumber);
+  list->callback([limit, &context] { show(context, ask_cases(context, *limit), print_cases); });
+}
+
+void add_close_case(CLI::App& group, Context& context) {
+  auto* close = group.add_subcommand("close-case", "End a case that no decision ends, with a note");
+  close->footer(
+      "A payout that differs from the terms: settle the difference outside the network, then\n"
+      "close the case. No money moves. The difference of 'year_differs' then counts as settled,\n"
+      "and the case opens again if a later bill sets it off too. Tell later payers before you\n"
+      "collect an excess: they have deducted it.\n"
+      "For 'own_stay', give the whole id that 'claim cases' shows.\n\n"
+      "Kept money: close the case if you will not ask the person for it. It stays paid. Later "
+      "bills\n"
+      "of the policy year pay less only under a yearly deductible or a benefit per year, not "
+      "under\n"
+      "a daily benefit or a deductible per claim. If it comes back, use 'claim money-back'.\n"
+      "If the bank order is held, use 'claim lower-payment'.\n\n"
+      "A correction of a bill that was decided before protocol version 3: what was paid stays "
+      "paid.\n"
+      "Speak with the hospital, then close the case.\n"
+      "The letters of the claim are held back until you give --same-person.\n\n"
+      "Example:\n  baolian claim close-case 41d0… --same-person --reason 与医院核对，金额无变化");
+  const auto id = add_required(*close, "claim", "claim id");
+  const auto reason = add_required(*close, "--reason", "what came of it");
+  const auto is_same =
+      add_switch(*close, "--same-person", "the hospital confirms that the stay is this person's");
+  const auto in_full = add_switch(*close, "--pay-in-full", "send a held bank order unchanged");
+  const auto name = std::make_shared<std::string>();
+  close->add_option("--case", *name, "its name, such as year_differs, if the claim has several");
+  close->callback([id, reason, is_same, in_full, name, &context] {
+    json body = {{"reason", *reason}};
+    if (!name->empty()) body["case"] = *name;
+    if (*in_full) body["pay_in_full"] = true;
+    if (*is_same) body["same_person"] = true;  // older nodes refuse the field
+    show(context, context.post("/v1/claims/" + *id + "/close-case", body), [](const json& answer) {
+      print_filled(answer, "case of {claim} closed\n");
+      if (!answer.contains("same_person") && !answer.contains("closed")) {
+        fmt::print(
+            "kept money stays paid: later bills set it off only under a yearly deductible or a "
+            "benefit per year ('claim explain' says which part)\n");
+      }
+      if (!answer.value("same_person", true)) {
+        fmt::print(
+            "its letters stay held back; repeat this with --same-person if the stay is this "
+            "person's\n");
+      }
+    });
+  });
+}
+
+void print_manual_reviews(const json& answer) {
+  if (answer["policies"].is_number()) {
+    fmt::print("{} policies {}\n", number_at(answer, "policies"),
+               answer.value("manual_review", false) ? "are decided by persons from now on"
+                                                    : "are decided by the program again");
+    return;
+  }
+  input::Table table({{"policy"}, {"since"}, {"reason"}});
+  for (const auto& one : answer["policies"]) {
+    table.add_row(
+        {text_at(one, "policy"), iso_time(number_at(one, "since_ms")), text_at(one, "reason")});
+  }
+  fmt::print("{}", answer["policies"].empty() ? "no policies are listed\n" : table.text());
+}
+
+}  // namespace
+
+void add_review_commands(CLI::App& claim_group, Context& context) {
+  add_cases(claim_group, context);
+  add_close_case(claim_group, context);
+  add_review(claim_group, context);
+  add_ask_paper(claim_group, context);
+  add_to_person(claim_group, context);
+}
+
+void add_manual_review_command(CLI::App& policy_group, Context& context) {
+  auto* command = policy_group.add_subcommand(
+      "manual-review", "Policies whose claims adjusters decide, not the program");
+  command->footer(
+      "For policies that were made by mistake, or in dispute. Without a policy it lists them.\n\n"
+      "Examples:\n"
+      "  baolian policy manual-review\n"
+      "  baolian policy manual-review 77ab… --reason 重复投保\n"
+      "  baolian policy manual-review 77ab… --end");
+  struct Options {
+    std::vector<std::string> policies;
+    std::string reason;
+    bool ends = false;
+  };
+  auto options = std::make_shared<Options>();
+  command->add_option("policies", options->policies, "policy ids");
+  command->add_option("--reason", options->reason, "why an adjuster decides");
+  command->add_flag("--end", options->ends, "the program decides again");
+  command->callback([options, &context] {
+    if (options->policies.empty()) {
+      return show(context, context.get("/v1/manual-reviews"), print_manual_reviews);
+    }
+    json body = {{"policies", options->policies}};
+    if (options->ends) {
+      body["end"] = true;
+    } else {
+      body["reason"] = options->reason;
+    }
+    show(context, context.post("/v1/manual-reviews", body), print_manual_reviews);
+  });
+}
+
+}  // namespace baolian::cli

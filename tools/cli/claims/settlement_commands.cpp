@@ -1,0 +1,412 @@
+#include "cli/claims/settlement_commands.h"
+
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <chrono>
+#include <cstdlib>
+#include <map>
+#include <thread>
+#include <vector>
+
+#include "cli/claims/split_screen.h"
+#include "cli/persons/person_file.h"
+#include "cli/runtime/short_ids.h"
+#include "formats/fhir/fhir.h"
+#include "formats/fhir/money.h"
+#include "formats/input/table.h"
+#include "ledger/genesis.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+struct SettleOptions {
+  std::string person;
+  std::string person_file;
+  std::string day;
+  std::string file;
+  std::string stay;
+  std::string refund;
+  std::string paid;
+  std::string language = "zh";
+  std::string reference;
+  std::uint32_t wait_ms = 2'000;
+  bool anyway = false;
+  bool wrong_person = false;
+  bool above_bill = false;
+  bool base_cost_item = false;
+};
+
+Result<json> ask_cover(Context& context, const SettleOptions& options) {
+  TRY(const std::string person, read_one_person(context, options.person, options.person_file));
+  json body = {{"person", {{"value", person}}}};
+  if (!options.day.empty()) body["day"] = options.day;
+  if (!options.stay.empty()) body["number"] = options.stay;
+  return context.post("/v1/counter/cover", body);
+}
+
+/// The end of the second year after the cover, so that late bills can be claimed.
+std::string consent_end(const std::string& cover_to) {
+  return fmt::format("{}-12-31", std::strtol(cover_to.c_str(), nullptr, 10) + 2);
+}
+
+void print_cover(const json& answer) {
+  if (answer["policies"].empty()) return fmt::print("no policy covers this day\n");
+  const std::map<std::string, std::string> words = {
+      {"person_decides", "a person decides: the patient pays, and gets the payout by bank"},
+      {"insurer_offline", "the insurer's node is not connected now"},
+      {"premium_pending",
+       "the premium is not paid yet: the patient pays; a claim follows a debit"}};
+  input::Table table({{"insurer"}, {"product"}, {"at the counter"}});
+  for (const json& policy : answer["policies"]) {
+    std::string state = text_at(policy, "state");
+    if (state == "consent_missing") {
+      state =
+          "consent missing: let the person sign, then 'baolian consent give --person-file - "
+          "--form NUMBER --to " +
+          consent_end(text_at(policy, "to")) + " --grantee " + text_at(policy, "insurer") + "'";
+    }
+    table.add_row({text_at(policy, "insurer_name"), product_name_of(policy),
+                   words.contains(state) ? words.at(state) : state});
+  }
+  fmt::print("{}", table.text());
+}
+
+Result<json> post_counter_bill(Context& context, const SettleOptions& options,
+                               const std::string& target) {
+  auto bill = fhir::read_bundle_file(options.file == "-" ? "/dev/stdin" : options.file);
+  if (!bill) return fail(bill.error().code, options.file + ": " + bill.error().context);
+  TRY(ApiClient client, context.connect());
+  TRY(const std::string answer,
+      client.request_text("POST", target + (options.base_cost_item ? "1" : "0"), *std::move(bill),
+                          "application/fhir+json"));
+  json out = json::parse(answer, nullptr, false);
+  if (!out.is_object()) return fail(Errc::bad_json, "the node's answer is no JSON");
+  return out;
+}
+
+Result<json> ask_preview(Context& context, const SettleOptions& options) {
+  return post_counter_bill(context, options, "/v1/counter/preview?base_cost_item=");
+}
+
+void print_previewed_split(const json& answer) {
+  for (const json& fault : answer["faults"]) print_filled(fault, "FAULT: {text}\n");
+  for (const json& note : answer.value("notes", json::array()))
+    print_filled(note, "NOTE: {text}\n");
+  fmt::print("{}", split_text(answer));
+  if (answer["payers"].empty()) fmt::print("no policy of this person covers the stay\n");
+}
+
+Result<json> settle_bill(Context& context, const SettleOptions& options) {
+  std::string target =
+      fmt::format("/v1/counter/settle?wait_ms={}&anyway={:d}", options.wait_ms, options.anyway);
+  if (!options.refund.empty()) {
+    TRY(const std::uint64_t refund, counter_amount(context, options.refund, "--refund"));
+    target += fmt::format("&refund={}", refund);
+  }
+  auto out = post_counter_bill(context, options, target + "&base_cost_item=");
+  if (out || out.error().code != Errc::closed) return out;
+  return fail(Errc::closed,
+              "the node did not answer, and the bill may be reported. Send the same "
+              "file again when the node is back (" +
+                  out.error().context + ")");
+}
+
+void print_split(const json& split) {
+  if (split.value("repeated", false)) fmt::print("reported before; this is how it stands\n");
+  fmt::print("{}", split_text(split));
+  if (!exact_text_at(split, "message").empty()) print_filled(split, "note: {message}\n");
+  const bool is_at_counter = split.value("at_counter", false);
+  // Another stay may have the same number, or get it before the command is run.
+  const std::string stay = exact_text_at(split, "stay").substr(0, 12);
+  const auto due = split.value("due_now_fen", std::int64_t{0});
+  if (split.value("receipt_missing", false) || split.value("refund_unconfirmed", false)) {
+    fmt::print("first record what the patient has paid: baolian counter leave {} --paid AMOUNT\n",
+               stay);
+  } else if (is_at_counter) {
+    fmt::print("when {}: baolian counter leave {}\n",
+               due < 0 ? "the hospital has paid the patient" : "the patient has paid", stay);
+  } else if (due != 0) {
+    fmt::print("when the money has changed hands: baolian counter leave {}\n", stay);
+  }
+}
+
+Result<json> read_split(Context& context, const std::string& stay, StayUse use) {
+  TRY(const std::string id, named_stay(context, stay, use));
+  TRY(json out, context.get("/v1/stays/" + id));
+  if (out.contains("payers")) return out;
+  return fail(Errc::not_authorized,
+              "a split needs the role data_officer and protocol version 3; 'baolian stay payers' "
+              "shows the claims");
+}
+
+Result<json> ask_splits(Context& context, const SettleOptions& options) {
+  if (!options.stay.empty()) return read_split(context, options.stay, StayUse::look);
+  TRY(ApiClient client, context.connect());
+  return client.request_list("/v1/stays?state=open", "stays");
+}
+
+void print_splits(const json& answer) {
+  if (!answer.contains("stays")) return print_split(answer);
+  if (answer["stays"].empty()) return fmt::print("no stay has an open point\n");
+  input::Table table({{"stay"}, {"id"}, {"open"}});
+  for (const json& split : answer["stays"]) {
+    table.add_row({text_at(split, "number"), text_at(split, "id"), open_points(split)});
+  }
+  fmt::print("{}", table.text());
+}
+
+Result<json> let_leave(Context& context, const SettleOptions& options) {
+  json body = json::object();
+  if (!options.paid.empty()) {
+    const bool is_paid_out = options.paid.starts_with('-');
+    TRY(body[is_paid_out ? "paid_out_fen" : "paid_fen"],
+        counter_amount(context, options.paid.substr(is_paid_out ? 1 : 0), "--paid"));
+  }
+  if (options.above_bill) body["above_bill"] = true;
+  TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
+  return context.post("/v1/stays/" + id + "/leave", body);
+}
+
+Result<json> reverse_bill(Context& context, const SettleOptions& options) {
+  json body = json::object();
+  if (!options.refund.empty()) {
+    TRY(body["refund_fen"], counter_amount(context, options.refund, "--refund"));
+  }
+  if (options.wrong_person) body["wrong_person"] = true;
+  TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
+  return context.post(fmt::format("/v1/stays/{}/reverse?wait_ms={}", id, options.wait_ms), body);
+}
+
+/// An insurer writes its letter a moment after the decision.
+Result<json> fetch_letter(Context& context, const SettleOptions& options, const json& payer) {
+  constexpr int kAttempts = 5;
+  for (int attempt = 1;; ++attempt) {
+    auto out = context.post("/v1/claims/" + exact_text_at(payer, "claim") + "/letter",
+                            {{"language", options.language}, {"form", options.reference}});
+    if (out || out.error().code != Errc::busy || attempt == kAttempts) return out;
+    std::this_thread::sleep_for(std::chrono::milliseconds(400));
+  }
+}
+
+/// The split, with `letters` and `letters_missing`. What is handed over is recorded, so one
+/// insurer's failure must not lose the letters of the others.
+Result<json> gather_printout(Context& context, const SettleOptions& options) {
+  constexpr std::size_t kLettersMax = 256;
+  TRY(json out, read_split(context, options.stay, StayUse::hand_over));
+  context.request_id.clear();  // each letter is a request of its own
+  json letters = json::array();
+  json missing = json::array();
+  for (const json& payer : out["payers"]) {
+    bool has_more = payer["state"] == "agreed" || payer["state"] == "needs_paper";
+    while (has_more && letters.size() < kLettersMax) {
+      const auto letter = fetch_letter(context, options, payer);
+      has_more = letter && number_at(*letter, "more") > 0;
+      if (letter) {
+        letters.push_back(*letter);
+      } else {
+        missing.push_back({{"claim", payer["claim"]},
+                           {"insurer_name", payer["insurer_name"]},
+                           {"message", letter.error().context}});
+      }
+    }
+  }
+  if (!missing.empty()) context.exit = Exit::failed;
+  out["language"] = options.language;
+  out["letters"] = std::move(letters);
+  out["letters_missing"] = std::move(missing);
+  return out;
+}
+
+void print_printout(const json& answer) {
+  fmt::print("{}", split_text(answer, exact_text_at(answer, "language")));
+  for (const json& letter : answer["letters"]) {
+    fmt::print("\n{:-<72}\n", "");
+    print_printable(exact_text_at(letter, "letter"));
+  }
+  std::fflush(stdout);
+  fmt::print(stderr, "{} letters handed over\n", answer["letters"].size());
+  for (const json& one : answer["letters_missing"]) {
+    fmt::print(stderr, "no letter of {}: {}\n", text_at(one, "insurer_name"),
+               text_at(one, "message"));
+  }
+}
+
+void add_bill_options(CLI::App& command, SettleOptions& options) {
+  command
+      .add_option("file", options.file,
+                  "one stay, as FHIR or national calls; '-' reads standard input")
+      ->required();
+  command.add_flag("--base-cost-item", options.base_cost_item, "as for 'baolian discharge'");
+}
+
+void add_report_options(CLI::App& command, SettleOptions& options) {
+  command.add_option("--refund", options.refund,
+                     "what the hospital pays back in all; default: by the recorded receipt.\n"
+                     "0.00 if only the report was wrong and the hospital never took the money.\n"
+                     "Not for a stay that insurers settled at the counter: use 'leave --paid'");
+  command.add_option("--wait-ms", options.wait_ms, "how long to wait for the insurers")
+      ->capture_default_str()
+      ->check(CLI::Range(0, 30'000));
+}
+
+void add_commands_before_discharge(CLI::App& group, Context& context) {
+  auto* cover = group.add_subcommand("cover", "Which insurers can pay for a person at the counter");
+  cover->footer(
+      "Ask at the admission, so that a missing consent is signed in time. The question is "
+      "recorded.\n\nExample:\n  baolian counter cover --person-file -");
+  auto* options = add_action<SettleOptions>(*cover, context, ask_cover, print_cover);
+  cover->add_option("--person", options->person, "the person's number");
+  cover->add_option("--person-file", options->person_file, "file with that number; - = stdin");
+  cover->add_option("--day", options->day, "such as 2026-03-01; default: today");
+  cover->add_option("--stay", options->stay, "its number, if the person consented for one stay");
+
+  auto* preview = group.add_subcommand("preview", "Who would pay what of a bill (预结算)");
+  preview->footer(
+      "Nothing is reported, and the answer binds nobody. Insurers with a consent learn the "
+      "hospital,\n"
+      "the days and the sums, but no item or diagnosis. The question is recorded.\n\n"
+      "Example:\n  baolian counter preview draft.json");
+  add_bill_options(
+      *preview, *add_action<SettleOptions>(*preview, context, ask_preview, print_previewed_split));
+}
+
+void add_commands_that_report(CLI::App& group, Context& context) {
+  auto* settle = group.add_subcommand("settle", "Report or correct a bill, and see who pays what");
+  settle->footer(
+      "Insurers that decide while the patient is at the counter pay the hospital. Take the rest "
+      "from\n"
+      "the patient, then run 'counter leave'. A bill with faults is not reported (exit code 3).\n"
+      "The same stay with other content corrects the bill, and must have all its invoices.\n"
+      "The newest file again changes nothing.\n\n"
+      "Examples:\n  baolian counter settle bill.json\n"
+      "  baolian counter settle corrected.json");
+  auto* options = add_action<SettleOptions>(*settle, context, settle_bill, print_split);
+  add_bill_options(*settle, *options);
+  add_report_options(*settle, *options);
+  settle->add_flag("--anyway", options->anyway, "report a bill that has faults");
+
+  auto* reverse = group.add_subcommand("reverse", "Reverse the whole bill of a stay (冲红)");
+  reverse->footer(
+      "Insurers get their payouts back. Pay the patient what the screen says, then run 'counter\n"
+      "leave'. A later 'counter settle' gives the stay a bill again.\n\n"
+      "Example:\n  baolian counter reverse ZY-2026-0311");
+  options = add_action<SettleOptions>(*reverse, context, reverse_bill, print_split);
+  reverse->add_option("stay", options->stay, "its number or id")->required();
+  add_report_options(*reverse, *options);
+  reverse->add_flag("--wrong-person", options->wrong_person,
+                    "the bill was not this person's, who then owes what came by bank.\n"
+                    "Also for a stay that is reversed already");
+}
+
+void add_commands_about_stays(CLI::App& group, Context& context) {
+  auto* list = group.add_subcommand("show", "Stays with open points, or the split of one stay");
+  list->footer(
+      "Open points: patients at the counter, insurers that have not decided, missing receipts,\n"
+      "and money between hospital and patient. The access is recorded.\n\n"
+      "Examples:\n  baolian counter show\n  baolian counter show ZY-2026-0311");
+  auto* options = add_action<SettleOptions>(*list, context, ask_splits, print_splits);
+  list->add_option("stay", options->stay, "its number or id");
+
+  auto* leave = group.add_subcommand("leave", "Let the patient go, and record what was paid");
+  leave->footer(
+      "Insurers that decide later pay the patient by bank. An insurer may have decided since your\n"
+      "last look: with --paid the answer says what to pay back. After a correction, run the "
+      "command\n"
+      "again when the refund is paid. A new --paid corrects a wrong one.\n\nExamples:\n"
+      "  baolian counter leave ZY-2026-0311 --paid 26200.00\n  baolian counter leave ZY-2026-0311");
+  options = add_action<SettleOptions>(*leave, context, let_leave, print_split);
+  leave->add_option("stay", options->stay, "its number or id")->required();
+  leave
+      ->add_option("--paid", options->paid,
+                   "what the patient has paid in all, less refunds; default: exactly what is due.\n"
+                   "Negative, as in --paid=-150.00, if the hospital has paid out more than it took")
+      ->check(
+          [](const std::string& amount) { return amount.empty() ? "the amount is empty" : ""; });
+  leave->add_flag("--above-bill", options->above_bill,
+                  "confirm an amount above the bill, such as a deposit");
+
+  auto* print =
+      group.add_subcommand("print", "The split and the insurers' letters, for the patient");
+  print->footer(
+      "Check the person's identity first. Each letter is recorded as with 'letter deliver'. If "
+      "one\n"
+      "is missing, the others are printed and the exit code is 1.\n\n"
+      "Example:\n  baolian counter print ZY-2026-0311 --language en");
+  options = add_action<SettleOptions>(*print, context, gather_printout, print_printout);
+  print->add_option("stay", options->stay, "its number or id")->required();
+  print->add_option("--language", options->language, "that the person reads: zh or en")
+      ->capture_default_str()
+      ->check(CLI::IsMember({"zh", "en"}));
+  print->add_option("--reference", options->reference,
+                    "number of the paper on which the person signed for the letters");
+}
+
+}  // namespace
+
+Result<std::uint64_t> counter_amount(const Context& context, std::string text, const char* option) {
+  TRY(const ledger::Genesis genesis, context.genesis());
+  const std::string written = text;
+  std::erase(text, ',');
+  const auto out = fhir::parse_amount(text, genesis.minor_digits);
+  // "16,20" must not count as 1,620.
+  if (out && (text == written ||
+              fhir::format_money(*out, genesis.minor_digits, "").starts_with(written))) {
+    return out;
+  }
+  return fail(Errc::bad_argument, fmt::format("{} must be an amount such as 16200.00", option));
+}
+
+Result<std::string> named_stay(Context& context, const std::string& text, StayUse use,
+                               const std::string& kinds) {
+  TRY(const json found,
+      context.post("/v1/stays/query", {{"number", text}, {"all", use == StayUse::change}}));
+  const json& stays = found["stays"];
+  if (stays.empty()) {
+    TRY(const std::string id, whole_id(context, kinds, /*must_exist=*/false, text));
+    if (Hash::from_hex_text(id)) return id;
+    return fail(Errc::not_found, "no stay has this number or id; 'baolian stay list' shows them");
+  }
+  if (stays.size() == 1) {
+    const std::string id = exact_text_at(stays[0], "id");
+    // A node that has lost the bill does not know its number either.
+    if (!stays[0].value("reversed", false) || !exact_text_at(stays[0], "number").empty()) return id;
+    return fail(
+        Errc::bad_argument,
+        fmt::format(
+            "stay {} had this number and is reversed. This node has lost its bill, so it may be "
+            "that of a wrong person. Send the newest bill with this number again, or give the id",
+            id.substr(0, 12)));
+  }
+  std::vector<std::string> valid;
+  std::string ids;
+  for (const json& one : stays) {
+    const bool is_reversed = one.value("reversed", false);
+    if (!is_reversed) valid.push_back(exact_text_at(one, "id"));
+    ids += fmt::format("{}{} reported {}{}", ids.empty() ? "" : ", ",
+                       exact_text_at(one, "id").substr(0, 12),
+                       table_time(number_at(one, "reported_ms")), is_reversed ? " (reversed)" : "");
+  }
+  if (use == StayUse::look && valid.size() == 1) {
+    fmt::print(stderr, "note: this is the only valid stay with this number. All: {}\n", ids);
+    return valid.front();
+  }
+  return fail(Errc::bad_argument,
+              fmt::format("{} stays have this number; give the id of one: {}. 'baolian stay "
+                          "payers ID' names its days",
+                          stays.size(), ids));
+}
+
+void add_settlement_commands(CLI::App& app, Context& context) {
+  CLI::App& group = *add_group(app, "counter", "Settle a bill with all insurers at the counter");
+  group.footer(
+      "For a hospital's or pharmacy's data officer. A stay goes: cover, preview, settle, leave,\n"
+      "print. A correction goes: settle, leave.");
+  add_commands_before_discharge(group, context);
+  add_commands_that_report(group, context);
+  add_commands_about_stays(group, context);
+}
+
+}  // namespace baolian::cli

@@ -1,0 +1,258 @@
+#include "cli/claims/split_screen.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <cstdlib>
+#include <map>
+#include <vector>
+
+#include "cli/runtime/output.h"
+#include "contracts/adjudication/explain_words.h"
+#include "formats/fhir/money.h"
+#include "formats/input/table.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+std::int64_t signed_at(const json& object, const char* name) {
+  const auto found = object.find(name);
+  return found != object.end() && found->is_number_integer() ? found->get<std::int64_t>() : 0;
+}
+
+bool is_given(const json& object, const char* name) {
+  return object.contains(name) && !object[name].is_null();
+}
+
+class SplitScreen {
+ public:
+  SplitScreen(const json& split, std::string language)
+      : split_(split), language_(std::move(language)) {}
+
+  std::string text() const {
+    const std::int64_t total = signed_at(split_, "total");
+    const std::int64_t funds = signed_at(split_, "public");
+    std::string out = heading() + "\n" + person_and_days();
+    out += is_total_known()
+               ? say({"费用总额 {}    医保基金支付 {}    医保结算后余额 {}\n",
+                      "bill {}    public funds {}    open {}\n"},
+                     {amount(total), amount(funds), amount(total - funds)})
+               : say({"费用总额及医保基金支付金额不详\n", "bill and public funds: not known\n"});
+    input::Table table({{""}, {""}, {"", input::Align::right}, {""}});
+    for (const json& payer : split_["payers"]) {
+      table.add_row({text_at(payer, "insurer_name"), product_name_of(payer, language_),
+                     is_given(payer, "pays_fen") ? amount(signed_at(payer, "pays_fen")) : "-",
+                     remarks(payer)});
+    }
+    table.add_row({say({"患者自付", "the patient pays"}), "",
+                   is_share_known() ? amount(signed_at(split_, "patient_pays_fen")) : "-",
+                   is_share_known() ? patient_remark() : say({"不详", "not known"})});
+    const std::string rows = table.text();
+    out += rows.substr(rows.find('\n') + 1);  // the columns need no headings
+    if (split_.value("consent_missing", false)) {
+      out += say({"另有保单尚未授权；患者授权后将自动提交理赔申请\n",
+                  "consent missing: a further policy gets its claim once the person consents\n"});
+    }
+    if (split_.value("premium_pending", false)) {
+      out +=
+          say({"另有保单保费未到账；扣费成功后将自动提交理赔申请\n",
+               "premium pending: a further policy gets its claim once its premium is debited\n"});
+    }
+    if (!is_share_known()) return out;
+    if (split_.value("receipt_missing", false)) {
+      return out + say({"窗口尚未登记患者的实付金额，登记后方可退款\n",
+                        "the receipt is missing: nothing is paid back until it is recorded\n"});
+    }
+    if (split_.value("refund_unconfirmed", false)) {
+      return out + say({"医院信息系统已撤销结算，收费处可能已经退款。请先核对并登记患者的实付总额（"
+                        "扣除已退款）\n",
+                        "the hospital's system has cancelled a settlement, and its cashier may "
+                        "have paid the refund. Pay nothing back until the patient's total, less "
+                        "refunds, is recorded\n"});
+    }
+    return out + surplus() + correction() + cash() + assumption();
+  }
+
+  std::string points() const {
+    std::vector<std::string> all;
+    if (split_.value("at_counter", false)) all.emplace_back("at the counter");
+    for (const json& payer : split_["payers"]) {
+      if (payer["state"] != "agreed" ||
+          (signed_at(payer, "kept_fen") > 0 && is_given(payer, "reason")))
+        all.push_back(text_at(payer, "insurer_name") + ": " + state(payer));
+    }
+    if (split_.value("consent_missing", false)) all.emplace_back("consent missing");
+    const bool is_unconfirmed = split_.value("refund_unconfirmed", false);
+    if (is_unconfirmed) all.emplace_back("refund not confirmed");
+    const std::int64_t due = is_unconfirmed ? 0 : signed_at(split_, "due_now_fen");
+    const bool lacks_receipt = split_.value("receipt_missing", false);
+    if (lacks_receipt) all.emplace_back("receipt missing");
+    if (due < 0 && !lacks_receipt) all.push_back("the hospital owes the patient " + amount(-due));
+    if (due > 0) all.push_back("the patient owes " + amount(due));
+    return fmt::format("{}", fmt::join(all, "; "));
+  }
+
+ private:
+  std::string say(const contracts::Words& words,
+                  std::initializer_list<std::string> values = {}) const {
+    return contracts::filled(language_ == "zh" ? words.zh : words.en, values);
+  }
+
+  std::string amount(std::int64_t minor) const {
+    const unsigned digits = fhir::currency_minor_digits(exact_text_at(split_, "currency"));
+    return (minor < 0 ? "-" : "") +
+           fhir::format_money(static_cast<std::uint64_t>(std::abs(minor)), digits, "");
+  }
+
+  bool is_share_known() const { return !split_.value("share_is_unknown", false); }
+
+  bool is_total_known() const {
+    return signed_at(split_, "total") > 0 || split_.value("reversed", false);
+  }
+
+  std::string heading() const {
+    std::string number = text_at(split_, "number");
+    if (exact_text_at(split_, "number").empty()) number = say({"不详", "(number not known)"});
+    if (!split_.contains("stay")) {
+      return say({"就诊号 {}：预结算，仅供参考", "stay {}: preview, which binds nobody"}, {number});
+    }
+    std::string out = say({"就诊号 {}", "stay {}"}, {number});
+    if (number_at(split_, "bill_version") > 1) {
+      out += say({"，第 {} 版账单", ", version {} of the bill"}, {text_at(split_, "bill_version")});
+    }
+    if (split_.value("interim", false)) out += say({"，中途结算", ", interim"});
+    if (split_.value("reversed", false)) out += say({"，已冲红", ", reversed"});
+    return out;
+  }
+
+  std::string person_and_days() const {
+    if (exact_text_at(split_, "admitted").empty()) return "";
+    return say(
+        {"证件号码 {}，{} 至 {}\n", "person {}, {} to {}\n"},
+        {text_at(split_, "person"), text_at(split_, "admitted"), text_at(split_, "discharged")});
+  }
+
+  std::string state(const json& payer) const {
+    static const std::map<std::string, contracts::Words> kStates = {
+        {"agreed", {"已核定", "agreed"}},
+        {"no_answer", {"尚未答复", "no answer yet"}},
+        {"waits_for_earlier", {"等待在先赔付方", "waits for an earlier payer"}},
+        {"needs_paper", {"需要补充材料", "asks for papers"}},
+        {"person_decides", {"由人工审核", "a person decides"}},
+        {"consent_missing", {"尚未授权", "consent missing"}}};
+    const std::string name = text_at(payer, "state");
+    const std::string out = kStates.contains(name) ? say(kStates.at(name)) : name;
+    const char* const reason = language_ == "zh" ? "reason_zh" : "reason";
+    return is_given(payer, reason) ? say({"{}：{}", "{}: {}"}, {out, text_at(payer, reason)}) : out;
+  }
+
+  std::string remarks(const json& payer) const {
+    std::string out = state(payer);
+    const auto add = [&](bool is_shown, std::int64_t value, const contracts::Words& words) {
+      if (is_shown) out += say({"；", "; "}) + say(words, {amount(value)});
+    };
+    const std::int64_t pays = signed_at(payer, "pays_fen");
+    add(pays != 0 && payer["state"] != "agreed", pays,
+        {"{} 为按更正前账单核定的金额", "{} is for the earlier bill"});
+    const std::int64_t difference = signed_at(payer, "difference_fen");
+    add(difference > 0, difference, {"比更正前多 {}", "{} more than before"});
+    add(difference < 0, -difference, {"比更正前少 {}", "{} less than before"});
+    const std::int64_t by_bank = signed_at(payer, "by_bank_fen");
+    add(by_bank > 0, by_bank, {"其中 {} 转账给患者", "{} by bank to the patient"});
+    add(by_bank < 0, -by_bank, {"患者已退回保险公司 {}", "the patient returned {} to the insurer"});
+    const std::int64_t benefit = signed_at(payer, "benefit_fen");
+    add(benefit != 0, benefit, {"其中 {} 为定额给付", "{} is a fixed benefit"});
+    const std::int64_t kept = signed_at(payer, "kept_fen");
+    add(kept != 0, kept, {"其中 {} 为多付未收回", "{} kept, though no longer due"});
+    add(is_given(payer, "previewed_fen"), signed_at(payer, "previewed_fen"),
+        {"预结算为 {}", "the preview said {}"});
+    return out;
+  }
+
+  std::string patient_remark() const {
+    if (split_.value("complete", true)) return "";
+    if (!split_.contains("stay")) return say({"可能更少", "or less"});
+    if (split_.value("at_counter", false))
+      return say({"等待答复后可能更少", "or less, if you wait"});
+    if (number_at(split_, "bill_version") > 1) return say({"尚未确定", "not final yet"});
+    return say(
+        {"其余保险公司核定后转账给患者", "insurers that decide later pay the patient by bank"});
+  }
+
+  /// Of a preview. A split says it with the cash that is due.
+  std::string surplus() const {
+    std::int64_t rest = signed_at(split_, "public") - signed_at(split_, "total");
+    for (const json& payer : split_["payers"]) rest += signed_at(payer, "pays_fen");
+    if (split_.contains("stay") || rest <= 0) return "";
+    return say({"赔款超过医保结算后余额，医院应支付给患者 {}\n",
+                "the payouts exceed the open amount: the hospital pays the patient {}\n"},
+               {amount(rest)});
+  }
+
+  std::string assumption() const {
+    if (!split_.value("paid_is_assumed", false)) return "";
+    return say({"窗口尚未登记收款，上述已付金额按账单推定；请以实际收款为准\n",
+                "no payment is recorded, so this is assumed; if the patient paid another amount, "
+                "run 'baolian counter leave --paid'\n"});
+  }
+
+  /// Left out once it differs from the cash that is due, because a part of it has changed hands.
+  std::string correction() const {
+    const std::int64_t due =
+        signed_at(split_, "patient_pays_more_fen") - signed_at(split_, "patient_gets_back_fen");
+    if (split_.value("complete", true) && due != signed_at(split_, "due_now_fen")) return "";
+    if (is_given(split_, "patient_pays_more_fen")) {
+      return say({"因账单更正，患者应补交 {}", "after the correction the patient pays {} more"},
+                 {amount(signed_at(split_, "patient_pays_more_fen"))}) +
+             (split_.value("complete", true) ? "\n"
+                                             : say({"，保险公司核定后可能减少\n",
+                                                    ", or less once all insurers have decided\n"}));
+    }
+    if (signed_at(split_, "patient_gets_back_fen") == 0) return "";
+    return say({"因账单更正，应退还患者 {}，其中已确定 {}\n",
+                "after the correction the patient gets back {}, of which {} is certain\n"},
+               {amount(signed_at(split_, "patient_gets_back_fen")),
+                amount(signed_at(split_, "certain_fen"))});
+  }
+
+  /// While the patient is at the counter, the last row says it.
+  std::string cash() const {
+    const std::int64_t due = signed_at(split_, "due_now_fen");
+    if (!split_.contains("stay") ||
+        (split_.value("at_counter", false) && due == signed_at(split_, "patient_pays_fen"))) {
+      return "";
+    }
+    const std::string paid = amount(signed_at(split_, "paid_fen"));
+    if (due == 0) return say({"患者已付 {}，已结清\n", "paid {}; nothing is due now\n"}, {paid});
+    if (due > 0) {
+      return say({"患者已付 {}，现应补交 {}\n", "paid {}; the patient now pays {}\n"},
+                 {paid, amount(due)});
+    }
+    if (split_.value("at_counter", false)) {
+      return say({"赔款超过医保结算后余额，现应支付给患者 {}\n",
+                  "the payouts exceed the open amount: the hospital now pays the patient {}\n"},
+                 {amount(-due)});
+    }
+    return say({"患者已付 {}，现应退还 {}\n", "paid {}; the hospital now pays back {}\n"},
+               {paid, amount(-due)});
+  }
+
+  const json& split_;
+  const std::string language_;
+};
+
+}  // namespace
+
+std::string split_text(const json& split, const std::string& language) {
+  return SplitScreen(split, language).text();
+}
+
+std::string open_points(const json& split) { return SplitScreen(split, "en").points(); }
+
+std::string product_name_of(const json& payer, const std::string& language) {
+  return text_at(payer, language == "zh" ? "product_name" : "product_name_en");
+}
+
+}  // namespace baolian::cli

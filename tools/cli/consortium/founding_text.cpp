@@ -1,0 +1,65 @@
+#include "cli/consortium/founding_text.h"
+
+#include <charconv>
+
+#include "cli/runtime/client.h"
+#include "cli/runtime/output.h"
+#include "contracts/parameters.h"
+
+namespace baolian::cli {
+
+Result<node::InstitutionCard> load_card(const std::string& file) {
+  TRY(const std::string text, read_json_file(file, node::kCardBytesMax));
+  auto card = node::read_card(text);
+  if (!card) return fail(card.error().code, file + ": " + card.error().context);
+  return card;
+}
+
+Result<std::vector<ledger::InstitutionKind>> parse_kinds(const std::string& text) {
+  std::vector<ledger::InstitutionKind> out;
+  std::string kind;
+  for (const char c : text + "+") {
+    if (c != '+') {
+      kind.push_back(c);
+      continue;
+    }
+    const auto value = enum_from_name<ledger::InstitutionKind>(kind);
+    if (!value) {
+      return fail(Errc::bad_argument, "unknown kind of institution: " + kind +
+                                          "; it is one of hospital, insurer, pharmacy, "
+                                          "medical_insurance, regulator, operator");
+    }
+    out.push_back(*value);
+    kind.clear();
+  }
+  return out;
+}
+
+std::string kinds_text(const ledger::Institution& institution) {
+  return listed_names(institution.kinds, "+");
+}
+
+Result<crypto::Parameter> parse_parameter(const std::string& text) {
+  const std::size_t at = text.find('=');
+  const auto id = enum_from_name<contracts::ParameterId>(text.substr(0, at));
+  std::uint64_t value = 0;
+  const char* const end = text.data() + text.size();
+  const bool is_whole = at != std::string::npos &&
+                        std::from_chars(text.data() + at + 1, end, value).ptr == end && value > 0;
+  if (id && is_whole) return crypto::Parameter{static_cast<std::uint16_t>(*id), value};
+  std::string known;
+  for (const auto name : enum_names(contracts::ParameterId{})) {
+    if (!name.empty()) known += " " + std::string(name);
+  }
+  return fail(Errc::bad_argument,
+              "--parameter is name=value, a whole number above 0; the names are" + known);
+}
+
+Result<crypto::ConsensusKind> parse_consensus(const std::string& text) {
+  const auto kind = enum_from_name<crypto::ConsensusKind>(text);
+  if (kind) return *kind;
+  return fail(Errc::bad_argument, "unknown consensus " + text +
+                                      ": pbft tolerates dishonest validators, raft only crashes");
+}
+
+}  // namespace baolian::cli

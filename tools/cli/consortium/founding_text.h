@@ -1,0 +1,28 @@
+/// Texts that the commands which found a network read and write.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/result.h"
+#include "crypto/validator_set.h"
+#include "ledger/genesis.h"
+#include "node/runtime/founding/institution_card.h"
+
+namespace baolian::cli {
+
+/// Returns: the errors of reading a card, with the file's name.
+Result<node::InstitutionCard> load_card(const std::string& file);
+/// "hospital+regulator". Returns: Errc::bad_argument with all names.
+Result<std::vector<ledger::InstitutionKind>> parse_kinds(const std::string& text);
+std::string kinds_text(const ledger::Institution& institution);
+/// "name=value" of a parameter of the contracts. Returns: Errc::bad_argument with all names.
+Result<crypto::Parameter> parse_parameter(const std::string& text);
+/// "pbft" or "raft". Returns: Errc::bad_argument.
+Result<crypto::ConsensusKind> parse_consensus(const std::string& text);
+
+inline constexpr const char* kEvaluatorsHelp =
+    "A,B,C: short names of the institutions that hold the pseudonym keys of protocol version 3; "
+    "default: authorities first, insurers last";
+
+}  // namespace baolian::cli

@@ -1,0 +1,218 @@
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+
+#include "cli/consortium/founding_text.h"
+#include "cli/runtime/commands.h"
+#include "cli/runtime/output.h"
+#include "contracts/parameters.h"
+#include "formats/input/table.h"
+#include "ledger/genesis_json.h"
+#include "ledger/members.h"
+#include "node/runtime/base/genesis_file.h"
+#include "node/runtime/founding/first_genesis.h"
+#include "node/runtime/founding/institution_directory.h"
+#include "node/runtime/founding/pseudonym_keys.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+struct BuildOptions {
+  std::vector<std::string> cards;
+  std::string output = "genesis.json";
+  node::GenesisTerms terms;
+  std::string consensus = "pbft";
+  std::uint16_t protocol_version = 0;  ///< 0: as the cards need it
+  std::vector<std::string> parameters;
+};
+
+/// Parameters that differ from the defaults of the protocol version.
+json changed_parameters(const crypto::EpochRecord& epoch) {
+  json out = json::object();
+  const auto defaults = contracts::default_parameters(epoch.protocol_version);
+  for (const crypto::Parameter& own : epoch.parameters) {
+    for (const crypto::Parameter& usual : defaults) {
+      if (usual.id != own.id || usual.value == own.value) continue;
+      const auto name = enum_name(static_cast<contracts::ParameterId>(own.id));
+      out[name.empty() ? std::to_string(own.id) : std::string(name)] = own.value;
+    }
+  }
+  return out;
+}
+
+json genesis_json(const ledger::Genesis& genesis) {
+  const ledger::Members members = ledger::first_members(genesis);
+  const ChainId chain = ledger::chain_id_of(genesis);
+  json institutions = json::array();
+  for (const ledger::Institution& one : members.institutions()) {
+    json nodes = json::array();
+    for (const ledger::Node& node : one.nodes) {
+      nodes.push_back({{"address", node.address}, {"votes", node.votes}});
+    }
+    institutions.push_back({{"institution", one.id.hex()},
+                            {"name", one.name},
+                            {"kinds", kinds_text(one)},
+                            {"region", one.region},
+                            {"members", one.members.size()},
+                            {"nodes", nodes}});
+  }
+  json evaluators = json::array();
+  for (const auto& id : genesis.evaluators) evaluators.push_back(members.institution(id)->name);
+  return {{"name", genesis.name},
+          {"evaluators", evaluators},
+          {"chain_id", chain.hex()},
+          {"fingerprint", node::spoken_fingerprint(Hash::from(chain.view()))},
+          {"created", genesis.created.value},
+          {"currency", genesis.currency},
+          {"utc_offset_minutes", genesis.utc_offset_minutes},
+          {"protocol_version", members.epoch().protocol_version},
+          {"trust", crypto::trust_words(members.epoch())},
+          {"parameters", changed_parameters(members.epoch())},
+          {"institutions", institutions},
+          {"warnings", node::genesis_warnings(genesis)}};
+}
+
+void print_genesis(const json& shown) {
+  print_filled(shown, "{name}\nfingerprint {fingerprint}\nchain       {chain_id}\n");
+  fmt::print("created     {}\ncurrency    {}\ndays        {}\n",
+             iso_time(number_at(shown, "created")), text_at(shown, "currency"),
+             zone_text(shown["utc_offset_minutes"].get<int>()));
+  print_filled(shown, "rules       version {protocol_version:d}\nconsensus   {trust}\n\n");
+  input::Table table({{"institution"}, {"kinds"}, {"region"}, {"node"}, {"role"}});
+  for (const json& one : shown["institutions"]) {
+    for (const json& node : one["nodes"]) {
+      table.add_row({text_at(one, "name"), text_at(one, "kinds"), text_at(one, "region"),
+                     text_at(node, "address"),
+                     node["votes"].get<bool>() ? "validator" : "observer"});
+    }
+  }
+  fmt::print("{}", table.text());
+  if (!shown["evaluators"].empty()) {
+    fmt::print("evaluators of pseudonyms: {}\n", input::printable(listed(shown["evaluators"])));
+  }
+  for (const auto& [name, value] : shown["parameters"].items()) {
+    fmt::print("parameter {} = {}\n", name, value.dump());
+  }
+  for (const json& warning : shown["warnings"]) {
+    fmt::print("warning: {}\n", input::printable(warning.get<std::string>()));
+  }
+}
+
+// ------------------------------------------------------------------ genesis build
+
+Result<json> build(const BuildOptions& options) {
+  std::vector<node::InstitutionCard> cards;
+  for (const std::string& path : options.cards) {
+    TRY(cards.emplace_back(), load_card(path));
+  }
+  node::GenesisTerms terms = options.terms;
+  // Only versions 1 and 2 have shared keys. Who made them goes on with `keys pass`.
+  const bool has_shared_keys =
+      std::ranges::any_of(cards, [](const auto& card) { return card.day_tag_check.has_value(); });
+  if (options.protocol_version != 0) {
+    terms.protocol_version = options.protocol_version;
+  } else if (has_shared_keys && terms.evaluators.empty()) {
+    terms.protocol_version = 2;
+    fmt::print(stderr,
+               "note: a card was made with --creates-shared-keys, so the network gets protocol "
+               "version 2. --protocol-version 3 leaves these keys unused\n");
+  }
+  TRY(terms.consensus, parse_consensus(options.consensus));
+  for (const std::string& text : options.parameters) {
+    TRY(terms.parameters.emplace_back(), parse_parameter(text));
+  }
+  TRY(const ledger::Genesis genesis, node::build_genesis(std::move(cards), terms));
+  TRY(write_text_file(options.output, ledger::genesis_to_json(genesis)));
+  json out = genesis_json(genesis);
+  out["genesis"] = options.output;
+  return out;
+}
+
+void add_build_command(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("build", "Make the genesis from the cards of all");
+  command->footer(
+      "Every institution builds it itself, with the same cards and options, in any order. All get\n"
+      "the same file. Compare the fingerprint by telephone before a node starts.\n\n"
+      "These options cannot be changed later without a vote: all must use the same.\n\n"
+      "Examples:\n"
+      "  baolian genesis build cards/*.card.json --name 'Health claims'\n"
+      "  baolian genesis build cards/*.card.json --name 'Health claims' --currency USD \\\n"
+      "    --voters hospital-a hospital-b insurer-a insurer-b");
+  auto options = std::make_shared<BuildOptions>();
+  command->add_option("card", options->cards, "cards of all institutions")->required();
+  command->add_option("--output", options->output, "file to write; default: genesis.json");
+  command->add_option("--name", options->terms.chain_name, "name of the chain; default: baolian");
+  command->add_option("--currency", options->terms.currency, "ISO 4217 code; default: CNY");
+  command->add_option("--utc-offset", options->terms.utc_offset_minutes, kUtcOffsetHelp);
+  command->add_option("--consensus", options->consensus, "pbft (default) or raft");
+  command->add_option("--voters", options->terms.voters,
+                      "short names of the institutions that vote; default: as the cards say");
+  command->add_option("--evaluators", options->terms.evaluators, kEvaluatorsHelp)->delimiter(',');
+  command->add_option("--parameter", options->parameters,
+                      "name=value: a duration or limit of the contracts, other than the default");
+  command->add_option("--person-id-system", options->terms.person_id_systems,
+                      "FHIR system of further persons' numbers, for example of passports");
+  command
+      ->add_option("--protocol-version", options->protocol_version,
+                   "version of the contracts' rules; default: 3, but 2 if a card was made with "
+                   "--creates-shared-keys")
+      ->check(CLI::Range(std::uint16_t{1}, crypto::kProtocolVersionMax));
+  command->callback([options, &context] {
+    show(context, build(*options), [](const json& built) {
+      print_genesis(built);
+      print_filled(built,
+                   "\nwritten to {genesis}. Compare the fingerprint with every institution by "
+                   "telephone, then\nrun `baolian genesis adopt`.\n");
+    });
+  });
+}
+
+// ------------------------------------------------------------------ genesis show, genesis adopt
+
+void add_genesis_show_command(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("show", "Describe a genesis in words, with its fingerprint");
+  command->footer("Example:\n  baolian genesis show genesis.json");
+  const auto file = add_required(*command, "file", "genesis file");
+  command->callback([file, &context] {
+    const auto genesis = node::load_genesis(*file);
+    if (!genesis) return context.failed(genesis.error());
+    show(context, genesis_json(*genesis), print_genesis);
+  });
+}
+
+Result<json> adopt(const std::string& file, const std::string& directory) {
+  TRY(const std::string text, read_json_file(file, ledger::kGenesisJsonBytesMax));
+  TRY(const ledger::Genesis genesis, node::adopt_genesis(directory, text));
+  json out = genesis_json(genesis);
+  out["directory"] = directory;
+  return out;
+}
+
+void add_adopt_command(CLI::App& group, Context& context) {
+  auto* command =
+      group.add_subcommand("adopt", "Put the genesis into the directory that `keys new` made");
+  command->footer(
+      "Copies the genesis and completes the profiles of the institution's persons. The node can\n"
+      "then start.\n\n"
+      "Example:\n  baolian genesis adopt genesis.json hospital-a");
+  const auto file = add_required(*command, "file", "genesis file");
+  const auto directory = add_required(*command, "directory", "directory of the institution");
+  command->callback([file, directory, &context] {
+    show(context, adopt(*file, *directory),
+         "{directory} belongs to the chain {name}\nfingerprint {fingerprint}\n");
+  });
+}
+
+}  // namespace
+
+void add_genesis_commands(CLI::App& app, Context& context) {
+  auto* group = add_group(app, "genesis", "The beginning of a network, from its cards");
+  add_build_command(*group, context);
+  add_genesis_show_command(*group, context);
+  add_adopt_command(*group, context);
+}
+
+}  // namespace baolian::cli

@@ -1,0 +1,66 @@
+/// What `policy enrol` and `policy enrol-past` have in common: who is enrolled, in what, with which
+/// codes.
+#pragma once
+
+#include <cstdio>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "cli/runtime/client.h"
+#include "formats/input/row_sources.h"
+
+namespace CLI {
+class App;
+}
+
+namespace baolian::cli {
+
+struct EnrolOptions {
+  static constexpr std::size_t kPersonsOfCall = 1000;
+  std::vector<std::string> persons;
+  std::string person_file;
+  input::TableChoices choices;
+  std::string codes_file;
+  std::string product;
+  std::string from;
+  std::string to;
+  std::string consent_to;
+  std::string premium_class;
+  std::string holder;
+  std::uint32_t product_version = 0;  ///< 0: the newest
+  bool skip_enrolled = false;
+  bool again = false;
+  bool new_policy_year = false;
+  bool attest = true;
+
+  void add_to(CLI::App& command);
+  /// The persons and their codes from options and files. Errc::bad_argument, before anything is
+  /// sent, also for the code of a person who is not enrolled.
+  Result<void> read(const Context& context);
+  /// Of the persons from `first` on, at most kPersonsOfCall.
+  nlohmann::json body(std::size_t first) const;
+
+ private:
+  std::map<std::string, std::string> codes_;
+};
+
+/// Output that waits in a temporary file until the command has ended: millions of lines.
+class Spool {
+ public:
+  void add(const std::string& text);
+  /// Returns: Errc::io_failed if something that was added is missing.
+  Result<void> check() const;
+  Result<void> print() const;
+
+ private:
+  input::OpenFile file_{std::tmpfile()};
+};
+
+/// `policy import`.
+void add_import_command(CLI::App& policy_group, Context& context);
+
+/// How many policies are confirmed, and why the others are not.
+void print_states(const nlohmann::json& lines);
+
+}  // namespace baolian::cli

@@ -1,0 +1,664 @@
+#include "cli/insurance/policy_life_commands.h"
+
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <optional>
+
+#include "cli/persons/person_file.h"
+#include "cli/persons/person_key.h"
+#include "cli/runtime/table_options.h"
+#include "contracts/calendar.h"
+#include "core/normalized_text.h"
+#include "formats/input/lists/list_frame.h"
+#include "formats/input/lists/list_heading.h"
+#include "formats/input/lists/list_periods.h"
+#include "formats/input/sheet.h"
+#include "formats/input/table_cells.h"
+#include "ledger/genesis.h"
+#include "progress_bar.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::size_t kLifeLinesOfCall = 200;
+constexpr std::size_t kLifeRefusalsShown = 20;
+
+using input::LineAction;
+using input::ListColumn;
+
+/// The "lines" of requests, with their places in a file.
+struct NamedLines {
+  json lines = json::array();
+  std::vector<std::size_t> places;
+
+  void add_person(std::size_t place, const std::string& number) {
+    lines.push_back(json::object({{"person", json::object({{"value", number}})}}));
+    places.push_back(place);
+  }
+};
+
+struct NamedList {
+  std::map<std::string, NamedLines> by_last_day;  ///< empty: the lines have none of their own
+  json refused = json::array();
+  input::TableNotes notes;  ///< of a list of premiums or balances
+
+  void refuse(std::size_t place, const std::string& reason) {
+    refused.push_back({{"line", place}, {"reason", reason}});
+  }
+};
+
+struct LifeListOptions {
+  std::string file;
+  input::TableChoices choices;
+  std::string product;
+  std::string output;
+
+  json body() const { return json::object({{"product", product}}); }
+};
+
+struct EndOptions : LifeListOptions {
+  std::string policy;
+  std::string reason;
+  std::string last_day;
+  bool all = false;
+  RequestOptions evidence;
+};
+
+std::int32_t today_on(const ledger::Genesis& genesis) {
+  return static_cast<std::int32_t>(contracts::civil_day(now_ms(), genesis.utc_offset_minutes));
+}
+
+Error no_number_in(const std::string& path) {
+  return fail(Errc::bad_argument, path + ": there is no person's number in it");
+}
+
+Result<input::OpenList> checking_opener(const std::string& path, LineAction::Kind kind) {
+  TRY(const auto opener, opener_of(path));
+  return input::with_totals(opener, kind);
+}
+
+Result<NamedList> read_payers(const Context& context, const LifeListOptions& options) {
+  TRY(const ledger::Genesis genesis, context.genesis());
+  TRY(const auto opener, checking_opener(options.file, LineAction::Kind::takes_premium));
+  TRY(PersonFile file, PersonFile::open(opener, genesis.person_id_systems,
+                                        {options.choices, LineAction::Kind::takes_premium}));
+  const auto action = LineAction::on(LineAction::Kind::takes_premium, today_on(genesis));
+  NamedList out;
+  while (true) {
+    TRY(const std::optional<PersonFile::Line> line, file.next());
+    if (!line) break;
+    if (line->person.empty()) {
+      out.refuse(line->line, line->reason);
+      continue;
+    }
+    const auto paid =
+        input::paid_in_line(file.notes(), line->line, line->cells, genesis.minor_digits);
+    file.look_at(*line, action);
+    NamedLines& named = out.by_last_day[""];
+    named.add_person(line->line, line->person);
+    if (paid) named.lines.back()["paid_fen"] = *paid;
+  }
+  if (out.by_last_day.empty() && out.refused.empty()) return no_number_in(options.file);
+  TRY(report_table(file.notes()));
+  out.notes = file.notes();
+  return out;
+}
+
+/// An employer's list of changes also has persons who join or stay. They are left out of an end.
+class LeaverList {
+ public:
+  LeaverList(PersonFile& file, const EndOptions& options, const ledger::Genesis& genesis)
+      : file_(file),
+        options_(options),
+        today_(today_on(genesis)),
+        utc_offset_(genesis.utc_offset_minutes) {}
+
+  static ListUse use_of(const EndOptions& options) {
+    if (options.reason == "unpaid" || options.reason == "no_consent") {
+      return {options.choices, LineAction::Kind::voids, {ListColumn::change}};
+    }
+    return {options.choices, LineAction::Kind::ends, {ListColumn::change, ListColumn::to}};
+  }
+
+  Result<NamedList> read() {
+    const LineAction::Kind kind = use_of(options_).kind;
+    TRY(read_lines());
+    NamedList out;
+    for (const PersonFile::Line& line : lines_) {
+      if (has_changes_ && change_of(line) == input::ListedChange::joins_or_stays) {
+        file_.notes().leave_out(line.line, "joins or stays");
+        // A line that the column of changes decides cannot be missed.
+        if (file_.cell(line, ListColumn::change).value_or("").empty()) {
+          file_.look_at(line, {LineAction::Kind::leaves_alone});
+        }
+        continue;
+      }
+      const auto day = last_day_of(line);
+      if (!day) {
+        out.refuse(line.line, day.error().context);
+        continue;
+      }
+      LineAction action = LineAction::on(kind, *day);
+      action.is_death = options_.reason == "death";
+      file_.look_at(line, action);
+      const auto text = contracts::civil_date_text(static_cast<std::uint32_t>(*day));
+      out.by_last_day[own_day(line).empty() ? "" : text].add_person(line.line, line.person);
+    }
+    TRY(report_table(file_.notes()));
+    if (!out.by_last_day.empty() || !out.refused.empty()) return out;
+    return fail(Errc::bad_argument,
+                options_.file + ": its column of changes names no person who leaves");
+  }
+
+ private:
+  Result<void> read_lines() {
+    input::EmptyChanges changes;
+    while (true) {
+      auto next = file_.next();
+      // The doubts about the lines are still to be added.
+      if (!next && input::is_doubt(next.error()) && !lines_.empty()) break;
+      TRY(std::optional<PersonFile::Line> line, std::move(next));
+      if (!line) break;
+      has_changes_ |=
+          file_.cell(*line, ListColumn::change) || change_of(*line) == input::ListedChange::leaves;
+      has_days_ |= !own_day(*line).empty();
+      if (!line->person.empty())
+        changes.look_at(line->line, file_.cell(*line, ListColumn::change).value_or(""));
+      lines_.push_back(*std::move(line));
+    }
+    changes.report(file_.notes(), options_.choices);
+    if (lines_.empty()) return no_number_in(options_.file);
+    return ok();
+  }
+
+  std::string_view own_day(const PersonFile::Line& line) const {
+    return file_.cell(line, ListColumn::to).value_or("");
+  }
+
+  input::ListedChange change_of(const PersonFile::Line& line) const {
+    const std::string_view change = file_.cell(line, ListColumn::change).value_or("");
+    if (input::listed_change(change) == input::ListedChange::unknown)
+      return input::ListedChange::unknown;
+    if (!input::leaving_mark(line.cells).empty()) return input::ListedChange::leaves;
+    // A line that cannot be read has no cells, and may be that of a leaver.
+    if (line.cells.empty()) return input::ListedChange::unknown;
+    return input::listed_change(change);
+  }
+
+  /// Returns: why the line is refused.
+  Result<std::int32_t> last_day_of(const PersonFile::Line& line) const {
+    const auto refused = [](const std::string& why) { return fail(Errc::bad_argument, why); };
+    // A number with a wrong last character can have a policy, which must be able to end.
+    if (line.person.empty()) return refused(line.reason);
+    if (change_of(line) == input::ListedChange::unknown) {
+      return refused(
+          "the column of changes says neither that the person joins nor leaves; write 减员");
+    }
+    const auto named = input::read_day(options_.last_day);
+    const std::string_view own = own_day(line);
+    const bool is_death = options_.reason == "death";
+    if (own.empty()) {
+      // In a list of all employees, only those who leave have a day.
+      if (has_days_ && !(named && has_changes_))
+        return refused("the line has no last day; write it");
+      if (is_death && !named) return refused("name the day of death with --last-day");
+      return named ? *named : today_;
+    }
+    if (named && !input::may_mean_day(own, *named, utc_offset_)) {
+      return refused("the line has another last day than --last-day; leave that option out");
+    }
+    const auto day = named ? named : input::read_day(own, utc_offset_);
+    if (!day) return refused("its last day: " + day.error().context);
+    if (is_death && (*day > today_ || *day < 0)) return refused("the day of death is not possible");
+    if (is_death || *day >= today_) return *day;
+    return refused(
+        "its last day has passed, and only a death ends cover in the past; correct it, or "
+        "use --columns to=- with --last-day");
+  }
+
+  PersonFile& file_;
+  const EndOptions& options_;
+  const std::int32_t today_;
+  const int utc_offset_;
+  std::vector<PersonFile::Line> lines_;
+  bool has_changes_ = false;
+  bool has_days_ = false;
+};
+
+/// Sends the lines in parts. Those for an officer go into the file `output`.
+Result<json> send_named(Context& context, const std::string& target, const json& common,
+                        const NamedList& list, const std::string& output) {
+  std::size_t all = 0;
+  for (const auto& [day, named] : list.by_last_day) all += named.lines.size();
+  const bool has_parts = all > kLifeLinesOfCall || list.by_last_day.size() > 1;
+  if (!context.request_id.empty() && has_parts) {
+    return fail(Errc::bad_argument, "leave out --request-id: repeating this list is safe");
+  }
+  TRY(ApiClient client, context.connect());
+  json out;
+  add_changed(out, json::object());
+  out["refused"] = list.refused;
+  json parts = json::array();
+  const bool shows = tools::ProgressBar::is_wanted() && has_parts;
+  tools::ProgressBar progress;
+  std::size_t done = 0;
+  for (const auto& [day, named] : list.by_last_day) {
+    json body = common;
+    if (!day.empty()) body["last_day"] = day;
+    for (std::size_t first = 0; first < named.lines.size(); first += kLifeLinesOfCall) {
+      const std::size_t end = std::min(first + kLifeLinesOfCall, named.lines.size());
+      body["lines"] = json::array();
+      for (std::size_t i = first; i < end; ++i) body["lines"].push_back(named.lines[i]);
+      TRY(json answer, client.request_json("POST", target, body));
+      add_changed(out, answer);
+      for (const json& one : answer["refused"]) {
+        const std::size_t index = std::min<std::size_t>(first + number_at(one, "index"), end - 1);
+        out["refused"].push_back(
+            {{"line", named.places[index]}, {"reason", text_at(one, "reason")}});
+      }
+      if (answer.contains("for_officer")) parts.push_back(std::move(answer["for_officer"]));
+      done += end - first;
+      if (shows) progress.show("persons", done, all);
+    }
+  }
+  if (shows) progress.clear();
+  std::stable_sort(out["refused"].begin(), out["refused"].end(),
+                   [](const json& a, const json& b) { return a["line"] < b["line"]; });
+  if (!parts.empty()) {
+    TRY(write_text_file(output, json{{"parts", parts}}.dump(1) + "\n", Readers::owner));
+    out["file"] = output;
+  }
+  if (!out["refused"].empty()) context.exit = Exit::failed;
+  return out;
+}
+
+/// The file of an earlier run may hold a signature, or the only copy of openings.
+Result<void> check_new_output(const std::string& path) {
+  std::error_code ignored;
+  if (!std::filesystem::exists(path, ignored)) return ok();
+  return fail(Errc::already_exists, path + " exists; name another --output");
+}
+
+/// An older node cannot compare the list's period with the policies, so the user does.
+Result<json> send_with_period(Context& context, const std::string& target,
+                              const LifeListOptions& options, NamedList& list) {
+  if (json body = input::period_of_policies(list.notes); !body.empty()) {
+    body.update(options.body());
+    auto out = send_named(context, target, body, list, options.output);
+    if (out || !input::has_any(out.error().context, {"unknown member"})) return out;
+    for (const input::NamedPeriod& one : list.notes.list().periods) list.notes.ask_about(one);
+    TRY(list.notes.check());
+  }
+  return send_named(context, target, options.body(), list, options.output);
+}
+
+Result<json> receive_list(Context& context, const LifeListOptions& options) {
+  TRY(NamedList named, read_payers(context, options));
+  auto out = send_with_period(context, "/v1/policies/received", options, named);
+  if (out || !input::has_any(out.error().context, {"unknown member"})) return out;
+  fmt::print(stderr, "warning: this older node does not compare the amounts with the premiums\n");
+  for (json& line : named.by_last_day[""].lines) line.erase("paid_fen");
+  return send_named(context, "/v1/policies/received", options.body(), named, "");
+}
+
+Result<json> end_overdue(Context& context, json body) {
+  TRY(ApiClient client, context.connect());
+  body["all"] = true;
+  json out;
+  while (true) {
+    TRY(const json answer, client.request_json("POST", "/v1/policies/end", body));
+    add_changed(out, answer);
+    if (answer.value("next", json()).is_null()) return out;
+    body["after"] = answer["next"];
+  }
+}
+
+Result<json> end_with_key(Context& context, const EndOptions& options, json body) {
+  if (options.policy.empty() || options.last_day.empty()) {
+    return fail(Errc::bad_argument, "a key signs for one policy and its --last-day; name both");
+  }
+  body["lines"] = json::array({json::object({{"policy", options.policy}})});
+  TRY(json answer,
+      send_for_person(context, "/v1/policies/end", std::move(body), options.evidence.key));
+  // The answer to the signed operation names no policies.
+  if (!answer.contains("policies")) answer["policies"] = json::array({options.policy});
+  if (!answer["refused"].empty())
+    return fail(Errc::rejected, text_at(answer["refused"][0], "reason"));
+  json out;
+  add_changed(out, answer);
+  return out;
+}
+
+Result<json> end_named(Context& context, const EndOptions& options) {
+  if (int{options.all} + int{!options.policy.empty()} + int{!options.file.empty()} != 1) {
+    return fail(Errc::bad_argument, "name a policy, or --person-file, or --all");
+  }
+  if (options.reason == "death" && options.output.empty()) {
+    return fail(
+        Errc::bad_argument,
+        "an officer of the bureau signs a death; name --last-day, --form and an --output file");
+  }
+  if (options.reason == "death" && options.last_day.empty() && options.file.empty()) {
+    return fail(Errc::bad_argument, "name the day of death with --last-day");
+  }
+  if (!options.last_day.empty() && !input::read_day(options.last_day)) {
+    return fail(Errc::bad_argument, "--last-day must be a date such as 2027-06-30");
+  }
+  json body = options.body();
+  body["reason"] = options.reason;
+  if (!options.last_day.empty()) body["last_day"] = options.last_day;
+  if (!options.evidence.form.empty()) body["form"] = options.evidence.form;
+  if (!options.evidence.code_file.empty()) {
+    TRY(body["code"], read_one_code(options.evidence.code_file));
+  }
+  if (!options.output.empty()) {
+    TRY(check_new_output(options.output));
+    body["officer_signs"] = true;
+  }
+  if (options.all) return end_overdue(context, std::move(body));
+  if (!options.evidence.key.file.empty()) return end_with_key(context, options, std::move(body));
+  if (options.policy.empty()) {
+    TRY(const ledger::Genesis genesis, context.genesis());
+    const ListUse use = LeaverList::use_of(options);
+    TRY(const auto opener, checking_opener(options.file, use.kind));
+    TRY(PersonFile file, PersonFile::open(opener, genesis.person_id_systems, use));
+    TRY(const NamedList leavers, LeaverList(file, options, genesis).read());
+    return send_named(context, "/v1/policies/end", body, leavers, options.output);
+  }
+  NamedList named;
+  named.by_last_day[""] = {json::array({json::object({{"policy", options.policy}})}), {1}};
+  TRY(json out, send_named(context, "/v1/policies/end", body, named, options.output));
+  if (out["refused"].empty()) return out;
+  return fail(Errc::rejected, text_at(out["refused"][0], "reason"));
+}
+
+/// The columns of a table of balances, by the names of the request's members.
+std::map<std::string, std::size_t> balance_columns(const std::vector<std::string>& heading) {
+  static const std::multimap<std::string, std::string> kHeadings = {
+      {"person", "person"},
+      {"person", "身份证号"},
+      {"person", "证件号码"},
+      {"person", "公民身份号码"},
+      {"liability", "liability"},
+      {"liability", "责任"},
+      {"expense_fen", "expense"},
+      {"expense_fen", "累计费用"},
+      {"paid_fen", "paid"},
+      {"paid_fen", "已赔付"},
+      {"paid_fen", "累计赔付金额"},
+      {"expense_fen", "累计合规费用"},
+      {"pre_existing_fen", "pre_existing"},
+      {"pre_existing_fen", "既往症费用"}};
+  std::map<std::string, std::size_t> out;
+  for (std::size_t column = 0; column < heading.size(); ++column) {
+    std::string title = normalized(heading[column]);
+    input::replace_all(title, "(元)", "");
+    for (const auto& [member, word] : kHeadings) {
+      if (title == normalized(word)) out.emplace(member, column);
+    }
+  }
+  return out;
+}
+
+constexpr std::array<std::string_view, 5> kBalanceMeanings{"person", "liability", "expense", "paid",
+                                                           "pre_existing"};
+
+bool has_balances(const std::map<std::string, std::size_t>& columns) {
+  return columns.contains("person") && columns.contains("expense_fen") &&
+         columns.contains("paid_fen");
+}
+
+std::map<std::string, std::size_t> use_balance_columns(input::Sheet& sheet) {
+  auto out = balance_columns(sheet.heading().value_or(input::SheetRow()).cells);
+  for (const std::string_view meaning : kBalanceMeanings) {
+    const bool is_amount = meaning != "person" && meaning != "liability";
+    const std::string member = fmt::format("{}{}", meaning, is_amount ? "_fen" : "");
+    std::vector<std::size_t> found;
+    if (const auto known = out.extract(member)) found.push_back(known.mapped());
+    found = sheet.use(meaning, found, is_amount ? input::Holds::amount : input::Holds::text);
+    if (found.size() > 1) return {};
+    if (!found.empty()) out[member] = found[0];
+  }
+  return out;
+}
+
+Result<json> read_balance_row(const input::SheetRow& row,
+                              const std::map<std::string, std::size_t>& columns,
+                              unsigned minor_digits) {
+  if (!row.fault.empty()) return fail(Errc::bad_argument, row.fault);
+  json out = json::object();
+  for (const auto& [member, column] : columns) {
+    const bool may_be_empty = member == "liability" || member == "pre_existing_fen";
+    if (member == "person" || (may_be_empty && row.cell(column).empty())) continue;
+    const auto value =
+        input::read_amount(row.cell(column), member == "liability" ? 0 : minor_digits);
+    if (!value) {
+      return fail(Errc::bad_argument,
+                  "column " + input::column_letters(column) + ": " + value.error().context);
+    }
+    out[member] = *value;
+  }
+  return out;
+}
+
+/// One bad row stops all: the other rows of its person would give a wrong balance, for good.
+Result<NamedList> read_balances(const Context& context, const LifeListOptions& options) {
+  const std::string& path = options.file;
+  TRY(const ledger::Genesis genesis, context.genesis());
+  const auto is_heading = [](const std::vector<std::string>& cells) {
+    return has_balances(balance_columns(cells));
+  };
+  input::TableRules rules = input::list_rules(options.choices, LineAction::Kind::sets_sums);
+  rules.meanings = {kBalanceMeanings.begin(), kBalanceMeanings.end()};
+  TRY(const auto opener, checking_opener(path, LineAction::Kind::sets_sums));
+  TRY(input::Sheet sheet, opener(is_heading, rules));
+  const auto columns = use_balance_columns(sheet);
+  if (!has_balances(columns)) {
+    return fail(Errc::bad_argument, path +
+                                        " needs the columns person, expense and paid; name others "
+                                        "as in --rows heading=1 --columns paid=C");
+  }
+  const auto action = LineAction::on(LineAction::Kind::sets_sums, today_on(genesis));
+  NamedList list;
+  NamedLines& out = list.by_last_day[""];
+  std::map<std::string, std::size_t> lines_of_persons;
+  while (true) {
+    TRY(const std::optional<input::SheetRow> row, sheet.next());
+    if (!row) break;
+    if (!row->is_data) continue;
+    const std::string place = fmt::format("{}: line {}", path, row->line);
+    const auto person = check_person(genesis.person_id_systems,
+                                     std::string(row->cell(columns.at("person"))), place);
+    if (!person && input::is_about_list(row->cells)) {
+      sheet.notes().leave_out(row->line, "no person");
+      continue;
+    }
+    auto sums = read_balance_row(*row, columns, genesis.minor_digits);
+    if (!sums) {
+      return fail(Errc::bad_argument, place + ": " + sums.error().context + "; nothing was sent");
+    }
+    if (!person) return person.error();
+    input::look_at_unread(sheet.notes(), row->line, row->cells, action);
+    const auto [at, is_new] = lines_of_persons.emplace(*person, out.lines.size());
+    if (is_new) out.add_person(row->line, *person);
+    out.lines[at->second]["sums"].push_back(*std::move(sums));
+  }
+  if (out.lines.empty()) return fail(Errc::bad_argument, path + ": there is no balance in it");
+  TRY(report_table(sheet.notes()));
+  list.notes = sheet.notes();
+  return list;
+}
+
+Result<json> prepare_balance_file(Context& context, const LifeListOptions& options) {
+  TRY(check_new_output(options.output));
+  TRY(NamedList named, read_balances(context, options));
+  return send_with_period(context, "/v1/policies/balances", options, named);
+}
+
+struct PayeeOptions {
+  std::string policy;
+  std::string file;
+  input::TableChoices choices;
+  std::string form;
+};
+
+Result<json> name_payee(Context& context, const PayeeOptions& options) {
+  TRY(const ledger::Genesis genesis, context.genesis());
+  TRY(const auto opener, checking_opener(options.file, LineAction::Kind::takes));
+  TRY(PersonFile file, PersonFile::open(opener, genesis.person_id_systems, {options.choices}));
+  const auto watch = [&](const PersonFile::Line& line) {
+    file.look_at(line, LineAction::on(LineAction::Kind::insures, today_on(genesis)));
+  };
+  TRY(const std::vector<std::string> persons, persons_to_enrol(file, options.file, watch));
+  if (persons.size() != 1) {
+    return fail(Errc::bad_argument, fmt::format("{}: one person is needed, there are {}",
+                                                options.file, persons.size()));
+  }
+  TRY(report_table(file.notes()));
+  json body = {{"person", json::object({{"value", persons.front()}})}};
+  if (!options.form.empty()) body["form"] = options.form;
+  return context.post("/v1/policies/" + options.policy + "/payee", body);
+}
+
+void print_payee(const json& answer) {
+  print_filled(answer,
+               answer["state"] == "set"
+                   ? "payouts for this person go to {payee}; refused orders that go there now: "
+                     "{orders_changed:d}\n"
+                   : "{payee} is proposed; a second member gives the same number\n");
+}
+
+void add_end_command(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("end", "End policies early");
+  command->footer(
+      "Reasons:\n"
+      "  unpaid      the premium was not paid; the policy never began\n"
+      "  no_consent  no consent had effect within 30 days; the policy never began\n"
+      "  left        the person leaves the employer or school that pays; needs --form and\n"
+      "              --output unless the product's only premium source is policyholder\n"
+      "  death       needs --last-day, --form and --output; then policy approve and policy send\n"
+      "  request     the person wants it: --code-file, --person-key, or --form and --output\n"
+      "If a list marks persons as leaving (减员), only these count. A column such as 离职日期 or\n"
+      "变动日期 gives each line its last day. Repeating is safe.\n\n"
+      "Examples:\n  baolian policy end --all --reason unpaid\n"
+      "  baolian policy end --person-file leavers.csv --reason left --last-day 2027-06-30\n"
+      "  baolian policy end 7c1e --reason death --last-day 2027-03-02 --form S-17 --output "
+      "end.json");
+  auto* options = add_action<EndOptions>(*command, context, asking(end_named), print_changed);
+  command->add_option("policy", options->policy, "its id");
+  command->add_option("--person-file", options->file, "list of persons; - = stdin");
+  add_table_options(*command, options->choices, {"number", "to", "change"});
+  command->add_flag("--all", options->all, "all whose time to pay or to consent is over");
+  command->add_option("--reason", options->reason, "why")
+      ->required()
+      ->check(CLI::IsMember({"unpaid", "no_consent", "left", "death", "request"}));
+  command->add_option("--last-day", options->last_day, "last day of cover; default: today");
+  command->add_option("--product", options->product,
+                      "only policies of this product; a death ends all");
+  command->add_option("--output", options->output, "write a file for an officer of the bureau");
+  options->evidence.add_to(*command, "--form");
+}
+
+void add_payee_command(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("payee", "Send the payouts for a person to somebody else");
+  command->footer(
+      "A data officer proposes the payee. It counts when a second member gives the same number.\n"
+      "It counts for all policies of the insured person here, also for later renewals.\n\n"
+      "Example:\n  baolian policy payee 7c1e --person-file heir.txt --form G-2027-114");
+  auto* options = add_action<PayeeOptions>(*command, context, asking(name_payee), print_payee);
+  command->add_option("policy", options->policy, "its id")->required();
+  command->add_option("--person-file", options->file, "file with the payee's number; - = stdin")
+      ->required();
+  add_table_options(*command, options->choices, {"number"});
+  command->add_option("--form", options->form, "number of the paper that names the payee");
+}
+
+}  // namespace
+
+void add_changed(json& all, const json& part) {
+  if (all.is_null()) {
+    all = {{"policies", json::array()}, {"unchanged", 0}, {"refused", json::array()}};
+  }
+  all["unchanged"] = number_at(all, "unchanged") + number_at(part, "unchanged");
+  if (part.contains("height")) all["height"] = part["height"];
+  const json policies = part.value("policies", json::array());
+  if (part.contains("repeated")) {
+    all["unchanged"] = number_at(all, "unchanged") + policies.size();
+  } else {
+    for (const json& id : policies) all["policies"].push_back(id);
+  }
+  // A later part may end what an earlier one has left.
+  if (all.contains("remaining_policies")) {
+    std::erase_if(all["remaining_policies"].get_ref<json::array_t&>(), [&](const json& id) {
+      return std::find(policies.begin(), policies.end(), id) != policies.end();
+    });
+  }
+  for (const char* const name : {"claims_after_end", "remaining_policies"}) {
+    for (const json& id : part.value(name, json::array())) all[name].push_back(id);
+  }
+}
+
+void print_changed(const json& answer) {
+  fmt::print("policies {}: {}", answer.contains("file") ? "prepared" : "changed",
+             answer["policies"].size());
+  if (number_at(answer, "unchanged") > 0) print_filled(answer, "; done before: {unchanged:d}");
+  const json& refused = answer["refused"];
+  if (!refused.empty()) fmt::print("; refused lines: {}", refused.size());
+  fmt::print("\n");
+  for (std::size_t i = 0; i < std::min(refused.size(), kLifeRefusalsShown); ++i) {
+    print_filled(refused[i], "  line {line:d}: {reason}\n");
+  }
+  if (refused.size() > kLifeRefusalsShown) fmt::print("  ... --json shows all\n");
+  if (answer.contains("file")) {
+    print_filled(answer, "next: baolian policy approve {file}, by an officer of the bureau\n");
+  }
+  for (const json& claim : answer.value("claims_after_end", json::array())) {
+    fmt::print("claim {} was decided for a stay that ended after the last day; see 'claim cases'\n",
+               short_id(claim));
+  }
+  const json remaining = answer.value("remaining_policies", json::array());
+  for (std::size_t i = 0; i < std::min(remaining.size(), kLifeRefusalsShown); ++i) {
+    fmt::print("policy {} of the same person was not ended and goes on after the last day\n",
+               short_id(remaining[i]));
+  }
+  if (remaining.size() > kLifeRefusalsShown) fmt::print("  ... --json shows all\n");
+}
+
+void add_policy_life_commands(CLI::App& policy_group, Context& context) {
+  auto* received =
+      policy_group.add_subcommand("received", "Premiums of pending policies were paid otherwise");
+  received->footer(
+      "After the first day of a policy, its cover begins tomorrow. Repeating is safe.\n\n"
+      "Example:\n  baolian policy received paid.csv");
+  auto* paid = add_action<LifeListOptions>(*received, context, asking(receive_list), print_changed);
+  received->add_option("file", paid->file, "list of the insured persons; - = stdin")->required();
+  add_table_options(*received, paid->choices, {"number"});
+  received->add_option("--product", paid->product, "only policies of this product");
+
+  add_end_command(policy_group, context);
+
+  auto* balances =
+      policy_group.add_subcommand("set-balances", "Prepare what persons used up before the chain");
+  balances->footer(
+      "The table has the columns person, expense and paid, and optionally pre_existing. A product\n"
+      "with several liabilities may need the column liability.\n"
+      "An officer of the bureau signs the output (policy approve), then it is sent\n"
+      "(policy send).\n\nExample:\n  baolian policy set-balances spring.csv --output "
+      "balances.json");
+  auto* sums =
+      add_action<LifeListOptions>(*balances, context, asking(prepare_balance_file), print_changed);
+  balances->add_option("file", sums->file, "the table; - = stdin")->required();
+  add_table_options(*balances, sums->choices, {kBalanceMeanings.begin(), kBalanceMeanings.end()});
+  balances->add_option("--product", sums->product, "only policies of this product");
+  balances->add_option("--output", sums->output, "the file to write")->required();
+
+  add_payee_command(policy_group, context);
+}
+
+}  // namespace baolian::cli

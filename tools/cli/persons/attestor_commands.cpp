@@ -1,0 +1,338 @@
+// What an attestor does beside taking down consents: one-time codes, the bureau's lists of persons
+// who agreed, and persons' keys that were registered without evidence.
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+
+#include "cli/persons/person_file.h"
+#include "cli/records/reported_rows.h"
+#include "cli/runtime/commands.h"
+#include "cli/runtime/output.h"
+#include "cli/runtime/table_options.h"
+#include "contracts/calendar.h"
+#include "formats/input/lists/list_frame.h"
+#include "formats/input/table.h"
+#include "ledger/genesis.h"
+#include "progress_bar.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::size_t kPersonsOfPart = 50'000;
+constexpr std::size_t kRefusalsKept = 1'000;
+constexpr std::size_t kRefusalsShown = 20;
+
+/// To what persons agreed.
+struct ScopeOptions {
+  std::string grantee;
+  std::vector<std::string> purposes = {"HPAYMT"};
+  std::vector<std::string> classes = {"bill", "clinical_summary", "document"};
+  int level = 3;
+  std::string to;
+
+  CLI::Option* add_to(CLI::App& command) {
+    command.add_option("--grantee", grantee, "institution id of who may read")->required();
+    command.add_option("--purpose", purposes, "TREAT, HPAYMT, HOPERAT ...");
+    command.add_option("--class", classes, "administrative, bill, clinical_summary ...");
+    command.add_option("--level", level, "highest level included, 1 to 5");
+    return command.add_option("--to", to, "last day on which the institution may read")->required();
+  }
+  json body() const {
+    return {{"grantee", grantee},
+            {"purposes", purposes},
+            {"classes", classes},
+            {"level_max", level},
+            {"to", to}};
+  }
+};
+
+struct AuthorizeOptions {
+  ScopeOptions scope;
+  std::string person;
+  std::string person_file;
+  std::string guardian;
+  bool register_key = false;
+  std::string key;
+  std::string request;
+};
+
+Result<json> authorize(Context& context, const AuthorizeOptions& options) {
+  TRY(const std::string person, read_one_person(context, options.person, options.person_file));
+  json body = options.scope.body();
+  body["person"] = {{"value", person}};
+  body["register_key"] = options.register_key;
+  if (!options.key.empty()) body["key"] = options.key;
+  if (!options.request.empty()) {
+    body["for"] = options.request;
+    body.erase("to");
+  }
+  if (!options.guardian.empty()) body["guardian"] = options.guardian;
+  return context.post("/v1/authorizations", body);
+}
+
+void add_authorize(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("authorize", "A one-time code for a person who agrees");
+  command->footer(
+      "At a counter of the bureau, or of a hospital with an attestor key. The person tells the "
+      "code\n"
+      "to the institution that may then read; it is valid once and for 30 days. Consents of an\n"
+      "enrolment last two years beyond the cover, so that late bills can be claimed: choose --to\n"
+      "accordingly, or enrol with --consent-to.\n\nExamples:\n"
+      "  baolian consent authorize --person 999999198001010011 --grantee 3f… --to 2028-12-31\n"
+      "  baolian consent authorize --person-file - --grantee 3f… --to 2028-12-31\n"
+      "  baolian consent authorize --person 999999198001010011 --grantee 3f… --for withdraw");
+  auto options = std::make_shared<AuthorizeOptions>();
+  command->add_option("--person", options->person, "number of the person");
+  command->add_option("--person-file", options->person_file, "file with that number; - = stdin");
+  command->add_option("--guardian", options->guardian,
+                      "number of the guardian who agrees for a person under 18");
+  auto* for_key = command->add_flag("--register-key", options->register_key,
+                                    "the code is for the registration of the person's own key");
+  command
+      ->add_option("--key", options->key,
+                   "that key, as consent new-key showed it on the person's device: nobody can use "
+                   "the code for another one")
+      ->needs(for_key);
+  auto* to = options->scope.add_to(*command);
+  command
+      ->add_option("--for", options->request,
+                   "the person wants to end or question something that concerns the institution:\n"
+                   "revoke a consent, withdraw a claim, a review of a claim, or end a policy")
+      ->check(CLI::IsMember({"revoke", "withdraw", "review", "end"}))
+      ->each([to](const std::string&) { to->required(false); });
+  command->callback([options, &context] {
+    show(context, authorize(context, *options), [&](const json& answer) {
+      if (!options->request.empty()) {
+        return fmt::print("{}\n\nfor one request at {} ({}); to be used by {}\n",
+                          text_at(answer, "code"), text_at(answer, "grantee_name"),
+                          options->request, iso_time(number_at(answer, "expires_ms")));
+      }
+      fmt::print("{}\n\nfor {}, {}, until {}; to be used once, by {}\n", text_at(answer, "code"),
+                 text_at(answer, "grantee_name"), listed(answer["purposes"]),
+                 iso_time(number_at(answer, "to_ms")), iso_time(number_at(answer, "expires_ms")));
+    });
+  });
+}
+
+/// Sends a list in parts and counts what became of its lines.
+class ListImport {
+ public:
+  ListImport(ApiClient client, json body) : client_(std::move(client)), body_(std::move(body)) {}
+
+  Result<void> add(PersonFile::Line line) {
+    if (line.person.empty()) {
+      refuse(line.line, std::move(line.reason));
+      return ok();
+    }
+    persons_.push_back(line.guardian.empty()
+                           ? json(line.person)
+                           : json{{"value", line.person}, {"guardian", line.guardian}});
+    places_.push_back(line.line);
+    return persons_.size() < kPersonsOfPart ? Result<void>(ok()) : send();
+  }
+  Result<void> send() {
+    if (persons_.empty()) return ok();
+    body_["persons"] = std::move(persons_);
+    persons_ = {};
+    // Without a request id: one id cannot stand for several parts.
+    auto text = client_.request_text("POST", "/v1/agreed-lists", body_.dump());
+    if (!text) {
+      Error error = std::move(text).error();
+      error.context += fmt::format(
+          "; {} persons were taken before. Run the command again: what was taken stays as it is",
+          taken_);
+      return error;
+    }
+    json answer = json::parse(*text, nullptr, /*allow_exceptions=*/false);
+    if (!answer.is_object()) return fail(Errc::bad_json, "the node's answer is not a JSON object");
+    taken_ += number_at(answer, "taken");
+    for (const json& one : answer["refused"]) {
+      refuse(places_.at(number_at(one, "index")), text_at(one, "reason"));
+    }
+    places_.clear();
+    if (tools::ProgressBar::is_wanted()) progress_.show("persons who agreed", taken_, 0);
+    return ok();
+  }
+  json summary() {
+    if (tools::ProgressBar::is_wanted()) progress_.clear();
+    return {{"taken", taken_}, {"refused", refused_}, {"lines_refused", lines_}};
+  }
+
+ private:
+  void refuse(std::size_t line, std::string reason) {
+    ++refused_;
+    if (lines_.size() < kRefusalsKept) {
+      lines_.push_back({{"line", line}, {"reason", std::move(reason)}});
+    }
+  }
+
+  ApiClient client_;
+  json body_;
+  std::vector<json> persons_;
+  std::vector<std::size_t> places_;  ///< the line of each person
+  std::uint64_t taken_ = 0;
+  std::uint64_t refused_ = 0;
+  json lines_ = json::array();
+  tools::ProgressBar progress_;
+};
+
+struct AgreedOptions {
+  ScopeOptions scope;
+  std::string file;
+  std::string agreed_on;
+  input::TableChoices choices;
+};
+
+/// The list is sent in parts, so all of it is checked in a reading of its own.
+Result<PersonFile> checked_agreements(const Context& context, const AgreedOptions& options) {
+  constexpr std::size_t kLinesOfProgress = 20'000;
+  TRY(const ledger::Genesis genesis, context.genesis());
+  const std::vector<std::string>& systems = genesis.person_id_systems;
+  TRY(const auto opener, opener_of(options.file));
+  const ListUse use{
+      options.choices, input::LineAction::Kind::consents, {input::ListColumn::guardian}};
+  const auto today =
+      static_cast<std::int32_t>(contracts::civil_day(now_ms(), genesis.utc_offset_minutes));
+  const auto to = input::read_day(options.scope.to);
+  const input::LineAction action{use.kind, today, to ? *to : INT32_MAX};
+  TRY(PersonFile file, PersonFile::open(input::with_totals(opener, use.kind), systems, use));
+  const bool shows = tools::ProgressBar::is_wanted();
+  while (true) {
+    TRY(const std::optional<PersonFile::Line> line, file.next());
+    if (!line) break;
+    if (!line->person.empty()) file.look_at(*line, action);
+    if (shows && line->line % kLinesOfProgress == 0)
+      tools::ProgressBar().show("lines checked", line->line, 0);
+  }
+  if (shows) tools::ProgressBar().clear();
+  TRY(report_table(file.notes()));
+  return PersonFile::open(opener, systems, use);
+}
+
+Result<json> take_list(Context& context, const AgreedOptions& options) {
+  json body = options.scope.body();
+  if (!options.agreed_on.empty()) body["agreed_on"] = options.agreed_on;
+  TRY(PersonFile file, checked_agreements(context, options));
+  TRY(ApiClient client, context.connect());
+  ListImport list(std::move(client), std::move(body));
+  while (true) {
+    TRY(std::optional<PersonFile::Line> line, file.next());
+    if (!line) break;
+    TRY(list.add(*std::move(line)));
+  }
+  TRY(list.send());
+  json out = list.summary();
+  if (number_at(out, "taken") > 0) return out;
+  std::string why = options.file + ": no line names a person";
+  if (const json& lines = out["lines_refused"]; !lines.empty()) {
+    why += fmt::format("; line {}: {}", number_at(lines[0], "line"), text_at(lines[0], "reason"));
+  }
+  return fail(Errc::bad_argument, why);
+}
+
+void print_taken(const json& answer) {
+  print_filled(answer, "{taken:d} persons taken, {refused:d} lines refused\n");
+  const json& lines = answer["lines_refused"];
+  for (std::size_t i = 0; i < lines.size() && i < kRefusalsShown; ++i) {
+    print_filled(lines[i], "  line {line:d}: {reason}\n");
+  }
+  if (lines.size() > kRefusalsShown) fmt::print("  ... more with --json\n");
+}
+
+void add_agreed(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("agreed", "Take in the bureau's list of persons who agreed");
+  command->footer(
+      "For an officer of the bureau. One number a line, or a table with a column of numbers. From\n"
+      "then on the bureau's node confirms enrolments of these persons at the institution. A "
+      "person\n"
+      "who revoked a consent after the list was made is not confirmed. --agreed-on is the day of "
+      "the\n"
+      "list; without it, the day on which this bureau first had the person on a list counts.\n"
+      "For a child, a column such as 监护人身份证号 has the number of the guardian who agreed.\n\n"
+      "Examples:\n  baolian consent agreed persons.csv --grantee 3f… --to 2028-12-31\n"
+      "  baolian consent agreed - --grantee 3f… --to 2028-12-31 --agreed-on 2026-11-30 < list.txt");
+  auto* options = add_action<AgreedOptions>(*command, context, asking(take_list), print_taken);
+  command->add_option("file", options->file, "the list; - = stdin")->required();
+  options->scope.add_to(*command);
+  command->add_option("--agreed-on", options->agreed_on, "day on which the list was drawn up");
+  add_table_options(*command, options->choices, {"number", "guardian"});
+}
+
+void print_keys(const json& answer) {
+  input::Table table({{"key"}, {"signs for"}, {"registered"}, {"attested by"}, {"doubt"}});
+  for (const json& key : answer["keys"]) {
+    const std::string doubt =
+        key.contains("stopped") ? "stopped: registered by " + named_member(key["stopped"], "member")
+                                : "no evidence here";
+    table.add_row({text_at(key, "key"), text_at(key, "audience_name"),
+                   iso_time(number_at(key, "registered_ms")), text_at(key, "attested_by_name"),
+                   doubt});
+  }
+  fmt::print("{}", table.text());
+}
+
+/// A data officer may not list members, so the first digits are compared with the stopped keys.
+Result<json> take_over_keys(Context& context, std::string member) {
+  TRY(ApiClient client, context.connect());
+  TRY(const json listed_keys, client.request_list("/v1/person-keys", "keys"));
+  for (const json& key : listed_keys["keys"]) {
+    const std::string id = exact_text_at(key.value("stopped", json::object()), "member");
+    if (member.size() >= kShortIdDigits && id.starts_with(member)) member = id;
+  }
+  return context.post("/v1/person-keys/take-over", {{"member", member}});
+}
+
+void add_take_over(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand(
+      "take-over-keys", "Answer for the persons' keys that another member registered");
+  command->footer(
+      "For data officers. Keys stop when the member who registered them leaves or is suspended,\n"
+      "because that member may hold one. Take them over only if you trust that member's work.\n"
+      "With the whole id you can do so before the member leaves.\n\n"
+      "Example:\n  baolian consent take-over-keys 3f2a91c4");
+  const auto member = add_required(*command, "member", "its id, as baolian consent keys shows it");
+  command->callback([member, &context] {
+    show(context, take_over_keys(context, *member), "the keys work while you are a data officer\n");
+  });
+}
+
+void add_keys(CLI::App& group, Context& context) {
+  auto* keys = group.add_subcommand("keys", "Persons' keys that lack evidence or are stopped");
+  keys->footer(
+      "Keys for which this attestor signed without evidence that it still has: a consent that "
+      "such\n"
+      "a key signed may not be the person's. --all also lists keys that other attestors vouched\n"
+      "for. A key is stopped if the member who registered it is no data officer any more.\n\n"
+      "Example:\n  baolian consent keys");
+  const auto all = add_switch(*keys, "--all", "also keys that other attestors vouched for");
+  keys->callback([all, &context] {
+    auto client = context.connect();
+    if (!client) return context.failed(client.error());
+    show(context, client->request_list(*all ? "/v1/person-keys?all=1" : "/v1/person-keys", "keys"),
+         print_keys);
+  });
+
+  auto* remove = group.add_subcommand("remove-key", "End a person's key");
+  remove->footer(
+      "The key can no longer sign. Consents that it signed remain until they are revoked\n"
+      "(baolian consent list, revoke).\n\nExample:\n  baolian consent remove-key 01a4…");
+  const auto key = add_required(*remove, "key", "the key, as baolian consent keys shows it");
+  const auto form = add_optional(*remove, "--form", "number of the paper, scan or recording");
+  remove->callback([key, form, &context] {
+    show(context, context.post("/v1/person-keys/" + *key + "/remove", {{"form", *form}}),
+         "removed, certified at height {height:d}\n");
+  });
+}
+
+}  // namespace
+
+void add_attestor_commands(CLI::App& consent_group, Context& context) {
+  add_authorize(consent_group, context);
+  add_agreed(consent_group, context);
+  add_keys(consent_group, context);
+  add_take_over(consent_group, context);
+}
+
+}  // namespace baolian::cli

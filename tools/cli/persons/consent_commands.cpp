@@ -1,0 +1,261 @@
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+
+#include "cli/audit/audit_query.h"
+#include "cli/persons/person_file.h"
+#include "cli/persons/person_key.h"
+#include "cli/runtime/commands.h"
+#include "cli/runtime/output.h"
+#include "formats/input/table.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+struct GiveOptions {
+  std::string person;
+  std::string person_file;
+  std::string guardian;
+  std::string code_file;
+  std::string grantee;
+  std::vector<std::string> purposes = {"HPAYMT"};
+  std::vector<std::string> classes = {"bill", "clinical_summary", "document"};
+  int level = 3;
+  std::string from;
+  std::string to;
+  std::string form;
+  KeyOptions key;
+  std::string encounter;
+  bool attest = false;
+  bool automatic = true;
+};
+
+Result<json> give(Context& context, const GiveOptions& options) {
+  TRY(const std::string person, read_one_person(context, options.person, options.person_file));
+  json body = {{"person", {{"value", person}}}, {"grantee", options.grantee},
+               {"purposes", options.purposes},  {"classes", options.classes},
+               {"level_max", options.level},    {"automatic", options.automatic},
+               {"attest", options.attest}};
+  if (!options.guardian.empty()) body["guardian"] = options.guardian;
+  if (!options.code_file.empty()) {
+    TRY(body["code"], read_one_code(options.code_file));
+    body["attest"] = true;
+  }
+  if (!options.encounter.empty()) body["encounter"] = options.encounter;
+  if (!options.form.empty()) body["form"] = options.form;
+  if (!options.from.empty()) body["from"] = options.from;
+  if (!options.to.empty()) body["to"] = options.to;
+  return send_for_person(context, "/v1/consents", std::move(body), options.key);
+}
+
+void print_given(const json& answer) {
+  print_filled(answer,
+               "consent {consent} ({attestation}), certified at height {height:d} after "
+               "{certified_ms:d} ms\n");
+  if (answer.contains("reason")) print_filled(answer, "{reason}\n");
+  if (answer.contains("note")) print_filled(answer, "{note}\n");
+}
+
+/// The node does not know whose consent it was, so it cannot count those under other pseudonyms.
+void print_revoked(const json& answer) {
+  print_filled(answer, "revoked, certified at height {height:d}\n");
+  if (answer.contains("other_consents")) {
+    print_filled(answer,
+                 "other consents to this institution that still have effect: {other_consents:d}\n");
+  }
+  fmt::print(
+      "only this consent has ended; `baolian consent list` shows all, also those of other years\n");
+}
+
+void print_consents(const json& answer) {
+  input::Table table({{"consent"},
+                      {"grantee"},
+                      {"purposes"},
+                      {"state"},
+                      {"attestation"},
+                      {"until"},
+                      {"product"},
+                      {"only for stay"}});
+  for (const auto& consent : answer["consents"]) {
+    table.add_row({text_at(consent, "consent"), text_at(consent, "grantee_name"),
+                   listed(consent["purposes"]), text_at(consent, "state"),
+                   text_at(consent, "attestation"), iso_time(number_at(consent, "to_ms")),
+                   text_at(consent, "product_name_en"),
+                   short_id(consent.value("encounter", json()))});
+  }
+  fmt::print("{}", table.text());
+  if (const auto left_out = number_at(answer, "not_confirmed_left_out")) {
+    fmt::print("{} further consents are not confirmed and have no effect; they are not shown\n",
+               left_out);
+  }
+  print_gaps(answer);
+}
+
+void add_give(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("give", "Record a consent that a person gave");
+  command->footer(
+      "At a counter of the bureau or of a hospital: --form is the number of what the person "
+      "signed\n"
+      "there; without it the consent is recorded and has no effect. An institution that would "
+      "read\n"
+      "itself needs a one-time code of the person (--code-file). The person's number never "
+      "reaches\n"
+      "the chain.\n\nFor an insurer, the form must say: a preview shows the insurer the hospital "
+      "and the amount,\nand a payout entitles it to newer versions of that bill.\n\nExamples:\n"
+      "  baolian consent give --person 999999198001010011 --grantee 3f… --form 2026-0117\n"
+      "  baolian consent give --person-file child.txt --guardian 999999198001010011 \\\n"
+      "    --grantee 3f… --form 2026-0118\n"
+      "  baolian consent give --person-file - --grantee 3f… --code-file code.txt");
+  auto* options = add_action<GiveOptions>(*command, context, give, print_given);
+  command->add_option("--person", options->person, "number of the person");
+  command->add_option("--person-file", options->person_file, "file with that number; - = stdin");
+  command->add_option("--guardian", options->guardian,
+                      "number of the guardian who gives it for a person under 18");
+  command->add_option("--code-file", options->code_file,
+                      "file with the person's one-time code; - = stdin");
+  command->add_option("--grantee", options->grantee, "institution id of who may read")->required();
+  command->add_option("--purpose", options->purposes, "TREAT, HPAYMT, HOPERAT ...");
+  command->add_option("--class", options->classes, "administrative, bill, clinical_summary ...");
+  command->add_option("--level", options->level, "highest level included, 1 to 5");
+  command->add_option("--from", options->from, "first day, default now");
+  command->add_option(
+      "--to", options->to,
+      "last day, default in a year.\nFor an insurer, name a day two years after the cover");
+  options->key.add_to(*command, "--person-key");
+  command->add_option("--form", options->form, "number of the signed paper, scan or recording");
+  command->add_option("--encounter", options->encounter,
+                      "for the claims of this stay only: its number at the hospital that asks");
+  command->add_flag("--attest", options->attest,
+                    "ask the bureau's node to vouch for it, where this institution may not");
+  command->add_flag("!--no-automatic", options->automatic, "persons only, no programs");
+}
+
+void print_form(const json& answer) {
+  for (const json& list : answer.value("agreed_lists", json::array())) {
+    const std::uint64_t agreed = number_at(list, "agreed_ms");
+    fmt::print(
+        "on a list of {}, which {} took in while the block of {} was the newest;\n"
+        "`baolian audit staff` has the exact time\n",
+        agreed == 0 ? "an unknown day" : table_time(agreed), short_id(list["taken_by"]),
+        table_time(number_at(list, "taken_ms")));
+  }
+  for (const json& one : answer.value("person_signatures", json::array())) {
+    fmt::print("signed with the person's own key: {}\n", one.get<std::string>());
+  }
+  if (!answer.contains("salt")) return;
+  print_filled(answer,
+               "consent     {consent}\nperson      {person}\nform        {form}\n"
+               "salt        {salt}\n");
+  print_filled(answer, "canonical   {canonical}\ncommitment  {commitment}  (on the chain)\n");
+  if (!answer.contains("taken_by")) return;
+  print_filled(answer, "taken by    {taken_by}\n");
+}
+
+void add_form(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("form", "The form that a consent's commitment is of");
+  command->footer(
+      "For a court: SHA-256 of \"salted\", salt and canonical form is the commitment on the\n"
+      "chain. The salt is such a hash too, of \"salted\", taker_salt and the key of the employee\n"
+      "who took the form down. Only a node that took the form down or attested it keeps it.\n"
+      "For a revocation, a withdrawal or a review give its commitment, which --json audit staff\n"
+      "shows.\n\nExample:\n"
+      "  baolian consent form 5f3c…");
+  const auto id = add_required(*command, "consent", "consent id");
+  command->callback(
+      [id, &context] { show(context, context.get("/v1/consents/" + *id + "/form"), print_form); });
+}
+
+Result<json> new_key(const KeyOptions& key) {
+  TRY(const PublicKey made, new_person_key(key.file, key.passphrase_file));
+  return json{{"key", made.hex()}, {"file", key.file}};
+}
+
+void add_new_key(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("new-key", "Make a key of a person's own");
+  command->footer(
+      "One key for each institution that is to read, or one for all who treat: the same key\n"
+      "twice would show that two pseudonyms are one person.\n\nExample:\n"
+      "  baolian consent new-key wang.key --key-passphrase-file wang.passphrase");
+  auto* key = add_action<KeyOptions>(*command, context, new_key, "key {key} in {file}\n");
+  command->add_option("file", key->file, "the new file")->required();
+  command->add_option("--key-passphrase-file", key->passphrase_file, "seals it")->required();
+}
+
+struct RegisterKeyOptions {
+  std::string person;
+  std::string audience = "care";
+  std::string form;
+  std::string code_file;
+  KeyOptions key;
+};
+
+Result<json> register_key(Context& context, const RegisterKeyOptions& options) {
+  TRY(const PersonKey key, PersonKey::load(options.key.file, options.key.passphrase_file));
+  json body = {{"person", {{"value", options.person}}},
+               {"audience", options.audience},
+               {"form", options.form},
+               {"key", key.public_key().hex()}};
+  if (!options.code_file.empty()) {
+    TRY(body["code"], read_one_code(options.code_file));
+  }
+  return send_for_person(context, "/v1/person-keys", body, options.key);
+}
+
+void add_register_key(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("register-key", "Register a person's own key, attested");
+  command->footer(
+      "For data officers. The person gets a notice.\n"
+      "An attestor vouches that the key is in the person's hand: at its own counter by the form\n"
+      "that the person signed (--form), elsewhere by a one-time code (--code-file). From then on\n"
+      "the person's signature alone attests consents for this audience.\n\nExample:\n"
+      "  baolian consent register-key --person 999999198001010011 --person-key wang.key \\\n"
+      "    --key-passphrase-file wang.passphrase --form 2026-0117");
+  auto* options = add_action<RegisterKeyOptions>(*command, context, register_key,
+                                                 "registered, certified at height {height:d}\n");
+  command->add_option("--person", options->person, "number of the person")->required();
+  command->add_option("--audience", options->audience, "care, or the id of an insurer");
+  command->add_option("--form", options->form, "number of the paper, scan or recording");
+  command->add_option("--code-file", options->code_file,
+                      "file with a code of baolian consent authorize --register-key; - = stdin");
+  options->key.add_to(*command, "--person-key");
+  command->get_option("--person-key")->required();
+}
+
+}  // namespace
+
+void add_consent_commands(CLI::App& app, Context& context) {
+  auto* group = add_group(app, "consent", "Give, revoke and list consents");
+  add_give(*group, context);
+  add_form(*group, context);
+  add_new_key(*group, context);
+  add_register_key(*group, context);
+  add_attestor_commands(*group, context);
+
+  auto* revoke = group->add_subcommand("revoke", "End a consent");
+  revoke->footer(
+      "At a counter of the bureau or of a hospital: --form is the number of what the person "
+      "signed\n"
+      "there. Elsewhere the person shows a one-time code or signs with an own key.\n\nExamples:\n"
+      "  baolian consent revoke 5f3c… --form 2026-0119\n"
+      "  baolian consent revoke 5f3c… --code-file code.txt");
+  const auto id = add_required(*revoke, "consent", "consent id");
+  auto evidence = std::make_shared<RequestOptions>();
+  evidence->add_to(*revoke, "--form");
+  revoke->callback([id, evidence, &context] {
+    show(context,
+         send_request(context, "/v1/consents/" + *id + "/revoke", "consent", *id, *evidence),
+         print_revoked);
+  });
+
+  auto* list = group->add_subcommand("list", "Consents of a person");
+  list->footer("Example:\n  baolian consent list --person 999999198001010011");
+  const auto person = add_required(*list, "--person", "number of the person");
+  list->callback([person, &context] {
+    show(context, context.post("/v1/consents/query", {{"person", {{"value", *person}}}}),
+         print_consents);
+  });
+}
+
+}  // namespace baolian::cli

@@ -1,0 +1,224 @@
+#include "cli/persons/person_file.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <iostream>
+
+#include "attestation/person_number.h"
+#include "formats/input/row_sources.h"
+#include "formats/input/table_cells.h"
+#include "ledger/genesis.h"
+#include "node/persons/attestation/authorization_codes.h"
+#include "vault/subject_keys.h"
+
+namespace baolian::cli {
+namespace {
+
+using input::SheetRow;
+
+constexpr std::size_t kShownRefusals = 5;
+
+struct CodeLine {
+  std::string person;
+  std::string code;
+  std::string reason;  ///< why there is none
+};
+
+/// The code in a line with a person's number.
+CodeLine find_code(PersonFile::Line line) {
+  constexpr std::size_t kCodeLike = 10;  // characters: fewer are a name or a date
+  CodeLine out{std::move(line.person), "", ""};
+  if (out.person.empty()) {
+    out.reason = std::move(line.reason);
+    return out;
+  }
+  std::string error = "the line has no code";
+  for (const auto& cell : line.cells) {
+    const std::string text = vault::normalize_person_id(cell);
+    if (text == out.person || text.size() < kCodeLike) continue;
+    const auto code = node::read_code(text);
+    if (!code) {
+      error = code.error().context;
+    } else if (!out.code.empty()) {
+      out.reason = "the line has several codes";
+    } else {
+      out.code = code->symbols;
+    }
+  }
+  if (out.code.empty()) out.reason = error;
+  return out;
+}
+
+/// For a file whose command has no options for tables.
+Error without_options(Error error, const std::string& path) {
+  if (input::has_any(error.context, {"--rows", "--sheet", "--columns"})) {
+    error.context +=
+        fmt::format(". These options do not apply to {}: remove from it what is not meant", path);
+  }
+  return error;
+}
+
+}  // namespace
+
+Result<input::PersonList::Open> opener_of(const std::string& path) {
+  std::error_code ignored;
+  if (path != "-" && !std::filesystem::is_fifo(path, ignored)) {
+    return input::PersonList::Open(
+        [path](const input::IsHeading& is_heading, const input::TableRules& rules) {
+          return input::Sheet::open(path, is_heading, rules);
+        });
+  }
+  const std::string name = path == "-" ? "standard input" : path;
+  const input::OpenFile file(path == "-" ? stdin : std::fopen(path.c_str(), "rb"));
+  if (!file) return fail(Errc::io_failed, "cannot open " + path);
+  const auto bytes = std::make_shared<std::string>();
+  for (bool has_more = true; has_more;) {
+    TRY(has_more, input::read_piece(file.get(), name, *bytes));
+  }
+  return input::PersonList::Open(
+      [bytes, name](const input::IsHeading& is_heading, const input::TableRules& rules) {
+        return input::Sheet::of_bytes(*bytes, name, is_heading, rules);
+      });
+}
+
+Result<void> ask_about_list(const Context& context, const std::string& path, const Error& stop,
+                            input::TableChoices& choices) {
+  std::error_code ignored;
+  if (!input::is_question(stop) || context.json || ::isatty(STDIN_FILENO) == 0 ||
+      ::isatty(STDERR_FILENO) == 0 || !std::filesystem::is_regular_file(path, ignored))
+    return stop;
+  std::string places = stop.context.substr(stop.context.find("; "));
+  input::replace_all(places, "; ", "\n  ");
+  fmt::print(stderr,
+             "The command cannot tell what these parts of the list mean:{}\nGo on as if they were "
+             "not there? [y/N] ",
+             places);
+  std::string typed;
+  std::getline(std::cin, typed);
+  if (!input::is_any(typed, {"y", "Y", "yes", "是"}))
+    return fail(Errc::bad_argument, "nothing was sent");
+  choices.rows.insert(0, fmt::format("{},", input::kIgnoreUnread));
+  return ok();
+}
+
+Result<void> report_table(const input::TableNotes& notes) {
+  TRY(notes.check());
+  fmt::print(stderr, "{}", notes.summary());
+  return ok();
+}
+
+Result<std::vector<std::string>> person_systems(const Context& context) {
+  TRY(ledger::Genesis genesis, context.genesis());
+  return std::move(genesis.person_id_systems);
+}
+
+Result<std::vector<std::string>> persons_to_enrol(
+    PersonFile& file, const std::string& path,
+    const std::function<void(const PersonFile::Line&)>& watch) {
+  std::vector<std::string> out;
+  std::map<std::size_t, std::string> refused;
+  std::vector<std::size_t> zeros;
+  while (true) {
+    auto next = file.next();
+    // No answer would help a list with a bad line.
+    if (!next && input::is_question(next.error()) && (!refused.empty() || out.empty())) break;
+    TRY(std::optional<PersonFile::Line> line, std::move(next));
+    if (!line) break;
+    if (watch) watch(*line);
+    if (line->may_be_rounded) zeros.push_back(line->line);
+    if (line->reason.empty()) {
+      out.push_back(std::move(line->person));
+    } else {
+      refused.emplace(line->line, std::move(line->reason));
+    }
+  }
+  if (input::are_rounded(zeros.size(), out.size() + refused.size())) {
+    for (const std::size_t line : zeros) refused.emplace(line, node::kRoundedNumber);
+  }
+  if (!refused.empty()) {
+    std::string shown;
+    std::size_t count = 0;
+    for (const auto& [line, reason] : refused) {
+      if (++count > kShownRefusals) break;
+      shown += fmt::format("\n  line {}: {}", line, reason);
+    }
+    return fail(Errc::bad_argument,
+                fmt::format("{}: refused lines: {}; nothing was sent{}{}", path, refused.size(),
+                            shown, count > kShownRefusals ? "\n  ..." : ""));
+  }
+  if (out.empty()) return fail(Errc::bad_argument, path + ": there is no person's number in it");
+  return out;
+}
+
+Result<std::string> check_person(const std::vector<std::string>& systems, const std::string& number,
+                                 const std::string& option) {
+  auto person = node::read_person_number(number, systems);
+  if (person) return std::move(person->number);
+  return fail(Errc::bad_argument,
+              fmt::format("{}: {}; nothing was sent", option, person.error().context));
+}
+
+Result<std::string> read_one_person(const Context& context, const std::string& number,
+                                    const std::string& path) {
+  if (number.empty() == path.empty()) {
+    return fail(Errc::bad_argument, "name the person with --person or --person-file");
+  }
+  if (path.empty()) return number;  // the node checks it
+  TRY(std::vector<std::string> systems, person_systems(context));
+  TRY(PersonFile file, PersonFile::open(path, std::move(systems)));
+  const auto read = persons_to_enrol(file, path);
+  if (!read) return without_options(read.error(), path);
+  TRY(report_table(file.notes()));
+  const std::vector<std::string>& persons = *read;
+  if (persons.size() != 1) {
+    return fail(Errc::bad_argument,
+                fmt::format("{}: one person is needed, there are {}", path, persons.size()));
+  }
+  return persons.front();
+}
+
+Result<std::map<std::string, std::string>> read_codes(const Context& context,
+                                                      const std::string& path) {
+  TRY(std::vector<std::string> systems, person_systems(context));
+  TRY(PersonFile file, PersonFile::open(path, std::move(systems), {.has_codes = true}));
+  std::map<std::string, std::string> out;
+  while (true) {
+    auto next = file.next();
+    if (!next) return without_options(next.error(), path);
+    std::optional<PersonFile::Line>& line = *next;
+    if (!line) break;
+    const std::size_t number = line->line;
+    const CodeLine found = find_code(*std::move(line));
+    if (!found.reason.empty()) {
+      return fail(Errc::bad_argument,
+                  fmt::format("{}: line {}: {}; nothing was sent", path, number, found.reason));
+    }
+    out[found.person] = found.code;
+  }
+  if (out.empty()) return fail(Errc::bad_argument, path + ": there is no code in it");
+  for (const std::string& note : file.notes().left_out())
+    fmt::print(stderr, "{}: left out: {}\n", path, note);
+  return out;
+}
+
+Result<std::string> read_one_code(const std::string& path) {
+  TRY(input::Sheet sheet, input::Sheet::open(path, [](const input::Cells&) { return false; }));
+  std::string found;
+  while (true) {
+    TRY(const std::optional<SheetRow> row, sheet.next());
+    if (!row) break;
+    if (row->is_blank()) continue;
+    if (!found.empty()) return fail(Errc::bad_argument, path + ": one code is needed");
+    const auto code = node::read_code(fmt::to_string(fmt::join(row->cells, ",")));
+    if (!code) return fail(Errc::bad_argument, path + ": " + code.error().context);
+    found = code->symbols;
+  }
+  if (found.empty()) return fail(Errc::bad_argument, path + ": there is no code in it");
+  return found;
+}
+
+}  // namespace baolian::cli

@@ -1,0 +1,136 @@
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+
+#include "cli/audit/audit_query.h"
+#include "cli/records/record_reading.h"
+#include "cli/runtime/commands.h"
+#include "cli/runtime/output.h"
+#include "crypto/base64.h"
+#include "formats/input/table.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::size_t kRecordFileMax = 25'000'000;
+
+struct PutOptions {
+  std::string file;
+  std::string person;
+  std::string record_class = "document";
+  int level = 3;
+};
+
+Result<json> put(Context& context, const PutOptions& options) {
+  TRY(ApiClient client, context.connect());
+  TRY(const std::string content, read_text_file(options.file, kRecordFileMax));
+  return client.request_json("POST", "/v1/records",
+                             {{"person", {{"value", options.person}}},
+                              {"class", options.record_class},
+                              {"level", options.level},
+                              {"content_base64", crypto::base64_encode(as_bytes(content))}});
+}
+
+void add_put(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("put", "Seal a document and register it");
+  command->footer("Example:\n  baolian record put summary.pdf --person 9999… --class document");
+  auto* options = add_action<PutOptions>(
+      *command, context, put,
+      "record {record} version {version:d}, certified at height {height:d}\n");
+  command->add_option("file", options->file, "document")->required()->check(CLI::ExistingFile);
+  command->add_option("--person", options->person, "number of the person")->required();
+  command->add_option("--class", options->record_class,
+                      "administrative, bill, clinical_summary, document, image");
+  command->add_option("--level", options->level, "confidentiality, 1 to 5");
+}
+
+std::shared_ptr<ReadOptions> add_reading(CLI::App& command, Context& context) {
+  auto options = std::make_shared<ReadOptions>();
+  options->purpose = "TREAT";
+  command.add_option("record", options->record, "record id, or a claim id for the claim's bill")
+      ->required();
+  command.add_option("--purpose", options->purpose,
+                     "TREAT (used without this option), HPAYMT, HOPERAT, PATRQT, HRESCH, PUBHLTH, "
+                     "HLEGAL, ETREAT; it is recorded");
+  command.add_option("--output", options->output, "write the content to this file, unchanged");
+  command.add_option("--language", options->language, "of a bill's labels: en or zh")
+      ->check(CLI::IsMember({"en", "zh"}));
+  on_run(command, context, [options, &context]() -> Result<void> {
+    TRY(ApiClient client, context.connect());
+    return read_record(context, client, *options);
+  });
+  return options;
+}
+
+void add_read(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("read", "Read a record; the access is recorded first");
+  command->footer(
+      "A record that this institution holds is opened here. With --request another institution's\n"
+      "vault is asked, as with `record request`. At a terminal a bill is shown as tables; a pipe\n"
+      "or a file gets the stored bytes.\n\nExamples:\n"
+      "  baolian record read 77aa… --purpose TREAT --registration ZY-2026-0117\n"
+      "  baolian record read 77aa… --request --purpose TREAT --output summary.pdf");
+  const auto options = add_reading(*command, context);
+  auto* request = command->add_flag("--request", options->request, "ask the custodian's vault");
+  command
+      ->add_option("--registration", options->registration,
+                   "number of the patient's stay or registration here, for which you read")
+      ->excludes(request);
+}
+
+void add_request(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("request", "Ask another institution's vault for a record");
+  command->footer(
+      "Grant or denial is recorded. An adjuster asks for the bill of a claim in his own name, "
+      "also\n"
+      "if the person does not allow programs to read it.\n\nExamples:\n"
+      "  baolian record request 77aa… --purpose TREAT --output summary.pdf\n"
+      "  baolian record request 41d0… --purpose HPAYMT");
+  add_reading(*command, context)->request = true;
+}
+
+}  // namespace
+
+void add_record_commands(CLI::App& app, Context& context) {
+  auto* group = add_group(app, "record", "Medical records of the node's vault");
+  add_put(*group, context);
+  add_read(*group, context);
+  add_request(*group, context);
+
+  auto* list = group->add_subcommand("list", "What this vault holds");
+  list->footer("Example:\n  baolian record list --limit 20");
+  auto limit = std::make_shared<std::size_t>(0);
+  list->add_option("--limit", *limit, "only so many, in the order of their ids")
+      ->check(CLI::Range(1, 1000));
+  const auto after = add_optional(*list, "--after", "begin after this record id");
+  list->callback([limit, after, &context] {
+    std::string target = "/v1/records";
+    if (*limit > 0) target += fmt::format("?limit={}", *limit);
+    if (!after->empty()) target += (*limit > 0 ? "&after=" : "?after=") + *after;
+    show(context, context.get(target), [](const json& answer) {
+      input::Table table(
+          {{"record"}, {"version"}, {"class"}, {"level"}, {"custodian"}, {"held as"}});
+      for (const auto& record : answer["records"]) {
+        table.add_row({text_at(record, "record"), text_at(record, "version"),
+                       text_at(record, "class"), text_at(record, "level"),
+                       text_at(record, "custodian_name"), text_at(record, "held_as")});
+      }
+      fmt::print("{}", table.text());
+      if (answer.value("next", json()).is_string()) {
+        print_filled(answer, "for the next page, add --after {next}\n");
+      }
+    });
+  });
+
+  auto* log = group->add_subcommand("log", "Who accessed this record");
+  log->footer("Example:\n  baolian record log 77aa… --prove evidence.json");
+  auto query = std::make_shared<AuditQuery>();
+  query->kind = "reads_of_record";
+  log->add_option("record", query->id, "record id")->required();
+  add_window_options(*log, *query);
+  log->callback([query, &context] { run_audit_query(context, *query); });
+}
+
+}  // namespace baolian::cli

@@ -1,0 +1,386 @@
+#include "cli/runtime/client.h"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <atomic>
+#include <charconv>
+#include <chrono>
+#include <condition_variable>
+#include <cstdio>
+#include <filesystem>
+#include <fstream>
+#include <mutex>
+#include <thread>
+
+#include "core/clock.h"
+#include "crypto/keystore.h"
+#include "crypto/random.h"
+#include "ledger/genesis_json.h"
+#include "node/runtime/api/api_auth.h"
+#include "node/runtime/base/config.h"
+#include "node/runtime/base/json_file.h"
+
+namespace baolian::cli {
+namespace {
+
+using nlohmann::json;
+
+Result<json> parse_json(std::string_view text) {
+  json out = json::parse(text, nullptr, false);
+  if (out.is_discarded()) return fail(Errc::bad_json, "not valid JSON");
+  return out;
+}
+
+Result<std::string> text_member(const json& object, const char* name) {
+  const auto found = object.find(name);
+  if (found == object.end() || !found->is_string()) {
+    return fail(Errc::config_invalid, fmt::format("the profile has no text '{}'", name));
+  }
+  return found->get<std::string>();
+}
+
+template <typename Id>
+Result<void> id_member(const json& object, const char* name, Id& out) {
+  TRY(const std::string hex, text_member(object, name));
+  TRY(out, Id::from_hex_text(hex));
+  return ok();
+}
+
+std::string beside(const std::string& profile_path, const std::string& name) {
+  return (std::filesystem::path(profile_path).parent_path() / name).lexically_normal().string();
+}
+
+/// The API's error shape as an Error.
+Error api_error(unsigned status, const std::string& body) {
+  const json parsed = json::parse(body, nullptr, false);
+  // Of a write: it expired, and asking again under the same id is of no use.
+  const json name = parsed.is_object() ? parsed.value("code", json()) : json();
+  const bool has_expired = name == "timed_out";
+  const Errc code = has_expired                      ? Errc::http_status
+                    : name == "disk_full"            ? Errc::disk_full
+                    : status == 401 || status == 403 ? Errc::not_authorized
+                    : status == 404                  ? Errc::not_found
+                    : status == 409                  ? Errc::rejected
+                    : status == 410                  ? Errc::pruned
+                    : status == 503                  ? Errc::busy
+                                                     : Errc::http_status;
+  if (parsed.is_object() && parsed.contains("code") && parsed.contains("message")) {
+    std::string text = parsed["code"].dump() + ": " + parsed["message"].get<std::string>();
+    if (parsed.contains("what_to_do") && parsed["what_to_do"].is_string() &&
+        !parsed["what_to_do"].get_ref<const std::string&>().empty()) {
+      text += " — " + parsed["what_to_do"].get<std::string>();
+    }
+    return fail(code, text);
+  }
+  return fail(code, fmt::format("the node answered with HTTP status {}", status));
+}
+
+/// An error of the node names its own code, in quotation marks, which says more than ours.
+std::string for_people(const Error& error) {
+  const std::size_t end = error.context.find("\": ");
+  if (!error.context.starts_with('"') || end == std::string::npos) {
+    return fmt::format("{}: {}", errc_name(error.code), error.context);
+  }
+  return error.context.substr(1, end - 1) + error.context.substr(end + 1);
+}
+
+/// Tells a person at a terminal why an answer takes long: without a quorum a write waits for more
+/// than a minute.
+class PatienceNote {
+ public:
+  PatienceNote() {
+    if (::isatty(STDERR_FILENO) == 1) thread_ = std::thread([this] { run(); });
+  }
+  ~PatienceNote() {
+    {
+      const std::lock_guard lock(mutex_);
+      is_over_ = true;
+    }
+    wake_.notify_all();
+    if (thread_.joinable()) thread_.join();
+  }
+  PatienceNote(const PatienceNote&) = delete;
+  PatienceNote& operator=(const PatienceNote&) = delete;
+
+ private:
+  void run() {
+    std::unique_lock lock(mutex_);
+    if (wake_.wait_for(lock, std::chrono::seconds(5), [this] { return is_over_; })) return;
+    fmt::print(stderr,
+               "still waiting: too few institutions may be connected to confirm this; the node "
+               "answers after 70 s at the latest\n");
+  }
+
+  std::mutex mutex_;
+  std::condition_variable wake_;
+  bool is_over_ = false;
+  std::thread thread_;
+};
+
+/// Whether a write that failed so may have been carried out.
+bool is_open(Errc code) {
+  return code == Errc::timed_out || code == Errc::closed || code == Errc::busy;
+}
+
+/// Time of the newest certified block that an answer has told; 0: none yet.
+std::atomic<std::uint64_t> block_time_ms{0};
+
+std::string behind_because;
+
+void learn_from(const net::HttpHeaders& headers) {
+  const auto text = net::find_header(headers, "baolian-block-time");
+  std::uint64_t told = 0;
+  if (text) std::from_chars(text->data(), text->data() + text->size(), told);
+  block_time_ms = std::max(block_time_ms.load(), told);
+  const auto behind = net::find_header(headers, "baolian-behind");
+  if (behind && behind_because.empty()) behind_because = *behind;
+}
+
+Result<std::unique_ptr<crypto::Signer>> member_signer(const Profile& profile) {
+  // An insured person is no member.
+  const std::string holder = profile.member.is_zero() ? "person" : "member";
+  // A command connects several times, and opening a keystore takes up to seconds.
+  thread_local std::string opened;
+  thread_local crypto::Secret seed;
+  const auto keystore = read_text_file(profile.keystore_file, 1024 * 1024);
+  const std::string wanted = keystore ? holder + profile.passphrase_file + *keystore : "";
+  if (wanted.empty() || wanted != opened) {
+    TRY(seed, read_seed(profile.keystore_file, profile.passphrase_file, holder,
+                        "the " + holder + " key"));
+    opened = wanted;
+  }
+  return std::unique_ptr<crypto::Signer>(crypto::make_ed25519_signer(seed));
+}
+
+}  // namespace
+
+/// What a person signs expires by block time, which can be ahead of all clocks.
+TimeMs now_ms() { return std::max(wall_clock(), TimeMs{block_time_ms}); }
+
+const std::string& node_is_behind() { return behind_because; }
+TimeMs newest_block_time() { return TimeMs{block_time_ms}; }
+
+Result<crypto::Secret> read_passphrase_file(const std::string& path) {
+  std::FILE* file = std::fopen(path.c_str(), "rb");
+  if (file == nullptr) return fail(Errc::io_failed, "cannot open the passphrase file " + path);
+  auto passphrase = crypto::read_passphrase(::fileno(file));
+  std::fclose(file);
+  return passphrase;
+}
+
+Result<crypto::Secret> read_seed(const std::string& keystore_file,
+                                 const std::string& passphrase_file, std::string_view entry,
+                                 const std::string& what) {
+  TRY(const crypto::Secret passphrase, read_passphrase_file(passphrase_file));
+  TRY(const crypto::Keystore keystore, crypto::Keystore::load(keystore_file, passphrase));
+  TRY(const crypto::Secret* seed, keystore.require(entry));
+  if (seed->size() != 32) return fail(Errc::config_invalid, what + " is no 32-byte seed");
+  return seed->clone();
+}
+
+Result<std::string> read_text_file(const std::string& path, std::size_t bytes_max) {
+  std::error_code error;
+  const auto size = std::filesystem::file_size(path, error);
+  if (error) return fail(Errc::io_failed, path + ": " + error.message());
+  if (size > bytes_max) {
+    return fail(Errc::limit_exceeded,
+                fmt::format("{}: {} bytes, at most {} are read", path, size, bytes_max));
+  }
+  std::ifstream in(path, std::ios::binary);
+  std::string out(size, '\0');
+  in.read(out.data(), static_cast<std::streamsize>(size));
+  if (!in) return fail(Errc::io_failed, path + ": cannot be read");
+  return out;
+}
+
+Result<std::string> read_json_file(const std::string& path, std::size_t bytes_max) {
+  TRY(const std::string bytes, read_text_file(path, bytes_max));
+  auto text = node::json_file_text(bytes);
+  if (!text) return fail(text.error().code, path + ": " + text.error().context);
+  return text;
+}
+
+Result<ledger::Genesis> read_genesis(const std::string& path) {
+  TRY(const std::string text, read_json_file(path, ledger::kGenesisJsonBytesMax));
+  return ledger::genesis_from_json(text);
+}
+
+Result<void> write_text_file(const std::string& path, std::string_view text, Readers readers) {
+  using std::filesystem::file_type;
+  std::error_code error;
+  const file_type type = std::filesystem::symlink_status(path, error).type();
+  // A device or a link is written in place.
+  const bool is_plain = type == file_type::regular || type == file_type::not_found;
+  const std::string written = is_plain ? path + ".part" : path;
+  errno = 0;
+  std::ofstream out(written, std::ios::binary | std::ios::trunc);
+  if (is_plain && readers == Readers::owner) {
+    using std::filesystem::perms;
+    std::filesystem::permissions(written, perms::owner_read | perms::owner_write, error);
+  }
+  out.write(text.data(), static_cast<std::streamsize>(text.size()));
+  out.close();
+  error.assign(out ? 0 : errno == 0 ? EIO : errno, std::generic_category());
+  if (!error && is_plain) std::filesystem::rename(written, path, error);
+  if (!error) return ok();
+  std::error_code ignored;
+  if (is_plain) std::filesystem::remove(written, ignored);
+  return fail(Errc::io_failed, path + ": cannot be written: " + error.message());
+}
+
+Result<Profile> load_profile(const std::string& path) {
+  if (path.empty()) {
+    return fail(Errc::config_invalid,
+                "name a profile with --profile FILE or in BAOLIAN_PROFILE; `baolian network init` "
+                "writes them");
+  }
+  TRY(const std::string text, read_json_file(path, 64 * 1024));
+  TRY(const json object, parse_json(text));
+  if (!object.is_object()) return fail(Errc::config_invalid, "the profile is no JSON object");
+  Profile out;
+  out.path = path;
+  TRY(id_member(object, "institution", out.institution));
+  TRY(out.institution_name, text_member(object, "institution_name"));
+  TRY(id_member(object, "member", out.member));
+  TRY(id_member(object, "fingerprint", out.fingerprint));
+  TRY(id_member(object, "chain_id", out.chain_id));
+  TRY(const std::string api, text_member(object, "api"));
+  constexpr std::string_view kScheme = "https://";
+  if (!api.starts_with(kScheme)) {
+    return fail(Errc::config_invalid, "the profile's 'api' must begin with https://");
+  }
+  TRY(const node::HostPort address,
+      node::parse_host_port(std::string_view(api).substr(kScheme.size())));
+  out.host = address.host;
+  out.port = address.port;
+  TRY(const std::string genesis, text_member(object, "genesis"));
+  TRY(const std::string keystore, text_member(object, "keystore"));
+  TRY(const std::string passphrase, text_member(object, "passphrase_file"));
+  out.genesis_file = beside(path, genesis);
+  out.keystore_file = beside(path, keystore);
+  out.passphrase_file = beside(path, passphrase);
+  return out;
+}
+
+Result<std::unique_ptr<crypto::Signer>> Context::signer() const {
+  TRY(const Profile from, profile());
+  return member_signer(from);
+}
+
+Result<ApiClient> ApiClient::connect(const Profile& profile, std::uint32_t timeout_ms) {
+  TRY(std::unique_ptr<crypto::Signer> signer, member_signer(profile));
+  net::HttpsClientConfig config;
+  config.host = profile.host;
+  config.port = profile.port;
+  config.certificate_fingerprint = profile.fingerprint;
+  config.request_timeout_ms = timeout_ms;
+  return ApiClient(net::HttpsClient(std::move(config)), std::move(signer), profile.chain_id,
+                   profile.fingerprint);
+}
+
+Result<std::string> ApiClient::request_text(const std::string& method, const std::string& target,
+                                            std::string body, const std::string& content_type,
+                                            net::HttpHeaders headers) {
+  constexpr std::size_t kTargetBytesMax = 4096;  // of node::ApiRequest
+  if (target.size() > kTargetBytesMax) {
+    return fail(Errc::bad_argument,
+                "an argument is too long: a request's address has at most 4,096 bytes");
+  }
+  headers.emplace_back("Authorization", node::sign_api_request(method, target, body, wall_clock(),
+                                                               chain_, *signer_, server_));
+  if (!body.empty()) headers.emplace_back("Content-Type", content_type);
+  const PatienceNote note;
+  TRY(net::HttpResponse response, http_.request(method, target, std::move(body), headers));
+  learn_from(response.headers);
+  if (response.status / 100 != 2) return api_error(response.status, response.body);
+  return std::move(response.body);
+}
+
+Result<json> ApiClient::request_json(const std::string& method, const std::string& target,
+                                     const json& body) {
+  json sent = body;
+  if (method == "POST" && sent.is_object() && !sent.contains("request_id")) {
+    sent["request_id"] = request_id_.empty() ? crypto::random_id<RequestId>().hex() : request_id_;
+  }
+  auto answer = request_text(method, target, sent.is_null() ? std::string() : sent.dump());
+  if (answer) return parse_json(*answer);
+  Error error = std::move(answer).error();
+  if (sent.is_object() && is_open(error.code)) {
+    error.context +=
+        fmt::format("; to learn what became of it, repeat the command with --request-id {}",
+                    sent["request_id"].get<std::string>());
+  }
+  return error;
+}
+
+Result<json> ApiClient::request_list(const std::string& target, const char* rows) {
+  TRY(json out, request_json("GET", target));
+  const char* const joint = target.find('?') == std::string::npos ? "?" : "&";
+  while (!out["next"].is_null() && out[rows].size() < kRowsMax) {
+    const json& next = out["next"];
+    const std::string after = next.is_string() ? next.get<std::string>() : next.dump();
+    TRY(json page, request_json("GET", fmt::format("{}{}after={}", target, joint, after)));
+    for (json& row : page[rows]) out[rows].push_back(std::move(row));
+    out["next"] = std::move(page["next"]);
+  }
+  return out;
+}
+
+Result<ApiClient> Context::connect() const {
+  TRY(const Profile profile, load_profile(profile_path));
+  TRY(ApiClient client, ApiClient::connect(profile, timeout_ms));
+  client.use_request_id(request_id);
+  client.use_evidence_version(evidence_version);
+  return client;
+}
+
+Result<nlohmann::json> Context::get(const std::string& target) const {
+  TRY(ApiClient client, connect());
+  return client.request_json("GET", target);
+}
+
+Result<nlohmann::json> Context::post(const std::string& target, const nlohmann::json& body) const {
+  TRY(ApiClient client, connect());
+  return client.request_json("POST", target, body);
+}
+
+Result<ledger::Genesis> Context::genesis() const {
+  TRY(const Profile from, profile());
+  return read_genesis(from.genesis_file);
+}
+
+void Context::failed(const Error& error) {
+  switch (error.code) {
+    case Errc::connect_failed:
+    case Errc::tls_failed:
+    case Errc::timed_out:
+    case Errc::closed:
+      exit = Exit::unreachable;
+      break;
+    case Errc::not_authorized:
+    case Errc::rejected:
+    case Errc::pruned:
+      exit = Exit::refused;
+      break;
+    case Errc::config_invalid:
+    case Errc::bad_argument:
+      exit = Exit::usage;
+      break;
+    case Errc::evidence_invalid:
+      exit = Exit::invalid;
+      break;
+    default:
+      exit = Exit::failed;
+  }
+  if (json) {
+    const nlohmann::json out = {{"code", std::string(errc_name(error.code))},
+                                {"message", error.context}};
+    fmt::print("{}\n", out.dump(1));
+  } else {
+    fmt::print(stderr, "baolian: {}\n", for_people(error));
+  }
+}
+
+}  // namespace baolian::cli

@@ -1,0 +1,92 @@
+/// Tables for people, JSON for programs, from the same answer.
+#pragma once
+
+#include <cstdint>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "cli/runtime/client.h"
+#include "core/codec.h"
+
+namespace baolian::cli {
+
+/// All times are told and read in the zone of the profile's chain; without a profile in +00:00.
+/// `context` outlives all output. The genesis is read when the first time is told.
+void use_zone_of(const Context& context);
+/// "+08:00".
+std::string zone_text();
+std::string zone_text(int utc_offset_minutes);
+inline constexpr const char* kUtcOffsetHelp =
+    "where the chain's days begin, in minutes east of UTC; default: 480, which is +08:00";
+/// "2026-11-22 18:15:30.123+08:00" from milliseconds since 1970; "no end" for the year 9999.
+std::string iso_time(std::uint64_t ms);
+/// "2026-11-22 18:15:30", for columns under a heading that names the zone.
+std::string table_time(std::uint64_t ms);
+/// Milliseconds of "2026-11-22" (its first moment in the chain's zone), "2026-11-22 10:15:30" or
+/// "2026-11-22T10:15:30Z" (also with fraction or +08:00).
+/// Returns: Errc::bad_argument.
+Result<std::uint64_t> parse_time(const std::string& text);
+/// The same for the end of a period, which is not included: a bare date includes that day, a time
+/// without fraction that second, as tables show it.
+Result<std::uint64_t> parse_end_time(const std::string& text);
+
+inline constexpr std::size_t kShortIdDigits = 8;
+/// The answer for people: its ids have only the digits that a command needs (short_ids.h).
+nlohmann::json with_short_ids(const Context& context, nlohmann::json answer);
+/// The first digits of any id, for a narrow column.
+std::string short_id(const nlohmann::json& value);
+/// A member as text for people: "-" if absent or null, control characters as '?', so that another
+/// system's text stays on its line.
+std::string text_at(const nlohmann::json& object, const char* name);
+/// A member's exact text, for programs; empty if it is none.
+std::string exact_text_at(const nlohmann::json& object, const char* name);
+std::uint64_t number_at(const nlohmann::json& object, const char* name);
+
+/// The texts of a list with commas between them; `none` if that is empty.
+std::string listed(const nlohmann::json& texts, const char* none = "");
+/// The names of enumerators, one after the other.
+template <typename E>
+std::string listed_names(const std::vector<E>& values, const char* between = ", ") {
+  std::string out;
+  for (const E value : values) out += (out.empty() ? "" : between) + std::string(enum_name(value));
+  return out;
+}
+/// An amount in minor units, with the currency's usual digits.
+std::string money(std::uint64_t minor, const std::string& currency);
+std::string signed_money(std::int64_t minor, const std::string& currency);
+/// A member that may be negative; 0 if it is no number.
+std::int64_t signed_number_at(const nlohmann::json& object, const char* name);
+/// Its signed_money(); "-" if it is no number.
+std::string money_at(const nlohmann::json& object, const char* name, const std::string& currency);
+/// Prints a text with members of `object` in it: "{name}" is text_at(), "{name:d}" is number_at()
+/// and "{name:time}" is the iso_time() of that number.
+void print_filled(const nlohmann::json& object, std::string_view text);
+/// Prints the lines of another system's text without its control characters.
+void print_printable(std::string_view text);
+
+/// The exit code of a command, once all its output is written. A full disk may show only here:
+/// then a message says so, and the code is Exit::failed.
+int finish_output(int code);
+
+/// Warns if the answer may be incomplete. Otherwise "no access" of a node that was cut off would
+/// look like the whole truth.
+void warn_if_behind();
+
+/// Prints an answer as JSON (--json) or calls `people`.
+template <typename Print>
+void show(Context& context, const Result<nlohmann::json>& answer, Print people) {
+  if (!answer) return context.failed(answer.error());
+  warn_if_behind();
+  if (context.json) {
+    nlohmann::json shown = *answer;
+    if (shown.is_object() && !node_is_behind().empty()) shown["node_is_behind"] = node_is_behind();
+    std::puts(shown.dump(1).c_str());
+  } else {
+    people(with_short_ids(context, *answer));
+  }
+}
+/// The same with a text for print_filled().
+void show(Context& context, const Result<nlohmann::json>& answer, const char* text);
+
+}  // namespace baolian::cli

@@ -1,0 +1,19 @@
+/// The options of every command that reads a table: --columns, --rows and --sheet.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "formats/input/table_choices.h"
+
+namespace CLI {
+class App;
+}
+
+namespace baolian::cli {
+
+/// `meanings`: what --columns can take a column for.
+void add_table_options(CLI::App& command, input::TableChoices& choices,
+                       const std::vector<std::string_view>& meanings);
+
+}  // namespace baolian::cli
