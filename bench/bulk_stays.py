@@ -17,8 +17,8 @@ from typing import Callable
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "tests" / "e2e"))
-import insured_stays  # noqa: E402
-import network  # noqa: E402
+from support import insured_stays  # noqa: E402
+from support import network  # noqa: E402
 
 BULK = int(os.environ.get("BAOLIAN_BULK_STAYS", "10000"))
 FILE = 1000  # stays

@@ -17,10 +17,10 @@ from pathlib import Path
 from typing import Iterator
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests" / "e2e"))
-from network import Failed, bundles, check, wait_for  # noqa: E402
+from support.network import Failed, bundles, check, wait_for  # noqa: E402
 from settlement_cases import find_programs  # noqa: E402
-from settlement_files import BadFile, Json  # noqa: E402
-from settlement_network import PROGRAMS, City, bill, person_number, programs_in, publish_examples  # noqa: E402
+from support.settlement_files import BadFile, Json  # noqa: E402
+from support.settlement_network import PROGRAMS, City, bill, person_number, programs_in, publish_examples  # noqa: E402
 
 HOSPITALS = ("hospital-a", "hospital-b", "hospital-c")
 CLERK = "hospital-a-registrar"

@@ -23,8 +23,8 @@ from typing import Any, Callable
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "tests" / "e2e"))
-import network  # noqa: E402
-from insured_stays import many_stays  # noqa: E402
+from support import network  # noqa: E402
+from support.insured_stays import many_stays  # noqa: E402
 
 MIB = 1 << 20
 ADDRESS_SPACE = (2048 * MIB, 2048 * MIB)

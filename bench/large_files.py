@@ -13,9 +13,9 @@ import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "tests" / "e2e"))
-import network  # noqa: E402
-from insured_stays import many_stays  # noqa: E402
-from network import bundles  # noqa: E402
+from support import network  # noqa: E402
+from support.insured_stays import many_stays  # noqa: E402
+from support.network import bundles  # noqa: E402
 
 PERSON = "999999198806150011"
 HOSPITAL = "hospital-a"

@@ -13,8 +13,8 @@ import time
 from typing import Callable
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests" / "e2e"))
-import insured_stays  # noqa: E402
-import network  # noqa: E402
+from support import insured_stays  # noqa: E402
+from support import network  # noqa: E402
 
 CLAIMS = int(os.environ.get("BAOLIAN_CLAIMS", "1000000"))
 INSURER, ADJUSTER = "insurer-a", "insurer-a-adjuster"

@@ -18,9 +18,9 @@ from typing import Callable
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(ROOT / "tests" / "e2e"))
-import log_senders  # noqa: E402
-import network  # noqa: E402
-import shifted_clock  # noqa: E402
+from support import log_senders  # noqa: E402
+from support import network  # noqa: E402
+from support import shifted_clock  # noqa: E402
 
 LINES, ROWS, PERSONS, READERS = 50_000, 27_100, 6_250, 800
 RATE = 5_000  # the load of the vaults lasts as long as the logs need at this rate

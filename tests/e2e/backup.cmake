@@ -1,3 +1,3 @@
-baolian_e2e(backup)
-baolian_e2e(older_blocks)
-baolian_e2e(storage_key)
+baolian_e2e(consortium/backup)
+baolian_e2e(consortium/older_blocks)
+baolian_e2e(consortium/storage_key)

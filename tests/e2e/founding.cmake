@@ -1,1 +1,1 @@
-baolian_e2e(founding)
+baolian_e2e(consortium/founding)

@@ -14,8 +14,8 @@ import tempfile
 from pathlib import Path
 from typing import Iterator
 
-import settlement_nodes
-from settlement_files import ROOT, BadFile, Case, Played, differences, read_cases
+from support import settlement_nodes
+from support.settlement_files import ROOT, BadFile, Case, Played, differences, read_cases
 
 ENGINE = "baolian_engine_cases"
 SKIPPED = 77

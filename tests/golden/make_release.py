@@ -22,12 +22,12 @@ import time
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests" / "e2e"))
-import evaluators  # noqa: E402
-import network  # noqa: E402
-import ports  # noqa: E402
+from support import evaluators  # noqa: E402
+from support import network  # noqa: E402
+from support import ports  # noqa: E402
 import release_steps as steps  # noqa: E402
-import settlement_network  # noqa: E402
-from network import bundles, check  # noqa: E402
+from support import settlement_network  # noqa: E402
+from support.network import bundles, check  # noqa: E402
 
 PORTS = {"pbft": 18680, "raft": 18720}  # stand in the genesis; no other test or stored network uses them
 FIRST_DAY = datetime.date(2026, 10, 27)  # five days before a month ends
@@ -140,7 +140,7 @@ def kinds_missing(net):
     def has(place):
         return place.is_file() or any(file.is_file() for file in place.rglob("*"))
 
-    declared = {name: int(number) for header in (ROOT / "src/node/store").glob("*.h")
+    declared = {name: int(number) for header in (ROOT / "src/node/runtime/store").glob("*.h")
                 for number, name in re.findall(r'\{\s*(\d+),\s*"(\w+)"\};', header.read_text(encoding="utf-8"))}
     stored = set().union(*(table_numbers(net.data(node) / "local") for node in network.NODES))
     print("tables without a row:", *sorted(name for name, number in declared.items() if number not in stored))

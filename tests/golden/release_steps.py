@@ -5,14 +5,14 @@ import json
 import os
 import sys
 
-import accounts
-import evaluators
-import insured_stays
-import log_senders
-import policy_life
-import settlement_network
-from log_senders import write
-from network import bundles, check, wait_for
+from claims import accounts
+from support import evaluators
+from support import insured_stays
+from support import log_senders
+from insurance import policy_life
+from support import settlement_network
+from support.log_senders import write
+from support.network import bundles, check, wait_for
 
 CLERK, OFFICER = "hospital-a-registrar", "bureau-officer"
 REGISTRAR, ADJUSTER = "insurer-a-registrar", "insurer-a-adjuster"

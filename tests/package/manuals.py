@@ -10,7 +10,7 @@ import tempfile
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(SOURCE / "tests" / "e2e"))
-import command_options  # noqa: E402  reads --help with code of its own
+from support import command_options  # noqa: E402  reads --help with code of its own
 
 ASK = """
 source "$1"

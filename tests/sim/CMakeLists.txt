@@ -7,7 +7,7 @@ set_tests_properties(baolian_sim_test PROPERTIES COST 200)
 
 find_package(Python3 3.9 REQUIRED COMPONENTS Interpreter)
 add_test(NAME sim_options
-  COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tests/e2e/command_options.py $<TARGET_FILE:baolian-sim>)
+  COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tests/e2e/support/command_options.py $<TARGET_FILE:baolian-sim>)
 set_tests_properties(sim_options PROPERTIES LABELS sim ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 # For the build without optimization, in which baolian_sim_test would take too long.

@@ -1,4 +1,4 @@
-// The network of five nodes that tests/e2e/console_stories.py keeps for the stories of this process.
+// The network of five nodes that tests/e2e/interfaces/console_stories.py keeps for the stories of this process.
 
 import { readFileSync } from 'node:fs';
 import { Socket } from 'node:net';
@@ -26,7 +26,7 @@ const socket = new Socket({ fd: setting.socket });
 const answers = createInterface({ input: socket })[Symbol.asyncIterator]();
 let lastNumber = 0;
 
-/** A method of Network in tests/e2e/network.py, or `module.function` of that folder, which gets the network first. */
+/** A method of Network in tests/e2e/support/network.py, or `folder.module.function` of tests/e2e, which gets the network first. */
 async function call(name: string, ...values: unknown[]): Promise<Json> {
   socket.write(`${JSON.stringify([name, values])}\n`);
   const { result, error } = JSON.parse((await answers.next()).value);
@@ -43,12 +43,12 @@ export const net = {
   url: (name: string) => Object.entries(setting.consoles).find(([node]) => name.startsWith(node))?.[1] ?? '',
   passphrase: (profile: string) => readFileSync(`${setting.directory}/profiles/${profile}.passphrase`, 'utf8').trim(),
   cli: (profile: string, ...words: (string | number)[]) => call('cli', profile, ...words),
-  get: (profile: string, target: string) => call('console_stories.get', profile, target),
+  get: (profile: string, target: string) => call('interfaces.console_stories.get', profile, target),
   post: (profile: string, target: string, body: object): Promise<[status: number, answer: Json]> =>
     call('post', profile, target, body),
   institution: (node: string): Promise<string> => call('institution', node),
   kill: (...nodes: string[]) => call('kill', ...nodes),
-  startStopped: () => call('console_stories.start_stopped'),
+  startStopped: () => call('interfaces.console_stories.start_stopped'),
 
   /** A valid number of an adult whom no other story knows. */
   newPerson(): string {
@@ -59,7 +59,7 @@ export const net = {
   /** The id of the demonstration's product with these changes. It is published once. */
   product(insurer = 'insurer-a', changes: object = {}): Promise<string> {
     const key = JSON.stringify([insurer, changes]);
-    const product = products.get(key) ?? call('console_stories.publish_example', insurer, changes);
+    const product = products.get(key) ?? call('interfaces.console_stories.publish_example', insurer, changes);
     products.set(key, product);
     return product;
   },
@@ -71,7 +71,7 @@ export const net = {
 
   /** Returns the stay's part of the answer of `baolian discharge`. */
   reportStay: (person: string, items: Item[], { hospital = 'hospital-a', diagnosis = null as Json } = {}) =>
-    call('console_stories.report_stay', hospital, 7000 + ++lastNumber, person, items, diagnosis),
+    call('interfaces.console_stories.report_stay', hospital, 7000 + ++lastNumber, person, items, diagnosis),
 };
 
 const products = new Map<string, Promise<string>>();

@@ -199,7 +199,7 @@ story('an auditor asks about institutions, invoices, payouts, members, staff and
 
   const otherClaim = await findOtherClaim(page, claim);
 
-  const invoice = await net.call('console_audit.report_invoice_twice', net.newPerson());
+  const invoice = await net.call('support.console_audit.report_invoice_twice', net.newPerson());
   await press(page, /^Invoice$/);
   await page.getByLabel('Invoice code').fill(invoice.code);
   await page.getByLabel('Invoice number').fill(invoice.number);

@@ -131,7 +131,7 @@ oldStory('a clerk checks, reports and corrects a discharge, and the patient read
     ];
     await select(
       JSON.stringify(
-        await net.call('insured_stays.settled_bundle', 6311, number, items, {
+        await net.call('support.insured_stays.settled_bundle', 6311, number, items, {
           'basic-pool': 38000,
           'serious-illness': 4500,
           aid: 1500,
@@ -233,7 +233,9 @@ oldStory('a stay that is corrected to another person is not summed twice, and no
   await net.enrol([first, second]);
   // These bills also lack their payment split.
   const fileOf = async (person: string) => {
-    const bundle = await net.call('insured_stays.settled_bundle', 6312, person, [['吻合器', 9000, null]], { 'basic-pool': 1000 });
+    const bundle = await net.call('support.insured_stays.settled_bundle', 6312, person, [['吻合器', 9000, null]], {
+      'basic-pool': 1000,
+    });
     const text = JSON.stringify(bundle, (_, value) =>
       Array.isArray(value) ? value.filter((one) => !one.url?.endsWith('invoice-payment')) : value,
     );

@@ -28,7 +28,7 @@ async function newClaim(items: Json[], state: string, basic = 0) {
     await net.product('insurer-a', { person_above: '50000.00', name: { zh: '天一甬宁保', en: 'Tianyi Yongning' } }),
   );
   const stay = ++lastStay;
-  const { claim } = (await net.call('desk_stays.report', stay, person, items, basic)).claims[0];
+  const { claim } = (await net.call('support.desk_stays.report', stay, person, items, basic)).claims[0];
   await reaches(claim, state);
   return { claim: claim as string, person, stay };
 }
@@ -168,7 +168,7 @@ oldStory("a claims officer's month takes no command", async () => {
   const page = await signIn(ADJUSTER, '#/claims');
   await paperAndRefusedItem(page, claim);
 
-  await net.call('desk_stays.report', stay, person, [['进口耗材', 29000, 'C']]);
+  await net.call('support.desk_stays.report', stay, person, [['进口耗材', 29000, 'C']]);
   await menu(page, 'To do');
   await see(page, 'A decided bill was corrected');
   await menu(page, 'Letters');
@@ -216,7 +216,7 @@ oldStory("a claims officer's month takes no command", async () => {
 });
 
 story('two adjusters decide a claim with a doubt, with one access each, as on the command line', async () => {
-  await net.call('live_stays.publish_code_map');
+  await net.call('support.live_stays.publish_code_map');
   const { claim } = await newClaim(DRUG_BILL, 'in_review', 2280);
   const { claim: twin } = await newClaim(DRUG_BILL, 'in_review', 2280);
   const { content_hash } = await net.cli(

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { check, net, newPage, see, signIn, story, waitFor } from '../harness';
 
-const discharge = (count: number) => net.call('live_stays.discharge', count);
+const discharge = (count: number) => net.call('support.live_stays.discharge', count);
 const payouts = async (page: Page) => Number(await page.locator('.live-count').last().innerText());
 
 async function seeAs(page: Page, who: string, text: string | RegExp) {

@@ -21,7 +21,7 @@ story('an actuary checks a product, tries it on a bill and publishes two version
     page,
     'Select a bill',
     JSON.stringify(
-      await net.call('console_stories.sample_stay', net.newPerson(), [
+      await net.call('interfaces.console_stories.sample_stay', net.newPerson(), [
         ['手术费', 12000, 'A'],
         ['进口人工关节', 48000, 'C'],
       ]),

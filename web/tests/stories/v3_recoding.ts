@@ -16,8 +16,8 @@ story('a bureau publishes a code table, and an adjuster chooses a candidate', as
   await check(bureau, 'code-maps');
 
   const person = net.newPerson();
-  await net.enrol([person], 'insurer-a', await net.call('code_tables.publish_product'));
-  const { claim } = (await net.call('insured_stays.report', 7901, person, [['手术费', 1000, 'A']], ['D38.199', '肺肿瘤']))
+  await net.enrol([person], 'insurer-a', await net.call('insurance.code_tables.publish_product'));
+  const { claim } = (await net.call('support.insured_stays.report', 7901, person, [['手术费', 1000, 'A']], ['D38.199', '肺肿瘤']))
     .claims[0];
   const isInReview = async () => (await net.cli(ADJUSTER, 'claim', 'show', claim)).state === 'in_review';
   await waitFor('the claim is in review', isInReview);

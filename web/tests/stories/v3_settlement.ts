@@ -17,11 +17,13 @@ async function enterOn(page: Page, name: RegExp) {
 }
 
 async function insure(person: string, example: string, insurer: string) {
-  await net.enrol([person], insurer, await net.call('insured_stays.publish', example, insurer));
+  await net.enrol([person], insurer, await net.call('support.insured_stays.publish', example, insurer));
 }
 
 async function selectBill(page: Page, number: number, person: string, items: Json[], funds = {}) {
-  const buffer = Buffer.from(JSON.stringify(await net.call('insured_stays.settled_bundle', number, person, items, funds)));
+  const buffer = Buffer.from(
+    JSON.stringify(await net.call('support.insured_stays.settled_bundle', number, person, items, funds)),
+  );
   await page.locator('input[type=file]').setInputFiles({ name: 'stay.json', mimeType: '', buffer });
 }
 
@@ -97,7 +99,7 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
 story('an adjuster sees what was corrected, signs a payout with a kept part, and books money back', async () => {
   const person = net.newPerson();
   await net.enrol([person]);
-  const [{ claim }] = (await net.call('desk_stays.report', 312, person, [['自费材料', 30000, 'C']])).claims;
+  const [{ claim }] = (await net.call('support.desk_stays.report', 312, person, [['自费材料', 30000, 'C']])).claims;
   await waitFor('the payment', async () => /paid|closed/.test((await net.get(ADJUSTER, `/v1/claims/${claim}`)).state));
   const counter = await signIn(CLERK, '#/discharge');
   await selectBill(counter, 312, person, [
@@ -185,7 +187,7 @@ story('a clerk previews, settles and corrects with calls of the national interfa
 });
 
 story('an adjuster resumes the payouts after a restore', async () => {
-  await net.call('console_stories.mark_as_restored', 'insurer-b');
+  await net.call('interfaces.console_stories.mark_as_restored', 'insurer-b');
   const page = await signIn('insurer-b-adjuster', '#/payments');
   await heading(page, /Payouts are paused/);
   await press(page, 'All is entered; resume payouts');
@@ -195,7 +197,7 @@ story('an adjuster resumes the payouts after a restore', async () => {
 
 // It uses the payouts of the first story. It is the last one of its network, because commands keep the old time.
 story('a hospital confirms the money of a month, and a regulator does so for another account', async () => {
-  await net.call('console_stories.move_to_next_month');
+  await net.call('interfaces.console_stories.move_to_next_month');
   const page = await signIn(CLERK, '#/accounts');
   await row(page, /东海.*Due.*23,400.00/).click();
   await row(page, /00311.*16,400.00.*−2,400.00/).waitFor();

@@ -1,6 +1,6 @@
 /// Creates the files of a whole network on one machine: the genesis, a keystore and a configuration
 /// for each node, and a profile for each person. This machine knows all keys. Institutions that do
-/// not trust each other so far found their network from cards (node/founding).
+/// not trust each other so far found their network from cards (node/runtime/founding).
 #pragma once
 
 #include <cstdint>

@@ -17,7 +17,7 @@ def names_in(text):
 def main():
     root = pathlib.Path(sys.argv[1])
     rules = root / "packaging" / "prometheus" / "baolian-alerts.yml"
-    written = names_in((root / "src" / "node" / "monitoring" / "metrics.cpp").read_text(encoding="utf-8"))
+    written = names_in((root / "src/node/runtime/monitoring/metrics.cpp").read_text(encoding="utf-8"))
     expressions = "\n".join(re.findall(r"(?m)^\s+expr: (.*)$", rules.read_text(encoding="utf-8")))
     unknown = names_in(expressions) - written
     if not names_in(expressions) or unknown:

@@ -1,0 +1,171 @@
+"""Evidence says who signed and who acted: "agreed" needs two institutions, a registration is not checked, and the file names
+the members that the list names. Both verifiers accept each file. No other file is overwritten."""
+
+import json
+import pathlib
+import shutil
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from support import insured_stays
+from support import network
+from support.network import check
+
+PERSON = "999999198806150011"
+AUDITOR, ADJUSTER, CLERK = "bureau-auditor", "insurer-a-adjuster", "hospital-a-registrar"
+INSTITUTIONS = ["hospital-a:First Hospital:hospital:vote", "hospital-b:Second Hospital:hospital:vote",
+                "insurer-a:Harbour Life:insurer:vote", "insurer-b:Care Group:insurer:vote",
+                "bureau:Bureau:medical_insurance+regulator:observe"]
+ITEMS = [("surgery", 4200.0, "A")]
+
+
+def verified(net, file):
+    """What `verify --facts` prints, after the second verifier has accepted the file too."""
+    if shutil.which("node"):
+        net.run("node", insured_stays.ROOT / "tests/verifier/verify.mjs", file, net.genesis)
+    return net.run(net.programs.cli, "verify", file, "--genesis", net.genesis, "--facts", "--language", "en").stdout
+
+
+def proved(net, name, *question):
+    file = net.root / f"{name}.json"
+    net.cli(AUDITOR, "audit", *question, "--prove", file)
+    return verified(net, file)
+
+
+def operation(net, name, done, *options):
+    return proved(net, name, "operation", "--height", done["height"], "--leaf", done["leaf"], *options)
+
+
+def screen(net, *arguments):
+    return net.run(net.programs.cli, "--profile", net.profile(AUDITOR), *arguments).stdout
+
+
+def shows(text, *parts):
+    for part in parts:
+        check(part in text, f"{part!r} is missing in:\n{text}")
+
+
+def member_of(net, profile):
+    return json.loads(net.profile(profile).read_text())["member"][:12]
+
+
+def enrol(net, node, name, *options):
+    """A member whom the genesis does not have; the name of the profile."""
+    files = net.profile(f"{node}-{name}").with_suffix("")
+    net.cli(f"{node}-security", "member", "new", files, *options)
+    net.cli(f"{node}-security", "member", "enrol", f"{files}.request.json")
+    return f"{node}-{name}"
+
+
+def wait(net, claim, *states):
+    network.wait_for(f"the claim is {states}", 90, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] in states)
+
+
+def one_hospital_agrees_with_nobody(net):
+    given = net.cli(CLERK, "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-b"), "--purpose", "TREAT",
+                    "--class", "document", "--form", "F-1")
+    revoked = net.cli(CLERK, "consent", "revoke", given["consent"], "--form", "F-2")
+    shows(operation(net, "given", given), "given by: the person [stated by First Hospital, unchecked]")
+    for version in (4, 3):
+        text = operation(net, f"revoked-{version}", revoked, "--evidence-version", version)
+        shows(text, "the person wants it: yes [stated by First Hospital, unchecked]",
+              f"employee who acted for the person: data officer ({member_of(net, CLERK)})")
+        file = json.loads((net.root / f"revoked-{version}.json").read_text(encoding="utf-8"))
+        labels = {fact["label"] for fact in file["facts"][0]["facts"]}
+        check(file["version"] == version and ("agreed" in labels) == (version == 3), f"version {version} has {labels}")
+
+
+def registration_is_not_checked(net):
+    doctor = enrol(net, "hospital-a", "later", "--role", "clinician")
+    file = net.root / "record.txt"
+    file.write_text("a made-up record", encoding="utf-8")
+    record = net.cli(doctor, "record", "put", "--person", PERSON, file)["record"]
+    net.cli(doctor, "record", "read", record, "--registration", "NO-SUCH-STAY")
+    net.cli(CLERK, "record", "read", record, "--purpose", "HRESCH")
+    rows = net.cli(AUDITOR, "audit", "record", record)["accesses"]
+    check([row["registration"] for row in rows] == ["not_checked", "none"], f"the rows: {rows}")
+    text = proved(net, "registration", "record", record)
+    for shown in (text, screen(net, "audit", "record", record)):
+        shows(shown, "own record, registration not checked", "own record, no registration named")
+        check("care of" not in shown, shown)
+    shows(text, f"First Hospital, clinician {member_of(net, doctor)}, a person")
+    return record
+
+
+def adjuster_decides(net):
+    """Returns two paid claims."""
+    adjuster = enrol(net, "insurer-a", "later", "--role", "claims_adjuster")
+    net.cli("bureau-officer", "catalog", "publish", insured_stays.ROOT / "examples/catalog/icd10-clinical-to-insurance.json")
+    product = insured_stays.publish(net, "full-indemnity")
+    persons = [PERSON, "999999197003030038"]
+    net.enrol(persons, product=product)
+    claims = [insured_stays.report(net, number, person, ITEMS, diagnosis)["claims"][0]["claim"]
+              for number, person, diagnosis in ((1, persons[0], ("K80.200", "gallstones")), (2, persons[1], None))]
+    wait(net, claims[0], "in_review")
+    net.cli(adjuster, "claim", "review", claims[0], "--verdict", "accept", "--reason", "the code is clear")
+    for claim in claims:
+        wait(net, claim, "paid", "closed")
+    shows(proved(net, "adjuster", "claim", claims[0]), "[agreed: Harbour Life and First Hospital]",
+          f"adjuster who decided: Harbour Life, claims adjuster {member_of(net, adjuster)} [enforced]")
+    return claims
+
+
+def program_reads_for_an_auditor(net, claims):
+    """One question opens both bills. The file of each names the auditor, and has nothing of the other bill."""
+    auditor = enrol(net, "insurer-a", "auditor-2", "--role", "auditor")
+    net.cli(auditor, "audit", "payouts", "--insurer", "insurer-a")
+    records = [net.cli(ADJUSTER, "claim", "show", claim)["record"] for claim in claims]
+    for number, record in enumerate(records):
+        file = net.root / f"asked-{number}.json"
+        listed = screen(net, "audit", "record", record, "--prove", file)
+        check(member_of(net, auditor)[:8] in listed and "for whom a program read" not in listed, listed)
+        shows(verified(net, file), f"a program for auditor ({member_of(net, auditor)})")
+        check(records[1 - number] not in file.read_text(encoding="utf-8"), "the file has the other person's bill")
+    shows(screen(net, "audit", "record", records[0], "--prove", net.root / "asked-old.json", "--evidence-version", 3),
+          "NOT IN THE EVIDENCE: the names of the persons for whom a program read")
+
+
+def program_is_no_employee(net, claim):
+    responsible = json.loads(net.profile(CLERK).read_text())["member"]
+    program = enrol(net, "hospital-a", "desk-program", "--role", "data_officer", "--program", "desk 1", "--responsible", responsible)
+    done = net.cli(program, "claim", "request-review", claim, "--reference", "R-1")
+    shows(operation(net, "program", done), f"\nprogram that sent the request: data officer ({member_of(net, program)})")
+    shows(operation(net, "program-old", done, "--evidence-version", 3), "person or program that sent the request")
+
+
+def amounts_are_proved(net, claim):
+    text = proved(net, "court", "claim", claim, "--show-amounts")
+    check("4,200.00" in text and "Not proved: amounts" not in text and "Amounts are sealed" not in text, text)
+
+
+def other_files_stay(net, record):
+    notes, evidence = net.root / "notes.json", net.root / "registration.json"
+    content = '{"about": "baolian-evidence"}'
+    notes.write_text(content)
+    read = net.cli(AUDITOR, "audit", "record", record)["accesses"][0]
+    for command in (["audit", "record", record, "--prove"], ["record", "log", record, "--prove"],
+                    ["audit", "operation", "--height", read["height"], "--leaf", read["leaf"], "--prove"],
+                    ["verify", evidence, "--genesis", net.genesis, "--output"]):
+        refused = net.cli(AUDITOR, *command, notes, fine=(2,))
+        check("name another file" in refused["message"] and notes.read_text() == content, f"{command}: {refused}")
+    shutil.copy(net.root / "court.json", notes)
+    for _ in range(2):
+        net.cli(AUDITOR, "audit", "record", record, "--prove", notes)
+
+
+def test(make, _):
+    net = make(institutions=INSTITUTIONS, protocol_version=3)
+    net.start()
+    one_hospital_agrees_with_nobody(net)
+    record = registration_is_not_checked(net)
+    claims = adjuster_decides(net)
+    program_reads_for_an_auditor(net, claims)
+    amounts_are_proved(net, claims[0])
+    program_is_no_employee(net, claims[1])
+    other_files_stay(net, record)
+    golden = insured_stays.ROOT / "tests/golden/v4/network"
+    for file in sorted(set(golden.glob("*.json")) - {golden / "genesis.json"}):
+        net.run(net.programs.cli, "verify", file, "--genesis", golden / "genesis.json")
+
+
+network.main(test)

@@ -1,0 +1,1 @@
+"""From a bill to its payment."""

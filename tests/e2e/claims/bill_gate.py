@@ -1,0 +1,281 @@
+"""The checks of a bill at the hospital: an outdated bill or a probable copy is stopped on every route, with its code, and honest bills pass."""
+
+import datetime
+import itertools
+import json
+import pathlib
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from support import evaluators
+from support import network
+from insurance import policy_import
+from support.network import bundles, check
+from support.settlement_network import bill
+
+CLERK = "hospital-a-registrar"
+REPORT, SETTLE = "/v1/discharges", "/v1/counter/settle"
+SERIALS = itertools.count(1)
+TODAY = bundles.today()
+
+
+def new_person():
+    return policy_import.number("19700101", next(SERIALS))
+
+
+def stay(person, number, invoices, first=(20, "08:00"), last=(15, "10:00"), has_code=True, **details):
+    """`invoices`: yuan by number. `first`, `last`: days before today, and the time; without one, only the date."""
+    def time(days, hour=None):
+        return f"{TODAY - datetime.timedelta(days)}" + (f"T{hour}:00+08:00" if hour else "")
+
+    lines = [{"number": "", "public": "0", "items": [{"name": "耗材", "class": "C", "amount": str(yuan)}]} for yuan in invoices.values()]
+    bundle = bill(number, person, {"from": time(first[0]), "to": time(last[0]), "invoices": lines})
+    bundles.resources(bundle, "Encounter")[0]["period"] = {"start": time(*first), "end": time(*last)}
+    for claim, invoice in zip(bundles.resources(bundle, "Claim"), invoices):
+        claim["identifier"][1]["value"] = invoice
+        if not has_code:
+            del claim["identifier"][0]
+    return bundles.with_details(bundle, **details)
+
+
+def file_of(*stays):
+    entries = []
+    for index, one in enumerate(stays, 1):
+        text = json.dumps(one["entry"]).replace("urn:uuid:0000", f"urn:uuid:{index:04x}")
+        entries += json.loads(text.replace("published-case", f"stay-{index}").replace('"invoice-', f'"invoice-{index}-'))
+    return stays[0] | {"entry": entries}
+
+
+def ask(net, target, body):
+    status, answer = net.post(CLERK, target, body)
+    check(status == 200, f"{target}: {status} {answer}")
+    return answer
+
+
+def codes(answer):
+    return [one["code"] for one in answer["faults"]]
+
+
+def passes(net, bundle, query=""):
+    answer, = ask(net, REPORT + query, bundle)["discharges"]
+    check(answer["outcome"] != "rejected" and (query or not answer["faults"]), f"the bill is stopped: {answer}")
+    return answer
+
+
+def stays_of(net, number):
+    return ask(net, "/v1/stays/query", {"number": number, "all": True})["stays"]
+
+
+def totals(net, number):
+    return [net.cli(CLERK, "counter", "show", one["id"])["total"] // 100 for one in stays_of(net, number)]
+
+
+def is_stopped(net, bundle, *wanted):
+    """On each route, with the same codes."""
+    status, refusal = net.post(CLERK, SETTLE, bundle)
+    report, = ask(net, REPORT, bundle)["discharges"]
+    check((status, refusal.get("code"), report["outcome"], report["code"]) == (409, "bill_has_faults", "rejected", "bill_has_faults"),
+          f"{wanted}: {refusal} {report}")
+    found = [codes(one) for one in (refusal, report, ask(net, "/v1/counter/preview", bundle), ask(net, REPORT + "/check", bundle)["bills"][0])]
+    check(found == [list(wanted)] * 4, f"settle, report, preview and check find {found}, not {wanted}")
+
+
+def old_file(net):
+    person, today = new_person(), {"first": (0, "00:01"), "last": (0, "00:02")}
+    policy, = net.enrol([person], product=net.publish(bundles.product("full-indemnity")))
+    first, second = (stay(person, "A", {"101": yuan}, **today) for yuan in (9000, 900))
+
+    def settled(bundle):
+        split = ask(net, SETTLE + "?wait_ms=30000", bundle)
+        check(split["complete"], f"the insurer decides: {split}")
+        return split
+
+    settled(first)
+    split = settled(second)
+    is_stopped(net, first, "earlier_version")
+    is_stopped(net, stay(person, "A", {"101": 9000}, **(today | {"last": (0, "00:03")})), "earlier_version")
+    file = net.root / "first.json"
+    file.write_text(json.dumps(first), encoding="utf-8")
+    check(codes(net.cli(CLERK, "discharge", file, fine=(3,))["discharges"][0]) == ["earlier_version"], "the command has exit code 3")
+    check(passes(net, second)["repeated"] and totals(net, "A") == [900], "the correction stands")
+    paid = net.cli("insurer-a-adjuster", "policy", "show", policy)["paid_fen"]
+    check(0 < paid == split["payers"][0]["pays_fen"] <= 90000, f"and so does its payout: {paid}")
+
+    ask(net, f"/v1/stays/{split['stay']}/reverse?wait_ms=30000", {})
+    is_stopped(net, second, "earlier_version")
+    is_stopped(net, stay(person, "A", {"0101": 800}, **today), "invoice_reversed")
+    accepted, = net.cli(CLERK, "discharge", file, "--anyway")["discharges"]
+    check(accepted["corrected"] and codes(accepted) == ["earlier_version"] and totals(net, "A") == [9000], f"a person insists: {accepted}")
+
+
+def interim_bills(net):
+    person = new_person()
+    passes(net, stay(person, "B", {"201": 300}, last=(18, "10:00"), interim=True))
+    passes(net, stay(person, "B", {"201": 300, "202": 400}, last=(16, "10:00"), interim=True))
+    is_stopped(net, stay(person, "B", {"201": 300, "202": 200}, last=(17, "10:00"), interim=True), "earlier_version")
+    passes(net, stay(person, "B", {"201": 300, "202": 400, "203": 50}))
+    is_stopped(net, stay(person, "B", {"201": 300, "202": 410}, last=(16, "10:00"), interim=True), "interim_after_final", "invoice_missing")
+    check(totals(net, "B") == [750], "the final bill stands")
+
+
+def cancellation_comes_first(net):
+    person = new_person()
+    answer, = ask(net, REPORT, stay(person, "C", {"301": 500}, cancelled=True))["discharges"]
+    check(answer["code"] == "encounter_unknown", f"{answer}")
+    is_stopped(net, stay(person, "C", {"301": 500}), "invoice_reversed")
+    passes(net, stay(person, "C", {"302": 500}))
+
+
+def cancelled_invoices(net):
+    def replacing(person, number, old, new):
+        bundle = stay(person, number, {old: 1000, new: 600})
+        bundles.resources(bundle, "Claim")[0]["status"] = "cancelled"
+        return bundle
+
+    person = new_person()
+    passes(net, stay(person, "P", {"1401": 1000}))
+    passes(net, replacing(person, "P", "1401", "1402"))
+    is_stopped(net, stay(person, "P", {"1401": 1000, "1402": 600}), "invoice_reversed")
+    passes(net, stay(person, "P", {"1402": 650}))
+    ask(net, f"/v1/stays/{stays_of(net, 'P')[0]['id']}/reverse", {})
+    is_stopped(net, stay(person, "P2", {"1402": 650}, last=(14, "10:00")), "invoice_reversed")
+
+    person = new_person()
+    passes(net, replacing(person, "Q", "1501", "1502"))
+    is_stopped(net, stay(person, "Q", {"1501": 1000, "1502": 600}), "invoice_reversed")
+
+
+def copies(net):
+    person, later = new_person(), {"first": (10, "08:00"), "last": (5, "10:00")}
+    passes(net, stay(person, "D", {"401": 5000}))
+    is_stopped(net, stay(person, "D2", {"402": 4990}), "second_stay")
+    is_stopped(net, stay(person, "D2", {"00401": 4900}, has_code=False, **later), "second_stay")
+    is_stopped(net, stay(person, "D", {"402": 5000}, first=(90, "08:00"), last=(85, "10:00")), "second_stay")
+    is_stopped(net, stay(new_person(), "D2", {"401": 5000}, has_code=False), "invoice_of_other_person")
+    is_stopped(net, stay(new_person(), "D", {"403": 4000}), "number_of_other_person")
+    check(not stays_of(net, "D2") and totals(net, "D") == [5000], "none of them is reported")
+
+    passes(net, stay(person, "D2", {"402": 4990}), "?anyway=1")
+    check(passes(net, stay(person, "D2", {"402": 4000}))["corrected"], "a second stay is confirmed once")
+    passes(net, stay(person, "D3", {"404": 70}, **later))
+    is_stopped(net, stay(person, "D2", {"402": 4000}, last=(8, "10:00")), "second_stay")
+
+
+def wrong_person(net):
+    wrong, right = new_person(), new_person()
+    passes(net, stay(wrong, "E", {"501": 5000}, has_code=False))
+    is_stopped(net, stay(right, "E2", {"501": 5000}), "invoice_of_other_person")
+    corrected = stay(right, "E", {"501": 5000}, has_code=False)
+    preview = ask(net, "/v1/counter/preview", corrected)
+    check((codes(preview), [one["code"] for one in preview["notes"]]) == ([], ["reverses_other_person"]), f"{preview}")
+    check(passes(net, corrected)["corrected"] and sorted(totals(net, "E")) == [0, 5000], "the correction needs no option")
+    check(ask(net, REPORT, stay(wrong, "E", {"501": 5000}, has_code=False))["discharges"][0]["code"] == "bill_has_faults", "the old file does")
+
+
+def honest_stays(net):
+    person = new_person()
+    for number, invoice, first, last, details in (
+            ("F", "601", (40, "08:00"), (35, "11:00"), {}),
+            ("F2", "602", (35, "10:00"), (30, "09:00"), {}),  # the next ward books the transfer first
+            ("F3", "603", (30,), (25,), {}),
+            ("F4", "604", (25,), (25,), {}),
+            ("F5", "605", (20, "08:00"), (20, "09:00"), {}),
+            ("F6", "606", (20, "14:00"), (20, "15:00"), {}),
+            ("G", "607", (12, "08:00"), (12, "12:00"), {"kind": "special_outpatient"}),
+            ("G", "608", (10, "08:00"), (10, "12:00"), {"kind": "special_outpatient"})):
+        check(not passes(net, stay(person, number, {invoice: 800}, first, last, **details))["corrected"], f"{number} is a stay of its own")
+    other_book = stay(new_person(), "F7", {"601": 800})
+    bundles.resources(other_book, "Claim")[0]["identifier"][0]["value"] = "33069999"
+    passes(net, other_book)
+    passes(net, stay(new_person(), "F8", {"602": 700}, first=(300, "08:00"), last=(299, "08:00"), has_code=False))
+
+
+def one_file(net):
+    person = new_person()
+    file = file_of(stay(person, "H", {"701": 500}), stay(person, "H 2", {"702": 600}), stay(new_person(), "H3", {"701": 500}, has_code=False))
+    wanted = [[], ["second_stay"], ["invoice_of_other_person"]]
+    check([codes(one) for one in ask(net, REPORT + "/check", file)["bills"]] == wanted, "the check compares the bills of a file")
+    check([codes(one) for one in ask(net, REPORT, file)["discharges"]] == wanted, "and so does the report")
+    path = net.root / "three.json"
+    path.write_text(json.dumps(file), encoding="utf-8")
+    found = [one["code"] for one in net.cli(CLERK, "discharge", path, "--anyway-for", "H 2", fine=(3,))["discharges"]]
+    check(found == ["", "", "bill_has_faults"], f"the option is for one stay: {found}")
+
+
+def two_windows(net):
+    for turn, routes in enumerate(((SETTLE, SETTLE), (SETTLE, REPORT), (REPORT, REPORT), (SETTLE, SETTLE))):
+        person, is_one_person = new_person(), turn < 3
+        calls = [net.begin_post(CLERK, route, stay(person if is_one_person else new_person(), f"I{turn}-{i}",
+                                                   {f"8{turn}{i * is_one_person}": 500}, has_code=False)) for i, route in enumerate(routes)]
+        answers = [net.answer_of(one)[1] for one in calls]
+        found = sorted(one.get("discharges", [one])[0].get("code", "") for one in answers)
+        check(found == ["", "bill_has_faults"], f"one of two is reported: {answers}")
+
+
+def two_resident_numbers(net):
+    bundle = stay(new_person(), "J", {"901": 500})
+    identifiers = bundles.resources(bundle, "Patient")[0]["identifier"]
+    first = next(one for one in identifiers if one["system"] == bundles.CHINESE_ID)
+    identifiers.append(first | {"use": "official", "value": new_person()})
+    status, refusal = net.post(CLERK, REPORT, bundle)
+    check((status, refusal["code"]) == (400, "fhir_no_person") and "two different numbers" in refusal["message"], f"{refusal}")
+    identifiers[-1]["value"] = first["value"][:6] + first["value"][8:17]
+    passes(net, bundle)  # the same number in its form of 15 digits
+
+
+def large_file(net):
+    call = net.begin_post(CLERK, REPORT, file_of(*(stay(new_person(), f"K{i}", {f"10{i:03}": 500}) for i in range(200))))
+    network.wait_for("the first stay of the file", 60, lambda: stays_of(net, "K0"), every=0.05)
+    alone = passes(net, stay(new_person(), "L", {"1101": 500}))
+    reports = net.answer_of(call)[1]["discharges"]
+    check(not any(one["code"] for one in reports) and alone["height"] < reports[-1]["height"], "another person's bill does not wait for the file")
+
+
+def kept_files(net):
+    corrected, doubled = new_person(), new_person()
+    first, second = (stay(corrected, "M", {"1201": yuan}) for yuan in (9000, 900))
+    files = first, second, first, *(stay(doubled, number, {f"130{yuan}": yuan}) for number, yuan in (("N", 500), ("N3", 480), ("N2", 490)))
+    added = new_person()
+    files += stay(added, "P", {"1401": 30000}), stay(added, "P", {"1402": 500})
+    away = "hospital-b", "insurer-b"
+    evaluators.stop(net, "hospital-a", *away)
+    net.start("hospital-a")  # a node that has just seen blocks would wait for the next one
+    network.wait_for("no quorum", 60, lambda: any("no quorum" in text for text in net.status("hospital-a")["warnings"]))
+    for one in files:
+        status, answer = net.post(CLERK, REPORT, one)
+        check(status == 503 and "keeps the file" in answer["message"], f"{status} {answer}")
+    net.start(*away)
+    network.wait_for("the kept files are sent", 90, lambda: not list((net.data("hospital-a") / "unsent-discharges").glob("*.sealed")))
+    check(totals(net, "M") == [900], "a file that was sent again does not overtake its correction")
+    is_stopped(net, first, "earlier_version")
+    check(len(stays_of(net, "N") + stays_of(net, "N2")) == 1, "a kept copy is stopped too")
+
+    def rejected(*options):
+        return [(one["number"], one["code"]) for one in net.cli(CLERK, "stay", "rejected", *options)["stays"]]
+
+    def is_warned():
+        return any("stay rejected" in text for text in net.status("hospital-a")["warnings"])
+
+    check(("P", "files_conflict") in rejected(), f"a later file with another invoice replaces no bill silently: {rejected()}")
+    rejected("--close", "P")
+    check(rejected() == [("N", "second_stay"), ("N3", "second_stay")], f"their senders do not know it, so they are listed: {rejected()}")
+    network.wait_for("the node warns", 10, is_warned)
+    is_stopped(net, files[3], "second_stay")
+    check(rejected() == [("N3", "second_stay")] and rejected("--close", "N3") == [], "an answer or a clerk ends an entry")
+    network.wait_for("the warning ends", 10, lambda: not is_warned())
+
+
+STORIES = [old_file, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person, honest_stays, one_file, two_windows,
+           two_resident_numbers, large_file, kept_files]
+
+
+def test(make_network, options):
+    net = make_network()
+    net.start()
+    for story in STORIES[options.first:]:
+        story(net)
+        print(f"{story.__name__}: ok", flush=True)
+
+
+if __name__ == "__main__":
+    network.main(test, first=0)

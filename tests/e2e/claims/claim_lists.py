@@ -1,0 +1,99 @@
+"""Lists of claims and cases come in pages from an index. A node whose index is outdated builds it again, and goes on
+with the work that it finds."""
+
+import json
+import pathlib
+import shutil
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from support import insured_stays
+from support import network
+
+PERSON = "999999198504040046"
+ADJUSTER = "insurer-a-adjuster"
+
+
+def pages(net, profile, target, rows):
+    """The claims of each page."""
+    empty = net.root / "empty"
+    empty.touch()
+    out, after = [], ""
+    while True:
+        asked = net.run(net.programs.load, "--network", net.directory, "--method", "GET", "--target", target + after,
+                        "--profile", net.profile(profile), "--post", empty)
+        page = json.loads(json.loads(asked.stdout)["body"])
+        out.append([one["claim"] for one in page[rows]])
+        if page["next"] is None:
+            return out
+        after = f"&after={page['next']}"
+
+
+def listed(net, *options, profile=ADJUSTER):
+    return [one["claim"] for one in net.cli(profile, "claim", "list", *options)["claims"]]
+
+
+def report(net, number):
+    return insured_stays.report(net, number, PERSON, [("surgery", 40000.0, "A")])["claims"][0]["claim"]
+
+
+def wait(net, claim, *states):
+    network.wait_for(f"the claim is {states}", 60, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] in states)
+
+
+def check_lists(net, paid, held):
+    everything = paid + held
+    found = pages(net, ADJUSTER, "/v1/claims?newest=1&limit=3", "claims")
+    network.check(found == [everything[1:], everything[:1]], f"the newest page first: {found}")
+    found = pages(net, "bureau-officer", "/v1/claims?limit=3", "claims")
+    network.check([sorted(page) for page in found] == [sorted(everything)[:3], sorted(everything)[3:]], f"by id: {found}")
+    network.check(listed(net, "--state", "in_review") == held, "one state")
+    network.check(listed(net, "--state", "in_review", "--limit", "2") == held[1:], "the newest of one state")
+    network.check(listed(net, profile="hospital-a-compliance") == everything, "the hospital's claims")
+    network.check(listed(net, profile="insurer-b-adjuster") == [], "another insurer sees none")
+    found = pages(net, ADJUSTER, "/v1/cases?limit=2", "cases")
+    network.check(found == [held[:2], held[2:]], f"the most urgent cases first: {found}")
+    bills = sorted(net.cli(ADJUSTER, "claim", "show", one)["record"] for one in everything)
+    page = net.cli(ADJUSTER, "record", "list", "--limit", "3")
+    rest = net.cli(ADJUSTER, "record", "list", "--after", page["next"])
+    found = [[one["record"] for one in part["records"]] for part in (page, rest)]
+    network.check(found == [bills[:3], bills[3:]] and rest["next"] is None, f"the bills that the insurer received: {found}")
+    own = {one["record"] for one in net.cli("hospital-a-doctor", "record", "list")["records"]}
+    network.check(own >= set(bills), f"the hospital's records: {own}")
+    first = net.cli(ADJUSTER, "claim", "cases", "--limit", "1")["cases"]
+    network.check([one["claim"] for one in first] == held[:1], f"one case: {first}")
+
+
+def test(make, _):
+    net = make()
+    net.start()
+    product = insured_stays.publish(net, "tyynb-demo-2026")
+    insured_stays.insure(net, PERSON, product)
+    paid = [report(net, 1)]
+    wait(net, paid[0], "paid", "closed")
+    net.cli(ADJUSTER, "policy", "manual-review", net.cli(ADJUSTER, "claim", "show", paid[0])["policy"], "--reason", "抽查")
+    net.kill("insurer-a")
+    local, early = net.data("insurer-a") / "local", net.root / "early"
+    shutil.copytree(local, early)
+    net.start("insurer-a")
+    held = []
+    for number in (2, 3, 4):
+        held.append(report(net, number))
+        wait(net, held[-1], "in_review")
+    check_lists(net, paid, held)
+
+    # The index is that of the first claim, and the node has acted on all blocks: no event will name the others again.
+    net.kill("insurer-a")
+    waiting = report(net, 5)
+    shutil.rmtree(local)
+    early.rename(local)
+    (net.data("insurer-a") / "agents.cursor").write_text(f"{net.status('hospital-a')['certified_height']}\n")
+    net.start("insurer-a")
+    wait(net, waiting, "in_review")
+    found = [one["claim"] for one in net.cli(ADJUSTER, "claim", "cases")["cases"]]
+    network.check(found == [*held, waiting], f"the cases after the index was built again: {found}")
+    network.check(listed(net) == [*paid, *held, waiting], "all claims are listed again")
+    net.equal_roots()
+
+
+network.main(test)

@@ -1,0 +1,1 @@
+"""Founding, governance, maintenance and upgrades."""

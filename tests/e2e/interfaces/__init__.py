@@ -1,0 +1,1 @@
+"""The console, phones and other systems."""

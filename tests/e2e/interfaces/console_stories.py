@@ -1,0 +1,124 @@
+"""The console's stories in Chromium (web/README.md). This script keeps the networks, and carries out what the stories ask
+of it: one line of JSON for each call."""
+
+import concurrent.futures
+import datetime
+import importlib
+import json
+import os
+import pathlib
+import re
+import shutil
+import socket
+import subprocess
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from support import network
+from support import shifted_clock
+
+WEB = pathlib.Path(__file__).resolve().parents[3] / "web"
+
+
+def get(net, profile, target):
+    answer, error = net.questions.ask(net.profile(profile), target)
+    network.check(answer is not None, f"GET {target}: {error}")
+    return answer
+
+
+def publish_example(net, insurer, changes):
+    terms = network.bundles.product("tyynb-demo-2026") | changes
+    if "person_above" in changes:
+        terms["provenance"].append({"path": "person_above", "kind": "assumed", "source": "for this test"})
+    return net.publish(terms, insurer)
+
+
+def sample_stay(_net, person, items):
+    return network.bundles.stay(1, person, items, None)
+
+
+def report_stay(net, hospital, number, person, items, diagnosis):
+    file = net.root / f"story-stay-{number}.json"
+    file.write_text(json.dumps(network.bundles.stay(number, person, items, diagnosis)), encoding="utf-8")
+    return net.cli(f"{hospital}-registrar", "discharge", file)["discharges"][0]
+
+
+def start_stopped(net):
+    stopped = [name for name in network.NODES if name not in net.processes]
+    if stopped:
+        net.start(*stopped)
+        network.wait_for("all nodes are ready", 60, lambda: all(net.status(name)["ready"] for name in network.NODES))
+
+
+def mark_as_restored(net, node):
+    """Leaves the note that `baolian restore` leaves; backup.py tests the restore itself."""
+    net.kill(node)
+    (net.data(node) / "local.restored").write_text("1")
+    start_stopped(net)
+
+
+def give_clock(net):
+    """Only its nodes get the clock: the other networks of this process keep their time."""
+    net.clock = shifted_clock.install(net.programs, net.root)
+    net.node_environment = shifted_clock.uninstall()
+
+
+def move_to_next_month(net):
+    """To its seventh day, on which a regulator may confirm an account."""
+    today = network.bundles.today()
+    net.clock.move(((today.replace(day=1) + datetime.timedelta(days=32)).replace(day=7) - today).days * 86400)
+
+
+def perform(net, name, arguments):
+    module, _, function = name.rpartition(".")
+    try:
+        return {"result": getattr(importlib.import_module(module) if module else network.Network, function)(net, *arguments)}
+    except network.Failed as failed:
+        return {"error": str(failed)}
+
+
+def console_of(net, name):
+    config = (net.directory / "nodes" / name / "node.toml").read_text()
+    return "http://" + re.search(r'^console_listen = "(.*)"', config, re.MULTILINE)[1]
+
+
+def play(net, setting, part):
+    start_stopped(net)
+    ours, theirs = socket.socketpair()
+    setting = setting | {"root": str(net.root), "directory": str(net.directory), "socket": theirs.fileno(), "protocol": net.protocol_version,
+                         "consoles": {name: console_of(net, name) for name in network.NODES}}
+    with subprocess.Popen(["node", WEB / "tests" / "run.mjs", "stories", part], pass_fds=[theirs.fileno()],
+                          env=os.environ | {"BAOLIAN_SETTING": json.dumps(setting)}) as stories, ours, ours.makefile("rb") as calls:
+        theirs.close()
+        for line in calls:
+            ours.sendall(json.dumps(perform(net, *json.loads(line)), default=str).encode() + b"\n")
+    return stories.returncode
+
+
+def test(make, options):
+    build = pathlib.Path(options.node).resolve().parents[1]
+    # The headless shell has no browser window to draw, which saves two fifths of the time.
+    chromium = shutil.which(os.environ.get("BAOLIAN_CHROMIUM", "chromium-headless-shell")) or shutil.which("chromium")
+    if not chromium:
+        print("not run: Chromium is not installed")
+        return network.SKIPPED
+    os.dup2(os.open(os.devnull, os.O_RDONLY), 0)  # on a terminal, `member login-file` would ask for a passphrase
+    # A story waits for nodes much of its time. Some stop nodes, so each part has its own network.
+    parts = 1 if {"BAOLIAN_STORIES", "BAOLIAN_STORY"} & os.environ.keys() else 2
+    areas = os.environ.get("BAOLIAN_STORIES", "").split(",")
+    versions = {}  # by part; None: that of new networks
+    if not all(area.startswith("v3") for area in areas):
+        versions = {f"{n}/{parts}/usual": None for n in range(parts)} | {"0/1/old": 2}
+    if parts > 1 or any(area.startswith("v3") for area in areas):
+        versions["0/1/v3"] = None
+    setting = {"chromium": chromium, "build": str(build)}
+    made = {part: make(options=["--console-demo"], protocol_version=version) for part, version in versions.items()}
+    if "0/1/v3" in made:
+        give_clock(made["0/1/v3"])
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        played = [pool.submit(play, net, setting, part) for part, net in made.items()]
+    return int(any(one.result() for one in played))
+
+
+if __name__ == "__main__":
+    network.main(test)

@@ -1,0 +1,65 @@
+"""docs/openapi.json is what the program prints, and the manual names all that it has. BAOLIAN_REWRITE=1 writes the file."""
+
+import json
+import os
+import pathlib
+import re
+import subprocess
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from support import network
+from support.network import check
+
+DOCS = pathlib.Path(__file__).resolve().parents[3] / "docs"
+
+
+def check_manual(operations):
+    """The manual leaves the members of inner objects to the document."""
+    manual = (DOCS / "api.md").read_text(encoding="utf-8")
+    calls, words = re.sub(r"\{\w+\}", "*", manual), set(re.findall(r"\w+", manual))
+    lacks = []
+    for name, operation in operations.items():
+        members = {one["name"] for one in operation.get("parameters", []) if "name" in one}
+        for part in (operation.get("requestBody", {}), operation["responses"]["200"]):
+            members.update(part.get("content", {}).get("application/json", {}).get("schema", {}).get("properties", {}))
+        if not re.search(re.escape(re.sub(r"\{\w+\}", "*", name)) + r"(?![\w/-])", calls):
+            lacks.append(name)
+        if members - words:
+            lacks.append(f"{name}: {', '.join(sorted(members - words))}")
+    check(not lacks, "docs/api.md does not name:\n" + "\n".join(lacks))
+
+
+def check_for_generators(text, operations):
+    """What tools for OpenAPI need, and what makes a generated client work."""
+    document = json.loads(text)
+    check(document["servers"], "no servers")
+    used = set(re.findall(r'"#/components/schemas/(\w+)"', text))
+    check(used == set(document["components"]["schemas"]), f"unused or unknown: {used ^ set(document['components']['schemas'])}")
+    for name, one in operations.items():
+        check({"token": []} not in one["security"][1:], f"{name}: a client takes the first scheme")
+        check(all("maximum" in part["schema"] for part in one.get("parameters", []) if part.get("name") == "wait_ms"), f"{name}: wait_ms")
+    for name in ("patients", "staff"):
+        check(list(operations[f"POST /v1/accesses/{name}"]["requestBody"]["content"]) == ["text/csv"], f"{name} is a table")
+
+
+def test(_make, options):
+    done = subprocess.run([options.node, "--openapi"], capture_output=True, timeout=120)
+    check(done.returncode == 0 and not done.stderr, f"baoliand --openapi: {done.stderr.decode()}")
+    if os.environ.get("BAOLIAN_REWRITE"):
+        (DOCS / "openapi.json").write_bytes(done.stdout)
+    check((DOCS / "openapi.json").read_bytes() == done.stdout, "outdated; run: baoliand --openapi > docs/openapi.json")
+    operations = {f"{method.upper()} {path}": operation
+                  for path, methods in json.loads(done.stdout)["paths"].items() for method, operation in methods.items()}
+    empty = [name for name, one in operations.items() if {"schema": {"type": "object"}} in one["responses"]["200"]["content"].values()]
+    check(not empty, f"routes without `.answer`: {empty}")
+    check(len({one["operationId"] for one in operations.values()}) == len(operations), "two operations have one id")
+    by_hand = r"/v1/(audit|tokens|members|governance|operations|consents|proposals|my)\b|/(decision|proposal)$|GET .*AuditEvent"
+    opened = [name for name, one in operations.items() if {"token": []} in one["security"] and re.search(by_hand, name)]
+    check(not opened, f"these need a key, and allow a token: {opened}")
+    check_for_generators(done.stdout.decode(), operations)
+    check_manual(operations)
+    print(f"{len(operations)} operations")
+
+
+network.main(test)

@@ -1,0 +1,173 @@
+"""A phone shows the data of its person and of nobody else, until it is removed. The counter sees what came of a stay."""
+
+import pathlib
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from support import insured_stays
+from support import network
+from support.network import bundles, check
+from support.phone import Phone
+
+PERSON, OTHER, UNINSURED = "999999198504040046", "999999198806150011", "999999198001010011"
+REGISTRAR, OFFICER = "hospital-a-registrar", "bureau-officer"
+ITEMS = [("surgery", 3000.0, "A"), ("disposables", 28000.1, "C")]
+
+
+def refused(answer, *statuses):
+    check(answer[0] in statuses, f"refused with {statuses}: {answer}")
+
+
+def report(net, number, person, items):
+    status, answer = net.post(REGISTRAR, "/v1/discharges", bundles.stay(number, person, items))
+    check(status == 200, f"stay {number}: {answer}")
+    net.written = max(net.written, answer["discharges"][0]["height"])
+    return answer["discharges"][0]
+
+
+def claim_in(net, states, number, items):
+    claim = report(net, number, PERSON, items)["claims"][0]["claim"]
+    network.wait_for(f"the claim is {states}", 60, lambda: net.cli(REGISTRAR, "claim", "show", claim)["state"] in states)
+    return claim
+
+
+def registration(net):
+    phone = Phone(net, REGISTRAR)
+    refused(phone.send("/v1/my/status"), 401)
+    asked = {"person": {"value": PERSON}, "key": phone.key(), "form": "7"}
+    refused(net.post(REGISTRAR, "/v1/phones", asked | {"form": "none"}), 400)
+    refused(net.post("insurer-a-registrar", "/v1/phones", asked), 403)
+    refused(phone.admit(PERSON).send("/v1/my/claims"), 403)
+    refused(net.post(REGISTRAR, "/v1/phones", asked | {"person": {"value": OTHER}}), 409)
+    refused(phone.register().send("/v1/claims"), 401, 403)
+    refused(net.post(REGISTRAR, "/v1/my/keys", {}), 403)
+    # Prepared for another person, the key stays that of the first.
+    net.post(REGISTRAR, "/v1/person-keys", asked | {"person": {"value": OTHER}})
+    check(phone.ask("status")["person"].endswith(PERSON[-4:]), "the key keeps its person")
+    return phone
+
+
+def counter(net, claim):
+    bills = [net.post(REGISTRAR, "/v1/discharges/check", bundles.stay(number, PERSON, items))[1]["bills"][0]
+             for number, items in ((1, ITEMS), (1, ITEMS[:1]), (9, ITEMS[:1]))]
+    check([one["report"] for one in bills] == ["repeated", "correction" if net.protocol_version >= 3 else "too_late", "new"], f"checked: {bills}")
+    unsplit = bundles.stay(9, PERSON, ITEMS)
+    bundles.resources(unsplit, "Claim")[0].pop("extension")
+    check(bills[0]["has_payment_split"] and not net.post(REGISTRAR, "/v1/discharges/check", unsplit)[1]["bills"][0]["has_payment_split"],
+          "a bill that does not say what basic insurance paid")
+    report(net, 2, UNINSURED, ITEMS)
+
+    def stays(*options):
+        return [(one["number"][-1], one["waits_for"]) for one in net.cli(REGISTRAR, "stay", "list", *options)["stays"]]
+    check(stays() == [("2", "policy"), ("1", "nothing")], f"a check reports nothing: {stays()}")
+    check(stays("--waiting") == stays("--person", UNINSURED) == stays("--number", "ZY-DEMO-00002") == [("2", "policy")], "filters")
+    refused(net.post("hospital-b-registrar", f"/v1/stays/{claim}/payers", {}), 404)
+    return net.cli(REGISTRAR, "stay", "payers", "ZY-DEMO-00001")["claims"][0]["payable_fen"]
+
+
+def own_data_only(phone, other, claim, payable):
+    check("paid" in [one["what"] for one in phone.rows("reminders")], "a reminder of the payout")
+    letter = phone.ask(f"claims/{claim}/letter", {"language": "en"})
+    rest = sum(line["amount_fen"] for line in letter["lines"])
+    check(0 < payable == letter["payable_fen"] == 3100010 - rest and f"{payable / 100:,.2f}" in letter["letter"], f"{letter}")
+    (number,) = phone.rows("claims")[0]["decisions"]
+    check(phone.ask(f"claims/{claim}/letter", {"decision": number, "language": "en"})["letter"] == letter["letter"], "by its number")
+    check(["data_officer"] in [one["roles"] for one in phone.rows("accesses")], "the clerk's look at the payers is listed")
+    opened = network.wait_for("the letter's entry", 30, lambda: [one for one in phone.rows("accesses") if "letter_for_name" in one])
+    staff = [one for one in phone.rows("accesses") if one["read_by"] == "person" and not one["roles"]]
+    check(opened[0]["read_by"] == "program" and not staff, f"the own letter is no reading by the insurer's staff: {opened}, {staff}")
+    check(other.rows("claims") == other.rows("accesses") == other.rows("reminders") == [], "nothing of another person")
+    revoke = f"consents/{phone.rows('consents')[0]['consent']}/revoke"
+    for path in (revoke, *(f"claims/{claim}/{what}" for what in ("letter", "review", "withdraw"))):
+        refused(other.send(f"/v1/my/{path}", {}), 404)
+    prepared = phone.ask(revoke, {})["to_sign"]
+    refused(other.send("/v1/my/operations", other.signed(prepared)), 404)
+    refused(phone.send("/v1/my/operations", phone.signed(prepared) | {"cosignatures": []}), 400)
+    review = phone.signed(phone.ask(f"claims/{claim}/review", {})["to_sign"])
+    check(phone.ask("operations", review)["height"] == phone.ask("operations", review)["height"], "a repetition is one request")
+    check(phone.rows("claims")[0]["state"] == "in_review", "the person asked for a review")
+
+
+def corrections(net, phone, other, paid):
+    unclear = [("drug", 500.0, None)]
+    waiting = claim_in(net, ("opened", "waiting_paper"), 3, unclear)
+    check(len(phone.rows("claims")) == 2, "both claims before the corrections")
+    check(report(net, 3, OTHER, unclear)["corrected"], "corrected in time")
+    check(report(net, 1, OTHER, ITEMS)["code"] == "payable_already_decided", "corrected too late")
+    check(phone.rows("claims") == phone.rows("accesses") == phone.rows("reminders") == [], "the hospital knows whose they are")
+    check("corrected_stays" in str(phone.ask("accesses")["left_out"]), "the list says that it leaves accesses out")
+    (moved,) = other.rows("claims")
+    other.write(other.ask(f"claims/{moved['claim']}/withdraw", {})["to_sign"])
+    check(net.cli(REGISTRAR, "stay", "list", "--number", "ZY-DEMO-00003")["stays"][0]["withdrawn_from"], "the stay shows the withdrawal")
+    for claim in (paid, waiting):
+        refused(phone.send(f"/v1/my/claims/{claim}/letter", {}), 404)
+        refused(other.send(f"/v1/my/claims/{claim}/letter", {}), 404)
+    second = Phone(net, OFFICER).admit(PERSON).register()
+    (doubt,) = second.rows("claims")
+    check(doubt["in_doubt"] and "reporter_name" not in doubt and second.rows("accesses") == [], f"the bureau does not: {doubt}")
+    net.follow("insurer-a")
+    refused(second.send(f"/v1/my/claims/{paid}/letter", {}), 403)
+    net.follow("hospital-a")
+    refused(phone.send("/v1/my/status"), 401)
+    return second
+
+
+def reversals(net, _phone, other, paid):
+    """Since protocol version 3 the wrong person keeps a reversed claim, and the right one gets another."""
+    unclear = [("drug", 500.0, None)]
+    wrong = claim_in(net, ("opened", "waiting_paper"), 3, unclear)
+    check(report(net, 3, OTHER, unclear)["corrected"], "the stay is given to the right person")
+    (moved,) = other.rows("claims")
+    for claim in (paid, wrong):
+        refused(other.send(f"/v1/my/claims/{claim}/letter", {}), 404)
+    second = Phone(net, OFFICER).admit(PERSON).register()
+    check({one["claim"] for one in second.rows("claims")} == {paid, wrong}, "the wrong person has only the own claims")
+    refused(second.send(f"/v1/my/claims/{moved['claim']}/letter", {}), 404)
+    stay = net.cli(REGISTRAR, "claim", "show", moved["claim"])["encounter"]
+    net.cli(REGISTRAR, "counter", "reverse", stay, "--wrong-person", "--wait-ms", 0)
+    check(other.rows("claims") == [], "the hospital knows that the reversed stay was not this person's")
+    return second
+
+
+def removal(net, phone, other):
+    statuses = [other.send("/v1/my/status")[0] for _ in range(61)]
+    check((statuses[0], statuses[-1]) == (200, 503), f"60 requests a minute: {statuses}")
+    phone.ask("status")
+    net.cli(REGISTRAR, "consent", "remove-key", other.key())
+    refused(other.send("/v1/my/status"), 401)
+    check(net.cli(OFFICER, "phone", "remove", "--person", PERSON, "--form", "8")["removed"] == len(phone.keys), "all keys")
+    refused(phone.send("/v1/my/claims"), 401)
+    check(net.cli(OFFICER, "phone", "list", "--person", PERSON)["keys"] == [], "no key is left")
+
+
+def key_in_a_file(net):
+    (net.root / "words").write_text("eight or more\n")
+    key = ["--person-key", net.root / "own.key", "--key-passphrase-file", net.root / "words"]
+    net.cli(REGISTRAR, "consent", "new-key", *key[1:])
+    net.cli(REGISTRAR, "consent", "register-key", "--person", PERSON, "--form", "9", *key)
+    shown = net.run(net.programs.cli, "--profile", net.profile(REGISTRAR), "my", "consents", *key).stdout
+    check("effective" in shown, f"the command line shows the same: {shown}")
+    shown = net.run(net.programs.cli, "--profile", net.profile(REGISTRAR), "my", "accesses", *key).stdout
+    check("NOT INCLUDED" in shown, f"and says who knows of further accesses: {shown}")
+
+
+def cut_off(net):
+    phone = Phone(net, REGISTRAR).admit(OTHER).register()
+    net.kill("hospital-b", "insurer-a", "insurer-b", "bureau")
+    network.wait_for("the node notices it", 60, lambda: not net.status("hospital-a")["ready"])
+    refused(phone.send("/v1/my/claims"), 503)
+
+
+def test(make, _options):
+    net = make()
+    net.start()
+    net.enrol([PERSON, OTHER], product=insured_stays.publish(net, "tyynb-demo-2026"))
+    phone, other = registration(net), Phone(net, REGISTRAR).admit(OTHER).register()
+    claim = claim_in(net, ("paid", "closed"), 1, ITEMS)
+    own_data_only(phone, other, claim, counter(net, claim))
+    removal(net, (reversals if net.protocol_version >= 3 else corrections)(net, phone, other, claim), other)
+    key_in_a_file(net)
+    cut_off(net)
+
+
+network.main(test)

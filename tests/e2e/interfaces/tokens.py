@@ -1,0 +1,218 @@
+"""A vendor's way through docs/integration.md, the limits of a token, and the example clients."""
+
+import datetime
+import hashlib
+import http.client
+import json
+import os
+import pathlib
+import re
+import shutil
+import ssl
+import subprocess
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from support import network
+from support import operator_view
+from support import shifted_clock
+from support.network import bundles, check
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+CLIENTS = ROOT / "examples" / "clients"
+NODE, ADMIN = "hospital-a", "hospital-a-security"
+
+
+def day(later):
+    return (bundles.today() + datetime.timedelta(days=later)).isoformat()
+
+
+def call(net, token, request, body=None, plain=False):
+    if plain:
+        connection = http.client.HTTPConnection(*operator_view.address_of(net, NODE, "console_listen"), timeout=70)
+    else:
+        tls = ssl.create_default_context(cafile=net.root / "node.pem")
+        connection = http.client.HTTPSConnection(*operator_view.address_of(net, NODE), context=tls, timeout=70)
+    connection.request(*request.split(), None if body is None else json.dumps(body), {"Authorization": f"Bearer {token}"})
+    answer = connection.getresponse()
+    content = json.loads(answer.read())
+    connection.close()
+    check(answer.headers["Cache-Control"] == "no-store", f"{request} may be cached")
+    if answer.status == 401 or "does not allow" in str(content):
+        wanted = "invalid_token" if answer.status == 401 else "insufficient_scope"
+        check(answer.headers["WWW-Authenticate"] == f'Bearer error="{wanted}"', f"{request}: {answer.headers}")
+    return answer.status, content
+
+
+def refused(answer, words, status=401):
+    check(answer[0] == status and words in answer[1]["message"], f"expected {status} '{words}': {answer}")
+
+
+def follow_manual(net):
+    """Runs the commands of the manual; returns the member that they enrol."""
+    manual = (ROOT / "docs" / "integration.md").read_text(encoding="utf-8")
+    enrol, report = re.findall(r"```sh\n(.*?)```", manual, re.S)[1:3]
+    (net.root / "discharge.json").write_text(json.dumps(bundles.read("not_insured")), encoding="utf-8")
+    profile = json.loads(net.profile(ADMIN).read_text())
+    variables = {**os.environ, "PATH": f"{pathlib.Path(net.programs.cli).resolve().parent}:{os.environ['PATH']}", "no_proxy": "*",
+                 "BAOLIAN_PROFILE": str(net.profile(ADMIN)), "NODE": profile["api"].removeprefix("https://"), "RESPONSIBLE": profile["member"]}
+
+    def run(script):
+        done = subprocess.run(["sh", "-ec", script], cwd=net.root, env=variables, capture_output=True, text=True, timeout=180)
+        check(done.returncode == 0, f"{script}\n{done.stdout}{done.stderr}")
+        return done.stdout
+
+    variables["TOKEN"] = re.search(r"(?m)^baolian_\w+$", run(enrol))[0]
+    fingerprint, answer = run(report).splitlines()
+    check(fingerprint.startswith(profile["fingerprint"]), fingerprint)
+    check(json.loads(answer)["discharges"][0]["outcome"] == "unfiled", answer)
+    member = json.loads((net.root / "his.json").read_text())["member"]
+    entries = net.cli("hospital-a-compliance", "audit", "staff")["entries"]
+    check([(one["member"], one["about"]) for one in entries if one["action"] == "token use"] == [(member, "POST /v1/discharges")], entries)
+    net.cli(ADMIN, "token", "end", "his")
+    refused(call(net, variables["TOKEN"], "POST /v1/discharges", {}), "was ended")
+    return member
+
+
+def check_wrong_requests(net, terms):
+    members = net.cli(ADMIN, "member", "list")["members"]
+    person = next(one["member"] for one in members if one["kind"] == "person")
+    own = next(one["member"] for one in members if one["program"])
+    for change, words in [({"member": person}, "is a person"), ({"member": own}, "node itself"), ({"name": "a\nb"}, "'name'"),
+                          ({"routes": []}, "'routes'"), ({"routes": ["GET /v1/me", "POST /v1/tokens"]}, "'routes[1]'"),
+                          ({"routes": ["GET /v1/payments"]}, "needs the role"), ({"networks": ["10.0.0.0/33"]}, "'networks[0]'"),
+                          ({"to": day(-1)}, "'to'"), ({"to": day(368)}, "'to'")]:
+        refused(net.post(ADMIN, "/v1/tokens", {**terms, **change}), words, 400)
+    once = {**terms, "request_id": "ab" * 16}
+    check(net.post(ADMIN, "/v1/tokens", once)[0] == 200, "the first request")
+    refused(net.post(ADMIN, "/v1/tokens", once), "only once", 409)
+
+
+def check_limits(net, new, member):
+    made = new(routes=["GET /v1/me", "POST /v1/records", "POST /v1/records/*/read"])
+    token = made["token"]
+    record = call(net, token, "POST /v1/records", {"person": {"value": "999999198806150011"}, "content_base64": "aGVsbG8="})[1]["record"]
+    read = call(net, token, f"POST /v1/records/{record}/read", {"purpose": "TREAT"})
+    check(read[1].get("content_base64") == "aGVsbG8=", read)
+    accesses = net.cli("hospital-a-compliance", "audit", "record", record)["accesses"]
+    check([(one["member"], one["read_by"]) for one in accesses] == [(member, "program")], accesses)
+    refused(call(net, token, "GET /v1/claims"), "does not allow", 403)
+    refused(call(net, token, "POST /v1/tokens", {}), "does not allow", 403)
+    refused(call(net, token, "GET /v1/me", plain=True), "TLS")
+    for wrong in (token[:-1], token[:-64] + "0" * 64, "x"):
+        refused(call(net, wrong, "GET /v1/me"), "unknown")
+    refused(call(net, new(networks=["10.0.0.0/8"])["token"], "GET /v1/me"), "address 127.0.0.1")
+    listed = net.cli(ADMIN, "token", "list")["tokens"]
+    row = next(one for one in listed if one["id"] == made["id"])
+    check(row["refused"] == 3 and row["last_used_ms"] >= row["created_ms"], row)
+    stored = json.dumps(listed).encode() + b"".join(file.read_bytes() for file in [*(net.data(NODE) / "local").iterdir(), net.root / f"{NODE}.out"])
+    check(token[-64:].encode() not in stored and hashlib.sha256(token.encode()).digest() not in stored, "the token can be read")
+
+
+def check_clients(net, member):
+    python = next((one for one in (sys.executable, "/usr/bin/python3") if net.run(one, "-c", "import nacl", fine=None).returncode == 0), None)
+    check(python and shutil.which("javac") and shutil.which("node"), "install the packages of tools/packages-test.txt")
+    key, drivers = net.root / "his.key", ROOT / "tests" / "clients"
+    net.run(python, CLIENTS / "baolian_client.py", net.root / "his.json", "--export", key)
+    other = net.root / "other.key"
+    other.write_text(re.sub(r"fingerprint=\w+", "fingerprint=" + "0" * 64, key.read_text()))
+    net.run("javac", "-d", net.root, CLIENTS / "BaolianClient.java", drivers / "Vectors.java")
+    manual = (ROOT / "docs" / "api.md").read_text(encoding="utf-8")
+    vectors = re.findall(r"(?m)^\| `(\w+) (\S+)`(?: with `(.*)`)? \| `(\w{128})` \|", manual)
+    check(len(vectors) == 3, vectors)
+    header = re.search(r"Baolian key=01.*signature=", manual)[0]
+    requests = [part for method, target, body, _ in vectors for part in (method, target, body.encode().hex())]
+    java = ["java", "-cp", net.root]
+    for program, driver, client, file in [([python, "-B"], drivers / "vectors.py", CLIENTS / "baolian_client.py", net.root / "his.json"),
+                                          (["node"], drivers / "vectors.mjs", CLIENTS / "baolian_client.mjs", key),
+                                          (java, "Vectors", "BaolianClient", key)]:
+        check(net.run(*program, driver, *requests).stdout.splitlines() == [header + one[3] for one in vectors], f"vectors of {client}")
+        check(json.loads(net.run(*program, client, file, "GET", "/v1/me?min_height=1").stdout)["member"] == member, client)
+        sent = net.run(*program, client, file, "POST", "/v1/discharges", net.root / "discharge.json").stdout
+        check(json.loads(sent)["discharges"][0]["repeated"], sent)
+        check("not_authorized" in net.run(*program, client, file, "GET", "/v1/tokens", fine=(1,)).stdout, client)
+        if file == key:
+            check("not the node" in net.run(*program, client, other, "GET", "/v1/me", fine=(1,)).stderr, client)
+
+
+def interrupt(net, restore):
+    """The restore fails after it has copied the store: a file is in the place of the vault."""
+    vault = net.data(NODE) / "vault"
+    vault.rename(net.root / "vault")
+    vault.touch()
+    net.run(*restore, fine=(1,))
+    check((net.data(NODE) / "local" / "CURRENT").exists(), "the store was not copied first")
+    vault.unlink()
+    (net.root / "vault").rename(vault)
+
+
+def check_restores(net, new):
+    kept, ended = new(), new()
+    config = net.directory / "nodes" / NODE / "node.toml"
+    backup = json.loads(net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / "backups").stdout)["backup"]
+    net.cli(ADMIN, "token", "end", ended["id"][:12])
+    restore = [net.programs.cli, "restore", backup, "--missing", "--config", config]
+    for store, words, status in (("kept", "was ended", 200), ("lost", "unknown", 401), ("interrupted", "unknown", 401)):
+        net.kill(NODE)
+        if store != "kept":
+            shutil.rmtree(net.data(NODE) / "local")
+        if store == "interrupted":
+            interrupt(net, restore)
+        net.run(*restore)
+        net.start(NODE)
+        net.equal_roots()
+        refused(call(net, ended["token"], "GET /v1/me"), words)
+        check(call(net, kept["token"], "GET /v1/me")[0] == status, f"the other token; store: {store}")
+
+
+def check_restored_code(net):
+    """A one-time code that was used after the backup does not hold again after an interrupted restore."""
+    scope = ["--person", "999999198001010018", "--grantee", net.institution("insurer-a")]
+    code, config = net.root / "code.txt", net.directory / "nodes" / NODE / "node.toml"
+    code.write_text(net.cli("hospital-a-registrar", "consent", "authorize", *scope, "--to", day(400))["code"])
+    backup = json.loads(net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / "with-code").stdout)["backup"]
+
+    def give():  # after a start the nodes need a moment to connect
+        answer = net.cli("insurer-a-registrar", "consent", "give", *scope, "--code-file", code, fine=(0, 1, 3))
+        return "did not answer" not in answer.get("message", "") and answer
+
+    check(network.wait_for("the attestor answers", 60, give)["attestation"] == "attested", "the first use")
+    net.kill(NODE)
+    shutil.rmtree(net.data(NODE) / "local")
+    restore = [net.programs.cli, "restore", backup, "--missing", "--config", config]
+    interrupt(net, restore)
+    net.run(*restore)
+    net.start(NODE)
+    net.equal_roots()
+    again = network.wait_for("the attestor answers", 60, give)
+    check("never given out" in again.get("message", ""), f"the second use: {again}")
+
+
+def test(make, options):
+    net = make(options=["--console"])
+    clock = shifted_clock.install(options, net.root)
+    net.start()
+    network.wait_for("the node is ready", 60, lambda: net.status(NODE)["ready"])
+    served = operator_view.ask(net, NODE, "/openapi.json")[1]
+    check(served == json.loads((ROOT / "docs" / "openapi.json").read_bytes()), "/openapi.json is not docs/openapi.json")
+    member = follow_manual(net)
+    terms = {"member": member, "name": "住院系统", "routes": ["GET /v1/me"], "to": day(1), "networks": ["::1", "127.0.0.0/8"]}
+
+    def new(**change):
+        status, answer = net.post(ADMIN, "/v1/tokens", {**terms, **change})
+        check(status == 200, answer)
+        return answer
+
+    check_wrong_requests(net, terms)
+    check_limits(net, new, member)
+    check_clients(net, member)
+    check_restores(net, new)
+    check_restored_code(net)
+    token = new()["token"]
+    net.cli(ADMIN, "member", "suspend", member)
+    refused(call(net, token, "GET /v1/me"), "no valid member", 403)
+    clock.move(2 * 86400)
+    refused(call(net, token, "GET /v1/me"), "has expired")
+
+
+network.main(test)

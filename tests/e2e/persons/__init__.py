@@ -1,0 +1,1 @@
+"""Pseudonyms, consents and letters."""

@@ -1,0 +1,1 @@
+"""Access to records, and access logs."""

@@ -1,0 +1,315 @@
+"""From a hospital's systems to a person's list: the three ways to connect, gaps, originals, the check of an export, evidence."""
+
+import contextlib
+import datetime
+import hashlib
+import json
+import pathlib
+import shutil
+import socket
+import sqlite3
+import ssl
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from support import evaluators
+from consortium import join
+from support import network
+from support import operator_view
+from support.log_senders import EXAMPLES, HEADING, OFFICER, new_token, person, post, report, send, systems, write, yesterday
+from support.network import check, wait_for
+
+AUDITOR = "bureau-compliance"
+NUMBERS = dict(line.split(",") for line in (EXAMPLES / "patients.csv").read_text().splitlines())
+PERSON = NUMBERS["ZY2041"]
+
+
+def example(name):
+    return (EXAMPLES / name).read_text(encoding="utf-8").replace("2026-12-14", yesterday(0)[:10])
+
+
+def ask(net, profile=AUDITOR, number=PERSON, *more):
+    return net.cli(profile, "audit", "person", "--number", number, *more)
+
+
+def brief(answer):
+    return [(row["system"], row["kind"], row["count"]) for row in answer["reported"]]
+
+
+def for_people(net, profile, *arguments):
+    return net.run(net.programs.cli, "--profile", net.profile(profile), *arguments).stdout
+
+
+def configure(net):
+    for node in network.NODES:
+        net.configure(node, snapshot_heights=16, snapshot_gap_s=0)
+    for name in ("sender", "stranger"):
+        net.run("openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", f"/CN={name}",
+                "-keyout", net.root / f"{name}.key", "-out", net.root / f"{name}.pem")
+    net.configure("hospital-a", access_syslog=json.dumps([f"127.0.0.1:{operator_view.port_of(net, 9)}", str(net.root / "sender.pem")]))
+    net.configure("hospital-b", access_programs=json.dumps([f"lis={shutil.copy(EXAMPLES / 'read_log.py', net.root)}"]),
+                  access_report_every='"2s"')
+
+
+def check_requests(net):
+    token = new_token(net)
+    doctor = json.loads(net.profile("hospital-a-doctor").read_text())["member"]
+    net.cli(OFFICER, "access", "staff", write(net, "staff.csv", example("staff.csv").replace(",林", f"{doctor[:8]},林")))
+    status, answer = post(net, token, "his", example("his.csv"))
+    check((status, answer["unassigned"], answer["missing"]) == (200, 4, 1), answer)
+    check(net.cli(OFFICER, "access", "patients", EXAMPLES / "patients.csv")["assigned"] == 3, "accesses waited for their persons")
+    check([report(net)[name] for name in ("missing", "unassigned")] == [1, 1], "the chain has the gap")
+    waiting = net.cli(OFFICER, "access", "lines", "--system", "his", "--unassigned")["lines"]
+    check([line["patient"] for line in waiting] == ["ZY2063"], waiting)
+    answer = send(net, example("his.csv") + f"7004,{yesterday(9)},linsl,ZY2041,查询,,XN-03\n", "--now")
+    check((answer["accesses"], answer["repeated"], answer["reported"]["missing"]) == (1, 4, 0), answer)
+    check(post(net, token, "emr/AuditEvent", example("audit_event.json"), "application/fhir+json")[0] == 201, "a FHIR client")
+    report(net, "emr")
+    for path, text, wanted in (("his", "a,b\n1,2", 400), ("a%20b", "", 400), ("patients", "", 403), ("his/lines", "{}", 403)):
+        check(post(net, token, path, text)[0] == wanted, f"{path} is refused")
+    answer = ask(net)
+    check(brief(answer) == [("his", "opened", 2), ("emr", "changed", 1)] and answer["reported_listed"] == 1, answer)
+    check({row["member"] for row in answer["reported"]} == {doctor}, "two logins of one member")
+    check(len(ask(net, AUDITOR, PERSON, "--all")["reported"]) == 3, "--all shows the search")
+    check(brief(ask(net, AUDITOR, PERSON, "--from", yesterday(10))) == [("emr", "changed", 1)], "a period")
+
+
+def check_syslog(net):
+    net.cli(OFFICER, "access", "issuers", "--system", "sender", "RIS")
+    for name in ("stranger", "sender"):
+        message = b'<85>1 - host pacs - - [meta sequenceId="1"] ' + example("audit_message.xml").replace("pacs", name).encode()
+        stream = b"%d %s" % (len(message), message) * 2
+        tls = ssl.create_default_context(cafile=net.root / "node.pem")
+        tls.load_cert_chain(net.root / f"{name}.pem", net.root / f"{name}.key")
+        with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", operator_view.port_of(net, 9))) as plain, \
+                tls.wrap_socket(plain, server_hostname="127.0.0.1") as connection:
+            for at in range(0, len(stream), 100):
+                connection.sendall(stream[at:at + 100])
+        if name == "stranger":
+            wait_for("the warning", 10, lambda: "127.0.0.1 was refused" in str(net.status("hospital-a")["warnings"]))
+    wait_for("the message", 10, lambda: "sender" in systems(net))
+    report(net, "sender")
+    check(brief(ask(net, number=NUMBERS["ZY2057"])) == [("sender", "copied", 1), ("his", "copied", 1)], "once, and only of the sender")
+
+
+def check_program(net):
+    wait_for("the warning", 10, lambda: "access_programs, lis: exit code" in str(net.status("hospital-b")["warnings"]))
+    net.cli("hospital-b-registrar", "access", "patients", EXAMPLES / "patients.csv")
+    with contextlib.closing(sqlite3.connect(net.root / "his.db", isolation_level=None)) as database:
+        database.execute("CREATE TABLE access_log (id INTEGER, time, reader, patient, action)")
+        for count in (1, 2):
+            database.execute("INSERT INTO access_log VALUES (?, ?, 'L1', 'ZY2041', 'R')", (count, yesterday(20 + count)))
+            wait_for("the program's line", 30, lambda n=count: brief(ask(net))[2:] == [("lis", "opened", 1)] * n, every=1)
+        database.execute("INSERT INTO access_log VALUES (500, ?, 'L1', '', 'LOGIN')", (yesterday(23),))
+        wait_for("the jump", 30, lambda: systems(net)["lis"]["missing"] == 497, every=0.5)
+        database.execute("DELETE FROM access_log")
+        database.execute("INSERT INTO access_log VALUES (1, ?, 'L1', 'ZY2057', 'U')", (yesterday(23.5),))
+        wait_for("a table that begins again", 30, lambda: ("lis", "changed", 1) in brief(ask(net, number=NUMBERS["ZY2057"])), every=1)
+
+
+def check_evidence(net):
+    answer = ask(net, AUDITOR, PERSON, "--prove", net.root / "proof.json")
+    verdicts = [json.loads(net.run(net.programs.cli, "verify", file, "--genesis", net.genesis, "--json").stdout) for file in answer["evidence"]]
+    facts = [fact for verdict in verdicts for group in verdict["facts"] for fact in group]
+    of_rows = [fact for fact in facts if fact["name"] in ("reported_person", "reported_reader", "first_access", "access_kind", "accesses")]
+    check({fact["label"] for fact in of_rows} == {"stated"}, of_rows)
+    values = {fact["value"] for fact in facts}
+    check(all({row["pseudonym"], row["code"]} <= values for row in answer["reported"]), "the evidence has each row")
+    check(len({row["pseudonym"] for row in answer["reported"]}) == 2, "each hospital has its own pseudonym")
+    asked = net.cli(AUDITOR, "audit", "log", "--id", net.institution("hospital-a"))["count"]
+    lines = net.cli(OFFICER, "access", "lines", "--system", "his", "--number", PERSON)["lines"]
+    check(len(lines) == 3 and lines[1]["text"].endswith("心电图,XN-03") and lines[1]["name"] == "林示例", lines)
+    opened = net.cli(OFFICER, "access", "original", "--system", "his", "--report", answer["reported"][0]["report"])
+    hashes = b"".join(hashlib.sha256(line.encode()).digest() for line in opened["lines"])
+    check(hashlib.sha256(b"salted" + bytes.fromhex(opened["salt"]) + hashes).hexdigest() in values, "the original opens the hash")
+    wait_for("both looks on the chain", 10, lambda: net.cli(AUDITOR, "audit", "log", "--id", net.institution("hospital-a"))["count"] == asked + 2)
+    text = for_people(net, AUDITOR, "audit", "person", "--number", PERSON)
+    check("REPORTED: opened, 2 times" in text and "3 only reported by" in text, text)
+    text = for_people(net, AUDITOR, "audit", "person", "--number", PERSON, "--prove", net.root / "unnamed.json", "--show-number")
+    check("NOT IN THE EVIDENCE: the person's number" in text, text)
+    check(for_people(net, OFFICER, "audit", "reports").count("reporting") == 4, "the systems of both hospitals")
+
+
+def check_export(net, count):
+    lines = [f"{n},{yesterday(n * 24 / count)},D{n % 7},{person(n // 100)},R\n" for n in range(count)]
+    gone = count // 3
+    check(send(net, HEADING + "".join(lines[:gone] + lines[gone + 1:]), system="large")["accesses"] == count - 1, "all parts arrive")
+    for heading in (HEADING.replace("id", "other"), HEADING):
+        command = ["access", "check", write(net, "export.csv", heading + "".join(lines)), "--system", "large"]
+        answer = net.cli("hospital-a-compliance", *command, fine=(1,))
+        check([line["line"] for line in answer["lines"]] == [gone + 2] and answer["only_at_node"] == 0, answer)
+    check(net.cli("hospital-a-compliance", *command, "--send", fine=None)["code"] == "not_authorized", "an inspector sends nothing")
+    check(net.cli(OFFICER, *command, "--send")["sent"] == 1, "the line is sent")
+    report(net, "large")
+    ended = net.cli(OFFICER, "access", "end", "--system", "large")
+    check((ended["state"], ended["missing"], ended["due_ms"]) == ("ended", 0, None), ended)
+    check(sum(row["count"] for row in ask(net, number=person(gone // 100))["reported"]) == 100, "the person's list is whole")
+
+
+def check_corrected_number(net):
+    wrong, right = person(9001), person(9002)
+
+    def assign(number):
+        answer = net.cli(OFFICER, "access", "patients", write(net, "patients.csv", f"patient,number\nQ1,{number}\nQ2,{person(9003)}"))
+        return answer["corrected"], answer["moved"], answer["misreported"]
+
+    def counts():
+        report(net, "ris")
+        return [sum(row["count"] for row in ask(net, number=one)["reported"]) for one in (wrong, right, person(9003))]
+
+    def log(*lines, shift=0):
+        return "id,time,reader,patient,action\n" + "".join(f"{n + shift},{yesterday(n / 10)},D1,Q{1 + n % 2},R\n" for n in lines)
+
+    check(assign(wrong) == (0, 0, 0), "new patients")
+    send(net, log(2, 3), "--now", system="ris")
+    send(net, log(4, 5), system="ris")
+    check(assign(right) == (1, 2, 1) and counts() == [1, 2, 2], "the reported access is repeated, and the queued one moves")
+    answer = net.cli(OFFICER, "access", "check", write(net, "export.csv", log(2, 3, 4, 5, 7, shift=900)), "--system", "ris", "--send")
+    check(answer["sent"] == 1 and report(net, "ris")["missing"] == 0, f"other numbers of an export open no gap: {answer}")
+    check(assign(wrong) == (1, 1, 2) and counts() == [2, 2, 3], "the way back doubles nothing")
+
+
+def check_changed_lines(net):
+    """The system merges patients or corrects a number, and exports its old lines again."""
+    merged, wrong, right = person(9011), person(9012), person(9013)
+
+    def log(*lines):
+        return "id,time,reader,patient,person\n" + "".join(f"{n},{yesterday(n / 10)},D1,{who}\n" for n, who in lines)
+
+    def assign(*patients):
+        net.cli(OFFICER, "access", "patients", write(net, "patients.csv", "patient,number\n" + "".join(f"{one},{merged}\n" for one in patients)))
+
+    assign("M1", "M2")
+    send(net, log((21, "M1,"), (22, "T1,"), (23, f"N1,{wrong}")), system="ecg")
+    send(net, log((21, "M2,"), (22, "M2,"), (23, f"N1,{right}")), system="ecg")
+    assign("T1")
+    answer = net.cli(OFFICER, "access", "check", write(net, "export.csv", log((24, "M2,"))), "--system", "ecg", "--send")
+    check(answer["sent"] == 1 and report(net, "ecg")["unassigned"] == 0, f"lines before the export stand for none of it: {answer}")
+    counts = [sum(row["count"] for row in ask(net, number=one)["reported"]) for one in (merged, right)]
+    check(counts == [3, 1], counts)
+
+    assign("BABY")
+    send(net, log((30, "M1,"), (30, "BABY,"), (31, "T2,"), (60, "M1,"), (90, "M1,")), "--now", system="ecg")
+    moved = net.cli(OFFICER, "access", "patients", write(net, "patients.csv", f"patient,number\nBABY,{person(9014)}"))["moved"]
+    check(moved == 1, "a newborn that had its mother's number gets its access")
+    until = next(one["complete_until_ms"] for one in ask(net, OFFICER, merged)["systems"] if one["system"] == "ecg")
+    check(until == datetime.datetime.fromisoformat(yesterday(3)).timestamp() * 1000, "the list is complete only until that queued access")
+    rows = ((3.1, "R"), (6.5, "导出"), (9 - 1 / 3600, "R"))
+    export = write(net, "export.csv", "time,reader,patient,action\n" + "".join(f"{yesterday(hour)},D1,M1,{kind}\n" for hour, kind in rows))
+    answer = net.cli(OFFICER, "access", "check", export, "--system", "ecg", "--send", fine=(1,))
+    check([line["line"] for line in answer["lines"]] == [2, 3] and answer["sent"] == 1 and "line 2" in answer["notes"][0],
+          f"T2 waits for its number, a view stands for no copy, and a second makes no other access: {answer}")
+
+
+def check_old_lines(net):
+    """A list says where a log begins, and counts what came too late since."""
+    def lines(*days):
+        return HEADING + "".join(f"{100 - day},{yesterday(9 - 24 * day)},D1,{person(9020)},R\n" for day in days)
+
+    send(net, lines(41), "--now", system="pacs")
+    for _ in range(2):
+        check(send(net, lines(41, 40, 39), "--now", system="pacs")["too_old"] == 3, "all three are too old")
+    send(net, f"{HEADING}62,{yesterday(9)},D1,{person(9020)},R\n", "--now", system="pacs")
+    said = for_people(net, OFFICER, "audit", "person", "--number", person(9020))
+    day = yesterday(0)[:10]
+    check(f"pacs: log from {day} until {day} 09:00, at least 2 lines missing" in said, said)
+
+
+def check_passed_login(net):
+    def name(holder, since=""):
+        return net.cli(OFFICER, "access", "staff", write(net, "staff.csv", f"login,name,since\n0600,{holder},{since}"))["notes"]
+
+    def readers(hour):
+        send(net, f"{HEADING}{hour},{yesterday(hour)},0600,{person(9004)},R", system="ris")
+        lines = net.cli(OFFICER, "access", "lines", "--system", "ris", "--number", person(9004))["lines"]
+        return [line["name"] for line in lines], len({line["code"] for line in lines})
+
+    check(not name("示例甲") and name("示例乙") and not name("示例乙"), "one note when the login changes hands")
+    check(readers(8) == (["示例甲"], 1), "an earlier access is the first holder's")
+    name("示例乙", yesterday(9))
+    check(readers(9) == (["示例甲", "示例乙"], 2), "each holder has a code")
+    check(not name("示例丙", f"{yesterday(10)}\n0600,示例甲,\n0600,示例乙,{yesterday(9)}"), "a list with all holders")
+    check(readers(10) == (["示例甲", "示例乙", "示例丙"], 3), "in the order of their times")
+    check(name("示例乙", yesterday(9.5)) and name("示例丁", yesterday(8.5)), "a corrected time, and a holder in between")
+    check(readers(9.75)[0] == ["示例甲", "示例丁", "示例乙", "示例丙"], "the later holders stay")
+
+
+def check_other_lists(net):
+    """Each list of a person has the reported accesses, and evidence of one visit says that it is no more."""
+    number = person(9005)
+    consent = evaluators.consent_to_hospital(net, number, "hospital-a")
+    net.cli("hospital-b-doctor", "record", "read", evaluators.put_record(net, number, "hospital-b")["record"])
+    net.cli("bureau-officer", "consent", "revoke", consent, "--form", "form-2")
+    now = datetime.datetime.now(datetime.timezone.utc).isoformat()
+    send(net, f"{HEADING}10,{yesterday(9)},D1,{number},R\n11,{now},,{number},导出", "--now", system="ris")
+    for profile in (AUDITOR, "hospital-b-registrar"):
+        answer = net.cli(profile, "audit", "after-revocation", "--number", number)
+        check(brief(answer) == brief(answer["revocations"][0]) == [("ris", "copied", 1)], answer)
+    check("also 1 reported" in for_people(net, AUDITOR, "audit", "after-revocation", "--number", number), "the text has it too")
+    check([one["basis_id"] for one in ask(net, number=number)["bases"]] == [consent], "the console gets the consent of a reporter")
+    events = [one["resource"] for one in net.cli(AUDITOR, "fhir", "audit-event", "--person", number)["entry"]]
+    reported = [(one["type"]["code"], len(one["agent"])) for one in events if one.get("outcomeDesc") == "reported"]
+    check(reported == [("110110", 2), ("110106", 1)], events)
+    key = ["--person-key", net.root / "own.key", "--key-passphrase-file", write(net, "passphrase.txt", "a passphrase of the person")]
+    net.cli("bureau-officer", "consent", "new-key", *key[1:])
+    net.cli("bureau-officer", "consent", "register-key", "--person", number, "--form", "form-3", *key)
+    check("REPORTED: copied" in for_people(net, "bureau-officer", "my", "accesses", *key), "the person's own command")
+    for file in net.cli(AUDITOR, "audit", "after-revocation", "--number", number, "--prove", net.root / "after.json")["evidence"]:
+        text = net.run(net.programs.cli, "verify", file, "--genesis", net.genesis).stdout
+        check(("Complete: only for one pseudonym" in text) != ("after-report" in file), text)
+        net.run("node", EXAMPLES.parents[1] / "tests/verifier/verify.mjs", file, net.genesis)
+
+
+def check_counter(net):
+    whole = brief(ask(net))
+    check(brief(ask(net, "hospital-b-registrar")) == whole, "a counter gets the rows of other hospitals")
+    net.kill("bureau")
+    alone = ask(net, "hospital-b-registrar")
+    check(brief(alone) == whole[2:] and "reported_elsewhere" in str(alone["left_out"]), alone)
+    shutil.rmtree(net.data("bureau") / "report-index")
+    net.start("bureau")
+    wait_for("the bureau is ready", 30, lambda: net.status("bureau")["ready"])
+    check(brief(ask(net)) == whole, "the index is made again")
+    join.lose(net, "bureau", "store", "log", "snapshots", "archive", "report-index")
+    net.start("bureau", options=["--join"])
+    join.wait_joined(net, "bureau", 60)
+    wait_for("the bureau is ready", 30, lambda: net.status("bureau")["ready"])
+    joined = ask(net)
+    print("after joining, left out:", [one["what"] for one in joined["left_out"]])
+    check(brief(joined) == whole or "reported_in_older_blocks" in str(joined["left_out"]), f"a short list says so: {joined}")
+
+
+def check_share_of_limit(net):
+    """With a limit of 40, one hospital's counter gets 10 of the bureau's questions to the evaluators."""
+    net.start()
+    send(net, HEADING + "".join(f"{n},{yesterday(9)},D1,{person(n)},R\n" for n in range(11)), "--now")
+    net.equal_roots()
+    served = ["reported_elsewhere" not in str(ask(net, "hospital-b-registrar", person(n))["left_out"]) for n in [*range(11), 0]]
+    check(served == [True] * 10 + [False, False], f"the share ends, also for a repeated question: {served}")
+    check(len(ask(net, AUDITOR, person(10))["reported"]) == 1, "the bureau's own auditor is still served")
+    check("reported_elsewhere" in str(ask(net, "hospital-b-registrar", person(10))["left_out"]), "which does not show at the counter")
+
+
+def test(make, options):
+    net = make(protocol_version=3)
+    configure(net)
+    net.start()
+    check_requests(net)
+    check_syslog(net)
+    check_program(net)
+    check_evidence(net)
+    check_export(net, options.lines)
+    check_corrected_number(net)
+    check_changed_lines(net)
+    check_old_lines(net)
+    check_passed_login(net)
+    check_other_lists(net)
+    check_counter(net)
+    check(set(net.stop().values()) == {0}, "all nodes stop")
+    for file in [*net.directory.glob("nodes/*/data/**/*"), *net.root.glob("*.out")]:
+        content = file.read_bytes() if file.is_file() else b""
+        check(not any(word.encode() in content for word in (PERSON, "ZY2041", "心电图", "林示例")), f"{file} has plain text of a log")
+    check_share_of_limit(make(protocol_version=3, parameters=["pseudonyms_a_day=40"]))
+
+
+network.main(test, lines=50_000)

@@ -1,0 +1,1 @@
+"""Requests, monitoring, and nodes that fail."""

@@ -1,0 +1,1 @@
+"""What the tests share: networks of real nodes, their clock, made-up stays, and other systems."""

@@ -1,0 +1,66 @@
+"""Commands and options of programs, compared with those of released commits: command_options.py PROGRAM..."""
+
+import json
+import pathlib
+import re
+import subprocess
+import sys
+
+RECORDS = pathlib.Path(__file__).resolve().parents[2] / "golden" / "interface"
+
+
+def section(text, name):
+    found = re.search(rf"^{name}:\n((?:  .*\n)+)", text, re.M)
+    return [line[2:] for line in found.group(1).splitlines() if line[2] != " "] if found else []
+
+
+def option_of(line):
+    """Name and kind of one line of --help, such as `--from TEXT REQUIRED  first day`."""
+    words = line.split("  ")[0]
+    name = re.search(r"--[a-z0-9-]+", words) or re.match(r"\S+", words)
+    kind = re.search(r"\b(TEXT|UINT|INT|FLOAT)\b", words)
+    return name.group(0), {"value": bool(kind), "required": "REQUIRED" in words}
+
+
+def commands(program, *path):
+    """All commands of a program with their options and positional arguments."""
+    done = subprocess.run([str(program), *path, "--help"], capture_output=True, text=True, check=False)
+    if done.returncode != 0:
+        sys.exit(f"{program} {path} --help: exit {done.returncode}")
+    lines = section(done.stdout, "Positionals") + section(done.stdout, "Options")
+    out = {" ".join((pathlib.Path(program).name, *path)): dict(option_of(line) for line in lines)}
+    for line in section(done.stdout, "Subcommands"):
+        out |= commands(program, *path, line.split()[0])
+    return out
+
+
+def missing_options(then, now):
+    for command, options in then.items():
+        if command not in now:
+            yield f"the command '{command}'"
+            continue
+        for name, option in options.items():
+            if name not in now[command] or now[command][name]["value"] != option["value"]:
+                yield f"{name} of '{command}'"
+        for name, option in now[command].items():
+            if option["required"] and not options.get(name, {"required": False})["required"]:
+                yield f"'{command}' without {name}"
+
+
+def lost_in(programs):
+    """What these programs accepted at a released commit and do not accept now."""
+    names = {pathlib.Path(program).name for program in programs}
+    now = {}
+    for program in programs:
+        now |= commands(program)
+    lost = []
+    for record in sorted(RECORDS.glob("*.json")):
+        then = json.loads(record.read_text(encoding="utf-8"))["commands"]
+        then = {command: options for command, options in then.items() if command.split()[0] in names}
+        lost += [f"{one} ({record.stem})" for one in missing_options(then, now)]
+    return lost
+
+
+if __name__ == "__main__":
+    lost = lost_in(sys.argv[1:])
+    sys.exit(f"programs that use released commands break without: {lost}" if lost else 0)

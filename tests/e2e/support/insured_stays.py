@@ -1,0 +1,87 @@
+"""Persons who are insured from today on, and their stays of today, for the tests of claims."""
+
+import json
+import pathlib
+
+from support import network
+from support.network import bundles
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+
+
+def publish(net, example, insurer="insurer-a"):
+    """One of examples/products, with cover that may start today."""
+    return net.publish(bundles.product(example), insurer)
+
+
+def insure(net, person, product, insurer="insurer-a"):
+    """A policy, and the consent to pay by it, which the bureau confirms."""
+    net.enrol([person], insurer=insurer, product=product)
+
+
+def report(net, number, person, items, diagnosis=None, hospital="hospital-a"):
+    """Reports a stay of today; its discharge as the hospital's node answers."""
+    file = net.root / f"stay-{number}.json"
+    file.write_text(json.dumps(bundles.stay(number, person, items, diagnosis=diagnosis), ensure_ascii=False),
+                    encoding="utf-8")
+    return net.cli(f"{hospital}-registrar", "discharge", file)["discharges"][0]
+
+
+def settled_bundle(_net, number, person, items, funds):
+    """A stay of today of whose bill these public funds have paid a part."""
+    bundle = bundles.stay(number, person, items)
+    claim = bundles.resources(bundle, "Claim")[0]
+    parts = funds | {"cash": claim["total"]["value"] - sum(funds.values())}
+    payment = next(one for one in claim["extension"] if one["url"] == bundles.PAYMENT_URL)
+    payment["extension"] = [{"url": name, "valueMoney": {"value": value, "currency": "CNY"}} for name, value in parts.items()]
+    return bundle
+
+
+def many_stays(persons, first_number=0):
+    """One bundle with a stay for each of these persons, of whom one may occur again; each stay has numbers and a time of its own."""
+    first = bundles.stay(0, "PERSON", [("bed", 120.0, "A"), ("drug", 80.5, "B")])
+    text = json.dumps(first["entry"], ensure_ascii=False)
+    entries = []
+    for number, person in enumerate(persons, first_number):
+        entries += json.loads(text.replace("urn:uuid:0000", f"urn:uuid:{number + 1:04x}").replace("PERSON", person)
+                              .replace("published-case", f"stay-{number}").replace("ZY-DEMO-00000", f"ZY-MANY-{number}")
+                              .replace('"90000000"', f'"{91000000 + number}"')
+                              .replace(json.dumps(bundles.period_of(0)), json.dumps(bundles.period_of(number))))
+    return first | {"entry": entries}
+
+
+class OldReport:
+    """A stay that a program of version 0.1.0 reported with the numbers as an export program had padded them. Today's
+    programs report neither the stay nor its invoice a second time, whatever the spelling."""
+
+    def __init__(self, net, hospital, number, person):
+        self.net, self.hospital = net, hospital
+        self.stay = bundles.stay(number, person, [("surgery", 900.0, "A")])
+        padded = self.copy(lambda text: text.ljust(20), lambda text: text + " ")
+        first = self.report("padded", padded, (0,))
+        network.check(first["outcome"] in ("filed", "unfiled"), f"the old program reports the padded numbers: {first}")
+
+    def copy(self, of_stay, of_invoice):
+        out = json.loads(json.dumps(self.stay))
+        for identifier, change in ((bundles.resources(out, "Encounter")[0]["identifier"][0], of_stay),
+                                   (bundles.resources(out, "Claim")[0]["identifier"][1], of_invoice)):
+            identifier["value"] = change(identifier["value"])
+        return out
+
+    def report(self, name, bundle, fine):
+        file = self.net.root / f"{name}.json"
+        file.write_text(json.dumps(bundle, ensure_ascii=False), encoding="utf-8")
+        return self.net.cli(f"{self.hospital}-registrar", "discharge", file, fine=fine)["discharges"][0]
+
+    def check_recognized(self):
+        def same(text):
+            return text
+
+        for name, of_stay, of_invoice, code in (
+                ("plain", same, same, "encounter_already_reported"),
+                ("small", str.lower, same, "encounter_already_reported"),
+                ("wide", lambda text: " " + text.replace("ZY", "ＺＹ"), same, "encounter_already_reported"),
+                ("other-stay", lambda _: "ZY-OTHER-1", same, "invoice_already_reported"),
+                ("other-stay-again", lambda _: "ZY-OTHER-2", lambda text: f"  {text}", "invoice_already_reported")):
+            again = self.report(name, self.copy(of_stay, of_invoice), (3,))
+            network.check(again["code"] == code, f"{name}: the stay was reported already: {again}")
