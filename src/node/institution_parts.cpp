@@ -40,6 +40,7 @@
 #include "node/records/reports/access_reports.h"
 #include "node/runtime/base/attested_consents.h"
 #include "node/runtime/mesh/mesh_transport.h"
+#include "node/runtime/mesh/peers.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/deletion_time.h"
@@ -100,6 +101,8 @@ struct InstitutionParts::State : Base, InstitutionStores {
   const SendToInstitution send = std::bind_front(&MeshTransport::send_to_institution, &mesh);
   const std::function<std::set<InstitutionId>()> connected =
       std::bind_front(&MeshTransport::connected_institutions, &mesh);
+  Reconciler reconciler{wall_clock};
+  Peers peers{services, reconciler, {send, connected}};
   AttestedConsents consents{chain};
   StoreCopier copier{*local, config.data_directory};
   Reencryption reencryption{keys.storage(), *local, config.data_directory, genesis.created};
@@ -131,7 +134,9 @@ struct InstitutionParts::State : Base, InstitutionStores {
                     wall_clock,
                     directory,
                     consents,
-                    pseudonyms.pseudonyms()};
+                    pseudonyms.pseudonyms(),
+                    reconciler,
+                    peers};
   ConsentMatcher matcher{services, connected};
   PreviewDesk preview_desk{services, *contents};
   BureauDesk bureau_desk{services,

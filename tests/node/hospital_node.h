@@ -24,6 +24,7 @@
 #include "node/records/access/record_access.h"
 #include "node/runtime/base/attested_consents.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/mesh/peers.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/consent_forms.h"
 #include "node/runtime/store/local_store.h"
@@ -92,8 +93,8 @@ class HospitalNode {
         store_(LocalStore::open(path("local"), kek()).value()),
         forms_(*store_),
         openings_(*store_),
-        readiness_(self(), {[] { return std::set<InstitutionId>(); },
-                            [](const InstitutionId&, const Bytes&) {}, [] { return Height(); }}),
+        readiness_(self(), {[this] { return connected; }, [](const InstitutionId&, const Bytes&) {},
+                            [] { return Height(); }}),
         services_{config_,
                   network_.genesis,
                   self(),
@@ -114,10 +115,17 @@ class HospitalNode {
                   [this] { return clock(); },
                   members_,
                   *consents_,
-                  pseudonyms_} {
+                  pseudonyms_,
+                  reconciler_,
+                  peers_} {
+    peers_.on_certified({});
     submitter_.start();
   }
-  ~HospitalNode() { submitter_.stop(); }
+  ~HospitalNode() {
+    submitter_.stop();
+    peers_.stop();
+    reconciler_.stop();
+  }
 
   const Services& services() const { return services_; }
   ledger::Chain& chain() { return *chain_; }
@@ -141,6 +149,7 @@ class HospitalNode {
 
   /// Gets messages to other institutions.
   std::function<void(const InstitutionId& to, const Bytes&)> on_sent;
+  std::set<InstitutionId> connected;
 
   /// Writes a row of the state, in a block without transactions.
   template <typename T>
@@ -178,6 +187,7 @@ class HospitalNode {
     const Height height = chain_->height();
     chain_->put_certificate(ledger::test::certificate_of(*chain_->header(height)));
     submitter_.on_certified(height);
+    peers_.on_certified(height);
   }
 
   Result<void> execute(const Bytes& bytes) {
@@ -221,6 +231,13 @@ class HospitalNode {
   ConsentForms forms_;
   CommitmentOpenings openings_;
   Readiness readiness_;
+  /// Not started: tests call run_due().
+  Reconciler reconciler_{[this] { return wall_clock() + ahead_ms_; }};
+  Peers peers_{
+      services_,
+      reconciler_,
+      {[this](const InstitutionId& to, Bytes message) { services_.send(to, std::move(message)); },
+       [this] { return connected; }}};
   Pseudonyms pseudonyms_{services_, nullptr};  ///< these chains have no evaluators
   Services services_;
 };

@@ -28,8 +28,10 @@ class AttestedConsents;
 class ConsentForms;
 class LocalStore;
 class CommitmentOpenings;
+class Peers;
 class Pseudonyms;
 class Readiness;
+class Reconciler;
 class RecordAccess;
 class Submitter;
 
@@ -60,6 +62,8 @@ struct Services {
   MemberDirectory& directory;
   AttestedConsents& consents;  ///< of persons
   Pseudonyms& pseudonyms;
+  Reconciler& reconciler;  ///< for controllers
+  Peers& peers;            ///< for calls between nodes
 
   /// Members as of the next block.
   ledger::Members members() const { return directory.members(); }
