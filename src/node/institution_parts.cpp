@@ -127,6 +127,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
                     records,
                     access,
                     *local,
+                    *staff_log,
                     forms,
                     openings,
                     readiness,

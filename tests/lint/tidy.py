@@ -34,7 +34,6 @@ SUBFOLDERS = {
     "ledger": ["", "storage", "files", "chain", "evidence", "audit"],
     "node": ["runtime", "persons", "records", "claims", "insurance", "audit", "interfaces", "consortium", ""],
 }
-UPWARD_INCLUDES = ["api.cpp", "consent_request.cpp", "consent_routes.cpp", "record_routes.cpp", "report_routes.cpp", "search.cpp", "stay_routes.cpp"]
 FILES_MAX = 38  # in one folder of src, so that a newcomer finds his way
 
 
@@ -100,7 +99,7 @@ def check_includes(path, folder, number, line):
         if folder in LAYERS and target in LAYERS and target != folder and target not in LAYERS[folder]:
             finding(path, number, f"layer: {folder} may not include {name}")
         order = SUBFOLDERS.get(target) if path.relative_to(ROOT).parts[:2] == ("src", target) else None
-        if order and path.name not in UPWARD_INCLUDES:
+        if order:
             own, other = subfolder(path.relative_to(ROOT / "src")), subfolder(pathlib.PurePath(name))
             if own not in order or other not in order or order.index(other) > order.index(own):
                 finding(path, number, f"layer: {target}/{own} may not include {name}")

@@ -91,6 +91,7 @@ class HospitalNode {
         vault_(
             member_of_key(chain_->state(), keys_.member(key_name::kVault).public_key())->member.id),
         store_(LocalStore::open(path("local"), kek()).value()),
+        staff_log_(StaffLog::open(path("staff-log"), kek()).value()),
         forms_(*store_),
         openings_(*store_),
         readiness_(self(), {[this] { return connected; }, [](const InstitutionId&, const Bytes&) {},
@@ -106,6 +107,7 @@ class HospitalNode {
                   records_,
                   reinterpret_cast<RecordAccess&>(access_),
                   *store_,
+                  *staff_log_,
                   forms_,
                   openings_,
                   readiness_,
@@ -228,6 +230,7 @@ class HospitalNode {
   /// The parts under test open no record. So this is only the place of a RecordAccess.
   alignas(RecordAccess) std::array<std::byte, sizeof(RecordAccess)> access_{};
   std::unique_ptr<LocalStore> store_;
+  std::unique_ptr<StaffLog> staff_log_;
   ConsentForms forms_;
   CommitmentOpenings openings_;
   Readiness readiness_;

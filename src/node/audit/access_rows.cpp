@@ -54,7 +54,7 @@ InstitutionId place_of_letter(const ledger::StateReader& state, const AccessRow&
   const auto id = contracts::id_cast<ClaimId>(row.basis.id);
   const auto claim = contracts::find_claim(state, id);
   if (!claim) return {};
-  for (const InstitutionId& place : audit::all_institutions(state)) {
+  for (const InstitutionId& place : all_institutions(state)) {
     for (std::uint16_t number = 0; number < claim->next_decision; ++number) {
       for (const TimeMs time :
            {TimeMs{row.time.value - kClockMarginMs}, row.time + kClockMarginMs}) {

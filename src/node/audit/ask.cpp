@@ -178,14 +178,6 @@ Result<RecordId> find_record_id(const ledger::StateReader& state, const std::str
   return find_id<RecordId>(state, to_bytes("record/"), text, "the record");
 }
 
-std::vector<InstitutionId> all_institutions(const ledger::StateReader& state) {
-  std::vector<InstitutionId> out;
-  ledger::for_each_row(state, contracts::keys::institutions(), [&](const ledger::KeyValue& row) {
-    out.push_back(contracts::keys::last_id<InstitutionId>(row.key));
-  });
-  return out;
-}
-
 std::vector<ledger::LogId> all_denial_logs(const ledger::StateReader& state) {
   std::vector<ledger::LogId> out;
   for (const InstitutionId& id : all_institutions(state)) {

@@ -71,8 +71,6 @@ json log_json(const ledger::Chain& chain, const ledger::LogId& log);
 Result<ClaimId> find_claim_id(const ledger::StateReader& state, const std::string& text);
 Result<RecordId> find_record_id(const ledger::StateReader& state, const std::string& text);
 
-/// Every institution of the chain.
-std::vector<InstitutionId> all_institutions(const ledger::StateReader& state);
 /// The lists of the accesses that were denied to each of them.
 std::vector<ledger::LogId> all_denial_logs(const ledger::StateReader& state);
 

@@ -103,7 +103,7 @@ Result<std::string> list_counter_times(const ApiCall& call) {
   std::map<InstitutionId, CounterTimes> counted;
   std::vector<FilingPlace> places;
   bool is_complete = true;
-  for (const InstitutionId& id : audit::all_institutions(services.state())) {
+  for (const InstitutionId& id : all_institutions(services.state())) {
     const auto institution = contracts::find_institution(services.state(), id);
     if (!institution || !institution->is(ledger::InstitutionKind::insurer)) continue;
     counted.try_emplace(id);

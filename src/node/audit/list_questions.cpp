@@ -322,7 +322,7 @@ Result<std::string> list_members(MemberHistory& history, const ApiCall& call) {
   const std::map<InstitutionId, TimeMs> since = history.update();
   TRY(auto members, valid_members(services.state(), history, since, window, page));
   json institutions = json::array();
-  for (const InstitutionId& id : audit::all_institutions(services.state())) {
+  for (const InstitutionId& id : all_institutions(services.state())) {
     if (page.only && id != *page.only) continue;
     const auto institution = contracts::find_institution(services.state(), id);
     const auto joined = since.find(id);

@@ -68,7 +68,7 @@ class PersonRecords {
   Result<void> find() {
     TRY(add_own_corrections());
     for (const RecordId& id : person_.records) add(id, /*was_asked_for=*/false);
-    for (const InstitutionId& id : audit::all_institutions(services_.state())) {
+    for (const InstitutionId& id : all_institutions(services_.state())) {
       TRY(add_unassigned(id));
       // The list of a record has no refused accesses.
       each_access(services_.chain, log_of(LogKind::denials_by_institution, id),

@@ -287,7 +287,7 @@ Result<std::string> find_invoice_reports(const ApiCall& call) {
   if (number.empty()) return api::bad_body("'number' must be the number of the invoice");
   const auto hospital = InstitutionId::from_hex_text(code);
   std::vector<InstitutionId> hospitals;  // whose local numbers are meant
-  if (code.empty()) hospitals = audit::all_institutions(services.state());
+  if (code.empty()) hospitals = all_institutions(services.state());
   if (hospital) hospitals = {*hospital};
   TagScope scope(services);
   scope.add_invoice(code, number);

@@ -1,14 +1,20 @@
 #include <algorithm>
 
+#include "contracts/claims/encounter_id.h"
 #include "contracts/consent/consent.h"
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "core/clock.h"
+#include "formats/fhir/text_encoding.h"
 #include "node/claims/decisions/public_contents.h"
+#include "node/claims/discharges/reported_stays.h"
+#include "node/claims/discharges/tag_scope.h"
 #include "node/persons/attestation/attestation_client.h"
+#include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/attestation/shown_persons.h"
 #include "node/persons/consents/api_attestation.h"
 #include "node/persons/consents/consent_request.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
@@ -23,6 +29,75 @@ using contracts::ConsentRevoke;
 
 namespace {
 
+/// A consent to be given. Its id is derived from the request id, so that a request repeated after a
+/// crash finds the one-time code that it has already used.
+struct ConsentRequest {
+  contracts::ConsentTerms terms;
+  KeptForms kept;    ///< exactly one
+  ShownForms forms;  ///< the same with the code
+};
+
+/// The encounter to which a consent is limited, from the hospital's own number. Only that hospital
+/// can derive its id.
+Result<std::optional<EncounterId>> read_encounter(const Services& services, const json& body,
+                                                  const std::string& person) {
+  if (body.contains("per_claim")) {
+    return api::bad_body("name the stay in 'encounter' in place of 'per_claim'");
+  }
+  if (!body.contains("encounter")) return std::optional<EncounterId>{};
+  TRY(const std::string number, api::text(body, "encounter"));
+  if (number.empty()) return api::bad_body("'encounter' is the number of a stay");
+  TRY(fhir::check_visible(number, "'encounter'"));
+  if (!services.pseudonyms.can_tag()) {
+    return fail(Errc::not_authorized,
+                "a consent for one stay is taken down by the hospital of the stay");
+  }
+  TagScope tags(services);
+  tags.add_stay(services.self, number);
+  TRY(tags.ask());
+  const EncounterId stay =
+      contracts::encounter_id(services.self, newest_stay(services, number, person));
+  if (!services.pseudonyms.are_evaluated()) services.store.put(kStaysOfConsents, stay, {});
+  return std::optional(stay);
+}
+
+/// `taken_by`: signing key of the member at the counter.
+Result<ConsentRequest> read_consent(const Services& services, const json& body,
+                                    const RequestId& request, const PublicKey& taken_by) {
+  ConsentRequest out;
+  contracts::ConsentTerms& terms = out.terms;
+  TRY(const std::string person, api::person_number(services, body));
+  TRY(std::string reference, api::form_reference(body));
+  terms.id = ConsentId::from(services.keys.salt_of("consent", request).view());
+  TRY(terms.grantee, api::id_member<InstitutionId>(body, "grantee"));
+  TRY(terms.encounter, read_encounter(services, body, person));
+  TRY(terms.subject,
+      subject_of_consent(services, person, api::audience_of(services.state(), terms.grantee),
+                         terms.encounter));
+  TRY(api::read_limits(body, terms.purposes, terms.classes, terms.level_ceiling));
+  TRY(const std::uint32_t from, api::civil_day_or(body, "from", 0));
+  TRY(const std::uint32_t to, api::civil_day_or(body, "to", api::civil_today(services) + 365));
+  terms.from = from == 0 ? TimeMs{0} : api::day_start(services, from);
+  terms.to = api::day_start(services, to + 1);
+  TRY(const bool automatic, api::flag_or(body, "automatic", true));
+  terms.automatic =
+      automatic ? contracts::AutomaticReading::allowed : contracts::AutomaticReading::refused;
+  terms.text_version = 1;
+  TRY(const auto guardian, api::read_guardian(services, body, person));
+  if (guardian) {
+    terms.giver = contracts::Giver::guardian;
+    reference = guardian_reference(*guardian, reference);
+    if (reference.size() > ConsentForm::kReferenceBytesMax) {
+      return api::bad_body("'form' is too long beside the number of a guardian");
+    }
+  }
+  out.kept = taken_form(terms.id, person, std::move(reference), taken_by);
+  out.forms = shown(out.kept);
+  TRY(out.forms.forms.front().code, api::read_one_time_code(body));
+  terms.evidence = commitment_of(out.kept.forms.front());
+  return out;
+}
+
 const char* consent_state(const contracts::ConsentState& consent, TimeMs now) {
   if (consent.revoked_at.value != 0) return "revoked";
   if (consent.terms.to <= now) return "expired";
@@ -32,7 +107,7 @@ const char* consent_state(const contracts::ConsentState& consent, TimeMs now) {
 
 /// Adds the cosignature of this institution's attestor, or of another institution's if `ask` is
 /// true. Returns the reason if there is none; the consent is then recorded without effect.
-Result<std::string> attest_consent(AttestationClient& client, const api::ConsentRequest& request,
+Result<std::string> attest_consent(AttestationClient& client, const ConsentRequest& request,
                                    bool ask, ledger::Operation& operation) {
   const ShownForm& form = request.forms.forms.front();
   const bool has_paper = !read_reference(form.kept.form).paper.empty();
@@ -90,8 +165,8 @@ Result<std::string> give_consent(const ApiCall& call) {
   TRY(auto written, api::written_before<ConsentGive>(call.services, id));
   std::string reason;
   if (!written) {
-    TRY(const api::ConsentRequest request,
-        api::read_consent(call.services, call.body, id, call.member.member.signing_key));
+    TRY(const ConsentRequest request,
+        read_consent(call.services, call.body, id, call.member.member.signing_key));
     const ConsentGive content{{}, request.terms};
     call.services.forms.keep(request.kept);
     ledger::Operation operation = contracts::make_operation(content, id);

@@ -13,7 +13,6 @@
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/reported_numbers.h"
 #include "node/claims/discharges/tag_scope.h"
-#include "node/interfaces/phone/person_routes.h"
 #include "node/persons/correspondence/letter_figures.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"

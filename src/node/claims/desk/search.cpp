@@ -10,7 +10,6 @@
 #include "crypto/random.h"
 #include "formats/fhir/money.h"
 #include "formats/fhir/person_number.h"
-#include "node/audit/ask.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/desk/search_ids.h"
 #include "node/claims/discharges/reported_numbers.h"
@@ -169,7 +168,7 @@ Result<ClaimSet> found_by_stay(const Services& services, const std::string& numb
   std::set<EncounterId> stays;
   for (const Hash& id : indexed) stays.insert(id_cast<EncounterId>(id));
   if (services.pseudonyms.can_tag()) {
-    const std::vector<InstitutionId> all = audit::all_institutions(services.state());
+    const std::vector<InstitutionId> all = all_institutions(services.state());
     TagScope tags(services);
     for (const InstitutionId& one : all) tags.add_stay(one, number);
     TRY(tags.ask());

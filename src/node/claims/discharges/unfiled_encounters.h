@@ -19,6 +19,7 @@
 #include <vector>
 
 #include "contracts/operations.h"
+#include "node/runtime/store/stored_bills.h"
 #include "vault/storage_keys.h"
 #include "vault/subject_keys.h"
 
@@ -26,33 +27,6 @@ namespace baolian::node {
 
 class Changes;
 class LocalStore;
-
-/// A stay that was reported twice has two entries. Only the one whose report the chain accepted has
-/// a salt that opens the commitments.
-struct UnfiledEncounter {
-  Version<1> version;
-  EncounterId encounter;
-  std::string person;  ///< normalized id
-  std::uint32_t admitted_day = 0;
-  std::uint32_t discharged_day = 0;
-  Salt list_salt;
-  std::vector<contracts::RecordRef> records;
-  /// Commitments that register the records of the list, in the same order.
-  std::vector<Commitment> record_commitments;
-
-  /// Commitment to the record list, as in the report. Identifies the entry.
-  Commitment list() const { return contracts::commit_record_list(list_salt, records); }
-
-  NAMED_FIELDS(UnfiledEncounter, "PendingStay"){
-      FIELD(encounter, "id of the encounter"),
-      FIELD(person, at_most(128), "normalized person id"),
-      FIELD(admitted_day, "civil day"),
-      FIELD(discharged_day, "civil day"),
-      FIELD(list_salt, "opens the record list"),
-      FIELD(records, set_of(64), "the record list"),
-      FIELD(record_commitments, at_most(64), "of those records, same order"),
-  };
-};
 
 /// A row that cannot be read counts as missing; the store reports that as its problem.
 ///

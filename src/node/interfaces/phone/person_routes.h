@@ -1,4 +1,4 @@
-/// Routes of the counter and of insured persons. Parameters must outlive the routes.
+/// Routes of insured persons. Parameters must outlive the routes.
 #pragma once
 
 #include <functional>
@@ -9,14 +9,8 @@
 
 namespace baolian::node {
 
-class ClaimFiler;
-class Counter;
 class LetterCounter;
-class ReportedStays;
-class UnfiledEncounters;
 
-std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEncounters& unfiled,
-                                  const ClaimFiler& filer, Counter& counter);
 /// Registration and removal of phones, and what a phone signs.
 std::vector<ApiRoute> phone_routes(Phones& phones);
 /// What a person reads.

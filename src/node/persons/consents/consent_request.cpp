@@ -7,53 +7,23 @@
 
 #include "attestation/person_number.h"
 #include "contracts/calendar.h"
-#include "contracts/claims/encounter_id.h"
 #include "contracts/codes.h"
 #include "contracts/consent/consent.h"
 #include "contracts/parameters.h"
 #include "contracts/policies/policies.h"
-#include "formats/fhir/text_encoding.h"
-#include "node/claims/discharges/reported_stays.h"
-#include "node/claims/discharges/tag_scope.h"
 #include "node/persons/attestation/authorization_codes.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/attestation/shown_persons.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
-#include "node/records/access/record_access.h"
 #include "node/runtime/base/attested_consents.h"
 #include "node/runtime/base/refusal.h"
+#include "node/runtime/base/staff_log.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node::api {
 namespace {
 
-using contracts::AutomaticReading;
-
 constexpr std::uint64_t kDayMs = 86'400'000;
-
-/// The encounter to which a consent is limited, from the hospital's own number. Only that hospital
-/// can derive its id.
-Result<std::optional<EncounterId>> read_encounter(const Services& services, const json& body,
-                                                  const std::string& person) {
-  if (body.contains("per_claim")) {
-    return bad_body("name the stay in 'encounter' in place of 'per_claim'");
-  }
-  if (!body.contains("encounter")) return std::optional<EncounterId>{};
-  TRY(const std::string number, text(body, "encounter"));
-  if (number.empty()) return bad_body("'encounter' is the number of a stay");
-  TRY(fhir::check_visible(number, "'encounter'"));
-  if (!services.pseudonyms.can_tag()) {
-    return fail(Errc::not_authorized,
-                "a consent for one stay is taken down by the hospital of the stay");
-  }
-  TagScope tags(services);
-  tags.add_stay(services.self, number);
-  TRY(tags.ask());
-  const EncounterId stay =
-      contracts::encounter_id(services.self, newest_stay(services, number, person));
-  if (!services.pseudonyms.are_evaluated()) services.store.put(kStaysOfConsents, stay, {});
-  return std::optional(stay);
-}
 
 /// What the clerk would not expect of a consent to an insurer; empty if it serves as intended.
 std::string consent_note(const Services& services, const contracts::ConsentGiven& given) {
@@ -161,21 +131,8 @@ Result<void> StaffAction::log_form(const ShownForm& evidence, bool person_signs)
                      : !evidence.code.empty() ? "one-time code"
                                               : "";
   if (!paper.empty()) kind += (kind.empty() ? "form " : ", form ") + paper;
-  return call.services.access.staff_log().add({call.services.clock(), call.member.member.id, name,
-                                               about, std::move(kind),
-                                               commitment_of(evidence.kept)});
-}
-
-Result<void> log_action(const Services& services, const contracts::MemberState& member,
-                        std::string action, const Hash& about, std::string evidence) {
-  return log_action(services, member, std::move(action), about.hex(), std::move(evidence));
-}
-
-Result<void> log_action(const Services& services, const contracts::MemberState& member,
-                        std::string action, std::string about, std::string evidence) {
-  const StaffEntry entry{services.clock(), member.member.id,    std::move(action),
-                         std::move(about), std::move(evidence), Commitment{}};
-  return services.access.staff_log().add(entry);
+  return call.services.staff_log.add({call.services.clock(), call.member.member.id, name, about,
+                                      std::move(kind), commitment_of(evidence.kept)});
 }
 
 Result<void> StaffAction::log(std::string evidence) const {
@@ -246,41 +203,6 @@ void add_consent_effects(const Services& services, const ledger::Receipt& receip
     if (consent.terms.grantee == revoked->grantee && is_effective(consent, now)) ++others;
   });
   if (others > 0) out["other_consents"] = others;
-}
-
-Result<ConsentRequest> read_consent(const Services& services, const json& body,
-                                    const RequestId& request, const PublicKey& taken_by) {
-  ConsentRequest out;
-  contracts::ConsentTerms& terms = out.terms;
-  TRY(const std::string person, person_number(services, body));
-  TRY(std::string reference, form_reference(body));
-  terms.id = ConsentId::from(services.keys.salt_of("consent", request).view());
-  TRY(terms.grantee, id_member<InstitutionId>(body, "grantee"));
-  TRY(terms.encounter, read_encounter(services, body, person));
-  TRY(terms.subject,
-      subject_of_consent(services, person, audience_of(services.state(), terms.grantee),
-                         terms.encounter));
-  TRY(read_limits(body, terms.purposes, terms.classes, terms.level_ceiling));
-  TRY(const std::uint32_t from, civil_day_or(body, "from", 0));
-  TRY(const std::uint32_t to, civil_day_or(body, "to", civil_today(services) + 365));
-  terms.from = from == 0 ? TimeMs{0} : day_start(services, from);
-  terms.to = day_start(services, to + 1);
-  TRY(const bool automatic, flag_or(body, "automatic", true));
-  terms.automatic = automatic ? AutomaticReading::allowed : AutomaticReading::refused;
-  terms.text_version = 1;
-  TRY(const auto guardian, read_guardian(services, body, person));
-  if (guardian) {
-    terms.giver = contracts::Giver::guardian;
-    reference = guardian_reference(*guardian, reference);
-    if (reference.size() > ConsentForm::kReferenceBytesMax) {
-      return bad_body("'form' is too long beside the number of a guardian");
-    }
-  }
-  out.kept = taken_form(terms.id, person, std::move(reference), taken_by);
-  out.forms = shown(out.kept);
-  TRY(out.forms.forms.front().code, read_one_time_code(body));
-  terms.evidence = commitment_of(out.kept.forms.front());
-  return out;
 }
 
 Result<std::vector<std::string>> read_line_codes(const json& body) {

@@ -9,6 +9,7 @@
 #include "core/clock.h"
 #include "node/persons/attestation/attestation_client.h"
 #include "node/runtime/api/api_json.h"
+#include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/store/consent_forms.h"
 
@@ -34,23 +35,6 @@ Result<std::optional<std::string>> read_guardian(const Services& services, const
                                                  const std::string& person);
 /// The one-time code in "code"; empty if missing. Returns: Errc::bad_argument for a typing error.
 Result<std::string> read_one_time_code(const json& object);
-
-/// A consent to be given. Its id is derived from the request id, so that a request repeated after a
-/// crash finds the one-time code that it has already used.
-struct ConsentRequest {
-  contracts::ConsentTerms terms;
-  KeptForms kept;    ///< exactly one
-  ShownForms forms;  ///< the same with the code
-};
-/// `taken_by`: signing key of the member at the counter.
-Result<ConsentRequest> read_consent(const Services& services, const json& body,
-                                    const RequestId& request, const PublicKey& taken_by);
-
-/// Adds to the staff log what a member did without a form. `action`: the command.
-Result<void> log_action(const Services& services, const contracts::MemberState& member,
-                        std::string action, const Hash& about, std::string evidence = {});
-Result<void> log_action(const Services& services, const contracts::MemberState& member,
-                        std::string action, std::string about, std::string evidence);
 
 /// What the caller does, as the staff log names it.
 struct StaffAction {

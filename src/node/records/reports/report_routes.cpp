@@ -2,12 +2,12 @@
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
 #include "formats/access_log/log_time.h"
-#include "node/claims/discharges/unfiled_encounters.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/records/reports/access_reports.h"
 #include "node/records/reports/fhir_answers.h"
 #include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"
+#include "node/runtime/store/stored_bills.h"
 
 namespace baolian::node {
 namespace {

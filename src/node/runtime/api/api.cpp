@@ -7,10 +7,10 @@
 
 #include "core/thread_name.h"
 #include "crypto/hash.h"
-#include "node/persons/consents/consent_request.h"
 #include "node/runtime/api/api_errors.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
+#include "node/runtime/api/log_action.h"
 #include "node/runtime/base/version.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/store/local_store.h"

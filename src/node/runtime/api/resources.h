@@ -11,9 +11,11 @@ namespace baolian::node {
 
 class AttestationClient;
 class ClaimAdjudicator;
+class ClaimFiler;
 class ClaimIndex;
 class ClaimWork;
 class ConsentMatcher;
+class Counter;
 class DeliveryReceiver;
 class DischargeReporter;
 class Monitor;
@@ -23,6 +25,8 @@ class PendingDecisions;
 class PublicContents;
 class Replica;
 class ReportedLists;
+class ReportedStays;
+class UnfiledEncounters;
 
 /// The parts of the node that handlers use besides Services. They must outlive the API.
 struct ApiParts {
@@ -52,6 +56,8 @@ std::vector<ApiRoute> consent_routes();
 std::vector<ApiRoute> person_key_routes();
 std::vector<ApiRoute> record_routes();
 std::vector<ApiRoute> discharge_routes();
+std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEncounters& unfiled,
+                                  const ClaimFiler& filer, Counter& counter);
 std::vector<ApiRoute> claim_routes();
 std::vector<ApiRoute> case_routes(const Services& services, const PublicContents& contents,
                                   const PendingDecisions& pending, ClaimWork& work,

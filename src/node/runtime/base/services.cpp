@@ -98,6 +98,14 @@ std::optional<InstitutionId> escrow_institution_of(const ledger::Members& member
   return std::nullopt;
 }
 
+std::vector<InstitutionId> all_institutions(const ledger::StateReader& state) {
+  std::vector<InstitutionId> out;
+  ledger::for_each_row(state, contracts::keys::institutions(), [&](const ledger::KeyValue& row) {
+    out.push_back(contracts::keys::last_id<InstitutionId>(row.key));
+  });
+  return out;
+}
+
 std::string institution_name(const ledger::StateReader& state, const InstitutionId& id) {
   const auto found = contracts::find_institution(state, id);
   return found ? found->name : id.hex().substr(0, 12);

@@ -33,6 +33,7 @@ class Pseudonyms;
 class Readiness;
 class Reconciler;
 class RecordAccess;
+class StaffLog;
 class Submitter;
 
 /// Sends a message to every node of an institution. Never blocks and may lose the message: the
@@ -54,6 +55,7 @@ struct Services {
   vault::RecordStore& records;
   RecordAccess& access;     ///< opens records after the access is recorded
   const LocalStore& store;  ///< the institution's own data
+  StaffLog& staff_log;
   const ConsentForms& forms;
   const CommitmentOpenings& openings;  ///< of commitments on the chain
   Readiness& readiness;
@@ -97,6 +99,8 @@ std::optional<EncryptionKey> vault_key_of(const ledger::Members& members, const 
 std::optional<EncryptionKey> escrow_key_of(const ledger::Members& members);
 /// The regulator whose node opens escrows automatically; nullopt if only persons can open them.
 std::optional<InstitutionId> escrow_institution_of(const ledger::Members& members);
+/// Every institution of the chain.
+std::vector<InstitutionId> all_institutions(const ledger::StateReader& state);
 /// The registered name of an institution; if it has none, the first 12 digits of its id.
 std::string institution_name(const ledger::StateReader& state, const InstitutionId& id);
 /// Refuses a step after which a removed insurer would have to act.
