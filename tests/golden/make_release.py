@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes a network of protocol version 3 that later programs must open completely (tests/e2e/release_version3.py).
+"""Writes a network of protocol version 3 that later programs must open completely (tests/e2e/consortium/release_version3.py).
 
     python3 tests/golden/make_release.py --programs build/release/bin --consensus pbft --out tests/golden/release-version3
 
