@@ -3,6 +3,7 @@
 /// objects. A wrong assumption of this program fails an ASSERT instead.
 #pragma once
 
+#include <cstdint>
 #include <new>
 #include <optional>
 #include <string>
@@ -19,6 +20,8 @@ namespace baolian {
 struct Error {
   Errc code = Errc::internal;
   std::string context;
+  /// The receipt code (contracts/codes.h) if a rule of the chain is the reason, otherwise 0.
+  std::uint16_t contract_code = 0;
 
   friend bool operator==(const Error&, const Error&) = default;
 };

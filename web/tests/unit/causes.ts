@@ -7,7 +7,7 @@ import { CAUSES, describeProblem } from '../../src/ui/problem_words';
 const sourcesIn = (folder: string): string[] =>
   readdirSync(folder, { withFileTypes: true }).flatMap((one) => {
     const path = `${folder}/${one.name}`;
-    return one.isDirectory() ? sourcesIn(path) : path.endsWith('.cpp') ? [readFileSync(path, 'utf8')] : [];
+    return one.isDirectory() ? sourcesIn(path) : /\.(cpp|def)$/.test(path) ? [readFileSync(path, 'utf8')] : [];
   });
 
 test('each translated cause is a message of the node', () => {
