@@ -53,6 +53,7 @@ struct Replica::State final : Application, BodyVerifier, StopListener {
   std::unique_ptr<ReplicaDriver> driver;  // core thread
   std::vector<std::function<void(Height)>> listeners;
   Stopwatch uptime;
+  Tick busy_at;  // core thread
 
   // The core thread's inbox.
   Mutex inbox_mutex;
@@ -92,6 +93,7 @@ struct Replica::State final : Application, BodyVerifier, StopListener {
     return certified;
   }
   bool post(std::function<void()> job);
+  std::uint64_t pause_ms();
   void run_core();
   void run_listeners(Height next);
   void publish();
@@ -310,6 +312,26 @@ bool Replica::State::post(std::function<void()> job) {
   return true;
 }
 
+/// With nothing to order, PBFT only sends or awaits a heartbeat every 100 ms. Each input brings its
+/// own tick. Raft keeps short ticks, because its election timeouts must differ between the nodes.
+std::uint64_t Replica::State::pause_ms() {
+  constexpr std::uint64_t kIdleAfterMs = 1'000;
+  constexpr std::uint64_t kIdleLeaderMs = 50;
+  constexpr std::uint64_t kIdleOtherMs = 120;  // below consensus::kTickGapMs
+  const consensus::Status status = driver->status();
+  if (driver->pool().size() > 0 ||
+      status.highest_seen > std::min(status.executed, status.certified) ||
+      status.view_change > status.view || driver->transfer().height.value > 0) {
+    busy_at = now();
+  }
+  const bool is_idle =
+      now() > busy_at + kIdleAfterMs &&
+      chain->epoch_at(chain->height().next()).consensus_kind == crypto::ConsensusKind::pbft;
+  return std::max<std::uint64_t>(config.tick_ms, !is_idle           ? 1
+                                                 : status.is_leader ? kIdleLeaderMs
+                                                                    : kIdleOtherMs);
+}
+
 void Replica::State::run_core() {
   // What arrives meanwhile, from this node or another peer, waits for so many messages at most.
   constexpr std::size_t kMessagesAtOnce = 32;
@@ -325,9 +347,9 @@ void Replica::State::run_core() {
   };
   for (;;) {
     std::deque<std::function<void()>> jobs;
+    const auto deadline = Steady::now() + std::chrono::milliseconds(pause_ms());
     {
       const MutexLock hold(inbox_mutex);
-      const auto deadline = Steady::now() + std::chrono::milliseconds(tick_ms);
       while (!closing && inbox.empty() && messages.empty() &&
              inbox_wake.wait_until(inbox_mutex, deadline)) {
       }
