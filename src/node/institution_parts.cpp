@@ -30,7 +30,7 @@
 #include "node/insurance/policies/life_routes.h"
 #include "node/insurance/pricing/simulation_routes.h"
 #include "node/insurance/products/code_map_routes.h"
-#include "node/insurance/products/history_exchange.h"
+#include "node/insurance/products/pre_existing_query.h"
 #include "node/insurance/products/statistics.h"
 #include "node/interfaces/phone/person_routes.h"
 #include "node/interfaces/systems/fhir_routes.h"

@@ -16,7 +16,7 @@
 #include "node/consortium/administration/backup_list.h"
 #include "node/consortium/governance/governance_routes.h"
 #include "node/consortium/governance/network_card.h"
-#include "node/consortium/maintenance/history_exchange.h"
+#include "node/consortium/maintenance/block_backfill.h"
 #include "node/institution_parts.h"
 #include "node/interfaces/console/console_routes.h"
 #include "node/interfaces/console/feed.h"

@@ -21,7 +21,7 @@
 #include "node/claims/accounts/account_messages.h"
 #include "node/claims/counter/counter_messages.h"
 #include "node/claims/decisions/claim_messages.h"
-#include "node/insurance/products/history_exchange.h"
+#include "node/insurance/products/pre_existing_query.h"
 #include "node/persons/attestation/shown_persons.h"
 #include "node/persons/correspondence/letter_messages.h"
 #include "node/persons/pseudonyms/evaluation.h"

@@ -4,7 +4,7 @@
 #include "contracts/calendar.h"
 #include "contracts/policies/state.h"
 #include "node/hospital_node.h"
-#include "node/insurance/products/history_exchange.h"
+#include "node/insurance/products/pre_existing_query.h"
 #include "support/catch.h"
 
 namespace baolian::node {

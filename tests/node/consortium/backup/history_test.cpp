@@ -8,7 +8,7 @@
 #include "ledger/chain/chain_state.h"
 #include "ledger/chain/snapshot_installer.h"
 #include "ledger/files/snapshot_files.h"
-#include "node/consortium/maintenance/history_exchange.h"
+#include "node/consortium/maintenance/block_backfill.h"
 #include "node/consortium/maintenance/reindex.h"
 #include "node/verify_fixture.h"
 #include "support/catch.h"

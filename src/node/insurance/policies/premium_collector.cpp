@@ -1,4 +1,4 @@
-#include "node/insurance/policies/premium_errands.h"
+#include "node/insurance/policies/premium_collector.h"
 
 #include <spdlog/spdlog.h>
 

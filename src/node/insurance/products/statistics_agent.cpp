@@ -1,4 +1,4 @@
-#include "node/insurance/products/figures_agent.h"
+#include "node/insurance/products/statistics_agent.h"
 
 #include <spdlog/spdlog.h>
 

@@ -1,4 +1,4 @@
-#include "node/insurance/products/history_exchange.h"
+#include "node/insurance/products/pre_existing_query.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

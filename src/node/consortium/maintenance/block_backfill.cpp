@@ -1,4 +1,4 @@
-#include "node/consortium/maintenance/history_exchange.h"
+#include "node/consortium/maintenance/block_backfill.h"
 
 #include <spdlog/spdlog.h>
 

@@ -1,4 +1,4 @@
-#include "node/insurance/policies/premium_desk.h"
+#include "node/insurance/policies/premium_service.h"
 
 #include <algorithm>
 #include <chrono>
