@@ -6,14 +6,20 @@
 #include <functional>
 #include <set>
 
+#include "contracts/events.h"
 #include "core/clock.h"
 #include "core/file.h"
 #include "node/audit/audit_routes.h"
+#include "node/claims/accounts/account_agent.h"
 #include "node/claims/accounts/account_routes.h"
+#include "node/claims/cases/payout_checker.h"
 #include "node/claims/counter/bureau_desk.h"
 #include "node/claims/counter/counter_routes.h"
 #include "node/claims/counter/preview_desk.h"
 #include "node/claims/counter/waiting_reasons.h"
+#include "node/claims/decisions/claim_agent.h"
+#include "node/claims/decisions/claim_notices.h"
+#include "node/claims/decisions/decision_countersigner.h"
 #include "node/claims/decisions/held_payments.h"
 #include "node/claims/desk/case_json.h"
 #include "node/claims/desk/desk_routes.h"
@@ -23,25 +29,37 @@
 #include "node/claims/discharges/rejected_files.h"
 #include "node/consortium/administration/needs.h"
 #include "node/consortium/administration/routes.h"
+#include "node/consortium/governance/deadline_sweeper.h"
+#include "node/consortium/governance/governance_agent.h"
 #include "node/consortium/governance/governance_routes.h"
 #include "node/consortium/maintenance/required_files.h"
-#include "node/event_dispatcher.h"
 #include "node/insurance/policies/enrolment_routes.h"
 #include "node/insurance/policies/life_routes.h"
+#include "node/insurance/policies/premium_collector.h"
+#include "node/insurance/policies/premium_service.h"
 #include "node/insurance/pricing/simulation_routes.h"
 #include "node/insurance/products/code_map_routes.h"
+#include "node/insurance/products/content_exchange.h"
 #include "node/insurance/products/pre_existing_query.h"
 #include "node/insurance/products/statistics.h"
+#include "node/insurance/products/statistics_agent.h"
 #include "node/interfaces/phone/person_routes.h"
 #include "node/interfaces/systems/fhir_routes.h"
 #include "node/interfaces/systems/port_programs.h"
 #include "node/persons/consents/api_attestation.h"
+#include "node/persons/pseudonyms/pseudonym_agent.h"
+#include "node/records/access/bill_deposits.h"
+#include "node/records/access/delivery_receiver.h"
 #include "node/records/access/record_access.h"
+#include "node/records/access/record_index.h"
+#include "node/records/access/record_sender.h"
 #include "node/records/reports/access_reports.h"
 #include "node/runtime/base/attested_consents.h"
 #include "node/runtime/mesh/mesh_transport.h"
 #include "node/runtime/mesh/peers.h"
+#include "node/runtime/mesh/presence.h"
 #include "node/runtime/monitoring/monitor.h"
+#include "node/runtime/scheduling/event_dispatcher.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/old_files.h"
@@ -50,7 +68,6 @@
 #include "node/runtime/store/store_history.h"
 #include "node/runtime/submit/readiness.h"
 #include "replica/replica.h"
-#include "replica/work_queue.h"
 
 namespace baolian::node {
 namespace {
@@ -104,8 +121,9 @@ struct InstitutionParts::State : Base, InstitutionStores {
   Reconciler reconciler{wall_clock};
   Peers peers{services, reconciler, {send, connected}};
   AttestedConsents consents{chain};
-  StoreCopier copier{*local, config.data_directory};
-  Reencryption reencryption{keys.storage(), *local, config.data_directory, genesis.created};
+  StoreCopier copier{reconciler, *local, config.data_directory};
+  Reencryption reencryption{reconciler, keys.storage(), *local, config.data_directory,
+                            genesis.created};
   RecordAccess access{{genesis, chain, submitter, records, keys, config.institution, vault_member,
                        *local, *staff_log}};
   vault::ReleaseGate gate{records, keys.vault_encryption()};
@@ -113,9 +131,10 @@ struct InstitutionParts::State : Base, InstitutionStores {
   CommitmentOpenings openings{*local};
   ClaimantIndex claimants{*local};
   Readiness readiness{config.institution,
-                      {connected, send, [this] { return chain.certified_height(); }}};
-  PseudonymAgent pseudonyms{services,
-                            {connected, std::bind_front(&Monitor::set_problem, &monitor)}};
+                      {connected, send, [this] { return chain.certified_height(); },
+                       std::bind_front(&Reconciler::on_online, &reconciler)}};
+  PseudonymAgent pseudonyms{services, reconciler, peers,
+                            std::bind_front(&Monitor::set_problem, &monitor)};
   Services services{config,
                     genesis,
                     config.institution,
@@ -138,7 +157,8 @@ struct InstitutionParts::State : Base, InstitutionStores {
                     pseudonyms.pseudonyms(),
                     reconciler,
                     peers};
-  ConsentMatcher matcher{services, connected};
+  Presence presence{services};
+  ConsentMatcher matcher{services};
   PreviewDesk preview_desk{services, *contents};
   BureauDesk bureau_desk{services,
                          std::bind_front(&Monitor::set_problem, &monitor, "settlement program")};
@@ -147,10 +167,10 @@ struct InstitutionParts::State : Base, InstitutionStores {
                                     std::bind_front(answer_reasons, std::cref(services)),
                                     std::bind_front(&BureauDesk::answer, &bureau_desk)}};
   BureauClient bureaus{services, counter_exchange};
-  PreExistingExchange history{services, *contents,
-                              std::bind_front(&Monitor::set_problem, &monitor, "history program")};
+  PreExistingQuery history{services, *contents,
+                           std::bind_front(&Monitor::set_problem, &monitor, "history program")};
   std::optional<FileChannel> notice_channel;
-  NoticeProgram notice_program{config,
+  NoticeProgram notice_program{reconciler, config,
                                std::bind_front(&Monitor::set_problem, &monitor, "notice program")};
   std::unique_ptr<NotificationOutbox> notices;
   std::unique_ptr<Attestor> attestor;
@@ -170,8 +190,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::unique_ptr<EmbeddedPaymentService> payment_service;
   std::unique_ptr<PaymentOutbox> payments;
   std::optional<PaymentProgram> payment_program;
-  const std::function<void()> wake = [this] { dispatcher->wake(); };
-  ClaimWork work{wall_clock, [this](const InstitutionId& id) { return readiness.since(id); }, wake};
+  ClaimWork work{reconciler, std::bind_front(&Readiness::since, &readiness)};
   ClaimIndex index{services};
   PayoutChecker payouts{services, *contents, index, work};
   std::unique_ptr<ClaimAdjudicator> adjudication;
@@ -182,21 +201,32 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::unique_ptr<OpeningsRecovery> recovery;
   std::unique_ptr<ClaimAgent> claims;
   std::optional<ClaimNotices> claim_notices;
-  std::optional<PremiumErrands> errands;
-  std::optional<PremiumDesk> premiums;
+  std::optional<PremiumCollector> premium_collector;
+  std::optional<PremiumService> premiums;
   std::unique_ptr<AuditRoutes> audit;
   AccessReports reports{services, monitor};
   GovernanceAgent governance{services};
   AccountAgent accounts{services};
-  FiguresAgent figures{services, std::bind_front(&Monitor::set_problem, &monitor, "figures")};
-  std::unique_ptr<EventDispatcher> dispatcher;
-  std::atomic<bool> is_stopping{false};
-  std::uint64_t next_rewrite_ms = 0;
-  WorkQueue sweeper{"sweeper", 1, /*niceness=*/10};
+  DeadlineSweeper deadlines{services};
+  StatisticsAgent statistics{services, [this] { return dispatcher.handled(); },
+                             std::bind_front(&Monitor::set_problem, &monitor, "figures")};
+  EventDispatcher dispatcher{services, known_certified, event_handlers()};
+  bool has_swept = false;
+  Task old_files{reconciler, {.name = "old_files", .backoff = {kLapseDayMs, kLapseDayMs}}, [this] {
+                   return remove_old_files();
+                 }};
+  Task warnings{reconciler, {.name = "warnings", .from = StartPhase::started}, [this] {
+                  return update_warnings();
+                }};
 
   Result<void> open_discharges();
   Result<void> open_claims();
   void report_needs();
+  Next update_warnings();
+  Result<Next> remove_old_files();
+  EventDispatcher::Handlers event_handlers();
+  void on_record_event(const ChainEvent& one);
+  void on_event(const ChainEvent& one);
 };
 
 Result<void> InstitutionParts::State::open_discharges() {
@@ -204,7 +234,7 @@ Result<void> InstitutionParts::State::open_discharges() {
   notice_channel.emplace(std::move(channel));
   NoticeChannel* chosen = &*notice_channel;
   if (!config.notice_program.empty()) chosen = &notice_program;
-  TRY(notices, NotificationOutbox::open(*local, *chosen));
+  notices = std::make_unique<NotificationOutbox>(*local, *chosen, reconciler);
   TRY(attestor, Attestor::open(services, *notices));
   phones.emplace(services, *attestor);
   attestation = std::make_unique<AttestationClient>(services, *attestor);
@@ -221,7 +251,7 @@ Result<void> InstitutionParts::State::open_discharges() {
       [this](const contracts::ClaimPayload& bill) {
         return bureaus.compare(bill).value_or(std::vector<BillFault>());
       });
-  errands.emplace(services, *contents, *notices);
+  premium_collector.emplace(services, *contents, *notices);
   premiums.emplace(services, *contents, *notices,
                    std::bind_front(&Monitor::set_problem, &monitor, "premiums"));
   sender = std::make_unique<RecordSender>(services, gate, claimants, matcher);
@@ -231,7 +261,8 @@ Result<void> InstitutionParts::State::open_discharges() {
 
 Result<void> InstitutionParts::State::open_claims() {
   const std::string& data = config.data_directory;
-  TRY(payment_service, EmbeddedPaymentService::open(data + "/payment-service", wall_clock));
+  TRY(payment_service,
+      EmbeddedPaymentService::open(reconciler, data + "/payment-service", wall_clock));
   const auto is_owed = [this](const PaymentOrder& one) {
     return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up();
   };
@@ -248,19 +279,23 @@ Result<void> InstitutionParts::State::open_claims() {
       return order && !order->answer && is_owed(*order) && check(*order).hold == Hold::none;
     };
     service = &payment_program.emplace(
-        config, is_still_owed, std::bind_front(&Monitor::set_problem, &monitor, "payment program"));
+        reconciler, config, is_still_owed,
+        std::bind_front(&Monitor::set_problem, &monitor, "payment program"));
   }
+  const auto wake = [this] { claims->wake_payments(); };
   TRY(payments, PaymentOutbox::open(
                     *local, *service, wall_clock,
                     {.is_owed = is_owed, .on_answer = wake, .check = check, .on_held = on_held}));
   adjudication = std::make_unique<ClaimAdjudicator>(
       services,
       ClaimAdjudicator::Stores{*contents, claimants, *pending_decisions, work, index,
-                               std::bind_front(&PreExistingExchange::ask, &history)},
+                               std::bind_front(&PreExistingQuery::ask, &history)},
       kAdjudicationThreads);
   TRY(deposits, BillDeposits::open(services, *sender, data + "/deposits"));
+  const auto fetch_escrow = [this](const auto&... what) { return audit->escrows().fetch(what...); };
   countersign = std::make_unique<DecisionCountersigner>(
-      services, [this](const ClaimId& claim) { work.look_at(claim); }, contents.get());
+      services, [this](const ClaimId& claim) { work.enqueue(claim); }, contents.get(),
+      fetch_escrow);
   counter.emplace(SplitReader{services, *contents, *stays, *filings},
                   Previewer{services, *contents, counter_exchange, bureaus}, *reported,
                   countersign->stays());
@@ -274,22 +309,92 @@ Result<void> InstitutionParts::State::open_claims() {
   letter_routes = std::make_unique<LetterRoutes>(services, *letters, *letter_counter);
   monitor.set_problem("local", loss_warning(*local));
   recovery = std::make_unique<OpeningsRecovery>(
-      services, *contents, claimants, std::bind_front(&Monitor::set_problem, &monitor, "openings"));
+      services, *contents, claimants, std::bind_front(&Monitor::set_problem, &monitor, "openings"),
+      fetch_escrow);
   claims = std::make_unique<ClaimAgent>(
       services, ClaimAgent::Parts{work, index, *adjudication, *pending_decisions, *payments,
                                   claimants, *letters, *recovery});
   claim_notices.emplace(services, claimants, *notices);
   audit = std::make_unique<AuditRoutes>(services, *receiver, *contents);
-  dispatcher = std::make_unique<EventDispatcher>(
-      services,
-      EventDispatcher::Parts{*discharges,     *filings,          pseudonyms,   matcher,
-                             *sender,         *receiver,         *attestation, *claims,
-                             index,           *claim_notices,    *countersign, *adjudication,
-                             *deposits,       *content_exchange, *notices,     *letters,
-                             *letter_counter, audit->escrows(),  accounts,     figures,
-                             governance,      *recovery,         *errands,     *premiums,
-                             payouts});
   return ok();
+}
+
+EventDispatcher::Handlers InstitutionParts::State::event_handlers() {
+  const auto hospital_of = [this](const ledger::Event& event) {
+    const std::vector<ClaimId> ids = claims::claims_of(chain.state(), event);
+    const auto claim =
+        ids.empty() ? std::nullopt : contracts::find_claim(chain.state(), ids.front());
+    return claim ? claim->reporter : InstitutionId{};
+  };
+  const auto on_progress = [this](Height of_records, Height of_all) {
+    index.reach_records(of_records);
+    index.reach(of_all);
+  };
+  const auto on_checkpoint = [this] {
+    index.save();
+    return sender->oldest_open();
+  };
+  return {.on_start = std::bind_front(&ClaimIndex::open, &index),
+          .on_urgent = std::bind_front(&State::on_record_event, this),
+          .institution_of = hospital_of,
+          .on_event = std::bind_front(&State::on_event, this),
+          .on_progress = on_progress,
+          .on_checkpoint = on_checkpoint};
+}
+
+void InstitutionParts::State::on_record_event(const ChainEvent& one) {
+  const ledger::Event& event = one.event;
+  index_records(services, event);
+  pseudonyms.evaluator().on_event(event, one.height, one.index);
+  if (const auto registered = contracts::event_as<contracts::RecordRegistered>(event)) {
+    if (registered->custodian == services.self) place_bill(services, registered->record);
+  } else if (const auto granted = contracts::event_as<contracts::Granted>(event)) {
+    sender->on_granted(*granted);
+  } else if (const auto released = contracts::event_as<contracts::Released>(event)) {
+    sender->on_released(*released, one.height, one.index);
+    receiver->on_released(*released);
+    claim_notices->on_released(*released);
+  } else if (const auto received = contracts::event_as<contracts::Received>(event)) {
+    sender->on_received(*received);
+    receiver->on_received(*received);
+  }
+}
+
+void InstitutionParts::State::on_event(const ChainEvent& one) {
+  const ledger::Event& event = one.event;
+  const ledger::OperationLeaf& leaf = (*one.leaves)[one.index];
+  claims->on_event(event);
+  claim_notices->on_event(event, one.height);
+  filings->on_event(event, leaf);
+  statistics.on_event(event, leaf, one.height);
+  premium_collector->on_event(event, leaf, {one.height, LeafNumber{one.index}});
+  premiums->on_event(event, leaf);
+  payouts.on_event(event, leaf);
+  governance.on_event(event);
+  if (const auto product = contracts::event_as<contracts::ProductRegistered>(event)) {
+    content_exchange->on_product(*product);
+  } else if (const auto catalog = contracts::event_as<contracts::CatalogPublished>(event)) {
+    content_exchange->on_catalog(*catalog);
+  }
+}
+
+Result<Next> InstitutionParts::State::remove_old_files() {
+  // These folders have files for each claim, so the start does not wait for their listing.
+  for (const char* folder : {"/vault/records", "/notices", "/payment-service"}) {
+    if (!has_swept) (void)files::sweep_temporaries(config.data_directory + folder);
+  }
+  has_swept = true;
+  const auto done = local->rows().rewrite_old_files(reconciler.stopping());
+  if (done) return Next::within(kLapseDayMs);
+  return fail(done.error().code, "erased rows stay on the disk for now: " + done.error().context);
+}
+
+Next InstitutionParts::State::update_warnings() {
+  report_needs();
+  monitor.set_problem("storage key", reencryption.warning(wall_clock()));
+  monitor.set_problem("local rows", local->rows().problem());
+  monitor.set_problem("rejected stays", rejected_stays_warning(*local));
+  return Next::within(1'000);
 }
 
 void InstitutionParts::State::report_needs() {
@@ -323,84 +428,33 @@ Result<std::unique_ptr<InstitutionParts>> InstitutionParts::open(const Base& bas
   return std::unique_ptr<InstitutionParts>(new InstitutionParts(std::move(state)));
 }
 
-void InstitutionParts::start(Height known_certified) {
-  state_->dispatcher->start(known_certified);
+void InstitutionParts::start() {
   on_certified(state_->chain.certified_height());
-  state_->reports.start();
-  state_->counter_exchange.start();
-  state_->history.start();
-  // These folders have files for each claim, so the start does not wait for their listing.
-  for (const char* folder : {"/vault/records", "/notices", "/payment-service"}) {
-    state_->sweeper.post(
-        [path = state_->config.data_directory + folder] { (void)files::sweep_temporaries(path); });
-  }
+  state_->reconciler.start();
 }
 
 void InstitutionParts::end_waiting() {
-  state_->receiver->stop();
+  state_->peers.stop();
+  state_->receiver->end_waiting();
   state_->reports.end_waiting();
+  state_->index.end_waiting();
 }
 
 void InstitutionParts::open_syslog(const net::TlsIdentity& own) { state_->reports.listen(own); }
 
 void InstitutionParts::stop() {
-  state_->is_stopping = true;
-  state_->pseudonyms.stop();
-  state_->matcher.stop();
-  state_->bureau_desk.stop();
-  state_->counter_exchange.stop();
-  state_->history.stop();
-  state_->discharges->stop();
-  state_->adjudication->stop();
-  state_->attestor->stop();
-  state_->errands->stop();
-  state_->premiums->stop();
-  state_->letters->stop();
-  state_->reports.stop();
-  state_->accounts.stop();
-  state_->figures.stop();
-  state_->notice_program.stop();
-  state_->claims->stop();
-  state_->dispatcher->stop();
-  state_->payment_service->stop();
-  if (state_->payment_program) state_->payment_program->stop();
+  state_->reconciler.stop();
+  state_->dispatcher.save_cursor();
 }
 
-void InstitutionParts::on_certified(Height height) {
-  state_->dispatcher->on_certified(height);
-  state_->counter_exchange.on_certified(height);
-  state_->history.on_certified(height);
-  state_->reports.lists().requests().on_certified(height);
-}
+void InstitutionParts::on_certified(Height height) { state_->dispatcher.on_certified(height); }
 
-void InstitutionParts::on_message(const InstitutionId& from, Bytes message) {
-  if (!message.empty() &&
-      (message[0] == kReportedAccessesRequest || message[0] == kReportedAccessesReply)) {
-    return state_->reports.lists().on_message(from, std::move(message));
-  }
-  if (!message.empty() && PreExistingExchange::takes(message[0])) {
-    return state_->history.on_message(from, std::move(message));
-  }
-  if (!message.empty() && CounterExchange::takes(message[0])) {
-    return state_->counter_exchange.on_message(from, std::move(message));
-  }
-  state_->dispatcher->on_message(from, std::move(message));
+void InstitutionParts::on_connection(const InstitutionId& institution) {
+  state_->peers.on_connection(institution);
+  state_->presence.on_connection(institution);
 }
 
 bool InstitutionParts::watch() {
-  state_->copier.watch();
-  state_->report_needs();
-  if (steady_ms() >= state_->next_rewrite_ms) {
-    state_->next_rewrite_ms = steady_ms() + kLapseDayMs;
-    state_->sweeper.post([&all = *state_] {
-      const auto done = all.local->rows().rewrite_old_files(all.is_stopping);
-      if (done || all.is_stopping) return;
-      spdlog::warn("erased rows stay on the disk for now: {}", done.error().context);
-    });
-  }
-  state_->monitor.set_problem("storage key", state_->reencryption.watch(wall_clock()));
-  state_->monitor.set_problem("local rows", state_->local->rows().problem());
-  state_->monitor.set_problem("rejected stays", rejected_stays_warning(*state_->local));
   if (!is_store_lost(state_->config.data_directory)) return true;
   // Rows would go to files that have no name any more.
   spdlog::error("local/ was removed, so the node stops: run `baolian restore BACKUP --missing`");

@@ -26,22 +26,22 @@ class InstitutionParts {
     MeshTransport& mesh;
     Monitor& monitor;
     Submitter& submitter;
+    Height known_certified;  ///< work begins as soon as this height is certified here
   };
 
   /// Returns: the errors of the stores; Errc::config_invalid.
   static Result<std::unique_ptr<InstitutionParts>> open(const Base& base);
   ~InstitutionParts();
 
-  /// Work begins as soon as this height is certified here.
-  void start(Height known_certified);
+  void start();
   /// `own`: the certificate of the API.
   void open_syslog(const net::TlsIdentity& own);
-  /// Wakes the calls that wait for a record of another institution. Call it before stop().
+  /// Wakes the requests that wait for another node or for background work. Call it before stop().
   void end_waiting();
   void stop();
 
   void on_certified(Height height);
-  void on_message(const InstitutionId& from, Bytes message);
+  void on_connection(const InstitutionId& institution);
   /// Call it about twice a second. Returns false if the node must end.
   bool watch();
 

@@ -32,6 +32,7 @@
 #include "node/runtime/base/services.h"
 #include "node/runtime/base/version.h"
 #include "node/runtime/mesh/mesh_transport.h"
+#include "node/runtime/mesh/peers.h"
 #include "node/runtime/monitoring/administrator_term.h"
 #include "node/runtime/monitoring/metrics.h"
 #include "node/runtime/monitoring/monitor.h"
@@ -67,7 +68,7 @@ struct Node::State {
   std::unique_ptr<Monitor> monitor;
   std::unique_ptr<Submitter> submitter;
   std::unique_ptr<InstitutionParts> institution;
-  std::unique_ptr<HistoryExchange> history;
+  std::unique_ptr<BlockBackfill> backfill;
   std::unique_ptr<SubmissionQueue> transactions;
   std::unique_ptr<Feed> feed;
   std::optional<Tokens> tokens;
@@ -176,7 +177,7 @@ void Node::State::keep_known_nodes() {
   nodes_kept_ms = now_ms;
   auto nodes = contracts::read_nodes(genesis, chain.state());
   if (nodes == kept_nodes) return;
-  const auto newest = make_network_card(chain);
+  const auto newest = make_network_card(chain, *submitter);
   if (!newest) return;  // nodes of protocol version 1 never change
   const auto kept = files::replace_file(kept_card(), as_bytes(network_card_to_json(*newest)));
   if (kept) kept_nodes = std::move(nodes);
@@ -435,20 +436,17 @@ void Node::State::run() {
     feed->on_certified();
   });
   check_programs();
-  history = std::make_unique<HistoryExchange>(
-      HistoryExchange::Config{},
-      HistoryExchange::Ports{replica->chain(), archive,
-                             std::bind_front(&MeshTransport::send_to_institution, mesh.get()),
-                             [this] { return mesh->connected_institutions(); }});
+  const Services& services = institution->services();
+  backfill = std::make_unique<BlockBackfill>(
+      BlockBackfill::Config{}, BlockBackfill::Ports{replica->chain(), archive, services.send,
+                                                    services.reconciler, services.peers});
+  mesh->set_connection_handler(
+      std::bind_front(&InstitutionParts::on_connection, institution.get()));
   replica->start(*mesh);
-  mesh->start([this](const InstitutionId& from, Bytes message) {
-    if (HistoryExchange::takes(message)) return history->on_message(from, std::move(message));
-    institution->on_message(from, std::move(message));
-  });
-  history->start();
+  mesh->start(std::bind_front(&Peers::on_message, &services.peers));
   submitter->start();
   transactions->start();
-  institution->start(known_certified);
+  institution->start();
   if (pruner) pruner->start();
 }
 
@@ -470,6 +468,7 @@ MetricFigures Node::State::figures() const {
   out.operations_expired = operations.expired;
   out.log_syncs = status.log_syncs;
   const Services& services = institution->services();
+  out.controllers = services.reconciler.status();
   out.warnings = warnings().size() + old_key_warnings(services).size();
   const auto backups = read_backup_list(config.data_directory);
   if (backups && !backups->empty()) {
@@ -512,7 +511,7 @@ Result<std::unique_ptr<Node>> Node::start(Config config, const crypto::Secret& p
   TRY(state->institution,
       InstitutionParts::open({state->config, state->genesis, *state->keys, *state->subjects,
                               *state->replica, *state->directory, *state->mesh, *state->monitor,
-                              *state->submitter}));
+                              *state->submitter, state->known_certified}));
   TRY(state->tokens.emplace(state->institution->services()).erase_restored());
   state->open_transactions();
   state->run();
@@ -531,7 +530,7 @@ Result<std::unique_ptr<Node>> Node::start(Config config, const crypto::Secret& p
 
 void Node::stop() {
   if (state_->stopped.exchange(true)) return;
-  if (state_->feed) state_->feed->stop();  // or the servers would wait for its requests
+  if (state_->feed) state_->feed->end_waiting();  // or the servers would wait for its requests
   // The HTTPS server stops first, so that no new requests arrive. Submitter and DeliveryReceiver
   // follow, because threads wait for their outcomes, which may never come without a quorum. The
   // replica stops last and flushes the chain.
@@ -539,13 +538,14 @@ void Node::stop() {
   if (state_->console_server) state_->console_server->stop();
   if (state_->public_server) state_->public_server->stop();
   if (state_->server) state_->server->stop();
+  // Before waits end, so that no controller takes that for a failure or for another node's silence.
+  if (state_->institution) state_->institution->services().reconciler.request_stop();
   if (state_->submitter) state_->submitter->stop();
   if (state_->institution) state_->institution->end_waiting();
   if (state_->api) state_->api->stop();
   if (state_->institution) state_->institution->stop();
   if (state_->pruner) state_->pruner->stop();
   if (state_->transactions) state_->transactions->stop();
-  if (state_->history) state_->history->stop();
   if (state_->mesh) state_->mesh->stop();
   if (state_->incarnations) static_cast<void>(state_->incarnations->votes().save());
   if (state_->replica) state_->replica->stop();

@@ -438,31 +438,67 @@ TEST_CASE("every operation has a row in docs/contracts.md", "[docs]") {
   }
 }
 
-TEST_CASE("docs/error-codes.md has exactly the receipt codes of the source", "[docs][codes]") {
-  const std::string text = read_document("error-codes.md");
-  std::uint16_t before = 0;
-  for (const CodeEntry& entry : codes()) {
-    const auto number = static_cast<std::uint16_t>(entry.code);
-    CHECK((number == 0 || number > before));
-    before = number;
-    const std::string row = "| " + std::to_string(number) + " | " + std::string(entry.name) +
-                            " | " + std::string(entry.sentence) + " | " +
-                            std::string(entry.advice) + " |\n";
-    INFO(row);
-    CHECK(text.find(row) != std::string::npos);
-  }
-  CHECK(find_code(9999) == nullptr);
+namespace {
+
+std::string code_row(std::initializer_list<std::string_view> cells) {
+  std::string out = "|";
+  for (const std::string_view cell : cells) out.append(" ").append(cell).append(" |");
+  return out + "\n";
 }
 
-TEST_CASE("docs/error-codes.md names every error of the programs", "[docs][codes]") {
-  const std::string text = read_document("error-codes.md");
-  for (std::uint16_t number = 1; number < 1000; ++number) {
-    const std::string_view name = errc_name(static_cast<Errc>(number));
-    if (name.empty() || name == "unknown") continue;
-    INFO(name);
-    CHECK(text.find("| " + std::to_string(number) + " | " + std::string(name) + " | ") !=
-          std::string::npos);
+template <typename Entry>
+std::string code_rows(std::span<const Entry> entries) {
+  std::string out;
+  int before = -1;
+  for (const Entry& entry : entries) {
+    const int number = static_cast<int>(entry.code);
+    CHECK(number > before);
+    before = number;
+    out += code_row({std::to_string(number), entry.name, entry.sentence, entry.advice});
   }
+  return out;
+}
+
+/// Replaces the rows of the first table after `heading`.
+void replace_code_rows(std::string& text, std::string_view heading, const std::string& rows) {
+  const std::size_t rule = text.find("|---|", text.find(heading));
+  REQUIRE(rule != std::string::npos);
+  const std::size_t begin = text.find('\n', rule);
+  const std::size_t end = std::min(text.find("\n\n", begin), text.size() - 1);
+  text.replace(begin + 1, end - begin, rows);
+}
+
+}  // namespace
+
+TEST_CASE("docs/error-codes.md has exactly the codes of the source", "[docs][codes]") {
+  std::string api_rows;
+#define API_CODE(name, sentence, advice) api_rows += code_row({#name, sentence, advice});
+#include "node/runtime/base/api_codes.def"
+#undef API_CODE
+  std::string text = read_document("error-codes.md");
+  replace_code_rows(text, "## Codes of the programs", code_rows(errc_entries()));
+  replace_code_rows(text, "## Codes of the API", api_rows);
+  replace_code_rows(text, "## Receipt codes", code_rows(codes()));
+  if (std::getenv("BAOLIAN_REWRITE") != nullptr) {
+    std::ofstream(std::string(BAOLIAN_SOURCE_DIR) + "/docs/error-codes.md") << text;
+  }
+  INFO("run this test with BAOLIAN_REWRITE=1 to renew the tables");
+  const bool is_current = text == read_document("error-codes.md");
+  CHECK(is_current);
+}
+
+// No program writes the file, so renewing the manual cannot hide a changed number.
+TEST_CASE("released codes keep their numbers and names", "[codes]") {
+  std::ifstream in(std::string(BAOLIAN_SOURCE_DIR) + "/tests/contracts/released_codes.txt");
+  std::string family;
+  std::uint16_t number = 0;
+  std::string name;
+  while (in >> family >> number >> name) {
+    CHECK(std::string(family == "receipt" ? code_name(number) : errc_name(Errc{number})) == name);
+  }
+  CHECK(in.eof());
+  CHECK_FALSE(name.empty());
+  CHECK(find_code(9999) == nullptr);
 }
 
 TEST_CASE("every code was reached by a test of this program", "[codes]") {

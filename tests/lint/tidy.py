@@ -67,6 +67,18 @@ GENESIS_MEMBERS = re.compile(r"genesis(_|\(\))?\.(institutions|epoch)\b")
 GENESIS_READERS = ["src/ledger/genesis.cpp", "src/ledger/genesis_json.cpp", "src/ledger/members.h", "src/ledger/members.cpp",
                    "src/node/runtime/founding/first_genesis.cpp"]
 
+# Background work of the node is a controller, so that it is retried, shown and stopped like all other work.
+RUNTIME_ONLY = re.compile(
+    r"\bstd::(j?thread|async|(shared_)?future|promise|packaged_task)\b(?!::)"
+    r"|\b(pthread_create|WorkQueue|ThreadPool|ConditionVariable|condition_variable(_any)?)\b"
+    r"|\b(u|nano)?sleep(_\w+)?(?=\()|\breconciler_?(\(\))?(\.|->)post\b")
+# At most three files, each with its reason. Nothing but their sleeps is excepted.
+MAY_SLEEP = {
+    "src/node/consortium/maintenance/stopped_node.cpp": "a command without a reconciler waits until the replica has executed its log",
+    "src/node/consortium/maintenance/verify_node.cpp": "a command waits until the node, another process, has stored its newest blocks",
+}
+assert len(MAY_SLEEP) <= 3
+
 findings = []
 
 
@@ -109,6 +121,12 @@ def check_includes(path, folder, number, line):
             finding(path, number, f"library: <{name}> belongs in {', '.join(allowed)} only")
 
 
+def check_threads(path, number, code):
+    for match in RUNTIME_ONLY.finditer(code):
+        if "sleep" not in match[0] or path.relative_to(ROOT).as_posix() not in MAY_SLEEP:
+            finding(path, number, f"threads: {match[0]} belongs in src/node/runtime; use a Controller, a Call or Progress")
+
+
 def check_file(path):
     relative = path.relative_to(ROOT)
     top = relative.parts[0]
@@ -129,6 +147,8 @@ def check_file(path):
             finding(path, number, f"line of {len(line)} characters, at most 100")
         check_includes(path, folder, number, line)
         code = strip_comment(line)
+        if folder == "node" and relative.parts[2] != "runtime":
+            check_threads(path, number, code)
         if top == "src" and folder in PURE:
             for token in PURE_BANNED:
                 if token in code:

@@ -94,8 +94,9 @@ struct Hospital : test::HospitalNode {
   std::unique_ptr<PublicContents> contents = PublicContents::open(path("contents")).value();
   ClaimantIndex claimants{services().store};
   FileChannel channel = FileChannel::open(path("notices")).value();
+  Reconciler never_run{wall_clock};  ///< notices stay in the outbox
   std::unique_ptr<NotificationOutbox> notices =
-      NotificationOutbox::open(services().store, channel).value();
+      std::make_unique<NotificationOutbox>(services().store, channel, never_run);
   UnfiledEncounters stays{services().store, kek(),
                           std::bind_front(subjects_of_stay, std::cref(services()))};
   ClaimFiler filings{services(), stays, claimants, *notices};
@@ -169,9 +170,13 @@ struct Hospital : test::HospitalNode {
         for (const auto& event : receipt.events) filings.on_event(event, leaf);
       }
     }
-    filings.look_at_due(clock() + 60'000);
+    run_after(1'000);
   }
-  void send_kept_files() { reporter.work(clock() + 60'000); }
+  void send_kept_files() { run_after(5'000); }
+  void run_after(std::uint64_t ms) {
+    move_clock(ms);
+    services().reconciler.run_due();
+  }
 };
 
 }  // namespace

@@ -240,20 +240,21 @@ Result<std::vector<Bytes>> RowStore::keys_below(std::vector<Bytes> prefixes) con
   return out;
 }
 
-Result<void> RowStore::rewrite_files(std::atomic<bool>& stop) const {
+Result<void> RowStore::rewrite_files(const std::atomic<bool>& stop) const {
   rocksdb::CompactRangeOptions options;
   options.exclusive_manual_compaction = false;
   options.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForce;
   options.blob_garbage_collection_policy = rocksdb::BlobGarbageCollectionPolicy::kForce;
   options.blob_garbage_collection_age_cutoff = 1;
-  options.canceled = &stop;
+  // RocksDB writes to it only when the database closes or manual compactions are disabled.
+  options.canceled = const_cast<std::atomic<bool>*>(&stop);  // NOLINT: see above
   rocksdb::Status status = database_->Flush({});
   if (status.ok()) status = database_->CompactRange(options, nullptr, nullptr);
   if (!status.ok()) return row_error(status, database_->GetName());
   return ok();
 }
 
-Result<void> RowStore::rewrite_old_files(std::atomic<bool>& stop) const {
+Result<void> RowStore::rewrite_old_files(const std::atomic<bool>& stop) const {
   namespace fs = std::filesystem;
   const auto now = fs::file_time_type::clock::now();
   bool has_old_file = false;

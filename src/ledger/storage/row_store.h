@@ -73,10 +73,10 @@ class RowStore {
   Result<void> copy_to(const std::string& directory) const;
   /// Makes all commits durable and writes all files again, so that none has an erased row or an old
   /// version of one. `stop` ends it early, with an error. Returns: as read().
-  Result<void> rewrite_files(std::atomic<bool>& stop) const;
+  Result<void> rewrite_files(const std::atomic<bool>& stop) const;
   /// rewrite_files(), if a file is older than a month and the disk has room for it. Only this
   /// removes erased values from blob files that also have others.
-  Result<void> rewrite_old_files(std::atomic<bool>& stop) const;
+  Result<void> rewrite_old_files(const std::atomic<bool>& stop) const;
   /// For a row whose content is wrong. Returns Errc::store_corrupt with the advice, and makes it
   /// the problem().
   Error report_damage(const std::string& what) const;

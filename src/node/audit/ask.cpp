@@ -4,6 +4,7 @@
 
 #include "contracts/membership/membership.h"
 #include "contracts/operations.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node::audit {
@@ -122,10 +123,9 @@ Result<RecordedQuestion> record_question(const Services& services, const ApiCall
                                          const json& body, AuditQuestion question,
                                          contracts::Purpose purpose) {
   if (!can_record(services)) {
-    return fail(
-        Errc::rejected,
-        "kind_reserved: this chain has version 1 of the rules, which cannot record who asks "
-        "about a person without showing about whom; the question was not answered");
+    return refuse(Errc::rejected, contracts::Code::kind_reserved,
+                  "this chain has version 1 of the rules, which cannot record who asks "
+                  "about a person without showing about whom; the question was not answered");
   }
   if (call.member.member.kind == ledger::MemberKind::system &&
       !(services.rules().records_staff_questions && call.member.has(Role::gateway))) {

@@ -14,6 +14,7 @@
 #include "node/records/access/delivery_receiver.h"
 #include "node/records/access/legal_orders.h"
 #include "node/records/access/record_access.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -27,9 +28,8 @@ constexpr std::size_t kRequestsMax = 65;  ///< the bill and its supplementary re
 
 Result<void> require_orders(const Services& services) {
   if (audit::can_record(services)) return ok();
-  return fail(
-      Errc::rejected,
-      "basis_reserved: this chain has version 1 of the rules, which know no request by law");
+  return refuse(Errc::rejected, contracts::Code::basis_reserved,
+                "this chain has version 1 of the rules, which know no request by law");
 }
 
 /// The bill and its supplementary records; after a correction also those of earlier decisions.

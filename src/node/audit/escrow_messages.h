@@ -6,6 +6,7 @@
 
 #include "core/codec.h"
 #include "core/ids.h"
+#include "node/runtime/mesh/peers.h"
 #include "replica/message_kind.h"
 
 namespace baolian::node {
@@ -31,5 +32,9 @@ struct EscrowReply {
       FIELD(escrow, at_most(5 * 1024 * 1024), "sealed escrow; empty = not there"),
   };
 };
+
+bool active_escrow_reader(const Services& services, const InstitutionId& id);
+inline constexpr Call<EscrowRequest, EscrowReply> kEscrowCall{
+    {.callers = active_escrow_reader, .timeout_ms = 10'000, .needs_only_connection = true}};
 
 }  // namespace baolian::node

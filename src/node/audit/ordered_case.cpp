@@ -9,6 +9,7 @@
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/legal_orders.h"
 #include "node/records/access/record_access.h"
+#include "node/runtime/base/refusal.h"
 
 namespace baolian::node {
 namespace {
@@ -56,9 +57,9 @@ Result<std::vector<crypto::Secret>> read_under(const Services& services, const C
         services.access.read(reading_under(services, order, member, record),
                              crypto::random_id<RequestId>()));
     if (reading.denied) {
-      return fail(Errc::rejected, std::string(contracts::code_name(reading.denied->code)) +
-                                      ": the chain does not let this member read the bill; a "
-                                      "member of role lawful_access may");
+      return refuse(Errc::rejected, contracts::Code{reading.denied->code},
+                    "the chain does not let this member read the bill; a "
+                    "member of role lawful_access may");
     }
     TRY(crypto::Secret plain, services.access.open_read(record, reading.outcome));
     out.push_back(std::move(plain));

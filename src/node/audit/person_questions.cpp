@@ -2,7 +2,6 @@
 // member who asks, before it is answered. The person id or invoice number is sent in request
 // bodies only and appears neither on the chain nor in a log.
 #include <algorithm>
-#include <future>
 #include <map>
 #include <set>
 
@@ -23,6 +22,7 @@
 #include "node/records/reports/reported_lists.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/resources.h"
+#include "node/runtime/scheduling/thread_pool.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {
@@ -175,11 +175,14 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
   TRY(call.node.index.wait_for_records());  // the list ends with the block of the question
   const TimeMs to = std::min(out.window.to, recorded.outcome.block_time);
   // The search for reported rows waits for other nodes, so it runs beside the search for visits.
-  auto reported = std::async(std::launch::async, [&] {
-    return call.node.reported->find(number, out.window.from, to, &recorded.outcome);
+  Result<bool> found = false;
+  Result<ReportedLists::List> reported = ReportedLists::List();
+  in_parallel(2, [&, from = out.window.from](std::size_t search) {
+    if (search == 0) found = find_person(services, number, out);
+    if (search == 1) reported = call.node.reported->find(number, from, to, &recorded.outcome);
   });
-  TRY(const bool knows, find_person(services, number, out));
-  TRY(out.reported, reported.get());
+  TRY(const bool knows, std::move(found));
+  TRY(out.reported, std::move(reported));
   if (!knows && !out.reported.may_have_rows()) TRY(check_reported(call, number, recorded.outcome));
   for (const Subjects* some : {&out.subjects, &out.records.visits}) {
     for (const SubjectId& subject : *some) {

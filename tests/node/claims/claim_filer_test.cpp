@@ -30,11 +30,11 @@ TEST_CASE("a filed stay waits again for a later policy, and for that policy's ow
   };
   enrol(1, true);
   REQUIRE(hospital.result_of({}) == "filed");
-  hospital.filings.work(hospital.clock());
+  hospital.run_after(0);
   REQUIRE(hospital.stays.size() == 0);
 
   enrol(2, false);
-  hospital.filings.work(hospital.clock() + 2 * 3'600'000);  // without the event, as after a restart
+  hospital.run_after(2 * 3'600'000);  // without the event, as after a restart
   REQUIRE(hospital.stays.size() == 1);
   const UnfiledEncounter stay = hospital.stays.take_turn({}, 1).front();
   CHECK(hospital.filings.find(stay).filings.empty());

@@ -14,21 +14,31 @@ struct Worker {
   TimeMs now{1'000'000};
   std::optional<TimeMs> hospital_since = TimeMs{1};
   InstitutionId hospital = numbered<InstitutionId>(1);
-  std::size_t wakes = 0;
-  ClaimWork work{[this] { return now; }, [this](const InstitutionId&) { return hospital_since; },
-                 [this] { ++wakes; }};
+  Reconciler reconciler{[this] { return now; }};
+  ClaimWork work{reconciler, [this](const InstitutionId&) { return hospital_since; }};
+  std::vector<ClaimId> advanced;
+  std::size_t begun = 0;
   ClaimId claim = numbered<ClaimId>(1);
   std::vector<Step> steps = {{.kind = StepKind::decide, .when_back = hospital}};
 
+  Worker() {
+    const auto advance = [this](const ClaimId& id) {
+      advanced.push_back(id);
+      begun += work.plan(id, steps).size();
+    };
+    work.set_handlers({[] {}, advance});
+  }
+  void comes_back(TimeMs since) {
+    hospital_since = since;
+    reconciler.on_online(hospital);
+  }
   bool begins() { return !work.plan(claim, steps).empty(); }
   void fails() { work.end({claim, steps[0].kind}, fail(Errc::busy, "not now")); }
-  /// One turn of the dispatcher. Returns the number of attempts that began.
+  /// Does what is due. Returns the number of attempts that began.
   std::size_t turn(std::uint64_t later_ms = 0) {
     now = now + later_ms;
-    work.wake();
-    std::size_t out = 0;
-    while (const auto due = work.take_due()) out += work.plan(*due, steps).size();
-    return out;
+    reconciler.run_due();
+    return std::exchange(begun, 0);
   }
 };
 
@@ -49,10 +59,11 @@ TEST_CASE("a step has one attempt at a time, and pauses that double", "[node][st
 TEST_CASE("the end of an attempt wakes the thread that begins the next step", "[node][steps]") {
   Worker worker;
   REQUIRE(worker.begins());
-  CHECK(worker.wakes == 0);
+  worker.turn();
+  CHECK(worker.advanced.empty());
   worker.work.end({worker.claim, StepKind::decide}, ok());
-  CHECK(worker.wakes == 1);
-  CHECK(worker.work.take_due() == worker.claim);
+  worker.turn();
+  CHECK(worker.advanced == std::vector{worker.claim});
 }
 
 TEST_CASE("a step that is owed again begins anew", "[node][steps]") {
@@ -84,9 +95,9 @@ TEST_CASE("the return of a node ends a pause, its presence does not", "[node][st
   CHECK(worker.turn(60'000) == 0);
   worker.hospital_since.reset();
   CHECK(worker.turn(60'000) == 0);
-  worker.hospital_since = worker.now;
+  worker.comes_back(worker.now);
   CHECK(worker.turn() == 1);
-  worker.hospital_since = worker.now + 1;  // away and back during the attempt
+  worker.comes_back(worker.now + 1);  // away and back during the attempt
   worker.work.end({worker.claim, StepKind::decide}, ok(), claims::kNever);
   CHECK(worker.turn() == 1);
 }
@@ -100,9 +111,9 @@ TEST_CASE("thousands of claims that wait go on two hundred a second", "[node][st
     worker.work.end({worker.claim, StepKind::decide}, ok(), claims::kNever);
   }
   CHECK(worker.turn() == 0);
-  worker.hospital_since = worker.now;
+  worker.comes_back(worker.now);
   CHECK(worker.turn() == 1);
-  worker.work.look_in_turn(numbered<InstitutionId>(2), numbered<ClaimId>(1'000));
+  worker.work.enqueue_paced(numbered<InstitutionId>(2), numbered<ClaimId>(1'000));
   CHECK(worker.turn() == 1);  // another hospital does not wait for them
   CHECK(worker.turn(500) == 100);
   CHECK(worker.turn(1'000) == 149);
@@ -110,11 +121,12 @@ TEST_CASE("thousands of claims that wait go on two hundred a second", "[node][st
 
 TEST_CASE("a paid claim does not wait for the looks at a bulk", "[node][steps]") {
   Worker worker;
-  worker.work.look_in_turn(worker.hospital, numbered<ClaimId>(0));
-  for (std::uint64_t i = 1; i <= 100; ++i) worker.work.look_at(numbered<ClaimId>(i));
-  worker.work.look_first(numbered<ClaimId>(50));
-  CHECK(worker.work.take_due() == numbered<ClaimId>(50));
-  CHECK(worker.work.take_due() != numbered<ClaimId>(0));
+  worker.work.enqueue_paced(worker.hospital, numbered<ClaimId>(0));
+  for (std::uint64_t i = 1; i <= 100; ++i) worker.work.enqueue(numbered<ClaimId>(i));
+  worker.work.enqueue_first(numbered<ClaimId>(50));
+  worker.turn();
+  CHECK(worker.advanced.at(0) == numbered<ClaimId>(50));
+  CHECK(worker.advanced.at(1) != numbered<ClaimId>(0));
 }
 
 TEST_CASE("steps do not wait for a clock that was ahead", "[node][steps]") {
@@ -137,16 +149,25 @@ TEST_CASE("the node leaves a signed decision to the adjuster who waits for it", 
   CHECK(worker.work.note_of(worker.claim)->reason == "busy: not now");
 }
 
-TEST_CASE("of two times for one key the earlier counts", "[node][steps]") {
-  Schedule<int> schedule;
-  schedule.add(1, TimeMs{9'000});
-  schedule.add(2, TimeMs{2'000});
-  schedule.add(1, TimeMs{1'000});
-  schedule.add(2, TimeMs{3'000});
-  CHECK_FALSE(schedule.take_due(TimeMs{999}).has_value());
-  CHECK(schedule.take_due(TimeMs{2'000}) == 1);
-  CHECK(schedule.take_due(TimeMs{2'000}) == 2);
-  CHECK_FALSE(schedule.take_due(TimeMs{90'000}).has_value());
+TEST_CASE("a planned step is taken once", "[node][steps]") {
+  Worker worker;
+  const StepId step{worker.claim, StepKind::decide};
+  CHECK_FALSE(worker.work.take_planned(step));
+  REQUIRE(worker.begins());
+  CHECK(worker.work.take_planned(step));
+  CHECK_FALSE(worker.work.take_planned(step));
+}
+
+TEST_CASE("the status shows a failed step until an event ends it", "[node][steps]") {
+  Worker worker;
+  REQUIRE(worker.begins());
+  worker.fails();
+  worker.turn();
+  CHECK(worker.reconciler.status().back().waits_for == "decide: busy: not now");
+  worker.steps.clear();
+  CHECK_FALSE(worker.begins());
+  worker.turn();
+  CHECK(worker.reconciler.status().back().waiting == 0);
 }
 
 }  // namespace

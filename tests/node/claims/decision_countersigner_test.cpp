@@ -47,9 +47,6 @@ struct Countersigning {
     node.write(keys::invoice(invoice), state);
     node.write(keys::claim(id), claim);
     node.services().openings.keep(SumOpenings{{}, {{balance, opening}}});
-    node.on_sent = [this](const InstitutionId&, const Bytes& message) {
-      reply = decode<CountersignReply>(message).value();
-    };
   }
 
   /// Asks for a decision that differs from the earlier ones. Whether it was countersigned.
@@ -77,8 +74,7 @@ struct Countersigning {
     const auto vault = vault_key_of(node.services().members(), node.self()).value();
     const CountersignRequest request{
         {}, numbered<RequestId>(asked), {}, crypto::seal(vault, encode(body)).value()};
-    reply.reset();
-    countersigner->on_countersign_request(node.insurer(), encode(request));
+    reply = countersigner->countersign(node.insurer(), request).reply;
     return reply.value().cosignature.has_value();
   }
 

@@ -159,7 +159,6 @@ TEST_CASE("a discharge that meets a cut line is reported when the line is back",
   CHECK(hospital.unsent.files().size() == 2);
   hospital.cut_line(false);
   hospital.send_kept_files();
-  hospital.reporter.stop();  // ends when everything that waits was tried
   CHECK(hospital.unsent.files().empty());
   CHECK(hospital.result_of(corrected) == "unfiled repeated");
 }
@@ -179,7 +178,6 @@ TEST_CASE("a kept file does not replace a bill that was sent again after it",
   CHECK(open.error().code == Errc::not_certified);
   hospital.cut_line(false);
   hospital.send_kept_files();
-  hospital.reporter.stop();
   CHECK(hospital.unsent.files().empty());
   CHECK(hospital.result_of(right) == "unfiled repeated");
 }
@@ -205,12 +203,7 @@ TEST_CASE("a kept file does not report a stay that was cancelled after it", "[no
     CHECK(answer->outcomes.front().code == "encounter_unknown");
   }
   const Height before = hospital.chain().height();
-  DischargeReporter restarted{
-      hospital.services(),
-      {*hospital.contents, hospital.claimants, hospital.stays, hospital.reported, hospital.unsent},
-      hospital.filings};
-  restarted.work(hospital.clock() + 60'000);
-  restarted.stop();
+  hospital.send_kept_files();
   CHECK(hospital.unsent.files().empty());
   CHECK(hospital.chain().height() == before);
   hospital.move_clock(10);
@@ -259,12 +252,7 @@ TEST_CASE("a kept file does not take back a later correction of a decided stay",
       hospital.unsent.keep(first.text(), fhir::BaseCostItem::leave_out, hospital.clock(), false));
   hospital.move_clock(10);
   REQUIRE(hospital.result_of({.person = kWang}) == "rejected payable_already_decided");
-  DischargeReporter restarted{
-      hospital.services(),
-      {*hospital.contents, hospital.claimants, hospital.stays, hospital.reported, hospital.unsent},
-      hospital.filings};
-  restarted.work(hospital.clock() + 60'000);
-  restarted.stop();
+  hospital.send_kept_files();
   CHECK(hospital.unsent.files().empty());
   CHECK(named() == std::set<std::string>{kWang});
 
@@ -515,7 +503,6 @@ TEST_CASE("a stay that was corrected in two steps stays one stay", "[node][disch
   }
   hospital.cut_line(false);
   hospital.send_kept_files();
-  hospital.reporter.stop();
   CHECK(hospital.result_of(versions.back()) == "unfiled repeated");
   CHECK(hospital.result_of(versions.front()) == "unfiled corrected");
 }
@@ -696,7 +683,6 @@ TEST_CASE("a kept file gets the invoice that an older one gives up", "[node][dis
   }
   hospital.cut_line(false);
   hospital.send_kept_files();
-  hospital.reporter.stop();
   CHECK(hospital.unsent.files().empty());
   CHECK(hospital.result_of(owner) == "unfiled repeated");
 }

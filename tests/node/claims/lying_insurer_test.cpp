@@ -40,9 +40,6 @@ class SettledStay {
   explicit SettledStay(bool is_at_counter) {
     node.upgrade(3);
     node.move_clock(10 * StayLedger::kCounterSignatureMs);  // the node has been running for a while
-    node.on_sent = [this](const InstitutionId&, const Bytes& message) {
-      reply_ = decode<CountersignReply>(message).value();
-    };
     stay_.reporter = node.self();
     stay_.invoices = {invoice_};
     stay_.record_list = numbered<Commitment>(1);
@@ -116,8 +113,7 @@ class SettledStay {
     const auto vault = vault_key_of(node.services().members(), node.self()).value();
     const CountersignRequest request{
         {}, numbered<RequestId>(questions_), {}, crypto::seal(vault, encode(body)).value()};
-    reply_.reset();
-    countersigner.on_countersign_request(node.insurer(), encode(request));
+    reply_ = countersigner.countersign(node.insurer(), request).reply;
     return reply_.value().cosignature ? "signed" : reply_->reason;
   }
 

@@ -10,6 +10,7 @@
 #include "core/file.h"
 #include "core/prng.h"
 #include "ledger/fixture.h"
+#include "node/claims/running_bank.h"
 #include "node/test_store.h"
 #include "support/catch.h"
 
@@ -35,15 +36,15 @@ PaymentOrder order_of(std::uint64_t decision, std::uint64_t amount = 311'290) {
 /// says. Its books outlive every outbox.
 class ScriptedBank final : public PaymentService {
  public:
-  enum class Next { answer, refuse, answer_late, refuse_late, lose_answer, lose_instruction };
+  enum class Reaction { answer, refuse, answer_late, refuse_late, lose_answer, lose_instruction };
 
   void instruct(const PaymentInstruction& instruction, Done done) override {
     ++instructions;
-    const Next next = choose();
-    if (next == Next::lose_instruction) return;
+    const Reaction next = choose();
+    if (next == Reaction::lose_instruction) return;
     const PaymentAnswer answer = judge(instruction, next);
-    if (next == Next::answer || next == Next::refuse) done(answer);
-    if (next == Next::answer_late || next == Next::refuse_late) {
+    if (next == Reaction::answer || next == Reaction::refuse) done(answer);
+    if (next == Reaction::answer_late || next == Reaction::refuse_late) {
       late.push_back([answer, done] { done(answer); });
     }
   }
@@ -51,7 +52,7 @@ class ScriptedBank final : public PaymentService {
     for (const auto& answer : std::exchange(late, {})) answer();
   }
 
-  std::function<Next()> choose = [] { return Next::answer; };
+  std::function<Reaction()> choose = [] { return Reaction::answer; };
   std::function<std::string(const Hash&)> reference = [](const Hash& decision) {
     return "BANK-" + decision.hex().substr(0, 8);
   };
@@ -60,20 +61,20 @@ class ScriptedBank final : public PaymentService {
   std::vector<std::function<void()>> late;
 
  private:
-  PaymentAnswer judge(const PaymentInstruction& instruction, Next next) {
+  PaymentAnswer judge(const PaymentInstruction& instruction, Reaction next) {
     for (const auto& paid : payments) {
       if (paid.decision != instruction.decision) continue;
       if (paid != instruction) return {PaymentOutcome::refused, "", "another amount", kStart};
       return {PaymentOutcome::paid, reference(paid.decision), "", kStart};
     }
-    if (next == Next::refuse || next == Next::refuse_late) {
+    if (next == Reaction::refuse || next == Reaction::refuse_late) {
       return {PaymentOutcome::refused, "", "账户已注销", kStart};
     }
     payments.push_back(instruction);
     return {PaymentOutcome::paid, reference(instruction.decision), "", kStart};
   }
 };
-using Next = ScriptedBank::Next;
+using Reaction = ScriptedBank::Reaction;
 
 /// The insurer's side: restart() is a crash and a new start on the same directory.
 struct Insurer {
@@ -87,8 +88,8 @@ struct Insurer {
                  *store, *service, [this] { return now; }, config)
                  .value();
   }
-  void work() {
-    outbox->work(now, [this](const PaymentOrder& order) { announced.push_back(order); });
+  Next work() {
+    return outbox->work(now, [this](const PaymentOrder& order) { announced.push_back(order); });
   }
   void work_at(std::uint64_t ms) {
     now = kStart + ms;
@@ -136,7 +137,7 @@ TEST_CASE("payment: ordered, paid, announced, posted", "[payment]") {
 
 TEST_CASE("payment: an answer wakes the thread that takes it", "[payment]") {
   ScriptedBank bank;
-  bank.choose = [] { return Next::answer_late; };
+  bank.choose = [] { return Reaction::answer_late; };
   Insurer insurer(bank);
   REQUIRE(insurer.outbox->order(order_of(1)).has_value());
   insurer.work();
@@ -147,10 +148,21 @@ TEST_CASE("payment: an answer wakes the thread that takes it", "[payment]") {
   CHECK(insurer.announced.size() == 1);
 }
 
+TEST_CASE("payment: passes go on exactly as long as an order is not paid", "[payment]") {
+  ScriptedBank bank;
+  bank.choose = [] { return Reaction::answer_late; };
+  Insurer insurer(bank);
+  for (std::uint64_t i = 0; i < 65; ++i) REQUIRE(insurer.outbox->order(order_of(i)).has_value());
+  CHECK(insurer.work().time.value() <= kStart);  // one is left over
+  CHECK(insurer.work().time.value() == kStart + 10'500);
+  bank.answer_late();
+  CHECK_FALSE(insurer.work().is_owed);
+}
+
 TEST_CASE("payment: a refusal is kept with its reason and asked again after 1, 2, 4 s, up to 1 h",
           "[payment]") {
   ScriptedBank bank;
-  bank.choose = [] { return Next::refuse; };
+  bank.choose = [] { return Reaction::refuse; };
   Insurer insurer(bank);
   REQUIRE(insurer.outbox->order(order_of(1)).has_value());
   std::uint64_t now = 0;
@@ -172,7 +184,7 @@ TEST_CASE("payment: a refusal is kept with its reason and asked again after 1, 2
   }
   CHECK(insurer.announced.empty());
   CHECK(bank.payments.empty());
-  bank.choose = [] { return Next::answer; };
+  bank.choose = [] { return Reaction::answer; };
   insurer.work_at(now + 4'000'000);  // takes the last refusal
   insurer.work_at(now + 8'000'000);
   insurer.work_at(now + 8'000'001);
@@ -182,7 +194,7 @@ TEST_CASE("payment: a refusal is kept with its reason and asked again after 1, 2
 
 TEST_CASE("payment: a lost or late answer is asked for again and accepted once", "[payment]") {
   ScriptedBank bank;
-  bank.choose = [] { return Next::answer_late; };
+  bank.choose = [] { return Reaction::answer_late; };
   Insurer insurer(bank);
   REQUIRE(insurer.outbox->order(order_of(1)).has_value());
   insurer.work_at(0);
@@ -200,7 +212,7 @@ TEST_CASE("payment: a lost or late answer is asked for again and accepted once",
 TEST_CASE("payment: an answer to an instruction of before the restart finds nobody and harms none",
           "[payment]") {
   ScriptedBank bank;
-  bank.choose = [] { return Next::answer_late; };
+  bank.choose = [] { return Reaction::answer_late; };
   Insurer insurer(bank);
   REQUIRE(insurer.outbox->order(order_of(1)).has_value());
   insurer.work_at(0);
@@ -218,12 +230,12 @@ TEST_CASE("payment: an answer to an instruction of before the restart finds nobo
 
 TEST_CASE("payment: staff can end the pause after a refusal", "[payment]") {
   ScriptedBank bank;
-  bank.choose = [] { return Next::refuse; };
+  bank.choose = [] { return Reaction::refuse; };
   Insurer insurer(bank);
   REQUIRE(insurer.outbox->order(order_of(1)).has_value());
   insurer.work_at(0);
   insurer.work_at(1);
-  bank.choose = [] { return Next::answer; };
+  bank.choose = [] { return Reaction::answer; };
   CHECK(insurer.outbox->send_now() == 1);
   insurer.work_at(2);
   insurer.work_at(3);
@@ -234,7 +246,7 @@ TEST_CASE("payment: staff can end the pause after a refusal", "[payment]") {
 TEST_CASE("payment: only a refused order gets another payee", "[payment]") {
   const std::string heir = "999999200503030031";
   ScriptedBank bank;
-  bank.choose = [] { return Next::refuse_late; };
+  bank.choose = [] { return Reaction::refuse_late; };
   Insurer insurer(bank);
   REQUIRE(insurer.outbox->order(order_of(1)).has_value());
   insurer.work_at(0);
@@ -243,7 +255,7 @@ TEST_CASE("payment: only a refused order gets another payee", "[payment]") {
   insurer.work_at(1);
   CHECK(insurer.outbox->readdress(numbered<Hash>(1), heir));
   insurer.restart();
-  bank.choose = [] { return Next::answer; };
+  bank.choose = [] { return Reaction::answer; };
   insurer.work_at(2);
   REQUIRE(bank.payments.size() == 1);
   CHECK(bank.payments.front().payee == heir);
@@ -269,9 +281,9 @@ TEST_CASE("payment: a late refusal does not undo a payment, a payment ends a ref
   for (const bool refusal_first : {true, false}) {
     const std::uint64_t decision = refusal_first ? 1 : 2;
     REQUIRE(insurer.outbox->order(order_of(decision)).has_value());
-    bank.choose = [] { return Next::refuse_late; };
+    bank.choose = [] { return Reaction::refuse_late; };
     insurer.work();
-    bank.choose = [] { return Next::answer_late; };
+    bank.choose = [] { return Reaction::answer_late; };
     insurer.now = insurer.now + 10'000;
     insurer.work();
     REQUIRE(bank.late.size() == 2);
@@ -431,7 +443,7 @@ TEST_CASE("payment: an answer that cannot be right is no payment", "[payment]") 
 
 TEST_CASE("payment: the first reference of a decision stays", "[payment]") {
   ScriptedBank bank;
-  bank.choose = [] { return Next::answer_late; };
+  bank.choose = [] { return Reaction::answer_late; };
   Insurer insurer(bank);
   REQUIRE(insurer.outbox->order(order_of(1)).has_value());
   insurer.work_at(0);
@@ -445,7 +457,7 @@ TEST_CASE("payment: the first reference of a decision stays", "[payment]") {
 
 TEST_CASE("payment: a clock set back by days does not keep a payment waiting", "[payment]") {
   ScriptedBank bank;
-  bank.choose = [] { return Next::refuse; };
+  bank.choose = [] { return Reaction::refuse; };
   Insurer insurer(bank);
   REQUIRE(insurer.outbox->order(order_of(1)).has_value());
   insurer.work_at(864'000'000);
@@ -481,7 +493,7 @@ TEST_CASE("payment: nothing is lost or paid twice, whatever is lost, late, refus
     CAPTURE(seed);
     Prng prng(seed);
     ScriptedBank bank;
-    bank.choose = [&] { return static_cast<Next>(prng.below(6)); };
+    bank.choose = [&] { return static_cast<Reaction>(prng.below(6)); };
     Insurer insurer(bank);
     for (int step = 0; step < 60; ++step) {
       const std::uint64_t decision = prng.below(kDecisions);
@@ -506,7 +518,7 @@ TEST_CASE("payment: nothing is lost or paid twice, whatever is lost, late, refus
           insurer.work();
       }
     }
-    bank.choose = [] { return Next::answer; };
+    bank.choose = [] { return Reaction::answer; };
     for (std::uint64_t i = 0; i < kDecisions; ++i) (void)insurer.outbox->order(order_of(i));
     for (int round = 0; round < 4; ++round) {
       insurer.now = insurer.now + 3'600'000;
@@ -535,13 +547,13 @@ struct Rehearsal {
   TimeMs now = kStart;
   std::uint64_t step_ms = 2'000;
   std::map<Hash, std::set<std::string>> references;  // announced, by decision
-  std::unique_ptr<EmbeddedPaymentService> service;
+  std::unique_ptr<test::RunningBank> service;
   std::unique_ptr<PaymentOutbox> outbox;
 
   void restart_all() {
     outbox.reset();
     service.reset();
-    service = EmbeddedPaymentService::open(bank, [] { return kStart; }).value();
+    service = std::make_unique<test::RunningBank>(bank, kStart);
     restart_outbox();
   }
   void restart_outbox() {

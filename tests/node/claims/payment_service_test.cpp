@@ -10,6 +10,7 @@
 
 #include "core/file.h"
 #include "ledger/fixture.h"
+#include "node/claims/running_bank.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -56,8 +57,8 @@ struct Bank {
   TemporaryDirectory data;
   std::string directory = data.path() + "/payment-service";
 
-  std::unique_ptr<EmbeddedPaymentService> open() const {
-    return EmbeddedPaymentService::open(directory, [] { return kNow; }).value();
+  std::unique_ptr<test::RunningBank> open() const {
+    return std::make_unique<test::RunningBank>(directory, kNow);
   }
   std::string file_of(std::uint64_t decision) const {
     return directory + "/" + numbered<Hash>(decision).hex() + ".json";

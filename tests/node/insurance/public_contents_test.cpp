@@ -79,13 +79,15 @@ TEST_CASE("contents: a damaged file is fetched again from anybody", "[contents]"
   std::optional<std::string> problem;
   ContentExchange exchange(node.services(), *contents, [&](const auto& text) { problem = text; });
   for (int i = 0; i < 3; ++i) {
-    exchange.work(node.clock());
+    node.services().reconciler.run_due();
     node.move_clock(kMinuteMs);
   }
   CHECK(asked.size() == 2);  // the insurer and the bureau
   CHECK(problem.value_or("").find("baolian restore") != std::string::npos);
-  exchange.on_reply(encode(ContentReply{{}, map}));
-  exchange.work(node.clock());
+  node.services().peers.on_message(node.insurer(), encode(ContentReply{{}, map}));
+  node.services().reconciler.run_due();
+  node.move_clock(kMinuteMs);
+  node.services().reconciler.run_due();
   CHECK_FALSE(problem);
   CHECK(contents->bytes(content).value() == map);
 }
@@ -105,15 +107,14 @@ TEST_CASE("contents: each institution that named a content is asked for it", "[c
   node.on_sent = [&](const InstitutionId& to, const Bytes&) { asked.insert(to); };
   std::optional<std::string> problem;
   ContentExchange exchange(node.services(), *contents, [&](const auto& text) { problem = text; });
-  exchange.start();
   for (int i = 0; i < 2; ++i) {
-    exchange.work(node.clock());
+    node.services().reconciler.run_due();
     node.move_clock(kMinuteMs);
   }
   CHECK(asked == std::set<InstitutionId>(publishers.begin(), publishers.end()));
   CHECK_FALSE(problem);
   node.move_clock(kMapOnItsWayMs);
-  exchange.work(node.clock());
+  node.services().reconciler.run_due();
   CHECK(problem);
 }
 

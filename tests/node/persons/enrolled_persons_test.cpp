@@ -36,8 +36,9 @@ struct Persons {
   Persons() : channel(data.path() + "/notices") { restart(); }
   void restart() {
     persons.reset();
-    outbox = NotificationOutbox::open(*store, channel).value();
-    persons = EnrolledPersons::open(data.path(), key, *outbox).value();
+    outbox = std::make_unique<NotificationOutbox>(*store, channel, reconciler);
+    const auto text = [] { return std::string("您好\n"); };
+    persons = EnrolledPersons::open(data.path(), key, *outbox, reconciler, text).value();
   }
   void keep(int count) {
     ShownForms forms;
@@ -48,8 +49,8 @@ struct Persons {
     REQUIRE(persons->keep(forms));
   }
   void tell_at(std::uint64_t ms) {
-    persons->tell(
-        kStart + ms, [] { return std::string("您好\n"); }, [] { return true; });
+    now = kStart + ms;
+    reconciler.run_due();
   }
   std::vector<std::string> notices() const {
     std::vector<std::string> out;
@@ -64,6 +65,8 @@ struct Persons {
   std::unique_ptr<LocalStore> store = test::open_store(data.path());
   crypto::Secret key = crypto::Secret::copy_of(Bytes(32, 9));
   Channel channel;
+  TimeMs now = kStart;
+  Reconciler reconciler{[this] { return now; }};
   std::unique_ptr<NotificationOutbox> outbox;
   std::unique_ptr<EnrolledPersons> persons;
 };

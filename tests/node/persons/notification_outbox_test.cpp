@@ -13,6 +13,7 @@
 #include "core/file.h"
 #include "ledger/fixture.h"
 #include "node/claims/payments/payment_outbox.h"
+#include "node/claims/running_bank.h"
 #include "node/test_store.h"
 #include "support/catch.h"
 
@@ -64,17 +65,25 @@ class ScriptedChannel final : public NoticeChannel {
 };
 
 struct Sender {
-  explicit Sender(NoticeChannel& to) : channel(to) { restart(); }
+  explicit Sender(NoticeChannel& to) : channel(to) {
+    restart();
+    reconciler.run_due();
+  }
   void restart() {
     outbox.reset();
-    outbox = NotificationOutbox::open(*store, channel).value();
+    outbox = std::make_unique<NotificationOutbox>(*store, channel, reconciler);
   }
-  void work_at(std::uint64_t ms) { outbox->work(kStart + ms); }
+  void work_at(std::uint64_t ms) {
+    now = kStart + ms;
+    reconciler.run_due();
+  }
   auto receipts() const { return store->scan(kNoticeReceipts, std::nullopt, 100).value(); }
 
   TemporaryDirectory data;
   std::unique_ptr<LocalStore> store = test::open_store(data.path());
   NoticeChannel& channel;
+  TimeMs now = kStart;
+  Reconciler reconciler{[this] { return now; }};
   std::unique_ptr<NotificationOutbox> outbox;
 };
 
@@ -150,9 +159,7 @@ TEST_CASE("notice: one that cannot be delivered keeps no other waiting", "[notic
     REQUIRE(sender.outbox->post(notice_of(about)).has_value());
   }
   sender.work_at(0);
-  CHECK(channel.calls == 16);
-  sender.work_at(1);
-  sender.work_at(2);
+  CHECK(channel.calls == 40);
   CHECK(channel.delivered.size() == 24);
   sender.work_at(1'000);
   CHECK(channel.delivered.size() == 40);
@@ -347,7 +354,7 @@ TEST_CASE("privacy: a planted person stands in the bank's own file and in no err
     outbox->work(kStart, announce);
     CHECK(outbox->find(numbered<Hash>(1)).value().last_reason.find(kPerson) != std::string::npos);
   }
-  const auto bank = EmbeddedPaymentService::open(data.path() + "/payment-service", clock).value();
+  const auto bank = std::make_unique<test::RunningBank>(data.path() + "/payment-service", kStart);
   const auto outbox = PaymentOutbox::open(*store, *bank, clock, {}).value();
   TimeMs now = kStart;
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
@@ -356,21 +363,23 @@ TEST_CASE("privacy: a planted person stands in the bank's own file and in no err
     outbox->work(now = now + 2'000, announce);
     std::this_thread::yield();
   }
+  Reconciler deliveries([] { return kStart; });
   ScriptedChannel down;
   down.failures = 1;
   FileChannel files = FileChannel::open(data.path() + "/notices").value();
   {
-    const auto notices = NotificationOutbox::open(*store, down).value();
-    REQUIRE(notices->post(notice_of(1)).has_value());
-    notices->work(kStart);
+    NotificationOutbox notices(*store, down, deliveries);
+    deliveries.run_due();
+    REQUIRE(notices.post(notice_of(1)).has_value());
+    deliveries.run_due();
   }
-  const auto notices = NotificationOutbox::open(*store, files).value();
-  notices->work(kStart);
-  REQUIRE(notices->post(notice_of(2)).has_value());  // stays in the outbox
+  NotificationOutbox notices(*store, files, deliveries);
+  deliveries.run_due();
+  REQUIRE(notices.post(notice_of(2)).has_value());  // stays in the outbox
   std::filesystem::rename(data.path() + "/notices", data.path() + "/away");
   errors += files.deliver(notice_of(2)).error().context;
-  notices->work(kStart);
-  CHECK(notices->open_count() == 1);
+  deliveries.run_due();
+  CHECK(notices.open_count() == 1);
 
   CHECK(log.text().find("refused at attempt 1") != std::string::npos);
   CHECK(log.text().find("connect_failed") != std::string::npos);

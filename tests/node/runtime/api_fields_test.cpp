@@ -5,6 +5,7 @@
 #include "node/runtime/api/api_errors.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
+#include "node/runtime/base/refusal.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -134,9 +135,9 @@ TEST_CASE("api: every error has four fields, its status and advice", "[node][api
   check(method, 405, "bad_argument");
   CHECK(method.headers == net::HttpHeaders{{std::string("Allow"), std::string("GET, HEAD")}});
   const auto rejected =
-      check(api::error_response(fail(Errc::rejected,
-                                     "consent_unknown: There is no consent with this id. "
-                                     "Check the id; the consent may not be executed yet.")),
+      check(api::error_response(refuse(Errc::rejected, contracts::Code::consent_unknown,
+                                       "There is no consent with this id. "
+                                       "Check the id; the consent may not be executed yet.")),
             409, "consent_unknown");
   CHECK(rejected["message"] == "There is no consent with this id.");
   CHECK(rejected["what_to_do"] == "Check the id; the consent may not be executed yet.");

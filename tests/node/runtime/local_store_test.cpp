@@ -3,6 +3,7 @@
 
 #include <atomic>
 #include <filesystem>
+#include <future>
 
 #include "core/clock.h"
 #include "core/file.h"
@@ -431,10 +432,13 @@ TEST_CASE("local store: a command gets a copy from the running node", "[node]") 
   const Data data;
   const auto store = data.open();
   store->put(kHeldPolicies, id_of<PolicyId>(1), kNote);
-  StoreCopier copier(*store, data.path);
+  TimeMs now;
+  Reconciler reconciler([&] { return now; });
+  const StoreCopier copier(reconciler, *store, data.path);
   auto wanted = std::async(std::launch::async, [&] { return request_store_copy(data.path); });
   while (wanted.wait_for(std::chrono::milliseconds(10)) != std::future_status::ready) {
-    copier.watch();
+    now = now + 1'000;
+    reconciler.run_due();
   }
   const auto copy = wanted.get();
   REQUIRE(copy.has_value());

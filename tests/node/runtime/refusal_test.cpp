@@ -6,17 +6,27 @@ namespace baolian::node {
 namespace {
 
 std::optional<contracts::Code> code_in(std::string text) {
-  return refusal_code(fail(Errc::not_authorized, std::move(text)));
+  return refusal_code(refusal_from_text(Errc::not_authorized, std::move(text)));
 }
 
 }  // namespace
 
 TEST_CASE("refusals: the code is found behind words of this node", "[node]") {
   const Error own = refuse(Errc::bad_argument, contracts::Code::stale_balance, "it has changed");
-  CHECK(own == fail(Errc::bad_argument, "stale_balance: it has changed"));
+  CHECK(own == refusal_from_text(Errc::bad_argument, "stale_balance: it has changed"));
   CHECK(refusal_code(own) == contracts::Code::stale_balance);
   CHECK(code_in("the reporter refused to countersign: " + own.context) ==
         contracts::Code::stale_balance);
+}
+
+TEST_CASE("refusals: the code is a field that outlasts a new text", "[node]") {
+  const Error cause = refuse(Errc::rejected, contracts::Code::payee_wrong, "the patient has left");
+  const Error wrapped = rewrap(cause, Errc::busy, "not signed yet");
+  CHECK(wrapped.code == Errc::busy);
+  CHECK(wrapped.context == "not signed yet");
+  CHECK(refusal_code(wrapped) == contracts::Code::payee_wrong);
+  CHECK(refusal_code(fail(Errc::io_failed, "payee_wrong: no such file")) == std::nullopt);
+  CHECK(refuse(ApiCode::receipt_missing, "why") == fail(Errc::rejected, "receipt_missing: why"));
 }
 
 TEST_CASE("refusals: texts of release 90ad32a are understood", "[node]") {

@@ -65,6 +65,32 @@ void print_peers(const nlohmann::json& status) {
   fmt::print("{}", table.text());
 }
 
+/// Only those that have work or had an error.
+void print_controllers(const nlohmann::json& status) {
+  const std::uint64_t now = number_at(status, "time_ms");
+  const auto age = [now](const nlohmann::json& one, const char* name) {
+    const std::uint64_t s = (now - std::min(now, number_at(one, name))) / 1'000;
+    return s < 120     ? fmt::format("{} s", s)
+           : s < 7'200 ? fmt::format("{} min", s / 60)
+                       : fmt::format("{} h", s / 3'600);
+  };
+  std::string lines;
+  for (const auto& one : status.value("controllers", nlohmann::json::array())) {
+    const std::string name = text_at(one, "name");
+    if (number_at(one, "waiting") > 0) {
+      const bool has_reason = !exact_text_at(one, "waits_for").empty();
+      lines +=
+          fmt::format("  {}: {} waiting for {}{}\n", name, number_at(one, "waiting"),
+                      age(one, "since_ms"), has_reason ? ": " + text_at(one, "waits_for") : "");
+    }
+    if (number_at(one, "errors") > 0) {
+      lines += fmt::format("  {}: last error {} ago: {}\n", name, age(one, "last_error_ms"),
+                           text_at(one, "last_error"));
+    }
+  }
+  if (!lines.empty()) fmt::print("\nbackground work\n{}", lines);
+}
+
 /// Why the node is not ready, if none of its warnings tells that.
 void print_health(const nlohmann::json& status) {
   const auto warnings = status.value("warnings", nlohmann::json::array());
@@ -103,6 +129,7 @@ void print_status(const nlohmann::json& status) {
   }
   print_filled(status, "state root  {state_root}\n\n");
   print_peers(status);
+  print_controllers(status);
   print_health(status);
   for (const auto& warning : status.value("warnings", nlohmann::json::array())) {
     fmt::print("warning: {}\n", input::printable(warning.get<std::string>()));

@@ -3,7 +3,6 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <iterator>
 
 #include "contracts/calendar.h"
 #include "crypto/random.h"
@@ -14,67 +13,70 @@
 namespace baolian::node {
 namespace {
 
-constexpr std::uint64_t kAccountTurnMs = 1'000;
+constexpr std::uint64_t kMonthCheckMs = 2'000;
 constexpr Backoff kAccountPauses{.first_ms = 5'000};
 
 }  // namespace
 
-void AccountAgent::work(TimeMs now) {
-  if (!Backoff::is_due(next_turn_.value, now.value, kAccountTurnMs)) return;
-  next_turn_ = now + kAccountTurnMs;
-  if (!services_.rules().has_settlement || is_busy_.exchange(true)) return;
-  thread_.post([this] {
-    take_turn();
-    is_busy_ = false;
-  });
-}
+AccountAgent::AccountAgent(const Services& services)
+    : services_(services),
+      accounts_(
+          services.reconciler, {.name = "accounts", .backoff = kAccountPauses},
+          [this](const auto&) { return scan(); }, std::bind_front(&AccountAgent::reconcile, this)),
+      month_end_(services.reconciler, {.name = "month_end", .concurrency = kEventLoop},
+                 [this] { return watch_months(); }) {}
 
-void AccountAgent::stop() {
-  is_stopping_ = true;
-  thread_.close();
-}
-
-void AccountAgent::take_turn() {
+/// On an idle chain only the clock shows that a month has ended. But blocks can add to its accounts
+/// until one has the time of the next month.
+AccountAgent::Months AccountAgent::months() const {
   const auto month_of = [this](TimeMs time) {
     return contracts::civil_month(contracts::civil_day(time, services_.genesis.utc_offset_minutes));
   };
   const auto newest = services_.chain.header(services_.chain.height());
-  if (!newest) return;
-  // On an idle chain only the clock shows that a month has ended. But blocks can add to its
-  // accounts until one has the time of the next month.
-  const std::pair months(month_of(services_.clock()), month_of(newest->timestamp));
-  if (std::exchange(months_, months) != months) {
-    for (const contracts::AccountState& one : accounts_of(services_.state(), services_.self)) {
-      const bool is_over = one.account.month < std::max(months.first, months.second);
-      if (is_over && one.settled_at == TimeMs{}) pending_.try_emplace(one.account);
-    }
-  }
-  for (auto at = pending_.begin(); at != pending_.end() && !is_stopping_;) {
-    const bool is_due =
-        Backoff::is_due(at->second.next.value, services_.clock().value, kAccountPauses.max_ms);
-    at = is_due && finish(at->first, at->second) ? pending_.erase(at) : std::next(at);
-  }
+  if (!newest) return {};
+  return {month_of(services_.clock()), month_of(newest->timestamp)};
 }
 
-bool AccountAgent::finish(const contracts::AccountId& id, Pending& pending) {
+Next AccountAgent::watch_months() {
+  if (!services_.rules().has_settlement) return Next::done();
+  const Months now = months();
+  if (std::exchange(months_, now) != now) accounts_.rescan();
+  return Next::within(kMonthCheckMs);
+}
+
+KeyPage<contracts::AccountId> AccountAgent::scan() const {
+  KeyPage<contracts::AccountId> out;
+  const Months now = months();
+  for (const contracts::AccountState& one : accounts_of(services_.state(), services_.self)) {
+    const bool is_over = one.account.month < std::max(now.first, now.second);
+    if (is_over && one.settled_at == TimeMs{}) out.keys.push_back(one.account);
+  }
+  return out;
+}
+
+Result<Next> AccountAgent::reconcile(const contracts::AccountId& id) {
   const auto account = sums_.open(id);
-  if (!account || account->row.settled_at != TimeMs{} || id.insurer != services_.self) return true;
-  if (account->sum && account->sum->amount != 0) return true;
-  const bool is_away = account->sum && !services_.readiness.since(id.reporter);
-  pending.next = services_.clock() + kAccountPauses.pause_ms(is_away ? 1 : ++pending.attempts);
-  if (!account->sum || is_away) return false;
+  if (!account || account->row.settled_at != TimeMs{} || id.insurer != services_.self) {
+    return Next::done();
+  }
+  if (!account->sum) return Next::retry("this node lacks the amount of a payout");
+  if (account->sum->amount != 0) return Next::done();
+  const std::string reporter = institution_name(services_.state(), id.reporter);
+  if (!services_.readiness.since(id.reporter)) {
+    return Next::when_online(id.reporter, "the node of " + reporter + " is away");
+  }
   auto answer =
       exchange_.ask({*account, id.reporter, "", std::nullopt, crypto::random_id<RequestId>()});
-  if (answer) {
-    // The next look finds the account settled, or tries again.
-    services_.submitter.submit(services_.gateway_key(), {std::move(answer->operation)},
-                               [](const Result<std::vector<OperationOutcome>>&) {});
-  } else {
+  if (!answer) {
     spdlog::info("the account of {} with {} is not settled yet: {}",
-                 contracts::civil_month_text(id.month),
-                 institution_name(services_.state(), id.reporter), answer.error().context);
+                 contracts::civil_month_text(id.month), reporter, answer.error().context);
+    return Next::when_online(id.reporter, answer.error().context);
   }
-  return false;
+  TRY(const auto outcomes,
+      services_.submitter.submit_and_wait(services_.gateway_key(), {std::move(answer->operation)}));
+  const ledger::Receipt& receipt = outcomes.front().receipt;
+  if (receipt.status == ledger::ReceiptStatus::applied) return Next::done();
+  return Next::retry(receipt_error(receipt).context);
 }
 
 }  // namespace baolian::node

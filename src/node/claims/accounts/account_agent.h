@@ -3,46 +3,36 @@
 /// changes, and then only those that are left to do.
 #pragma once
 
-#include <atomic>
-#include <map>
 #include <utility>
 
 #include "node/claims/accounts/account_exchange.h"
-#include "replica/work_queue.h"
+#include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
 
-/// Threads: work() on the dispatcher's thread; it acts on a thread of its own.
+/// Threads: safe for concurrent use.
 class AccountAgent {
  public:
   /// `services` outlives this object.
-  explicit AccountAgent(const Services& services) : services_(services) {}
+  explicit AccountAgent(const Services& services);
 
   AccountSums& sums() { return sums_; }
   AccountExchange& exchange() { return exchange_; }
 
-  void work(TimeMs now);
-  void stop();
-
  private:
-  struct Pending {
-    std::uint32_t attempts = 0;
-    TimeMs next;
-  };
-  void take_turn();
-  /// Returns whether nothing is left to do for the account.
-  bool finish(const contracts::AccountId& id, Pending& pending);
+  /// By the clock, and of the newest block.
+  using Months = std::pair<std::uint32_t, std::uint32_t>;
+  Months months() const;
+  Next watch_months();
+  KeyPage<contracts::AccountId> scan() const;
+  Result<Next> reconcile(const contracts::AccountId& id);
 
   const Services& services_;
   AccountSums sums_{services_};
   AccountExchange exchange_{services_, sums_};
-  TimeMs next_turn_;  // dispatcher's thread only
-  std::atomic<bool> is_busy_{false};
-  std::atomic<bool> is_stopping_{false};
-  // Only for the own thread.
-  std::pair<std::uint32_t, std::uint32_t> months_;  ///< by the clock, and of the newest block
-  std::map<contracts::AccountId, Pending> pending_;
-  WorkQueue thread_{"accounts", 1};
+  Months months_;  ///< watch_months() only
+  Controller<contracts::AccountId> accounts_;
+  Task month_end_;
 };
 
 }  // namespace baolian::node

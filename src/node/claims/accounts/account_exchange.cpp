@@ -13,12 +13,10 @@
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/local_store.h"
 #include "node/runtime/store/tables.h"
-#include "node/runtime/submit/readiness.h"
 
 namespace baolian::node {
 namespace {
 
-constexpr std::uint64_t kAccountReplyMs = 10'000;
 constexpr std::uint64_t kAccountSignatureMs = 5 * 60'000;
 
 Commitment reference_commitment(const BankReference& reference) {
@@ -66,6 +64,11 @@ Result<void> check_account_is_due(const Services& services,
   return refuse(
       Errc::rejected, contracts::Code::month_not_over,
       "payouts can still be added; the next month begins on " + contracts::civil_date_text(first));
+}
+
+AccountExchange::AccountExchange(const Services& services, AccountSums& sums)
+    : services_(services), sums_(sums) {
+  services.peers.serve(kAccountCall, std::bind_front(&AccountExchange::serve, this));
 }
 
 void AccountExchange::note(const contracts::AccountId& account, const BankReference& reference) {
@@ -145,25 +148,14 @@ Result<AccountReply> AccountExchange::countersign(const InstitutionId& from,
   return out;
 }
 
-std::optional<Height> AccountExchange::on_request(const InstitutionId& from, BytesView message) {
-  const auto request = decode<AccountRequest>(message);
-  if (!request) return std::nullopt;
-  if (request->height > services_.chain.certified_height()) return request->height;
-  auto answer = countersign(from, *request);
-  AccountReply reply;
-  if (answer) {
-    reply = *std::move(answer);
-  } else {
-    reply.reason = reason_text(answer.error());
-  }
-  reply.request = request->request;
-  services_.send(from, encode(reply));
-  return std::nullopt;
-}
-
-void AccountExchange::on_reply(const InstitutionId& from, BytesView message) {
-  auto reply = decode<AccountReply>(message);
-  if (reply) replies_.answer(from, *std::move(reply));
+Served<AccountReply> AccountExchange::serve(const InstitutionId& from,
+                                            const AccountRequest& request) {
+  if (request.height > services_.chain.certified_height()) return request.height;
+  auto answer = countersign(from, request);
+  if (answer) return *std::move(answer);
+  AccountReply refusal;
+  refusal.reason = reason_text(answer.error());
+  return refusal;
 }
 
 Result<AccountReply> AccountExchange::reply_of(const InstitutionId& payer,
@@ -171,18 +163,13 @@ Result<AccountReply> AccountExchange::reply_of(const InstitutionId& payer,
   // An institution that insures its own patients is both sides.
   if (payer == services_.self) return countersign(payer, request);
   const std::string name = institution_name(services_.state(), payer);
-  std::optional<AccountReply> reply;
-  if (services_.readiness.since(payer)) {
-    replies_.expect(request.request, payer);
-    services_.send(payer, encode(request));
-    reply = replies_.wait(request.request, kAccountReplyMs);
-  }
+  auto reply = services_.peers.call(kAccountCall, payer, request);
   if (!reply) {
     return fail(Errc::timed_out, "the payer must countersign, and the node of " + name +
                                      " does not answer; confirm again when it is back");
   }
   if (!reply->cosignature) {
-    return fail(Errc::rejected, name + " does not countersign: " + reply->reason);
+    return refusal_from_text(Errc::rejected, name + " does not countersign: " + reply->reason);
   }
   return *std::move(reply);
 }

@@ -9,7 +9,6 @@
 
 #include "core/mutex.h"
 #include "node/claims/accounts/account_sums.h"
-#include "node/runtime/mesh/pending_replies.h"
 
 namespace baolian::node {
 
@@ -30,7 +29,7 @@ Result<void> check_account_is_due(const Services& services, const contracts::Acc
 class AccountExchange {
  public:
   /// All arguments outlive this object.
-  AccountExchange(const Services& services, AccountSums& sums) : services_(services), sums_(sums) {}
+  AccountExchange(const Services& services, AccountSums& sums);
 
   struct Confirmation {
     OpenedAccount account;
@@ -50,18 +49,14 @@ class AccountExchange {
   /// The bank's reference of a settled account; nullopt if it has none, or if none arrived here.
   std::optional<std::string> reference_of(const contracts::AccountState& account) const;
 
-  /// Answers, or returns the height for which the request must wait.
-  std::optional<Height> on_request(const InstitutionId& from, BytesView message);
-  void on_reply(const InstitutionId& from, BytesView message);
-
  private:
+  Served<AccountReply> serve(const InstitutionId& from, const AccountRequest& request);
   Result<AccountReply> countersign(const InstitutionId& from, const AccountRequest& request);
   Result<AccountReply> reply_of(const InstitutionId& payer, const AccountRequest& request);
   void note(const contracts::AccountId& account, const BankReference& reference);
 
   const Services& services_;
   AccountSums& sums_;
-  PendingReplies<AccountReply> replies_;
   Mutex receipts_mutex_;  // held from reading a receipt to writing it
 };
 

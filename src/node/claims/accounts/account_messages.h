@@ -8,6 +8,7 @@
 #include "contracts/accounts/operations.h"
 #include "crypto/pedersen.h"
 #include "ledger/transaction.h"
+#include "node/runtime/mesh/peers.h"
 #include "replica/message_kind.h"
 
 namespace baolian::node {
@@ -76,5 +77,8 @@ struct AccountReply {
       FIELD(reason, at_most(512), "of a refusal"),
   };
 };
+
+inline constexpr Call<AccountRequest, AccountReply> kAccountCall{
+    {.callers = active_institution, .timeout_ms = 10'000}};
 
 }  // namespace baolian::node

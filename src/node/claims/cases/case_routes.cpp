@@ -271,7 +271,7 @@ Result<std::string> close_kept_case(const Staff& staff, const ApiCall& call,
   TRY(api::log_action(staff.services, call.member, "claim close-case",
                       contracts::id_cast<Hash>(rows.id), "money stays kept"));
   staff.services.store.put(kClosedKeptCases, decision_id(rows.id, rows.payout->number), note);
-  staff.work.look_at(rows.id);
+  staff.work.enqueue(rows.id);
   return json{{"claim", rows.id.hex()}, {"case", "closed"}}.dump();
 }
 
@@ -315,7 +315,7 @@ Result<std::string> close_payout_case(const Staff& staff, const ApiCall& call,
                   outside.value_or(0) + static_cast<std::int64_t>(*one.due) -
                       static_cast<std::int64_t>(one.paid));
     }
-    staff.payouts.look_at(rows.claim.policy);
+    staff.payouts.enqueue(rows.claim.policy);
     return close_cause(staff, call, contracts::id_cast<Hash>(rows.id), one.kind, one.cause,
                        std::move(changes));
   }
@@ -360,7 +360,7 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
   changes.put(kClosedCases, id, note);
   is_same_person ? changes.put(kSamePersons, id, Mark()) : changes.erase(kSamePersons, id);
   store.commit(std::move(changes));
-  staff.work.look_at(id);
+  staff.work.enqueue(id);
   return json{{"claim", id.hex()}, {"case", "closed"}, {"same_person", is_same_person}}.dump();
 }
 

@@ -11,7 +11,6 @@
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/claim_work.h"
 #include "node/persons/pseudonyms/person_policies.h"
-#include "node/runtime/scheduling/backoff.h"
 
 namespace baolian::node {
 namespace {
@@ -21,6 +20,8 @@ constexpr std::uint64_t kCheckAfterMs = 1'000;
 constexpr std::uint64_t kCheckAgainMs = 5'000;
 constexpr std::size_t kClaimsOfPage = 100;
 constexpr std::uint64_t kPagePauseMs = 200;
+/// Short, because no patient waits for these checks.
+constexpr std::uint64_t kCheckTurnMs = 2;
 
 template <typename Event>
 bool is_event_of(const ledger::Event& event, const InstitutionId& insurer) {
@@ -59,64 +60,108 @@ bool may_change_cases(const ledger::Event& event) {
 
 }  // namespace
 
+PayoutChecker::PayoutChecker(const Services& services, const PublicContents& contents,
+                             const ClaimIndex& index, ClaimWork& work)
+    : services_(services),
+      contents_(contents),
+      index_(index),
+      work_(work),
+      checks_(services.reconciler,
+              {.name = "payout_checks",
+               .concurrency = kEventLoop,
+               .page_pause_ms = kPagePauseMs,
+               .turn_ms = kCheckTurnMs},
+              std::bind_front(&PayoutChecker::scan, this),
+              std::bind_front(&PayoutChecker::reconcile, this)),
+      persons_(
+          services.reconciler,
+          {.name = "cover_changes", .concurrency = kEventLoop, .turn_ms = kCheckTurnMs},
+          [](const auto&) { return KeyPage<PolicyId>(); },
+          std::bind_front(&PayoutChecker::reconcile_person, this)) {}
+
+bool PayoutChecker::has_checked_all() const {
+  const MutexLock lock(mutex_);
+  return is_scanned_ && !is_checking_ && unchecked_.empty() && changed_.empty();
+}
+
 void PayoutChecker::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
   for (const PolicyId& policy : changed_policies(services_.self, event, leaf)) {
-    changed_.add(policy, services_.clock());
+    enqueue_person_of(policy);
   }
   if (!may_change_cases(event)) return;
   const auto own = contracts::find_institution(services_.state(), services_.self);
   if (!own || !own->is(ledger::InstitutionKind::insurer)) return;
-  for (const ClaimId& claim : claims::claims_of(services_.state(), event)) look_at_stay_of(claim);
+  for (const ClaimId& claim : claims::claims_of(services_.state(), event)) enqueue_stay_of(claim);
 }
 
-void PayoutChecker::look_at(const PolicyId& policy) {
-  policies_.add(policy, services_.clock() + kCheckAfterMs);
+void PayoutChecker::enqueue(const PolicyId& policy) {
+  enqueue_at(policy, services_.clock() + kCheckAfterMs);
 }
 
-void PayoutChecker::look_at_stay_of(const ClaimId& claim) {
+void PayoutChecker::enqueue_at(const PolicyId& policy, TimeMs time) {
+  const MutexLock lock(mutex_);
+  unchecked_.insert(policy);
+  checks_.enqueue_at(policy, time);
+}
+
+void PayoutChecker::enqueue_person_of(const PolicyId& policy) {
+  if (!index_.is_complete()) return;  // the scan is still to come
+  const MutexLock lock(mutex_);
+  changed_.insert(policy);
+  persons_.enqueue(policy);
+}
+
+void PayoutChecker::enqueue_stay_of(const ClaimId& claim) {
   const auto named = contracts::find_claim(services_.state(), claim);
   if (!named) return;
   if (named->insurer() == services_.self) {
-    look_at(named->policy);
+    enqueue(named->policy);
     // Its expenses concern a policy that follows in the same year.
     const auto policy = contracts::find_policy(services_.state(), named->policy);
     // Its corrected bill may be the original of a copy under another policy.
     const bool is_ended = policy && policy->life.ended_at != TimeMs{};
-    if (is_ended || named->payload.version > 1) changed_.add(named->policy, services_.clock());
+    if (is_ended || named->payload.version > 1) enqueue_person_of(named->policy);
   }
   for (const auto& one : claims::claims_of_stay(services_.state(), named->encounter)) {
-    if (one.claim.insurer() == services_.self) look_at(one.claim.policy);
+    if (one.claim.insurer() == services_.self) enqueue(one.claim.policy);
   }
 }
 
-void PayoutChecker::look_at_person_of(const PolicyId& policy) {
-  const auto same = policies_of_same_person(services_, policy);
-  // The check of this policy then reports the row that cannot be read.
-  if (!same) return look_at(policy);
-  for (const auto& one : *same) {
-    if (services_.state().read(contracts::keys::policy_total(one.first))) look_at(one.first);
+Next PayoutChecker::reconcile_person(const PolicyId& policy) {
+  if (const auto same = policies_of_same_person(services_, policy)) {
+    for (const auto& one : *same) {
+      if (services_.state().read(contracts::keys::policy_total(one.first))) enqueue(one.first);
+    }
+  } else {
+    enqueue(policy);  // its check reports the row that cannot be read
   }
+  const MutexLock lock(mutex_);
+  changed_.erase(policy);
+  return Next::done();
 }
 
-void PayoutChecker::take_page(TimeMs now) {
+/// It reads claims, so its place is round_, and `after` only says whether it goes on.
+KeyPage<PolicyId> PayoutChecker::scan(const std::optional<PolicyId>& after) {
+  const Bytes all = contracts::keys::insurer_claims(services_.self);
+  if (!after) round_ = all;
+  if (!index_.is_complete()) return {.next = PolicyId{}};
   const ledger::StateReader& state = services_.state();
-  const auto page =
-      state.scan(contracts::keys::insurer_claims(services_.self), *round_, kClaimsOfPage);
+  const auto page = state.scan(all, round_, kClaimsOfPage);
   for (const ledger::KeyValue& row : page) {
     const auto claim = contracts::find_claim(state, contracts::keys::last_id<ClaimId>(row.key));
-    if (claim) policies_.add(claim->policy, TimeMs{});
+    if (claim) enqueue_at(claim->policy, TimeMs{});
   }
-  next_page_ = now + kPagePauseMs;
-  if (page.size() < kClaimsOfPage) return round_.reset();
+  const MutexLock lock(mutex_);
+  is_scanned_ = page.size() < kClaimsOfPage;
+  if (is_scanned_) return {};
   round_ = page.back().key;
-  round_->push_back(0);
+  round_.push_back(0);
+  return {.next = PolicyId{}};
 }
 
-Result<void> PayoutChecker::update_cases(const PolicyId& policy) {
+Result<Next> PayoutChecker::update_cases(const PolicyId& policy) {
   const LocalStore& store = services_.store;
   TRY(PolicyCases found, check_policy(services_, contents_, policy));
-  // No event says that the program has found a payout unchanged.
-  if (found.is_provisional) policies_.add(policy, services_.clock() + kCheckAgainMs);
   for (auto& [claim, cases] : found.of_claims) {
     std::erase_if(cases,
                   [&](const PayoutCase& one) { return store.has(kClosedPayoutCases, one.cause); });
@@ -126,44 +171,46 @@ Result<void> PayoutChecker::update_cases(const PolicyId& policy) {
     cases.empty() ? changes.erase(kPayoutCases, claim)
                   : changes.put(kPayoutCases, claim, PayoutCases{{}, cases});
     store.commit_later(std::move(changes));
-    work_.look_at(claim);  // for its key in the index of cases
+    work_.enqueue(claim);  // for its key in the index of cases
   }
-  return ok();
+  if (!found.is_provisional) return Next::done();
+  // No event says that the program has found a payout unchanged.
+  return Next::retry("a claim may be decided again", services_.clock() + kCheckAgainMs);
 }
 
-void PayoutChecker::check(const PolicyId& policy) {
+Next PayoutChecker::check(const PolicyId& policy) {
   constexpr std::uint64_t kPausePerFailureMs = 10;
-  const Result<void> done = update_cases(policy);
+  const Result<Next> done = update_cases(policy);
   if (done) {
     failed_.erase(policy);
-    return;
+    return *done;
   }
-  if (done.error().code == Errc::busy) return look_at(policy);
+  if (done.error().code == Errc::busy) {
+    return Next::retry(done.error().context, services_.clock() + kCheckAfterMs);
+  }
   if (failed_.insert(policy).second) {
     spdlog::warn("the payouts of policy {} cannot be checked: {}", policy.hex().substr(0, 12),
                  done.error().context);
   }
   // After the loss of local/ they all fail, until their decisions are fetched again.
-  policies_.add(policy, services_.clock() + kCheckAgainMs + kPausePerFailureMs * failed_.size());
+  return Next::retry(done.error().context,
+                     services_.clock() + kCheckAgainMs + kPausePerFailureMs * failed_.size());
 }
 
-bool PayoutChecker::work(std::chrono::steady_clock::time_point end) {
-  if (!index_.is_complete()) return false;
-  while (std::chrono::steady_clock::now() < end) {
-    const TimeMs now = services_.clock();
-    if (!is_idle()) has_checked_all_ = false;
-    if (const auto policy = policies_.take_due(now)) {
-      check(*policy);
-    } else if (const auto changed = changed_.take_due(now)) {
-      look_at_person_of(*changed);
-    } else if (round_ && Backoff::is_due(next_page_.value, now.value, kPagePauseMs)) {
-      take_page(now);
-    } else {
-      has_checked_all_ = !round_ && failed_.empty();
-      return false;
-    }
+Next PayoutChecker::reconcile(const PolicyId& policy) {
+  if (!index_.is_complete())
+    return Next::retry("the index of claims is being built", services_.clock() + kCheckAfterMs);
+  {
+    // Before the check, so that a change during it counts.
+    const MutexLock lock(mutex_);
+    unchecked_.erase(policy);
+    is_checking_ = true;
   }
-  return true;
+  Next next = check(policy);
+  const MutexLock lock(mutex_);
+  if (next.is_owed) unchecked_.insert(policy);
+  is_checking_ = false;
+  return next;
 }
 
 }  // namespace baolian::node

@@ -4,12 +4,12 @@
 
 #include "contracts/membership/membership.h"
 #include "node/claims/counter/bureau_desk.h"
+#include "node/runtime/base/refusal.h"
 #include "replica/chain_clock.h"
 
 namespace baolian::node {
 namespace {
 
-constexpr std::uint64_t kBureauAnswerMs = 3'000;
 constexpr auto kBureauPause = std::chrono::seconds(20);
 
 bool is_usable(const Services& services, const InstitutionId& bureau,
@@ -37,7 +37,7 @@ Result<SettlementAnswer> BureauClient::ask_one(const InstitutionId& bureau,
     return fail(Errc::timed_out, "its node has not answered in time");
   }
   lock.unlock();
-  auto out = exchange_.ask(bureau, question, kBureauAnswerMs);
+  auto out = exchange_.ask(bureau, question);
   if (!out && out.error().code == Errc::timed_out) {
     lock.lock();
     silent_until_[bureau] = std::chrono::steady_clock::now() + kBureauPause;
@@ -61,7 +61,8 @@ Result<SettlementAnswer> BureauClient::ask_all(const SettlementQuestion& questio
     if (answer) return answer;
     reasons += (reasons.empty() ? "" : "; ") + one.name + ": " + answer.error().context;
   }
-  return fail(Errc::not_found, reasons.empty() ? "the network has no bureau" : reasons);
+  return refusal_from_text(Errc::not_found,
+                           reasons.empty() ? "the network has no bureau" : reasons);
 }
 
 std::optional<std::vector<BillFault>> BureauClient::compare(const contracts::ClaimPayload& bill) {

@@ -9,6 +9,7 @@
 #include "core/normalized_text.h"
 #include "node/runtime/base/json_file.h"
 #include "node/runtime/scheduling/program_run.h"
+#include "node/runtime/scheduling/reconciler.h"
 #include "node/runtime/store/signed_settlements.h"
 #include "replica/chain_clock.h"
 
@@ -107,7 +108,7 @@ Result<std::optional<PublicSettlement>> BureauDesk::look_up(const InstitutionId&
                                 {"hospital_name", institution_name(services_.state(), hospital)}};
   TRY(const std::string output,
       ask_program(services_.config.settlement_program, as_bytes(input.dump() + "\n"),
-                  kSettlementProgramMs, stopping_));
+                  kSettlementProgramMs, services_.reconciler.stopping()));
   return read_settlement(output);
 }
 
@@ -145,7 +146,7 @@ Result<SettlementAnswer> BureauDesk::answer(const InstitutionId& hospital,
   }
   const auto known = look_up(hospital, question.settlement.number);
   if (!known) {
-    if (!stopping_) {
+    if (!services_.reconciler.stopping()) {
       report_("settlement_program failed: " + known.error().context +
               ". Hospitals report their bills without this bureau's signature");
     }

@@ -4,7 +4,6 @@
 /// Threads: safe for concurrent use.
 #pragma once
 
-#include <atomic>
 #include <functional>
 #include <mutex>
 #include <optional>
@@ -39,8 +38,6 @@ class BureauDesk {
   /// Errc::already_exists if another stay has the settlement.
   Result<SettlementAnswer> answer(const InstitutionId& hospital,
                                   const SettlementQuestion& question) const;
-  /// Kills the runs of the program.
-  void stop() { stopping_ = true; }
 
  private:
   Result<std::optional<contracts::PublicSettlement>> look_up(const InstitutionId& hospital,
@@ -50,7 +47,6 @@ class BureauDesk {
 
   const Services& services_;
   const Report report_;
-  std::atomic<bool> stopping_ = false;
   mutable std::mutex mutex_;  // guards the rows of kSignedSettlements
 };
 

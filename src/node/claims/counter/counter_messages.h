@@ -8,6 +8,7 @@
 
 #include "contracts/adjudication/decision.h"
 #include "ledger/transaction.h"
+#include "node/runtime/mesh/peers.h"
 #include "replica/message_kind.h"
 
 namespace baolian::node {
@@ -46,6 +47,16 @@ using ReasonsRequest = CounterRequest<kReasonsRequest>;
 using ReasonsReply = CounterReply<kReasonsReply>;
 using SettlementRequest = CounterRequest<kSettlementRequest>;
 using SettlementReply = CounterReply<kSettlementReply>;
+
+/// Hospitals and pharmacies that may act.
+bool has_counter(const Services& services, const InstitutionId& id);
+
+inline constexpr Call<PreviewRequest, PreviewReply> kPreviewCall{
+    {.callers = has_counter, .timeout_ms = 2'000, .concurrency = 4}};
+inline constexpr Call<ReasonsRequest, ReasonsReply> kReasonsCall{
+    {.callers = has_counter, .timeout_ms = 2'000, .concurrency = 4}};
+inline constexpr Call<SettlementRequest, SettlementReply> kSettlementCall{
+    {.callers = has_counter, .timeout_ms = 3'000, .concurrency = 4}};
 
 /// All that an insurer learns of a bill before it is reported.
 struct PreviewQuestion {

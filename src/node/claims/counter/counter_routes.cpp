@@ -170,7 +170,7 @@ contracts::RecordsRead own_bill_reading(const ApiCall& call, const EncounterId& 
 
 /// For a stay of this hospital: a wrong id is not the cause if its amounts are not found.
 Error amounts_error(const Error& error) {
-  return error.code == Errc::not_found ? fail(Errc::busy, error.context) : error;
+  return error.code == Errc::not_found ? rewrap(error, Errc::busy, error.context) : error;
 }
 
 Result<void> check_bill_was_read(const ledger::Receipt& receipt) {
@@ -414,21 +414,22 @@ Result<std::string> Counter::answer_report(const ApiCall& call, const DischargeO
                                            Steady::time_point end,
                                            const std::optional<Hash>& sent) {
   if (outcome.code == kBillHasFaults) {
-    return api::with_faults(fail(Errc::rejected, outcome.code + ": " + outcome.message),
+    return api::with_faults(refuse(ApiCode::bill_has_faults, outcome.message),
                             api::answer_json(outcome.faults).dump());
   }
   if (outcome.outcome == "rejected") {
     const contracts::CodeEntry* known = nullptr;
     for (const auto& one : contracts::codes()) known = one.name == outcome.code ? &one : known;
-    return fail(Errc::rejected,
-                outcome.code + ": " +
-                    (outcome.message.empty() && known != nullptr ? std::string(known->sentence)
-                                                                 : outcome.message));
+    return refusal_from_text(Errc::rejected, outcome.code + ": " +
+                                                 (outcome.message.empty() && known != nullptr
+                                                      ? std::string(known->sentence)
+                                                      : outcome.message));
   }
   // The insurers decide meanwhile, and need more blocks than this entry.
   if (const Result<void> recorded = record_look(call, outcome.encounter); !recorded) {
-    return fail(recorded.error().code, "the bill is reported, but the split cannot be shown: " +
-                                           cause_of(recorded.error()));
+    return rewrap(
+        recorded.error(), recorded.error().code,
+        "the bill is reported, but the split cannot be shown: " + cause_of(recorded.error()));
   }
   wait_for_payers(splits_, outcome.encounter, end);
   stays_.answered(outcome.encounter);
@@ -471,8 +472,9 @@ Result<std::string> Counter::leave(const ApiCall& call) {
                       ""));
   TRY(Split split, splits_.read(stay));
   if (!recorded) {
-    return fail(recorded.error().code, "the patient has left, but the split cannot be shown: " +
-                                           cause_of(recorded.error()));
+    return rewrap(
+        recorded.error(), recorded.error().code,
+        "the patient has left, but the split cannot be shown: " + cause_of(recorded.error()));
   }
   add_reasons(split, Steady::now() + kReasonsWaitAtLeaving);
   return api::answer_json(split).dump();

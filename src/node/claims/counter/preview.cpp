@@ -15,8 +15,6 @@
 namespace baolian::node {
 namespace {
 
-constexpr std::uint64_t kPreviewAnswerMs = 2'000;
-
 /// One preview while it goes from payer to payer.
 class PreviewRound {
  public:
@@ -118,7 +116,7 @@ class PreviewRound {
                                                             left_,
                                                             std::move(expenses),
                                                             corrects_},
-                                            recorded_, kPreviewAnswerMs);
+                                            recorded_);
     if (!answer) {
       const Error& error = answer.error();
       if (error.code == Errc::busy) return set_reason(out, kInsurerOffline);

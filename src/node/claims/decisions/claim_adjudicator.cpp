@@ -34,8 +34,6 @@ using contracts::Outcome;
 namespace keys = contracts::keys;
 
 constexpr int kStaleAttemptsMax = 8;
-/// A hospital that reports a bulk of stays signs each decision in its turn.
-constexpr std::uint64_t kSignatureMs = 10'000;
 /// Decisions that one hospital may have to sign at a time. Its other claims wait.
 constexpr std::size_t kUnsignedMax = 16;
 
@@ -240,66 +238,76 @@ ClaimAdjudicator::ClaimAdjudicator(const Services& services, const Stores& store
       index_(stores.index),
       ask_history_(stores.ask_history),
       signatures_(services, stores.pending),
-      idle_workers_(threads),
+      free_threads_(threads),
       share_(std::max<std::size_t>(1, threads - threads / 4)),
-      workers_("adjudication", threads) {}
+      decisions_(
+          services.reconciler, {.name = "decisions", .concurrency = threads},
+          [](const auto&) { return KeyPage<ClaimId>(); },
+          std::bind_front(&ClaimAdjudicator::reconcile, this)) {}
 
-ClaimAdjudicator::~ClaimAdjudicator() { stop(); }
+/// Releasing the lock of a policy calls consider(), which needs all members.
+ClaimAdjudicator::~ClaimAdjudicator() { std::exchange(unsigned_, {}).clear(); }
 
-void ClaimAdjudicator::stop() {
-  std::map<RequestId, UnsignedPtr> dropped;  // others may wait for the locks of their policies
-  {
-    const std::lock_guard lock(mutex_);
-    stopping_ = true;
-    dropped.swap(unsigned_);
+/// After a stop nothing posts the unsigned decisions, so their locks stay held.
+Result<ClaimAdjudicator::LockedPolicy> ClaimAdjudicator::lock_policy(const PolicyId& policy) {
+  for (;;) {
+    auto locked = policies_.lock({policy}, std::chrono::milliseconds(200), "the node stops");
+    if (locked || services_.reconciler.stopping()) return locked;
   }
-  dropped.clear();
-  workers_.close();
 }
 
 void ClaimAdjudicator::consider(const ClaimId& id) {
   const auto claim = contracts::find_claim(services_.state(), id);
   ASSERT(claim.has_value());  // it has a step, and claims stay in the state
   const std::lock_guard lock(mutex_);
-  if (stopping_ || !waiting_.push(claim->reporter, id) || idle_workers_ == 0) return;
-  --idle_workers_;
-  workers_.post([this] { work_on_next(); });
+  if (waiting_.push(claim->reporter, id)) admit_waiting();
 }
 
 /// Leaves the claims of a hospital that has many decisions to sign. Requires: mutex_ is held.
-std::optional<std::pair<InstitutionId, ClaimId>> ClaimAdjudicator::take_next() {
+void ClaimAdjudicator::admit_waiting() {
   std::map<InstitutionId, std::size_t> open;
-  for (const auto& [request, decision] : unsigned_) ++open[decision->reporter];
-  return waiting_.take([&](const InstitutionId& hospital) {
-    return open[hospital] < kUnsignedMax && deciding_[hospital] < share_;
-  });
-}
-
-/// Decides one claim. Other jobs of the threads get their turn before the next one.
-void ClaimAdjudicator::work_on_next() {
-  std::optional<std::pair<InstitutionId, ClaimId>> next;
-  {
-    const std::lock_guard lock(mutex_);
-    if (!stopping_) next = take_next();
-    if (!next) {
-      ++idle_workers_;
-      return;
-    }
+  for (const auto& [claim, decision] : unsigned_) ++open[decision->reporter];
+  while (free_threads_ > 0) {
+    const auto next = waiting_.take([&](const InstitutionId& hospital) {
+      return open[hospital] < kUnsignedMax && deciding_[hospital] < share_;
+    });
+    if (!next) return;
+    --free_threads_;
     ++deciding_[next->first];
+    admitted_.emplace(next->second, next->first);
+    decisions_.enqueue(next->second);
   }
-  conclude(next->second, 0, adjudicate(next->second, 0));
-  {
-    const std::lock_guard lock(mutex_);
-    --deciding_[next->first];
-  }
-  workers_.post([this] { work_on_next(); });
 }
 
-void ClaimAdjudicator::conclude(const ClaimId& id, int attempt, const Result<Progress>& progress) {
+/// Decides an admitted claim, or posts a decision whose call has ended. ClaimWork plans the next
+/// attempt, and only one at a time.
+Next ClaimAdjudicator::reconcile(const ClaimId& id) {
+  std::unique_lock lock(mutex_);
+  if (const auto admitted = admitted_.extract(id)) {
+    lock.unlock();
+    conclude(id, 0, adjudicate(id, 0));
+    lock.lock();
+    ++free_threads_;
+    --deciding_[admitted.mapped()];
+    admit_waiting();
+  } else if (unsigned_.contains(id) && unsigned_.at(id)->answer.has_value()) {
+    const UnsignedPtr decision = std::move(unsigned_.extract(id).mapped());
+    admit_waiting();
+    lock.unlock();
+    const auto stage = post_answered(*decision);
+    decision->locked.reset();
+    conclude(id, decision->attempt, stage);
+    lock.lock();
+  }
+  if (!unsigned_.contains(id)) return Next::done();
+  return Next::retry("the hospital has not countersigned yet", claims::kNever);
+}
+
+void ClaimAdjudicator::conclude(const ClaimId& id, int attempt, const Result<Stage>& stage) {
   const StepId step{id, claims::StepKind::decide};
-  if (progress && *progress == Progress::waits) return;
-  if (progress) return end_attempt(step, ok());
-  if (!is_stale(progress.error())) return end_attempt(step, progress.error());
+  if (stage && *stage == Stage::waits) return;
+  if (stage) return end_attempt(step, ok());
+  if (!is_stale(stage.error())) return end_attempt(step, stage.error());
   if (attempt + 1 < kStaleAttemptsMax)
     return conclude(id, attempt + 1, adjudicate(id, attempt + 1));
   end_attempt(step, fail(Errc::busy, "others decided on the same balance or policy each time"));
@@ -320,21 +328,21 @@ void ClaimAdjudicator::end_attempt(const StepId& step, const Result<void>& resul
   work_.end(step, result, again);
 }
 
-Result<ClaimAdjudicator::Progress> ClaimAdjudicator::adjudicate(const ClaimId& id, int attempt) {
+Result<ClaimAdjudicator::Stage> ClaimAdjudicator::adjudicate(const ClaimId& id, int attempt) {
   // The claim may have waited long for a thread.
   const auto rows = claims::read_claim(services_.state(), services_.epoch(), id);
-  if (!rows || services_.clock() < rows->earlier_payer_until) return Progress::done;
+  if (!rows || services_.clock() < rows->earlier_payer_until) return Stage::done;
   const bool is_again = may_pay_otherwise(services_, *rows);
-  if (rows->claim.phase != ClaimPhase::opened && !is_again) return Progress::done;
+  if (rows->claim.phase != ClaimPhase::opened && !is_again) return Stage::done;
   if (are_payouts_paused(services_.store)) return fail(Errc::busy, kPayoutsPaused);
   auto locked = policies_.try_lock(rows->claim.policy, [this, id] { consider(id); });
-  if (!locked) return Progress::waits;
+  if (!locked) return Stage::waits;
   const Hash grounds = is_again ? grounds_of_payout(services_, *rows) : Hash{};
   if (is_again) {
     TRY(const bool is_needed, needs_replacement(*rows));
     if (!is_needed) {
       keep_checked(id, grounds);
-      return Progress::done;
+      return Stage::done;
     }
   }
   TRY(Draft drafted, draft(id, std::nullopt));
@@ -343,108 +351,48 @@ Result<ClaimAdjudicator::Progress> ClaimAdjudicator::adjudicate(const ClaimId& i
   if (change && !change->is_corrected && drafted.decision.payable == change->paid_before) {
     forget_unposted(services_, drafted.content);
     keep_checked(id, grounds);
-    return Progress::done;
+    return Stage::done;
   }
   if (drafted.content.outcome == Outcome::payable) {
-    return request_signature(std::move(drafted), *std::move(locked), attempt);
+    request_signature(std::move(drafted), *std::move(locked), attempt);
+    return Stage::waits;
   }
   TRY(post_applied(drafted.content, {}));
-  return Progress::done;
+  return Stage::done;
 }
 
-/// Sends the decision to the hospital. on_answer() continues.
-Result<ClaimAdjudicator::Progress> ClaimAdjudicator::request_signature(Draft drafted,
-                                                                       LockedPolicy locked,
-                                                                       int attempt) {
+/// Sends the decision to the hospital. reconcile() continues.
+void ClaimAdjudicator::request_signature(Draft drafted, LockedPolicy locked, int attempt) {
   drafted.file.payload = {};  // a bill can have megabytes
   const InstitutionId reporter = drafted.file.claim.reporter;
   const auto decision = std::make_shared<Unsigned>(
-      Unsigned{std::move(drafted), std::move(locked), attempt, reporter, services_.clock()});
-  const auto request = crypto::random_id<RequestId>();
+      Unsigned{std::move(drafted), std::move(locked), attempt, reporter});
+  const Draft& asked = decision->draft;
+  const ClaimId id = asked.file.id;
   {
     const std::lock_guard lock(mutex_);
-    if (stopping_) return fail(Errc::busy, "the node stops");
-    unsigned_.emplace(request, decision);
+    unsigned_.emplace(id, decision);
   }
-  const Draft& draft = decision->draft;
-  const auto sent = signatures_.request(request, reporter, draft.kept, draft.file.height);
-  if (sent) return Progress::waits;
-  {
-    const std::lock_guard lock(mutex_);
-    if (unsigned_.erase(request) == 0) return Progress::waits;  // end_silence() has taken it
-  }
-  // Also a hospital whose key cannot be used counts as silent: its claims must not wait for ever.
-  return post_answered(*decision, std::nullopt);
-}
-
-void ClaimAdjudicator::on_countersign_reply(const InstitutionId& from, BytesView message) {
-  auto reply = decode<CountersignReply>(message);
-  if (!reply) return;
-  UnsignedPtr decision;
-  {
-    const std::lock_guard lock(mutex_);
-    const auto found = unsigned_.find(reply->request);
-    if (found != unsigned_.end() && found->second->reporter == from) {
-      decision = std::move(found->second);
-      unsigned_.erase(found);
-    }
-  }
-  if (!decision) return signatures_.on_countersign_reply(from, *std::move(reply));
-  workers_.post([this, decision, reply = *std::move(reply)] { on_answer(decision, reply); });
-}
-
-void ClaimAdjudicator::end_silence() {
-  std::vector<UnsignedPtr> silent;
-  const TimeMs now = services_.clock();
-  std::unique_lock lock(mutex_);
-  for (auto at = unsigned_.begin(); at != unsigned_.end();) {
-    // A node that was away since then has lost the question.
-    const Unsigned& decision = *at->second;
-    const auto ready = services_.readiness.since(decision.reporter);
-    if (ready && *ready <= decision.asked_at && now < decision.asked_at + kSignatureMs) {
-      ++at;
-      continue;
-    }
-    silent.push_back(std::move(at->second));
-    at = unsigned_.erase(at);
-  }
-  lock.unlock();
-  for (const UnsignedPtr& decision : silent) {
-    workers_.post([this, decision] { on_answer(decision, std::nullopt); });
-  }
-}
-
-void ClaimAdjudicator::on_answer(const UnsignedPtr& decision,
-                                 std::optional<CountersignReply> reply) {
-  bool wakes_worker = false;
-  {
-    const std::lock_guard lock(mutex_);
-    if (stopping_) return;
-    // The hospital has signed one more, so its next claim may be taken.
-    wakes_worker = idle_workers_ > 0 && !waiting_.empty();
-    if (wakes_worker) --idle_workers_;
-  }
-  if (wakes_worker) workers_.post([this] { work_on_next(); });
-  const ClaimId id = decision->draft.file.id;
-  const auto progress = post_answered(*decision, std::move(reply));
-  decision->locked.reset();
-  conclude(id, decision->attempt, progress);
+  signatures_.request(reporter, asked.kept, asked.file.height,
+                      [this, id](Result<ledger::Cosignature> answer) {
+                        const std::lock_guard lock(mutex_);
+                        unsigned_.at(id)->answer.emplace(std::move(answer));
+                        decisions_.enqueue(id);
+                      });
 }
 
 /// Posts a decision with the hospital's signature, or alone if the hospital was silent too long.
-Result<ClaimAdjudicator::Progress> ClaimAdjudicator::post_answered(
-    Unsigned& decision, std::optional<CountersignReply> reply) {
+Result<ClaimAdjudicator::Stage> ClaimAdjudicator::post_answered(Unsigned& decision) {
+  const Result<ledger::Cosignature>& answer = *decision.answer;
   Draft& drafted = decision.draft;
   // The patient may have left since the hospital named the payee. One that refuses again is silent.
-  if (reply && decision.attempt < 2 && !reply->cosignature) {
-    const Error refusal = fail(Errc::not_authorized, reply->reason);
-    if (refusal_code(refusal) == contracts::Code::payee_wrong) {
-      forget_unposted(services_, drafted.content);
-      return refusal;
-    }
+  if (!answer && decision.attempt < 2 &&
+      refusal_code(answer.error()) == contracts::Code::payee_wrong) {
+    forget_unposted(services_, drafted.content);
+    return answer.error();
   }
-  const auto signature = signatures_.conclude(drafted.file.id, drafted.kept, drafted.file.height,
-                                              Countersignatures::answer_of(std::move(reply)));
+  const auto signature =
+      signatures_.conclude(drafted.file.id, drafted.kept, drafted.file.height, answer);
   const bool is_outdated = has_lost_days(services_, drafted.file.claim, drafted.content);
   if (!signature || !*signature || is_outdated) forget_unposted(services_, drafted.content);
   if (!signature) return signature.error();
@@ -464,7 +412,7 @@ Result<ClaimAdjudicator::Progress> ClaimAdjudicator::post_answered(
     return receipt_error(outcome.receipt);
   }
   pending_.forget_question(drafted.file.id, drafted.content.number);
-  return Progress::done;
+  return Stage::done;
 }
 
 Result<void> ClaimAdjudicator::open_balances(Draft& draft) {

@@ -6,10 +6,9 @@
 /// signed decision is posted when the hospital answers, which may take days and outlast a restart.
 /// It returns to the persons only if a balance, total or accumulator changed.
 ///
-/// Threads:    own threads decide claims, one claim of a policy at a time. They take the claims of
-///             the hospitals in turn, and some are kept from any one hospital. So no hospital
-///             waits for another one's bulk. While a hospital has not signed, they go on with the
-///             next claim.
+/// Threads:    a controller decides claims, one claim of a policy at a time. It gets the claims of
+///             the hospitals in turn, and some threads are kept from any one hospital. So no
+///             hospital waits for another one's bulk. No thread waits for its signature.
 /// Invariants: the openings of a decision are durable before the hospital or the chain gets it.
 #pragma once
 
@@ -31,7 +30,6 @@
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/runtime/scheduling/key_locks.h"
 #include "node/runtime/submit/submitter.h"
-#include "replica/work_queue.h"
 
 namespace baolian::contracts {
 struct DecisionVoided;
@@ -127,15 +125,12 @@ class ClaimAdjudicator {
   };
   ClaimAdjudicator(const Services& services, const Stores& stores, std::size_t threads);
   ~ClaimAdjudicator();
-  void stop();
 
   // Attempts of the steps `decide` and `post_signed`. Each ends with ClaimWork::end().
   /// Queues a claim for a decision.
   void consider(const ClaimId& id);
   /// Posts a decision that adjusters have signed. Waits for the hospital.
   void post_signed(const ClaimId& id);
-  /// Goes on with the decisions whose hospital has not answered in time. Call it often.
-  void end_silence();
 
   /// Opens a claim in any phase. The access is recorded in the name of `adjuster`; `look` is as in
   /// RecordAccess::open_claim(). Returns: the errors of open_case().
@@ -179,10 +174,6 @@ class ClaimAdjudicator {
   Result<std::uint16_t> lower_payment(const ClaimId& id, PaymentOutbox& payments,
                                       const contracts::MemberState& adjuster);
 
-  void on_countersign_reply(const InstitutionId& from, BytesView message);
-  void on_balance_reply(const InstitutionId& from, BytesView message) {
-    signatures_.on_balance_reply(from, message);
-  }
   Result<void> send_openings(const ClaimId& id, std::uint16_t number) {
     return signatures_.send_openings(id, number);
   }
@@ -211,18 +202,19 @@ class ClaimAdjudicator {
     std::optional<LockedPolicy> locked;
     int attempt = 0;
     InstitutionId reporter;
-    TimeMs asked_at;
+    std::optional<Result<ledger::Cosignature>> answer{};
   };
   using UnsignedPtr = std::shared_ptr<Unsigned>;
-  enum class Progress { done, waits };
+  enum class Stage { done, waits };
 
-  std::optional<std::pair<InstitutionId, ClaimId>> take_next();
-  void work_on_next();
-  void conclude(const ClaimId& id, int attempt, const Result<Progress>& progress);
-  Result<Progress> adjudicate(const ClaimId& id, int attempt);
-  Result<Progress> request_signature(Draft drafted, LockedPolicy locked, int attempt);
-  void on_answer(const UnsignedPtr& decision, std::optional<CountersignReply> reply);
-  Result<Progress> post_answered(Unsigned& decision, std::optional<CountersignReply> reply);
+  void admit_waiting();
+  Next reconcile(const ClaimId& id);
+  /// Waits for the lock. Returns: Errc::busy if the node stops.
+  Result<LockedPolicy> lock_policy(const PolicyId& policy);
+  void conclude(const ClaimId& id, int attempt, const Result<Stage>& progress);
+  Result<Stage> adjudicate(const ClaimId& id, int attempt);
+  void request_signature(Draft drafted, LockedPolicy locked, int attempt);
+  Result<Stage> post_answered(Unsigned& decision);
   Result<Draft> draft(const ClaimId& id, const std::optional<contracts::Ruling>& ruling,
                       const contracts::MemberState* person = nullptr, Height look = {},
                       const std::vector<std::string>& diagnoses = {});
@@ -288,12 +280,12 @@ class ClaimAdjudicator {
   KeyLocks<PolicyId> policies_;
   mutable std::mutex mutex_;
   ClaimQueue waiting_;
-  std::size_t idle_workers_;
+  std::size_t free_threads_;
   const std::size_t share_;  ///< threads that may decide claims of one hospital at a time
   std::map<InstitutionId, std::size_t> deciding_;  ///< claims by hospital
-  std::map<RequestId, UnsignedPtr> unsigned_;
-  bool stopping_ = false;
-  WorkQueue workers_;  // last member: its threads use the others
+  std::map<ClaimId, InstitutionId> admitted_;      ///< enqueued for a decision, with their hospital
+  std::map<ClaimId, UnsignedPtr> unsigned_;
+  Controller<ClaimId> decisions_;
 };
 
 }  // namespace baolian::node

@@ -13,14 +13,13 @@
 namespace baolian::node {
 namespace {
 
-using Steady = std::chrono::steady_clock;
 namespace keys = contracts::keys;
 
 constexpr std::size_t kSignatureThreads = 4;
 constexpr std::size_t kDeliveryThreads = 4;
 constexpr std::size_t kRoundPage = 100;
 /// Between two pages, while the index is complete.
-constexpr auto kRoundPause = std::chrono::seconds(1);
+constexpr std::uint64_t kRoundPauseMs = 1'000;
 
 /// Whether this insurer's program would lower a kept part if money became available.
 bool waits_for_money(const Services& services, const claims::ClaimRows& rows) {
@@ -37,32 +36,41 @@ bool waits_for_money(const Services& services, const claims::ClaimRows& rows) {
 ClaimAgent::ClaimAgent(const Services& services, const Parts& parts)
     : services_(services),
       parts_(parts),
-      signatures_("signatures", kSignatureThreads),
-      deliveries_("delivery", parts.letters.has_program() ? kDeliveryThreads : 0),
-      recovery_("openings", 1) {}
-
-void ClaimAgent::stop() {
-  stopping_ = true;
-  for (WorkQueue* threads : {&signatures_, &deliveries_, &recovery_}) threads->close();
+      pages_(services.reconciler, {.name = "claim_index", .concurrency = kEventLoop},
+             [this] { return scan_next_page(); }),
+      payments_(services.reconciler, {.name = "payments", .concurrency = kEventLoop},
+                [this] { return send_payments(); }),
+      signed_decisions_(
+          step_controller(claims::StepKind::post_signed,
+                          {.name = "signed_decisions", .concurrency = kSignatureThreads})),
+      sent_openings_(step_controller(claims::StepKind::send_openings,
+                                     {.name = "sent_openings", .concurrency = kSignatureThreads})),
+      lost_openings_(step_controller(claims::StepKind::fetch_openings, {.name = "lost_openings"})),
+      letters_(step_controller(claims::StepKind::send_letter,
+                               {.name = "claim_letters", .concurrency = kDeliveryThreads})) {
+  const auto reconcile = [this](const ClaimId& id) {
+    if (const auto snapshot = update(id)) advance(*snapshot);
+  };
+  parts.work.set_handlers({[this] { scan(); }, reconcile});
 }
 
-void ClaimAgent::start(Height cursor) {
-  parts_.index.open(cursor);
+void ClaimAgent::scan() {
   round_ = keys::claims();
+  pages_.wake();
   const auto read = services_.store.find_key(kOpenWork, std::nullopt, [this](const auto& key) {
-    parts_.work.look_in_turn(key.first, key.second);
+    parts_.work.enqueue_paced(key.first, key.second);
     return false;
   });
   if (!read) spdlog::error("local/ {}: {}", kOpenWork.name, read.error().context);
-  for (const ClaimId& id : parts_.pending.signed_claims()) parts_.work.look_at(id);
+  for (const ClaimId& id : parts_.pending.signed_claims()) parts_.work.enqueue(id);
 }
 
 /// Finds the steps of a claim and stores what follows for the index. nullopt: it is not on the
 /// chain.
-std::optional<ClaimAgent::Look> ClaimAgent::update(const ClaimId& id) const {
+std::optional<ClaimAgent::ClaimSnapshot> ClaimAgent::update(const ClaimId& id) const {
   auto rows = claims::read_claim(services_.state(), services_.epoch(), id);
   if (!rows) return std::nullopt;
-  Look out{*std::move(rows), {}, {}};
+  ClaimSnapshot out{*std::move(rows), {}, {}};
   out.facts = facts_of(out.rows);
   out.steps = claims::next_steps(out.rows, out.facts, services_.clock());
   if (waits_for_money(services_, out.rows)) {
@@ -72,8 +80,11 @@ std::optional<ClaimAgent::Look> ClaimAgent::update(const ClaimId& id) const {
   return out;
 }
 
-void ClaimAgent::advance(const Look& look) {
-  for (const claims::Step& step : parts_.work.plan(look.rows.id, look.steps)) perform(look, step);
+void ClaimAgent::advance(const ClaimSnapshot& snapshot) {
+  for (const claims::Step& step : parts_.work.plan(snapshot.rows.id, snapshot.steps))
+    perform(snapshot, step);
+  const std::size_t lost = parts_.work.count(claims::StepKind::fetch_openings);
+  if (lost != std::exchange(lost_decisions_, lost)) parts_.recovery.report_missing(lost);
 }
 
 void ClaimAgent::on_event(const ledger::Event& event) {
@@ -81,73 +92,56 @@ void ClaimAgent::on_event(const ledger::Event& event) {
     parts_.adjudication.on_voided(*voided);
   }
   for (const ClaimId& id : claims::claims_of(services_.state(), event)) {
-    const auto look = update(id);
-    if (!look) continue;
-    const contracts::ClaimState& claim = look->rows.claim;
+    const auto snapshot = update(id);
+    if (!snapshot) continue;
+    const contracts::ClaimState& claim = snapshot->rows.claim;
     const bool is_filing = event.kind == static_cast<std::uint16_t>(contracts::EventKind::filed);
     if (is_filing && claim.insurer() == services_.self) {
       services_.readiness.on_written(claim.reporter, claim.filed_at);
     }
-    advance(*look);
-    for (const ClaimId& other : look->rows.other_claims) parts_.work.look_at(other);
+    advance(*snapshot);
+    for (const ClaimId& other : snapshot->rows.other_claims) parts_.work.enqueue(other);
     const auto decided = contracts::event_as<contracts::ClaimDecided>(event);
     if (decided && decided->insurer == services_.self && decided->settled &&
         decided->settled->replaces != 0) {
-      look_at_policy(claim.policy);
+      enqueue_claims_of(claim.policy);
     }
   }
 }
 
 /// A payout that was replaced may have released a part of a limit for the policy's other claims.
-void ClaimAgent::look_at_policy(const PolicyId& policy) {
+void ClaimAgent::enqueue_claims_of(const PolicyId& policy) {
   const auto rows = services_.store.scan_of(kClaimsOfPolicies, policy);
   if (!rows) return spdlog::error("local/ {}: {}", kClaimsOfPolicies.name, rows.error().context);
-  for (const auto& row : *rows) parts_.work.look_at(row.key.second);
+  for (const auto& row : *rows) parts_.work.enqueue(row.key.second);
 }
 
-void ClaimAgent::work_on_payments() {
-  parts_.payments.work(services_.clock(),
-                       [this](const PaymentOrder& paid) { parts_.work.look_first(paid.claim); });
-}
-
-bool ClaimAgent::work(Steady::time_point end) {
-  work_on_payments();
-  parts_.adjudication.end_silence();
-  parts_.work.wake();
-  bool has_more = true;
-  while (has_more && Steady::now() < end) {
-    const std::optional<ClaimId> id = parts_.work.take_due();
-    if (const auto look = id ? update(*id) : std::nullopt) advance(*look);
-    has_more = id.has_value();
-  }
-  const std::size_t lost = parts_.work.count(claims::StepKind::fetch_openings);
-  if (lost != std::exchange(lost_decisions_, lost)) parts_.recovery.report_missing(lost);
-  return go_round(end) || has_more;
+Next ClaimAgent::send_payments() {
+  return parts_.payments.work(services_.clock(), [this](const PaymentOrder& paid) {
+    parts_.work.enqueue_first(paid.claim);
+  });
 }
 
 /// Looks at all claims once after each start. While the node was stopped, a restore, a lost file or
-/// a new letter program can have made steps owed. Returns whether the next page is due.
-bool ClaimAgent::go_round(Steady::time_point end) {
-  while (round_ && Steady::now() >= round_at_) {
-    const auto page = services_.state().scan(keys::claims(), *round_, kRoundPage);
-    for (const ledger::KeyValue& row : page) {
-      const auto look = update(keys::last_id<ClaimId>(row.key));
-      const auto is_program = [](const auto& step) { return !claims::is_for_staff(step.kind); };
-      if (look && std::ranges::any_of(look->steps, is_program)) {
-        parts_.work.look_in_turn(look->rows.claim.reporter, look->rows.id);
-      }
+/// a new letter program can have made steps owed.
+Next ClaimAgent::scan_next_page() {
+  if (!round_) return Next::done();
+  const auto page = services_.state().scan(keys::claims(), *round_, kRoundPage);
+  for (const ledger::KeyValue& row : page) {
+    const auto snapshot = update(keys::last_id<ClaimId>(row.key));
+    const auto is_program = [](const auto& step) { return !claims::is_for_staff(step.kind); };
+    if (snapshot && std::ranges::any_of(snapshot->steps, is_program)) {
+      parts_.work.enqueue_paced(snapshot->rows.claim.reporter, snapshot->rows.id);
     }
-    if (page.size() < kRoundPage) {
-      round_.reset();
-      parts_.index.complete();
-      return true;
-    }
-    round_ = page.back().key;
-    round_->push_back(0);
-    if (parts_.index.is_complete()) round_at_ = Steady::now() + kRoundPause;
-    if (Steady::now() >= end) return true;
   }
-  return false;
+  if (page.size() < kRoundPage) {
+    round_.reset();
+    parts_.index.complete();
+    return Next::done();
+  }
+  round_ = page.back().key;
+  round_->push_back(0);
+  return Next::within(parts_.index.is_complete() ? kRoundPauseMs : 0);
 }
 
 }  // namespace baolian::node

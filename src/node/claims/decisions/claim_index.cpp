@@ -95,66 +95,51 @@ void ClaimIndex::open(Height cursor) {
     build_record_index(services_);
     index_reported_stays(services_);
   }
-  const MutexLock lock(mutex_);
   is_complete_ = is_complete;
-  changed_.notify_all();
+  progress_.notify();
 }
 
-bool ClaimIndex::is_complete() const {
-  const MutexLock lock(mutex_);
-  return is_complete_;
-}
+bool ClaimIndex::is_complete() const { return is_complete_; }
 
 void ClaimIndex::complete() {
-  const MutexLock lock(mutex_);
   is_complete_ = true;
-  changed_.notify_all();
+  progress_.notify();
 }
 
 void ClaimIndex::reach(Height height) {
-  const MutexLock lock(mutex_);
   reached_ = height;
-  changed_.notify_all();
+  progress_.notify();
 }
 
 void ClaimIndex::reach_records(Height height) {
-  const MutexLock lock(mutex_);
   records_reached_ = height;
-  changed_.notify_all();
+  progress_.notify();
 }
 
 void ClaimIndex::save() const {
-  const MutexLock lock(mutex_);
   if (!is_complete_) return;
   Changes changes;
-  changes.put(kIndexedUpTo, kIndexVersion, std::max(reached_, services_.chain.base()));
+  changes.put(kIndexedUpTo, kIndexVersion, std::max(reached_.load(), services_.chain.base()));
   services_.store.commit_later(std::move(changes));
 }
 
 Result<void> ClaimIndex::wait() const {
   const Height wanted = services_.chain.height();
   const auto start = std::chrono::steady_clock::now();
-  const MutexLock lock(mutex_);
-  while (!is_complete_ && changed_.wait_until(mutex_, start + kBuildingMax)) {
-  }
-  if (!is_complete_) {
+  if (!progress_.wait_until([this] { return is_complete(); }, start + kBuildingMax)) {
     return fail(Errc::busy,
                 "this node is still building its indexes, as it does once after an update "
                 "or a restore; try again in a minute");
   }
   // A node that is further behind is catching up, and its lists are as old as its other answers.
-  while (reached_ < wanted && changed_.wait_until(mutex_, start + kLagMax)) {
-  }
+  progress_.wait_until([&] { return reached_.load() >= wanted; }, start + kLagMax);
   return ok();
 }
 
-Result<void> ClaimIndex::wait_for_records(std::chrono::milliseconds patience) const {
+Result<void> ClaimIndex::wait_for_records(std::chrono::milliseconds timeout) const {
   const Height wanted = services_.chain.certified_height();
-  const auto end = std::chrono::steady_clock::now() + patience;
-  const MutexLock lock(mutex_);
-  while (records_reached_ < wanted && changed_.wait_until(mutex_, end)) {
-  }
-  if (records_reached_ >= wanted) return ok();
+  const auto end = std::chrono::steady_clock::now() + timeout;
+  if (progress_.wait_until([&] { return records_reached_.load() >= wanted; }, end)) return ok();
   return fail(Errc::busy,
               "this node is catching up or building its indexes, as it does after an update, a "
               "restore or a long stop; try again in a minute");

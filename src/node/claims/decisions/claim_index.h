@@ -6,17 +6,18 @@
 /// The tables follow from the chain and from the other rows of the local store. A key says where to
 /// look; the reader checks it against the chain's state.
 ///
-/// Threads:     the waits on any thread; the rest on the dispatcher's thread.
+/// Threads:     the waits on any thread; the rest on the event loop.
 /// Persistence: without syncs. kIndexedUpTo is written after the rows that it covers, and a crash
 ///              loses only the last writes.
 #pragma once
 
+#include <atomic>
 #include <chrono>
 #include <vector>
 
 #include "claims/next_steps.h"
-#include "core/mutex.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/scheduling/progress.h"
 
 namespace baolian::node {
 
@@ -60,15 +61,16 @@ class ClaimIndex {
   Result<void> wait() const;
   /// For checks and complete lists: waits until the index of records has the newest certified
   /// block. Returns: Errc::busy if that takes long.
-  Result<void> wait_for_records(std::chrono::milliseconds patience = kBuildingMax) const;
+  Result<void> wait_for_records(std::chrono::milliseconds timeout = kBuildingMax) const;
+  /// Ends all waits, also later ones.
+  void end_waiting() { progress_.close(); }
 
  private:
   const Services& services_;
-  mutable Mutex mutex_;
-  mutable ConditionVariable changed_;
-  bool is_complete_ GUARDED_BY(mutex_) = false;
-  Height reached_ GUARDED_BY(mutex_);
-  Height records_reached_ GUARDED_BY(mutex_);
+  Progress progress_;
+  std::atomic<bool> is_complete_{false};
+  std::atomic<Height> reached_{Height{}};
+  std::atomic<Height> records_reached_{Height{}};
 };
 
 }  // namespace baolian::node

@@ -10,6 +10,7 @@
 #include "contracts/claims/state.h"
 #include "node/runtime/base/decision_file.h"
 #include "node/runtime/mesh/institution_messages.h"
+#include "node/runtime/mesh/peers.h"
 #include "replica/message_kind.h"
 
 namespace baolian::node {
@@ -69,6 +70,10 @@ struct CountersignReply {
   };
 };
 
+/// A hospital that reports a bulk of stays signs each decision in its turn.
+inline constexpr Call<CountersignRequest, CountersignReply> kCountersignCall{
+    {.callers = active_institution, .timeout_ms = 10'000}};
+
 /// Asks for the openings of the current balances of a claim's invoices.
 struct BalanceRequest {
   Version<kBalanceRequest> version;
@@ -109,6 +114,9 @@ struct BalanceReply {
   };
 };
 
+inline constexpr Call<BalanceRequest, BalanceReply> kBalanceCall{
+    {.callers = active_institution, .timeout_ms = 3'000}};
+
 /// An insurer asks the regulator's node to open the escrow of one of its own decisions. Older
 /// programs ignore both messages.
 struct OpeningsRequest {
@@ -137,6 +145,10 @@ struct OpeningsReply {
       FIELD(escrow, at_most(5 * 1024 * 1024), "the sealed escrow that the decision names"),
   };
 };
+
+/// The regulator's node may have to ask two others.
+inline constexpr Call<OpeningsRequest, OpeningsReply> kOpeningsCall{
+    {.callers = active_institution, .timeout_ms = 30'000}};
 
 /// Asks for a public content (a product, code map or list) by its hash on the chain.
 struct ContentRequest {

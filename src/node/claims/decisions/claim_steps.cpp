@@ -152,8 +152,8 @@ void ClaimAgent::add_insurer_facts(const claims::ClaimRows& rows, claims::LocalF
   }
 }
 
-void ClaimAgent::perform(const Look& look, const claims::Step& step) {
-  const ClaimId& claim = look.rows.id;
+void ClaimAgent::perform(const ClaimSnapshot& snapshot, const claims::Step& step) {
+  const ClaimId& claim = snapshot.rows.id;
   const std::uint16_t number = step.number;
   const StepId id{claim, step.kind, number};
   const auto done = [&](const Result<void>& result) { parts_.work.end(id, result); };
@@ -162,34 +162,31 @@ void ClaimAgent::perform(const Look& look, const claims::Step& step) {
   };
   switch (step.kind) {
     case StepKind::request_record:
-      return submitted(request_claim_record(services_, claim, look.rows.records[number].record));
+      return submitted(
+          request_claim_record(services_, claim, snapshot.rows.records[number].record));
     case StepKind::report_missing:
-      return submitted(report_missing(services_, look.rows));
+      return submitted(report_missing(services_, snapshot.rows));
     case StepKind::decide:
       return parts_.adjudication.consider(claim);
     case StepKind::post_signed:
-      signatures_.post([this, claim] {
-        if (!stopping_) parts_.adjudication.post_signed(claim);
-      });
-      return;
+      return signed_decisions_.enqueue({claim, number});
     case StepKind::ask_reporter:
-      if (number == claims::kAskForTerms) return submitted(reopen_terms(services_, look.rows));
+      if (number == claims::kAskForTerms) return submitted(reopen_terms(services_, snapshot.rows));
       return submitted(ask_reporter(services_, id));
     case StepKind::fetch_openings:
-      return run_on(recovery_, id, [=, this] { return parts_.recovery.fetch(claim, number); });
+      return lost_openings_.enqueue({claim, number});
     case StepKind::send_openings:
-      return run_on(signatures_, id,
-                    [=, this] { return parts_.adjudication.send_openings(claim, number); });
+      return sent_openings_.enqueue({claim, number});
     case StepKind::order_payment:
-      return done(order_payment(look, number));
+      return done(order_payment(snapshot, number));
     case StepKind::post_payment:
-      return submitted(post_payment(look, number));
+      return submitted(post_payment(snapshot, number));
     case StepKind::close_payment:
-      return done(close_payment(look, number));
+      return done(close_payment(snapshot, number));
     case StepKind::write_letter:
       return done(parts_.letters.keep(claim, number));
     case StepKind::send_letter:
-      return run_on(deliveries_, id, [=, this] { return parts_.letters.send(claim, number); });
+      return letters_.enqueue({claim, number});
     case StepKind::post_letter:
       return submitted(parts_.letters.post_sent(claim, number));
     case StepKind::close_letter:
@@ -208,39 +205,59 @@ void ClaimAgent::perform(const Look& look, const claims::Step& step) {
   }
 }
 
-void ClaimAgent::run_on(WorkQueue& threads, const StepId& step,
-                        std::function<Result<void>()> attempt) {
-  threads.post([this, step, attempt = std::move(attempt)] {
-    if (!stopping_) parts_.work.end(step, attempt());
-  });
+/// It needs no scan and no backoff: ClaimWork plans each attempt.
+Controller<ClaimAgent::StepKey> ClaimAgent::step_controller(StepKind kind,
+                                                            ControllerOptions options) {
+  return {services_.reconciler, std::move(options), [](const auto&) { return KeyPage<StepKey>(); },
+          [this, kind](const StepKey& key) {
+            const StepId step{key.first, kind, key.second};
+            if (parts_.work.take_planned(step)) perform_blocking(step);
+            return Next::done();
+          }};
 }
 
-PaymentOrder ClaimAgent::order_of(const Look& look, std::uint16_t number) const {
+void ClaimAgent::perform_blocking(const StepId& step) {
+  switch (step.kind) {
+    case StepKind::post_signed:
+      return parts_.adjudication.post_signed(step.claim);
+    case StepKind::fetch_openings:
+      return parts_.work.end(step, parts_.recovery.fetch(step.claim, step.number));
+    case StepKind::send_openings:
+      return parts_.work.end(step, parts_.adjudication.send_openings(step.claim, step.number));
+    default:
+      ASSERT(step.kind == StepKind::send_letter);
+      return parts_.work.end(step, parts_.letters.send(step.claim, step.number));
+  }
+}
+
+PaymentOrder ClaimAgent::order_of(const ClaimSnapshot& snapshot, std::uint16_t number) const {
   PaymentOrder out;
-  out.instruction = {decision_id(look.rows.id, number), PayeeKind::person, "-",
-                     *look.facts.decisions.at(number).payout, services_.genesis.currency};
-  out.claim = look.rows.id;
+  out.instruction = {decision_id(snapshot.rows.id, number), PayeeKind::person, "-",
+                     *snapshot.facts.decisions.at(number).payout, services_.genesis.currency};
+  out.claim = snapshot.rows.id;
   out.number = number;
   return out;
 }
 
-Result<void> ClaimAgent::order_payment(const Look& look, std::uint16_t number) {
-  PaymentOrder order = order_of(look, number);
-  TRY(std::string insured, parts_.claimants.get(look.rows.id));
-  TRY(order.instruction.payee, payee_of_claim(services_, look.rows.claim, std::move(insured)));
+Result<void> ClaimAgent::order_payment(const ClaimSnapshot& snapshot, std::uint16_t number) {
+  PaymentOrder order = order_of(snapshot, number);
+  TRY(std::string insured, parts_.claimants.get(snapshot.rows.id));
+  TRY(order.instruction.payee, payee_of_claim(services_, snapshot.rows.claim, std::move(insured)));
   TRY(const TimeMs whole_since, store_whole_since(services_.store.rows()));
-  TRY(parts_.payments.order(order,
-                            look.rows.decisions[number - 1U].payable->decided_at <= whole_since));
-  work_on_payments();
+  TRY(parts_.payments.order(
+      order, snapshot.rows.decisions[number - 1U].payable->decided_at <= whole_since));
+  // At once: under load the next turn of the controller is some turns of others away.
+  send_payments();
+  payments_.wake();
   return ok();
 }
 
-Result<TimeMs> ClaimAgent::post_payment(const Look& look, std::uint16_t number) {
-  const Hash decision = decision_id(look.rows.id, number);
+Result<TimeMs> ClaimAgent::post_payment(const ClaimSnapshot& snapshot, std::uint16_t number) {
+  const Hash decision = decision_id(snapshot.rows.id, number);
   contracts::ClaimsPay content;
-  content.claim = look.rows.id;
+  content.claim = snapshot.rows.id;
   content.number = number;
-  if (look.facts.decisions.at(number).payout == 0) {
+  if (snapshot.facts.decisions.at(number).payout == 0) {
     const Salt salt =
         services_.keys.salt_of("nothing-due", RequestId::from(decision.view().first(16)));
     content.reference = crypto::commit(crypto::domain::kSalted, salt, as_bytes("nothing due"));
@@ -253,12 +270,12 @@ Result<TimeMs> ClaimAgent::post_payment(const Look& look, std::uint16_t number) 
 }
 
 /// After a restore the chain can have a payment of which this node knows nothing.
-Result<void> ClaimAgent::close_payment(const Look& look, std::uint16_t number) {
-  if (look.facts.decisions.at(number).payment == PaymentFact::paid) {
-    return parts_.payments.posted(decision_id(look.rows.id, number));
+Result<void> ClaimAgent::close_payment(const ClaimSnapshot& snapshot, std::uint16_t number) {
+  if (snapshot.facts.decisions.at(number).payment == PaymentFact::paid) {
+    return parts_.payments.posted(decision_id(snapshot.rows.id, number));
   }
-  PaymentOrder order = order_of(look, number);
-  order.ordered_at = look.rows.decisions[number - 1U].payable->decided_at;
+  PaymentOrder order = order_of(snapshot, number);
+  order.ordered_at = snapshot.rows.decisions[number - 1U].payable->decided_at;
   parts_.payments.rebuild(std::move(order));
   return ok();
 }

@@ -12,8 +12,9 @@ namespace {
 using claims::Step;
 using claims::StepKind;
 
-/// Between two claims of look_in_turn().
+/// Between two claims of enqueue_paced().
 constexpr std::uint64_t kClaimTurnMs = 5;
+constexpr std::uint64_t kAwaitedPeerMs = 2'000;
 
 Backoff pauses_of(StepKind kind) {
   switch (kind) {
@@ -34,28 +35,62 @@ bool is_deciding(StepKind kind) {
 
 }  // namespace
 
-TimeMs ClaimWork::next_turn(const InstitutionId& institution) {
-  TimeMs& last = turns_[institution];
-  return last = std::max(last + kClaimTurnMs, clock_());
-}
+ClaimWork::ClaimWork(Reconciler& reconciler, ReadySince ready_since)
+    : reconciler_(reconciler),
+      ready_since_(std::move(ready_since)),
+      claims_(
+          reconciler, {.name = "claims", .concurrency = kEventLoop},
+          [this](const auto&) {
+            handlers_.scan();
+            return KeyPage<ClaimId>();
+          },
+          std::bind_front(&ClaimWork::reconcile, this)),
+      peers_(
+          reconciler, {.name = "claim_peers", .concurrency = kEventLoop},
+          [](const auto&) { return KeyPage<InstitutionId>(); },
+          std::bind_front(&ClaimWork::resume, this)) {}
 
-void ClaimWork::look_in_turn(const InstitutionId& institution, const ClaimId& claim) {
+/// Names no time, because plan() enqueues the claim for each step that pauses.
+Next ClaimWork::reconcile(const ClaimId& claim) {
+  handlers_.advance(claim);
   const MutexLock lock(mutex_);
-  looks_.add(claim, next_turn(institution));
-}
-
-void ClaimWork::wake() {
-  const MutexLock lock(mutex_);
-  const TimeMs now = clock_();
-  if (now < std::exchange(woken_at_, now)) turns_.clear();  // the clock was set back
-  for (auto at = awaited_.begin(); at != awaited_.end();) {
-    const std::optional<TimeMs> since = ready_since_(at->first);
-    const bool is_back = since && since != at->second.ready_since;
-    if (is_back) {
-      for (const ClaimId& claim : at->second.claims) looks_.add(claim, next_turn(at->first));
-    }
-    at = is_back || at->second.claims.empty() ? awaited_.erase(at) : std::next(at);
+  const auto open = open_.find(claim);
+  if (open == open_.end()) return Next::done();
+  for (const auto& [step, attempts] : open->second) {
+    if (!attempts.is_stuck()) continue;
+    const std::string reason = attempts.reason.empty() ? "the other node is away" : attempts.reason;
+    return Next::retry(std::string(enum_name(step.first)) + ": " + reason, claims::kNever);
   }
+  return Next::done();
+}
+
+TimeMs ClaimWork::next_turn(const InstitutionId& institution) {
+  const TimeMs now = reconciler_.now();
+  if (now < std::exchange(paced_at_, now)) turns_.clear();  // the clock was set back
+  TimeMs& last = turns_[institution];
+  return last = std::max(last + kClaimTurnMs, now);
+}
+
+void ClaimWork::enqueue_paced(const InstitutionId& institution, const ClaimId& claim) {
+  const MutexLock lock(mutex_);
+  claims_.enqueue_at(claim, next_turn(institution));
+}
+
+/// Paces the claims that wait for a node, once it is back.
+Next ClaimWork::resume(const InstitutionId& institution) {
+  const MutexLock lock(mutex_);
+  const auto found = awaited_.find(institution);
+  if (found == awaited_.end()) return Next::done();
+  const std::optional<TimeMs> since = ready_since_(institution);
+  const bool is_back = since && since != found->second.ready_since;
+  if (!is_back && !found->second.claims.empty()) {
+    // Not owed: the claims themselves show what they wait for.
+    return {.delay_ms = kAwaitedPeerMs, .awaited = institution};
+  }
+  for (const ClaimId& claim : found->second.claims)
+    claims_.enqueue_at(claim, next_turn(institution));
+  awaited_.erase(found);
+  return Next::done();
 }
 
 ClaimWork::Attempts& ClaimWork::attempts_of(const StepId& step) {
@@ -80,6 +115,7 @@ void ClaimWork::forget_others(const ClaimId& claim, const std::vector<Step>& ste
   if (open == open_.end()) return;
   for (auto at = open->second.begin(); at != open->second.end();) {
     const bool is_over = !has(at->first) && at->second.running == 0;
+    if (is_over && at->second.is_stuck()) enqueue(claim);  // `node status` still shows it
     if (is_over) --counts_[at->first.first];
     at = is_over ? open->second.erase(at) : std::next(at);
   }
@@ -93,33 +129,45 @@ bool ClaimWork::is_due(const ClaimId& claim, const Step& step, TimeMs now) {
   if (attempts.running > 0) return false;
   if (now < step.from) {
     if (!step.waits_for.empty()) note(id, attempts, std::string(step.waits_for));
-    looks_.add(claim, step.from);
+    claims_.enqueue_at(claim, step.from);
     return false;
   }
   const bool needs_node = !step.when_back.is_zero();
   const auto since = needs_node ? ready_since_(step.when_back) : std::nullopt;
   const bool is_back = since && since != attempts.ready_since;
+  attempts.is_peer_away = needs_node && !since;
   if (now >= attempts.again || now < attempts.ended || is_back) {
     attempts.ready_since = since;
+    attempts.is_planned = true;
     ++attempts.running;
     return true;
   }
-  looks_.add(claim, attempts.again);
+  claims_.enqueue_at(claim, attempts.again);
   if (needs_node) {
-    awaited_.try_emplace(step.when_back, Awaited{since, {}}).first->second.claims.insert(claim);
+    const auto [place, is_new] = awaited_.try_emplace(step.when_back, Awaited{since, {}});
+    place->second.claims.insert(claim);
+    if (is_new) peers_.enqueue(step.when_back);
   }
   return false;
 }
 
 std::vector<Step> ClaimWork::plan(const ClaimId& claim, const std::vector<Step>& steps) {
   const MutexLock lock(mutex_);
-  const TimeMs now = clock_();
+  const TimeMs now = reconciler_.now();
   forget_others(claim, steps);
   std::vector<Step> out;
   for (const Step& step : steps) {
     if (!claims::is_for_staff(step.kind) && is_due(claim, step, now)) out.push_back(step);
   }
   return out;
+}
+
+bool ClaimWork::take_planned(const StepId& step) {
+  const MutexLock lock(mutex_);
+  const auto open = open_.find(step.claim);
+  if (open == open_.end()) return false;
+  const auto found = open->second.find({step.kind, step.number});
+  return found != open->second.end() && std::exchange(found->second.is_planned, false);
 }
 
 void ClaimWork::begin(const StepId& step) {
@@ -146,21 +194,22 @@ void ClaimWork::end(const StepId& step, const Result<void>& result, std::optiona
   ASSERT(attempts.running > 0);
   --attempts.running;
   ++attempts.count;
-  attempts.ended = clock_();
+  attempts.ended = reconciler_.now();
   attempts.again = again.value_or(attempts.ended + pauses_of(step.kind).pause_ms(attempts.count));
   if (!result) {
     const Error& error = result.error();
     note(step, attempts, std::string(errc_name(error.code)) + ": " + error.context);
-  } else if (is_deciding(step.kind)) {
-    notes_.erase(step.claim);
+  } else {
+    attempts.reason.clear();
+    if (is_deciding(step.kind)) notes_.erase(step.claim);
   }
-  look_at(step.claim);
+  enqueue(step.claim);
 }
 
 TimeMs ClaimWork::after_pause(const StepId& step) const {
   const MutexLock lock(mutex_);
   const Attempts& attempts = open_.at(step.claim).at({step.kind, step.number});
-  return clock_() + pauses_of(step.kind).pause_ms(attempts.count + 1);
+  return reconciler_.now() + pauses_of(step.kind).pause_ms(attempts.count + 1);
 }
 
 std::optional<AdjudicationNote> ClaimWork::note_of(const ClaimId& claim) const {

@@ -1,5 +1,5 @@
-/// Knows when each claim is to be looked at, which of its steps are being done, and how long those
-/// that failed pause.
+/// The controller of claims. A claim can have several open steps, so this knows which of them are
+/// being done, and how long those that failed pause.
 ///
 /// The pause doubles with each attempt. It ends early when the node that the step needs is back.
 ///
@@ -17,7 +17,7 @@
 #include "claims/next_steps.h"
 #include "core/mutex.h"
 #include "core/result.h"
-#include "node/runtime/scheduling/schedule.h"
+#include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
 
@@ -38,28 +38,28 @@ class ClaimWork {
  public:
   /// As Readiness::since().
   using ReadySince = std::function<std::optional<TimeMs>(const InstitutionId&)>;
-  /// `on_due` wakes the thread that calls take_due().
-  ClaimWork(std::function<TimeMs()> clock, ReadySince ready_since, std::function<void()> on_due)
-      : clock_(std::move(clock)),
-        ready_since_(std::move(ready_since)),
-        on_due_(std::move(on_due)) {}
+  ClaimWork(Reconciler& reconciler, ReadySince ready_since);
+
+  /// Both run on the event loop.
+  struct Handlers {
+    std::function<void()> scan;                   ///< enqueues the claims with open steps
+    std::function<void(const ClaimId&)> advance;  ///< calls plan(), and performs its steps
+  };
+  /// Requires: the node has not started.
+  void set_handlers(Handlers handlers) { handlers_ = std::move(handlers); }
 
   /// Something changed that no event shows.
-  void look_at(const ClaimId& claim) {
-    looks_.add(claim, TimeMs{1});
-    on_due_();
-  }
-  /// The same, before all other looks: a bulk can make thousands of claims due.
-  void look_first(const ClaimId& claim) { looks_.add(claim, TimeMs{0}); }
+  void enqueue(const ClaimId& claim) { claims_.enqueue_at(claim, TimeMs{1}); }
+  /// The same, before all others: a bulk can make thousands of claims due.
+  void enqueue_first(const ClaimId& claim) { claims_.enqueue_at(claim, TimeMs{0}); }
   /// For thousands of claims at once. Their steps would overload a node that was away for days, and
   /// its grants would expire.
-  void look_in_turn(const InstitutionId& institution, const ClaimId& claim);
-  /// Makes the claims due that wait for nodes which are back.
-  void wake();
-  std::optional<ClaimId> take_due() { return looks_.take_due(clock_()); }
+  void enqueue_paced(const InstitutionId& institution, const ClaimId& claim);
 
   /// Takes the result of next_steps(), and returns the steps that begin now. Each needs an end().
   std::vector<claims::Step> plan(const ClaimId& claim, const std::vector<claims::Step>& steps);
+  /// True once for each time that plan() returned the step. A controller may run a key more often.
+  bool take_planned(const StepId& step);
   /// An attempt that a person starts. No other one begins until its end().
   void begin(const StepId& step);
   /// If the step is still owed, its next attempt is at `again`; by default after_pause().
@@ -81,6 +81,10 @@ class ClaimWork {
     TimeMs again;
     std::optional<TimeMs> ready_since;  ///< of the node that it needs, when the last one began
     std::string reason;                 ///< why the last one failed
+    bool is_planned = false;
+    bool is_peer_away = false;
+
+    bool is_stuck() const { return is_peer_away || !reason.empty(); }
   };
   /// The claims that wait for a node.
   struct Awaited {
@@ -88,23 +92,26 @@ class ClaimWork {
     std::set<ClaimId> claims;
   };
 
+  Next reconcile(const ClaimId& claim);
+  Next resume(const InstitutionId& institution);
   Attempts& attempts_of(const StepId& step) REQUIRES(mutex_);
   bool is_due(const ClaimId& claim, const claims::Step& step, TimeMs now) REQUIRES(mutex_);
   void forget_others(const ClaimId& claim, const std::vector<claims::Step>& steps) REQUIRES(mutex_);
   void note(const StepId& step, Attempts& attempts, std::string reason) REQUIRES(mutex_);
   TimeMs next_turn(const InstitutionId& institution) REQUIRES(mutex_);
 
-  const std::function<TimeMs()> clock_;
+  const Reconciler& reconciler_;
   const ReadySince ready_since_;
-  const std::function<void()> on_due_;
-  Schedule<ClaimId> looks_;
+  Handlers handlers_;
   mutable Mutex mutex_;
   std::map<ClaimId, std::map<Key, Attempts>> open_ GUARDED_BY(mutex_);
   std::map<claims::StepKind, std::size_t> counts_ GUARDED_BY(mutex_);
   std::map<InstitutionId, Awaited> awaited_ GUARDED_BY(mutex_);
   std::map<InstitutionId, TimeMs> turns_ GUARDED_BY(mutex_);  ///< the last one that was given
-  TimeMs woken_at_ GUARDED_BY(mutex_);
+  TimeMs paced_at_ GUARDED_BY(mutex_);
   std::map<ClaimId, AdjudicationNote> notes_ GUARDED_BY(mutex_);
+  Controller<ClaimId> claims_;
+  Controller<InstitutionId> peers_;  ///< those of awaited_
 };
 
 }  // namespace baolian::node

@@ -7,7 +7,6 @@
 #include "contracts/claims/claims.h"
 #include "contracts/membership/membership.h"
 #include "contracts/parameters.h"
-#include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/claims/decisions/standing_decisions.h"
 #include "node/runtime/base/decision_id.h"
@@ -24,9 +23,16 @@ using contracts::ClaimState;
 using contracts::Countersigning;
 using contracts::ParameterId;
 
+/// For a countersignature for which a thread waits.
 constexpr std::uint64_t kReplyMs = 3'000;
 /// Block time may be slightly behind this node's clock.
 constexpr std::uint64_t kBlockTimeMarginMs = 1'000;
+
+Result<ledger::Cosignature> cosignature_in(const Result<CountersignReply>& reply) {
+  if (!reply) return reply.error();
+  if (!reply->cosignature) return refusal_from_text(Errc::not_authorized, reply->reason);
+  return *reply->cosignature;
+}
 
 }  // namespace
 
@@ -77,8 +83,11 @@ std::optional<TimeMs> Countersignatures::next_step_at(const ClaimId& id) const {
   return now() < silence.alone_from ? std::optional(silence.alone_from) : std::nullopt;
 }
 
-Result<Bytes> Countersignatures::message_to(const InstitutionId& whom, const RequestId& id,
-                                            const KeptDecision& decision, Height height) const {
+Result<CountersignRequest> Countersignatures::message_to(const InstitutionId& whom,
+                                                         const KeptDecision& decision,
+                                                         Height height) const {
+  if (whom == services_.self)
+    return fail(Errc::timed_out, "it cannot countersign its own decision");
   if (!services_.readiness.since(whom)) return fail(Errc::timed_out, "its node is away");
   CountersignBody body{{}, decision.file.content, decision.file.payouts, decision.escrow};
   // Programs that know only earlier protocol versions cannot read these.
@@ -89,30 +98,25 @@ Result<Bytes> Countersignatures::message_to(const InstitutionId& whom, const Req
   const auto vault = vault_key_of(services_.members(), whom);
   if (!vault) return fail(Errc::not_found, "it has no vault to seal to");
   TRY(Bytes sealed, crypto::seal(*vault, encode(body)));
-  return encode(CountersignRequest{{}, id, height, std::move(sealed)});
+  return CountersignRequest{{}, {}, height, std::move(sealed)};
 }
 
-Result<void> Countersignatures::request(const RequestId& id, const InstitutionId& reporter,
-                                        const KeptDecision& decision, Height height) const {
-  TRY(Bytes message, message_to(reporter, id, decision, height));
-  services_.send(reporter, std::move(message));
-  return ok();
-}
-
-Result<ledger::Cosignature> Countersignatures::answer_of(std::optional<CountersignReply> reply) {
-  if (!reply) return fail(Errc::timed_out, "its node did not answer");
-  if (!reply->cosignature) return fail(Errc::not_authorized, reply->reason);
-  return *std::move(reply->cosignature);
+void Countersignatures::request(
+    const InstitutionId& reporter, const KeptDecision& decision, Height height,
+    const std::function<void(Result<ledger::Cosignature>)>& done) const {
+  auto message = message_to(reporter, decision, height);
+  // Also a hospital whose key cannot be used counts as silent: its claims must not wait for ever.
+  if (!message) return done(fail(Errc::timed_out, "its node did not answer"));
+  services_.peers.call_async(
+      kCountersignCall, reporter, *std::move(message),
+      [done](const Result<CountersignReply>& reply) { done(cosignature_in(reply)); });
 }
 
 Result<ledger::Cosignature> Countersignatures::ask_one(const InstitutionId& whom,
                                                        const KeptDecision& decision,
                                                        Height height) {
-  const auto id = crypto::random_id<RequestId>();
-  TRY(Bytes message, message_to(whom, id, decision, height));
-  countersignatures_.expect(id, whom);
-  services_.send(whom, std::move(message));
-  return answer_of(countersignatures_.wait(id, kReplyMs));
+  TRY(CountersignRequest message, message_to(whom, decision, height));
+  return cosignature_in(services_.peers.call(kCountersignCall, whom, std::move(message), kReplyMs));
 }
 
 Result<std::optional<ledger::Cosignature>> Countersignatures::ask(const ClaimId& id,
@@ -180,17 +184,20 @@ Result<std::optional<ledger::Cosignature>> Countersignatures::conclude(
   if (!claim) return fail(Errc::not_found, "the claim is not on the chain");
   const Result<ledger::Cosignature> signature = usable(claim->reporter, decision, answer);
   if (signature) return std::optional(*signature);
+  // A stop ends all calls, which is no silence of the hospital.
+  if (services_.reconciler.stopping()) return fail(Errc::busy, "the node stops");
   TRY(const ClaimsDecide content, decode<ClaimsDecide>(decision.file.content));
   const bool has_refused = signature.error().code != Errc::timed_out;
   if (has_refused && !is_current(*claim, content)) {
-    return fail(signature.error().code,
-                "the reporter refused to countersign: " + signature.error().context);
+    return rewrap(signature.error(), signature.error().code,
+                  "the reporter refused to countersign: " + signature.error().context);
   }
   // A hospital that refuses a decision which fits the chain counts as silent. Otherwise it could
   // keep a claim from being decided, and the regulator would not be asked.
   const Error waits =
-      fail(kNotSignedYet, "the reporter has not countersigned yet: " + signature.error().context +
-                              "; this goes on by itself");
+      rewrap(signature.error(), kNotSignedYet,
+             "the reporter has not countersigned yet: " + signature.error().context +
+                 "; this goes on by itself");
   const std::optional<TimeMs> asked = ask_on_chain(id, *claim, content.decision);
   if (!asked) return waits;
   const Silence silence = silence_from(*asked, *claim);
@@ -225,13 +232,9 @@ Result<claims::PayoutTerms> Countersignatures::ask_terms(const ClaimId& id, cons
 
 Result<std::optional<claims::PayoutTerms>> Countersignatures::ask_balances_of(
     const InstitutionId& whom, const ClaimId& id, Height height) {
-  if (!services_.readiness.since(whom)) return fail(Errc::timed_out, "its node is away");
-  const BalanceRequest question{{}, crypto::random_id<RequestId>(), height, id};
-  balances_.expect(question.request, whom);
-  services_.send(whom, encode(question));
-  const auto reply = balances_.wait(question.request, kReplyMs);
-  if (!reply) return fail(Errc::timed_out, "its node did not answer");
-  if (reply->sealed.empty()) return fail(Errc::not_authorized, reply->reason);
+  const auto reply = services_.peers.call(kBalanceCall, whom, {{}, {}, height, id});
+  if (!reply) return reply.error();
+  if (reply->sealed.empty()) return refusal_from_text(Errc::not_authorized, reply->reason);
   TRY(const crypto::Secret opened,
       crypto::open_sealed(services_.keys.vault_encryption(), reply->sealed));
   std::optional<claims::PayoutTerms> terms;
@@ -279,8 +282,8 @@ Result<void> Countersignatures::ask_balances(const ClaimId& id, const ClaimState
                              ? escrow_institution_of(services_.members())
                              : std::nullopt;
   if (regulator && ask_balances_of(*regulator, id, height)) return ok();
-  return fail(answer.error().code,
-              "the reporter has not opened its balances: " + answer.error().context);
+  return rewrap(answer.error(), answer.error().code,
+                "the reporter has not opened its balances: " + answer.error().context);
 }
 
 Result<void> Countersignatures::send_openings(const ClaimId& id, std::uint16_t number) {
@@ -303,11 +306,6 @@ Result<void> Countersignatures::send_openings(const ClaimId& id, std::uint16_t n
   }
   services_.store.put(kConfirmedDecisions, decision_id(id, number), Mark());
   return ok();
-}
-
-void Countersignatures::on_balance_reply(const InstitutionId& from, BytesView message) {
-  auto reply = decode<BalanceReply>(message);
-  if (reply) balances_.answer(from, std::move(*reply));
 }
 
 }  // namespace baolian::node

@@ -12,7 +12,6 @@
 #include "node/claims/decisions/claim_messages.h"
 #include "node/claims/decisions/pending_decisions.h"
 #include "node/runtime/base/services.h"
-#include "node/runtime/mesh/pending_replies.h"
 
 namespace baolian::node {
 
@@ -33,11 +32,9 @@ class Countersignatures {
   Result<std::optional<ledger::Cosignature>> ask(const ClaimId& id, const KeptDecision& decision,
                                                  Height height);
   /// The same in two steps, so that no thread waits. request() sends the question to the reporter.
-  /// The caller gets the reply, or none in time, and passes on what answer_of() made of it.
-  /// Returns: Errc::timed_out if the reporter's node is away.
-  Result<void> request(const RequestId& id, const InstitutionId& reporter,
-                       const KeptDecision& decision, Height height) const;
-  static Result<ledger::Cosignature> answer_of(std::optional<CountersignReply> reply);
+  /// `done` runs as in Peers::call_async(), and its answer is for conclude().
+  void request(const InstitutionId& reporter, const KeptDecision& decision, Height height,
+               const std::function<void(Result<ledger::Cosignature>)>& done) const;
   Result<std::optional<ledger::Cosignature>> conclude(const ClaimId& id,
                                                       const KeptDecision& decision, Height height,
                                                       const Result<ledger::Cosignature>& answer);
@@ -70,11 +67,6 @@ class Countersignatures {
   /// Errc::timed_out if the hospital has not confirmed them.
   Result<void> send_openings(const ClaimId& id, std::uint16_t number);
 
-  void on_countersign_reply(const InstitutionId& from, CountersignReply reply) {
-    countersignatures_.answer(from, std::move(reply));
-  }
-  void on_balance_reply(const InstitutionId& from, BytesView message);
-
  private:
   bool is_current(const contracts::ClaimState& claim, const contracts::ClaimsDecide& content) const;
   Result<ledger::Cosignature> usable(const InstitutionId& signer, const KeptDecision& decision,
@@ -93,14 +85,12 @@ class Countersignatures {
   /// Only a hospital on a chain of protocol version 3 sends terms.
   Result<std::optional<claims::PayoutTerms>> ask_balances_of(const InstitutionId& whom,
                                                              const ClaimId& id, Height height);
-  Result<Bytes> message_to(const InstitutionId& whom, const RequestId& id,
-                           const KeptDecision& decision, Height height) const;
+  Result<CountersignRequest> message_to(const InstitutionId& whom, const KeptDecision& decision,
+                                        Height height) const;
   TimeMs now() const;
 
   const Services& services_;
   PendingDecisions& pending_;
-  PendingReplies<CountersignReply> countersignatures_;
-  PendingReplies<BalanceReply> balances_;
 };
 
 }  // namespace baolian::node

@@ -477,8 +477,16 @@ Result<void> check_balances_hold(const ledger::Chain& chain, const EncounterId& 
 
 /// What was countersigned before a restart may still reach the chain.
 DecisionCountersigner::DecisionCountersigner(const Services& services, OnChecked on_checked,
-                                             const PublicContents* contents)
-    : services_(services), on_checked_(std::move(on_checked)), contents_(contents) {
+                                             const PublicContents* contents, FetchEscrow fetch)
+    : services_(services),
+      on_checked_(std::move(on_checked)),
+      contents_(contents),
+      fetch_(std::move(fetch)) {
+  services.peers.serve(kCountersignCall,
+                       std::bind_front(&DecisionCountersigner::countersign, this));
+  if (fetch_)
+    services.peers.serve(kBalanceCall,
+                         std::bind_front(&DecisionCountersigner::answer_balances, this));
   const auto kept = services.store.scan(kCountersigned, std::nullopt, SIZE_MAX);
   if (!kept) {
     spdlog::error("local/ {}: {}", kCountersigned.name, kept.error().context);
@@ -491,14 +499,11 @@ DecisionCountersigner::DecisionCountersigner(const Services& services, OnChecked
   }
 }
 
-std::optional<Height> DecisionCountersigner::on_countersign_request(const InstitutionId& from,
-                                                                    BytesView message) {
-  const auto request = decode<CountersignRequest>(message);
-  if (!request) return std::nullopt;
-  if (request->height > services_.chain.certified_height()) return request->height;
+Served<CountersignReply> DecisionCountersigner::countersign(const InstitutionId& from,
+                                                            const CountersignRequest& request) {
+  if (request.height > services_.chain.certified_height()) return request.height;
   CountersignReply reply;
-  reply.request = request->request;
-  auto cosignature = judge(from, *request);
+  auto cosignature = judge(from, request);
   if (cosignature) {
     reply.cosignature = *cosignature;
   } else {
@@ -506,8 +511,7 @@ std::optional<Height> DecisionCountersigner::on_countersign_request(const Instit
     spdlog::info("countersignature refused: {} (asked by {})", reply.reason,
                  institution_name(services_.state(), from));
   }
-  services_.send(from, encode(reply));
-  return std::nullopt;
+  return reply;
 }
 
 Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& from,
@@ -640,22 +644,17 @@ void DecisionCountersigner::forget_unused() {
   }
 }
 
-std::optional<Height> DecisionCountersigner::on_balance_request(const InstitutionId& from,
-                                                                BytesView message,
-                                                                const FetchEscrow& fetch) {
-  const auto request = decode<BalanceRequest>(message);
-  if (!request) return std::nullopt;
-  if (request->height > services_.chain.certified_height()) return request->height;
+Served<BalanceReply> DecisionCountersigner::answer_balances(const InstitutionId& from,
+                                                            const BalanceRequest& request) {
+  if (request.height > services_.chain.certified_height()) return request.height;
   BalanceReply reply;
-  reply.request = request->request;
-  auto sealed = seal_balances(services_, stays_, from, request->claim, fetch);
+  auto sealed = seal_balances(services_, stays_, from, request.claim, fetch_);
   if (sealed) {
     reply.sealed = std::move(*sealed);
   } else {
     reply.reason = reason_text(sealed.error());
   }
-  services_.send(from, encode(reply));
-  return std::nullopt;
+  return reply;
 }
 
 }  // namespace baolian::node

@@ -49,19 +49,20 @@ class DecisionCountersigner {
  public:
   /// Gets the claim of a decision on the chain whose openings have arrived and are right.
   using OnChecked = std::function<void(const ClaimId&)>;
-  /// Without `contents` it signs no decision of a product with a fixed benefit.
+  /// Without `contents` it signs no decision of a product with a fixed benefit. Without `fetch` it
+  /// does not serve kBalanceCall.
   explicit DecisionCountersigner(const Services& services, OnChecked on_checked = nullptr,
-                                 const PublicContents* contents = nullptr);
+                                 const PublicContents* contents = nullptr,
+                                 FetchEscrow fetch = nullptr);
 
-  // Answer requests of a node of `from`, or return the height that this node must reach first. The
-  // insurer asks again if no answer comes.
-  std::optional<Height> on_countersign_request(const InstitutionId& from, BytesView message);
-  std::optional<Height> on_balance_request(const InstitutionId& from, BytesView message,
-                                           const FetchEscrow& fetch);
+  /// Serves kCountersignCall.
+  Served<CountersignReply> countersign(const InstitutionId& from,
+                                       const CountersignRequest& request);
 
   StayLedger& stays() { return stays_; }
 
  private:
+  Served<BalanceReply> answer_balances(const InstitutionId& from, const BalanceRequest& request);
   Result<ledger::Cosignature> judge(const InstitutionId& from, const CountersignRequest& request);
   Result<TimeMs> admit(const contracts::ClaimState& claim, const contracts::ClaimsDecide& content,
                        const DecisionFile& file);
@@ -79,6 +80,7 @@ class DecisionCountersigner {
   const Services& services_;
   const OnChecked on_checked_;
   const PublicContents* const contents_;
+  const FetchEscrow fetch_;
   StayLedger stays_{services_};
   std::mutex mutex_;
   std::map<SignedKey, CountersignedDecision> signed_;

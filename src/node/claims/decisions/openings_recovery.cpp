@@ -9,7 +9,6 @@
 #include "claims/decision_sums.h"
 #include "contracts/consent/consent.h"
 #include "contracts/policies/operations.h"
-#include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "formats/fhir/money.h"
 #include "node/claims/decisions/stay_ledger.h"
@@ -23,9 +22,6 @@
 
 namespace baolian::node {
 namespace {
-
-/// The regulator's node may have to ask two others.
-constexpr std::uint64_t kRegulatorMs = 30'000;
 
 /// The decision as it was posted.
 Result<contracts::ClaimsDecide> posted_decision(const Services& services, const ClaimId& claim,
@@ -46,17 +42,14 @@ bool is_about(BytesView escrow, const OpeningsRequest& request) {
 }
 
 /// The regulator's answer, and the part of it that was sealed to this node.
-Result<std::pair<OpeningsReply, crypto::Secret>> ask_for_openings(
-    const Services& services, PendingReplies<OpeningsReply>& asking, const ClaimId& claim,
-    std::uint16_t number) {
+Result<std::pair<OpeningsReply, crypto::Secret>> ask_for_openings(const Services& services,
+                                                                  const ClaimId& claim,
+                                                                  std::uint16_t number) {
   const auto regulator = escrow_institution_of(services.members());
   if (!regulator || !services.readiness.since(*regulator)) {
     return fail(Errc::timed_out, "no regulator's node can answer");
   }
-  const auto request = crypto::random_id<RequestId>();
-  asking.expect(request, *regulator);
-  services.send(*regulator, encode(OpeningsRequest{{}, request, claim, number}));
-  auto reply = asking.wait(request, kRegulatorMs);
+  auto reply = services.peers.call(kOpeningsCall, *regulator, {{}, {}, claim, number});
   if (!reply || reply->sealed.empty()) return fail(Errc::timed_out, "it did not send them");
   TRY(crypto::Secret plain, crypto::open_sealed(services.keys.vault_encryption(), reply->sealed));
   return std::pair(*std::move(reply), std::move(plain));
@@ -104,9 +97,9 @@ SumOpenings balances_before(const contracts::ClaimsDecide& content, const Decisi
 }
 
 /// For a decision that the regulator signed in the reporter's place, or that the reporter lost.
-Result<void> fetch_as_reporter(const Services& services, PendingReplies<OpeningsReply>& asking,
-                               const claims::ClaimOfStay& claim, std::uint16_t number) {
-  TRY(const auto answer, ask_for_openings(services, asking, claim.id, number));
+Result<void> fetch_as_reporter(const Services& services, const claims::ClaimOfStay& claim,
+                               std::uint16_t number) {
+  TRY(const auto answer, ask_for_openings(services, claim.id, number));
   TRY(const DecisionFile sent, decode_decision_file(answer.second.view()));
   const Hash escrow = escrow_hash(answer.first.escrow);
   TRY(const contracts::ClaimsDecide content,
@@ -134,7 +127,42 @@ Result<void> fetch_as_reporter(const Services& services, PendingReplies<Openings
   return assume_lost_receipt(services, claim.claim.encounter);
 }
 
+/// The answer of a regulator's node to the insurer or the reporter of the decision's claim.
+OpeningsReply answer_openings(const Services& services, const InstitutionId& from,
+                              const OpeningsRequest& request, const FetchEscrow& fetch) {
+  OpeningsReply reply;
+  const auto claim = contracts::find_claim(services.state(), request.claim);
+  const auto decision = contracts::find_decision(services.state(), request.claim, request.number);
+  const auto vault = vault_key_of(services.members(), from);
+  if (!claim || !decision || !vault) return reply;
+  const bool is_insurer = claim->insurer() == from;
+  if (!is_insurer && claim->reporter != from) return reply;
+  auto escrow = fetch(*claim, decision->decision, decision->escrow);
+  if (!escrow) return reply;
+  const auto plain = crypto::open_sealed(services.keys.vault_encryption(), *escrow);
+  if (!plain || !is_about(plain->view(), request)) return reply;
+  const auto file = decode_decision_file(plain->view());
+  if (!file) return reply;
+  auto sealed = is_insurer ? crypto::seal(*vault, plain->view())
+                           : crypto::seal(*vault, encode_decision_file(reporters_part(*file)));
+  if (!sealed) return reply;
+  reply.sealed = *std::move(sealed);
+  reply.escrow = *std::move(escrow);
+  return reply;
+}
+
 }  // namespace
+
+OpeningsRecovery::OpeningsRecovery(const Services& services, const PublicContents& contents,
+                                   const ClaimantIndex& claimants, Report report,
+                                   FetchEscrow fetch_escrow)
+    : services_(services), contents_(contents), claimants_(claimants), report_(std::move(report)) {
+  services.peers.serve(kOpeningsCall,
+                       [this, escrows = std::move(fetch_escrow)](const InstitutionId& from,
+                                                                 const OpeningsRequest& request) {
+                         return answer_openings(services_, from, request, escrows);
+                       });
+}
 
 void OpeningsRecovery::report_missing(std::size_t count) const {
   if (count == 0) {
@@ -163,7 +191,7 @@ Result<void> OpeningsRecovery::fetch(const ClaimId& id, std::uint16_t number) {
   const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
   if (claim->insurer() != services_.self) {
-    return fetch_as_reporter(services_, asking_, {id, *claim}, number);
+    return fetch_as_reporter(services_, {id, *claim}, number);
   }
   TRY(const contracts::ClaimsDecide content, posted_decision(services_, id, number));
   if (!find_posted(services_.store, services_.state(), id, number)) {
@@ -177,7 +205,7 @@ Result<void> OpeningsRecovery::fetch(const ClaimId& id, std::uint16_t number) {
 
 Result<void> OpeningsRecovery::fetch_openings(const ClaimId& id, const contracts::ClaimState& claim,
                                               const contracts::ClaimsDecide& content) {
-  TRY(const auto answer, ask_for_openings(services_, asking_, id, content.number));
+  TRY(const auto answer, ask_for_openings(services_, id, content.number));
   KeptDecision kept;
   TRY(kept.file, decode_decision_file(answer.second.view()));
   kept.file.content = encode(content);  // the escrow was sealed before its hash was known
@@ -231,35 +259,6 @@ Result<void> OpeningsRecovery::write_explanation(const CaseFile& file,
   kept.explanation_en = again->explanation_en;
   services_.openings.keep(kept);
   return ok();
-}
-
-void OpeningsRecovery::on_reply(const InstitutionId& from, BytesView message) {
-  auto reply = decode<OpeningsReply>(message);
-  if (reply) asking_.answer(from, *std::move(reply));
-}
-
-OpeningsReply answer_openings(const Services& services, const InstitutionId& from,
-                              const OpeningsRequest& request, const FetchEscrow& fetch) {
-  OpeningsReply reply;
-  reply.request = request.request;
-  const auto claim = contracts::find_claim(services.state(), request.claim);
-  const auto decision = contracts::find_decision(services.state(), request.claim, request.number);
-  const auto vault = vault_key_of(services.members(), from);
-  if (!claim || !decision || !vault) return reply;
-  const bool is_insurer = claim->insurer() == from;
-  if (!is_insurer && claim->reporter != from) return reply;
-  auto escrow = fetch(*claim, decision->decision, decision->escrow);
-  if (!escrow) return reply;
-  const auto plain = crypto::open_sealed(services.keys.vault_encryption(), *escrow);
-  if (!plain || !is_about(plain->view(), request)) return reply;
-  const auto file = decode_decision_file(plain->view());
-  if (!file) return reply;
-  auto sealed = is_insurer ? crypto::seal(*vault, plain->view())
-                           : crypto::seal(*vault, encode_decision_file(reporters_part(*file)));
-  if (!sealed) return reply;
-  reply.sealed = *std::move(sealed);
-  reply.escrow = *std::move(escrow);
-  return reply;
 }
 
 }  // namespace baolian::node

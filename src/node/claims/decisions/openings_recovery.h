@@ -15,7 +15,6 @@
 #include "node/claims/decisions/recompute.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/runtime/base/services.h"
-#include "node/runtime/mesh/pending_replies.h"
 
 namespace baolian::node {
 
@@ -25,20 +24,15 @@ class OpeningsRecovery {
   /// Gets a warning for the operator, or nothing once all openings are here.
   using Report = std::function<void(std::optional<std::string>)>;
 
-  /// All but `report` outlive this object.
+  /// The references outlive this object. A regulator's node answers with `fetch_escrow`.
   OpeningsRecovery(const Services& services, const PublicContents& contents,
-                   const ClaimantIndex& claimants, Report report)
-      : services_(services),
-        contents_(contents),
-        claimants_(claimants),
-        report_(std::move(report)) {}
+                   const ClaimantIndex& claimants, Report report, FetchEscrow fetch_escrow);
 
   /// Fetches what the steps after this payable decision need: its openings, and the person until it
   /// is paid and explained. Waits for the regulator's node.
   Result<void> fetch(const ClaimId& id, std::uint16_t number);
   /// Tells the operator for how many decisions that is still to be done.
   void report_missing(std::size_t count) const;
-  void on_reply(const InstitutionId& from, BytesView message);
 
  private:
   Result<void> fetch_openings(const ClaimId& id, const contracts::ClaimState& claim,
@@ -51,11 +45,6 @@ class OpeningsRecovery {
   const PublicContents& contents_;
   const ClaimantIndex& claimants_;
   const Report report_;
-  PendingReplies<OpeningsReply> asking_;
 };
-
-/// The answer of a regulator's node to the insurer or the reporter of the decision's claim.
-OpeningsReply answer_openings(const Services& services, const InstitutionId& from,
-                              const OpeningsRequest& request, const FetchEscrow& fetch);
 
 }  // namespace baolian::node

@@ -301,7 +301,7 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
     TRY(check_undecided(services_, id, *claim));
   }
   if (ruling.verdict != contracts::ReviewDecision::ask_paper) TRY(check_turn(services_, id));
-  const auto locked = policies_.lock({claim->policy});
+  TRY(const LockedPolicy locked, lock_policy(claim->policy));
   TRY(Draft drafted, draft(id, ruling, &adjuster, look, diagnoses));
   const contracts::Ruling ruled = drafted.kept.file.ruling.value_or(ruling);
   if (contracts::find_claim(services_.state(), id)->phase != ClaimPhase::in_review) {
@@ -312,7 +312,8 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
     return fail(Errc::request_conflict, "dispute: the bill is not what was reported");
   }
   if (drafted.content.outcome == Outcome::needs_person) {
-    return fail(Errc::rejected, "outcome_not_allowed: no ruling makes this bill computable");
+    return refuse(Errc::rejected, contracts::Code::outcome_not_allowed,
+                  "no ruling makes this bill computable");
   }
   const bool pays = drafted.content.outcome == Outcome::payable;
   SignedProposal proposal;
@@ -358,7 +359,10 @@ Result<Approval> ClaimAdjudicator::approve(const ClaimId& id, const Hash& conten
   auto claim = contracts::find_claim(services_.state(), id);
   // A decision that is on its way to the chain cannot be taken back, so wait for its outcome.
   std::optional<LockedPolicy> locked;
-  if (claim) locked.emplace(policies_.lock({claim->policy}));
+  if (claim) {
+    TRY(LockedPolicy held, lock_policy(claim->policy));
+    locked.emplace(std::move(held));
+  }
   const auto proposed = pending_.find(content_hash);
   const auto decided = proposed ? decode<ClaimsDecide>(proposed->content)
                                 : Result<ClaimsDecide>(fail(Errc::not_found, ""));
@@ -435,7 +439,7 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
   TRY(const ClaimsDecide content, decode<ClaimsDecide>(proposal.content));
   auto claim = contracts::find_claim(services_.state(), content.claim);
   if (!claim) return fail(Errc::busy, "this node is still reading missed blocks");
-  const auto locked = policies_.lock({claim->policy});
+  TRY(const LockedPolicy locked, lock_policy(claim->policy));
   // Another one may be decided now.
   claim = contracts::find_claim(services_.state(), content.claim);
   TRY(check_current(services_, *claim, content));

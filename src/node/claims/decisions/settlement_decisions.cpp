@@ -530,7 +530,7 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id, std::
                                                         const std::string& reference,
                                                         const contracts::MemberState& adjuster) {
   TRY(const PolicyId policy, policy_of_own_claim(id));
-  const auto locked = policies_.lock({policy});
+  TRY(const LockedPolicy locked, lock_policy(policy));
   const auto known = claims::read_claim(services_.state(), services_.epoch(), id);
   for (const auto& [number, booking] : bookings_of(services_, *known)) {
     if (booking.reference != reference) continue;
@@ -558,7 +558,7 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id, std::
 Result<std::uint16_t> ClaimAdjudicator::lower_payment(const ClaimId& id, PaymentOutbox& payments,
                                                       const contracts::MemberState& adjuster) {
   TRY(const PolicyId policy, policy_of_own_claim(id));
-  const auto locked = policies_.lock({policy});
+  TRY(const LockedPolicy locked, lock_policy(policy));
   TRY(const claims::ClaimRows rows, decided_claim(services_, id));
   std::uint64_t booked = 0;
   std::uint16_t last = 0;

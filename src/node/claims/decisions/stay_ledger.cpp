@@ -207,11 +207,11 @@ Result<void> check_receipt(const Services& services, const claims::PatientAccoun
   const auto text = [&](std::uint64_t amount) {
     return fhir::format_money(amount, services.genesis.minor_digits, services.genesis.currency);
   };
-  return fail(Errc::rejected,
-              "receipt_above_bill: nothing was done. The receipt of " +
-                  text(static_cast<std::uint64_t>(paid)) + " is above the bill's open amount of " +
-                  text(account.money.versions.back().open) +
-                  ". Correct it, or confirm it with --above-bill (above_bill in a request)");
+  return refuse(ApiCode::receipt_above_bill,
+                "nothing was done. The receipt of " + text(static_cast<std::uint64_t>(paid)) +
+                    " is above the bill's open amount of " +
+                    text(account.money.versions.back().open) +
+                    ". Correct it, or confirm it with --above-bill (above_bill in a request)");
 }
 
 Result<bool> is_refund_unconfirmed(const Services& services, const EncounterId& stay,
@@ -318,9 +318,9 @@ Result<void> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
   TRY(const bool is_unconfirmed, is_refund_unconfirmed(services_, stay, money));
   if (!paid &&
       (account.lacks_receipt() || is_unconfirmed || !is_open_amount_known(services_, *reported))) {
-    return fail(
-        Errc::rejected,
-        "receipt_missing: nothing was done. This node does not know what is due for this "
+    return refuse(
+        ApiCode::receipt_missing,
+        "nothing was done. This node does not know what is due for this "
         "stay. Record what the patient has paid in all with --paid (paid_fen in a request)");
   }
   if (paid && !is_above_bill) TRY(check_receipt(services_, account, *paid));

@@ -12,6 +12,7 @@
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/decision_id.h"
+#include "node/runtime/scheduling/thread_pool.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -148,11 +149,8 @@ Result<std::string> mail_letters(const LetterStore& letters, LetterCounter& coun
   }
   if (listed.size() > 0) call.services.store.commit(std::move(listed));
   std::vector<json> results(visits.size());
-  WorkQueue threads("mailing", visits.size());
-  for (std::size_t i = 0; i < visits.size(); ++i) {
-    threads.post([&, i] { results[i] = mail_letter(letters, counter, call, visits[i]); });
-  }
-  threads.close();
+  in_parallel(visits.size(),
+              [&](std::size_t i) { results[i] = mail_letter(letters, counter, call, visits[i]); });
   json out = {{"letters", json::array()}, {"failed", json::array()}};
   for (json& one : results) {
     json& list = out[one.contains("letter") ? "letters" : "failed"];

@@ -10,6 +10,7 @@
 
 #include "formats/fhir/fhir.h"
 #include "node/claims/discharges/reported_stays.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/scheduling/key_locks.h"
 
 namespace baolian::node {
@@ -31,7 +32,7 @@ struct BillFault {
 };
 
 /// The code with which a bill is rejected for its faults.
-inline constexpr const char* kBillHasFaults = "bill_has_faults";
+inline constexpr const char* kBillHasFaults = api_code_name(ApiCode::bill_has_faults);
 /// The message of that rejection. It quotes the bill, so it is only for the client that sent it.
 std::string faults_message(const std::vector<BillFault>& faults);
 

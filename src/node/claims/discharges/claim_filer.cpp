@@ -17,7 +17,6 @@
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/attested_consents.h"
 #include "node/runtime/founding/pseudonym_keys.h"
-#include "node/runtime/scheduling/backoff.h"
 #include "node/runtime/store/payout_cases.h"
 
 namespace baolian::node {
@@ -286,7 +285,21 @@ std::vector<PolicyId> pending_policies(const Services& services, const UnfiledEn
 
 ClaimFiler::ClaimFiler(const Services& services, UnfiledEncounters& stays,
                        const ClaimantIndex& claimants, NotificationOutbox& notices)
-    : services_(services), stays_(stays), claimants_(claimants), notices_(notices) {
+    : services_(services),
+      stays_(stays),
+      claimants_(claimants),
+      notices_(notices),
+      filings_(services.reconciler,
+               {.name = "filings",
+                .concurrency = kEventLoop,
+                .rescan_ms = kTurnEveryMs,
+                .page_pause_ms = kTurnEveryMs},
+               std::bind_front(&ClaimFiler::scan, this),
+               std::bind_front(&ClaimFiler::reconcile, this)),
+      filed_(services.reconciler, {.name = "filed_stays", .concurrency = kEventLoop},
+             [this] { return check_filed(); }),
+      lapsed_(services.reconciler, {.name = "lapsed_stays", .concurrency = kEventLoop},
+              [this] { return forget_lapsed(); }) {
   const auto own = services.members().institution(services.self);
   if (own == nullptr) return;
   for (const std::string& text : missing_key_warnings(services.genesis, *own, services.subjects)) {
@@ -469,7 +482,7 @@ void ClaimFiler::end(const UnfiledEncounter& stay, const Fileable& fileable,
     if (until) refused_[list] = {fileable, *until};
   }
   // Look again: the stay may be complete, or a consent may have arrived in the meantime.
-  looks_.add(list, now + kAfterFilingMs);
+  filings_.enqueue_at(list, now + kAfterFilingMs);
 }
 
 /// A notice is posted once, so processing the event again is harmless.
@@ -496,32 +509,38 @@ void ClaimFiler::on_event(const ledger::Event& event, const ledger::OperationLea
   bring_back(event);
   if (const auto reported = contracts::event_as<contracts::Reported>(event)) invite(*reported);
   if (event.kind == static_cast<std::uint16_t>(contracts::EventKind::enrolled)) {
-    next_filed_round_ = TimeMs{};
+    has_new_policies_ = true;
+    filed_.wake_at(services_.clock() + kLookPauseMs);
   }
   if (stays_.size() == 0) return;
   for (const SubjectId& subject : subjects_of(services_.state(), event, leaf)) {
     for (const UnfiledEncounter& stay : stays_.of_subject(subject)) {
       // Once for many events: each look reads all consents of the person.
-      looks_.add(stay.list(), services_.clock() + kLookPauseMs);
+      filings_.enqueue_at(stay.list(), services_.clock() + kLookPauseMs);
     }
   }
 }
 
-void ClaimFiler::look_at_due(TimeMs now) {
-  while (const auto list = looks_.take_due(now)) {
-    if (const auto stay = stays_.waiting(*list)) look_at(*stay);
+/// Finds what no event shows: a consent whose period begins, a report that lapses, or a block that
+/// was missed.
+KeyPage<Commitment> ClaimFiler::scan(const std::optional<Commitment>& after) const {
+  KeyPage<Commitment> out;
+  for (const UnfiledEncounter& stay : stays_.take_turn(after.value_or(Commitment{}), kStaysATurn)) {
+    out.keys.push_back(stay.list());
   }
+  if (out.keys.size() == kStaysATurn) out.next = out.keys.back();
+  return out;
+}
+
+Next ClaimFiler::reconcile(const Commitment& list) {
+  if (const auto stay = stays_.waiting(list)) look_at(*stay);
+  return Next::done();
 }
 
 /// A policy can begin before its enrolment, and so cover a stay that was put aside. A round through
 /// all of them follows each enrolment, the start of the node, and each hour for missed blocks.
-void ClaimFiler::look_at_filed(TimeMs now) {
-  if (!Backoff::is_due(next_filed_turn_.value, now.value, kLookPauseMs)) return;
-  if (!filed_turn_) {
-    if (!Backoff::is_due(next_filed_round_.value, now.value, kFiledRoundEveryMs)) return;
-    next_filed_round_ = now + kFiledRoundEveryMs;
-  }
-  next_filed_turn_ = now + kLookPauseMs;
+Next ClaimFiler::check_filed() {
+  if (!filed_turn_) has_new_policies_ = false;
   const TimeMs block_time = services_.chain.header(services_.chain.height())->timestamp;
   for (const UnfiledEncounter& stay : stays_.take_filed_turn(filed_turn_, kFiledStaysATurn)) {
     const auto encounter = contracts::find_encounter(services_.state(), stay.encounter);
@@ -536,21 +555,13 @@ void ClaimFiler::look_at_filed(TimeMs now) {
     stays_.bring_back(stay.encounter, encounter->lapses_at);
     look_at(stay);
   }
+  return Next::within(filed_turn_ || has_new_policies_ ? kLookPauseMs : kFiledRoundEveryMs);
 }
 
-void ClaimFiler::work(TimeMs now) {
-  look_at_due(now);
-  look_at_filed(now);
-  if (Backoff::is_due(next_clearing_.value, now.value, kClearEveryMs)) {
-    next_clearing_ = now + kClearEveryMs;
-    // Not by this machine's clock, which may be years ahead.
-    stays_.forget_lapsed(services_.chain.header(services_.chain.height())->timestamp);
-  }
-  if (!Backoff::is_due(next_turn_.value, now.value, kTurnEveryMs)) return;
-  next_turn_ = now + kTurnEveryMs;
-  const std::vector<UnfiledEncounter> stays = stays_.take_turn(turn_, kStaysATurn);
-  for (const UnfiledEncounter& stay : stays) look_at(stay);
-  turn_ = stays.size() < kStaysATurn ? Commitment{} : stays.back().list();
+Next ClaimFiler::forget_lapsed() {
+  // Not by this machine's clock, which may be years ahead.
+  stays_.forget_lapsed(services_.chain.header(services_.chain.height())->timestamp);
+  return Next::within(kClearEveryMs);
 }
 
 }  // namespace baolian::node

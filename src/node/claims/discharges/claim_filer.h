@@ -17,7 +17,7 @@
 #include "node/persons/correspondence/notification_outbox.h"
 #include "node/persons/pseudonyms/person.h"
 #include "node/runtime/base/services.h"
-#include "node/runtime/scheduling/schedule.h"
+#include "node/runtime/scheduling/controller.h"
 #include "node/runtime/submit/submitter.h"
 
 namespace baolian::node {
@@ -92,15 +92,10 @@ class ClaimFiler {
   /// its claim or the report has lapsed. Threads: any.
   void look_at(const UnfiledEncounter& stay);
 
-  // On the dispatcher's thread.
+  // On the event loop.
   /// Processes an event of a certified block: looks at the stays of persons whose policies or
   /// consents it changed, and invites the person of a reported stay if a consent is missing.
   void on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf);
-  /// Looks at the stays that an event or the end of a filing has named.
-  void look_at_due(TimeMs now);
-  /// Also looks at all stays in turn. This finds what no event shows: a consent whose period
-  /// begins, a report that lapses, a block that was missed, or a new policy for a filed stay.
-  void work(TimeMs now);
 
  private:
   /// A refusal by the chain. The same claims are not filed again before `until`.
@@ -109,7 +104,10 @@ class ClaimFiler {
     TimeMs until;
   };
   Fileable find_for(const Person& person, const UnfiledEncounter& stay, bool is_correction) const;
-  void look_at_filed(TimeMs now);
+  KeyPage<Commitment> scan(const std::optional<Commitment>& after) const;
+  Next reconcile(const Commitment& list);
+  Next check_filed();
+  Next forget_lapsed();
   bool is_of_other_person(const UnfiledEncounter& stay) const;
   void open_own_case(const UnfiledEncounter& stay, const Fileable& fileable) const;
   void forget(const UnfiledEncounter& stay);
@@ -125,16 +123,14 @@ class ClaimFiler {
   const ClaimantIndex& claimants_;
   NotificationOutbox& notices_;
   std::string insurers_without_key_;  // separated by commas
-  Schedule<Commitment> looks_;        ///< by UnfiledEncounter::list()
-  TimeMs next_turn_;
-  TimeMs next_clearing_;
-  TimeMs next_filed_turn_;
-  TimeMs next_filed_round_;
+  bool has_new_policies_ = false;     ///< since the round of check_filed() began
   std::optional<UnfiledEncounters::FiledKey> filed_turn_;  ///< nullopt between two rounds
-  Commitment turn_;                                        ///< the last stay that work() looked at
   std::mutex mutex_;  // guards the members below, both by UnfiledEncounter::list()
   std::set<Commitment> under_way_;
   std::map<Commitment, Refusal> refused_;
+  Controller<Commitment> filings_;  ///< by UnfiledEncounter::list()
+  Task filed_;
+  Task lapsed_;
 };
 
 }  // namespace baolian::node

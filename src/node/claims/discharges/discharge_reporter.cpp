@@ -1,7 +1,6 @@
 #include "node/claims/discharges/discharge_reporter.h"
 
 #include <algorithm>
-#include <future>
 
 #include "claims/self_pay.h"
 #include "contracts/calendar.h"
@@ -23,6 +22,7 @@
 #include "node/claims/discharges/tag_scope.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/submit/pending_outcomes.h"
 
 namespace baolian::node {
 namespace {
@@ -230,7 +230,7 @@ struct DischargeReporter::Open {
   std::optional<std::string> original;  ///< of BillGate::Findings
   bool is_settled = false;              ///< the outcome is known; nothing must be sent
   bool is_new = false;                  ///< the chain had none of its invoices
-  std::future<Result<std::vector<OperationOutcome>>> answer;
+  PendingOutcomes answer;
 };
 
 /// The result for a repeated report: its claims in their current state.
@@ -454,11 +454,8 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
 }
 
 void DischargeReporter::send(const Locked&, Open& open) {
-  auto promise = std::make_shared<std::promise<Result<std::vector<OperationOutcome>>>>();
-  open.answer = promise->get_future();
-  services_.submitter.submit(
-      services_.gateway_key(), open.prepared.operations,
-      [promise](Result<std::vector<OperationOutcome>> r) { promise->set_value(std::move(r)); });
+  services_.submitter.submit(services_.gateway_key(), open.prepared.operations,
+                             completion_of(open.answer));
 }
 
 /// The valid discharges. Skips the others before anything is sealed.
@@ -528,9 +525,9 @@ DischargeReporter::DischargeReporter(const Services& services, const Stores& sto
       compare_(std::move(compare)),
       version1_(services, stores.contents),
       gate_(services, stores.reported),
-      sender_("discharges", 1) {
-  if (!stores_.unsent.files().empty()) send_unsent_later();
-}
+      sender_(services.reconciler,
+              {.name = "unsent_discharges", .backoff = {kUnsentEveryMs, kUnsentEveryMs}},
+              [this] { return send_unsent(); }) {}
 
 Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
                                                      fhir::BaseCostItem base_cost_item,

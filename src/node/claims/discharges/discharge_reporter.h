@@ -20,9 +20,8 @@
 #include "node/claims/discharges/version1_bills.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/runtime/base/services.h"
-#include "node/runtime/scheduling/schedule.h"
+#include "node/runtime/scheduling/controller.h"
 #include "node/runtime/submit/submitter.h"
-#include "replica/work_queue.h"
 
 namespace baolian::node {
 
@@ -102,10 +101,6 @@ class DischargeReporter {
 
   DischargeReporter(const Services& services, const Stores& stores, ClaimFiler& filings,
                     Confirm confirm = nullptr, Compare compare = nullptr);
-  ~DischargeReporter() { stop(); }
-  void stop() { sender_.close(); }
-  /// Reports the files that were kept, if that is due. It does not wait for them.
-  void work(TimeMs now);
 
   /// Reports every valid discharge of a file and waits for the receipts, which takes some block
   /// times. Several threads may call it; a bill waits for other calls with the same person. A bill
@@ -151,6 +146,7 @@ class DischargeReporter {
   bool can_report() const;
 
  private:
+  static constexpr std::uint64_t kUnsentEveryMs = 5'000;
   struct Prepared;
   Result<void> check_reportable(fhir::Discharge& discharge, const fhir::NamedCodes& named) const;
   struct Open;
@@ -182,8 +178,7 @@ class DischargeReporter {
   Result<Reportable> read_reportable(const Source& source, TagScope& tags);
   Result<DischargeReport> report_once(const Locked& locked, Reportable file, const Source& source);
   void wait_for_invoices(const DischargeReport& report) const;
-  void send_unsent();
-  void send_unsent_later();
+  Next send_unsent();
   void end_kept(const Source& source, const Result<DischargeReport>& report) const;
   std::vector<fhir::Discharge> take_reportable(fhir::DischargeFile file,
                                                const fhir::NamedCodes& named,
@@ -239,12 +234,12 @@ class DischargeReporter {
   const Compare compare_;
   Version1Bills version1_;
   BillGate gate_;
-  Schedule<int> sending_;  ///< of kept files; one key
+  const TimeMs started_ = services_.clock();
   Height failed_at_;     ///< certified height when the network last took no kept file; sender_ only
   TimeMs next_attempt_;  ///< sender_ only
   /// By kept file: invoices that a wrong person's stay still holds; sender_ only.
   std::map<std::string, std::vector<InvoiceTag>> awaited_;
-  WorkQueue sender_;  // last member: its thread uses the others
+  Task sender_;
 };
 
 }  // namespace baolian::node

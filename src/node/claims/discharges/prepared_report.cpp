@@ -14,6 +14,7 @@
 #include "node/claims/discharges/other_stays.h"
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/tables.h"
 #include "vault/envelope.h"
@@ -175,9 +176,9 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   if (is_correction) (services_.rules().has_settlement ? out.amends : out.corrects) = earlier;
   const contracts::EncounterState* const amended = out.amends ? &out.amends->state : nullptr;
   if (payload.invoices.empty() && amended == nullptr) {
-    return fail(Errc::rejected,
-                "encounter_already_reported: this node cannot reverse the stay, because it lacks "
-                "what it kept of the bill. Speak with the insurer");
+    return refuse(Errc::rejected, contracts::Code::encounter_already_reported,
+                  "this node cannot reverse the stay, because it lacks "
+                  "what it kept of the bill. Speak with the insurer");
   }
   std::optional<StatedReceipt> receipt;
   ReceiptOfCalls of_calls;

@@ -14,7 +14,8 @@
 namespace baolian::node {
 namespace {
 
-constexpr std::uint64_t kUnsentEveryMs = 5'000;
+constexpr const char* kNetworkSilent = "the network does not answer";
+constexpr const char* kInvoicesHeld = "insurers have not decided a reversed stay again";
 constexpr std::uint64_t kUnsentPauseMs = 600'000;
 /// For the insurers of a reversed stay to decide again.
 constexpr auto kInvoicesFreeAfter = std::chrono::seconds(8);
@@ -172,7 +173,7 @@ Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
   if (!stores_.unsent.keep(source.content, source.base_cost_item, source.arrived, gate.anyway)) {
     return out;
   }
-  send_unsent_later();
+  sender_.wake_at(services_.clock() + kUnsentEveryMs);
   return fail(Errc::not_certified,
               "the network has not answered in time. This node keeps the file and reports it as "
               "soon as the network answers; the same file sent again shows the result (" +
@@ -215,27 +216,27 @@ Result<DischargeReport> DischargeReporter::reverse_stay(const EncounterId& stay,
       {"", fhir::BaseCostItem::leave_out, now, false, network, kWaitMs, counter, &reversal});
 }
 
-void DischargeReporter::send_unsent_later() { sending_.add(0, services_.clock() + kUnsentEveryMs); }
-
-void DischargeReporter::work(TimeMs now) {
-  if (sending_.take_due(now)) sender_.post([this] { send_unsent(); });
-}
-
 /// Each attempt seals the bills again. So it waits until there are new blocks, or until the node
 /// knows no reason why the network should not answer.
-void DischargeReporter::send_unsent() {
+Next DischargeReporter::send_unsent() {
+  std::vector<UnsentDischarges::File> files = stores_.unsent.files();
+  if (files.empty()) return Next::done();
+  // A node that has just started is not connected yet.
+  const TimeMs first = started_ + kUnsentEveryMs;
+  if (!Backoff::is_due(first.value, services_.clock().value, kUnsentEveryMs))
+    return Next::at(first);
   const Height height = services_.chain.certified_height();
   const bool may_succeed = height > failed_at_ || services_.submitter.warnings().empty() ||
                            services_.clock() >= next_attempt_;
-  if (!may_succeed) return send_unsent_later();
-  std::vector<UnsentDischarges::File> files = stores_.unsent.files();
+  if (!may_succeed) return Next::retry(kNetworkSilent);
+  Next next = Next::done();
   const std::size_t count = files.size();
-  for (std::size_t i = 0; i < files.size(); ++i) {
+  for (std::size_t i = 0; i < files.size() && !services_.reconciler.stopping(); ++i) {
     const UnsentDischarges::File file = files[i];
     // One free invoice is reason enough, or a silent insurer would hold back the bills of others.
     const auto is_held = [&](const InvoiceTag& tag) { return waits_for_invoice(services_, {tag}); };
     if (awaited_.contains(file.name) && std::ranges::all_of(awaited_[file.name], is_held)) {
-      send_unsent_later();
+      next = Next::retry(kInvoicesHeld);
       continue;
     }
     awaited_.erase(file.name);
@@ -252,19 +253,19 @@ void DischargeReporter::send_unsent() {
     source.gate.anyway = file.anyway;
     const auto report = report_file(source);
     if (!report && report.error().code == Errc::busy) {
-      send_unsent_later();  // only a stay of this file waits
+      next = Next::retry("a stay of a kept file is busy");
       continue;
     }
-    if (!report && is_unanswered(report.error())) {
+    if (!report && (is_unanswered(report.error()) || services_.reconciler.stopping())) {
       failed_at_ = services_.chain.certified_height();
       next_attempt_ = services_.clock() + kUnsentPauseMs;
-      return send_unsent_later();
+      return Next::retry(kNetworkSilent);
     }
     if (auto awaited = report ? awaited_invoices(services_, *report) : std::vector<InvoiceTag>();
         !awaited.empty()) {
       spdlog::warn("a kept discharge waits until insurers have decided a reversed stay again");
       awaited_[file.name] = std::move(awaited);
-      send_unsent_later();
+      next = Next::retry(kInvoicesHeld);
       continue;
     }
     // An older file may correct the stay that has an invoice of this one by mistake, or remove
@@ -281,6 +282,7 @@ void DischargeReporter::send_unsent() {
     stores_.unsent.forget(file);
     forget_statement(services_, source.content);
   }
+  return next;
 }
 
 /// The client of a kept file has gone. Numbers of stays do not belong in the log.

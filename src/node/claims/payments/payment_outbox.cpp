@@ -16,6 +16,8 @@ namespace {
 constexpr std::uint64_t kNotOwedMs = 200;
 /// The same for a held order, which may wait for months.
 constexpr std::uint64_t kHeldMs = 2'000;
+/// Pauses end on multiples of this, so that one pass serves many orders.
+constexpr std::uint64_t kPaymentPassMs = 500;
 
 bool is_paid(const PaymentOrder& order) {
   return order.state == PaymentState::paid || order.state == PaymentState::posted;
@@ -40,7 +42,7 @@ Result<std::unique_ptr<PaymentOutbox>> PaymentOutbox::open(const LocalStore& sto
       continue;
     }
     if (is_paid(order)) out->unannounced_.push_back(decision);
-    out->sends_.add(decision, TimeMs{});
+    if (!is_paid(order)) out->due_[decision] = TimeMs{};
     out->open_.emplace(decision, std::move(order));
   }
   store.commit_later(std::move(finished));
@@ -70,11 +72,11 @@ Result<void> PaymentOutbox::order(const PaymentOrder& order, bool may_repeat) {
   store_.commit(std::move(changes));
   open_.emplace(decision, std::move(fresh));
   if (!may_repeat) never_sent_.insert(decision);
-  sends_.add(decision, TimeMs{});
+  due_[decision] = TimeMs{};
   return ok();
 }
 
-void PaymentOutbox::work(TimeMs now, const OnPaid& on_paid) {
+Next PaymentOutbox::work(TimeMs now, const OnPaid& on_paid) {
   take_answers(now);
   std::vector<PaymentOrder> paid;
   {
@@ -87,6 +89,19 @@ void PaymentOutbox::work(TimeMs now, const OnPaid& on_paid) {
   }
   for (const auto& order : paid) on_paid(order);
   send_due(now);
+  return next_pass(now);
+}
+
+Next PaymentOutbox::next_pass(TimeMs now) {
+  const std::lock_guard lock(mutex_);
+  if (due_.empty()) return Next::done();
+  TimeMs first{UINT64_MAX};
+  for (const auto& [decision, due] : due_) first = std::min(first, due);
+  if (first > now) first = first + (kPaymentPassMs - first.value % kPaymentPassMs);
+  return Next::retry(
+      fmt::format("orders that are not paid: {}, held: {}; see `baolian payment list`", due_.size(),
+                  held_.size()),
+      first);
 }
 
 void PaymentOutbox::take_answers(TimeMs now) {
@@ -129,6 +144,7 @@ const PaymentOrder* PaymentOutbox::take(const Answered& answered, TimeMs now) {
   if (!is_payment && answered.recalled_at.value_or(next.attempts) != next.attempts) return nullptr;
   if (is_payment) {
     held_.erase(answered.decision);
+    due_.erase(answered.decision);
     next.state = PaymentState::paid;
     next.answer = PaymentAnswer{PaymentOutcome::paid, answer.reference, "", answer.at};
     next.reference_salt = crypto::new_salt();
@@ -140,7 +156,7 @@ const PaymentOrder* PaymentOutbox::take(const Answered& answered, TimeMs now) {
     next.last_reason = is_usable ? answer.reason : "refused";
     next.answer = PaymentAnswer{PaymentOutcome::refused, "", "", answer.at};
     next.next_attempt = now + config_.backoff.pause_ms(next.attempts);
-    sends_.add(answered.decision, next.next_attempt);
+    due_[answered.decision] = next.next_attempt;
     spdlog::warn("payment of decision {}: refused at attempt {}; asked again", decision,
                  next.attempts);
   }
@@ -152,12 +168,13 @@ void PaymentOutbox::send_due(TimeMs now) {
   std::size_t held = 0;
   {
     const std::lock_guard lock(mutex_);
-    while (round.instructions.size() < config_.sends_at_once) {
-      const std::optional<Hash> decision = sends_.take_due(now);
-      if (!decision) break;
-      const auto found = open_.find(*decision);
-      if (found == open_.end() || is_paid(found->second)) continue;
-      sends_.add(*decision, attempt(found->second, now, round));
+    const bool is_clock_set_back = now + kPaymentPassMs < std::exchange(last_pass_, now);
+    for (auto& [decision, due] : due_) {
+      if (is_clock_set_back) due = TimeMs{};
+      if (due > now || round.instructions.size() >= config_.sends_at_once) continue;
+      PaymentOrder& unpaid = open_.at(decision);
+      ASSERT(!is_paid(unpaid));
+      due = attempt(unpaid, now, round);
     }
     Changes changes;
     for (const Hash& one : round.changed) changes.put(kOpenPayments, one, open_.at(one));
@@ -229,7 +246,7 @@ std::size_t PaymentOutbox::send_now() {
   for (auto& [decision, order] : open_) {
     if (is_paid(order)) continue;
     order.next_attempt = TimeMs{};
-    sends_.add(decision, TimeMs{});
+    due_[decision] = TimeMs{};
     if (!held_.contains(decision)) ++count;
   }
   lock.unlock();
@@ -248,14 +265,15 @@ Result<void> PaymentOutbox::lower(const Hash& decision, std::uint64_t part) {
   held_.erase(decision);
   order.instruction.amount -= part;
   order.next_attempt = TimeMs{};
+  due_[decision] = TimeMs{};
   if (order.instruction.amount == 0) {
+    due_.erase(decision);
     order.state = PaymentState::paid;
     order.answer = PaymentAnswer{PaymentOutcome::paid, "cancelled", "", clock_()};
     order.reference_salt = crypto::new_salt();
     unannounced_.push_back(decision);
   }
   store_.put(kOpenPayments, decision, order);
-  sends_.add(decision, TimeMs{});
   lock.unlock();
   config_.on_answer();
   return ok();
@@ -271,7 +289,7 @@ bool PaymentOutbox::readdress(const Hash& decision, const std::string& payee) {
   found->second.instruction.payee = payee;
   found->second.next_attempt = TimeMs{};
   store_.put(kOpenPayments, decision, found->second);
-  sends_.add(decision, TimeMs{});
+  due_[decision] = TimeMs{};
   lock.unlock();
   config_.on_answer();
   return true;
@@ -340,6 +358,7 @@ void PaymentOutbox::rebuild(PaymentOrder order) {
   const std::lock_guard lock(mutex_);
   store_.commit_later(std::move(changes));
   open_.erase(decision);
+  due_.erase(decision);
   never_sent_.erase(decision);
   held_.erase(decision);
 }
@@ -365,12 +384,12 @@ std::vector<PaymentOrder> PaymentOutbox::open_orders() const {
 }
 
 Result<PaymentOutbox::Page> PaymentOutbox::newest(TimeMs from, TimeMs to, std::size_t limit) const {
-  constexpr std::size_t kKeysAtOnce = 256;
+  constexpr std::size_t kOrdersRead = 256;
   Page out;
   std::pair after{newest_first(to), Hash()};
   for (bool has_more = true; has_more;) {
-    TRY(const auto keys, store_.keys(kPaymentsByTime, after, kKeysAtOnce));
-    has_more = keys.size() == kKeysAtOnce;
+    TRY(const auto keys, store_.keys(kPaymentsByTime, after, kOrdersRead));
+    has_more = keys.size() == kOrdersRead;
     for (const auto& key : keys) {
       after = key;
       const TimeMs at = newest_first(key.first);

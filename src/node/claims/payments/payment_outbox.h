@@ -22,7 +22,7 @@
 #include "core/result.h"
 #include "node/claims/payments/payment_service.h"
 #include "node/runtime/scheduling/backoff.h"
-#include "node/runtime/scheduling/schedule.h"
+#include "node/runtime/scheduling/reconciler.h"
 
 namespace baolian::node {
 
@@ -89,7 +89,8 @@ class PaymentOutbox {
   Result<void> order(const PaymentOrder& order, bool may_repeat = false);
 
   /// Processes answers, passes orders that were paid to `on_paid`, and sends those that are due.
-  void work(TimeMs now, const OnPaid& on_paid);
+  /// One pass of the controller `payments`, so that many orders share a commit.
+  Next work(TimeMs now, const OnPaid& on_paid);
 
   /// Ends the pause of all orders that are not paid. Returns how many of them are not held.
   std::size_t send_now();
@@ -154,6 +155,7 @@ class PaymentOutbox {
   void take_answers(TimeMs now);
   const PaymentOrder* take(const Answered& answered, TimeMs now);
   void send_due(TimeMs now);
+  Next next_pass(TimeMs now);
   TimeMs attempt(PaymentOrder& order, TimeMs now, Round& round);
   TimeMs hold(PaymentOrder& order, TimeMs now, Round& round);
   PaymentService::Done to_inbox(const Hash& decision,
@@ -167,11 +169,12 @@ class PaymentOutbox {
   const std::shared_ptr<Inbox> inbox_ = std::make_shared<Inbox>();
   mutable std::mutex mutex_;
   std::map<Hash, PaymentOrder> open_;  ///< not posted
-  Schedule<Hash> sends_;               ///< of those that are not paid
+  std::map<Hash, TimeMs> due_;         ///< the next check of those that are not paid
   std::deque<Hash> unannounced_;       ///< paid; on_paid not called since the start
   std::set<Hash> never_sent_;  ///< made since the start; `attempts` of others may be too low
   std::set<Hash> held_;        ///< at their last check
   std::size_t told_held_ = 0;  ///< work() only
+  TimeMs last_pass_;           ///< work() only
 };
 
 }  // namespace baolian::node

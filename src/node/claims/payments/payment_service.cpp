@@ -51,26 +51,19 @@ Result<void> check_instruction(const PaymentInstruction& instruction) {
   return ok();
 }
 
-EmbeddedPaymentService::EmbeddedPaymentService(std::string directory, std::function<TimeMs()> clock)
-    : directory_(std::move(directory)), clock_(std::move(clock)) {}
+EmbeddedPaymentService::EmbeddedPaymentService(Reconciler& reconciler, std::string directory,
+                                               std::function<TimeMs()> clock)
+    : directory_(std::move(directory)),
+      clock_(std::move(clock)),
+      task_(reconciler, {.name = "payment_service", .from = StartPhase::started},
+            [this] { return run_once(); }) {}
 
 Result<std::unique_ptr<EmbeddedPaymentService>> EmbeddedPaymentService::open(
-    std::string directory, std::function<TimeMs()> clock) {
+    Reconciler& reconciler, std::string directory, std::function<TimeMs()> clock) {
   TRY(files::make_directory(directory));
   TRY(files::sync_directory(directory + "/.."));
-  std::unique_ptr<EmbeddedPaymentService> out(
-      new EmbeddedPaymentService(std::move(directory), std::move(clock)));
-  out->thread_ = std::thread([service = out.get()] { service->run(); });
-  return out;
-}
-
-void EmbeddedPaymentService::stop() {
-  {
-    const std::lock_guard lock(mutex_);
-    stopping_ = true;
-  }
-  wake_.notify_all();
-  if (thread_.joinable()) thread_.join();
+  return std::unique_ptr<EmbeddedPaymentService>(
+      new EmbeddedPaymentService(reconciler, std::move(directory), std::move(clock)));
 }
 
 void EmbeddedPaymentService::instruct(const PaymentInstruction& instruction, Done done) {
@@ -79,7 +72,7 @@ void EmbeddedPaymentService::instruct(const PaymentInstruction& instruction, Don
     if (requests_.size() + late_.size() >= kWaitingMax) return;  // the outbox asks again later
     requests_.push_back({instruction, std::move(done)});
   }
-  wake_.notify_one();
+  task_.wake();
 }
 
 void EmbeddedPaymentService::recall(const Hash& decision, const Done& done) {
@@ -88,7 +81,7 @@ void EmbeddedPaymentService::recall(const Hash& decision, const Done& done) {
     if (requests_.size() + late_.size() >= kWaitingMax) return;
     requests_.push_back({{decision, PayeeKind::person, "", 0, ""}, done, /*is_recall=*/true});
   }
-  wake_.notify_one();
+  task_.wake();
 }
 
 std::optional<PaymentAnswer> EmbeddedPaymentService::look_up(const Hash& decision) const {
@@ -101,31 +94,30 @@ std::optional<PaymentAnswer> EmbeddedPaymentService::look_up(const Hash& decisio
   return known ? std::optional(answer_of(*known)) : std::nullopt;
 }
 
-void EmbeddedPaymentService::run() {
+Next EmbeddedPaymentService::run_once() {
   std::unique_lock lock(mutex_);
-  while (!stopping_) {
-    if (!late_.empty() && late_.begin()->first <= std::chrono::steady_clock::now()) {
-      const LateAnswer late = std::move(late_.extract(late_.begin()).mapped());
-      lock.unlock();
-      late.done(late.answer);
-      lock.lock();
-    } else if (!requests_.empty()) {
-      Request request = std::move(requests_.front());
-      requests_.pop_front();
-      lock.unlock();
-      const auto lateness = delay();
-      auto answer = request.is_recall ? look_up(request.instruction.decision)
-                                      : carry_out(request.instruction);
-      const Instant due = std::chrono::steady_clock::now() + lateness;
-      lock.lock();
-      if (answer) late_.emplace(due, LateAnswer{std::move(*answer), std::move(request.done)});
-    } else if (!late_.empty()) {
-      const Instant due = late_.begin()->first;  // copied, because wait_until() releases the lock
-      wake_.wait_until(lock, due);
-    } else {
-      wake_.wait(lock);
-    }
+  const Instant now = std::chrono::steady_clock::now();
+  if (!late_.empty() && late_.begin()->first <= now) {
+    const LateAnswer late = std::move(late_.extract(late_.begin()).mapped());
+    lock.unlock();
+    late.done(late.answer);
+    return Next::within(0);
   }
+  if (!requests_.empty()) {
+    Request request = std::move(requests_.front());
+    requests_.pop_front();
+    lock.unlock();
+    const auto lateness = delay();
+    auto answer =
+        request.is_recall ? look_up(request.instruction.decision) : carry_out(request.instruction);
+    const Instant due = std::chrono::steady_clock::now() + lateness;
+    lock.lock();
+    if (answer) late_.emplace(due, LateAnswer{std::move(*answer), std::move(request.done)});
+    return Next::within(0);
+  }
+  if (late_.empty()) return Next::done();
+  const auto left = std::chrono::ceil<std::chrono::milliseconds>(late_.begin()->first - now);
+  return Next::within(static_cast<std::uint64_t>(left.count()));
 }
 
 std::optional<PaymentAnswer> EmbeddedPaymentService::carry_out(

@@ -2,12 +2,11 @@
 /// one. The durable outbox (payment_outbox.h) needs its interface to be asynchronous and
 /// idempotent.
 ///
-/// The embedded service has its own thread, queue and directory. Refusals, late answers and crashes
-/// therefore occur between it and the outbox as with an external service.
+/// The embedded service has its own controller, queue and directory. Refusals, late answers and
+/// crashes therefore occur between it and the outbox as with an external service.
 #pragma once
 
 #include <chrono>
-#include <condition_variable>
 #include <deque>
 #include <functional>
 #include <map>
@@ -15,11 +14,11 @@
 #include <mutex>
 #include <optional>
 #include <string>
-#include <thread>
 
 #include "core/codec.h"
 #include "core/ids.h"
 #include "core/result.h"
+#include "node/runtime/scheduling/controller.h"
 #include "node/runtime/store/payment_order.h"
 
 namespace baolian::node {
@@ -76,23 +75,22 @@ struct PaymentFile {
 ///              exists; at most one day; any other text means no delay
 ///
 /// Bounds:   kWaitingMax instructions and delayed answers; more instructions are dropped.
-/// Threads:  instruct() on any thread; `done` on the service's own, without a lock held.
-/// Lifetime: like a crash, stop() leaves open instructions unanswered.
+/// Threads:  instruct() on any thread; `done` on the controller's, without a lock held.
+/// Lifetime: like a crash, a stop leaves open instructions unanswered.
 class EmbeddedPaymentService final : public PaymentService {
  public:
   static constexpr std::size_t kWaitingMax = 10'000;
 
   /// Creates the directory; its parent must exist. `clock` gives the time of payments. Returns:
   /// Errc::io_failed.
-  static Result<std::unique_ptr<EmbeddedPaymentService>> open(std::string directory,
+  static Result<std::unique_ptr<EmbeddedPaymentService>> open(Reconciler& reconciler,
+                                                              std::string directory,
                                                               std::function<TimeMs()> clock);
-  ~EmbeddedPaymentService() override { stop(); }
   EmbeddedPaymentService(const EmbeddedPaymentService&) = delete;
   EmbeddedPaymentService& operator=(const EmbeddedPaymentService&) = delete;
 
   void instruct(const PaymentInstruction& instruction, Done done) override;
   void recall(const Hash& decision, const Done& done) override;
-  void stop();
 
  private:
   using Instant = std::chrono::steady_clock::time_point;
@@ -106,8 +104,9 @@ class EmbeddedPaymentService final : public PaymentService {
     Done done;
   };
 
-  EmbeddedPaymentService(std::string directory, std::function<TimeMs()> clock);
-  void run();
+  EmbeddedPaymentService(Reconciler& reconciler, std::string directory,
+                         std::function<TimeMs()> clock);
+  Next run_once();
   /// Returns the answer after its effects are durable; nullopt if they could not be stored.
   std::optional<PaymentAnswer> carry_out(const PaymentInstruction& instruction);
   Result<PaymentAnswer> answer_known(const PaymentInstruction& instruction, BytesView file) const;
@@ -119,11 +118,10 @@ class EmbeddedPaymentService final : public PaymentService {
   const std::string directory_;
   const std::function<TimeMs()> clock_;
   std::mutex mutex_;
-  std::condition_variable wake_;
   std::deque<Request> requests_;
   std::multimap<Instant, LateAnswer> late_;
-  bool stopping_ = false;
-  std::thread thread_;
+  /// One queue for all decisions: a recall must not overtake an instruction.
+  Task task_;
 };
 
 }  // namespace baolian::node

@@ -11,6 +11,7 @@
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/version.h"
 #include "node/runtime/monitoring/monitor.h"
+#include "node/runtime/scheduling/reconciler.h"
 #include "replica/replica.h"
 
 namespace baolian::node {
@@ -98,6 +99,20 @@ json peers_of(const NodeFacts& facts) {
   return out;
 }
 
+json controllers_of(const Reconciler& reconciler) {
+  json out = json::array();
+  for (const ControllerStatus& one : reconciler.status()) {
+    out.push_back({{"name", one.name},
+                   {"waiting", one.waiting},
+                   {"since_ms", api::answer_json(one.since)},
+                   {"waits_for", one.waits_for},
+                   {"errors", one.errors},
+                   {"last_error", one.last_error},
+                   {"last_error_ms", api::answer_json(one.last_error_at)}});
+  }
+  return out;
+}
+
 /// The machine on which the node runs, and whether the node is ready.
 json machine_of(const NodeFacts& facts) {
   constexpr std::array<const char*, 3> kLevels = {"enough", "low", "full"};
@@ -170,10 +185,12 @@ Result<std::string> show_status(const ApiCall& call) {
               {"executor_us", executor_us_of(call.services.chain.stage_times())},
               {"consensus_events", rare_branches_of(replica.coverage_counters)},
               {"pushes_refused", replica.figures.pushes_refused},
+              {"controllers", controllers_of(call.services.reconciler)},
               {"warnings", warnings}};
   out.update(consensus_of(call.services, status));
   out.update(machine_of(facts));
-  return out.dump();
+  // An error can quote another node or an outside program.
+  return out.dump(-1, ' ', false, json::error_handler_t::replace);
 }
 
 struct HeaderAnswer {
@@ -265,7 +282,8 @@ std::vector<ApiRoute> status_routes() {
            "has_leader:bool no_vote_because blocks_behind:int disk:{state:'enough'|'low'|'full' "
            "path free_bytes:int size_bytes:int free_files:int size_files:int} "
            "certificate_expires_ms:int|null evaluators:int evaluators_answering:int "
-           "evaluators_missing",
+           "evaluators_missing controllers:[{name waiting:int since_ms:int|null waits_for "
+           "errors:int last_error last_error_ms:int|null}]",
        .handler = show_status},
       {.method = "GET",
        .path = "/v1/headers/*",

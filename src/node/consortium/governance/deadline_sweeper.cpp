@@ -1,11 +1,11 @@
 #include "node/consortium/governance/deadline_sweeper.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "contracts/codes.h"
 #include "contracts/operations.h"
 #include "crypto/random.h"
-#include "node/runtime/scheduling/backoff.h"
 #include "node/runtime/submit/submitter.h"
 
 namespace baolian::node {
@@ -26,35 +26,35 @@ std::uint64_t DeadlineSweeper::delay_ms() const {
   return kSweepEveryMs + static_cast<std::uint64_t>(turn) * kSweepTurnMs;
 }
 
-void DeadlineSweeper::work(TimeMs now) {
-  if (const std::uint64_t block_time = refused_at_ms_.exchange(0)) sweep(TimeMs{block_time});
-  if (!Backoff::is_due(next_.value, now.value, delay_ms())) return;
-  const bool is_first = next_ == TimeMs{};
-  next_ = now + delay_ms();
-  const auto& epoch = services_.members().epoch();
-  if (is_first || !crypto::validator_index(epoch, services_.keys.consensus().public_key())) return;
+Next DeadlineSweeper::reconcile() {
+  const TimeMs now = services_.clock();
+  const TimeMs next = now + delay_ms();
+  const auto& epoch = services_.epoch();
+  if (std::exchange(is_first_, false) ||
+      !crypto::validator_index(epoch, services_.keys.consensus().public_key())) {
+    return Next::at(next);
+  }
   // Block time does not advance on an idle chain. Use the node's clock: the sweep itself creates
   // the next block.
   const TimeMs block_time = services_.chain.header(services_.chain.height())->timestamp;
   const TimeMs here{now.value - std::min(now.value, kClockMarginMs)};
-  sweep(std::max(block_time, here));
+  if (const auto refused_at = sweep(std::max(block_time, here))) sweep(*refused_at);
+  return Next::at(next);
 }
 
-void DeadlineSweeper::sweep(TimeMs up_to) {
+std::optional<TimeMs> DeadlineSweeper::sweep(TimeMs up_to) const {
   const Bytes prefix = contracts::keys::deadlines();
   const Bytes later = contracts::keys::deadlines_from(up_to);
-  if (services_.state().scan({prefix, {}, later}, 1).empty()) return;
+  if (services_.state().scan({prefix, {}, later}, 1).empty()) return std::nullopt;
   const contracts::SystemSweep content{{}, up_to, contracts::kSweepMax};
-  services_.submitter.submit(
-      services_.agent_key(), {contracts::make_operation(content, crypto::random_id<RequestId>())},
-      [this](const Result<std::vector<OperationOutcome>>& outcomes) {
-        if (!outcomes) return;  // the next turn tries again
-        const OperationOutcome& outcome = outcomes->front();
-        const bool is_ahead =
-            outcome.receipt.status == ledger::ReceiptStatus::rejected &&
-            outcome.receipt.code == static_cast<std::uint16_t>(contracts::Code::sweep_ahead);
-        if (is_ahead) refused_at_ms_ = outcome.block_time.value;
-      });
+  const auto outcomes = services_.submitter.submit_and_wait(
+      services_.agent_key(), {contracts::make_operation(content, crypto::random_id<RequestId>())});
+  if (!outcomes) return std::nullopt;  // the next turn tries again
+  const OperationOutcome& outcome = outcomes->front();
+  const bool is_ahead =
+      outcome.receipt.status == ledger::ReceiptStatus::rejected &&
+      outcome.receipt.code == static_cast<std::uint16_t>(contracts::Code::sweep_ahead);
+  return is_ahead ? std::optional(outcome.block_time) : std::nullopt;
 }
 
 }  // namespace baolian::node

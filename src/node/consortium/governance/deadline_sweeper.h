@@ -2,27 +2,26 @@
 /// missed deadline visible on the chain, and it must also happen when no other operation comes.
 #pragma once
 
-#include <atomic>
-
 #include "node/runtime/base/services.h"
+#include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
 
-/// Threads: the dispatcher's thread.
 class DeadlineSweeper {
  public:
   explicit DeadlineSweeper(const Services& services) : services_(services) {}
 
-  void work(TimeMs now);
-
  private:
+  Next reconcile();
   std::uint64_t delay_ms() const;
-  void sweep(TimeMs up_to);
+  /// Returns the time of a block that refused the sweep because this node's clock is ahead.
+  std::optional<TimeMs> sweep(TimeMs up_to) const;
 
   const Services& services_;
-  TimeMs next_;
-  /// The time of a block that refused a sweep, because this node's clock is ahead; 0: none did.
-  std::atomic<std::uint64_t> refused_at_ms_{0};
+  bool is_first_ = true;
+  Task task_{services_.reconciler, {.name = "deadlines", .from = StartPhase::recovered}, [this] {
+               return reconcile();
+             }};
 };
 
 }  // namespace baolian::node

@@ -6,7 +6,6 @@
 #include "contracts/membership/governance.h"
 #include "core/clock.h"
 #include "crypto/random.h"
-#include "node/runtime/scheduling/backoff.h"
 #include "node/runtime/submit/submitter.h"
 
 namespace baolian::node {
@@ -18,36 +17,43 @@ constexpr std::uint64_t kEveryMs = 1'000;
 
 }  // namespace
 
+GovernanceAgent::GovernanceAgent(const Services& services)
+    : services_(services),
+      members_(services.reconciler,
+               {.name = "members", .concurrency = kEventLoop, .from = StartPhase::recovered},
+               [this] { return refresh_members(); }),
+      duties_(services.reconciler,
+              {.name = "governance", .concurrency = kEventLoop, .from = StartPhase::recovered},
+              [this] { return reconcile(); }) {}
+
 void GovernanceAgent::on_event(const ledger::Event& event) {
   const auto kind = static_cast<contracts::EventKind>(event.kind);
   const auto closed = contracts::event_as<contracts::ProposalClosed>(event);
   if (closed && closed->outcome == contracts::ProposalOutcome::approved) may_apply_ = true;
   if (kind == contracts::EventKind::member_changed ||
       kind == contracts::EventKind::proposal_closed || kind == contracts::EventKind::epoch_fixed) {
-    has_new_members_ = true;
+    members_.wake();
   }
 }
 
-void GovernanceAgent::work(TimeMs now) {
-  refresh_members();
-  if (!Backoff::is_due(next_.value, now.value, kEveryMs) || !services_.rules().has_governance)
-    return;
-  next_ = now + kEveryMs;
-  has_new_members_ = has_new_members_ || services_.directory.is_outdated();
-  if (is_waiting_) return;
-  report_synced();
+Next GovernanceAgent::reconcile() {
+  if (!services_.rules().has_governance) return Next::done();
+  if (services_.directory.is_outdated()) members_.wake();
+  if (!is_waiting_) report_synced();
   if (!is_waiting_) apply_waiting();
+  if (!is_waiting_) return Next::within(kEveryMs);
+  return Next::retry("an operation of governance is not applied yet", services_.clock() + kEveryMs);
 }
 
 /// Reads all members, so it is done once for many events, and takes at most a tenth of the thread's
 /// time. Otherwise an institution that enrols thousands of members would delay all claims.
-void GovernanceAgent::refresh_members() {
+Next GovernanceAgent::refresh_members() {
   const std::uint64_t start = steady_ms();
-  if (!has_new_members_ || start < next_refresh_ms_) return;
-  has_new_members_ = false;
+  if (start < next_refresh_ms_) return Next::at(services_.clock() + (next_refresh_ms_ - start));
   services_.directory.refresh();
   const std::uint64_t end = steady_ms();
   next_refresh_ms_ = end + 9 * (end - start);
+  return Next::done();
 }
 
 template <typename Content>

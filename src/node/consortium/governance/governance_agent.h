@@ -6,32 +6,33 @@
 
 #include "contracts/membership/governance_state.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
 
-/// Threads: the dispatcher's thread.
+/// Threads: the event loop.
 class GovernanceAgent {
  public:
-  explicit GovernanceAgent(const Services& services) : services_(services) {}
+  explicit GovernanceAgent(const Services& services);
 
   /// Reads the members again after a block with an operation of governance.
   void on_event(const ledger::Event& event);
-  void work(TimeMs now);
 
  private:
-  void refresh_members();
+  Next reconcile();
+  Next refresh_members();
   void report_synced();
   void apply_waiting();
   template <typename Content>
   void submit(const Content& content);
 
   const Services& services_;
-  TimeMs next_;
-  bool has_new_members_ = false;
   std::uint64_t next_refresh_ms_ = 0;
   std::atomic<bool> is_waiting_{false};  ///< an operation of this agent has no outcome yet
   /// An approved proposal may wait. All proposals stay in the state, so they are read only then.
   bool may_apply_ = true;
+  Task members_;
+  Task duties_;
 };
 
 }  // namespace baolian::node

@@ -271,7 +271,7 @@ Result<std::string> own_members(const Services& services) {
 }
 
 Result<std::string> show_network_card(const ApiCall& call) {
-  TRY(const NetworkCard card, make_network_card(call.services.chain));
+  TRY(const NetworkCard card, make_network_card(call.services.chain, call.services.submitter));
   return network_card_to_json(card);
 }
 

@@ -1,16 +1,15 @@
 #include "node/consortium/governance/network_card.h"
 
 #include <chrono>
-#include <thread>
 
 #include "contracts/state_keys.h"
 #include "ledger/json.h"
+#include "node/runtime/submit/submitter.h"
 
 namespace baolian::node {
 namespace {
 
-constexpr int kTriesMax = 100;
-constexpr auto kTryEvery = std::chrono::milliseconds(50);
+constexpr auto kCardTimeout = std::chrono::seconds(5);
 constexpr std::size_t kCardBytesMax = 64 * 1024 * 1024;
 
 /// All rows of one height; nothing if a block was executed in between.
@@ -30,26 +29,24 @@ std::optional<std::vector<ProvedNode>> prove_nodes(const ledger::Chain& chain, H
 
 }  // namespace
 
-Result<NetworkCard> make_network_card(const ledger::Chain& chain) {
+Result<NetworkCard> make_network_card(const ledger::Chain& chain, Submitter& submitter) {
   if (!chain.read_state(contracts::keys::governance())) {
     return fail(Errc::unsupported,
                 "this network has protocol version 1: its nodes are those of genesis.json");
   }
-  for (int i = 0; i < kTriesMax; ++i) {
-    NetworkCard out;
+  NetworkCard out;
+  const auto is_proved = [&] {
     Height at;
     auto nodes = prove_nodes(chain, at);
     const auto header = chain.header(at);
     const auto certificate = chain.certificate(at);
-    if (nodes && header && certificate) {
-      out.chain_id = chain.chain_id();
-      TRY(out.trail, chain.trail(header->epoch));
-      out.header = *header;
-      out.certificate = *certificate;
-      out.nodes = *std::move(nodes);
-      return out;
-    }
-    std::this_thread::sleep_for(kTryEvery);
+    if (!nodes || !header || !certificate) return false;
+    out = {{}, chain.chain_id(), {}, *header, *certificate, *std::move(nodes)};
+    return true;
+  };
+  if (submitter.wait_until(is_proved, std::chrono::steady_clock::now() + kCardTimeout)) {
+    TRY(out.trail, chain.trail(out.header.epoch));
+    return out;
   }
   return fail(Errc::not_certified,
               "the newest block has no certificate yet; ask again, or see 'baolian node status'");

@@ -11,6 +11,8 @@
 
 namespace baolian::node {
 
+class Submitter;
+
 struct ProvedNode {
   contracts::NodeState node;
   ledger::StateProof proof;
@@ -41,7 +43,7 @@ struct NetworkCard {
 /// Makes the card of the newest state. Returns: Errc::unsupported on a chain of protocol version 1,
 /// whose nodes are those of the genesis; Errc::not_certified if the newest block gets no
 /// certificate in time: ask again.
-Result<NetworkCard> make_network_card(const ledger::Chain& chain);
+Result<NetworkCard> make_network_card(const ledger::Chain& chain, Submitter& submitter);
 
 std::string network_card_to_json(const NetworkCard& card);
 /// Reads and verifies a card. Returns: the nodes; Errc::bad_json, wrong_chain, evidence_invalid.

@@ -7,7 +7,6 @@
 
 #include "contracts/execute.h"
 #include "core/file.h"
-#include "core/thread_name.h"
 #include "ledger/audit/archive_check.h"
 #include "ledger/chain/archive_write.h"
 #include "replica/header_reader.h"
@@ -15,8 +14,7 @@
 namespace baolian::node {
 namespace {
 
-constexpr int kHistoryNiceness = 10;  // consensus and execution have priority
-constexpr auto kLookEvery = std::chrono::milliseconds(1'000);
+constexpr std::uint64_t kBackfillPollMs = 1'000;
 constexpr std::string_view kUnfinishedFile = ".part";
 
 std::chrono::milliseconds milliseconds(std::uint64_t ms) {
@@ -25,73 +23,44 @@ std::chrono::milliseconds milliseconds(std::uint64_t ms) {
 
 }  // namespace
 
-HistoryExchange::HistoryExchange(const Config& config, Ports ports)
+BlockBackfill::BlockBackfill(const Config& config, Ports ports)
     : config_(config),
       ports_(std::move(ports)),
       genesis_writes_(contracts::genesis_writes(ports_.chain.genesis())),
       batches_(batch_reader(ports_.chain.chain_id())),
-      answer_ms_(config.answer_ms) {}
-
-HistoryExchange::~HistoryExchange() { stop(); }
-
-void HistoryExchange::start() {
-  ASSERT(!thread_.joinable());
-  thread_ = std::thread([this] {
-    name_thread("history");
-    set_niceness(kHistoryNiceness);
-    run();
-  });
-}
-
-void HistoryExchange::stop() {
-  {
+      // The other nodes need a moment to connect.
+      not_before_(Steady::now() + milliseconds(kBackfillPollMs)),
+      answer_ms_(config.answer_ms),
+      task_(ports_.reconciler, {.name = "block_backfill", .from = StartPhase::recovered},
+            [this] { return reconcile(); }) {
+  is_complete_ = ports_.chain.base().value == 0;
+  ports_.peers.listen<HistoryQuery>(any_institution, std::bind_front(&BlockBackfill::answer, this),
+                                    /*concurrency=*/1);
+  const auto on_part = [this](const InstitutionId& from, HistoryPart part) {
     const std::lock_guard lock(mutex_);
-    stopping_ = true;
-  }
-  wake_.notify_all();
-  if (thread_.joinable()) thread_.join();
+    parts_[from] = std::move(part);
+    task_.wake();
+  };
+  ports_.peers.listen<HistoryPart>(any_institution, on_part, /*concurrency=*/1);
 }
 
-bool HistoryExchange::takes(BytesView message) {
-  return !message.empty() && (message.front() == kHistoryQuery || message.front() == kHistoryPart);
-}
-
-void HistoryExchange::on_message(const InstitutionId& from, Bytes message) {
-  {
-    const std::lock_guard lock(mutex_);
-    if (message.front() == kHistoryPart) {
-      parts_[from] = std::move(message);
-    } else if (const auto query = decode<HistoryQuery>(message)) {
-      queries_[from] = *query;
-    }
-  }
-  wake_.notify_one();
-}
-
-void HistoryExchange::run() {
+Next BlockBackfill::reconcile() {
   std::unique_lock lock(mutex_);
-  while (!stopping_) {
-    wake_.wait_for(lock, kLookEvery,
-                   [this] { return stopping_ || !queries_.empty() || !parts_.empty(); });
-    if (stopping_) return;
-    const auto queries = std::exchange(queries_, {});
-    const auto parts = std::exchange(parts_, {});
-    lock.unlock();
-    for (const auto& [from, query] : queries) answer(from, query);
-    const auto part = fetching_ ? parts.find(fetching_->source) : parts.end();
-    if (part != parts.end()) {
-      const auto read = decode<HistoryPart>(part->second);
-      const auto taken = read ? take(*read) : Result<void>(read.error());
-      if (!taken) give_up(taken.error());
-    }
-    if (!is_complete_) fetch();
-    lock.lock();
+  const auto parts = std::exchange(parts_, {});
+  lock.unlock();
+  if (fetching_ && parts.contains(fetching_->source)) {
+    if (const auto taken = take(parts.at(fetching_->source)); !taken) give_up(taken.error());
   }
+  if (!is_complete_) fetch();
+  if (is_complete_) return Next::done();
+  return Next::retry(
+      fetching_ || last_problem_.empty() ? "older blocks are being fetched" : last_problem_,
+      ports_.reconciler.now() + kBackfillPollMs);
 }
 
 // ------------------------------------------------------------------------------- answering
 
-void HistoryExchange::answer(const InstitutionId& to, const HistoryQuery& query) const {
+void BlockBackfill::answer(const InstitutionId& to, const HistoryQuery& query) const {
   HistoryPart out;
   out.height = query.height;
   out.offset = query.offset;
@@ -117,11 +86,11 @@ void HistoryExchange::answer(const InstitutionId& to, const HistoryQuery& query)
 
 // -------------------------------------------------------------------------------- fetching
 
-std::string HistoryExchange::unfinished_path(const ledger::HeightSpan& span) const {
+std::string BlockBackfill::unfinished_path(const ledger::HeightSpan& span) const {
   return ports_.archive->path_of(span, ledger::kArchiveBlocksEnding) + std::string(kUnfinishedFile);
 }
 
-Result<std::optional<HistoryExchange::Wanted>> HistoryExchange::next_wanted() const {
+Result<std::optional<BlockBackfill::Wanted>> BlockBackfill::next_wanted() const {
   const ledger::Archive& archive = *ports_.archive;
   Height top = ports_.chain.base();
   if (top.value == 0) return std::optional<Wanted>{};
@@ -149,19 +118,18 @@ Result<std::optional<HistoryExchange::Wanted>> HistoryExchange::next_wanted() co
   return std::optional<Wanted>{};
 }
 
-void HistoryExchange::fetch() {
+void BlockBackfill::fetch() {
   const auto now = Steady::now();
   if (fetching_) {
     if (now < fetching_->asked_at + milliseconds(answer_ms_)) return;
     answer_ms_ = std::min(2 * answer_ms_, kAnswerMaxMs);
     return give_up(fail(Errc::timed_out, "no answer"));
   }
-  if (now < not_before_) return;
+  if (now < not_before_ || ports_.peers.connected().empty()) return;
   const auto wanted = next_wanted();
   if (!wanted) return pause(wanted.error().context);
   if (!*wanted) {
     is_complete_ = true;
-    if (ports_.chain.base().value == 0) return;
     spdlog::info(
         "all blocks below the snapshot of block {} are in archive/; stop the node and run "
         "baoliand --reindex, then it answers questions about them",
@@ -180,16 +148,16 @@ void HistoryExchange::fetch() {
 }
 
 /// A connected institution that has not failed lately.
-std::optional<InstitutionId> HistoryExchange::choose_source() {
+std::optional<InstitutionId> BlockBackfill::choose_source() {
   const auto now = Steady::now();
   std::erase_if(failed_, [now](const auto& one) { return one.second <= now; });
-  for (const InstitutionId& institution : ports_.connected()) {
+  for (const InstitutionId& institution : ports_.peers.connected()) {
     if (!failed_.contains(institution)) return institution;
   }
   return std::nullopt;
 }
 
-Result<void> HistoryExchange::begin(const Wanted& wanted, const InstitutionId& source) {
+Result<void> BlockBackfill::begin(const Wanted& wanted, const InstitutionId& source) {
   TRY(ledger::ArchiveWriter writer,
       ledger::ArchiveWriter::create(unfinished_path(wanted.span),
                                     {.version = {},
@@ -202,13 +170,13 @@ Result<void> HistoryExchange::begin(const Wanted& wanted, const InstitutionId& s
   return ok();
 }
 
-void HistoryExchange::ask() {
+void BlockBackfill::ask() {
   Fetching& now = *fetching_;
   now.asked_at = Steady::now();
   ports_.send(now.source, encode(HistoryQuery{{}, now.next, now.span.last, now.block.size()}));
 }
 
-Result<void> HistoryExchange::take(const HistoryPart& part) {
+Result<void> BlockBackfill::take(const HistoryPart& part) {
   Fetching& now = *fetching_;
   if (part.height != now.next || part.offset != now.block.size()) return ok();  // an old answer
   if (part.size == 0 || part.bytes.empty()) return fail(Errc::pruned, "it does not have the block");
@@ -226,7 +194,7 @@ Result<void> HistoryExchange::take(const HistoryPart& part) {
   return ok();
 }
 
-Result<void> HistoryExchange::add(BytesView block) {
+Result<void> BlockBackfill::add(BytesView block) {
   Fetching& now = *fetching_;
   TRY(const ledger::StoredBlock read, decode<ledger::StoredBlock>(block));
   const bool follows = !now.parent || read.header.parent_hash == *now.parent;
@@ -240,7 +208,7 @@ Result<void> HistoryExchange::add(BytesView block) {
 }
 
 /// Checks bodies and receipts too; the headers follow from the last one.
-Result<void> HistoryExchange::check(const std::string& path) const {
+Result<void> BlockBackfill::check(const std::string& path) const {
   const ledger::ChainAuditConfig config{ports_.chain.genesis(), genesis_writes_, batches_,
                                         *config_.verifier, ledger::TransactionSignatures::skipped};
   ledger::AuditReport report;
@@ -251,7 +219,7 @@ Result<void> HistoryExchange::check(const std::string& path) const {
   return first == nullptr ? ok() : Result<void>(fail(Errc::bad_block, first->what));
 }
 
-Result<void> HistoryExchange::finish() {
+Result<void> BlockBackfill::finish() {
   Fetching& now = *fetching_;
   const std::string unfinished = unfinished_path(now.span);
   if (now.parent != now.last_header) {
@@ -276,7 +244,7 @@ Result<void> HistoryExchange::finish() {
 }
 
 /// Drops the unfinished file and does not ask its source again for a while.
-void HistoryExchange::give_up(const Error& error) {
+void BlockBackfill::give_up(const Error& error) {
   spdlog::info("older blocks {} to {}: {}: {}; another node is asked", fetching_->span.first.value,
                fetching_->span.last.value, errc_name(error.code), error.context);
   failed_[fetching_->source] = Steady::now() + milliseconds(10 * config_.pause_ms);
@@ -285,7 +253,7 @@ void HistoryExchange::give_up(const Error& error) {
   fetching_.reset();
 }
 
-void HistoryExchange::pause(const std::string& why) {
+void BlockBackfill::pause(const std::string& why) {
   not_before_ = Steady::now() + milliseconds(config_.pause_ms);
   if (why == last_problem_) return;
   last_problem_ = why;

@@ -6,19 +6,17 @@
 /// that the block above it names as its parent, so a lying node can only waste time. One node sends
 /// a whole file; another one follows if it fails.
 ///
-/// Threads:     one of its own at low priority, which also answers other nodes.
+/// Threads:     safe for concurrent use.
 /// Persistence: finished archive files. An unfinished one is fetched again after a restart.
 #pragma once
 
 #include <chrono>
-#include <condition_variable>
 #include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <set>
-#include <thread>
 
 #include "core/part_reader.h"
 #include "crypto/signing.h"
@@ -26,10 +24,12 @@
 #include "ledger/chain/chain.h"
 #include "ledger/files/archive.h"
 #include "node/consortium/maintenance/history_messages.h"
+#include "node/runtime/mesh/peers.h"
+#include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
 
-class HistoryExchange {
+class BlockBackfill {
  public:
   struct Config {
     std::uint64_t answer_ms = 10'000;  ///< a node that takes longer is not asked for a while;
@@ -43,20 +43,11 @@ class HistoryExchange {
     const ledger::Chain& chain;
     std::shared_ptr<const ledger::Archive> archive;
     std::function<void(const InstitutionId& to, Bytes message)> send;
-    std::function<std::set<InstitutionId>()> connected;
+    Reconciler& reconciler;
+    Peers& peers;
   };
-  HistoryExchange(const Config& config, Ports ports);
-  ~HistoryExchange();
-  HistoryExchange(const HistoryExchange&) = delete;
-  HistoryExchange& operator=(const HistoryExchange&) = delete;
+  BlockBackfill(const Config& config, Ports ports);
 
-  void start();
-  void stop();
-
-  /// Whether the message is one of history_messages.h.
-  static bool takes(BytesView message);
-  /// Any thread; does not block.
-  void on_message(const InstitutionId& from, Bytes message);
   /// Whether all blocks below the snapshot are in the archive. Also true for a chain without one.
   bool is_complete() const { return is_complete_; }
 
@@ -80,7 +71,7 @@ class HistoryExchange {
     Hash last_header;
   };
 
-  void run();
+  Next reconcile();
   void answer(const InstitutionId& to, const HistoryQuery& query) const;
   /// The highest heights that are missing; nullopt if none are. Returns: Errc::store_corrupt if an
   /// archive file is damaged.
@@ -103,19 +94,16 @@ class HistoryExchange {
   const ledger::BatchReader batches_;
   std::atomic<bool> is_complete_{false};
 
-  std::mutex mutex_;  // guards the next four members
-  std::condition_variable wake_;
-  bool stopping_ = false;
-  std::map<InstitutionId, HistoryQuery> queries_;  ///< the newest of each institution
-  std::map<InstitutionId, Bytes> parts_;           ///< likewise
+  std::mutex mutex_;                            // guards parts_
+  std::map<InstitutionId, HistoryPart> parts_;  ///< the newest of each institution
 
-  // Only for the thread.
+  // Only for the task.
   std::optional<Fetching> fetching_;
   std::map<InstitutionId, Steady::time_point> failed_;  ///< not asked again before this time
   Steady::time_point not_before_{};
   std::uint64_t answer_ms_;  ///< grows on a slow line
   std::string last_problem_;
-  std::thread thread_;
+  Task task_;
 };
 
 }  // namespace baolian::node

@@ -17,6 +17,7 @@
 #include "node/consortium/maintenance/stopped_node.h"
 #include "node/runtime/base/genesis_file.h"
 #include "node/runtime/base/node_keys.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/submit/outbox.h"
 #include "replica/log/vote_files.h"
@@ -254,9 +255,9 @@ Result<EmergencyBlock> make_emergency_block_on_disk(const Config& config,
     const TimeMs now = std::max(wall_clock(), chain->header(chain->height())->timestamp);
     if (const PlanApprovals found = approvals_on(*chain, plan, now);
         found.institutions < found.needed) {
-      return fail(
-          Errc::rejected,
-          fmt::format("plan_invalid: {} voting institutions have approved the plan, {} are "
+      return refuse(
+          Errc::rejected, contracts::Code::plan_invalid,
+          fmt::format("{} voting institutions have approved the plan, {} are "
                       "needed; {} signatures are not those of their security administrators",
                       found.institutions, found.needed, found.ignored.size()));
     }

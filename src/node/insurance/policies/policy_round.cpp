@@ -4,20 +4,21 @@
 
 namespace baolian::node {
 
-void PolicyRound::advance(const ledger::StateReader& state, const Visit& visit) {
+bool PolicyRound::advance(const ledger::StateReader& state, const Visit& visit) {
   constexpr std::size_t kPoliciesAtOnce = 20'000;
-  if (!next_) return;
   Bytes prefix = contracts::keys::policy(PolicyId{});
   prefix.resize(prefix.size() - PolicyId::kSize);
-  const auto rows = state.scan(prefix, *next_, kPoliciesAtOnce);
+  const auto rows = state.scan(prefix, next_, kPoliciesAtOnce);
   for (const ledger::KeyValue& row : rows) {
     const auto policy = decode<contracts::PolicyState>(row.value);
     ASSERT(policy.has_value());
     visit(contracts::keys::last_id<PolicyId>(row.key), *policy);
   }
-  if (rows.size() < kPoliciesAtOnce) return next_.reset();
+  next_.clear();
+  if (rows.size() < kPoliciesAtOnce) return false;
   next_ = rows.back().key;
-  next_->push_back(0);
+  next_.push_back(0);
+  return true;
 }
 
 }  // namespace baolian::node

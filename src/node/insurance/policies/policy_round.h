@@ -1,9 +1,8 @@
-/// Goes once through all policies of the chain. After a snapshot or a restore, only the state shows
+/// Goes through all policies of the chain. After a snapshot or a restore, only the state shows
 /// the work whose events a node has missed.
 #pragma once
 
 #include <functional>
-#include <optional>
 
 #include "contracts/policies/state.h"
 #include "ledger/storage/state_view.h"
@@ -12,14 +11,16 @@ namespace baolian::node {
 
 class PolicyRound {
  public:
+  /// Between two calls, so that a round takes a small part of a core.
+  static constexpr std::uint64_t kPauseMs = 400;
   using Visit = std::function<void(const PolicyId&, const contracts::PolicyState&)>;
 
-  bool is_over() const { return !next_; }
-  /// Visits the next policies: so few that other work of the thread waits less than a second.
-  void advance(const ledger::StateReader& state, const Visit& visit);
+  /// Visits the next policies, for less than a second. Returns whether more follow; if not, the
+  /// next call begins a new round.
+  bool advance(const ledger::StateReader& state, const Visit& visit);
 
  private:
-  std::optional<Bytes> next_ = Bytes();
+  Bytes next_;
 };
 
 }  // namespace baolian::node

@@ -1,7 +1,5 @@
 #include "node/insurance/policies/premium_collector.h"
 
-#include <spdlog/spdlog.h>
-
 #include <algorithm>
 #include <chrono>
 
@@ -10,12 +8,9 @@
 #include "contracts/operations.h"
 #include "contracts/policies/life.h"
 #include "contracts/policies/policies.h"
-#include "core/clock.h"
-#include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/claims/discharges/claim_filer.h"
 #include "node/persons/consents/consent_request.h"
-#include "node/runtime/scheduling/backoff.h"
 #include "node/runtime/store/enrolled_policies.h"
 #include "node/runtime/submit/readiness.h"
 #include "node/runtime/submit/submitter.h"
@@ -24,10 +19,10 @@ namespace baolian::node {
 namespace {
 
 constexpr Backoff kErrandPauses{.first_ms = 500, .max_ms = 600'000};
-/// The bureau's program has a minute, and its block another one.
-constexpr std::uint64_t kErrandReplyMs = 130'000;
 constexpr std::uint64_t kErrandBlockMs = 5'000;
-constexpr auto kErrandLook = std::chrono::milliseconds(50);
+/// Consents come in bursts, and one attempt serves all of them.
+constexpr std::uint64_t kAfterConsentMs = 250;
+constexpr std::uint64_t kBureauPollMs = 1'000;
 
 /// Only the chain says that a premium was debited.
 bool waits_for_debit(const Services& services, const PolicyId& id) {
@@ -58,13 +53,27 @@ bool confirms_own_policies(const Services& services, const ledger::OperationLeaf
 
 }  // namespace
 
-void PremiumErrands::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf,
-                              const ErrandKey& place) {
+PremiumCollector::PremiumCollector(const Services& services, const PublicContents& contents,
+                                   NotificationOutbox& notices)
+    : services_(services),
+      contents_(contents),
+      notices_(notices),
+      requests_(
+          services.reconciler, {.name = "premium_requests", .backoff = kErrandPauses},
+          [this](const auto&) { return scan(); },
+          std::bind_front(&PremiumCollector::reconcile, this)),
+      pending_(services.reconciler, {.name = "pending_policies"},
+               [this] { return find_pending(); }) {}
+
+void PremiumCollector::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf,
+                                const ErrandKey& place) {
   const auto given = contracts::event_as<contracts::ConsentGiven>(event);
   if ((given && given->grantee == services_.self) ||
       (contracts::event_as<contracts::ConsentsConfirmed>(event) &&
        confirms_own_policies(services_, leaf))) {
-    failures_ = 0;
+    const MutexLock lock(mutex_);
+    const TimeMs soon = services_.clock() + kAfterConsentMs;
+    for (const ErrandKey& one : std::exchange(tried_, {})) requests_.enqueue_at(one, soon);
   }
   const auto enrolled = contracts::event_as<contracts::Enrolled>(event);
   const auto ended = contracts::event_as<contracts::PoliciesEnded>(event);
@@ -81,29 +90,14 @@ void PremiumErrands::on_event(const ledger::Event& event, const ledger::Operatio
   }
   if (errand.policies.empty()) return;
   services_.store.put(kBureauErrands, place, errand);
-  failures_ = 0;
+  requests_.enqueue(place);
 }
 
-void PremiumErrands::work(TimeMs now) {
-  const std::uint64_t pause = kErrandPauses.pause_ms(failures_);
-  if (!Backoff::is_due(last_turn_.value + pause, now.value, pause)) return;
-  last_turn_ = now;
-  if (!services_.rules().manages_policies || is_busy_.exchange(true)) return;
-  thread_.post([this] {
-    (void)find_pending();  // the store reports an error, and the next turn tries again
-    take_turn();
-    is_busy_ = false;
-  });
-}
-
-void PremiumErrands::stop() {
-  is_stopping_ = true;
-  thread_.close();
-}
-
-Result<void> PremiumErrands::find_pending() {
-  if (round_.is_over() || !api::is_own_kind(services_, ledger::InstitutionKind::insurer))
-    return ok();
+Result<Next> PremiumCollector::find_pending() {
+  if (!services_.rules().manages_policies ||
+      !api::is_own_kind(services_, ledger::InstitutionKind::insurer)) {
+    return Next::done();
+  }
   if (!in_errands_) {
     TRY(const auto rows, services_.store.scan(kBureauErrands, std::nullopt, LocalStore::kAllRows));
     in_errands_.emplace();
@@ -112,7 +106,7 @@ Result<void> PremiumErrands::find_pending() {
     }
   }
   std::vector<BureauErrand> found;
-  round_.advance(services_.state(), [&](const PolicyId& id, const contracts::PolicyState& policy) {
+  const auto visit = [&](const PolicyId& id, const contracts::PolicyState& policy) {
     if (policy.insurer() != services_.self || policy.phase != contracts::PolicyPhase::pending ||
         in_errands_->contains(id) || !waits_for_debit(services_, id)) {
       return;
@@ -123,58 +117,71 @@ Result<void> PremiumErrands::find_pending() {
       found.emplace_back();
     }
     found.back().policies.push_back(id);
-  });
+  };
+  const bool has_more = round_.advance(services_.state(), visit);
   for (const BureauErrand& errand : found) {
     const LeafNumber name{
         read_big_endian(errand.policies.front().view().first(sizeof(LeafNumber)))};
     services_.store.put(kBureauErrands, {Height{}, name}, errand);
+    requests_.enqueue({Height{}, name});
   }
-  if (round_.is_over()) in_errands_.reset();
-  failures_ = 0;
-  return ok();
+  if (has_more) return Next::within(PolicyRound::kPauseMs);
+  in_errands_.reset();
+  return Next::done();
 }
 
-/// Ends at an errand with which no bureau gets further. The next turn begins behind it, so it
-/// blocks no other.
-void PremiumErrands::take_turn() {
-  bool lacks_consents = false;
-  while (!is_stopping_) {
-    const auto next = services_.store.keys(kBureauErrands, std::exchange(after_, std::nullopt), 1);
-    if (!next || next->empty()) break;
-    const ErrandKey place = next->front();
-    if (place.first > services_.chain.height()) return;
-    after_ = place;
-    auto row = services_.store.get(kBureauErrands, place);
-    if (!row || !*row) continue;  // the row stays, and the store reports it
-    std::optional<BureauErrand>& errand = *row;
-    const std::size_t before = errand->policies.size();
-    const bool has_bureau = std::ranges::any_of(
-        bureaus_for(services_, errand->policies.front()),
-        [&](const InstitutionId& id) { return services_.readiness.since(id).has_value(); });
-    const std::vector<PolicyId> asked = has_bureau ? ripe(*errand) : std::vector<PolicyId>();
-    if (const auto done = run(*errand, asked); !done) {
-      spdlog::warn("{} policies wait for a bureau: {}", before, done.error().context);
-    }
-    if (errand->policies.empty()) {
-      services_.store.erase(kBureauErrands, place);
-    } else if (errand->policies.size() < before) {
-      services_.store.put(kBureauErrands, place, *errand);
-    }
-    if (errand->policies.size() < before) {
-      failures_ = 0;
-    } else if (!has_bureau) {
-      return;
-    } else if (asked.empty()) {
-      lacks_consents = true;
-    } else {
-      ++failures_;
-      return;
-    }
-  }
-  if (lacks_consents) ++failures_;
+Result<KeyPage<ErrandKey>> PremiumCollector::scan() const {
+  TRY(auto places, services_.store.keys(kBureauErrands, std::nullopt, LocalStore::kAllRows));
+  return KeyPage<ErrandKey>{std::move(places)};
 }
 
-std::vector<PolicyId> PremiumErrands::ripe(const BureauErrand& errand) const {
+Result<Next> PremiumCollector::reconcile(const ErrandKey& place) {
+  if (place.first > services_.chain.height() || !services_.rules().manages_policies)
+    return Next::within(kBureauPollMs);
+  {
+    // Before the state is read, or a consent could come unnoticed.
+    const MutexLock lock(mutex_);
+    tried_.insert(place);
+  }
+  const bool was_without_bureau = without_bureau_.erase(place) > 0;
+  TRY(auto errand, services_.store.get(kBureauErrands, place));
+  if (!errand) return finish(place);
+  const std::size_t before = errand->policies.size();
+  const auto bureaus = bureaus_for(services_, errand->policies.front());
+  const auto is_online = [&](const InstitutionId& id) {
+    return services_.readiness.since(id).has_value();
+  };
+  const bool has_bureau = std::ranges::any_of(bureaus, is_online);
+  const std::vector<PolicyId> asked = has_bureau ? ready(*errand) : std::vector<PolicyId>();
+  TRY(run(*errand, asked));
+  if (errand->policies.empty()) {
+    services_.store.erase(kBureauErrands, place);
+    return finish(place);
+  }
+  const bool has_progress = errand->policies.size() < before;
+  if (has_progress) services_.store.put(kBureauErrands, place, *errand);
+  if (!has_bureau) {
+    // Any bureau may come, or the last day may pass. All rows together get one attempt a second.
+    without_bureau_.insert(place);
+    const TimeMs time = services_.clock() + kBureauPollMs * without_bureau_.size();
+    if (bureaus.empty()) return Next::retry("the network has no bureau", time);
+    return Next::when_online(bureaus.front(), "no bureau's node is online", time);
+  }
+  // The backoff begins again.
+  if (has_progress || was_without_bureau) return Next::within(kErrandPauses.first_ms);
+  if (asked.empty()) return Next::retry("the persons' consents are not confirmed");
+  const auto away = std::ranges::find_if_not(bureaus, is_online);
+  return Next::when_online(away == bureaus.end() ? bureaus.front() : *away,
+                           "no bureau has given a final answer");
+}
+
+Next PremiumCollector::finish(const ErrandKey& place) {
+  const MutexLock lock(mutex_);
+  tried_.erase(place);
+  return Next::done();
+}
+
+std::vector<PolicyId> PremiumCollector::ready(const BureauErrand& errand) const {
   std::vector<PolicyId> out;
   for (const PolicyId& id : errand.policies) {
     if (errand.is_end || (waits_for_debit(services_, id) && !is_late_for_debit(services_, id) &&
@@ -185,7 +192,7 @@ std::vector<PolicyId> PremiumErrands::ripe(const BureauErrand& errand) const {
   return out;
 }
 
-Result<void> PremiumErrands::run(BureauErrand& errand, const std::vector<PolicyId>& asked) {
+Result<void> PremiumCollector::run(BureauErrand& errand, const std::vector<PolicyId>& asked) {
   TRY(const ShownPolicies shown, prepare(asked, errand.is_end));
   Outcomes outcomes = ask_bureaus(shown, errand.is_end);
   for (const PolicyId& id : asked) outcomes.emplace(id, PremiumOutcome::incomplete);
@@ -208,7 +215,7 @@ Result<void> PremiumErrands::run(BureauErrand& errand, const std::vector<PolicyI
 }
 
 /// The insurer informs the persons: a bureau cannot know whether another one has the account.
-Result<void> PremiumErrands::refuse(const Outcomes& refusals) const {
+Result<void> PremiumCollector::refuse(const Outcomes& refusals) const {
   if (refusals.empty()) return ok();
   Changes refused;
   for (const auto& [id, reason] : refusals) {
@@ -229,8 +236,8 @@ Result<void> PremiumErrands::refuse(const Outcomes& refusals) const {
   return ok();
 }
 
-Result<ShownPolicies> PremiumErrands::prepare(const std::vector<PolicyId>& policies,
-                                              bool is_end) const {
+Result<ShownPolicies> PremiumCollector::prepare(const std::vector<PolicyId>& policies,
+                                                bool is_end) const {
   TRY(ShownPolicies out, show_policies(services_, policies));
   if (is_end) return out;
   ClassPremiums premiums(services_, contents_);
@@ -245,7 +252,7 @@ Result<ShownPolicies> PremiumErrands::prepare(const std::vector<PolicyId>& polic
 
 /// A payer has an account at one bureau, so `not_agreed` and `account` are final only if
 /// each bureau says one of the two.
-PremiumErrands::Outcomes PremiumErrands::ask_bureaus(ShownPolicies shown, bool is_end) {
+PremiumCollector::Outcomes PremiumCollector::ask_bureaus(ShownPolicies shown, bool is_end) {
   Outcomes out;
   if (shown.policies.empty()) return out;
   const auto bureaus = bureaus_for(services_, shown.policies.front().policy);
@@ -272,50 +279,18 @@ PremiumErrands::Outcomes PremiumErrands::ask_bureaus(ShownPolicies shown, bool i
   return out;
 }
 
-Result<std::vector<PremiumOutcome>> PremiumErrands::ask(const InstitutionId& bureau,
-                                                        const ShownPolicies& shown) {
-  const auto since = services_.readiness.since(bureau);
-  if (!since) return fail(Errc::timed_out, "its node is away");
-  PremiumRequest request{{}, crypto::random_id<RequestId>(), services_.chain.height(), {}};
+Result<std::vector<PremiumOutcome>> PremiumCollector::ask(const InstitutionId& bureau,
+                                                          const ShownPolicies& shown) {
+  PremiumRequest request{{}, {}, services_.chain.height(), {}};
   TRY(request.sealed, seal_to_node(services_, bureau, encode(shown)));
-  std::unique_lock lock(mutex_);
-  asked_ = {bureau, request.request};
-  reply_.reset();
-  is_request_lost_ = false;
-  lock.unlock();
-  services_.send(bureau, encode(request));
-  std::optional<PremiumReply> reply;
-  // A node that has started again knows nothing of the request.
-  for (const Stopwatch watch; !reply && watch.ms() < kErrandReplyMs && !is_stopping_ &&
-                              services_.readiness.since(bureau) == since;) {
-    const std::lock_guard waiting(lock);
-    replied_.wait_for(lock, kErrandLook, [&] { return reply_.has_value(); });
-    reply = reply_;
-    if (is_request_lost_) break;
-  }
-  if (!reply) return fail(Errc::timed_out, "its node did not answer");
+  TRY(const PremiumReply reply, services_.peers.call(kPremiumCall, bureau, std::move(request)));
   services_.submitter.wait_until(
-      [&] { return services_.chain.height() >= reply->height || is_stopping_; },
+      [&] { return services_.chain.height() >= reply.height; },
       std::chrono::steady_clock::now() + std::chrono::milliseconds(kErrandBlockMs));
   TRY(const crypto::Secret plain,
-      crypto::open_sealed(services_.keys.vault_encryption(), reply->sealed));
+      crypto::open_sealed(services_.keys.vault_encryption(), reply.sealed));
   TRY(PremiumOutcomes outcomes, decode<PremiumOutcomes>(plain.view()));
   return std::move(outcomes.lines);
-}
-
-void PremiumErrands::on_connected(const InstitutionId& from) {
-  const std::lock_guard lock(mutex_);
-  if (asked_.first != from) return;
-  is_request_lost_ = true;
-  failures_ = 0;
-}
-
-void PremiumErrands::on_reply(const InstitutionId& from, BytesView message) {
-  auto reply = decode<PremiumReply>(message);
-  const std::lock_guard lock(mutex_);
-  if (!reply || asked_ != std::pair(from, reply->request)) return;
-  reply_ = *std::move(reply);
-  replied_.notify_one();
 }
 
 }  // namespace baolian::node

@@ -5,45 +5,39 @@
 /// policies that are in no row get rows with the height 0.
 #pragma once
 
-#include <atomic>
-#include <condition_variable>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
+#include "core/mutex.h"
 #include "node/insurance/policies/policy_forms.h"
 #include "node/insurance/policies/policy_round.h"
 #include "node/insurance/policies/premium_messages.h"
-#include "replica/work_queue.h"
+#include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
 
-/// Threads: on_event() and work() on the dispatcher's thread; it acts on a thread of its own.
-class PremiumErrands {
+/// Threads: safe for concurrent use.
+class PremiumCollector {
  public:
   /// All outlive this object.
-  PremiumErrands(const Services& services, const PublicContents& contents,
-                 NotificationOutbox& notices)
-      : services_(services), contents_(contents), notices_(notices) {}
+  PremiumCollector(const Services& services, const PublicContents& contents,
+                   NotificationOutbox& notices);
 
   void on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf,
                 const ErrandKey& place);
-  void on_reply(const InstitutionId& from, BytesView message);
-  /// A node asks for readiness first when it has started. It knows no request from before.
-  void on_connected(const InstitutionId& from);
-  void work(TimeMs now);
-  void stop();
 
  private:
   using Outcomes = std::map<PolicyId, PremiumOutcome>;
 
-  Result<void> find_pending();
-  void take_turn();
+  Result<Next> find_pending();
+  Result<KeyPage<ErrandKey>> scan() const;
+  Result<Next> reconcile(const ErrandKey& place);
+  Next finish(const ErrandKey& place);
   /// The policies about which a bureau can answer now.
-  std::vector<PolicyId> ripe(const BureauErrand& errand) const;
+  std::vector<PolicyId> ready(const BureauErrand& errand) const;
   Result<void> refuse(const Outcomes& refusals) const;
   /// Leaves in `errand` the policies that still wait.
   Result<void> run(BureauErrand& errand, const std::vector<PolicyId>& asked);
@@ -54,19 +48,14 @@ class PremiumErrands {
   const Services& services_;
   const PublicContents& contents_;
   NotificationOutbox& notices_;
-  std::atomic<bool> is_busy_{false};
-  std::atomic<bool> is_stopping_{false};
-  std::atomic<std::uint32_t> failures_{0};        ///< in a row
-  TimeMs last_turn_;                              // dispatcher's thread only
-  std::optional<ErrandKey> after_;                // own thread only
-  PolicyRound round_;                             // own thread only
-  std::optional<std::set<PolicyId>> in_errands_;  // likewise; as at the beginning of the round
-  std::mutex mutex_;                              // guards the three members below
-  bool is_request_lost_ = false;
-  std::pair<InstitutionId, RequestId> asked_;
-  std::optional<PremiumReply> reply_;
-  std::condition_variable replied_;
-  WorkQueue thread_{"errands", 1};
+  PolicyRound round_;
+  std::optional<std::set<PolicyId>> in_errands_;  ///< as at the beginning of the round
+  std::set<ErrandKey> without_bureau_;            ///< at their last attempt
+  Mutex mutex_;
+  /// Open rows that were tried since the last consent for this insurer.
+  std::set<ErrandKey> tried_ GUARDED_BY(mutex_);
+  Controller<ErrandKey> requests_;
+  Task pending_;
 };
 
 }  // namespace baolian::node

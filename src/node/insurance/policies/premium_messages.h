@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "node/runtime/mesh/peers.h"
 #include "node/runtime/store/policy_life.h"
 #include "replica/message_kind.h"
 
@@ -34,6 +35,10 @@ struct PremiumReply {
       FIELD(sealed, at_most(4096), "PremiumOutcomes, sealed to the insurer; empty = ask again"),
   };
 };
+
+/// The bureau's program has a minute, and its block another one.
+inline constexpr Call<PremiumRequest, PremiumReply> kPremiumCall{
+    {.callers = active_institution, .timeout_ms = 130'000}};
 
 struct PremiumOutcomes {
   Version<1> version;

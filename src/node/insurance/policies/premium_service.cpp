@@ -12,18 +12,16 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/claims/discharges/claim_filer.h"
-#include "node/insurance/policies/premium_messages.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
-#include "node/runtime/scheduling/backoff.h"
 #include "node/runtime/submit/submitter.h"
 
 namespace baolian::node {
 namespace {
 
-constexpr Backoff kDeskPauses{.first_ms = 1'000, .max_ms = 60'000};
-/// A slow program must not hold the threads that answer all other requests.
-constexpr auto kDeskPatience = std::chrono::seconds(5);
+constexpr Backoff kSettlementPauses{.first_ms = 1'000, .max_ms = 60'000};
+/// A slow program must not hold the threads that answer other insurers.
+constexpr auto kAccountsTimeout = std::chrono::seconds(5);
 
 bool is_refund_due_from(const Services& services, const PolicyId& id) {
   const auto policy = contracts::find_policy(services.state(), id);
@@ -33,8 +31,8 @@ bool is_refund_due_from(const Services& services, const PolicyId& id) {
 
 }  // namespace
 
-PremiumDesk::PremiumDesk(const Services& services, const PublicContents& contents,
-                         NotificationOutbox& notices, Report report)
+PremiumService::PremiumService(const Services& services, const PublicContents& contents,
+                               NotificationOutbox& notices, Report report)
     : services_(services),
       contents_(contents),
       notices_(notices),
@@ -42,41 +40,36 @@ PremiumDesk::PremiumDesk(const Services& services, const PublicContents& content
       accounts_(services.config.premium_program.empty()
                     ? accounts_in_files(services.config.data_directory + "/personal-accounts",
                                         services.genesis.minor_digits)
-                    : accounts_of_program(services, is_stopping_)) {}
-
-void PremiumDesk::stop() {
-  is_stopping_ = true;
-  thread_.close();
+                    : accounts_of_program(services, services.reconciler.stopping())),
+      settlement_(services.reconciler, {.name = "premium_settlement", .backoff = kSettlementPauses},
+                  [this] { return settle_open(); }),
+      refunds_(services.reconciler, {.name = "premium_refunds"},
+               [this] { return find_refunds(); }) {
+  services.peers.serve(kPremiumCall, std::bind_front(&PremiumService::serve, this));
 }
 
-std::optional<Height> PremiumDesk::on_request(const InstitutionId& from, BytesView message,
-                                              bool is_last) {
-  const auto request = decode<PremiumRequest>(message);
-  if (!request || !api::is_own_kind(services_, ledger::InstitutionKind::medical_insurance)) {
-    return std::nullopt;
-  }
-  const bool is_early = request->height > services_.chain.certified_height();
-  if (is_early && !is_last) return request->height;
+Served<PremiumReply> PremiumService::serve(const InstitutionId& from, const PremiumRequest& request,
+                                           bool is_last) {
+  if (!api::is_own_kind(services_, ledger::InstitutionKind::medical_insurance)) return {};
+  const bool is_early = request.height > services_.chain.certified_height();
+  if (is_early && !is_last) return request.height;
   const auto sealed_outcomes = [&]() -> Result<Bytes> {
     TRY(const crypto::Secret plain,
-        crypto::open_sealed(services_.keys.vault_encryption(), request->sealed));
+        crypto::open_sealed(services_.keys.vault_encryption(), request.sealed));
     TRY(const ShownPolicies shown, decode<ShownPolicies>(plain.view()));
     if (is_early) return fail(Errc::busy, "ask again");
     const auto persons = persons_of_policies(services_, from, shown);
-    const std::unique_lock lock(mutex_, kDeskPatience);
+    const std::unique_lock lock(mutex_, kAccountsTimeout);
     if (!lock) return fail(Errc::busy, "ask again");
     return seal_to_node(services_, from, encode(PremiumOutcomes{{}, answer(from, shown, persons)}));
   }();
-  services_.send(from, encode(PremiumReply{{},
-                                           request->request,
-                                           services_.chain.height(),
-                                           sealed_outcomes ? *sealed_outcomes : Bytes()}));
-  return std::nullopt;
+  return PremiumReply{
+      {}, {}, services_.chain.height(), sealed_outcomes ? *sealed_outcomes : Bytes()};
 }
 
-std::vector<PremiumOutcome> PremiumDesk::answer(const InstitutionId& insurer,
-                                                const ShownPolicies& shown,
-                                                const std::map<PolicyId, std::string>& persons) {
+std::vector<PremiumOutcome> PremiumService::answer(const InstitutionId& insurer,
+                                                   const ShownPolicies& shown,
+                                                   const std::map<PolicyId, std::string>& persons) {
   ClassPremiums premiums(services_, contents_);
   Outcomes outcomes;
   std::vector<PremiumOrder> orders;
@@ -118,13 +111,15 @@ std::vector<PremiumOutcome> PremiumDesk::answer(const InstitutionId& insurer,
   return out;
 }
 
-void PremiumDesk::debit(const InstitutionId& insurer, const std::vector<PremiumOrder>& orders,
-                        Outcomes& out) {
+void PremiumService::debit(const InstitutionId& insurer, const std::vector<PremiumOrder>& orders,
+                           Outcomes& out) {
   Changes begun;
   for (const PremiumOrder& one : orders) {
     if (!services_.store.has(kOpenDebits, one.policy)) begun.put(kOpenDebits, one.policy, {});
   }
   services_.store.commit(std::move(begun));
+  has_new_rows_ = true;
+  settlement_.wake_at(services_.clock() + kSettlementPauses.first_ms);
   const Outcomes answers = reported(accounts_->debit(insurer, orders));
   Changes answered;
   std::vector<PolicyId> debited;
@@ -141,12 +136,11 @@ void PremiumDesk::debit(const InstitutionId& insurer, const std::vector<PremiumO
   }
   services_.store.commit(std::move(answered));
   settle(debited);
-  attempts_ = 0;
 }
 
 /// The chain refuses all debits of an operation if one policy stopped waiting meanwhile. The next
 /// turn then returns that one and posts the others.
-void PremiumDesk::settle(const std::vector<PolicyId>& policies) {
+void PremiumService::settle(const std::vector<PolicyId>& policies) {
   ByInsurer debited;
   std::vector<PolicyId> taken_by_chain;
   std::vector<PolicyId> unwanted;
@@ -175,11 +169,11 @@ void PremiumDesk::settle(const std::vector<PolicyId>& policies) {
     }
   }
   close(taken_by_chain);
-  if (!unwanted.empty()) give_back(unwanted);
+  if (!unwanted.empty()) refund(unwanted);
   post(debited, /*is_return=*/false);
 }
 
-void PremiumDesk::give_back(const std::vector<PolicyId>& policies) {
+void PremiumService::refund(const std::vector<PolicyId>& policies) {
   const Outcomes answers = reported(accounts_->give_back(policies));
   ByInsurer refunds;
   std::vector<PolicyId> others;
@@ -192,7 +186,7 @@ void PremiumDesk::give_back(const std::vector<PolicyId>& policies) {
   post(refunds, /*is_return=*/true);
 }
 
-void PremiumDesk::close(const std::vector<PolicyId>& policies) const {
+void PremiumService::close(const std::vector<PolicyId>& policies) const {
   if (policies.empty()) return;
   Changes closed;
   for (const PolicyId& id : policies) closed.erase(kOpenDebits, id);
@@ -204,7 +198,7 @@ void PremiumDesk::close(const std::vector<PolicyId>& policies) const {
   services_.store.commit(std::move(closed));
 }
 
-void PremiumDesk::post(const ByInsurer& policies, bool is_return) const {
+void PremiumService::post(const ByInsurer& policies, bool is_return) const {
   using contracts::PremiumAnswer;
   for (const auto& [insurer, ids] : policies) {
     contracts::PoliciesPremium content{
@@ -217,26 +211,27 @@ void PremiumDesk::post(const ByInsurer& policies, bool is_return) const {
   }
 }
 
-void PremiumDesk::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
+void PremiumService::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
   if (!contracts::event_as<contracts::PoliciesEnded>(event)) return;
   const auto operation = decode<ledger::Operation>(leaf.operation);
   if (operation) open_refunds(changed_policies(*operation));
 }
 
-void PremiumDesk::find_refunds() {
-  if (round_.is_over() ||
+Next PremiumService::find_refunds() {
+  if (!services_.rules().manages_policies ||
       !api::is_own_kind(services_, ledger::InstitutionKind::medical_insurance)) {
-    return;
+    return Next::done();
   }
   std::vector<PolicyId> due;
-  round_.advance(services_.state(), [&](const PolicyId& id, const contracts::PolicyState& policy) {
-    if (policy.phase == contracts::PolicyPhase::refund_due) due.push_back(id);
-  });
+  const bool has_more = round_.advance(
+      services_.state(), [&](const PolicyId& id, const contracts::PolicyState& policy) {
+        if (policy.phase == contracts::PolicyPhase::refund_due) due.push_back(id);
+      });
   open_refunds(due);
-  attempts_ = 0;
+  return has_more ? Next::within(PolicyRound::kPauseMs) : Next::done();
 }
 
-void PremiumDesk::open_refunds(const std::vector<PolicyId>& policies) {
+void PremiumService::open_refunds(const std::vector<PolicyId>& policies) {
   Changes due;
   for (const PolicyId& id : policies) {
     if (is_refund_due_from(services_, id)) due.put(kOpenDebits, id, {});
@@ -244,39 +239,33 @@ void PremiumDesk::open_refunds(const std::vector<PolicyId>& policies) {
   if (due.size() == 0) return;
   const std::lock_guard lock(closing_);
   services_.store.commit(std::move(due));
-  attempts_ = 0;
+  has_new_rows_ = true;
+  settlement_.wake();
 }
 
-void PremiumDesk::work(TimeMs now) {
-  const std::uint64_t pause = kDeskPauses.pause_ms(attempts_);
-  if (!Backoff::is_due(last_turn_.value + pause, now.value, pause)) return;
-  last_turn_ = now;
-  if (!services_.rules().manages_policies || is_busy_.exchange(true)) return;
-  thread_.post([this] {
-    find_refunds();
-    settle_open();
-    is_busy_ = false;
-  });
-}
-
-void PremiumDesk::settle_open() {
-  std::optional<PolicyId> after;
-  while (!is_stopping_) {
-    const auto page = services_.store.keys(kOpenDebits, after, contracts::kPolicyLinesMax);
-    if (!page || page->empty()) break;
-    if (!after) ++attempts_;
-    after = page->back();
+/// By pages and not by policy: a page takes one run of the program and one operation.
+Result<Next> PremiumService::settle_open() {
+  if (!services_.rules().manages_policies) return Next::done();
+  for (std::optional<PolicyId> after; !services_.reconciler.stopping();) {
+    TRY(const auto page, services_.store.keys(kOpenDebits, after, contracts::kPolicyLinesMax));
+    if (page.empty()) break;
+    after = page.back();
     const std::lock_guard lock(mutex_);
-    settle(*page);
+    settle(page);
   }
+  if (has_new_rows_.exchange(false)) return Next::within(kSettlementPauses.first_ms);
+  TRY(const auto left, services_.store.keys(kOpenDebits, std::nullopt, 1));
+  return left.empty()
+             ? Next::done()
+             : Next::retry("debits or refunds wait for the personal accounts or for a block");
 }
 
-PremiumDesk::Outcomes PremiumDesk::reported(Result<Outcomes> outcomes) const {
+PremiumService::Outcomes PremiumService::reported(Result<Outcomes> outcomes) const {
   if (outcomes) {
     report_(std::nullopt);
     return *std::move(outcomes);
   }
-  if (!is_stopping_) {
+  if (!services_.reconciler.stopping()) {
     const bool has_program = !services_.config.premium_program.empty();
     report_((has_program ? "premium_program failed: " : "the personal accounts cannot be used: ") +
             outcomes.error().context + ". Premiums wait, and the node tries again");

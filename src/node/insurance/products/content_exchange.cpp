@@ -6,11 +6,42 @@
 
 #include "core/clock.h"
 #include "node/claims/decisions/claim_messages.h"
+#include "node/runtime/mesh/peers.h"
 #include "node/runtime/submit/readiness.h"
 
 namespace baolian::node {
 
-void ContentExchange::start() {
+ContentExchange::ContentExchange(const Services& services, PublicContents& contents, Report report)
+    : services_(services),
+      contents_(contents),
+      report_(std::move(report)),
+      fetches_(
+          services.reconciler,
+          {.name = "contents",
+           .concurrency = kEventLoop,
+           .turn_ms = 2,
+           .from = StartPhase::recovered},
+          [this](const auto&) {
+            want_all();
+            return KeyPage<Hash>{};
+          },
+          std::bind_front(&ContentExchange::ask, this)),
+      missing_(services.reconciler,
+               {.name = "lost_contents", .concurrency = kEventLoop, .from = StartPhase::recovered},
+               [this] { return report_missing(); }) {
+  services.peers.listen<ContentRequest>(
+      active_institution,
+      [this](const InstitutionId& from, const ContentRequest& request) {
+        on_request(from, request.content);
+      },
+      /*concurrency=*/4);
+  services.peers.listen<ContentReply>(
+      any_institution,
+      [this](const InstitutionId&, const ContentReply& reply) { on_reply(reply.bytes); });
+}
+
+void ContentExchange::want_all() {
+  stored_bytes_.clear();
   ledger::for_each_row(services_.state(), to_bytes("product/"), [&](const ledger::KeyValue& row) {
     const auto product = decode<contracts::ProductState>(row.value);
     if (product) want(product->content, product->insurer);
@@ -29,6 +60,7 @@ void ContentExchange::want(const Hash& content, const InstitutionId& publisher) 
   }
   if (publisher == services_.self) return want_again(content);
   std::vector<InstitutionId>& publishers = wanted_[content].publishers;
+  if (publishers.empty()) fetches_.enqueue(content);
   if (std::ranges::count(publishers, publisher) == 0) publishers.push_back(publisher);
 }
 
@@ -42,6 +74,7 @@ void ContentExchange::want_again(const Hash& content) {
     if (one.id != services_.self) wanted.publishers.push_back(one.id);
   }
   if (wanted.publishers.empty()) wanted_.erase(content);
+  fetches_.enqueue(content);
 }
 
 void ContentExchange::on_product(const contracts::ProductRegistered& event) {
@@ -56,32 +89,32 @@ void ContentExchange::on_catalog(const contracts::CatalogPublished& event) {
   if (catalog) want(catalog->content, event.publisher);
 }
 
-void ContentExchange::on_request(const InstitutionId& from, BytesView message) {
-  const auto request = decode<ContentRequest>(message);
-  if (!request || !contents_.contains(request->content)) return;
+void ContentExchange::on_request(const InstitutionId& from, const Hash& content) {
+  if (!contents_.contains(content)) return;
   {
     const std::lock_guard lock(mutex_);
     const std::uint64_t now = steady_ms();
-    const auto [last, is_first] = answered_ms_.try_emplace({from, request->content}, now);
+    const auto [last, is_first] = answered_ms_.try_emplace({from, content}, now);
     if (!is_first && now < last->second + kAnswerAgainMs) return;
     last->second = now;
   }
-  auto bytes = contents_.bytes(request->content);
+  auto bytes = contents_.bytes(content);
   if (bytes) services_.send(from, encode(ContentReply{{}, *std::move(bytes)}));
 }
 
-void ContentExchange::on_reply(BytesView message) {
-  const auto reply = decode<ContentReply>(message);
-  if (!reply) return;
-  const Hash hash = public_hash(reply->bytes);
+void ContentExchange::on_reply(BytesView bytes) {
+  const Hash hash = public_hash(bytes);
   // Store only requested contents, so that other nodes cannot fill the disk.
   const auto wanted = wanted_.find(hash);
   if (wanted == wanted_.end()) return;
   const auto stored_bytes = [&](const InstitutionId& one) { return stored_bytes_[one]; };
   const InstitutionId publisher =
       *std::ranges::min_element(wanted->second.publishers, {}, stored_bytes);
-  const auto stored = store(reply->bytes, publisher);
-  if (stored || stored.error().code != Errc::io_failed) wanted_.erase(wanted);
+  const auto stored = store(bytes, publisher);
+  if (stored || stored.error().code != Errc::io_failed) {
+    wanted_.erase(wanted);
+    fetches_.enqueue(hash);
+  }
   if (!stored) {
     spdlog::warn("content {} of {} is not stored: {}", hash.hex().substr(0, 12),
                  institution_name(services_.state(), publisher), stored.error().context);
@@ -99,23 +132,26 @@ Result<void> ContentExchange::store(BytesView bytes, const InstitutionId& publis
   return ok();
 }
 
-void ContentExchange::work(TimeMs now) {
+Next ContentExchange::ask(const Hash& content) {
+  const auto found = wanted_.find(content);
+  if (found == wanted_.end()) return Next::done();
+  Wanted& wanted = found->second;
+  const TimeMs now = services_.clock();
+  const InstitutionId publisher = wanted.publishers[wanted.asked++ % wanted.publishers.size()];
+  const bool is_there = services_.readiness.since(publisher).has_value();
+  wanted.pause_ms =
+      is_there ? std::clamp(2 * wanted.pause_ms, kAskAgainMinMs, kAskAgainMaxMs) : kAskAgainMinMs;
+  if (wanted.since == TimeMs{}) wanted.since = now;
+  services_.send(publisher, encode(ContentRequest{{}, content}));
+  return Next::when_online(publisher, "a product, code map or list has not arrived",
+                           now + wanted.pause_ms + wanted_.size() / kContentsPerMs);
+}
+
+Next ContentExchange::report_missing() {
   for (const Hash& content : contents_.take_lost()) want_again(content);
-  // One institution can name any number of contents. They must not take up this thread.
-  if (walked_at_ <= now && now < walked_at_ + wanted_.size() / 10) return;
-  walked_at_ = now;
-  for (auto& [content, wanted] : wanted_) {
-    if (now < wanted.asked_at + wanted.pause_ms) continue;
-    const InstitutionId publisher = wanted.publishers[wanted.asked++ % wanted.publishers.size()];
-    const bool is_there = services_.readiness.since(publisher).has_value();
-    wanted.pause_ms =
-        is_there ? std::clamp(2 * wanted.pause_ms, kAskAgainMinMs, kAskAgainMaxMs) : kAskAgainMinMs;
-    wanted.asked_at = now;
-    if (wanted.since == TimeMs{}) wanted.since = now;
-    services_.send(publisher, encode(ContentRequest{{}, content}));
-  }
-  const std::optional<std::string> text = missing_text(now);
+  const std::optional<std::string> text = missing_text(services_.clock());
   if (text != std::exchange(reported_, text)) report_(text);
+  return Next::within(kReportEveryMs + wanted_.size() / kContentsPerMs);
 }
 
 /// Claims do not wait for ever: one institution could stop them. So the operator must know.

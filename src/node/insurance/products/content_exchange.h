@@ -2,7 +2,7 @@
 /// that published them. Sends own ones to nodes that ask.
 ///
 /// Bounds:  kShareBytes on the disk for the contents of one institution.
-/// Threads: only the dispatcher's thread, except for on_request().
+/// Threads: only the event loop, except for on_request().
 #pragma once
 
 #include <functional>
@@ -16,6 +16,7 @@
 #include "contracts/events.h"
 #include "node/claims/decisions/public_contents.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
 
@@ -23,20 +24,17 @@ class ContentExchange {
  public:
   /// Gets a warning for the operator, or nothing once all contents are here.
   using Report = std::function<void(std::optional<std::string>)>;
-  ContentExchange(const Services& services, PublicContents& contents, Report report)
-      : services_(services), contents_(contents), report_(std::move(report)) {}
+  ContentExchange(const Services& services, PublicContents& contents, Report report);
 
-  /// Looks for contents that were published while this node was stopped.
-  void start();
   void on_product(const contracts::ProductRegistered& event);
   void on_catalog(const contracts::CatalogPublished& event);
-  /// Any thread.
-  void on_request(const InstitutionId& from, BytesView message);
-  void on_reply(BytesView message);
-  /// Repeats requests that were not answered.
-  void work(TimeMs now);
 
  private:
+  void on_request(const InstitutionId& from, const Hash& content);
+  void on_reply(BytesView bytes);
+  void want_all();
+  Next ask(const Hash& content);
+  Next report_missing();
   std::optional<std::string> missing_text(TimeMs now) const;
   void want(const Hash& content, const InstitutionId& publisher);
   /// For a content that was here before: each node may have it.
@@ -50,13 +48,15 @@ class ContentExchange {
   static constexpr std::uint64_t kAskAgainMaxMs = 120'000;
   /// One institution gets one content this often: a question is small, an answer has megabytes.
   static constexpr std::uint64_t kAnswerAgainMs = kAskAgainMinMs / 2;
+  static constexpr std::uint64_t kReportEveryMs = 1'000;
+  /// One institution can name any number of contents. They must not take up the event loop.
+  static constexpr std::size_t kContentsPerMs = 10;
   struct Wanted {
     /// Each institution that named the content on the chain; they are asked in turn. One that only
     /// copied the hash does not have it.
     std::vector<InstitutionId> publishers;
     bool was_here = false;
     std::size_t asked = 0;
-    TimeMs asked_at;
     TimeMs since;                ///< first asked
     std::uint64_t pause_ms = 0;  ///< doubles: a large content needs time on a slow line
   };
@@ -65,10 +65,11 @@ class ContentExchange {
   const Report report_;
   std::optional<std::string> reported_;
   std::map<Hash, Wanted> wanted_;
-  TimeMs walked_at_;                                      ///< when work() last went through wanted_
   std::map<InstitutionId, std::uintmax_t> stored_bytes_;  ///< by publisher
   std::mutex mutex_;                                      // guards answered_ms_
   std::map<std::pair<InstitutionId, Hash>, std::uint64_t> answered_ms_;
+  Controller<Hash> fetches_;
+  Task missing_;
 };
 
 }  // namespace baolian::node

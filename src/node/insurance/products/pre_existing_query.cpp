@@ -7,7 +7,6 @@
 #include "contracts/claims/claims.h"
 #include "contracts/consent/consent.h"
 #include "contracts/membership/membership.h"
-#include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/claims/decisions/term_facts.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -22,8 +21,6 @@
 namespace baolian::node {
 namespace {
 
-constexpr std::size_t kHistoryThreads = 4;
-constexpr std::uint64_t kHistoryAnswerMs = 5'000;
 /// The bureau keeps a late answer, so the insurer gets it with its next question.
 constexpr std::uint64_t kHistoryProgramMs = 60'000;
 constexpr auto kHistoryPause = std::chrono::seconds(20);
@@ -56,6 +53,10 @@ Result<contracts::ClaimState> open_claim_of(const ledger::StateReader& state,
 
 }  // namespace
 
+bool acts_as_insurer(const Services& services, const InstitutionId& id) {
+  return acts_as(services.state(), id, ledger::InstitutionKind::insurer);
+}
+
 Result<std::optional<bool>> read_history(const std::string& output) {
   using nlohmann::json;
   const auto text = json_file_text(output);
@@ -70,33 +71,13 @@ Result<std::optional<bool>> read_history(const std::string& output) {
   return std::optional(object["treated"].get<bool>());
 }
 
-PreExistingExchange::PreExistingExchange(const Services& services, const PublicContents& contents,
-                                         Report report)
-    : services_(services),
-      contents_(contents),
-      report_(std::move(report)),
-      requests_([this](const InstitutionId& from, BytesView message, bool) {
-        return serve(from, message);
-      }) {}
-
-void PreExistingExchange::start() {
-  requests_.start(services_.config.history_program.empty() ? 2 : kHistoryThreads);
+PreExistingQuery::PreExistingQuery(const Services& services, const PublicContents& contents,
+                                   Report report)
+    : services_(services), contents_(contents), report_(std::move(report)) {
+  services.peers.serve(kPreExistingCall, std::bind_front(&PreExistingQuery::serve, this));
 }
 
-void PreExistingExchange::stop() {
-  stopping_ = true;
-  requests_.stop();
-}
-
-void PreExistingExchange::on_message(const InstitutionId& from, Bytes message) {
-  if (message.front() == kPreExistingReply) {
-    if (auto reply = decode<PreExistingReply>(message)) asking_.answer(from, *std::move(reply));
-  } else if (acts_as(services_.state(), from, ledger::InstitutionKind::insurer)) {
-    requests_.add(from, std::move(message));
-  }
-}
-
-Result<HistoryAnswer> PreExistingExchange::ask(const ClaimId& claim, const std::string& number) {
+Result<HistoryAnswer> PreExistingQuery::ask(const ClaimId& claim, const std::string& number) {
   TRY(const auto known, services_.store.get(kHistoryAnswers, claim));
   if (known) return *known;
   std::string reasons;
@@ -110,31 +91,26 @@ Result<HistoryAnswer> PreExistingExchange::ask(const ClaimId& claim, const std::
     }
     reasons += (reasons.empty() ? "" : "; ") + one.name + ": " + answered.error().context;
   }
-  return fail(Errc::not_found, reasons.empty() ? "the network has no bureau" : reasons);
+  return refusal_from_text(Errc::not_found,
+                           reasons.empty() ? "the network has no bureau" : reasons);
 }
 
-Result<HistoryAnswer> PreExistingExchange::ask_one(const InstitutionId& bureau,
-                                                   const ClaimId& claim,
-                                                   const std::string& number) {
+Result<HistoryAnswer> PreExistingQuery::ask_one(const InstitutionId& bureau, const ClaimId& claim,
+                                                const std::string& number) {
   const Error silent = fail(Errc::timed_out, "its node has not answered in time");
-  PreExistingRequest request{
-      {}, crypto::random_id<RequestId>(), services_.chain.certified_height(), claim, {}};
+  PreExistingRequest request{{}, {}, services_.chain.certified_height(), claim, {}};
   TRY(request.sealed, seal_to_vault(services_, bureau, as_bytes(number)));
-  // An institution can be of several kinds, and the mesh sends nothing to the own node.
-  if (bureau == services_.self) return answer(bureau, request);
   if (!services_.readiness.since(bureau)) return fail(Errc::busy, "its node is not connected");
   std::unique_lock lock(mutex_);
   if (std::chrono::steady_clock::now() < silent_until_[bureau]) return silent;
   lock.unlock();
-  asking_.expect(request.request, bureau);
-  services_.send(bureau, encode(request));
-  const auto reply = asking_.wait(request.request, kHistoryAnswerMs);
+  const auto reply = services_.peers.call(kPreExistingCall, bureau, std::move(request));
   if (!reply) {
     lock.lock();
     silent_until_[bureau] = std::chrono::steady_clock::now() + kHistoryPause;
     return silent;
   }
-  if (reply->sealed.empty()) return fail(Errc::rejected, reply->reason);
+  if (reply->sealed.empty()) return refusal_from_text(Errc::rejected, reply->reason);
   TRY(const crypto::Secret plain,
       crypto::open_sealed(services_.keys.vault_encryption(), reply->sealed));
   TRY(const HistoryAnswer out, decode<HistoryAnswer>(plain.view()));
@@ -142,22 +118,19 @@ Result<HistoryAnswer> PreExistingExchange::ask_one(const InstitutionId& bureau,
   return fail(Errc::bad_signature, "its signature is not valid");
 }
 
-std::optional<Height> PreExistingExchange::serve(const InstitutionId& from, BytesView message) {
-  const auto request = decode<PreExistingRequest>(message);
-  if (!request) return std::nullopt;
-  if (services_.chain.certified_height() < request->height) return request->height;
+Served<PreExistingReply> PreExistingQuery::serve(const InstitutionId& from,
+                                                 const PreExistingRequest& request) {
+  if (services_.chain.certified_height() < request.height) return request.height;
   const auto sealed = [&]() -> Result<Bytes> {
-    TRY(const HistoryAnswer answered, answer(from, *request));
+    TRY(const HistoryAnswer answered, answer(from, request));
     return seal_to_vault(services_, from, encode(answered));
   }();
-  services_.send(from, encode(sealed ? PreExistingReply{{}, request->request, *sealed, ""}
-                                     : PreExistingReply{
-                                           {}, request->request, {}, reason_text(sealed.error())}));
-  return std::nullopt;
+  if (!sealed) return PreExistingReply{{}, {}, {}, reason_text(sealed.error())};
+  return PreExistingReply{{}, {}, *sealed, ""};
 }
 
-Result<HistoryAnswer> PreExistingExchange::answer(const InstitutionId& insurer,
-                                                  const PreExistingRequest& request) {
+Result<HistoryAnswer> PreExistingQuery::answer(const InstitutionId& insurer,
+                                               const PreExistingRequest& request) {
   const ledger::StateReader& state = services_.state();
   if (services_.config.history_program.empty() ||
       !acts_as(state, services_.self, ledger::InstitutionKind::medical_insurance)) {
@@ -202,7 +175,7 @@ Result<HistoryAnswer> PreExistingExchange::answer(const InstitutionId& insurer,
   return out;
 }
 
-Result<void> PreExistingExchange::begin_attempt(const ClaimId& claim) {
+Result<void> PreExistingQuery::begin_attempt(const ClaimId& claim) {
   const auto now = std::chrono::steady_clock::now();
   const std::lock_guard lock(mutex_);
   std::erase_if(attempts_,
@@ -214,7 +187,7 @@ Result<void> PreExistingExchange::begin_attempt(const ClaimId& claim) {
   return ok();
 }
 
-void PreExistingExchange::end_attempt(const ClaimId& claim, const Result<bool>& outcome) {
+void PreExistingQuery::end_attempt(const ClaimId& claim, const Result<bool>& outcome) {
   const std::lock_guard lock(mutex_);
   if (outcome) {
     attempts_.erase(claim);
@@ -226,18 +199,18 @@ void PreExistingExchange::end_attempt(const ClaimId& claim, const Result<bool>& 
   attempts.error = outcome.error();
 }
 
-Result<bool> PreExistingExchange::look_up(const std::string& number, std::uint32_t before_day,
-                                          const contracts::Product& product) {
+Result<bool> PreExistingQuery::look_up(const std::string& number, std::uint32_t before_day,
+                                       const contracts::Product& product) {
   nlohmann::json input = {{"person", number}, {"before", contracts::civil_date_text(before_day)}};
   for (const contracts::CodeRange& one : product.policies.pre_existing) {
     input["diagnoses"].push_back(
         {{"system", one.system}, {"first", one.first}, {"last", one.last}});
   }
   const auto output = ask_program(services_.config.history_program, as_bytes(input.dump() + "\n"),
-                                  kHistoryProgramMs, stopping_);
+                                  kHistoryProgramMs, services_.reconciler.stopping());
   const auto found = output ? read_history(*output) : Result<std::optional<bool>>(output.error());
   if (!found) {
-    if (!stopping_) {
+    if (!services_.reconciler.stopping()) {
       report_("history_program failed: " + found.error().context +
               ". Claims wait for its answer, and go to adjusters after 3 days");
     }

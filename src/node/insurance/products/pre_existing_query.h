@@ -4,10 +4,9 @@
 /// The question names only claim and person. The bureau takes diseases and day from the chain, so
 /// it learns no diagnosis, and an insurer cannot search a history with many questions.
 ///
-/// Threads: safe for concurrent use. Own threads answer, because the program may be slow.
+/// Threads: safe for concurrent use.
 #pragma once
 
-#include <atomic>
 #include <chrono>
 #include <functional>
 #include <map>
@@ -18,8 +17,7 @@
 #include "node/claims/decisions/public_contents.h"
 #include "node/runtime/base/decision_file.h"
 #include "node/runtime/base/services.h"
-#include "node/runtime/mesh/institution_requests.h"
-#include "node/runtime/mesh/pending_replies.h"
+#include "node/runtime/mesh/peers.h"
 #include "replica/message_kind.h"
 
 namespace baolian::node {
@@ -52,27 +50,21 @@ struct PreExistingReply {
   };
 };
 
+bool acts_as_insurer(const Services& services, const InstitutionId& id);
+inline constexpr Call<PreExistingRequest, PreExistingReply> kPreExistingCall{
+    {.callers = acts_as_insurer, .timeout_ms = 5'000, .concurrency = 4}};
+
 /// Whether the program found a treatment; nullopt if it does not know the person. Returns:
 /// Errc::bad_json, without any of the output, which may name a person.
 Result<std::optional<bool>> read_history(const std::string& output);
 
-class PreExistingExchange {
+class PreExistingQuery {
  public:
   /// Tells the operator why the program's last run failed; nullopt: it did not.
   using Report = std::function<void(std::optional<std::string>)>;
 
   /// `services` and `contents` outlive this object.
-  PreExistingExchange(const Services& services, const PublicContents& contents, Report report);
-
-  void start();
-  /// Kills the runs of the program.
-  void stop();
-  void on_certified(Height height) { requests_.on_certified(height); }
-  static bool takes(std::uint8_t kind) {
-    return kind == kPreExistingRequest || kind == kPreExistingReply;
-  }
-  /// Mesh thread; does not block. Requires: takes() its first byte.
-  void on_message(const InstitutionId& from, Bytes message);
+  PreExistingQuery(const Services& services, const PublicContents& contents, Report report);
 
   /// Asks the bureaus, one after the other, until one knows the person. The answer is durable when
   /// this returns, and is not asked for again. Returns: Errc::not_found with each bureau's reason.
@@ -81,7 +73,7 @@ class PreExistingExchange {
  private:
   Result<HistoryAnswer> ask_one(const InstitutionId& bureau, const ClaimId& claim,
                                 const std::string& number);
-  std::optional<Height> serve(const InstitutionId& from, BytesView message);
+  Served<PreExistingReply> serve(const InstitutionId& from, const PreExistingRequest& request);
   Result<HistoryAnswer> answer(const InstitutionId& insurer, const PreExistingRequest& request);
   /// Returns: the last error about this claim, while its pause lasts.
   Result<void> begin_attempt(const ClaimId& claim);
@@ -92,7 +84,6 @@ class PreExistingExchange {
   const Services& services_;
   const PublicContents& contents_;
   const Report report_;
-  std::atomic<bool> stopping_ = false;
   std::mutex mutex_;  // guards the two maps
   struct Attempts {
     std::uint32_t count = 0;
@@ -103,8 +94,6 @@ class PreExistingExchange {
   std::map<ClaimId, Attempts> attempts_;
   /// A bureau that let a question time out is not asked for a while, or each claim would wait.
   std::map<InstitutionId, std::chrono::steady_clock::time_point> silent_until_;
-  PendingReplies<PreExistingReply> asking_;
-  InstitutionRequests requests_;  // last member: its threads use the others
 };
 
 }  // namespace baolian::node

@@ -3,7 +3,6 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <iterator>
 
 #include "contracts/calendar.h"
 #include "contracts/events.h"
@@ -12,7 +11,6 @@
 #include "crypto/random.h"
 #include "node/insurance/products/month_sums.h"
 #include "node/insurance/products/person_counts.h"
-#include "node/runtime/scheduling/backoff.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/enrolled_policies.h"
 #include "node/runtime/store/paid_policies.h"
@@ -22,8 +20,7 @@
 namespace baolian::node {
 namespace {
 
-constexpr std::uint64_t kFiguresTurnMs = 1'000;
-constexpr Backoff kFiguresPauses{.first_ms = 1'000};
+constexpr std::uint64_t kStatisticsPauseMs = 1'000;
 
 using PoliciesByVersion = std::map<std::pair<ProductId, std::uint32_t>, PaidPolicies>;
 
@@ -96,8 +93,19 @@ std::vector<ProductId> own_products(const Services& services) {
 
 }  // namespace
 
-void FiguresAgent::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf,
-                            Height height) const {
+StatisticsAgent::StatisticsAgent(const Services& services, std::function<Height()> noted, Warn warn)
+    : services_(services),
+      noted_(std::move(noted)),
+      warn_(std::move(warn)),
+      reports_(
+          services.reconciler, {.name = "statistics"},
+          [this](const auto&) { return KeyPage<ProductId>{own_products(services_)}; },
+          std::bind_front(&StatisticsAgent::reconcile, this)),
+      day_change_(services.reconciler, {.name = "statistics_day", .concurrency = kEventLoop},
+                  [this] { return watch_day(); }) {}
+
+void StatisticsAgent::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf,
+                               Height height) const {
   if (!pays_own_policies(services_, event)) return;
   const contracts::Rules rules{services_.chain.epoch_at(height).protocol_version};
   if (!rules.manages_policies) return;
@@ -113,53 +121,43 @@ void FiguresAgent::on_event(const ledger::Event& event, const ledger::OperationL
   if (changes.size() > 0) services_.store.commit_later(std::move(changes));
 }
 
-void FiguresAgent::work(TimeMs now, Height noted) {
-  if (!Backoff::is_due(next_turn_.value, now.value, kFiguresTurnMs)) return;
-  next_turn_ = now + kFiguresTurnMs;
-  if (!services_.rules().manages_policies || *sent_ > 0 || is_busy_.exchange(true)) return;
-  thread_.post([this, noted] {
-    take_turn(noted);
-    is_busy_ = false;
-  });
-}
-
-void FiguresAgent::stop() {
-  is_stopping_ = true;
-  thread_.close();
-}
-
-void FiguresAgent::take_turn(Height noted) {
-  const auto header = services_.chain.header(noted);
-  if (!header) return;
-  const std::int16_t zone = services_.genesis.utc_offset_minutes;
-  Days days{noted, contracts::civil_day(header->timestamp, zone), 0};
+std::optional<StatisticsAgent::Days> StatisticsAgent::read_days() const {
+  const Height noted = noted_();
+  const auto day = day_of_block(services_, noted);
+  if (!day) return std::nullopt;
   // On an idle chain only the clock shows that a day has ended.
-  days.today = std::max(days.of_noted, contracts::civil_day(services_.clock(), zone));
-  const std::pair look(days.of_noted, days.today);
-  if (std::exchange(looked_, look) != look) {
-    for (const ProductId& product : own_products(services_)) pending_[product] = {};
-  }
-  bool has_acted = false;
-  std::optional<std::string> problem;
-  for (auto at = pending_.begin(); at != pending_.end() && !is_stopping_;) {
-    Pending& pending = at->second;
-    bool is_done = false;
-    if (Backoff::is_due(pending.next.value, services_.clock().value, kFiguresPauses.max_ms)) {
-      pending.problem.reset();
-      const bool has_days = report_days(at->first, days, pending);
-      is_done = report_month(at->first, days, pending) && has_days;
-      pending.next = services_.clock() + kFiguresPauses.pause_ms(++pending.attempts);
-      has_acted = true;
-    }
-    if (pending.problem) problem = pending.problem;
-    at = is_done ? pending_.erase(at) : std::next(at);
-  }
-  if (!has_acted || is_stopping_) return;
-  warn_(std::move(problem));
-  erase_reported();
+  const std::uint32_t today =
+      contracts::civil_day(services_.clock(), services_.genesis.utc_offset_minutes);
+  return Days{noted, *day, std::max(*day, today)};
 }
 
-bool FiguresAgent::report_days(const ProductId& product, const Days& days, Pending& pending) {
+Next StatisticsAgent::watch_day() {
+  if (!services_.rules().manages_policies) return Next::done();
+  if (const auto days = read_days()) {
+    const std::pair now(days->of_noted, days->today);
+    if (std::exchange(scanned_, now) != now) reports_.rescan();
+  }
+  return Next::within(kStatisticsPauseMs);
+}
+
+Next StatisticsAgent::reconcile(const ProductId& product) {
+  if (!services_.rules().manages_policies) return Next::done();
+  const auto days = read_days();
+  if (!days) return Next::within(kStatisticsPauseMs);
+  Attempt attempt;
+  const bool has_days = report_days(product, *days, attempt);
+  const bool has_months = report_month(product, *days, attempt);
+  if (services_.reconciler.stopping()) return Next::done();
+  problems_.erase(product);
+  if (attempt.problem) problems_.emplace(product, *attempt.problem);
+  warn_(problems_.empty() ? std::nullopt : std::optional(problems_.rbegin()->second));
+  erase_reported();
+  if (has_days && has_months) return Next::done();
+  if (attempt.has_reported) return Next::within(kStatisticsPauseMs);
+  return Next::retry(attempt.problem.value_or("a report is not on the chain yet"));
+}
+
+bool StatisticsAgent::report_days(const ProductId& product, const Days& days, Attempt& attempt) {
   std::vector<contracts::ProductPersons> due;
   ledger::for_each_row(services_.state(), contracts::keys::product_persons(product),
                        [&](const ledger::KeyValue& row) {
@@ -173,17 +171,17 @@ bool FiguresAgent::report_days(const ProductId& product, const Days& days, Pendi
   for (const contracts::ProductPersons& one : due) {
     if (!has_all && one.day >= days.of_noted) continue;
     if (may_be_skipped(services_, one.day)) {
-      pending.problem = "the persons of product " + product.hex().substr(0, 8) +
+      attempt.problem = "the persons of product " + product.hex().substr(0, 8) +
                         " wait for blocks that a snapshot skipped: when the log says that they are "
                         "in archive/, stop the node and run `baoliand --reindex`";
     } else if (auto report = day_report(product, one))
-      send({{}, product, std::move(report), {}});
+      send({{}, product, std::move(report), {}}, attempt);
   }
   return due.empty();
 }
 
 /// nullopt: the node stops, or cannot read its disk now.
-std::optional<contracts::DayReport> FiguresAgent::day_report(
+std::optional<contracts::DayReport> StatisticsAgent::day_report(
     const ProductId& product, const contracts::ProductPersons& day) const {
   const LocalStore& store = services_.store;
   const ProductDay wanted = product_day(product, day.product_version, day.day);
@@ -199,51 +197,51 @@ std::optional<contracts::DayReport> FiguresAgent::day_report(
   };
   Result<void> added;
   auto read = store.find_key(kPaidPolicies, std::pair(wanted, PolicyId{}), [&](const auto& key) {
-    if (key.first != wanted || is_stopping_) return true;
+    if (key.first != wanted || services_.reconciler.stopping()) return true;
     added = add(key);
     return !added;
   });
   if (read) read = added;
   if (!read) spdlog::error("local/ {}: {}", kPaidPolicies.name, read.error().context);
-  if (!read || is_stopping_) return std::nullopt;
+  if (!read || services_.reconciler.stopping()) return std::nullopt;
   return contracts::DayReport{day.product_version, day.day,
                               counts.rows(static_cast<std::uint32_t>(day.paid()))};
 }
 
-bool FiguresAgent::report_month(const ProductId& product, const Days& days, Pending& pending) {
+bool StatisticsAgent::report_month(const ProductId& product, const Days& days, Attempt& attempt) {
   const auto open = [this](const Commitment& decision) {
-    return is_stopping_ ? std::nullopt : services_.openings.opened_payout(decision);
+    return services_.reconciler.stopping() ? std::nullopt
+                                           : services_.openings.opened_payout(decision);
   };
   const auto last = static_cast<std::uint16_t>(contracts::civil_month(days.today) - 1);
   const auto report = next_month_report(services_.state(), product, last, open);
   if (!report) {
-    pending.problem = "the payouts of product " + product.hex().substr(0, 8) +
+    attempt.problem = "the payouts of product " + product.hex().substr(0, 8) +
                       " cannot be opened: " + report.error().context +
                       ". If this lasts, restore local/ from a newer backup";
     return false;
   }
-  if (*report) send({{}, product, {}, *report});
+  if (*report) send({{}, product, {}, *report}, attempt);
   return !report->has_value();
 }
 
-/// The next look finds it on the chain, or tries again.
-void FiguresAgent::send(const contracts::ProductReport& report) {
-  ++*sent_;
-  services_.submitter.submit(
-      services_.gateway_key(), {contracts::make_operation(report, crypto::random_id<RequestId>())},
-      [sent = sent_](const Result<std::vector<OperationOutcome>>& outcomes) {
-        if (outcomes && outcomes->front().receipt.status != ledger::ReceiptStatus::applied) {
-          spdlog::info("a product's figures are not reported yet: {}",
-                       receipt_error(outcomes->front().receipt).context);
-        }
-        --*sent;
-      });
+/// The next attempt finds it on the chain, or sends it again.
+void StatisticsAgent::send(const contracts::ProductReport& report, Attempt& attempt) const {
+  const auto outcomes = services_.submitter.submit_and_wait(
+      services_.gateway_key(), {contracts::make_operation(report, crypto::random_id<RequestId>())});
+  if (!outcomes) return;
+  const ledger::Receipt& receipt = outcomes->front().receipt;
+  if (receipt.status == ledger::ReceiptStatus::applied) {
+    attempt.has_reported = true;
+  } else {
+    spdlog::info("a product's figures are not reported yet: {}", receipt_error(receipt).context);
+  }
 }
 
-void FiguresAgent::erase_reported() const {
+void StatisticsAgent::erase_reported() const {
   constexpr std::size_t kErasedAtOnce = 10'000;
   std::optional<std::pair<ProductDay, PolicyId>> after;
-  while (!is_stopping_) {
+  while (!services_.reconciler.stopping()) {
     const auto page = services_.store.keys(kPaidPolicies, after, kErasedAtOnce);
     if (!page || page->empty()) return;  // what stays only takes room
     Changes changes;

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/thread_name.h"
-
 namespace baolian::node {
 namespace {
 
@@ -15,7 +13,7 @@ constexpr auto kFeedReadTime = std::chrono::milliseconds(200);
 constexpr std::size_t kFeedWaitingMax = 256;
 constexpr std::ptrdiff_t kFeedWaitingOfMemberMax = 32;
 
-void end_waiting(const Feed::Waiting& request) {
+void answer_empty(const Feed::Waiting& request) {
   request.answer(Feed::Page{{}, request.query.after});
 }
 
@@ -25,7 +23,7 @@ void admit_waiting(std::vector<Feed::Waiting>& waiting, Feed::Waiting request) {
   if (std::ranges::count(waiting, request.member, &Feed::Waiting::member) >=
       kFeedWaitingOfMemberMax) {
     const auto oldest = std::ranges::find(waiting, request.member, &Feed::Waiting::member);
-    end_waiting(*oldest);
+    answer_empty(*oldest);
     waiting.erase(oldest);
   }
   if (waiting.size() >= kFeedWaitingMax) {
@@ -37,7 +35,10 @@ void admit_waiting(std::vector<Feed::Waiting>& waiting, Feed::Waiting request) {
 
 }  // namespace
 
-Feed::Feed(const Services& services) : services_(services), thread_([this] { run(); }) {}
+Feed::Feed(const Services& services)
+    : services_(services),
+      task_(services.reconciler, {.name = "feed", .from = StartPhase::started},
+            [this] { return reconcile(); }) {}
 
 Result<Feed::Page> Feed::read(const Query& query) const {
   Blocks blocks;
@@ -72,24 +73,25 @@ Result<Feed::Page> Feed::read(const Query& query, Blocks& blocks) const {
 
 void Feed::wait(Waiting request) {
   const std::lock_guard lock(mutex_);
-  if (stopping_) return end_waiting(request);
+  if (is_closed_) return answer_empty(request);
   arrived_.push_back(std::move(request));
-  wake_.notify_one();
+  is_idle_ = false;
+  task_.wake();
 }
 
 void Feed::on_certified() {
   const std::lock_guard lock(mutex_);
-  has_block_ = true;
-  if (!is_idle_) wake_.notify_one();
+  if (!is_idle_) task_.wake();
 }
 
-void Feed::stop() {
+void Feed::end_waiting() {
   {
     const std::lock_guard lock(mutex_);
-    stopping_ = true;
+    is_closed_ = true;
+    for (const Waiting& request : std::exchange(arrived_, {})) answer_empty(request);
   }
-  wake_.notify_one();
-  if (thread_.joinable()) thread_.join();
+  const std::lock_guard serving(serving_);
+  for (const Waiting& request : std::exchange(waiting_, {})) answer_empty(request);
 }
 
 void Feed::serve(std::vector<Waiting>& waiting) const {
@@ -105,23 +107,19 @@ void Feed::serve(std::vector<Waiting>& waiting) const {
   }
 }
 
-void Feed::run() {
-  name_thread("feed");
-  std::vector<Waiting> waiting;
-  for (bool ends = false; !ends;) {
-    auto until = steady_clock::now() + std::chrono::hours(1);
-    for (const Waiting& request : waiting) until = std::min(until, request.until);
-    std::unique_lock lock(mutex_);
-    is_idle_ = waiting.empty();
-    wake_.wait_until(lock, until, [this] { return stopping_ || has_block_ || !arrived_.empty(); });
-    has_block_ = false;
-    ends = stopping_;
-    std::vector<Waiting> arrived = std::exchange(arrived_, {});
-    lock.unlock();
-    for (Waiting& request : arrived) admit_waiting(waiting, std::move(request));
-    serve(waiting);
-  }
-  for (const Waiting& request : waiting) end_waiting(request);
+Next Feed::reconcile() {
+  const std::lock_guard serving(serving_);
+  std::unique_lock lock(mutex_);
+  std::vector<Waiting> arrived = std::exchange(arrived_, {});
+  lock.unlock();
+  for (Waiting& request : arrived) admit_waiting(waiting_, std::move(request));
+  serve(waiting_);
+  lock.lock();
+  is_idle_ = waiting_.empty() && arrived_.empty();
+  if (waiting_.empty()) return Next::done();
+  const auto until = std::ranges::min_element(waiting_, {}, &Waiting::until)->until;
+  const auto left = std::chrono::ceil<std::chrono::milliseconds>(until - steady_clock::now());
+  return Next::within(static_cast<std::uint64_t>(std::max<std::int64_t>(left.count(), 0)));
 }
 
 }  // namespace baolian::node

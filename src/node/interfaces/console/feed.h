@@ -1,19 +1,18 @@
 /// Pages of events from certified blocks, and the requests that wait for the next event.
 ///
-/// Threads:     safe for concurrent use. One thread ("feed") serves all waiting requests.
+/// Threads:     safe for concurrent use. One task serves all waiting requests.
 /// Persistence: none. A client continues with its place on the chain.
 #pragma once
 
 #include <chrono>
-#include <condition_variable>
 #include <functional>
 #include <map>
 #include <mutex>
 #include <set>
-#include <thread>
 #include <vector>
 
 #include "node/interfaces/console/feed_event.h"
+#include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
 
@@ -38,7 +37,7 @@ class Feed {
 
   /// `services` must outlive this object.
   explicit Feed(const Services& services);
-  ~Feed() { stop(); }
+  ~Feed() { end_waiting(); }
 
   /// Reads for a limited time, so a page can be empty and have more. Returns: Errc::pruned.
   Result<Page> read(const Query& query) const;
@@ -46,23 +45,23 @@ class Feed {
   /// Errc::busy.
   void wait(Waiting request);
   void on_certified();
-  /// Answers all waiting requests.
-  void stop();
+  /// Answers all waiting requests, and later ones at once.
+  void end_waiting();
 
  private:
   using Blocks = std::map<Height, std::vector<FeedEvent>>;
   Result<Page> read(const Query& query, Blocks& blocks) const;
-  void run();
+  Next reconcile();
   void serve(std::vector<Waiting>& waiting) const;
 
   const Services& services_;
-  std::mutex mutex_;  // guards all below
-  std::condition_variable wake_;
+  std::mutex serving_;  // guards waiting_; held while blocks are read, and taken before mutex_
+  std::vector<Waiting> waiting_;
+  std::mutex mutex_;  // guards the next three members
   std::vector<Waiting> arrived_;
   bool is_idle_ = true;
-  bool has_block_ = false;
-  bool stopping_ = false;
-  std::thread thread_;
+  bool is_closed_ = false;
+  Task task_;
 };
 
 }  // namespace baolian::node

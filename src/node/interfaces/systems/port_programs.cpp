@@ -98,6 +98,17 @@ Result<std::string> NoticeProgram::deliver_to_group(const GroupNotice&) {
   return fail(Errc::bad_argument, "the notice program takes one recipient at a time");
 }
 
+PaymentProgram::PaymentProgram(Reconciler& reconciler, const Config& config, IsOwed is_owed,
+                               ReportProblem report)
+    : config_(config),
+      is_owed_(std::move(is_owed)),
+      report_(std::move(report)),
+      stopping_(reconciler.stopping()),
+      runs_(
+          reconciler, {.name = "payment_program", .concurrency = kRunsAtOnce},
+          [](const auto&) { return KeyPage<Hash>(); },
+          std::bind_front(&PaymentProgram::reconcile, this)) {}
+
 void PaymentProgram::instruct(const PaymentInstruction& instruction, Done done) {
   begin(
       instruction.decision, [this, instruction] { return run(instruction); }, std::move(done));
@@ -127,12 +138,23 @@ bool PaymentProgram::is_busy_with(const Hash& decision) const {
 void PaymentProgram::begin(const Hash& decision, std::function<std::optional<PaymentAnswer>()> work,
                            Done done) {
   const std::lock_guard lock(mutex_);
-  if (!begun_.insert(decision).second) return;
-  runs_.post([this, decision, ask = std::move(work), tell = std::move(done)] {
+  if (begun_.contains(decision)) return;
+  begun_.emplace(decision, [ask = std::move(work), tell = std::move(done)] {
     if (const auto answer = ask()) tell(*answer);
-    const std::lock_guard ending(mutex_);
-    begun_.erase(decision);
   });
+  runs_.enqueue(decision);
+}
+
+/// Never repeats a run: only the outbox knows whether an order may be sent again.
+Next PaymentProgram::reconcile(const Hash& decision) {
+  std::unique_lock lock(mutex_);
+  const auto found = begun_.find(decision);
+  if (found == begun_.end()) return Next::done();
+  lock.unlock();
+  found->second();
+  lock.lock();
+  begun_.erase(found);
+  return Next::done();
 }
 
 /// The money of such a payment may have left, so the success of another must not end the warning.
@@ -159,11 +181,6 @@ std::optional<PaymentAnswer> PaymentProgram::run(const PaymentInstruction& instr
   spdlog::warn("payment of decision {}: no answer of the program ({}); asked again",
                instruction.decision.hex(), answer.error().context);
   return std::nullopt;
-}
-
-void PaymentProgram::stop() {
-  stopping_ = true;
-  runs_.close();
 }
 
 }  // namespace baolian::node

@@ -7,13 +7,12 @@
 #include <map>
 #include <mutex>
 #include <optional>
-#include <set>
 #include <string>
 
 #include "node/claims/payments/payment_service.h"
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/runtime/base/config.h"
-#include "replica/work_queue.h"
+#include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
 
@@ -36,37 +35,36 @@ using ReportProblem = std::function<void(std::optional<std::string>)>;
 
 class NoticeProgram final : public NoticeChannel {
  public:
-  NoticeProgram(const Config& config, ReportProblem report)
-      : config_(config), report_(std::move(report)) {}
+  NoticeProgram(const Reconciler& reconciler, const Config& config, ReportProblem report)
+      : config_(config), report_(std::move(report)), stopping_(reconciler.stopping()) {}
 
   Result<std::string> deliver(const Notice& notice) override;
   bool takes_groups() const override { return false; }
   Result<std::string> deliver_to_group(const GroupNotice& notice) override;
-  void stop() { stopping_ = true; }
 
  private:
   const Config& config_;
   const ReportProblem report_;
-  std::atomic<bool> stopping_ = false;
+  const std::atomic<bool>& stopping_;
 };
 
-/// Invariant: at most one run for a decision at a time.
+/// Invariant: at most one run for a decision at a time. A stop kills the runs, and their orders
+/// stay open.
 class PaymentProgram final : public PaymentService {
  public:
   static constexpr std::size_t kRunsAtOnce = 4;
   /// Asked just before a run: a decision can become void while it waits behind slow runs.
   using IsOwed = std::function<bool(const Hash& decision)>;
 
-  PaymentProgram(const Config& config, IsOwed is_owed, ReportProblem report)
-      : config_(config), is_owed_(std::move(is_owed)), report_(std::move(report)) {}
+  PaymentProgram(Reconciler& reconciler, const Config& config, IsOwed is_owed,
+                 ReportProblem report);
 
   void instruct(const PaymentInstruction& instruction, Done done) override;
   void recall(const Hash& decision, const Done& done) override;
   bool is_busy_with(const Hash& decision) const override;
-  /// Kills the runs. Their orders stay open.
-  void stop();
 
  private:
+  Next reconcile(const Hash& decision);
   void begin(const Hash& decision, std::function<std::optional<PaymentAnswer>()> work, Done done);
   std::optional<PaymentAnswer> run(const PaymentInstruction& instruction);
   void report_failures(const Hash& decision, const Result<std::optional<PaymentAnswer>>& answer);
@@ -74,12 +72,12 @@ class PaymentProgram final : public PaymentService {
   const Config& config_;
   const IsOwed is_owed_;
   const ReportProblem report_;
-  std::atomic<bool> stopping_ = false;
+  const std::atomic<bool>& stopping_;
   mutable std::mutex mutex_;
-  std::set<Hash> begun_;  ///< waiting or running
+  std::map<Hash, std::function<void()>> begun_;  ///< waiting or running
   std::mutex failures_mutex_;
   std::map<Hash, Error> failures_;  ///< payments whose last run gave no usable answer
-  WorkQueue runs_{"payments", kRunsAtOnce};
+  Controller<Hash> runs_;
 };
 
 }  // namespace baolian::node

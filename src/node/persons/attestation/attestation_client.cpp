@@ -7,7 +7,6 @@
 #include "contracts/consent/consent.h"
 #include "contracts/membership/network.h"
 #include "contracts/operations.h"
-#include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "ledger/members.h"
 #include "node/persons/attestation/allowed_writes.h"
@@ -123,11 +122,8 @@ Result<void> AttestationClient::ask_registrar(const InstitutionId& registrar,
   if (registrar == services_.self || !institution || !attestor_at(services_, *institution)) {
     return ok();
   }
-  const AttestRequest request{
-      {}, crypto::random_id<RequestId>(), kAsksAboutKey, to_bytes(key.view()), {}};
-  asking_.expect(request.request, registrar);
-  services_.send(registrar, encode(request));
-  const auto reply = asking_.wait(request.request, kAskTimeoutMs);
+  const auto reply = services_.peers.call(kAttestCall, registrar,
+                                          {{}, {}, kAsksAboutKey, to_bytes(key.view()), {}});
   if (!reply) {
     return fail(Errc::timed_out, institution_name(services_.state(), registrar) +
                                      " must confirm this key, and its node did not answer; try "
@@ -176,23 +172,22 @@ Result<void> AttestationClient::attest_signature(ledger::Operation& operation, s
   }
   if (!attestor) return no_attestor();
   TRY(Bytes sealed, crypto::seal(attestor->encryption_key, encode(shown)));
-  TRY(*signature, ask_at(attestor->institution, operation, std::move(sealed), kAskTimeoutMs));
+  TRY(*signature,
+      ask_at(attestor->institution, operation, std::move(sealed), kAttestCall.timeout_ms));
   return ok();
 }
 
 Result<ledger::Cosignature> AttestationClient::ask_at(const InstitutionId& attestor,
                                                       const ledger::Operation& operation,
                                                       Bytes sealed, std::uint64_t timeout_ms) {
-  const AttestRequest request{
-      {}, crypto::random_id<RequestId>(), operation.kind, operation.content, std::move(sealed)};
-  asking_.expect(request.request, attestor);
-  services_.send(attestor, encode(request));
-  const auto reply = asking_.wait(request.request, timeout_ms);
+  const auto reply = services_.peers.call(
+      kAttestCall, attestor, {{}, {}, operation.kind, operation.content, std::move(sealed)},
+      timeout_ms);
   if (!reply) {
     return fail(Errc::timed_out, "the attestor's node did not answer; try again later");
   }
   if (!reply->cosignature)
-    return fail(Errc::not_authorized, "the attestor refused: " + reply->reason);
+    return refusal_from_text(Errc::not_authorized, "the attestor refused: " + reply->reason);
   return *reply->cosignature;
 }
 
@@ -213,12 +208,10 @@ Result<Bytes> AttestationClient::seal_to_bureau(const ShownForms& forms) const {
 
 Result<std::vector<AttestationState>> AttestationClient::confirm_at(const InstitutionId& attestor,
                                                                     Bytes sealed, Height height) {
-  const ConfirmRequest request{{}, crypto::random_id<RequestId>(), height, std::move(sealed)};
-  confirming_.expect(request.request, attestor);
-  services_.send(attestor, encode(request));
-  const auto reply = confirming_.wait(request.request, kConfirmTimeoutMs);
+  const auto reply =
+      services_.peers.call(kConfirmCall, attestor, {{}, {}, height, std::move(sealed)});
   if (!reply) return fail(Errc::timed_out, "the attestor's node did not answer");
-  if (reply->lines.empty()) return fail(Errc::not_authorized, reply->reason);
+  if (reply->lines.empty()) return refusal_from_text(Errc::not_authorized, reply->reason);
   reach(reply->height);
   return reply->lines;
 }
@@ -297,14 +290,6 @@ ledger::Cosignature AttestationClient::own(const Services& services,
   const TimeMs not_after = expiry_base(services.chain, services.clock()) + kCosignatureLifeMs;
   return ledger::cosign(operation, ledger::Capacity::attestor, services.self, Nonce{}, not_after,
                         services.chain.chain_id(), services.keys.member(key_name::kAttestor));
-}
-
-void AttestationClient::on_reply(const InstitutionId& from, BytesView message) {
-  if (auto reply = decode<AttestReply>(message)) {
-    asking_.answer(from, *std::move(reply));
-  } else if (auto confirmed = decode<ConfirmReply>(message)) {
-    confirming_.answer(from, *std::move(confirmed));
-  }
 }
 
 }  // namespace baolian::node

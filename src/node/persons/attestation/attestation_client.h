@@ -11,7 +11,6 @@
 #include "node/persons/attestation/attestor.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/mesh/institution_messages.h"
-#include "node/runtime/mesh/pending_replies.h"
 #include "node/runtime/scheduling/key_locks.h"
 
 namespace baolian::node {
@@ -23,8 +22,6 @@ Result<std::string> person_of_consent(const Services& services,
 
 class AttestationClient {
  public:
-  static constexpr std::uint64_t kAskTimeoutMs = 10'000;
-  static constexpr std::uint64_t kConfirmTimeoutMs = 20'000;
   static constexpr std::uint64_t kCosignatureLifeMs = 5 * 60 * 1000;
 
   /// `attestor` is this node's own. Both must outlive the client.
@@ -35,7 +32,7 @@ class AttestationClient {
   /// bureau's. Blocks. Returns: Errc::not_found if there is no attestor; Errc::timed_out after
   /// `timeout_ms`; Errc::not_authorized with the attestor's reason.
   Result<ledger::Cosignature> ask(const ledger::Operation& operation, const ShownForms& forms,
-                                  std::uint64_t timeout_ms = kAskTimeoutMs);
+                                  std::uint64_t timeout_ms = kAttestCall.timeout_ms);
 
   /// The attestor's signature for one form: this node's own attestor signs if it issued the code,
   /// or if there is no code; otherwise like ask().
@@ -65,8 +62,6 @@ class AttestationClient {
   using Enrolling = KeyLocks<contracts::SubjectId>::Locked;
   Result<Enrolling> lock_persons(std::set<contracts::SubjectId> persons);
 
-  void on_reply(const InstitutionId& from, BytesView message);
-
  private:
   Result<void> ask_registrar(const InstitutionId& registrar, const PublicKey& key);
   Result<ledger::Cosignature> ask_at(const InstitutionId& attestor,
@@ -81,8 +76,6 @@ class AttestationClient {
   const Services& services_;
   Attestor& attestor_;
   KeyLocks<contracts::SubjectId> enrolling_;
-  PendingReplies<AttestReply> asking_;
-  PendingReplies<ConfirmReply> confirming_;
 };
 
 }  // namespace baolian::node

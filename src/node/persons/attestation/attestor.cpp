@@ -3,14 +3,12 @@
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
-#include <chrono>
 #include <set>
 
 #include "contracts/calendar.h"
 #include "contracts/consent/consent.h"
 #include "contracts/membership/evaluators.h"
 #include "contracts/membership/network.h"
-#include "core/thread_name.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
@@ -54,7 +52,6 @@ struct Attestor::Confirmation {
 
 namespace {
 
-constexpr auto kTellEvery = std::chrono::milliseconds(500);
 constexpr int kConfirmRounds = 3;
 /// A consent that has had effect for this long needs no notice: its person was informed then.
 constexpr std::uint64_t kConfirmedAgainMs = 3'600'000;
@@ -92,23 +89,17 @@ Result<std::unique_ptr<Attestor>> Attestor::open(const Services& services,
   TRY(vault::SealedDirectory evidence,
       vault::SealedDirectory::open(data + "/key-evidence", "key-evidence", key));
   out->key_evidence_ = std::make_unique<KeyEvidence>(services, std::move(evidence));
-  TRY(out->enrolled_, EnrolledPersons::open(data, key, notices));
-  out->thread_ = std::thread([attestor = out.get()] {
-    name_thread("attestor");
-    attestor->run();
-  });
+  const auto text = [&services] {
+    return notice_text(NoticeKind::enrolled, institution_name(services.state(), services.self),
+                       notice_places(service_counters(services, {}, {})));
+  };
+  TRY(out->enrolled_, EnrolledPersons::open(data, key, notices, services.reconciler, text));
   return out;
 }
 
-Attestor::~Attestor() { stop(); }
-
-void Attestor::stop() {
-  {
-    const std::lock_guard lock(mutex_);
-    stopping_ = true;
-  }
-  wake_.notify_all();
-  if (thread_.joinable()) thread_.join();
+Attestor::Attestor(const Services& services) : services_(services) {
+  services.peers.serve(kAttestCall, std::bind_front(&Attestor::answer_request, this));
+  services.peers.serve(kConfirmCall, std::bind_front(&Attestor::answer_confirm, this));
 }
 
 bool Attestor::can_attest() const { return services_.keys.has_member(key_name::kAttestor); }
@@ -121,27 +112,6 @@ Result<void> Attestor::require_key() const {
 
 TimeMs Attestor::newest_block() const {
   return services_.chain.header(services_.chain.height())->timestamp;
-}
-
-void Attestor::run() {
-  std::unique_lock lock(mutex_);
-  while (!wake_.wait_for(lock, kTellEvery, [&] { return stopping_; })) {
-    lock.unlock();
-    tell_enrolled();
-    lock.lock();
-  }
-}
-
-std::optional<Height> Attestor::answer(const InstitutionId& from, BytesView message, bool is_last) {
-  if (const auto request = decode<AttestRequest>(message)) {
-    services_.send(from, encode(answer_request(from, *request)));
-  } else if (const auto confirm = decode<ConfirmRequest>(message)) {
-    const bool is_early = confirm->height > services_.chain.certified_height();
-    // A node without an attestor refuses immediately, so that the sender does not wait.
-    if (can_attest() && is_early && !is_last) return confirm->height;
-    services_.send(from, encode(answer_confirm(from, *confirm)));
-  }
-  return std::nullopt;
 }
 
 Result<ShownForms> Attestor::open_forms(BytesView sealed) const {
@@ -316,13 +286,17 @@ Result<Attestor::PastCover> Attestor::check_past_cover(const InstitutionId& insu
 
 // Consents that are on the chain ------------------------------------------------------------------
 
-ConfirmReply Attestor::answer_confirm(const InstitutionId& from, const ConfirmRequest& request) {
+Served<ConfirmReply> Attestor::answer_confirm(const InstitutionId& from,
+                                              const ConfirmRequest& request, bool is_last) {
+  const bool is_early = request.height > services_.chain.certified_height();
+  // A node without an attestor refuses immediately, so that the sender does not wait.
+  if (can_attest() && is_early && !is_last) return request.height;
   const auto refusal = [&](std::string reason) {
     return ConfirmReply{{}, request.request, Height{}, {}, std::move(reason)};
   };
   const auto forms = open_forms(request.evidence);
   if (!forms) return refusal(reason_text(forms.error()));
-  if (request.height > services_.chain.certified_height()) {
+  if (is_early) {
     return refusal("the attestor's node is behind the chain; ask again later");
   }
   Confirmation confirmation;
@@ -335,7 +309,7 @@ ConfirmReply Attestor::answer_confirm(const InstitutionId& from, const ConfirmRe
   if (const auto kept = remember_enrolled(*forms); !kept) {
     spdlog::error("enrolled persons cannot be informed: {}", errc_name(kept.error().code));
   }
-  return {{}, request.request, confirmation.height, std::move(confirmation.states), ""};
+  return ConfirmReply{{}, request.request, confirmation.height, std::move(confirmation.states), ""};
 }
 
 Attestor::Confirmation Attestor::judge_consents(const InstitutionId& from,
@@ -588,17 +562,6 @@ Result<void> Attestor::remember_enrolled(const ShownForms& forms) const {
     }
   }
   return enrolled_->keep(std::move(enrolled));
-}
-
-void Attestor::tell_enrolled() {
-  const auto text = [this] {
-    return notice_text(NoticeKind::enrolled, institution_name(services_.state(), services_.self),
-                       notice_places(service_counters(services_, {}, {})));
-  };
-  enrolled_->tell(services_.clock(), text, [this] {
-    const std::lock_guard lock(mutex_);
-    return !stopping_;
-  });
 }
 
 }  // namespace baolian::node

@@ -1,14 +1,10 @@
 /// The attestor of a bureau or hospital. It stores evidence of what persons agreed to, decides by
 /// it (attestation_decision.h) and signs. docs/operations.md describes its files.
-///
-/// A thread of its own notifies persons whose enrolment was confirmed.
 #pragma once
 
-#include <condition_variable>
 #include <memory>
 #include <mutex>
 #include <optional>
-#include <thread>
 #include <vector>
 
 #include "attestation/attestation_decision.h"
@@ -19,11 +15,18 @@
 #include "node/persons/attestation/key_evidence.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/mesh/institution_messages.h"
+#include "node/runtime/mesh/peers.h"
 #include "node/runtime/store/consent_forms.h"
 
 namespace baolian::node {
 
 struct SignedByPerson;
+
+inline constexpr Call<AttestRequest, AttestReply> kAttestCall{
+    {.callers = active_institution, .timeout_ms = 10'000, .needs_only_connection = true}};
+/// A confirmation takes a block.
+inline constexpr Call<ConfirmRequest, ConfirmReply> kConfirmCall{
+    {.callers = active_institution, .timeout_ms = 20'000, .needs_only_connection = true}};
 
 /// An AttestRequest of this kind has a person's key as its content. The node that has registered
 /// the key refuses with kKeyIsStopped if it is stopped, and with another reason if it is not.
@@ -38,8 +41,6 @@ class Attestor {
   /// too, which refuses all requests. Returns: Errc::io_failed, Errc::cannot_open.
   static Result<std::unique_ptr<Attestor>> open(const Services& services,
                                                 NotificationOutbox& notices);
-  ~Attestor();
-  void stop();
 
   bool can_attest() const;
   /// Whether this institution may attest consents to `grantee` that were given at its own counter.
@@ -48,10 +49,6 @@ class Attestor {
   }
   /// Returns: Errc::not_authorized with the remedy if this node has no attestor key.
   Result<void> require_key() const;
-
-  /// Answers a request of a node of `from` (AttestRequest or ConfirmRequest), as
-  /// InstitutionRequests::Answer. A confirmation takes a block.
-  std::optional<Height> answer(const InstitutionId& from, BytesView message, bool is_last);
 
   /// Signs a consent, the registration of a key or a request (PersonRequest) of a person at this
   /// institution's own counter, or one for which the person shows a one-time code of this attestor.
@@ -95,10 +92,10 @@ class Attestor {
   };
   struct Confirmation;
 
-  explicit Attestor(const Services& services) : services_(services) {}
-  void run();
+  explicit Attestor(const Services& services);
   AttestReply answer_request(const InstitutionId& from, const AttestRequest& request);
-  ConfirmReply answer_confirm(const InstitutionId& from, const ConfirmRequest& request);
+  Served<ConfirmReply> answer_confirm(const InstitutionId& from, const ConfirmRequest& request,
+                                      bool is_last);
   Confirmation judge_consents(const InstitutionId& from, const ShownForms& forms) const;
   bool write_confirmation(Confirmation& confirmation);
 
@@ -122,18 +119,14 @@ class Attestor {
   AttestationDecision decide(const AttestationQuestion& question,
                              const std::vector<PersonEvidence>& evidence) const;
   Result<void> remember_enrolled(const ShownForms& forms) const;
-  void tell_enrolled();
 
   const Services& services_;
   std::optional<AuthorizationCodes> codes_;
   std::unique_ptr<AgreedLists> lists_;
   std::unique_ptr<KeyEvidence> key_evidence_;
   std::unique_ptr<EnrolledPersons> enrolled_;
-  std::mutex mutex_;  // guards the members below
-  std::condition_variable wake_;
-  bool stopping_ = false;
+  std::mutex mutex_;  // guards `signatures_`
   std::map<InstitutionId, std::pair<std::uint32_t, std::uint32_t>> signatures_;  ///< day, count
-  std::thread thread_;
 };
 
 }  // namespace baolian::node

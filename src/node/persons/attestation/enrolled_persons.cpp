@@ -1,7 +1,5 @@
 #include "node/persons/attestation/enrolled_persons.h"
 
-#include <spdlog/spdlog.h>
-
 #include <utility>
 
 #include "crypto/hash.h"
@@ -9,17 +7,29 @@
 namespace baolian::node {
 namespace {
 
-constexpr std::uint64_t kAfterFailureMs = 60'000;
+constexpr Backoff kAfterFailedNotice{60'000, 60'000};
 constexpr std::size_t kNamedMax = 1'000'000;
 
 }  // namespace
 
 Result<std::unique_ptr<EnrolledPersons>> EnrolledPersons::open(const std::string& data_directory,
                                                                const vault::StorageKeys& key,
-                                                               NotificationOutbox& notices) {
+                                                               NotificationOutbox& notices,
+                                                               Reconciler& reconciler, Text text) {
   TRY(vault::SealedDirectory waiting,
       vault::SealedDirectory::open(data_directory + "/enrolled", "enrolled", key));
-  return std::unique_ptr<EnrolledPersons>(new EnrolledPersons(std::move(waiting), notices));
+  return std::unique_ptr<EnrolledPersons>(
+      new EnrolledPersons(std::move(waiting), notices, reconciler, std::move(text)));
+}
+
+EnrolledPersons::EnrolledPersons(vault::SealedDirectory waiting, NotificationOutbox& notices,
+                                 Reconciler& reconciler, Text text)
+    : waiting_(std::move(waiting)),
+      notices_(notices),
+      text_(std::move(text)),
+      files_(
+          reconciler, {.name = "enrolment_notices", .backoff = kAfterFailedNotice},
+          [this](const auto&) { return scan(); }, std::bind_front(&EnrolledPersons::notify, this)) {
 }
 
 bool EnrolledPersons::is_new(const ConsentId& consent) {
@@ -32,49 +42,41 @@ Result<void> EnrolledPersons::keep(ShownForms forms) const {
   if (forms.forms.empty()) return ok();
   for (ShownForm& form : forms.forms) form.code.clear();
   Bytes plain = encode(forms);
-  auto kept = waiting_.put(crypto::sha256(plain).hex(), plain);
+  const std::string name = crypto::sha256(plain).hex();
+  auto kept = waiting_.put(name, plain);
   crypto::wipe(plain);
+  if (kept) files_.enqueue(name);
   return kept;
 }
 
-void EnrolledPersons::tell(TimeMs now, const std::function<std::string()>& text,
-                           const std::function<bool()>& goes_on) {
-  const std::unique_lock lock(telling_, std::try_to_lock);
-  if (!lock || now < not_before_) return;
-  const auto names = waiting_.names();
-  if (!names || names->empty()) return;
-  const std::string words = text();
-  for (const std::string& name : *names) {
-    if (!goes_on()) return;
-    if (unreadable_.contains(name)) continue;
-    if (const auto told = tell_file(name, words, now); !told) {
-      spdlog::warn(
-          "the persons of enrolled/{}.sealed were not informed: {}; tried again in a minute", name,
-          errc_name(told.error().code));
-      not_before_ = now + kAfterFailureMs;
-      return;
-    }
-  }
+Result<KeyPage<std::string>> EnrolledPersons::scan() const {
+  TRY(auto names, waiting_.names());
+  return KeyPage<std::string>{std::move(names)};
 }
 
-Result<void> EnrolledPersons::tell_file(const std::string& name, const std::string& text,
-                                        TimeMs now) {
+Result<Next> EnrolledPersons::notify(const std::string& name) {
+  const std::string file = "enrolled/" + name + ".sealed";
   const auto forms = waiting_.get_object<ShownForms>(name);
   if (!forms) {
-    unreadable_.insert(name);
-    spdlog::error(
-        "enrolled/{}.sealed cannot be read ({}): restore it, or inform its persons by hand", name,
-        errc_name(forms.error().code));
-    return ok();
+    const Errc code = forms.error().code;
+    if (code == Errc::not_found) return Next::done();
+    return fail(code, file + " cannot be read (" + std::string(errc_name(code)) +
+                          "): restore it, or inform its persons by hand");
   }
   GroupNotice notice;
   notice.kind = NoticeKind::enrolled;
   TRY(const Hash group, Hash::from_hex_text(name));
   notice.id = notice_id(notice.kind, group, 0);
-  notice.text = text;
+  notice.text = text_();
   for (const ShownForm& form : forms->forms) notice.recipients.push_back(form.kept.form.person);
-  TRY(notices_.deliver_to_group(notice, now));
-  return waiting_.erase(name);
+  if (const auto sent = notices_.deliver_to_group(notice); !sent) {
+    // Only the code: the channel's text may name a person.
+    const Errc code = sent.error().code;
+    return fail(code,
+                "the persons of " + file + " were not informed: " + std::string(errc_name(code)));
+  }
+  TRY(waiting_.erase(name));
+  return Next::done();
 }
 
 }  // namespace baolian::node

@@ -9,6 +9,7 @@
 
 #include "core/result.h"
 #include "node/persons/correspondence/notification_outbox.h"
+#include "node/runtime/scheduling/controller.h"
 #include "node/runtime/store/consent_forms.h"
 #include "vault/sealed_directory.h"
 
@@ -18,10 +19,12 @@ namespace baolian::node {
 /// Threads: safe for concurrent use.
 class EnrolledPersons {
  public:
+  using Text = std::function<std::string()>;
   /// The notices must outlive this object. Returns: Errc::io_failed.
   static Result<std::unique_ptr<EnrolledPersons>> open(const std::string& data_directory,
                                                        const vault::StorageKeys& key,
-                                                       NotificationOutbox& notices);
+                                                       NotificationOutbox& notices,
+                                                       Reconciler& reconciler, Text text);
 
   /// Whether a consent that an enrolment brought was not named here before, as far as this process
   /// remembers: the newest million. An insurer may ask for the same confirmation again and again.
@@ -29,24 +32,19 @@ class EnrolledPersons {
   /// Stores the persons durably, without their one-time codes. Returns: Errc::io_failed.
   Result<void> keep(ShownForms forms) const;
 
-  /// Notifies waiting persons while `goes_on` returns true. `text` returns the message; it is
-  /// called only if persons wait. After a failed delivery the next attempt is made a minute later.
-  void tell(TimeMs now, const std::function<std::string()>& text,
-            const std::function<bool()>& goes_on);
-
  private:
-  EnrolledPersons(vault::SealedDirectory waiting, NotificationOutbox& notices)
-      : waiting_(std::move(waiting)), notices_(notices) {}
-  Result<void> tell_file(const std::string& name, const std::string& text, TimeMs now);
+  EnrolledPersons(vault::SealedDirectory waiting, NotificationOutbox& notices,
+                  Reconciler& reconciler, Text text);
+  Result<KeyPage<std::string>> scan() const;
+  Result<Next> notify(const std::string& name);
 
   const vault::SealedDirectory waiting_;
   NotificationOutbox& notices_;
-  std::mutex telling_;  ///< one thread at a time; guards the members below
-  TimeMs not_before_;
+  const Text text_;
   std::mutex named_mutex_;
   std::set<ConsentId> named_;
   std::set<ConsentId> named_before_;
-  std::set<std::string> unreadable_;  ///< reported once; the operator must handle them
+  Controller<std::string> files_;
 };
 
 }  // namespace baolian::node

@@ -7,6 +7,7 @@
 #include "node/persons/attestation/attestor.h"
 #include "node/persons/attestation/key_history.h"
 #include "node/persons/attestation/shown_persons.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -50,9 +51,9 @@ Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Ope
   TRY(require_key());
   TRY(const PersonRequest act, act_in(services_, operation));
   // One text for all causes: the sender must not learn whose a pseudonym is.
-  const Error unknown = fail(Errc::not_authorized,
-                             "person_key_not_registered: this key does not sign for this person "
-                             "here; ask at the counter that registered it");
+  const Error unknown = refuse(Errc::not_authorized, contracts::Code::person_key_not_registered,
+                               "this key does not sign for this person "
+                               "here; ask at the counter that registered it");
   const ledger::Cosignature& signature = shown.cosignature;
   const bool is_valid =
       services_.rules().has_evaluators && signature.capacity == ledger::Capacity::person &&
@@ -75,9 +76,9 @@ Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Ope
   if (!key && !is_consent) key = key_for(kCare);
   if (!key || !person.has(act.subject)) return unknown;
   if (!key_counts_for(act, key->attested_by)) {
-    return fail(Errc::not_authorized,
-                "attestor_is_grantee: the institution that this concerns has registered this key; "
-                "sign at another counter");
+    return refuse(Errc::not_authorized, contracts::Code::attestor_is_grantee,
+                  "the institution that this concerns has registered this key; "
+                  "sign at another counter");
   }
   TRY(check_counter_serves(services_.state(), act, key->attested_by));
   TRY(check_not_stopped(key->key));

@@ -5,7 +5,6 @@
 #include "contracts/membership/membership.h"
 #include "contracts/operations.h"
 #include "crypto/hash.h"
-#include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/refusal.h"
@@ -14,8 +13,6 @@
 
 namespace baolian::node {
 namespace {
-
-constexpr std::uint64_t kInsurerAnswerMs = 30'000;
 
 /// Claims of a person for which this insurer has a letter that waits.
 Result<std::vector<ClaimId>> claims_with_letters(const Services& services,
@@ -125,29 +122,21 @@ Result<crypto::Secret> LetterCounter::exchange(const InstitutionId& insurer, Byt
   const auto vault = vault_key_of(services_.members(), insurer);
   if (!vault) return fail(Errc::not_found, "that insurer has no vault");
   LetterRequest request;
-  request.request = crypto::random_id<RequestId>();
   TRY(request.sealed, crypto::seal(*vault, question));
-  asking_.expect(request.request, insurer);
-  services_.send(insurer, encode(request));
-  const auto reply = asking_.wait(request.request, kInsurerAnswerMs);
+  const auto reply = services_.peers.call(kLetterCall, insurer, std::move(request));
   if (!reply) {
     return fail(Errc::timed_out,
                 "the insurer's node does not answer or the network has no quorum, so no letter "
                 "was given; try again later");
   }
-  if (reply->reason == kLetterLater) return fail(Errc::not_certified, reply->reason);
+  if (reply->reason == kLetterLater) return refusal_from_text(Errc::not_certified, reply->reason);
   if (reply->sealed.empty()) {
     // Replies have no error code; these words are those of LetterOutbox.
     const bool has_none = reply->reason.starts_with("the claim has no ");
-    return fail(has_none ? Errc::not_found : Errc::not_authorized,
-                "the insurer gave no letter: " + reply->reason);
+    return refusal_from_text(has_none ? Errc::not_found : Errc::not_authorized,
+                             "the insurer gave no letter: " + reply->reason);
   }
   return crypto::open_sealed(services_.keys.vault_encryption(), reply->sealed);
-}
-
-void LetterCounter::on_reply(const InstitutionId& from, BytesView message) {
-  auto reply = decode<LetterReply>(message);
-  if (reply) asking_.answer(from, *std::move(reply));
 }
 
 }  // namespace baolian::node

@@ -5,7 +5,6 @@
 
 #include "node/persons/correspondence/letter_figures.h"
 #include "node/persons/correspondence/letter_outbox.h"
-#include "node/runtime/mesh/pending_replies.h"
 
 namespace baolian::node {
 
@@ -26,7 +25,7 @@ struct LetterVisit {
   std::function<void(std::uint16_t)> chosen = [](std::uint16_t) {};
 };
 
-/// Threads: safe for concurrent use. hand_over() blocks; do not call it on the dispatcher's thread.
+/// Threads: safe for concurrent use. hand_over() blocks; do not call it on the event loop.
 class LetterCounter {
  public:
   LetterCounter(const Services& services, LetterOutbox& letters)
@@ -41,9 +40,6 @@ class LetterCounter {
   /// node of version 0.1.0 refuses.
   Result<LetterFigures> figures(const InstitutionId& insurer, const LetterQuestion& letter);
 
-  /// Takes a reply of an insurer's node.
-  void on_reply(const InstitutionId& from, BytesView message);
-
  private:
   Result<LetterAnswer> hand_over_own(const LetterVisit& visit);
   Result<LetterAnswer> ask(const InstitutionId& insurer, const LetterQuestion& question);
@@ -51,7 +47,6 @@ class LetterCounter {
 
   const Services& services_;
   LetterOutbox& letters_;
-  PendingReplies<LetterReply> asking_;
 };
 
 /// Claims of a person for which this institution may request letters. Reads no medical facts.

@@ -7,6 +7,7 @@
 
 #include "node/persons/correspondence/letter_store.h"
 #include "node/runtime/mesh/institution_messages.h"
+#include "node/runtime/mesh/peers.h"
 #include "replica/message_kind.h"
 
 namespace baolian::node {
@@ -77,5 +78,8 @@ struct LetterReply {
       FIELD(reason, at_most(512), "of a refusal"),
   };
 };
+
+inline constexpr Call<LetterRequest, LetterReply> kLetterCall{
+    {.callers = active_institution, .timeout_ms = 30'000, .needs_only_connection = true}};
 
 }  // namespace baolian::node

@@ -28,10 +28,6 @@ using contracts::ClaimState;
 using contracts::find_decision;
 using contracts::Language;
 
-constexpr std::size_t kCounterThreads = 4;
-/// Of one institution, at the same time.
-constexpr std::size_t kQuestionsMax = 8;
-
 Result<ClaimState> claim_here(const Services& services, const ClaimId& id) {
   auto claim = contracts::find_claim(services.state(), id);
   if (!claim || claim->insurer() != services.self) {
@@ -102,14 +98,11 @@ LetterOutbox::LetterOutbox(const Services& services, const ClaimantIndex& claima
     : services_(services),
       claimants_(claimants),
       letters_(services.store),
-      config_(std::move(config)),
-      counters_("letters", kCounterThreads) {}
-
-LetterOutbox::~LetterOutbox() { stop(); }
-
-void LetterOutbox::stop() {
-  stopping_ = true;
-  counters_.close();
+      config_(std::move(config)) {
+  services.peers.serve(kLetterCall,
+                       [this](const InstitutionId& from, const LetterRequest& request) {
+                         return answer(from, request);
+                       });
 }
 
 // ------------------------------------------------------------------------------------- letters
@@ -334,7 +327,8 @@ Result<void> LetterOutbox::send(const ClaimId& id, std::uint16_t number) {
   input.reserve(head.size() + letter.text_zh.size());
   append(input, as_bytes(head));
   append(input, as_bytes(letter.text_zh));
-  auto done = run_program(config_.program, input, config_.program_limit_ms, stopping_);
+  auto done = run_program(config_.program, input, config_.program_limit_ms,
+                          services_.reconciler.stopping());
   crypto::wipe(input);
   TRY(std::move(done));
   // If a counter handed the letter over while the program ran, its receipt stays.
@@ -358,28 +352,8 @@ Result<TimeMs> LetterOutbox::post_sent(const ClaimId& claim, std::uint16_t numbe
 
 // ------------------------------------------------------------ for other institutions' counters
 
-void LetterOutbox::on_request(const InstitutionId& from, Bytes message) {
-  auto request = decode<LetterRequest>(message);
-  if (!request) return;
-  {
-    const std::lock_guard lock(questions_mutex_);
-    if (questions_[from] >= kQuestionsMax) return;  // the counter asks again
-    ++questions_[from];
-  }
-  const auto end = [this, from] {
-    const std::lock_guard lock(questions_mutex_);
-    --questions_[from];
-  };
-  const bool is_posted = counters_.post([this, from, end, request = *std::move(request)] {
-    services_.send(from, encode(answer(from, request)));
-    end();
-  });
-  if (!is_posted) end();
-}
-
 LetterReply LetterOutbox::answer(const InstitutionId& from, const LetterRequest& request) {
   LetterReply reply;
-  reply.request = request.request;
   const auto sealed = [&]() -> Result<Bytes> {
     const auto vault = vault_key_of(services_.members(), from);
     if (!vault) return fail(Errc::not_found, "the asking institution has no vault");

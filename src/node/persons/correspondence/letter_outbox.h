@@ -3,16 +3,12 @@
 /// claims.explained is posted only for a letter that was handed over or sent.
 #pragma once
 
-#include <atomic>
 #include <functional>
-#include <map>
-#include <mutex>
 #include <string>
 
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/letter_messages.h"
 #include "node/runtime/base/services.h"
-#include "replica/work_queue.h"
 
 namespace baolian::node {
 
@@ -45,7 +41,7 @@ struct LetterGiven {
   InstitutionId place;  ///< institution of the counter
 };
 
-/// Threads: any. Own threads answer counters of other institutions.
+/// Threads: safe for concurrent use.
 class LetterOutbox {
  public:
   struct Config {
@@ -54,8 +50,6 @@ class LetterOutbox {
   };
   /// `services` outlives this object.
   LetterOutbox(const Services& services, const ClaimantIndex& claimants, Config config);
-  ~LetterOutbox();
-  void stop();
 
   bool has_program() const { return !config_.program.empty(); }
 
@@ -68,9 +62,6 @@ class LetterOutbox {
   Result<TimeMs> post_sent(const ClaimId& claim, std::uint16_t number);
   /// Takes the letter from the list. It is kept only if the person got it.
   Result<void> close(const ClaimId& claim, std::uint16_t number);
-
-  /// Answers a request of another institution's counter.
-  void on_request(const InstitutionId& from, Bytes message);
 
   /// Records the access, waits for its certificate, and returns the letter. `number` 0 selects the
   /// first letter of the claim that waits, or that of its newest decision. Returns: Errc::not_found
@@ -100,10 +91,6 @@ class LetterOutbox {
   const ClaimantIndex& claimants_;
   LetterStore letters_;
   const Config config_;
-  std::atomic<bool> stopping_{false};
-  std::mutex questions_mutex_;
-  std::map<InstitutionId, std::size_t> questions_;  // of other counters, in progress
-  WorkQueue counters_;
 };
 
 }  // namespace baolian::node

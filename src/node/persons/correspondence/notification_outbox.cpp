@@ -1,9 +1,6 @@
 #include "node/persons/correspondence/notification_outbox.h"
 
-#include <spdlog/spdlog.h>
-
 #include "crypto/hash.h"
-#include "node/runtime/scheduling/backoff.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -11,9 +8,6 @@ namespace {
 
 /// Differs from all domains of crypto/hash.h. The id is used only within this node.
 constexpr std::string_view kNoticeDomain = "notice";
-constexpr Backoff kAfterFailedDelivery;
-/// For each call of work(), because the channel may block.
-constexpr std::size_t kDeliveriesAtOnce = 16;
 
 }  // namespace
 
@@ -21,21 +15,19 @@ Hash notice_id(NoticeKind kind, const Hash& about, std::uint32_t number) {
   return crypto::hash_in_domain(kNoticeDomain, {encode(kind), about.view(), encode(number)});
 }
 
-Result<std::unique_ptr<NotificationOutbox>> NotificationOutbox::open(const LocalStore& store,
-                                                                     NoticeChannel& channel) {
-  std::unique_ptr<NotificationOutbox> out(new NotificationOutbox(store, channel));
-  TRY(const auto ids, store.keys(kWaitingNotices, std::nullopt, LocalStore::kAllRows));
-  Changes finished;
-  for (const Hash& id : ids) {
-    if (store.has(kNoticeReceipts, id)) {
-      finished.erase(kWaitingNotices, id);
-    } else {
-      out->waiting_.emplace(id, 0);
-      out->attempts_.add(id, TimeMs{});
-    }
-  }
-  store.commit_later(std::move(finished));
-  return out;
+NotificationOutbox::NotificationOutbox(const LocalStore& store, NoticeChannel& channel,
+                                       Reconciler& reconciler)
+    : store_(store),
+      channel_(channel),
+      reconciler_(reconciler),
+      deliveries_(
+          reconciler, {.name = "notices", .from = StartPhase::recovered},
+          [this](const auto&) { return scan(); },
+          std::bind_front(&NotificationOutbox::reconcile, this)) {}
+
+Result<KeyPage<Hash>> NotificationOutbox::scan() const {
+  TRY(auto ids, store_.keys(kWaitingNotices, std::nullopt, LocalStore::kAllRows));
+  return KeyPage<Hash>{std::move(ids)};
 }
 
 Result<void> NotificationOutbox::post(const Notice& notice) {
@@ -45,40 +37,34 @@ Result<void> NotificationOutbox::post(const Notice& notice) {
                 "a notice needs a recipient of 1 to 128 and a text of 1 to 4096 bytes of UTF-8");
   }
   const std::lock_guard lock(mutex_);
-  if (waiting_.contains(notice.id) || store_.has(kNoticeReceipts, notice.id)) return ok();
+  if (store_.has(kWaitingNotices, notice.id) || store_.has(kNoticeReceipts, notice.id)) return ok();
   store_.put(kWaitingNotices, notice.id, notice);
-  waiting_.emplace(notice.id, 0);
-  attempts_.add(notice.id, TimeMs{});
+  deliveries_.enqueue_at(notice.id, TimeMs{});  // before the many notices of a group
   return ok();
 }
 
-void NotificationOutbox::work(TimeMs now) {
-  for (std::size_t i = 0; i < kDeliveriesAtOnce; ++i) {
-    const std::optional<Hash> id = attempts_.take_due(now);
-    if (!id) return;
-    const auto delivered = deliver(*id, now);
-    const std::lock_guard lock(mutex_);
-    if (delivered) {
-      waiting_.erase(*id);
-      continue;
-    }
-    attempts_.add(*id, now + kAfterFailedDelivery.pause_ms(++waiting_[*id]));
-    // Log only the code: the text may come from the channel and contain personal data.
-    spdlog::warn("notice {} was not delivered: {}; tried again", id->hex(),
-                 errc_name(delivered.error().code));
-  }
+Result<Next> NotificationOutbox::reconcile(const Hash& id) {
+  const Result<void> delivered = deliver(id);
+  if (delivered) return Next::done();
+  // Only the code: the text may come from the channel and contain personal data.
+  const Errc code = delivered.error().code;
+  return fail(code, "notice " + id.hex() + " was not delivered: " + std::string(errc_name(code)));
 }
 
-Result<void> NotificationOutbox::deliver(const Hash& id, TimeMs now) {
+Result<void> NotificationOutbox::deliver(const Hash& id) {
+  if (store_.has(kNoticeReceipts, id)) {  // a backup brought the notice back
+    store_.erase(kWaitingNotices, id);
+    return ok();
+  }
   TRY(const std::optional<Notice> notice, store_.get(kWaitingNotices, id));
   if (!notice) return ok();
   const std::lock_guard calling(calling_);
   TRY(std::string receipt, channel_.deliver(*notice));
-  keep_receipt(id, notice->kind, std::move(receipt), now);
+  keep_receipt(id, notice->kind, std::move(receipt));
   return ok();
 }
 
-void NotificationOutbox::post_to_each(const GroupNotice& notice, TimeMs now) {
+void NotificationOutbox::post_to_each(const GroupNotice& notice) {
   const std::lock_guard lock(mutex_);
   if (store_.has(kNoticeReceipts, notice.id)) return;
   Changes changes;
@@ -87,39 +73,33 @@ void NotificationOutbox::post_to_each(const GroupNotice& notice, TimeMs now) {
     ids.push_back(notice_id(notice.kind, notice.id, static_cast<std::uint32_t>(ids.size())));
     changes.put(kWaitingNotices, ids.back(), {{}, ids.back(), notice.kind, person, notice.text});
   }
-  changes.put(kNoticeReceipts, notice.id, {{}, notice.id, notice.kind, "one by one", now});
+  changes.put(kNoticeReceipts, notice.id,
+              {{}, notice.id, notice.kind, "one by one", reconciler_.now()});
   store_.commit(std::move(changes));
-  for (const Hash& id : ids) {
-    waiting_.emplace(id, 0);
-    attempts_.add(id, now);  // notices about claims have the time 0, so they go first
-  }
+  for (const Hash& id : ids) deliveries_.enqueue(id);
 }
 
-Result<void> NotificationOutbox::deliver_to_group(const GroupNotice& notice, TimeMs now) {
+Result<void> NotificationOutbox::deliver_to_group(const GroupNotice& notice) {
   if (!channel_.takes_groups()) {
-    post_to_each(notice, now);
+    post_to_each(notice);
     return ok();
   }
   const std::lock_guard calling(calling_);
   if (store_.has(kNoticeReceipts, notice.id)) return ok();
   TRY(std::string receipt, channel_.deliver_to_group(notice));
-  keep_receipt(notice.id, notice.kind, std::move(receipt), now);
+  keep_receipt(notice.id, notice.kind, std::move(receipt));
   return ok();
 }
 
-void NotificationOutbox::keep_receipt(const Hash& notice, NoticeKind kind, std::string receipt,
-                                      TimeMs now) {
+void NotificationOutbox::keep_receipt(const Hash& notice, NoticeKind kind, std::string receipt) {
   // An invalid receipt is replaced. Otherwise the notice would be delivered again.
   if (!is_text_within(receipt, NoticeChannel::kReceiptBytesMax)) receipt = "delivered";
   Changes changes;
-  changes.put(kNoticeReceipts, notice, {{}, notice, kind, std::move(receipt), now});
+  changes.put(kNoticeReceipts, notice, {{}, notice, kind, std::move(receipt), reconciler_.now()});
   changes.erase(kWaitingNotices, notice);
   store_.commit(std::move(changes));
 }
 
-std::size_t NotificationOutbox::open_count() const {
-  const std::lock_guard lock(mutex_);
-  return waiting_.size();
-}
+std::size_t NotificationOutbox::open_count() const { return or_throw(scan()).keys.size(); }
 
 }  // namespace baolian::node

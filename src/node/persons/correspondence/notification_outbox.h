@@ -4,8 +4,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
-#include <memory>
 #include <mutex>
 #include <string>
 
@@ -13,7 +11,7 @@
 #include "core/ids.h"
 #include "core/result.h"
 #include "node/persons/correspondence/notice_channel.h"
-#include "node/runtime/scheduling/schedule.h"
+#include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
 
@@ -39,41 +37,37 @@ struct NoticeReceipt {
 };
 
 /// Invariant:   a notice leaves the outbox in the commit that stores its receipt.
-/// Threads:     work() on one thread; the rest on any. Calls of the channel are serialized.
+/// Threads:     safe for concurrent use. Calls of the channel are serialized.
 /// Persistence: rows of the local store. Only the ids of notices that wait are in memory.
 class NotificationOutbox {
  public:
-  /// `store` and `channel` outlive this object. Returns: the errors of LocalStore::scan().
-  static Result<std::unique_ptr<NotificationOutbox>> open(const LocalStore& store,
-                                                          NoticeChannel& channel);
+  /// All three outlive this object.
+  NotificationOutbox(const LocalStore& store, NoticeChannel& channel, Reconciler& reconciler);
 
-  /// Stores a notice durably; a later work() delivers it. Does nothing if one with this id exists.
+  /// Stores a notice durably for its delivery. Does nothing if one with this id exists.
   /// Returns: Errc::bad_argument if recipient or text is empty, too long or not UTF-8.
   Result<void> post(const Notice& notice);
 
   /// Delivers a notice immediately and stores the receipt. Does nothing if the group already has
   /// one. The caller must store the recipients and try again after an error. Returns: the errors of
   /// the channel. For a channel without groups it posts a notice for each recipient.
-  Result<void> deliver_to_group(const GroupNotice& notice, TimeMs now);
-
-  /// Delivers some of the notices that are due.
-  void work(TimeMs now);
+  Result<void> deliver_to_group(const GroupNotice& notice);
 
   std::size_t open_count() const;
 
  private:
-  NotificationOutbox(const LocalStore& store, NoticeChannel& channel)
-      : store_(store), channel_(channel) {}
-  void post_to_each(const GroupNotice& notice, TimeMs now);
-  Result<void> deliver(const Hash& id, TimeMs now);
-  void keep_receipt(const Hash& notice, NoticeKind kind, std::string receipt, TimeMs now);
+  Result<KeyPage<Hash>> scan() const;
+  Result<Next> reconcile(const Hash& id);
+  void post_to_each(const GroupNotice& notice);
+  Result<void> deliver(const Hash& id);
+  void keep_receipt(const Hash& notice, NoticeKind kind, std::string receipt);
 
   const LocalStore& store_;
   NoticeChannel& channel_;
-  std::mutex calling_;  ///< held during calls of the channel; locked before mutex_
-  mutable std::mutex mutex_;
-  std::map<Hash, std::uint32_t> waiting_;  ///< attempts since the start
-  Schedule<Hash> attempts_;
+  const Reconciler& reconciler_;
+  std::mutex calling_;  ///< held during calls of the channel
+  std::mutex mutex_;    ///< from the check for a notice until it is stored
+  Controller<Hash> deliveries_;
 };
 
 }  // namespace baolian::node

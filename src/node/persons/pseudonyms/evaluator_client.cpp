@@ -2,14 +2,14 @@
 
 #include <spdlog/spdlog.h>
 
-#include "crypto/random.h"
+#include <utility>
+
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 namespace {
 
-constexpr auto kAnswerWithin = std::chrono::seconds(5);
 /// How long the last evaluator may take after the others. Proofs cost more than a short wait.
 constexpr auto kLastWithin = std::chrono::milliseconds(200);
 constexpr auto kMoreEachProduct = std::chrono::milliseconds(3);
@@ -74,17 +74,16 @@ Result<std::vector<NumberSecret>> EvaluatorClient::ask(Evaluation& asked) {
 
 /// A node that has just started waits a moment for its connections.
 std::set<InstitutionId> EvaluatorClient::reachable(const KeyCalendar& calendar) {
-  for (const auto deadline = Steady::now() + kConnectWithin;;) {
-    const std::set<InstitutionId> connected = ports_.connected();
-    std::vector<InstitutionId> places = calendar.evaluators.places;
+  const auto places_among = [&](const std::set<InstitutionId>& connected) {
+    std::vector<InstitutionId> out = calendar.evaluators.places;
     std::erase_if(
-        places, [&](const auto& one) { return one != services_.self && !connected.contains(one); });
-    const MutexLock lock(mutex_);
-    if (places.size() >= 2 || stopping_ || Steady::now() > deadline) {
-      return {places.begin(), places.end()};
-    }
-    arrived_.wait_until(mutex_, Steady::now() + std::chrono::milliseconds(20));
-  }
+        out, [&](const auto& one) { return one != services_.self && !connected.contains(one); });
+    return out;
+  };
+  const auto places = places_among(services_.peers.wait_connected(
+      [&](const auto& some) { return places_among(some).size() >= 2; },
+      Steady::now() + kConnectWithin));
+  return {places.begin(), places.end()};
 }
 
 std::uint8_t EvaluatorClient::doubtful_parts(const KeyCalendar& calendar,
@@ -101,23 +100,20 @@ std::uint8_t EvaluatorClient::doubtful_parts(const KeyCalendar& calendar,
 }
 
 void EvaluatorClient::exchange(Attempt& attempt, std::uint8_t proved) {
-  const EvaluateRequest request{
-      {}, crypto::random_id<RequestId>(), services_.chain.height(), attempt.question, proved};
+  const EvaluateRequest request{{}, {}, services_.chain.height(), attempt.question, proved};
   const bool is_first = attempt.answered.empty();
-  {
-    const MutexLock lock(mutex_);
-    inboxes_[request.request].awaited = attempt.asked;
-  }
-  for (const InstitutionId& one : attempt.asked) {
-    if (one != services_.self) services_.send(one, encode(request));
-  }
-  if (attempt.asked.contains(services_.self)) {
-    on_reply(services_.self, encode(ports_.own_evaluator(request)));
-  }
   const auto more = kMoreEachProduct * static_cast<std::int64_t>(attempt.question.products());
-  auto deadline = Steady::now() + kAnswerWithin + more;
+  std::set<InstitutionId> others = attempt.asked;
+  // The own evaluator answers on this thread, so that other institutions cannot delay it.
+  bool asks_own = others.erase(services_.self) > 0;
+  auto replies = services_.peers.call_each(
+      kEvaluateCall, others, request,
+      kEvaluateCall.timeout_ms + static_cast<std::uint64_t>(2 * more.count()));
+  auto deadline = Steady::time_point::max();
   while (attempt.checked.open_parts() != 0) {
-    auto next = next_reply(request.request, deadline);
+    std::optional<Reply> next = std::exchange(asks_own, false)
+                                    ? Reply(services_.self, own_.answer(services_.self, request))
+                                    : replies.next(deadline);
     if (!next) break;
     note_limit(attempt.question, *next);
     auto& [from, reply] = *next;
@@ -130,37 +126,6 @@ void EvaluatorClient::exchange(Attempt& attempt, std::uint8_t proved) {
     attempt.answered.insert(from);
     if (is_first && attempt.answered.size() == 2) deadline = Steady::now() + kLastWithin + more;
   }
-  const MutexLock lock(mutex_);
-  inboxes_.erase(request.request);
-}
-
-std::optional<EvaluatorClient::Reply> EvaluatorClient::next_reply(const RequestId& request,
-                                                                  Steady::time_point deadline) {
-  const MutexLock lock(mutex_);
-  Inbox& inbox = inboxes_[request];
-  while (inbox.replies.empty()) {
-    if (inbox.awaited.empty() || stopping_ || Steady::now() >= deadline) return std::nullopt;
-    arrived_.wait_until(mutex_, deadline);
-  }
-  Reply out = std::move(inbox.replies.front());
-  inbox.replies.pop_front();
-  return out;
-}
-
-void EvaluatorClient::on_reply(const InstitutionId& from, BytesView message) {
-  auto reply = decode<EvaluateReply>(message);
-  if (!reply) return;
-  const MutexLock lock(mutex_);
-  const auto inbox = inboxes_.find(reply->request);
-  if (inbox == inboxes_.end() || inbox->second.awaited.erase(from) == 0) return;
-  inbox->second.replies.emplace_back(from, *std::move(reply));
-  arrived_.notify_all();
-}
-
-void EvaluatorClient::stop() {
-  const MutexLock lock(mutex_);
-  stopping_ = true;
-  arrived_.notify_all();
 }
 
 void EvaluatorClient::doubt(const InstitutionId& evaluator) {

@@ -5,16 +5,22 @@
 /// evaluator can neither stop the work nor blame another.
 #pragma once
 
-#include <deque>
-#include <functional>
 #include <map>
 #include <set>
 
 #include "core/mutex.h"
-#include "node/persons/pseudonyms/evaluation.h"
+#include "node/persons/pseudonyms/evaluator.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/mesh/peers.h"
 
 namespace baolian::node {
+
+/// Any institution may ask, so that the evaluator can count and explain its refusal.
+inline constexpr Call<EvaluateRequest, EvaluateReply> kEvaluateCall{
+    {.callers = any_institution,
+     .timeout_ms = 5'000,
+     .concurrency = 4,
+     .needs_only_connection = true}};
 
 /// The evidence against an evaluator. It has no number of a person.
 struct WrongAnswer {
@@ -33,49 +39,33 @@ struct WrongAnswer {
 /// Threads: safe for concurrent use.
 class EvaluatorClient {
  public:
-  struct Ports {
-    std::function<std::set<InstitutionId>()> connected;
-    std::function<EvaluateReply(const EvaluateRequest&)> own_evaluator;
-  };
-  EvaluatorClient(const Services& services, Ports ports)
-      : services_(services), ports_(std::move(ports)) {}
+  EvaluatorClient(const Services& services, Evaluator& own) : services_(services), own_(own) {}
 
   /// As Pseudonyms::Ask.
   Result<std::vector<NumberSecret>> ask(Evaluation& asked);
-  void on_reply(const InstitutionId& from, BytesView message);
   /// Evaluators that refuse to name one more patient today.
   std::set<InstitutionId> at_limit();
-  /// Ends all waiting.
-  void stop();
 
  private:
   using Steady = std::chrono::steady_clock;
   using Reply = std::pair<InstitutionId, EvaluateReply>;
-  struct Inbox {
-    std::set<InstitutionId> awaited;
-    std::deque<Reply> replies;
-  };
   struct Attempt;
 
   std::set<InstitutionId> reachable(const KeyCalendar& calendar);
   std::uint8_t doubtful_parts(const KeyCalendar& calendar, const std::set<InstitutionId>& asked);
   void exchange(Attempt& attempt, std::uint8_t proved);
-  std::optional<Reply> next_reply(const RequestId& request, Steady::time_point deadline);
   void doubt(const InstitutionId& evaluator);
   void note_limit(const BlindQuestion& question, const Reply& reply);
   void note_wrong(const Attempt& attempt);
   Error failure(const KeyCalendar& calendar, const Attempt& attempt) const;
 
   const Services& services_;
-  const Ports ports_;
+  Evaluator& own_;
   Mutex mutex_;
-  ConditionVariable arrived_;
-  std::map<RequestId, Inbox> inboxes_ GUARDED_BY(mutex_);
   /// Until then, a question does not count on this evaluator.
   std::map<InstitutionId, Steady::time_point> doubted_ GUARDED_BY(mutex_);
   /// The day of such a refusal, and the epoch, whose parameters are the limits.
   std::map<InstitutionId, std::pair<std::uint32_t, Epoch>> limits_ GUARDED_BY(mutex_);
-  bool stopping_ GUARDED_BY(mutex_) = false;
 };
 
 }  // namespace baolian::node

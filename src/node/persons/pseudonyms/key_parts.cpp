@@ -185,39 +185,37 @@ bool KeyParts::may_share(const KeyCalendar& calendar, const InstitutionId& other
          contracts::may_act(contracts::standing_of(services_.state(), other));
 }
 
-void KeyParts::on_request(const InstitutionId& from, BytesView message) {
+void KeyParts::on_request(const InstitutionId& from, const KeyPartRequest& name) {
   const auto calendar = services_.pseudonyms.calendar();
-  const auto name = decode<KeyPartRequest>(message);
-  if (name && calendar->holds(from, name->part) && is_needed_today(*calendar, name->first_day)) {
+  if (calendar->holds(from, name.part) && is_needed_today(*calendar, name.first_day)) {
     const MutexLock lock(lacking_mutex_);
     lacking_ms_[from] = steady_ms();
   }
-  if (!name || !may_share(*calendar, from, *name)) return;
-  const auto check = held(*calendar, *name);
+  if (!may_share(*calendar, from, name)) return;
+  const auto check = held(*calendar, name);
   const auto part = check ? or_throw(services_.store.get(kKeyParts, *check)) : std::nullopt;
   const auto receiver = vault_key_of(services_.members(), from);
   if (!part || !receiver) return;
   if (auto sealed = crypto::seal(*receiver, encode(*part))) {
-    services_.send(from, encode(KeyPartReply{{}, *name, *std::move(sealed)}));
+    services_.send(from, encode(KeyPartReply{{}, name, *std::move(sealed)}));
   }
 }
 
-void KeyParts::on_reply(const InstitutionId& from, BytesView message) {
+void KeyParts::on_reply(const InstitutionId& from, const KeyPartReply& reply) {
   const auto calendar = services_.pseudonyms.calendar();
-  const auto reply = decode<KeyPartReply>(message);
-  if (!reply || !may_share(*calendar, from, reply->name) || held(*calendar, reply->name)) return;
-  const auto opened = crypto::open_sealed(services_.keys.vault_encryption(), reply->sealed);
+  if (!may_share(*calendar, from, reply.name) || held(*calendar, reply.name)) return;
+  const auto opened = crypto::open_sealed(services_.keys.vault_encryption(), reply.sealed);
   const auto part = decode<KeyPart>(opened ? opened->view() : BytesView());
-  if (!part || part->part != reply->name.part) return;
+  if (!part || part->part != reply.name.part) return;
   const auto check = crypto::oprf::public_key(part->scalar);
-  const GroupElement published = published_check(*calendar, reply->name);
+  const GroupElement published = published_check(*calendar, reply.name);
   if (!check || (!published.is_zero() && published != *check)) return;
   // A store without the first keys has not counted the questions under them either.
-  const auto* row = calendar->row(reply->name.first_day);
-  if (reply->name.first_day == contracts::kTagKeys && row != nullptr && row->is_complete()) {
+  const auto* row = calendar->row(reply.name.first_day);
+  if (reply.name.first_day == contracts::kTagKeys && row != nullptr && row->is_complete()) {
     services_.store.put(kStoreGaps, {TimeMs{}, services_.clock()}, Mark());
   }
-  keep(reply->name, *check, *part);
+  keep(reply.name, *check, *part);
 }
 
 }  // namespace baolian::node

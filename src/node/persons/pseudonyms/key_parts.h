@@ -62,8 +62,8 @@ class KeyParts {
 
   /// Does what is owed. Returns how many parts of complete keys this node lacks.
   std::size_t work();
-  void on_request(const InstitutionId& from, BytesView message);
-  void on_reply(const InstitutionId& from, BytesView message);
+  void on_request(const InstitutionId& from, const KeyPartRequest& name);
+  void on_reply(const InstitutionId& from, const KeyPartReply& reply);
   /// Evaluators that lack a part which stays need today, this node included.
   std::set<InstitutionId> lacking_evaluators() const;
 

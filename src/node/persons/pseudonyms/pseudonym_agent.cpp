@@ -3,7 +3,6 @@
 #include <spdlog/spdlog.h>
 
 #include "core/clock.h"
-#include "core/thread_name.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -11,7 +10,7 @@ namespace {
 
 using Institutions = std::set<InstitutionId>;
 
-constexpr std::size_t kEvaluatorThreads = 4;
+constexpr std::size_t kKeyMessagesAtOnce = 2;
 constexpr std::uint64_t kKeysWithinMs = 10'000;
 constexpr std::uint32_t kJuly = 6;
 constexpr std::uint32_t kWarnedDays = 7;
@@ -50,81 +49,47 @@ Institutions refused_today(const Services& services) {
 
 }  // namespace
 
-PseudonymAgent::PseudonymAgent(const Services& services, Ports ports)
+PseudonymAgent::PseudonymAgent(const Services& services, Reconciler& reconciler, Peers& peers,
+                               SetProblem set_problem)
     : services_(services),
-      ports_(std::move(ports)),
+      set_problem_(std::move(set_problem)),
       evaluator_(services),
-      client_(services,
-              {ports_.connected,
-               [this](const auto& request) { return evaluator_.answer(services_.self, request); }}),
+      client_(services, evaluator_),
       pseudonyms_(services, std::bind_front(&EvaluatorClient::ask, &client_)),
       parts_(services),
-      requests_(std::bind_front(&PseudonymAgent::answer, this)) {}
-
-void PseudonymAgent::start() {
-  const MutexLock lock(mutex_);
-  if (stopping_) return;
-  requests_.start(kEvaluatorThreads);
-  thread_ = std::thread([this] {
-    name_thread("pseudonyms");
-    run();
-  });
+      keys_(reconciler, {.name = "pseudonym_keys", .from = StartPhase::recovered},
+            [this] { return reconcile(); }) {
+  peers.serve(kEvaluateCall, std::bind_front(&PseudonymAgent::answer, this));
+  peers.listen<KeyPartRequest>(any_institution, std::bind_front(&KeyParts::on_request, &parts_),
+                               kKeyMessagesAtOnce);
+  peers.listen<KeyPartReply>(any_institution, std::bind_front(&KeyParts::on_reply, &parts_),
+                             kKeyMessagesAtOnce);
 }
 
-void PseudonymAgent::stop() {
-  {
-    const MutexLock lock(mutex_);
-    stopping_ = true;
-  }
-  stopped_.notify_all();
-  client_.stop();
-  if (thread_.joinable()) thread_.join();
-  requests_.stop();
-}
-
-void PseudonymAgent::on_message(const InstitutionId& from, Bytes message) {
-  if (message.front() == kEvaluateReply) return client_.on_reply(from, message);
-  requests_.add(from, std::move(message));
-}
-
-std::optional<Height> PseudonymAgent::answer(const InstitutionId& from, BytesView message,
-                                             bool is_last) {
-  if (message.front() == kKeyPartRequest) parts_.on_request(from, message);
-  if (message.front() == kKeyPartReply) parts_.on_reply(from, message);
-  const auto request = decode<EvaluateRequest>(message);
+Served<EvaluateReply> PseudonymAgent::answer(const InstitutionId& from,
+                                             const EvaluateRequest& request, bool is_last) {
   // Nobody waits for a late answer, and it would count against the limit.
-  if (!request || is_last) return std::nullopt;
-  const bool is_behind = request->height > services_.chain.height();
-  const EvaluateReply reply = evaluator_.answer(from, *request);
-  if (reply.refusal == EvaluatorRefusal::lacks_keys && is_behind) return request->height;
-  services_.send(from, encode(reply));
-  return std::nullopt;
+  if (is_last) return {};
+  const bool is_behind = request.height > services_.chain.height();
+  EvaluateReply reply = evaluator_.answer(from, request);
+  if (reply.refusal == EvaluatorRefusal::lacks_keys && is_behind) return request.height;
+  return reply;
 }
 
-void PseudonymAgent::run() {
-  const Stopwatch running;
-  std::uint64_t settled_at_ms = 0;
-  std::size_t lacking = 0;
-  for (;;) {
-    bool is_urgent = false;
-    if (services_.rules().has_evaluators) {
-      const std::size_t before = std::exchange(lacking, parts_.work());
-      if (before > 0 && lacking == 0) spdlog::info("this evaluator has all its key parts");
-      const bool is_open =
-          lacking > 0 || !owed_keys(*pseudonyms_.calendar(), pseudonyms_.today()).empty();
-      if (!is_open) settled_at_ms = running.ms();
-      const bool is_stuck = running.ms() > settled_at_ms + kKeysWithinMs;
-      is_urgent = is_open && !is_stuck;
-      report_problems(lacking, is_stuck);
-      pseudonyms_.work();
-    } else {
-      settled_at_ms = running.ms();
-    }
-    const MutexLock lock(mutex_);
-    const auto pause = std::chrono::milliseconds(is_urgent ? 100 : 1'000);
-    if (!stopping_) stopped_.wait_until(mutex_, std::chrono::steady_clock::now() + pause);
-    if (stopping_) return;
-  }
+Next PseudonymAgent::reconcile() {
+  if (!services_.rules().has_evaluators) return Next::done();
+  const std::size_t before = std::exchange(lacking_parts_, parts_.work());
+  if (before > 0 && lacking_parts_ == 0) spdlog::info("this evaluator has all its key parts");
+  const bool is_open =
+      lacking_parts_ > 0 || !owed_keys(*pseudonyms_.calendar(), pseudonyms_.today()).empty();
+  if (!is_open || !settled_at_ms_) settled_at_ms_ = steady_ms();
+  const bool is_stuck = steady_ms() > *settled_at_ms_ + kKeysWithinMs;
+  report_problems(lacking_parts_, is_stuck);
+  pseudonyms_.work();
+  if (!is_open) return Next::within(1'000);
+  return Next::retry(lacking_parts_ > 0 ? "this evaluator lacks key parts"
+                                        : "the evaluators have not published all keys",
+                     services_.clock() + (is_stuck ? 1'000U : 100U));
 }
 
 void PseudonymAgent::report_problems(std::size_t lacking_parts, bool is_stuck) const {
@@ -132,7 +97,7 @@ void PseudonymAgent::report_problems(std::size_t lacking_parts, bool is_stuck) c
   const auto& places = calendar->evaluators.places;
   const Institutions evaluators(places.begin(), places.end());
   const auto warn = [&](const char* subject, bool holds, std::string text) {
-    ports_.set_problem(subject, holds ? std::optional(std::move(text)) : std::nullopt);
+    set_problem_(subject, holds ? std::optional(std::move(text)) : std::nullopt);
   };
   const auto name = [&](const char* subject, const Institutions& some, std::string text) {
     for (const InstitutionId& one : some) {

@@ -1,30 +1,23 @@
 /// Connects the parts of this folder with the mesh, and tells the operator what is wrong with them.
-///
-/// Questions have threads of their own: an attestor that waits for the evaluators must not keep
-/// this node from answering as one.
 #pragma once
 
 #include <functional>
 #include <string>
-#include <thread>
 
 #include "node/persons/pseudonyms/evaluator.h"
 #include "node/persons/pseudonyms/evaluator_client.h"
 #include "node/persons/pseudonyms/key_parts.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
-#include "node/runtime/mesh/institution_requests.h"
+#include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
 
 class PseudonymAgent {
  public:
-  struct Ports {
-    std::function<std::set<InstitutionId>()> connected;
-    std::function<void(const std::string& subject, std::optional<std::string>)> set_problem;
-  };
-  /// Does not use `services` before start().
-  PseudonymAgent(const Services& services, Ports ports);
-  ~PseudonymAgent() { stop(); }
+  using SetProblem = std::function<void(const std::string& subject, std::optional<std::string>)>;
+  /// Does not use `services` before the node starts, so that they can refer to pseudonyms().
+  PseudonymAgent(const Services& services, Reconciler& reconciler, Peers& peers,
+                 SetProblem set_problem);
 
   Pseudonyms& pseudonyms() { return pseudonyms_; }
   Evaluator& evaluator() { return evaluator_; }
@@ -32,29 +25,22 @@ class PseudonymAgent {
   /// Evaluators that are known to give this node no pseudonyms, with the reason.
   std::map<InstitutionId, std::string_view> unable_evaluators();
 
-  /// Requires: the node has executed its own blocks again.
-  void start();
-  void stop();
-  void on_certified(Height height) { requests_.on_certified(height); }
-  static bool takes(std::uint8_t kind) { return kEvaluateRequest <= kind && kind <= kKeyPartReply; }
-  void on_message(const InstitutionId& from, Bytes message);
-
  private:
-  std::optional<Height> answer(const InstitutionId& from, BytesView message, bool is_last);
-  void run();
+  Served<EvaluateReply> answer(const InstitutionId& from, const EvaluateRequest& request,
+                               bool is_last);
+  Next reconcile();
   void report_problems(std::size_t lacking_parts, bool is_stuck) const;
 
   const Services& services_;
-  const Ports ports_;
+  const SetProblem set_problem_;
   Evaluator evaluator_;
   EvaluatorClient client_;
   Pseudonyms pseudonyms_;
   KeyParts parts_;
-  InstitutionRequests requests_;
-  Mutex mutex_;
-  ConditionVariable stopped_;
-  bool stopping_ GUARDED_BY(mutex_) = false;
-  std::thread thread_;
+  // Only for reconcile().
+  std::size_t lacking_parts_ = 0;
+  std::optional<std::uint64_t> settled_at_ms_;  ///< when no keys were owed, by the steady clock
+  Task keys_;
 };
 
 }  // namespace baolian::node

@@ -3,7 +3,7 @@
 ///   TRY(const Person person, services.pseudonyms.find(number, {.audience = kCare}));
 ///   TRY(const SubjectId subject, person.visit(day));
 ///
-/// A function that returns a Result may wait for the evaluators, so the dispatcher's thread calls
+/// A function that returns a Result may wait for the evaluators, so the event loop calls
 /// only the others. It returns Errc::timed_out while two evaluators cannot or will not answer.
 #pragma once
 

@@ -9,6 +9,7 @@
 #include "contracts/operations.h"
 #include "crypto/hash.h"
 #include "node/runtime/base/refusal.h"
+#include "node/runtime/mesh/peers.h"
 #include "node/runtime/submit/idempotent_submission.h"
 #include "node/runtime/submit/readiness.h"
 #include "replica/chain_clock.h"
@@ -38,8 +39,8 @@ contracts::RecordsDeposit deposit_of(const GrantId& id, const ClaimId& claim,
 
 }  // namespace
 
-BillDeposits::BillDeposits(const Services& services, const RecordSender& release,
-                           std::string directory, vault::SealedDirectory files)
+BillDeposits::BillDeposits(const Services& services, RecordSender& release, std::string directory,
+                           vault::SealedDirectory files)
     : services_(services),
       release_(release),
       directory_(std::move(directory)),
@@ -50,10 +51,21 @@ BillDeposits::BillDeposits(const Services& services, const RecordSender& release
                 }}),
       incoming_([&services](const InstitutionId& from, const PartsWanted& wanted) {
         services.send(from, encode(wanted));
-      }) {}
+      }),
+      task_(services.reconciler, {.name = "bill_deposits", .concurrency = kEventLoop},
+            [this] { return reconcile(); }) {
+  Peers& peers = services.peers;
+  peers.listen<DepositPart>(any_institution, std::bind_front(&BillDeposits::on_part, this));
+  peers.listen<DepositAnswer>(any_institution, std::bind_front(&BillDeposits::on_answer, this));
+  // The message does not say whether it is about a deposit or a direct delivery.
+  peers.listen<PartsWanted>(any_institution, [this](const auto& from, const PartsWanted& wanted) {
+    release_.on_parts_wanted(from, wanted);
+    sending_.on_wanted(from, wanted, steady_ms());
+  });
+}
 
 Result<std::unique_ptr<BillDeposits>> BillDeposits::open(const Services& services,
-                                                         const RecordSender& release,
+                                                         RecordSender& release,
                                                          const std::string& directory) {
   TRY(vault::SealedDirectory files,
       vault::SealedDirectory::open(directory, "deposits", services.keys.storage()));
@@ -138,10 +150,13 @@ void BillDeposits::begin(const GrantId& id, const Missing& missing) {
   sending_.add(id, std::move(what), steady_ms());
 }
 
-void BillDeposits::work(TimeMs now) {
+Next BillDeposits::reconcile() {
+  const TimeMs now = services_.clock();
   if (now < looked_at_ || now >= looked_at_ + kLookForMissingMs) look_at_chain(now);
   sending_.work(steady_ms());
   incoming_.work(steady_ms());
+  if (receivers_.empty() && incoming_.empty()) return Next::at(looked_at_ + kLookForMissingMs);
+  return Next::retry("a bill is on its way through a keeper", now + kDeliveryStepMs);
 }
 
 ledger::Cosignature BillDeposits::sign(const GrantId& id, const Missing& missing) const {
@@ -191,50 +206,46 @@ void BillDeposits::answer(const GrantId& id, const Missing& missing,
   services_.send(missing.grant.custodian, encode(out));
 }
 
-void BillDeposits::on_part(const InstitutionId& from, BytesView message) {
-  auto part = decode<DepositPart>(message);
-  if (!part) return;
+void BillDeposits::on_part(const InstitutionId& from, DepositPart part) {
   const TimeMs now = services_.clock();
-  if (!missing_.contains(part->grant) && now >= looked_at_ + kLookAgainMs) look_at_chain(now);
-  const auto missing = missing_.find(part->grant);
+  task_.wake_at(now + kDeliveryStepMs);
+  if (!missing_.contains(part.grant) && now >= looked_at_ + kLookAgainMs) look_at_chain(now);
+  const auto missing = missing_.find(part.grant);
   const bool is_owed = missing != missing_.end() && missing->second.keeper == InstitutionId{} &&
                        missing->second.grant.custodian == from &&
-                       missing->second.claim == part->claim;
+                       missing->second.claim == part.claim;
   if (!is_owed) return;  // or not executed yet; the part is sent again
-  if (files_.get(part->grant.hex())) {
+  if (files_.get(part.grant.hex())) {
     // Already stored. The custodian stopped before it got the answer.
-    if (part->index == 0) answer(part->grant, missing->second, sign(part->grant, missing->second));
+    if (part.index == 0) answer(part.grant, missing->second, sign(part.grant, missing->second));
     return;
   }
   const auto whole = incoming_.add(
-      from, {{}, part->grant, part->index, part->count, std::move(part->bytes)}, steady_ms());
+      from, {{}, part.grant, part.index, part.count, std::move(part.bytes)}, steady_ms());
   if (!whole) return;
-  answer(part->grant, missing->second, accept(part->grant, missing->second, *whole));
+  answer(part.grant, missing->second, accept(part.grant, missing->second, *whole));
 }
 
-void BillDeposits::on_answer(const InstitutionId& from, BytesView message) {
-  const auto reply = decode<DepositAnswer>(message);
-  if (!reply) return;
-  const auto receiver = receivers_.find(reply->grant);
-  const auto missing = missing_.find(reply->grant);
+void BillDeposits::on_answer(const InstitutionId& from, const DepositAnswer& reply) {
+  const auto receiver = receivers_.find(reply.grant);
+  const auto missing = missing_.find(reply.grant);
   const bool is_awaited = receiver != receivers_.end() && receiver->second == from &&
-                          missing != missing_.end() && missing->second.claim == reply->claim;
+                          missing != missing_.end() && missing->second.claim == reply.claim;
   if (!is_awaited) return;
-  if (!reply->cosignature) {
-    spdlog::warn("a bill was not taken for keeping: {}", reply->reason);
+  if (!reply.cosignature) {
+    spdlog::warn("a bill was not taken for keeping: {}", reply.reason);
     return;
   }
-  const auto content = deposit_of(reply->grant, reply->claim, missing->second.grant);
+  const auto content = deposit_of(reply.grant, reply.claim, missing->second.grant);
   ledger::Operation signed_one = contracts::make_operation(content, RequestId{});
   // An invalid signature would make the whole transaction invalid.
-  if (!ledger::check_cosignature(signed_one, *reply->cosignature, services_.self,
+  if (!ledger::check_cosignature(signed_one, *reply.cosignature, services_.self,
                                  services_.chain.chain_id(), crypto::ed25519_verifier())) {
     return;
   }
   // No retry here: the keeper answers again when the custodian sends the parts again.
-  signed_one.cosignatures = {*reply->cosignature};
-  submit_once(services_, {"deposit", contracts::id_cast<Hash>(reply->grant)},
-              std::move(signed_one));
+  signed_one.cosignatures = {*reply.cosignature};
+  submit_once(services_, {"deposit", contracts::id_cast<Hash>(reply.grant)}, std::move(signed_one));
 }
 
 }  // namespace baolian::node

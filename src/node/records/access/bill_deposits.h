@@ -57,21 +57,12 @@ struct DepositAnswer {
   };
 };
 
-/// Threads: only the dispatcher's thread.
+/// Threads: only the event loop.
 class BillDeposits {
  public:
   /// `services` and `release` outlive this object. Returns: Errc::io_failed.
-  static Result<std::unique_ptr<BillDeposits>> open(const Services& services,
-                                                    const RecordSender& release,
+  static Result<std::unique_ptr<BillDeposits>> open(const Services& services, RecordSender& release,
                                                     const std::string& directory);
-
-  void on_part(const InstitutionId& from, BytesView message);
-  void on_answer(const InstitutionId& from, BytesView message);
-  void on_parts_wanted(const InstitutionId& from, const PartsWanted& wanted) {
-    sending_.on_wanted(from, wanted, steady_ms());
-  }
-  /// Continues what is being sent and received.
-  void work(TimeMs now);
 
  private:
   struct Missing {
@@ -80,8 +71,11 @@ class BillDeposits {
     InstitutionId keeper;
   };
 
-  BillDeposits(const Services& services, const RecordSender& release, std::string directory,
+  BillDeposits(const Services& services, RecordSender& release, std::string directory,
                vault::SealedDirectory files);
+  void on_part(const InstitutionId& from, DepositPart part);
+  void on_answer(const InstitutionId& from, const DepositAnswer& reply);
+  Next reconcile();
   std::uintmax_t kept_bytes(const InstitutionId& custodian) const;
   void look_at_chain(TimeMs now);
   void begin(const GrantId& id, const Missing& missing);
@@ -92,7 +86,7 @@ class BillDeposits {
               const Result<ledger::Cosignature>& cosignature) const;
 
   const Services& services_;
-  const RecordSender& release_;
+  RecordSender& release_;
   const std::string directory_;
   vault::SealedDirectory files_;                ///< deliveries held as keeper, named by grant
   std::map<GrantId, Missing> missing_;          ///< as of the last look at the state
@@ -100,6 +94,7 @@ class BillDeposits {
   OutgoingDeliveries sending_;
   IncomingDeliveries incoming_;
   TimeMs looked_at_;
+  Task task_;
 };
 
 }  // namespace baolian::node

@@ -1,16 +1,12 @@
 #include "node/records/access/consent_matcher.h"
 
 #include "contracts/consent/consent.h"
-#include "core/clock.h"
-#include "crypto/random.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/attested_consents.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 namespace {
-
-constexpr std::uint64_t kSamePersonMs = 8'000;
 
 bool serves_patients(const Services& services, const InstitutionId& id) {
   const auto one = services.members().institution(id);
@@ -30,12 +26,18 @@ PersonScope care_until_today(const Services& services) {
 
 }  // namespace
 
-void ConsentMatcher::stop() {
-  {
-    const MutexLock lock(mutex_);
-    stopping_ = true;
-  }
-  comparing_.close();
+ConsentMatcher::ConsentMatcher(const Services& services)
+    : services_(services),
+      comparisons_(
+          services.reconciler, {.name = "consent_checks", .concurrency = 4},
+          [](const auto&) { return KeyPage<Comparison>(); },
+          std::bind_front(&ConsentMatcher::reconcile, this)) {
+  const auto handler = [this](const InstitutionId& from,
+                              const SamePersonRequest& request) -> Served<SamePersonReply> {
+    if (request.height > services_.chain.certified_height()) return request.height;
+    return answer(from, request);
+  };
+  services.peers.serve(kSamePersonCall, handler);
 }
 
 Subjects ConsentMatcher::linked(const contracts::RecordState& record) const {
@@ -54,28 +56,16 @@ void ConsentMatcher::link(const contracts::RecordState& record,
   services_.store.put(kConsentsOfVisits, name_of_visit(services_, record), {{}, std::move(all)});
 }
 
-std::vector<SamePersonReply> ConsentMatcher::ask_each(const std::set<InstitutionId>& some,
+std::vector<SamePersonReply> ConsentMatcher::ask_each(std::set<InstitutionId> some,
                                                       const RecordId& record,
                                                       const InstitutionId& grantee) {
-  const std::set<InstitutionId> connected = connected_();
+  const SamePersonRequest request{{}, {}, services_.chain.certified_height(), record, grantee};
+  // This node answers on the calling thread, so that other institutions cannot delay it.
+  const bool asks_own = some.erase(services_.self) > 0;
+  auto replies = services_.peers.call_each(kSamePersonCall, some, request);
   std::vector<SamePersonReply> out;
-  std::vector<RequestId> sent;
-  for (const InstitutionId& one : some) {
-    const SamePersonRequest request{
-        {}, crypto::random_id<RequestId>(), services_.chain.certified_height(), record, grantee};
-    if (one == services_.self) {
-      out.push_back(answer(one, request));
-    } else if (connected.contains(one)) {
-      asking_.expect(request.request, one);
-      services_.send(one, encode(request));
-      sent.push_back(request.request);
-    }
-  }
-  const Stopwatch watch;
-  for (const RequestId& request : sent) {
-    auto reply = asking_.wait(request, kSamePersonMs - std::min(kSamePersonMs, watch.ms()));
-    if (reply) out.push_back(*std::move(reply));
-  }
+  if (asks_own) out.push_back(answer(services_.self, request));
+  while (auto reply = replies.next()) out.push_back(std::move(reply->second));
   return out;
 }
 
@@ -144,10 +134,6 @@ SamePersonReply ConsentMatcher::answer(const InstitutionId& from,
 std::optional<bool> ConsentMatcher::compare(const RecordId& record,
                                             const contracts::SubjectId& visit,
                                             const contracts::ConsentState& consent) {
-  {
-    const MutexLock lock(mutex_);
-    if (stopping_) return std::nullopt;
-  }
   const contracts::ConsentTerms& terms = consent.terms;
   if (const auto number = services_.pseudonyms.remembered(visit)) {
     const auto person =
@@ -182,25 +168,21 @@ std::optional<bool> ConsentMatcher::is_same_person(const contracts::GrantState& 
   if (std::ranges::count_if(verdicts, is_open) >= kComparedAtOnce) return std::nullopt;
   if (verdicts.size() >= kVerdictsMax) std::erase_if(verdicts, std::not_fn(is_open));
   verdicts[key] = std::nullopt;
-  comparing_.post([this, key, reader = grant.reader, visit = *record->subject, consent] {
-    const std::optional<bool> verdict = compare(key.first, visit, *consent);
-    const MutexLock later(mutex_);
-    verdicts_[reader][key] = verdict;
-    if (!verdict) verdicts_[reader].erase(key);
-  });
+  comparisons_.enqueue({grant.reader, key});
   return std::nullopt;
 }
 
-std::optional<Height> ConsentMatcher::on_request(const InstitutionId& from, BytesView message) {
-  const auto request = decode<SamePersonRequest>(message);
-  if (!request) return std::nullopt;
-  if (request->height > services_.chain.certified_height()) return request->height;
-  services_.send(from, encode(answer(from, *request)));
-  return std::nullopt;
-}
-
-void ConsentMatcher::on_reply(const InstitutionId& from, BytesView message) {
-  if (auto reply = decode<SamePersonReply>(message)) asking_.answer(from, *std::move(reply));
+Next ConsentMatcher::reconcile(const Comparison& comparison) {
+  const auto& [reader, key] = comparison;
+  const auto record = contracts::find_record(services_.state(), key.first);
+  const auto consent = contracts::find_consent(services_.state(), key.second);
+  std::optional<bool> verdict;
+  if (record && record->subject && consent)
+    verdict = compare(key.first, *record->subject, *consent);
+  const MutexLock lock(mutex_);
+  verdicts_[reader][key] = verdict;
+  if (!verdict) verdicts_[reader].erase(key);
+  return Next::done();
 }
 
 }  // namespace baolian::node

@@ -6,15 +6,15 @@
 /// record from before the evaluators; then the attestor of the consent answers in its place.
 #pragma once
 
-#include <functional>
 #include <map>
 #include <set>
 
 #include "core/mutex.h"
 #include "node/persons/pseudonyms/person.h"
 #include "node/runtime/base/services.h"
-#include "node/runtime/mesh/pending_replies.h"
-#include "replica/work_queue.h"
+#include "node/runtime/mesh/peers.h"
+#include "node/runtime/scheduling/controller.h"
+#include "replica/message_kind.h"
 
 namespace baolian::node {
 
@@ -57,12 +57,13 @@ struct SamePersonReply {
   };
 };
 
+inline constexpr Call<SamePersonRequest, SamePersonReply> kSamePersonCall{
+    {.callers = active_institution, .timeout_ms = 8'000, .needs_only_connection = true}};
+
 /// Threads: safe for concurrent use.
 class ConsentMatcher {
  public:
-  ConsentMatcher(const Services& services, std::function<std::set<InstitutionId>()> connected)
-      : services_(services), connected_(std::move(connected)) {}
-  void stop();
+  explicit ConsentMatcher(const Services& services);
 
   /// For a reader: the record's pseudonym, and those that its earlier requests linked with it. All
   /// three require a record with a person.
@@ -76,25 +77,24 @@ class ConsentMatcher {
   /// For the custodian. Does not wait. nullopt: not known yet, so call it again.
   std::optional<bool> is_same_person(const contracts::GrantState& grant);
 
-  std::optional<Height> on_request(const InstitutionId& from, BytesView message);
-  void on_reply(const InstitutionId& from, BytesView message);
-
  private:
+  /// The reader, and what it wants to read under which consent.
+  using Comparison = std::pair<InstitutionId, std::pair<RecordId, ConsentId>>;
+
+  Next reconcile(const Comparison& comparison);
   SamePersonReply answer(const InstitutionId& from, const SamePersonRequest& request) const;
-  std::vector<SamePersonReply> ask_each(const std::set<InstitutionId>& some, const RecordId& record,
+  std::vector<SamePersonReply> ask_each(std::set<InstitutionId> some, const RecordId& record,
                                         const InstitutionId& grantee);
   std::optional<bool> compare(const RecordId& record, const contracts::SubjectId& visit,
                               const contracts::ConsentState& consent);
 
   const Services& services_;
-  const std::function<std::set<InstitutionId>()> connected_;
-  PendingReplies<SamePersonReply> asking_;
   Mutex mutex_;
-  /// By reader. nullopt: a thread compares.
+  /// By reader. nullopt: being compared.
   std::map<InstitutionId, std::map<std::pair<RecordId, ConsentId>, std::optional<bool>>> verdicts_
       GUARDED_BY(mutex_);
-  bool stopping_ GUARDED_BY(mutex_) = false;
-  WorkQueue comparing_{"consents", 4};  // last member: its threads use the others
+  /// Its scan is empty: the caller of is_same_person() asks until it has a verdict.
+  Controller<Comparison> comparisons_;
 };
 
 }  // namespace baolian::node

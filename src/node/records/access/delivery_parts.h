@@ -21,6 +21,9 @@ namespace baolian::node {
 inline constexpr std::string_view kGranted = "granted; ";
 inline constexpr std::string_view kPartsArrived = " parts of the record have arrived";
 
+/// Between two calls of work() while a delivery is under way.
+inline constexpr std::uint64_t kDeliveryStepMs = 500;
+
 /// Puts arriving deliveries together.
 ///
 /// Bounds:  kShareBytes for each sender, by the size that the first part declares. A delivery that
@@ -37,10 +40,11 @@ class IncomingDeliveries {
   bool contains(const InstitutionId& from, const GrantId& grant) const {
     return deliveries_.contains({from, grant});
   }
+  bool empty() const { return deliveries_.empty(); }
   /// Adds a part. Returns the delivery if nothing is missing any more. Drops a part that is
   /// malformed or for which the sender's share has no room: it is sent again.
   std::optional<Bytes> add(const InstitutionId& from, DeliveryPart part, std::uint64_t now_ms);
-  /// Asks again for parts that did not arrive. Call it at least every second.
+  /// Asks again for parts that did not arrive.
   void work(std::uint64_t now_ms);
 
   struct Progress {
@@ -93,7 +97,7 @@ class OutgoingDeliveries {
   void add(const GrantId& grant, Outgoing what, std::uint64_t now_ms);
   void remove(const GrantId& grant);
   void on_wanted(const InstitutionId& from, const PartsWanted& wanted, std::uint64_t now_ms);
-  /// Sends what was asked for, and begins again where nobody answers. Call it every half second.
+  /// Sends what was asked for, and begins again where nobody answers.
   void work(std::uint64_t now_ms);
 
  private:

@@ -10,6 +10,7 @@
 #include "core/clock.h"
 #include "node/runtime/base/disk_space.h"
 #include "node/runtime/mesh/institution_messages.h"
+#include "node/runtime/mesh/peers.h"
 #include "node/runtime/submit/idempotent_submission.h"
 
 namespace baolian::node {
@@ -29,7 +30,13 @@ DeliveryReceiver::DeliveryReceiver(const Services& services, vault::ReleaseGate&
       vault_directory_(std::move(vault_directory)),
       incoming_([&services](const InstitutionId& from, const PartsWanted& wanted) {
         services.send(from, encode(wanted));
-      }) {}
+      }),
+      task_(services.reconciler,
+            {.name = "incoming_records", .concurrency = kEventLoop, .from = StartPhase::recovered},
+            [this] { return reconcile(); }) {
+  services.peers.listen<DeliveryPart>(any_institution,
+                                      std::bind_front(&DeliveryReceiver::on_part, this));
+}
 
 /// Whether this institution expects a delivery under this grant from this sender: the custodian, or
 /// the keeper of a deposited bill.
@@ -67,14 +74,14 @@ bool DeliveryReceiver::has_room(const InstitutionId& from) {
   return false;
 }
 
-void DeliveryReceiver::on_delivery_part(const InstitutionId& from, BytesView message) {
-  auto part = decode<DeliveryPart>(message);
-  if (!part) return;
-  const GrantId grant = part->grant;
+/// Stores and confirms a delivery when its last part arrives.
+void DeliveryReceiver::on_part(const InstitutionId& from, DeliveryPart part) {
+  task_.wake_at(services_.clock() + kDeliveryStepMs);
+  const GrantId grant = part.grant;
   if (is_early(grant, from)) {
-    std::vector<Bytes>& parts = early_[from];
-    if (parts.size() < kEarlyPartsMax && message.size() <= kEarlyBytesMax)
-      parts.push_back(to_bytes(message));
+    std::vector<DeliveryPart>& parts = early_[from];
+    if (parts.size() < kEarlyPartsMax && part.bytes.size() <= kEarlyBytesMax)
+      parts.push_back(std::move(part));
     return;
   }
   if (accepted_.contains(grant)) return confirm(grant);
@@ -84,18 +91,28 @@ void DeliveryReceiver::on_delivery_part(const InstitutionId& from, BytesView mes
     if (finished_.contains(grant)) return;
     // A grant that is not executed here yet is unknown. Its delivery is sent again.
     if (!incoming_.contains(from, grant) && !(is_expected(grant, from) && has_room(from))) return;
-    whole = incoming_.add(from, *std::move(part), steady_ms());
+    whole = incoming_.add(from, std::move(part), steady_ms());
   }
   if (whole) accept(from, grant, *whole);
 }
 
-void DeliveryReceiver::work() {
-  // Those that are still early come back into the list, until their grant ends.
-  for (const auto& [from, parts] : std::exchange(early_, {})) {
-    for (const Bytes& part : parts) on_delivery_part(from, part);
+/// Those that are still early come back into the list, until their grant ends.
+void DeliveryReceiver::take_early_parts() {
+  for (auto& [from, parts] : std::exchange(early_, {})) {
+    for (DeliveryPart& part : parts) on_part(from, std::move(part));
   }
+}
+
+void DeliveryReceiver::on_released(const contracts::Released& event) {
+  if (event.reader == services_.self && early_.contains(event.custodian)) take_early_parts();
+}
+
+Next DeliveryReceiver::reconcile() {
+  take_early_parts();
   const std::lock_guard lock(mutex_);
   incoming_.work(steady_ms());
+  if (early_.empty() && incoming_.empty()) return Next::done();
+  return Next::retry("a record has not arrived completely", services_.clock() + kDeliveryStepMs);
 }
 
 IncomingDeliveries::Progress DeliveryReceiver::progress(const GrantId& grant) const {
@@ -154,20 +171,19 @@ void DeliveryReceiver::on_received(const contracts::Received& event) {
   const std::lock_guard lock(mutex_);
   if (finished_.size() >= kFinishedMax) finished_.clear();
   finished_[event.grant] = event.result;
-  arrived_.notify_all();
+  receipts_.notify();
 }
 
 bool DeliveryReceiver::wait_received(const GrantId& grant, std::uint64_t timeout_ms) {
-  std::unique_lock lock(mutex_);
-  const bool known = arrived_.wait_for(lock, std::chrono::milliseconds(timeout_ms),
-                                       [&] { return stopping_ || finished_.contains(grant); });
-  return known && !stopping_ && finished_[grant] == contracts::ReceiveResult::ok;
-}
-
-void DeliveryReceiver::stop() {
-  const std::lock_guard lock(mutex_);
-  stopping_ = true;
-  arrived_.notify_all();
+  std::optional<contracts::ReceiveResult> result;
+  const auto has_receipt = [&] {
+    const std::lock_guard lock(mutex_);
+    if (const auto found = finished_.find(grant); found != finished_.end()) result = found->second;
+    return result.has_value();
+  };
+  receipts_.wait_until(has_receipt,
+                       std::chrono::steady_clock::now() + std::chrono::milliseconds(timeout_ms));
+  return result == contracts::ReceiveResult::ok;
 }
 
 }  // namespace baolian::node

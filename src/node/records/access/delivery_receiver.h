@@ -2,7 +2,6 @@
 /// chain. A bill that does not arrive comes through a keeper (records/access/bill_deposits.h).
 #pragma once
 
-#include <condition_variable>
 #include <map>
 #include <mutex>
 #include <string>
@@ -13,6 +12,8 @@
 #include "node/records/access/delivery_parts.h"
 #include "node/records/access/storage_shares.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/scheduling/controller.h"
+#include "node/runtime/scheduling/progress.h"
 #include "vault/release_gate.h"
 
 namespace baolian::node {
@@ -22,26 +23,24 @@ class DeliveryReceiver {
   /// `vault_directory` is on the disk that the records fill.
   DeliveryReceiver(const Services& services, vault::ReleaseGate& gate, std::string vault_directory);
 
-  /// An event of a certified block. Dispatcher's thread.
+  // Events of certified blocks, on the event loop.
+  void on_released(const contracts::Released& event);
   void on_received(const contracts::Received& event);
 
-  /// Collects a part of a delivery from a node of `from`. Stores and confirms a complete delivery.
-  /// Dispatcher's thread.
-  void on_delivery_part(const InstitutionId& from, BytesView message);
-  /// Takes early parts, and asks again for parts that did not arrive. Dispatcher's thread.
-  void work();
-
   /// Blocks until the chain has the receipt of a delivery. Returns false if its content did not
-  /// match the record, after the time limit, or when stop() is called.
+  /// match the record, after the time limit, or after end_waiting().
   bool wait_received(const GrantId& grant, std::uint64_t timeout_ms);
   /// How much of a delivery has arrived.
   IncomingDeliveries::Progress progress(const GrantId& grant) const;
   /// Ends all calls of wait_received().
-  void stop();
+  void end_waiting() { receipts_.close(); }
 
  private:
   static constexpr std::size_t kFinishedMax = 10'000;
 
+  void on_part(const InstitutionId& from, DeliveryPart part);
+  void take_early_parts();
+  Next reconcile();
   bool is_expected(const GrantId& grant, const InstitutionId& from) const;
   bool is_early(const GrantId& grant, const InstitutionId& from) const;
   bool lacks_new_key() const;
@@ -52,17 +51,17 @@ class DeliveryReceiver {
   const Services& services_;
   vault::ReleaseGate& gate_;
   const std::string vault_directory_;
-  // Dispatcher's thread.
+  // Only for the event loop.
   StorageShares shares_;
-  std::map<InstitutionId, std::vector<Bytes>> early_;  ///< parts that came before their release
+  std::map<InstitutionId, std::vector<DeliveryPart>> early_;  ///< came before their release
   std::uint64_t warned_at_ms_ = 0;
   /// Checked deliveries whose confirmation is not on the chain yet.
   std::map<GrantId, contracts::RecordsReceive> accepted_;
-  mutable std::mutex mutex_;  // guards the members below
-  std::condition_variable arrived_;
+  mutable std::mutex mutex_;  // guards the next two members
   IncomingDeliveries incoming_;
   std::map<GrantId, contracts::ReceiveResult> finished_;
-  bool stopping_ = false;
+  Progress receipts_;
+  Task task_;
 };
 
 }  // namespace baolian::node

@@ -13,7 +13,7 @@ namespace baolian::node {
 
 struct Person;
 
-/// Reads all records, stays and claims of the chain. Only for the dispatcher's thread, as is
+/// Reads all records, stays and claims of the chain. Only for the event loop, as is
 /// index_records().
 void build_record_index(const Services& services);
 void index_records(const Services& services, const ledger::Event& event);

@@ -17,7 +17,8 @@ namespace baolian::node {
 namespace {
 
 constexpr std::uint64_t kSweepEveryMs = 60'000;
-constexpr std::uint64_t kCompareMs = 20;
+constexpr Backoff kWhileComparing{100, 500};
+constexpr std::size_t kGrantsOfPage = 256;
 
 }  // namespace
 
@@ -27,9 +28,38 @@ RecordSender::RecordSender(const Services& services, vault::ReleaseGate& gate,
       gate_(gate),
       claimants_(claimants),
       matcher_(matcher),
-      deliveries_({services.send, [&services](const InstitutionId& to) {
+      deliveries_({services.send,
+                   [&services](const InstitutionId& to) {
                      return services.readiness.since(to).has_value();
-                   }}) {}
+                   }}),
+      releases_(services.reconciler,
+                {.name = "record_releases", .concurrency = kEventLoop, .backoff = kWhileComparing},
+                std::bind_front(&RecordSender::scan, this),
+                std::bind_front(&RecordSender::release, this)),
+      resending_(
+          services.reconciler,
+          {.name = "outgoing_records", .concurrency = kEventLoop, .from = StartPhase::recovered},
+          [this] { return resend(); }),
+      sweeping_(services.reconciler, {.name = "ended_grants", .concurrency = kEventLoop},
+                [this] { return sweep(); }) {}
+
+/// Leaves out grants under a consent. is_withheld() needs the index of all earlier events for them,
+/// so only their own event may start the release.
+Result<KeyPage<GrantId>> RecordSender::scan(const std::optional<GrantId>& after) const {
+  const Bytes from = contracts::keys::grant(after.value_or(GrantId()));
+  const BytesView prefix = BytesView(from).first(from.size() - GrantId::kSize);
+  const auto rows = services_.state().scan(prefix, from, kGrantsOfPage);
+  KeyPage<GrantId> out;
+  for (const ledger::KeyValue& row : rows) {
+    TRY(const auto grant, decode<contracts::GrantState>(row.value));
+    const bool is_owed = grant.custodian == services_.self &&
+                         grant.phase == contracts::GrantPhase::granted &&
+                         grant.basis.kind != contracts::BasisKind::consent;
+    if (is_owed) out.keys.push_back(contracts::keys::last_id<GrantId>(row.key));
+  }
+  if (rows.size() == kGrantsOfPage) out.next = contracts::keys::last_id<GrantId>(rows.back().key);
+  return out;
+}
 
 /// A consent does not open a claim's paper, nor a record that was reported under its person's
 /// number by mistake. The chain keeps the first report's pseudonym; only this institution knows of
@@ -62,46 +92,54 @@ bool RecordSender::is_withheld(const contracts::GrantState& grant) const {
 }
 
 void RecordSender::on_granted(const contracts::Granted& event) {
-  if (event.custodian == services_.self) release(event.grant);
+  if (event.custodian != services_.self) return;
+  // A reader waits, so the first attempt does not queue behind the other controllers.
+  const Next next = release(event.grant);
+  if (!next.is_owed) return;
+  releases_.enqueue_at(event.grant,
+                       next.time.value_or(services_.clock() + kWhileComparing.first_ms));
 }
 
-void RecordSender::release(const GrantId& grant) {
+Next RecordSender::release(const GrantId& grant) {
   const auto view = grant_view(services_.state(), grant);
-  if (!view || view->grant.phase != contracts::GrantPhase::granted) return;
+  if (!view || view->grant.phase != contracts::GrantPhase::granted) return Next::done();
   if (is_withheld(view->grant)) {
     spdlog::warn(
         "record {} is not sent: it is a claim's paper, or of a corrected report, or the consent "
         "does not include bills",
         view->grant.record.record.hex());
-    return;  // the chain ends the grant at its deadline
+    return Next::done();  // the chain ends the grant at its deadline
   }
   const std::optional<bool> is_same = matcher_.is_same_person(view->grant);
   if (!is_same) {
-    const TimeMs now = services_.clock();
-    if (now < view->grant.expires_at) releases_.add(grant, now + kCompareMs);
-    return;
+    if (services_.clock() >= view->grant.expires_at) return Next::done();
+    return Next::retry("the persons of a record and a consent are being compared");
   }
   if (!*is_same) {
     spdlog::warn("record {} is not sent to {}: the consent is of another person",
                  view->grant.record.record.hex(),
                  institution_name(services_.state(), view->grant.reader));
-    return;
+    return Next::done();
   }
   const auto prepared = gate_.prepare(view->facts);
-  if (!prepared) return;  // not in this vault: the chain ends the grant at its deadline
+  // Not in this vault: the chain ends the grant at its deadline.
+  if (!prepared) return Next::done();
   contracts::RecordsRelease content;
   content.grant = grant;
   content.commitment = view->facts.commitment;
   content.wrap_hash = prepared->wrap_hash;
   content.ciphertext_hash = prepared->ciphertext_hash;
   content.vault = services_.vault_member;
-  releases_.add(grant,
-                submit_once(services_, {"release", contracts::id_cast<Hash>(grant)}, content));
+  const TimeMs again =
+      submit_once(services_, {"release", contracts::id_cast<Hash>(grant)}, content);
+  if (again == TimeMs{UINT64_MAX}) return Next::done();
+  return Next::retry("a release is not on the chain yet", again);
 }
 
 void RecordSender::on_released(const contracts::Released& event, Height height,
                                std::uint32_t leaf) {
   if (event.custodian != services_.self) return;
+  releases_.enqueue(event.grant);  // ends its wait
   // Without a prepared key another system of this institution released the record and delivers it.
   if (!gate_.has_prepared(event.grant)) return;
   const auto view = grant_view(services_.state(), event.grant);
@@ -111,6 +149,7 @@ void RecordSender::on_released(const contracts::Released& event, Height height,
   deliveries_.add(event.grant,
                   {view->grant.reader, load, [](const DeliveryPart& part) { return encode(part); }},
                   steady_ms());
+  resending_.wake_at(services_.clock() + kDeliveryStepMs);
 }
 
 void RecordSender::on_received(const contracts::Received& event) {
@@ -139,7 +178,12 @@ Height RecordSender::oldest_open() const {
 
 /// Ends deliveries of grants that ended, and removes prepared keys of those that were received
 /// while this node was stopped.
-void RecordSender::sweep() {
+Next RecordSender::sweep() {
+  const TimeMs now = services_.clock();
+  // Wait after a start: the chain may still have to execute the blocks in which grants were made.
+  next_sweep_ = std::min(next_sweep_.value_or(TimeMs{UINT64_MAX}), now + kSweepEveryMs);
+  if (now < *next_sweep_) return Next::at(*next_sweep_);
+  next_sweep_ = now + kSweepEveryMs;
   const auto is_open = [this](const GrantId& grant) {
     const auto view = grant_view(services_.state(), grant);
     return view && (view->grant.phase == contracts::GrantPhase::granted ||
@@ -153,18 +197,13 @@ void RecordSender::sweep() {
     deliveries_.remove(one.first);
     return true;
   });
+  return Next::at(*next_sweep_);
 }
 
-void RecordSender::resend() {
-  const std::uint64_t now = services_.clock().value;
-  while (const auto grant = releases_.take_due(TimeMs{now})) release(*grant);
-  // Wait after a start: the chain may still have to execute the blocks in which grants were made.
-  if (swept_at_ms_ == 0) swept_at_ms_ = now;
-  if (swept_at_ms_ + kSweepEveryMs < now) {
-    swept_at_ms_ = now;
-    sweep();
-  }
+Next RecordSender::resend() {
+  if (released_.empty()) return Next::done();
   deliveries_.work(steady_ms());
+  return Next::retry("a reader has not confirmed its record", services_.clock() + kDeliveryStepMs);
 }
 
 }  // namespace baolian::node

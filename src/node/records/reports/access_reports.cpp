@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include "core/clock.h"
-#include "core/thread_name.h"
 #include "crypto/hash.h"
 #include "formats/access_log/log_time.h"
 #include "net/pem_identity.h"
@@ -24,6 +23,8 @@ bool is_clock_confirmed(const NodeFacts& facts) {
 }
 
 constexpr std::uint64_t kLogProgramLimitMs = 5 * access_log::kMinuteMs;
+/// Lines that arrive within this time share one pass of the sender.
+constexpr std::uint64_t kGatherLinesMs = 100;
 constexpr const char* kBadSyslogMessage = "access_syslog, a message of the last 24 hours";
 
 /// An AuditSourceID can be any text. The hash keeps different ones apart.
@@ -37,26 +38,29 @@ std::string system_of_source(std::string source) {
 }  // namespace
 
 AccessReports::AccessReports(const Services& services, Monitor& monitor)
-    : services_(services), monitor_(monitor) {}
+    : services_(services),
+      monitor_(monitor),
+      logs_(services, [this] { sending_.wake_at(services_.clock() + kGatherLinesMs); }),
+      sender_(services, logs_, [this] { sending_.wake(); }),
+      sending_(services.reconciler, {.name = "access_reports"}, [this] { return send_reports(); }),
+      indexing_(services.reconciler, {.name = "report_index"}, [this] { return maintain(); }),
+      programs_(
+          services.reconciler,
+          {.name = "log_programs",
+           .concurrency = std::max<std::size_t>(1, services.config.access_programs.size())},
+          [&all = services.config.access_programs](const auto&) {
+            return KeyPage<LogProgram>{std::vector<LogProgram>(all.begin(), all.end())};
+          },
+          std::bind_front(&AccessReports::run_log_program, this)) {}
 
-AccessReports::~AccessReports() { stop(); }
+AccessReports::~AccessReports() { end_waiting(); }
 
-bool AccessReports::pause(std::uint64_t ms) {
-  const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(ms);
-  const MutexLock lock(mutex_);
-  while (!stopping_ && stopped_.wait_until(mutex_, end)) {
-  }
-  return !stopping_;
-}
-
-void AccessReports::repeat(const char* name, std::uint64_t pause_ms, std::function<void()> work) {
-  threads_.emplace_back([this, name, pause_ms, work = std::move(work)] {
-    name_thread(name);
-    // An older state would not show which reports the chain has.
-    while (pause(500) && !(services_.rules().has_access_reports && monitor_.has_caught_up())) {
-    }
-    for (; !stopping_; pause(pause_ms)) work();
-  });
+std::optional<Next> AccessReports::too_early() {
+  if (!services_.rules().has_access_reports) return Next::done();
+  // An older state would not show which reports the chain has.
+  if (!has_caught_up_ && !monitor_.has_caught_up()) return Next::within(500);
+  has_caught_up_ = true;
+  return std::nullopt;
 }
 
 void AccessReports::note(const std::string& subject, const Result<void>& result) {
@@ -64,33 +68,28 @@ void AccessReports::note(const std::string& subject, const Result<void>& result)
       subject, result ? std::nullopt : std::optional(subject + ": " + result.error().context));
 }
 
-void AccessReports::start() {
-  repeat("reports", 200, [this] {
-    note("access logs", logs_.release_due());
-    sender_.send_due();
-  });
-  repeat("report index", 500, [this] { maintain(); });
+Next AccessReports::send_reports() {
+  if (const auto later = too_early()) return *later;
+  note("access logs", logs_.release_due());
+  return sender_.send_due();
+}
+
+/// Runs it again soon for as long as it has new lines, so it may print a few at a time.
+Next AccessReports::run_log_program(const LogProgram& program) {
+  if (const auto later = too_early()) return *later;
+  const auto& [system, path] = program;
+  const Result<bool> has_more = read_program(system, path);
+  note("access_programs, " + system, has_more ? ok() : has_more.error());
   const std::uint64_t every_ms =
       std::min(access_log::kMinuteMs, services_.config.access_report_every_ms);
-  for (const auto& program : services_.config.access_programs) {
-    repeat("log program", every_ms, [this, program] {
-      note("access_programs, " + program.first, read_program(program.first, program.second));
-    });
-  }
-  if (index_.has_all_reporters()) lists_.requests().start(2);
+  if (has_more) return Next::within(*has_more ? 1'000 : every_ms);
+  return Next::retry("the log of " + system + " cannot be read", services_.clock() + every_ms);
 }
 
 void AccessReports::end_waiting() {
-  const MutexLock lock(mutex_);
-  stopping_ = true;
-  stopped_.notify_all();
-}
-
-void AccessReports::stop() {
-  end_waiting();
+  sender_.end_waiting();
+  syslog_pause_.close();
   syslog_.reset();
-  lists_.requests().stop();
-  for (std::thread& thread : std::exchange(threads_, {})) thread.join();
 }
 
 std::vector<std::string> AccessReports::warnings(const SystemView& system) const {
@@ -100,7 +99,8 @@ std::vector<std::string> AccessReports::warnings(const SystemView& system) const
   return out;
 }
 
-void AccessReports::maintain() {
+Next AccessReports::maintain() {
+  if (const auto later = too_early()) return *later;
   const auto followed = index_.follow();
   note("index of reported accesses", followed ? ok() : followed.error());
   for (const SystemView& system : logs_.systems()) {
@@ -108,9 +108,13 @@ void AccessReports::maintain() {
     note("access log of " + system.name, text.empty() ? ok() : fail(Errc::busy, text));
   }
   if (steady_ms() > bad_message_ms_ + access_log::kDayMs) note(kBadSyslogMessage, ok());
-  if (steady_ms() < next_sweep_ms_ || !is_clock_confirmed(monitor_.facts())) return;
-  next_sweep_ms_ = steady_ms() + access_log::kHourMs;
-  note("old access logs", logs_.sweep());
+  if (steady_ms() >= next_sweep_ms_ && is_clock_confirmed(monitor_.facts())) {
+    next_sweep_ms_ = steady_ms() + access_log::kHourMs;
+    note("old access logs", logs_.sweep());
+  }
+  if (followed && *followed) return Next::within(1'000);
+  return Next::retry(followed ? "older blocks are being read" : followed.error().context,
+                     services_.clock() + 500);
 }
 
 /// Asks from 0 again if the table no longer has the last line: it was emptied or restored, and its
@@ -118,8 +122,9 @@ void AccessReports::maintain() {
 Result<access_log::Log> AccessReports::next_lines(const std::string& path,
                                                   const SystemView& system) {
   const auto lines_after = [&](const std::string& number) -> Result<access_log::Log> {
-    TRY(const std::string output, ask_program({path, number}, {}, kLogProgramLimitMs, stopping_,
-                                              services_.config.api_body_mib * 1024 * 1024));
+    TRY(const std::string output,
+        ask_program({path, number}, {}, kLogProgramLimitMs, services_.reconciler.stopping(),
+                    services_.config.api_body_mib * 1024 * 1024));
     return access_log::read_log(output, {services_.genesis.utc_offset_minutes});
   };
   const auto is_last = [&](const access_log::Line& line) {
@@ -138,25 +143,22 @@ Result<access_log::Log> AccessReports::next_lines(const std::string& path,
   return first;
 }
 
-/// Runs it again for as long as it has new lines, so it may print a few at a time.
-Result<void> AccessReports::read_program(const std::string& system, const std::string& path) {
+/// Returns whether the program had new lines.
+Result<bool> AccessReports::read_program(const std::string& system, const std::string& path) {
   const auto view = [&] {
     for (const SystemView& one : logs_.systems()) {
       if (one.name == system) return one;
     }
     return SystemView{};
   };
-  do {
-    const SystemView before = view();
-    TRY(monitor_.accept_work());
-    TRY(const access_log::Log log, next_lines(path, before));
-    TRY(logs_.take(system, log, KeptLogs::kProgram));
-    if (view().last_number != before.last_number) continue;
-    // It has printed all that its table has.
-    TRY(logs_.take(system, {}, KeptLogs::kProgram));
-    break;
-  } while (pause(1000));
-  return ok();
+  const SystemView before = view();
+  TRY(monitor_.accept_work());
+  TRY(const access_log::Log log, next_lines(path, before));
+  TRY(logs_.take(system, log, KeptLogs::kProgram));
+  if (view().last_number != before.last_number) return true;
+  // It has printed all that its table has.
+  TRY(logs_.take(system, {}, KeptLogs::kProgram));
+  return false;
 }
 
 void AccessReports::note_lost_message(const Error& why) {
@@ -185,7 +187,11 @@ void AccessReports::take_syslog(const std::vector<std::string>& messages) {
   }
   if (by_system.empty()) return;
   // Syslog has no answers. While the node does not read, senders keep their messages.
-  while (!monitor_.accept_work() && pause(1000)) {
+  const auto has_room = [this] { return monitor_.accept_work().has_value(); };
+  for (;;) {
+    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(1);
+    // Without room the pause ends early only after end_waiting().
+    if (syslog_pause_.wait_until(has_room, end) || std::chrono::steady_clock::now() < end) break;
   }
   if (const auto taken = logs_.take_syslog(by_system); !taken) note_lost_message(taken.error());
   note("access_syslog", ok());

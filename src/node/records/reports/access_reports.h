@@ -1,12 +1,13 @@
 /// All parts for accesses in this institution's own systems (docs/access-reports.md), with their
-/// threads, as one object for the node to create.
+/// controllers, as one object for the node to create.
 #pragma once
 
-#include <thread>
+#include <atomic>
 
 #include "node/records/reports/report_sender.h"
 #include "node/records/reports/reported_lists.h"
 #include "node/runtime/api/api_route.h"
+#include "node/runtime/scheduling/controller.h"
 
 namespace baolian::net {
 class StreamServer;
@@ -22,13 +23,11 @@ class AccessReports {
   AccessReports(const Services& services, Monitor& monitor);
   ~AccessReports();
 
-  void start();
   /// Opens `access_syslog` if configured. A failure is a warning: it must not cost the network
   /// a validator. `own`: the certificate for a node without `public_api_certificate`.
   void listen(const net::TlsIdentity& own);
-  /// Ends the requests that wait for a report.
+  /// Ends the requests that wait for a report, and closes `access_syslog`.
   void end_waiting();
-  void stop();
 
   KeptLogs& logs() { return logs_; }
   ReportSender& sender() { return sender_; }
@@ -36,28 +35,32 @@ class AccessReports {
   std::vector<std::string> warnings(const SystemView& system) const;
 
  private:
-  void repeat(const char* name, std::uint64_t pause_ms, std::function<void()> work);
-  /// Returns false if the node stops.
-  bool pause(std::uint64_t ms);
+  using LogProgram = std::pair<std::string, std::string>;  ///< system and path
+
+  /// What an attempt returns while it is too early for any work; nullopt afterwards.
+  std::optional<Next> too_early();
+  Next send_reports();
+  Next run_log_program(const LogProgram& program);
   void note(const std::string& subject, const Result<void>& result);
   void note_lost_message(const Error& why);
-  void maintain();
+  Next maintain();
   Result<access_log::Log> next_lines(const std::string& path, const SystemView& system);
-  Result<void> read_program(const std::string& system, const std::string& path);
+  Result<bool> read_program(const std::string& system, const std::string& path);
   void take_syslog(const std::vector<std::string>& messages);
 
   const Services& services_;
   Monitor& monitor_;
-  std::atomic<bool> stopping_{false};
-  KeptLogs logs_{services_};
-  ReportSender sender_{services_, logs_, stopping_};
+  std::atomic<bool> has_caught_up_{false};
+  KeptLogs logs_;
+  ReportSender sender_;
   ReportIndex index_{services_};
   ReportedLists lists_{services_, index_};
   std::uint64_t next_sweep_ms_ = 0;
   std::atomic<std::uint64_t> bad_message_ms_{0};
-  Mutex mutex_;
-  ConditionVariable stopped_;
-  std::vector<std::thread> threads_;
+  Progress syslog_pause_;
+  Task sending_;
+  Task indexing_;
+  Controller<LogProgram> programs_;
   std::unique_ptr<net::StreamServer> syslog_;
 };
 

@@ -4,6 +4,7 @@
 #include "crypto/random.h"
 #include "formats/access_log/log_time.h"
 #include "node/runtime/api/api_json.h"
+#include "node/runtime/base/refusal.h"
 
 namespace baolian::node {
 namespace {
@@ -43,8 +44,9 @@ SystemId system_id(std::string_view name) {
   return SystemId::from(crypto::sha256(as_bytes(name)).view().first(SystemId::kSize));
 }
 
-KeptLogs::KeptLogs(const Services& services)
+KeptLogs::KeptLogs(const Services& services, std::function<void()> on_lines)
     : services_(services),
+      on_lines_(std::move(on_lines)),
       store_(services.store),
       zone_(services.genesis.utc_offset_minutes),
       key_(services.keys.salt_of("access-logs", {})) {}
@@ -92,8 +94,8 @@ Result<void> KeptLogs::load() {
 
 Result<void> KeptLogs::check_reporter() const {
   if (!services_.rules().has_access_reports) {
-    return fail(Errc::rejected,
-                "kind_reserved: reports of accesses need protocol version 3; nothing was stored");
+    return refuse(Errc::rejected, contracts::Code::kind_reserved,
+                  "reports of accesses need protocol version 3; nothing was stored");
   }
   if (api::is_own_kind(services_, ledger::InstitutionKind::hospital) ||
       api::is_own_kind(services_, ledger::InstitutionKind::pharmacy)) {
@@ -249,6 +251,7 @@ void KeptLogs::keep(System& system, const std::vector<access_log::Access>& acces
 
 Result<TakenLog> KeptLogs::take_locked(const std::string& name, const access_log::Log& log,
                                        const std::string& sender) {
+  if (on_lines_) on_lines_();
   TRY(check_system(name));
   const TimeMs now = services_.clock();
   const bool is_new = !systems_.contains(name);

@@ -64,7 +64,8 @@ class KeptLogs {
  public:
   static constexpr const char* kProgram = "program";
 
-  explicit KeptLogs(const Services& services);
+  /// `on_lines` is called under the lock when lines arrive.
+  explicit KeptLogs(const Services& services, std::function<void()> on_lines = nullptr);
   /// Call it first. Returns: errors of the local store.
   Result<void> load();
 
@@ -190,6 +191,7 @@ class KeptLogs {
   Result<std::uint64_t> release_if(const std::function<bool(const Held&)>& is_due) REQUIRES(mutex_);
 
   const Services& services_;
+  const std::function<void()> on_lines_;
   const LocalStore& store_;
   const std::int16_t zone_;
   const Salt key_;

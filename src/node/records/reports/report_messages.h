@@ -2,6 +2,7 @@
 #pragma once
 
 #include "node/records/reports/report_index.h"
+#include "node/runtime/mesh/peers.h"
 #include "node/runtime/store/audit_questions.h"
 #include "replica/message_kind.h"
 
@@ -33,5 +34,9 @@ struct ReportedAccessesReply {
 
   FIELDS(ReportedAccessesReply){FIELD(request, "of the request"), FIELD(found, "none: refused")};
 };
+
+bool may_ask_for_accesses(const Services& services, const InstitutionId& id);
+inline constexpr Call<ReportedAccessesRequest, ReportedAccessesReply> kReportedAccessesCall{
+    {.callers = may_ask_for_accesses, .timeout_ms = 10'000, .concurrency = 2}};
 
 }  // namespace baolian::node

@@ -16,6 +16,9 @@
 namespace baolian::node {
 namespace {
 
+/// Between two passes. Held lines become due by time alone.
+constexpr std::uint64_t kReportPassMinMs = 100;
+constexpr std::uint64_t kReportPassMaxMs = 1'000;
 constexpr std::size_t kReportsOfTransaction = 8;
 /// A round ends with an hour, so that no row is split, unless the hour is very full.
 constexpr std::size_t kRoundAccessesMin = 10'000;
@@ -78,7 +81,7 @@ Result<std::vector<contracts::ReportedAccess>> ReportSender::rows_of(const Round
   const std::vector<std::string> persons(distinct.begin(), distinct.end());
   std::map<std::string_view, std::string> pseudonyms;
   for (std::size_t at = 0; at < persons.size(); at += kPersonsOfQuestion) {
-    if (stopping_) return fail(Errc::busy, "the node stops");
+    if (services_.reconciler.stopping()) return fail(Errc::busy, "the node stops");
     const auto some =
         std::span(persons).subspan(at, std::min(kPersonsOfQuestion, persons.size() - at));
     TRY(const auto found, access_pseudonyms(services_, some, round.day));
@@ -103,7 +106,7 @@ Result<std::vector<contracts::ReportedAccess>> ReportSender::rows_of(const Round
 }
 
 Result<void> ReportSender::send_open(const std::string& system) {
-  while (!stopping_) {
+  while (!services_.reconciler.stopping()) {
     TRY(auto open, services_.store.scan_of(kOpenReports, system_id(system), kReportsOfTransaction));
     if (open.empty()) return ok();
     const contracts::AccessSourceState source = on_chain(system);
@@ -182,12 +185,12 @@ Result<void> ReportSender::send_all(const std::string& system) {
   return ok();
 }
 
-void ReportSender::send_due() {
+Next ReportSender::send_due() {
   for (const SystemView& system : logs_.systems()) {
-    Turns before;
+    Attempts before;
     {
       const MutexLock lock(mutex_);
-      before = turns_[system.name];
+      before = attempts_[system.name];
     }
     const bool is_urgent =
         system.fills_report ||
@@ -197,34 +200,50 @@ void ReportSender::send_due() {
     if (!is_due) continue;
     const Result<void> sent = send_all(system.name);
     const MutexLock lock(mutex_);
-    Turns& turns = turns_[system.name];
-    turns.served = before.wanted;
-    turns.last_ms = steady_ms();
-    turns.failures = sent ? 0 : turns.failures + 1;
-    turns.problem = sent ? std::nullopt : std::optional(sent.error());
-    turns.next_ms = steady_ms() + (sent ? services_.config.access_report_every_ms
-                                        : Backoff{.max_ms = 60'000}.pause_ms(turns.failures));
-    served_.notify_all();
+    Attempts& attempts = attempts_[system.name];
+    attempts.served = before.wanted;
+    attempts.last_ms = steady_ms();
+    attempts.failures = sent ? 0 : attempts.failures + 1;
+    attempts.problem = sent ? std::nullopt : std::optional(sent.error());
+    attempts.next_ms = steady_ms() + (sent ? services_.config.access_report_every_ms
+                                           : Backoff{.max_ms = 60'000}.pause_ms(attempts.failures));
+    served_.notify();
   }
+  const std::uint64_t now_ms = steady_ms();
+  std::uint64_t pause_ms = kReportPassMaxMs;
+  std::string reason;
+  const MutexLock lock(mutex_);
+  for (const auto& [system, attempts] : attempts_) {
+    pause_ms = std::min(pause_ms, std::max(attempts.next_ms, now_ms + kReportPassMinMs) - now_ms);
+    if (attempts.problem) reason = system + ": " + attempts.problem->context;
+  }
+  if (reason.empty()) return Next::within(pause_ms);
+  return Next::retry(std::move(reason), services_.clock() + pause_ms);
 }
 
 Result<void> ReportSender::send_now(const std::string& system) {
-  const std::uint64_t end_ms = steady_ms() + 60'000;
-  const MutexLock lock(mutex_);
-  Turns& turns = turns_[system];
-  const std::uint64_t wanted = ++turns.wanted;
-  while (turns.served < wanted && !stopping_ && steady_ms() < end_ms) {
-    served_.wait_until(mutex_, std::chrono::steady_clock::now() + std::chrono::milliseconds(200));
+  std::uint64_t wanted = 0;
+  {
+    const MutexLock lock(mutex_);
+    wanted = ++attempts_[system].wanted;
   }
-  if (turns.served >= wanted && !turns.problem) return ok();
+  wake_();
+  Attempts attempts;
+  const auto is_served = [&] {
+    const MutexLock lock(mutex_);
+    attempts = attempts_[system];
+    return attempts.served >= wanted;
+  };
+  served_.wait_until(is_served, std::chrono::steady_clock::now() + std::chrono::minutes(1));
+  if (attempts.served >= wanted && !attempts.problem) return ok();
   return fail(Errc::busy, "the lines are stored, and the node reports them as soon as it can" +
-                              (turns.problem ? ": " + turns.problem->context : ""));
+                              (attempts.problem ? ": " + attempts.problem->context : ""));
 }
 
 std::optional<Error> ReportSender::problem(const std::string& system) const {
   const MutexLock lock(mutex_);
-  const auto found = turns_.find(system);
-  return found == turns_.end() ? std::nullopt : found->second.problem;
+  const auto found = attempts_.find(system);
+  return found == attempts_.end() ? std::nullopt : found->second.problem;
 }
 
 }  // namespace baolian::node

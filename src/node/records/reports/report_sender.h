@@ -3,31 +3,36 @@
 /// times.
 #pragma once
 
-#include <atomic>
+#include <functional>
 
 #include "node/records/reports/kept_logs.h"
+#include "node/runtime/scheduling/progress.h"
+#include "node/runtime/scheduling/reconciler.h"
 
 namespace baolian::node {
 
 /// RecordsReport::log. `line_hashes`: the SHA-256 of each original, one after the other.
 Commitment commit_lines(const Salt& salt, BytesView line_hashes);
 
-/// Threads: one thread calls send_due(); the other functions are safe for concurrent use.
+/// Threads: one task calls send_due(); the other functions are safe for concurrent use.
 class ReportSender {
  public:
-  ReportSender(const Services& services, KeptLogs& logs, const std::atomic<bool>& stopping)
-      : services_(services), logs_(logs), stopping_(stopping) {}
+  /// `wake` makes that task run.
+  ReportSender(const Services& services, KeptLogs& logs, std::function<void()> wake)
+      : services_(services), logs_(logs), wake_(std::move(wake)) {}
 
   /// Waits for evaluators and blocks.
-  void send_due();
+  Next send_due();
   /// Waits until all that the system has queued is on the chain. Returns: why it is not yet; the
   /// node goes on trying.
   Result<void> send_now(const std::string& system);
+  /// Ends all calls of send_now().
+  void end_waiting() { served_.close(); }
   /// Why the system's last attempt failed.
   std::optional<Error> problem(const std::string& system) const;
 
  private:
-  struct Turns {
+  struct Attempts {
     std::uint64_t wanted = 0;  ///< counts send_now()
     std::uint64_t served = 0;
     std::uint64_t next_ms = 0;  ///< by the steady clock
@@ -45,10 +50,10 @@ class ReportSender {
 
   const Services& services_;
   KeptLogs& logs_;
-  const std::atomic<bool>& stopping_;
+  const std::function<void()> wake_;
+  Progress served_;
   mutable Mutex mutex_;
-  ConditionVariable served_;
-  std::map<std::string, Turns> turns_ GUARDED_BY(mutex_);
+  std::map<std::string, Attempts> attempts_ GUARDED_BY(mutex_);
 };
 
 }  // namespace baolian::node

@@ -4,20 +4,16 @@
 
 #include "contracts/membership/membership.h"
 #include "contracts/operations.h"
-#include "crypto/random.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/records/reports/kept_logs.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/store/tables.h"
-#include "node/runtime/submit/readiness.h"
 #include "node/runtime/submit/submitter.h"
 
 namespace baolian::node {
 namespace {
 
 using api::json;
-
-constexpr std::uint64_t kBureauAnswerMs = 10'000;
 
 Result<contracts::RecordsList> question_in(const ledger::OperationLeaf& leaf) {
   TRY(const auto operation, decode<ledger::Operation>(leaf.operation));
@@ -96,37 +92,31 @@ bool is_question_at_counter(const ledger::OperationLeaf& leaf, const Institution
           question.question.question == "after-revocation");
 }
 
-ReportedLists::ReportedLists(const Services& services, ReportIndex& index)
-    : services_(services),
-      index_(index),
-      requests_(std::bind_front(&ReportedLists::answer, this)) {}
-
-void ReportedLists::on_message(const InstitutionId& from, Bytes message) {
-  if (auto reply = decode<ReportedAccessesReply>(message)) {
-    asking_.answer(from, *std::move(reply));
-  } else if (index_.has_all_reporters() &&
-             acts_as(services_, from, ledger::InstitutionKind::hospital)) {
-    requests_.add(from, std::move(message));
-  }
+bool may_ask_for_accesses(const Services& services, const InstitutionId& id) {
+  return acts_as(services, id, ledger::InstitutionKind::hospital);
 }
 
-std::optional<Height> ReportedLists::answer(const InstitutionId& from, BytesView message,
-                                            bool is_last) {
-  const auto request = decode<ReportedAccessesRequest>(message);
-  if (!request) return std::nullopt;
-  const bool is_certified = request->height <= services_.chain.certified_height();
-  if (!is_certified && !is_last) return request->height;
-  ReportedAccessesReply reply{{}, request->request, std::nullopt};
-  const auto leaves = is_certified ? services_.chain.shared_leaves(request->height) : nullptr;
-  if (leaves && request->leaf < leaves->size() &&
-      is_question_at_counter((*leaves)[request->leaf], from, request->question)) {
+ReportedLists::ReportedLists(const Services& services, ReportIndex& index)
+    : services_(services), index_(index) {
+  services.peers.serve(kReportedAccessesCall, std::bind_front(&ReportedLists::answer, this));
+}
+
+Served<ReportedAccessesReply> ReportedLists::answer(const InstitutionId& from,
+                                                    const ReportedAccessesRequest& request,
+                                                    bool is_last) {
+  if (!index_.has_all_reporters()) return {};
+  const bool is_certified = request.height <= services_.chain.certified_height();
+  if (!is_certified && !is_last) return request.height;
+  ReportedAccessesReply reply;
+  const auto leaves = is_certified ? services_.chain.shared_leaves(request.height) : nullptr;
+  if (leaves && request.leaf < leaves->size() &&
+      is_question_at_counter((*leaves)[request.leaf], from, request.question)) {
     // An old question does not show what happened after it.
-    const TimeMs to = std::min(request->to, services_.chain.header(request->height)->timestamp);
-    auto found = index_.find(from, request->question.question.about, request->from, to);
+    const TimeMs to = std::min(request.to, services_.chain.header(request.height)->timestamp);
+    auto found = index_.find(from, request.question.question.about, request.from, to);
     if (found) reply.found = *std::move(found);
   }
-  services_.send(from, encode(reply));
-  return std::nullopt;
+  return reply;
 }
 
 std::optional<FoundRows> ReportedLists::ask_bureaus(const OperationOutcome& question, TimeMs from,
@@ -140,12 +130,8 @@ std::optional<FoundRows> ReportedLists::ask_bureaus(const OperationOutcome& ques
   const ledger::Members members = services_.members();
   for (const ledger::Institution& one : members.institutions()) {
     if (!acts_as(services_, one.id, ledger::InstitutionKind::medical_insurance)) continue;
-    if (!services_.readiness.since(one.id)) continue;
-    const ReportedAccessesRequest request{
-        {}, crypto::random_id<RequestId>(), question.height, question.leaf, *kept, from, to};
-    asking_.expect(request.request, one.id);
-    services_.send(one.id, encode(request));
-    auto reply = asking_.wait(request.request, kBureauAnswerMs);
+    auto reply = services_.peers.call(kReportedAccessesCall, one.id,
+                                      {{}, {}, question.height, question.leaf, *kept, from, to});
     if (reply && reply->found) return std::move(reply->found);
   }
   return std::nullopt;

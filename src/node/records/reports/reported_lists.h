@@ -1,14 +1,12 @@
 /// The reported accesses in a person's list. Only authorities get the pseudonyms of other
 /// institutions, so a hospital's counter asks a bureau's node.
 ///
-/// Threads: safe for concurrent use; not for the dispatcher's thread.
+/// Threads: safe for concurrent use; not for the event loop.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
 
 #include "node/records/reports/report_messages.h"
-#include "node/runtime/mesh/institution_requests.h"
-#include "node/runtime/mesh/pending_replies.h"
 
 namespace baolian::node {
 
@@ -47,17 +45,13 @@ class ReportedLists {
   /// searches are only counted.
   void add_to(nlohmann::json& answer, const List& list, bool with_listed) const;
 
-  void on_message(const InstitutionId& from, Bytes message);
-  InstitutionRequests& requests() { return requests_; }
-
  private:
   std::optional<FoundRows> ask_bureaus(const OperationOutcome& question, TimeMs from, TimeMs to);
-  std::optional<Height> answer(const InstitutionId& from, BytesView message, bool is_last);
+  Served<ReportedAccessesReply> answer(const InstitutionId& from,
+                                       const ReportedAccessesRequest& request, bool is_last);
 
   const Services& services_;
   ReportIndex& index_;
-  PendingReplies<ReportedAccessesReply> asking_;
-  InstitutionRequests requests_;
 };
 
 }  // namespace baolian::node

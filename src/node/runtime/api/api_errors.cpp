@@ -1,53 +1,15 @@
 #include "node/runtime/api/api_errors.h"
 
-#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <string>
 
 #include "contracts/codes.h"
-#include "node/runtime/base/refusal.h"
 
 namespace baolian::node::api {
 namespace {
 
-struct ErrorKind {
-  Errc code;
-  unsigned status;
-  std::string_view advice;
-};
-
-constexpr std::string_view kCorrect = "correct the request and send it again";
-constexpr std::string_view kSendLess = "send less in one request";
-constexpr std::string_view kInformOperator = "inform this node's operator; its log has the details";
-
-/// An Error has only a text, so with_faults() appends its list after this mark.
+/// with_faults() appends its list to the text of the error, after this mark.
 constexpr std::string_view kFaultsMark = "\nfaults=";
-
-constexpr ErrorKind kErrorKinds[] = {
-    {Errc::bad_json, 400, "send one JSON object in UTF-8"},
-    {Errc::not_authorized, 403, "sign as a member that may do this"},
-    {Errc::not_found, 404, "check the id"},
-    {Errc::rejected, 409, kCorrect},
-    {Errc::request_conflict, 409, "use a new request id for this request"},
-    {Errc::already_exists, 409, "use what is there, or ask for something else"},
-    {Errc::pruned, 410, "ask another node, or an archive"},
-    {Errc::fhir_too_large, 413, kSendLess},
-    {Errc::limit_exceeded, 413, kSendLess},
-    {Errc::internal, 500, kInformOperator},
-    {Errc::io_failed, 500, kInformOperator},
-    {Errc::store_corrupt, 500, kInformOperator},
-    {Errc::busy, 503, "try again shortly"},
-    {Errc::disk_full, 503,
-     "inform this node's operator, who must free disk space; then send the request again"},
-    {Errc::not_certified, 503,
-     "send the request again with the same request id: nothing is done twice"},
-    {Errc::timed_out, 503, "do as the message says, or try again shortly"},
-};
-
-ErrorKind kind_of_error(Errc code) {
-  const auto* found = std::ranges::find(kErrorKinds, code, &ErrorKind::code);
-  return found == std::end(kErrorKinds) ? ErrorKind{code, 400, kCorrect} : *found;
-}
 
 /// The parts of a rejection, such as "consent_revoked: The consent was revoked. Ask for a new
 /// one.": the chain's code, sentence and advice (receipt_error).
@@ -57,15 +19,16 @@ struct Rejection {
   std::string advice;
 };
 
-Rejection read_rejection(const std::string& context) {
+Rejection split_rejection(const std::string& context, std::uint16_t contract_code) {
+  const ErrcEntry kind = errc_entry(Errc::rejected);
   const std::size_t colon = context.find(": ");
   if (colon == std::string::npos) {
-    return {std::string(errc_name(Errc::rejected)), context, std::string(kCorrect)};
+    return {std::string(kind.name), context, std::string(kind.api_advice)};
   }
-  Rejection out{context.substr(0, colon), context.substr(colon + 2), std::string(kCorrect)};
-  const auto code = refusal_code({Errc::rejected, context});
-  if (!code || contracts::code_name(*code) != out.code) return out;
-  const auto* entry = contracts::find_code(static_cast<std::uint16_t>(*code));
+  Rejection out{context.substr(0, colon), context.substr(colon + 2), std::string(kind.api_advice)};
+  const auto* entry = contracts::find_code(contract_code);
+  // Behind context, the code is about another step than the one that the client asked for.
+  if (entry == nullptr || entry->name != out.code) return out;
   out.advice = entry->advice;
   const bool repeats_advice =
       out.message.size() > out.advice.size() + 1 && out.message.ends_with(" " + out.advice);
@@ -77,13 +40,13 @@ Rejection read_rejection(const std::string& context) {
 
 net::HttpResponse error_response(const Error& error, const std::optional<RequestId>& request_id,
                                  std::string_view what_to_do) {
-  const ErrorKind kind = kind_of_error(error.code);
+  const ErrcEntry kind = errc_entry(error.code);
   net::HttpResponse out;
-  out.status = kind.status;
+  out.status = kind.http_status;
   if (error.code == Errc::busy) out.headers.emplace_back("Retry-After", "1");  // seconds
   if (error.code == Errc::disk_full) out.headers.emplace_back("Retry-After", "60");
-  Rejection shown{std::string(errc_name(error.code)), error.context,
-                  std::string(what_to_do.empty() ? kind.advice : what_to_do)};
+  Rejection shown{std::string(kind.name), error.context,
+                  std::string(what_to_do.empty() ? kind.api_advice : what_to_do)};
   if (error.code == Errc::not_certified && !request_id && what_to_do.empty()) {
     shown.advice = "send the same request again: nothing is done twice";
   }
@@ -101,7 +64,7 @@ net::HttpResponse error_response(const Error& error, const std::optional<Request
         text.resize(mark);
       }
     }
-    shown = read_rejection(text);
+    shown = split_rejection(text, error.contract_code);
   }
   body.update({{"code", shown.code}, {"message", shown.message}, {"what_to_do", shown.advice}});
   out.body = body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);

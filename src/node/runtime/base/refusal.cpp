@@ -5,21 +5,34 @@
 namespace baolian::node {
 
 Error refuse(Errc kind, contracts::Code code, std::string_view why) {
-  return fail(kind, std::string(contracts::code_name(code)).append(": ").append(why));
+  return {kind, std::string(contracts::code_name(code)).append(": ").append(why),
+          static_cast<std::uint16_t>(code)};
+}
+
+Error refuse(ApiCode code, std::string_view why) {
+  return fail(Errc::rejected, std::string(api_code_name(code)).append(": ").append(why));
+}
+
+Error refusal_from_text(Errc kind, std::string text) {
+  Error out = fail(kind, std::move(text));
+  const auto codes = contracts::codes();
+  for (std::string_view rest = out.context; out.contract_code == 0;) {
+    const std::size_t colon = rest.find(": ");
+    if (colon == std::string_view::npos) break;
+    const auto found = std::ranges::find(codes, rest.substr(0, colon), &contracts::CodeEntry::name);
+    if (found != codes.end()) out.contract_code = static_cast<std::uint16_t>(found->code);
+    rest.remove_prefix(colon + 2);
+  }
+  return out;
+}
+
+Error rewrap(const Error& cause, Errc kind, std::string text) {
+  return {kind, std::move(text), cause.contract_code};
 }
 
 std::optional<contracts::Code> refusal_code(const Error& error) {
-  const auto codes = contracts::codes();
-  for (std::string_view rest = error.context; !rest.empty();) {
-    const std::size_t colon = rest.find(": ");
-    if (colon == std::string_view::npos) return std::nullopt;
-    const auto found = std::find_if(codes.begin(), codes.end(), [&](const auto& one) {
-      return one.name == rest.substr(0, colon);
-    });
-    if (found != codes.end()) return found->code;
-    rest.remove_prefix(colon + 2);
-  }
-  return std::nullopt;
+  if (error.contract_code == 0) return std::nullopt;
+  return contracts::Code{error.contract_code};
 }
 
 std::string reason_text(const Error& error) {

@@ -1,5 +1,5 @@
-/// Refusals travel between nodes as text, in a form that all versions of the node understand. Code
-/// that depends on the reason calls refusal_code() and never searches the text itself.
+/// Errors that carry a code for their reason. Refusals travel between nodes as text, in a form that
+/// all versions of the node understand; refusal_from_text() restores the code where they arrive.
 #pragma once
 
 #include <optional>
@@ -11,11 +11,35 @@
 
 namespace baolian::node {
 
-/// A refusal that refusal_code() understands: "stale_balance: that balance is not known here".
+enum class ApiCode {
+#define API_CODE(name, ...) name,
+#include "node/runtime/base/api_codes.def"
+#undef API_CODE
+};
+
+constexpr const char* api_code_name(ApiCode code) {
+  constexpr const char* kNames[] = {
+#define API_CODE(name, ...) #name,
+#include "node/runtime/base/api_codes.def"
+#undef API_CODE
+  };
+  return kNames[static_cast<std::size_t>(code)];
+}
+
+/// Carries the code, and names it in the text: "stale_balance: that balance is not known here".
 Error refuse(Errc kind, contracts::Code code, std::string_view why);
 
-/// The contract code of a refusal by a contract or another node. Context that this node put in
-/// front is skipped. nullopt if the text names no code.
+/// Errc::rejected for a reason of this node: "receipt_missing: nothing was done".
+Error refuse(ApiCode code, std::string_view why);
+
+/// A refusal from another node or a stored row. It carries the first contract code that the text
+/// names in the form of refuse(), also behind context.
+Error refusal_from_text(Errc kind, std::string text);
+
+/// An error with another kind or text that keeps the contract code of its cause.
+Error rewrap(const Error& cause, Errc kind, std::string text);
+
+/// nullopt if the error carries no contract code.
 std::optional<contracts::Code> refusal_code(const Error& error);
 
 /// The reason of a refusal for a message to another node: 512 bytes at most, no half character.

@@ -267,8 +267,8 @@ Result<vault::CertifiedOperation> certified_operation(const ledger::Chain& chain
 Error receipt_error(const ledger::Receipt& receipt) {
   const auto* entry = contracts::find_code(receipt.code);
   if (entry == nullptr) return fail(Errc::rejected, "code " + std::to_string(receipt.code));
-  return fail(Errc::rejected, std::string(entry->name) + ": " + std::string(entry->sentence) + " " +
-                                  std::string(entry->advice));
+  return refuse(Errc::rejected, entry->code,
+                std::string(entry->sentence) + " " + std::string(entry->advice));
 }
 
 }  // namespace baolian::node

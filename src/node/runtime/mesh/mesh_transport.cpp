@@ -216,6 +216,7 @@ net::MeshCallbacks MeshTransport::callbacks(OnProblem on_problem) {
   out.judge_hello = std::bind_front(&MeshTransport::judge, this);
   out.on_connected = [this](net::PeerIndex peer, const net::Hello& hello) {
     refusals_.on_connected(peer);
+    on_connection_((*known())[peer].institution);
     replica_.on_peer_epoch(peer, hello.last_vote.epoch);
     // The reason stays: two connections of a peer can both be judged before either is made.
     const std::string reason = judged_[peer];
@@ -228,7 +229,10 @@ net::MeshCallbacks MeshTransport::callbacks(OnProblem on_problem) {
     if (replica_.is_silenced()) return;
     tell(peer, encode(NewestVote{{}, memory_.votes().newest((*known())[peer].key).message}));
   };
-  out.on_disconnected = [this](net::PeerIndex peer) { links_.erase(peer); };
+  out.on_disconnected = [this](net::PeerIndex peer) {
+    links_.erase(peer);
+    on_connection_((*known())[peer].institution);
+  };
   out.on_frame = std::bind_front(&MeshTransport::on_frame, this);
   out.on_problem = [this, on_problem](std::optional<net::PeerIndex> peer, const Error& error) {
     if (peer) refusals_.on_ended(*peer, error, steady_ms());

@@ -49,6 +49,10 @@ class MeshTransport final : public Transport {
   void start(OnInstitutionMessage on_message);
   /// Gets each such message first, and knows which node has sent it. Call before start().
   void set_node_handler(OnNodeMessage handler) { on_node_message_ = std::move(handler); }
+  /// Gets the institution after a connection to it began or ended. Call before start().
+  void set_connection_handler(std::function<void(const InstitutionId&)> handler) {
+    on_connection_ = std::move(handler);
+  }
   void stop();
   std::uint16_t bound_port() const { return mesh_->bound_port(); }
 
@@ -127,7 +131,8 @@ class MeshTransport final : public Transport {
   std::map<ReplicaId, Link> links_;          // mesh thread
   std::map<ReplicaId, std::string> judged_;  // why the newest HELLO of a peer is ignored
   OnInstitutionMessage on_message_;          // set before the mesh receives anything
-  OnNodeMessage on_node_message_;            // the same; may be empty
+  std::function<void(const InstitutionId&)> on_connection_ = [](const InstitutionId&) {};
+  OnNodeMessage on_node_message_;  // the same; may be empty
   std::atomic<std::uint64_t> next_long_message_{0};
   std::unique_ptr<net::PeerMesh> mesh_;
 };

@@ -194,6 +194,20 @@ std::size_t open_files() {
 }
 
 /// Under the names that Prometheus client libraries use.
+void write_controllers(const std::vector<ControllerStatus>& all, MetricPage& page) {
+  const auto time = [](std::optional<TimeMs> at) { return at.value_or(TimeMs{}).value / 1'000; };
+  page.begin("gauge", "baolian_controller_waiting", "Items of background work that are owed now.");
+  for (const auto& one : all) page.value("controller", one.name, one.waiting);
+  page.begin("gauge", "baolian_controller_waiting_since_timestamp_seconds",
+             "Since when the oldest item waits; 0 if none does.");
+  for (const auto& one : all) page.value("controller", one.name, time(one.since));
+  page.begin("counter", "baolian_controller_errors_total", "Attempts that failed since the start.");
+  for (const auto& one : all) page.value("controller", one.name, one.errors);
+  page.begin("gauge", "baolian_controller_last_error_timestamp_seconds",
+             "When an attempt failed last; 0 if none did. `node status` has the text.");
+  for (const auto& one : all) page.value("controller", one.name, time(one.last_error_at));
+}
+
 void write_process(MetricPage& page) {
   timespec spent{};
   ::clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &spent);
@@ -213,6 +227,7 @@ std::string metrics_text(const MetricFigures& figures) {
   write_chain(figures, page);
   write_peers(figures.facts, page);
   write_work(figures, page);
+  write_controllers(figures.controllers, page);
   write_machine(figures, page);
   write_process(page);
   return page.take();

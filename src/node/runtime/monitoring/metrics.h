@@ -6,6 +6,7 @@
 #include <string>
 
 #include "node/runtime/monitoring/health.h"
+#include "node/runtime/scheduling/reconciler.h"
 
 namespace baolian::node {
 
@@ -23,6 +24,7 @@ struct MetricFigures {
   std::uint64_t operations_expired = 0;
   std::uint64_t log_syncs = 0;
   std::size_t warnings = 0;
+  std::vector<ControllerStatus> controllers;
   TimeMs newest_backup;  ///< zero: none is known
   bool is_backup_damaged = false;
   bool backup_lacks_key_parts = false;

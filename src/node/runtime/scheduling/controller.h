@@ -93,7 +93,9 @@ class Task {
   Task& operator=(const Task&) = delete;
 
   void wake() const { wake_at(reconciler_.now()); }
-  void wake_at(TimeMs time) const { reconciler_.enqueue(queue_, {0}, time, std::cref(attempt_)); }
+  void wake_at(TimeMs time) const {
+    reconciler_.enqueue(queue_, {0}, time, [this] { return attempt_(); });
+  }
 
  private:
   Reconciler& reconciler_;

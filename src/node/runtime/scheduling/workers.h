@@ -1,12 +1,13 @@
 /// Work on many independent pieces with several threads.
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstddef>
 #include <functional>
 #include <string_view>
-#include <thread>
-#include <vector>
+
+#include "node/runtime/scheduling/thread_pool.h"
 
 namespace baolian::node::pricing {
 
@@ -20,15 +21,11 @@ struct Workers {
   template <typename Work>
   void for_each(std::size_t count, const Work& work) const {
     std::atomic<std::size_t> next{0};
-    const auto run = [&](unsigned thread) {
-      for (std::size_t index = next++; index < count; index = next++) work(index, thread);
-    };
-    std::vector<std::thread> others;
-    for (unsigned thread = 1; thread < threads && thread < count; ++thread) {
-      others.emplace_back(run, thread);
-    }
-    run(0);
-    for (std::thread& one : others) one.join();
+    in_parallel(std::min<std::size_t>(std::max(threads, 1U), count), [&](std::size_t thread) {
+      for (std::size_t index = next++; index < count; index = next++) {
+        work(index, static_cast<unsigned>(thread));
+      }
+    });
   }
 };
 

@@ -3,12 +3,10 @@
 #include <fmt/format.h>
 #include <spdlog/spdlog.h>
 
-#include <chrono>
 #include <filesystem>
 #include <sstream>
 
 #include "core/file.h"
-#include "core/thread_name.h"
 #include "node/runtime/base/disk_space.h"
 #include "vault/record_store.h"
 
@@ -18,7 +16,7 @@ namespace {
 using StoredForm = vault::StorageKeys::Form;
 
 constexpr std::uint64_t kStorageKeyAgeMs = std::uint64_t{365} * 86'400'000;
-constexpr std::uint64_t kReencryptAgainMs = 60'000;
+constexpr Backoff kReencryptPauses{.first_ms = 60'000, .max_ms = 60'000};
 
 /// The rows are written twice before their old files go, and a failed write would end the node.
 Result<void> check_room_for_rows(const std::string& local) {
@@ -49,30 +47,35 @@ Result<void> ReencryptionState::write(const std::string& data_directory) const {
                              as_bytes(fmt::format("{} {:d} {}\n", keys, is_done, unreadable)));
 }
 
-Reencryption::Reencryption(vault::StorageKeys keys, const LocalStore& store,
+Reencryption::Reencryption(Reconciler& reconciler, vault::StorageKeys keys, const LocalStore& store,
                            std::string data_directory, TimeMs founded)
     : keys_(std::move(keys)),
       store_(store),
       data_(std::move(data_directory)),
       since_(keys_.since().value_or(founded)),
       is_done_(!keys_.has_old()),
-      awaits_removal_(keys_.has_old()) {
+      awaits_removal_(keys_.has_old()),
+      stopping_(reconciler.stopping()),
+      task_(reconciler,
+            {.name = "reencryption", .backoff = kReencryptPauses, .from = StartPhase::started},
+            [this] { return reconcile(); }) {
   if (keys_.number() == 1 && is_done_) return;
   const auto noted = ReencryptionState{keys_.id(), is_done_}.write(data_);
   if (!noted) spdlog::error("storage key: {}", noted.error().context);
 }
 
-std::optional<std::string> Reencryption::watch(TimeMs now) {
-  if (work_.valid() && work_.wait_for(std::chrono::seconds(0)) == std::future_status::ready) {
-    const Result<void> done = work_.get();
-    is_done_ = done.has_value();
-    next_try_ = TimeMs{now.value + kReencryptAgainMs};
-    if (!done) (void)advance("it failed and is tried again each minute: " + done.error().context);
+Result<Next> Reencryption::reconcile() {
+  if (is_done_) return Next::done();
+  if (const Result<void> done = run(); !done) {
+    (void)advance("it failed and is tried again each minute: " + done.error().context);
+    return done.error();
   }
+  is_done_ = true;
+  return Next::done();
+}
+
+std::optional<std::string> Reencryption::warning(TimeMs now) {
   if (!is_done_) {
-    if (!work_.valid() && now >= next_try_) {
-      work_ = std::async(std::launch::async, [this] { return run(); });
-    }
     const MutexLock lock(mutex_);
     return fmt::format("storage key {}: encrypting the data again; {}", keys_.number(), progress_);
   }
@@ -97,7 +100,6 @@ Result<void> Reencryption::advance(std::string progress) {
 }
 
 Result<void> Reencryption::run() {
-  name_thread("reencryption");
   unreadable_ = 0;
   TRY(reencrypt_folder("vault/records", StoredForm::key_file));
   // All folders and no list of them: one that the list lacked would be lost with the old key.

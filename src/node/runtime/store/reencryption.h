@@ -2,16 +2,16 @@
 ///
 /// Persistence: each file and row is replaced atomically, and each start with an old key looks at
 ///              all of them again. The file `<data>/storage-key` tells commands the result.
-/// Threads:     one of its own while it works. Call watch() from one thread.
+/// Threads:     one call of warning() at a time.
 #pragma once
 
 #include <atomic>
-#include <future>
 #include <optional>
 #include <string>
 #include <string_view>
 
 #include "core/mutex.h"
+#include "node/runtime/scheduling/controller.h"
 #include "node/runtime/store/local_store.h"
 
 namespace baolian::node {
@@ -33,17 +33,14 @@ class Reencryption {
  public:
   /// `keys`: a copy of those with which the node writes. `store` outlives this object.
   /// `founded` counts as the time of a key that has none.
-  Reencryption(vault::StorageKeys keys, const LocalStore& store, std::string data_directory,
-               TimeMs founded);
-  ~Reencryption() { stopping_ = true; }
-  Reencryption(const Reencryption&) = delete;
-  Reencryption& operator=(const Reencryption&) = delete;
+  Reencryption(Reconciler& reconciler, vault::StorageKeys keys, const LocalStore& store,
+               std::string data_directory, TimeMs founded);
 
-  /// Begins the work, and repeats it after a failure. Returns what `node status` says about the
-  /// key.
-  std::optional<std::string> watch(TimeMs now);
+  /// What `node status` says about the key.
+  std::optional<std::string> warning(TimeMs now);
 
  private:
+  Result<Next> reconcile();
   Result<void> run();
   Result<void> reencrypt_folder(const std::string& folder, vault::StorageKeys::Form form);
   Result<void> reencrypt_rows();
@@ -54,14 +51,13 @@ class Reencryption {
   const LocalStore& store_;
   const std::string data_;
   const TimeMs since_;
-  bool is_done_;
+  std::atomic<bool> is_done_;
   bool awaits_removal_;
-  TimeMs next_try_;
   std::uint64_t unreadable_ = 0;
-  std::atomic<bool> stopping_ = false;
+  const std::atomic<bool>& stopping_;
   Mutex mutex_;
   std::string progress_ GUARDED_BY(mutex_) = "beginning";
-  std::future<Result<void>> work_;  // last, because its destructor waits for the thread
+  Task task_;
 };
 
 }  // namespace baolian::node

@@ -8,7 +8,6 @@
 
 #include "core/clock.h"
 #include "core/file.h"
-#include "core/thread_name.h"
 
 namespace baolian::node {
 namespace {
@@ -20,22 +19,23 @@ std::string copy_folder(const std::string& data) { return data + "/local.copy"; 
 
 }  // namespace
 
-void StoreCopier::watch() {
-  const bool is_copying =
-      copying_.valid() && copying_.wait_for(std::chrono::seconds(0)) != std::future_status::ready;
-  std::error_code error;
-  if (is_copying || !fs::exists(wanted_file(data_), error)) return;
-  copying_ = std::async(std::launch::async, [this] { copy(); });
-}
+StoreCopier::StoreCopier(Reconciler& reconciler, const LocalStore& store,
+                         std::string data_directory)
+    : store_(store),
+      data_(std::move(data_directory)),
+      task_(reconciler, {.name = "store_copy", .from = StartPhase::started},
+            [this] { return copy_if_wanted(); }) {}
 
-void StoreCopier::copy() const {
-  name_thread("store copy");
+Next StoreCopier::copy_if_wanted() const {
+  constexpr std::uint64_t kPollMs = 1'000;
   std::error_code error;
+  if (!fs::exists(wanted_file(data_), error)) return Next::within(kPollMs);
   fs::remove_all(copy_folder(data_), error);  // of a command that was interrupted
   if (const auto copied = store_.rows().copy_to(copy_folder(data_)); !copied) {
     spdlog::error("no copy for the backup: {}", copied.error().context);
   }
   fs::remove(wanted_file(data_), error);
+  return Next::within(kPollMs);
 }
 
 Result<std::string> request_store_copy(const std::string& data_directory) {

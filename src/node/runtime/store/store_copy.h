@@ -3,29 +3,25 @@
 /// the node answers with the folder `<data>/local.copy` and deletes the request.
 #pragma once
 
-#include <future>
 #include <string>
 
+#include "node/runtime/scheduling/controller.h"
 #include "node/runtime/store/local_store.h"
 
 namespace baolian::node {
 
-/// The node's part. Threads: one of its own while it copies.
+/// The node's part.
 class StoreCopier {
  public:
-  /// `store` outlives this object.
-  StoreCopier(const LocalStore& store, std::string data_directory)
-      : store_(store), data_(std::move(data_directory)) {}
-
-  /// Begins a copy if a command waits for one. The node calls this again and again.
-  void watch();
+  /// The references outlive this object.
+  StoreCopier(Reconciler& reconciler, const LocalStore& store, std::string data_directory);
 
  private:
-  void copy() const;
+  Next copy_if_wanted() const;
 
   const LocalStore& store_;
   const std::string data_;
-  std::future<void> copying_;
+  Task task_;
 };
 
 /// The command's part: returns the folder of the copy, which the caller removes. Requires: a node

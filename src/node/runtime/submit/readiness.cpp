@@ -39,7 +39,13 @@ std::uint16_t Readiness::protocol_version_max(const InstitutionId& institution) 
 }
 
 /// Requires: the lock is held.
-void Readiness::look_at_away(Peer& peer, TimeMs now) {
+void Readiness::set_ready(const InstitutionId& id, TimeMs now) {
+  peers_[id].ready_at = now;
+  ports_.on_ready(id);
+}
+
+/// Requires: the lock is held.
+void Readiness::look_at_away(const InstitutionId& id, Peer& peer, TimeMs now) {
   if (!peer.away_since) {
     peer = {.away_since = peer.connected_at ? now : *started_at_, .written_at = peer.written_at};
   }
@@ -48,7 +54,7 @@ void Readiness::look_at_away(Peer& peer, TimeMs now) {
   if (!works) {
     peer.ready_at.reset();
   } else if (!peer.ready_at) {
-    peer.ready_at = now;
+    set_ready(id, now);
   }
 }
 
@@ -66,14 +72,14 @@ std::vector<InstitutionId> Readiness::look_at_peers(TimeMs now) {
   for (const InstitutionId& id : connected) peers_.try_emplace(id);
   for (auto& [id, peer] : peers_) {
     if (!connected.contains(id)) {
-      look_at_away(peer, now);
+      look_at_away(id, peer, now);
       continue;
     }
     peer.away_since.reset();
     if (!peer.connected_at) peer.connected_at = now;
     if (peer.ready_at) continue;
     if (!peer.has_answered && has_passed(*peer.connected_at, kWithoutAnswerMs, now)) {
-      peer.ready_at = now;
+      set_ready(id, now);
     } else if (!peer.asked_at || has_passed(*peer.asked_at, kAskEveryMs, now)) {
       peer.asked_at = now;
       out.push_back(id);
@@ -102,7 +108,7 @@ void Readiness::on_answer(const InstitutionId& from, BytesView message, TimeMs n
   const auto found = peers_.find(from);
   if (found == peers_.end() || !found->second.connected_at || found->second.ready_at) return;
   found->second.has_answered = true;
-  if (answer->height.value + kReadyBehindMax >= here.value) found->second.ready_at = now;
+  if (answer->height.value + kReadyBehindMax >= here.value) set_ready(from, now);
 }
 
 }  // namespace baolian::node

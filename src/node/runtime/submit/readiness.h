@@ -46,7 +46,7 @@ struct KnownRules {
   FIELDS(KnownRules){FIELD(protocol_version, "the newest that the sender's program executes")};
 };
 
-/// Threads: since() on any thread; the rest on the dispatcher's thread.
+/// Threads: since() on any thread; the rest on the event loop.
 class Readiness {
  public:
   struct Ports {
@@ -54,6 +54,8 @@ class Readiness {
     std::function<std::set<InstitutionId>()> connected;
     std::function<void(const InstitutionId&, Bytes)> send;
     std::function<Height()> height;  ///< certified height of this node
+    /// since() has a new time. It must not call this class.
+    std::function<void(const InstitutionId&)> on_ready = [](const InstitutionId&) {};
   };
   Readiness(const InstitutionId& self, Ports ports) : self_(self), ports_(std::move(ports)) {}
 
@@ -82,7 +84,8 @@ class Readiness {
     std::uint16_t protocol_version = 1;
   };
   std::vector<InstitutionId> look_at_peers(TimeMs now);
-  void look_at_away(Peer& peer, TimeMs now);
+  void look_at_away(const InstitutionId& id, Peer& peer, TimeMs now);
+  void set_ready(const InstitutionId& id, TimeMs now);
 
   const InstitutionId self_;
   const Ports ports_;

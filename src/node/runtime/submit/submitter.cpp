@@ -11,6 +11,7 @@
 #include "contracts/state.h"
 #include "core/thread_name.h"
 #include "ledger/members.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/submit/outbox.h"
 #include "node/runtime/submit/used_nonces.h"
 
@@ -720,8 +721,8 @@ std::optional<Error> Submitter::refused_for_clock(const ledger::Receipt& receipt
   if (!is_refused_as(receipt, contracts::Code::expiry_too_far)) return std::nullopt;
   const auto clock = chain_clock_.warning(read_clocks());
   if (!clock) return std::nullopt;
-  return fail(Errc::rejected, std::string(contracts::code_name(receipt.code)) + ": " + *clock +
-                                  ". Then ask again with a new request id");
+  return refuse(Errc::rejected, contracts::Code::expiry_too_far,
+                *clock + ". Then ask again with a new request id");
 }
 
 std::vector<std::string> Submitter::warnings() const {

@@ -10,6 +10,7 @@
 #include "ledger/files/snapshot_files.h"
 #include "node/consortium/maintenance/block_backfill.h"
 #include "node/consortium/maintenance/reindex.h"
+#include "node/hospital_node.h"
 #include "node/verify_fixture.h"
 #include "support/catch.h"
 
@@ -110,11 +111,10 @@ class Exchanges {
     add(1, *joined_, archive);
     add(2, *whole_, nodes.archive("two"));
     add(3, *whole_, nodes.archive("three"));
-    for (auto& [id, exchange] : exchanges_) exchange->start();
+    reconciler_.enter(StartPhase::current);
+    reconciler_.start();
   }
-  ~Exchanges() {
-    for (auto& [id, exchange] : exchanges_) exchange->stop();
-  }
+  ~Exchanges() { reconciler_.stop(); }
 
   bool wait_complete() {
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(60);
@@ -131,7 +131,7 @@ class Exchanges {
  private:
   void add(std::uint8_t id, const ledger::Chain& chain,
            std::shared_ptr<const ledger::Archive> of_node) {
-    HistoryExchange::Config config;
+    BlockBackfill::Config config;
     config.answer_ms = 5'000;
     config.pause_ms = 100;
     config.free_bytes_min = 0;
@@ -144,20 +144,24 @@ class Exchanges {
         message = encode(part);
         ++changed_;
       }
-      exchanges_.at(to)->on_message(self, std::move(message));
+      peers_.at(to)->on_message(self, std::move(message));
     };
-    exchanges_.emplace(self, std::make_unique<HistoryExchange>(
-                                 config, HistoryExchange::Ports{
-                                             chain, std::move(of_node), send, [] {
-                                               return std::set<InstitutionId>{number(2), number(3)};
-                                             }}));
+    const auto connected = [] { return std::set<InstitutionId>{number(2), number(3)}; };
+    auto& peers = peers_[self];
+    peers = std::make_unique<Peers>(node_.services(), reconciler_, Peers::Ports{send, connected});
+    peers->on_certified({});
+    exchanges_[self] = std::make_unique<BlockBackfill>(
+        config, BlockBackfill::Ports{chain, std::move(of_node), send, reconciler_, *peers});
   }
 
   Change change_;
   std::atomic<std::size_t> changed_{0};
   std::unique_ptr<ledger::Chain> joined_;
   std::unique_ptr<ledger::Chain> whole_;
-  std::map<InstitutionId, std::unique_ptr<HistoryExchange>> exchanges_;
+  test::HospitalNode node_;  ///< only because Peers takes Services
+  Reconciler reconciler_{wall_clock};
+  std::map<InstitutionId, std::unique_ptr<Peers>> peers_;
+  std::map<InstitutionId, std::unique_ptr<BlockBackfill>> exchanges_;
 };
 
 TEST_CASE("history: older blocks arrive, and after a reindex the node has what the others have",

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "core/clock.h"
 #include "core/file.h"
 #include "crypto/hash.h"
 #include "crypto/signing.h"
@@ -34,11 +35,11 @@ struct ReplacedKey {
     return vault::SealedDirectory::open(data + "/unlisted", "unlisted", keys).value();
   }
   void reencrypt(const LocalStore& local) const {
-    Reencryption work(both, local, data, {});
-    for (std::string said; said.find("Remove it") == said.npos; said = work.watch({}).value()) {
-      if (said.find("failed") != said.npos) FAIL(said);
-      std::this_thread::yield();
-    }
+    Reconciler reconciler(wall_clock);
+    Reencryption work(reconciler, both, local, data, {});
+    reconciler.run_due();
+    const std::string said = work.warning({}).value();
+    if (said.find("Remove it") == said.npos) FAIL(said);
   }
   bool disk_has(BytesView bytes) const {
     for (const auto& file : std::filesystem::directory_iterator(data + "/local")) {
@@ -142,10 +143,13 @@ TEST_CASE("storage key: the node asks for a new one after a year", "[node][stora
   constexpr std::uint64_t kYear = std::uint64_t{365} * 86'400'000;
   const ReplacedKey node;
   const auto store = node.store(node.first);
-  CHECK(Reencryption(node.first, *store, node.data, {}).watch(TimeMs{kYear}).has_value());
-  Reencryption newer(node.second, *store, node.data, {});
-  CHECK_FALSE(newer.watch(TimeMs{kYear + 4}).has_value());
-  CHECK(newer.watch(TimeMs{kYear + 5}).has_value());
+  Reconciler reconciler(wall_clock);
+  CHECK(Reencryption(reconciler, node.first, *store, node.data, {})
+            .warning(TimeMs{kYear})
+            .has_value());
+  Reencryption newer(reconciler, node.second, *store, node.data, {});
+  CHECK_FALSE(newer.warning(TimeMs{kYear + 4}).has_value());
+  CHECK(newer.warning(TimeMs{kYear + 5}).has_value());
 }
 
 }  // namespace

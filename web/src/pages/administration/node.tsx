@@ -86,6 +86,20 @@ const Peers = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
   />
 );
 
+const BackgroundWork = ({ controllers }: Pick<GetAnswer<'/v1/status'>, 'controllers'>) => (
+  <Table
+    rows={controllers.filter((one) => one.waiting > 0 || one.errors > 0)}
+    rowKey={(one) => one.name}
+    empty={words.noBackgroundWork}
+    columns={[
+      { title: words.controller, cell: (one) => one.name },
+      { title: words.itemsWaiting, class: 'num', cell: (one) => count(one.waiting) },
+      { title: words.waitingSince, cell: (one) => (one.since_ms ? `${dayTime(one.since_ms)} ${one.waits_for}` : '–') },
+      { title: words.lastError, cell: (one) => (one.last_error_ms ? `${dayTime(one.last_error_ms)} ${one.last_error}` : '–') },
+    ]}
+  />
+);
+
 export function NodeState() {
   const node = useLoad(examine, []);
   const backups = usePages(async ({ after, limit }) => {
@@ -138,6 +152,9 @@ export function NodeState() {
                 </Panel>
               </div>
             </div>
+            <Panel title={words.backgroundWork}>
+              <BackgroundWork controllers={status.controllers} />
+            </Panel>
             <p class="small soft">{words.aboutReport}</p>
           </>
         )}

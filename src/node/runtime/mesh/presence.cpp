@@ -1,0 +1,36 @@
+#include "node/runtime/mesh/presence.h"
+
+#include "node/runtime/mesh/peers.h"
+#include "node/runtime/submit/readiness.h"
+
+namespace baolian::node {
+
+Presence::Presence(const Services& services)
+    : services_(services),
+      update_(services.reconciler,
+              {.name = "peer_presence", .concurrency = kEventLoop, .from = StartPhase::recovered},
+              [&services] {
+                services.readiness.work(services.clock());
+                return Next::within(500);
+              }) {
+  services.peers.listen<ReadinessQuestion>(
+      any_institution, [&services](const InstitutionId& from, const ReadinessQuestion&) {
+        services.send(from, encode(KnownRules{{}, crypto::kProtocolVersionMax}));
+        services.readiness.on_question(from);
+      });
+  const auto on_answer = [&services](const InstitutionId& from, const auto& answer) {
+    services.readiness.on_answer(from, encode(answer), services.clock());
+  };
+  services.peers.listen<KnownRules>(any_institution, on_answer);
+  services.peers.listen<ReadinessAnswer>(any_institution, on_answer);
+}
+
+void Presence::on_connection(const InstitutionId& institution) const {
+  update_.wake();
+  // Readiness may have missed a short interruption.
+  if (services_.peers.connected().contains(institution) && services_.readiness.since(institution)) {
+    services_.reconciler.on_online(institution);
+  }
+}
+
+}  // namespace baolian::node

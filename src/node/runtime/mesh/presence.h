@@ -1,0 +1,20 @@
+/// Keeps Readiness up to date: asks the other nodes how far they are, and answers them.
+#pragma once
+
+#include "node/runtime/base/services.h"
+#include "node/runtime/scheduling/controller.h"
+
+namespace baolian::node {
+
+class Presence {
+ public:
+  explicit Presence(const Services& services);
+  /// A connection began or ended.
+  void on_connection(const InstitutionId& institution) const;
+
+ private:
+  const Services& services_;
+  Task update_;
+};
+
+}  // namespace baolian::node

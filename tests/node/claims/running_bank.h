@@ -1,0 +1,28 @@
+/// The embedded payment service on threads of its own. Its end is like a crash.
+#pragma once
+
+#include "core/clock.h"
+#include "node/claims/payments/payment_service.h"
+
+namespace baolian::node::test {
+
+class RunningBank final : public PaymentService {
+ public:
+  RunningBank(const std::string& directory, TimeMs paid_at)
+      : service_(EmbeddedPaymentService::open(reconciler_, directory, [paid_at] {
+                   return paid_at;
+                 }).value()) {
+    reconciler_.start();
+  }
+
+  void instruct(const PaymentInstruction& instruction, Done done) override {
+    service_->instruct(instruction, std::move(done));
+  }
+  void recall(const Hash& decision, const Done& done) override { service_->recall(decision, done); }
+
+ private:
+  Reconciler reconciler_{wall_clock};
+  std::unique_ptr<EmbeddedPaymentService> service_;
+};
+
+}  // namespace baolian::node::test
