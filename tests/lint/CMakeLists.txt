@@ -8,6 +8,8 @@ add_test(NAME lint_format COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/format.sh ${BAOLIA
 set_tests_properties(lint_format PROPERTIES LABELS script TIMEOUT 120 SKIP_RETURN_CODE 77)
 add_test(NAME lint_citations COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/citations.py)
 set_tests_properties(lint_citations PROPERTIES LABELS script TIMEOUT 60)
+add_test(NAME lint_routes COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/routes.py)
+set_tests_properties(lint_routes PROPERTIES LABELS script TIMEOUT 60)
 add_test(NAME lint_python COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/python.sh)
 set_tests_properties(lint_python PROPERTIES LABELS script TIMEOUT 120 SKIP_RETURN_CODE 77)
 add_test(NAME lint_clang_tidy COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/clang_tidy.py ${CMAKE_BINARY_DIR})

@@ -238,6 +238,7 @@ std::vector<ApiRoute> bill_order_routes(DeliveryReceiver& reading) {
        .path = "/v1/audit/claims/*/order",
        .summary = "Prepares an order for the bill of a claim.",
        .roles = {Role::lawful_access},
+       .retry = Retry::runs_again,
        .members = {required({"order"})},
        .answer = "claim order salt insurer_name reporter_name highest_nonce:int requests:[{record "
                  "content}]",
@@ -246,6 +247,7 @@ std::vector<ApiRoute> bill_order_routes(DeliveryReceiver& reading) {
        .path = "/v1/audit/orders",
        .summary = "Sends an order that two persons have signed.",
        .roles = {Role::compliance, Role::auditor, Role::lawful_access},
+       .retry = Retry::by_operation,
        .members = {{"claim"},
                    {"requests",
                     Field::objects,

@@ -205,6 +205,7 @@ std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, Escr
        .path = "/v1/audit/claims/*/escrow",
        .summary = "Opens the decisions on a claim for the regulator.",
        .roles = {Role::compliance, Role::auditor, Role::lawful_access},
+       .retry = Retry::runs_again,
        .members = {{"reason"}, {"openings", Field::flag}},
        .records_access = true,
        .answer = "...AuditedClaim recorded:Recorded|null decisions:[{number:int ...Deciders "
@@ -214,6 +215,7 @@ std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, Escr
        .path = "/v1/audit/claims/*/recompute",
        .summary = "Computes the payout again from the ordered bill.",
        .roles = {Role::compliance, Role::auditor, Role::lawful_access},
+       .retry = Retry::runs_again,
        .members = {{"opened", Field::object}, {"openings", Field::flag}},
        .records_access = true,
        .answer = "...AuditedClaim bill:Bill bill_base64 earlier_bills:[{bill_version:int "

@@ -135,6 +135,7 @@ std::vector<ApiRoute> counter_time_routes() {
        .path = "/v1/audit/counter",
        .summary = "By insurer: how many claims of a month were settled at the counter, how fast.",
        .roles = kAuditRoles,
+       .retry = Retry::runs_again,
        .parameters = {{"month"}},
        .answer = "month complete:bool insurers:[{insurer insurer_name settlements:int "
                  "at_counter:int undecided:int median_ms:int|null}]",

@@ -165,6 +165,7 @@ std::vector<ApiRoute> evidence_routes() {
        .path = "/v1/audit/log",
        .summary = "A page of a list that the chain keeps.",
        .roles = kAuditRoles,
+       .retry = Retry::runs_again,
        .parameters = api::window_fields() +
                      Fields{{"kind"}, {"id"}, {"limit", Field::count}, {"after", Field::number}},
        .answer = "...LogPage",
@@ -173,6 +174,7 @@ std::vector<ApiRoute> evidence_routes() {
        .path = "/v1/audit/evidence",
        .summary = "Evidence of a list or an operation.",
        .roles = kAuditRoles,
+       .retry = Retry::runs_again,
        .parameters = api::window_fields() + Fields{{"kind"},
                                                    {"id"},
                                                    {"height", Field::number},
@@ -184,6 +186,7 @@ std::vector<ApiRoute> evidence_routes() {
        .path = "/v1/audit/evidence",
        .summary = "Evidence of a list that names its person.",
        .roles = kAuditRoles,
+       .retry = Retry::runs_again,
        .members = api::window_fields() + Fields{required({"kind"}),
                                                 required({"id"}),
                                                 required({"statement"}),

@@ -187,6 +187,7 @@ std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
        .path = "/v1/accesses/*/check",
        .summary = "Compares an export of a system's log with what the node got.",
        .roles = kInspectors,
+       .retry = Retry::runs_again,
        .parameters = {{"columns"}, {"rows"}, {"sheet"}, {"send", Field::flag}},
        .takes_file = true,
        .is_known_by_content = true,
@@ -199,6 +200,7 @@ std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
        .path = "/v1/accesses/*/lines",
        .summary = "The kept lines about a person, or those without one.",
        .roles = kInspectors,
+       .retry = Retry::runs_again,
        .members = api::window_fields() + Fields{api::person_field(), {"unassigned", Field::flag}},
        .records_access = true,
        .answer = "lines:[{time_ms:int patient ids login code name department kind:AccessKind "
@@ -209,6 +211,7 @@ std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
        .path = "/v1/accesses/*/original",
        .summary = "The lines and the salt that open the hash in a report.",
        .roles = kInspectors,
+       .retry = Retry::runs_again,
        .members = {required({"report", Field::count})},
        .records_access = true,
        .answer = "first_report:int last_report:int salt log lines:[text]",

@@ -384,6 +384,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .path = "/v1/audit/records/*",
        .summary = "The accesses to a record.",
        .roles = kAuditRoles,
+       .retry = Retry::runs_again,
        .parameters = api::window_fields(),
        .answer = "...Coverage accesses:[Access] bases:[LegalBasis] record refused:int|null",
        .handler = with_staff(std::bind_front(list_record_accesses, std::ref(rights)))},
@@ -391,6 +392,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .path = "/v1/audit/denials",
        .summary = "Accesses that the chain denied.",
        .roles = kAuditRoles,
+       .retry = Retry::runs_again,
        .parameters = api::window_fields() + Fields{{"institution"}, {"record"}},
        .answer = "...Coverage accesses:[Access] record? not_in_evidence?:int",
        .handler = std::bind_front(list_denials, std::ref(rights))},
@@ -398,6 +400,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .path = "/v1/audit/overdue",
        .summary = "Deadlines that were missed.",
        .roles = kAuditRoles | Role::claims_adjuster,
+       .retry = Retry::runs_again,
        .parameters = api::window_fields() + Fields{{"after", Field::number}},
        .answer =
            "...Period lists:[ChainList] unreadable:int missing:int next:int|null "
@@ -411,6 +414,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .path = "/v1/audit/payouts",
        .summary = "The payouts of an insurer.",
        .roles = kAuditRoles | Role::claims_adjuster,
+       .retry = Retry::runs_again,
        .parameters = api::window_fields() + Fields{{"insurer"}, {"after", Field::number}},
        .records_access = true,
        .answer =
@@ -421,6 +425,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .path = "/v1/audit/members",
        .summary = "The members that were valid in a period.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .parameters =
            api::window_fields() + Fields{{"institution"}, {"limit", Field::count}, {"after"}},
        .answer = "...Period created_ms:int institutions:[{institution name kinds:[text] region "
@@ -431,6 +436,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .path = "/v1/audit/checkpoint",
        .summary = "The newest certified header, and proof of an older one.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .parameters = {{"height", Field::number}},
        .answer = "header:object certificate:object trail:[object] then:object|null history:[text]",
        .handler = prove_checkpoint},
@@ -438,6 +444,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .path = "/v1/audit/genesis",
        .summary = "The genesis file, with which evidence is verified.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .answer = "*:any",
        .handler = show_genesis},
   };

@@ -348,6 +348,7 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .path = "/v1/audit/person",
        .summary = "The accesses to the records of a person.",
        .roles = kAuditRoles,
+       .retry = Retry::runs_again,
        .members = about_person + Fields{{"all", Field::flag}},
        .answer = "...PersonQuestion accesses:[Access] keys:[KeyChange] consents_left_out?:int "
                  "bases:[LegalBasis={basis_id kind:'consent'|'claim' institution institution_name "
@@ -358,6 +359,7 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .path = "/v1/audit/after-revocation",
        .summary = "Accesses after a consent of a person ended.",
        .roles = kAuditRoles,
+       .retry = Retry::runs_again,
        .members = about_person,
        .answer =
            "...PersonQuestion revocations:[EndedConsent={consent grantee grantee_name given_ms:int "
@@ -370,6 +372,7 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .path = "/v1/audit/invoice",
        .summary = "Who reported an invoice, and who tried to.",
        .roles = kAuditRoles,
+       .retry = Retry::runs_again,
        .members = {{"code"}, required({"number"}), {"reason"}, {"after", Field::number}},
        .answer = "...InvoiceReport others:[InvoiceReport={reported_ms:int reporter reporter_name "
                  "claims:int}] refused:[InvoiceAttempt={time_ms:int height:int leaf:int reporter "
@@ -383,6 +386,7 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .path = "/v1/audit/questions/*/*",
        .summary = "What a recorded question was about.",
        .roles = {Role::audit_admin, Role::data_officer},
+       .retry = Retry::runs_again,
        .answer =
            "time_ms:int member purpose:Purpose question about reason salt canonical commitment",
        .handler = show_question},

@@ -122,6 +122,7 @@ std::vector<ApiRoute> pseudonym_routes() {
        .path = "/v1/audit/pseudonyms",
        .summary = "Questions to this evaluator by institution and day, and wrong answers.",
        .roles = kAuditRoles,
+       .retry = Retry::runs_again,
        .parameters = {{"month"}},
        .answer = "month is_evaluator:bool evaluators:[{institution institution_name}] "
                  "keys:[{from:text|null "

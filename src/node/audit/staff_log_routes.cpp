@@ -175,6 +175,7 @@ std::vector<ApiRoute> staff_log_routes() {
        .path = "/v1/audit/staff",
        .summary = "The staff log of this institution.",
        .roles = kAuditRoles,
+       .retry = Retry::runs_again,
        .parameters =
            api::window_fields() + Fields{{"limit", Field::count}, {"after", Field::number}},
        .records_access = true,

@@ -7,6 +7,7 @@
 #include "contracts/calendar.h"
 #include "contracts/events.h"
 #include "contracts/operations.h"
+#include "contracts/policies/life.h"
 #include "contracts/products/figures.h"
 
 namespace baolian::sim {

@@ -9,6 +9,7 @@
 #include "cli/runtime/institutions.h"
 #include "cli/runtime/output.h"
 #include "formats/input/table.h"
+#include "node/claims/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -26,36 +27,33 @@ struct ClaimListOptions {
   bool with_amounts = false;
 };
 
-Result<std::string> claim_filter(const Context& context, const ClaimListOptions& options) {
-  std::string out = options.state.empty() ? "" : "&state=" + options.state;
-  for (const auto& [name, text] :
-       {std::pair("reporter", options.hospital), std::pair("insurer", options.insurer)}) {
+Result<v1::ListClaims::In> claim_filter(const Context& context, const ClaimListOptions& options) {
+  v1::ListClaims::In out{.newest = options.limit > 0, .amounts = options.with_amounts};
+  if (options.limit > 0) out.limit = options.limit;
+  if (!options.state.empty()) out.state = options.state;
+  for (const auto& [member, text] :
+       {std::pair(&out.reporter, options.hospital), std::pair(&out.insurer, options.insurer)}) {
     if (text.empty()) continue;
     TRY(const InstitutionId id, find_institution(context, text));
-    out += fmt::format("&{}={}", name, id.hex());
+    *member = id.hex();
   }
   if (!options.from.empty()) {
-    TRY(const std::uint64_t ms, parse_time(options.from));
-    out += fmt::format("&filed_from_ms={}", ms);
+    TRY(out.filed_from_ms, parse_time(options.from));
   }
-  for (const auto& [name, text] :
-       {std::pair("filed_to_ms", options.to), std::pair("due_before_ms", options.due_by)}) {
+  for (const auto& [member, text] :
+       {std::pair(&out.filed_to_ms, options.to), std::pair(&out.due_before_ms, options.due_by)}) {
     if (text.empty()) continue;
-    TRY(const std::uint64_t ms, parse_end_time(text));
-    out += fmt::format("&{}={}", name, ms);
+    TRY(*member, parse_end_time(text));
   }
   return out;
 }
 
 Result<json> list_claims(Context& context, const ClaimListOptions& options) {
   const std::size_t limit = options.limit;
-  TRY(const std::string filter, claim_filter(context, options));
+  TRY(const v1::ListClaims::In in, claim_filter(context, options));
   TRY(ApiClient client, context.connect());
-  std::string target =
-      limit == 0 ? "/v1/claims?limit=1000" : fmt::format("/v1/claims?newest=1&limit={}", limit);
-  target += filter + (options.with_amounts ? "&amounts=1" : "");
-  TRY(json out,
-      limit == 0 ? client.request_list(target, "claims") : client.request_json("GET", target));
+  TRY(json out, limit == 0 ? client.request_list(v1::target_of<v1::ListClaims>(in), "claims")
+                           : client.call<v1::ListClaims>(in));
   std::stable_sort(out["claims"].begin(), out["claims"].end(), [](const json& a, const json& b) {
     return number_at(a, "filed_ms") < number_at(b, "filed_ms");
   });
@@ -109,7 +107,7 @@ void add_bill(CLI::App& group, Context& context) {
       ->check(CLI::IsMember({"en", "zh"}));
   on_run(*command, context, [options, &context]() -> Result<void> {
     TRY(ApiClient client, context.connect());
-    TRY(const json claim, client.request_json("GET", "/v1/claims/" + options->record));
+    TRY(const json claim, client.call<v1::ShowClaim>(options->record, {}));
     // The bill comes to the insurer's vault after the filing; until then the hospital is asked.
     options->request = claim.value("state", "") == "filed";
     return read_record(context, client, *options);
@@ -173,14 +171,14 @@ void add_claim_commands(CLI::App& app, Context& context) {
   auto* one = group->add_subcommand("show", "One claim with all its fields");
   one->add_option("claim", *id, "claim id")->required();
   one->footer("Example:\n  baolian claim show 41d0…");
-  one->callback([id, &context] { show(context, context.get("/v1/claims/" + *id), print_claim); });
+  one->callback(
+      [id, &context] { show(context, context.call<v1::ShowClaim>(*id, {}), print_claim); });
 
   auto* timeline = group->add_subcommand("timeline", "What happened to a claim, with times");
   timeline->add_option("claim", *id, "claim id")->required();
   timeline->footer("Example:\n  baolian claim timeline 41d0…");
-  timeline->callback([id, &context] {
-    show(context, context.get("/v1/claims/" + *id + "/timeline"), print_timeline);
-  });
+  timeline->callback(
+      [id, &context] { show(context, context.call<v1::ShowTimeline>(*id, {}), print_timeline); });
 }
 
 }  // namespace baolian::cli

@@ -7,6 +7,7 @@
 #include "cli/claims/desk_commands.h"
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
+#include "node/claims/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -60,14 +61,13 @@ void add_bill_changes(CLI::App& group, Context& context) {
       "  baolian claim changes 41d0…\n"
       "  baolian claim changes 41d0… --from 1 --to 3");
   const auto id = add_required(*command, "claim", "claim id");
-  const auto from = add_optional(*command, "--from", "the earlier version, from 1");
-  const auto to = add_optional(*command, "--to", "the later version");
+  const auto in = std::make_shared<v1::CompareVersions::In>();
+  command->add_option("--from", in->from, "the earlier version, from 1");
+  command->add_option("--to", in->to, "the later version");
   for (const char* name : {"--from", "--to"})
     command->get_option(name)->check(CLI::Range(1, 65536));
-  command->callback([id, from, to, &context] {
-    std::string query = from->empty() ? "" : "?from=" + *from;
-    if (!to->empty()) query += (query.empty() ? "?to=" : "&to=") + *to;
-    show(context, context.get("/v1/claims/" + *id + "/versions" + query), print_bill_changes);
+  command->callback([id, in, &context] {
+    show(context, context.call<v1::CompareVersions>(*id, *in), print_bill_changes);
   });
 }
 
@@ -94,8 +94,7 @@ void add_money_back(CLI::App& group, Context& context) {
       return fail(Errc::bad_argument, "--amount must be above 0 and written as 1250.00");
     }
     show(context,
-         context.post("/v1/claims/" + *id + "/money-back",
-                      {{"amount_fen", *minor}, {"reference", *reference}}),
+         context.call<v1::BookMoneyBack>(*id, {.amount_fen = *minor, .reference = *reference}),
          print_money_back);
     return ok();
   });
@@ -109,10 +108,8 @@ void add_lower_payment(CLI::App& group, Context& context) {
       "A new decision lowers the payout. Repeating the command changes nothing.\n\nExample:\n"
       "  baolian claim lower-payment 41d0…");
   const auto id = add_required(*command, "claim", "claim id");
-  command->callback([id, &context] {
-    show(context, context.post("/v1/claims/" + *id + "/lower-payment", json::object()),
-         print_money_back);
-  });
+  command->callback(
+      [id, &context] { show(context, context.call<v1::LowerPayment>(*id, {}), print_money_back); });
 }
 
 }  // namespace

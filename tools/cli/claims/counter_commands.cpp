@@ -10,6 +10,7 @@
 #include "cli/records/reported_rows.h"
 #include "cli/runtime/short_ids.h"
 #include "formats/input/table.h"
+#include "node/claims/counter/counter_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -99,17 +100,20 @@ void print_my_accesses(json answer) {
 }
 
 Result<json> ask_for_stays(Context& context, const CounterOptions& options) {
-  if (!options.id.empty())
-    return context.post("/v1/stays/query", {{"number", options.id}, {"all", true}});
-  if (!options.person.empty() || !options.person_file.empty())
-    return options.post_about_person(context, "/v1/stays/query");
-  return context.get(std::string("/v1/stays?limit=50") + (options.waiting ? "&state=waiting" : "") +
-                     (options.after.empty() ? "" : "&after=" + options.after));
+  if (!options.id.empty()) return context.call<v1::FindStays>({.number = options.id, .all = true});
+  if (!options.person.empty() || !options.person_file.empty()) {
+    TRY(const std::string number, read_one_person(context, options.person, options.person_file));
+    return context.call<v1::FindStays>({.person = v1::PersonInput{number}});
+  }
+  v1::ListStays::In in{.limit = 50};
+  if (options.waiting) in.state = "waiting";
+  if (!options.after.empty()) in.after = options.after;
+  return context.call<v1::ListStays>(in);
 }
 
 Result<json> ask_for_payers(Context& context, const CounterOptions& options) {
   TRY(const std::string id, named_stay(context, options.id, StayUse::look, "encounter,claim"));
-  return context.post("/v1/stays/" + id + "/payers", json::object());
+  return context.call<v1::ShowPayers>(id, {});
 }
 
 void print_stay_payers(const json& answer) {

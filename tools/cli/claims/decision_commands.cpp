@@ -14,6 +14,7 @@
 #include "formats/input/supplement_json.h"
 #include "formats/input/table.h"
 #include "ledger/genesis.h"
+#include "node/claims/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -95,7 +96,7 @@ void add_explain(CLI::App& group, Context& context) {
   auto language = std::make_shared<std::string>("en");
   command->add_option("--language", *language, "zh or en")->check(CLI::IsMember({"zh", "en"}));
   command->callback([id, language, &context] {
-    show_explanation(context, context.get("/v1/claims/" + *id + "/explanation"), *language);
+    show_explanation(context, context.call<v1::ExplainClaim>(*id, {}), *language);
   });
 }
 
@@ -116,8 +117,8 @@ Result<json> supplement(Context& context, const std::string& claim, const std::s
     TRY(const std::string bytes, read_text_file(paper, kPaperBytesMax));
     content = to_bytes(bytes);
   }
-  return context.post("/v1/claims/" + claim + "/supplement",
-                      {{"content_base64", crypto::base64_encode(content)}});
+  return context.call<v1::SupplementClaim>(claim,
+                                           {.content_base64 = crypto::base64_encode(content)});
 }
 
 void add_supplement(CLI::App& group, Context& context) {
@@ -302,9 +303,9 @@ void add_payout_command(CLI::App& audit_group, Context& context) {
   const auto open = add_switch(*command, "--open", "open the amounts: for auditors of the insurer");
   command->callback([id, open, &context] {
     if (!*open) {
-      return show_explanation(context, context.get("/v1/claims/" + *id + "/explanation"), "en");
+      return show_explanation(context, context.call<v1::ExplainClaim>(*id, {}), "en");
     }
-    const auto answer = context.post("/v1/claims/" + *id + "/recompute", json::object());
+    const auto answer = context.call<v1::RecomputePayout>(*id, {});
     show(context, answer, print_recomputed);
     if (answer && !answer->value("holds", false)) context.exit = Exit::invalid;
   });

@@ -12,6 +12,7 @@
 #include "core/file.h"
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
+#include "node/claims/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -173,9 +174,9 @@ void add_claim_options(CLI::App& group, Context& context) {
   options->add_option("--diagnosis", *diagnoses, "CODE=CANDIDATE: the questions if it means this")
       ->allow_extra_args(false);
   options->callback([id, answers, diagnoses, &context] {
-    json body = {{"answers", *answers}};
-    if (!diagnoses->empty()) body["diagnoses"] = *diagnoses;  // older nodes refuse the member
-    show(context, context.post("/v1/claims/" + *id + "/options", body),
+    show(context,
+         context.call<v1::ShowOptions>(*id,
+                                       {.ruling = {.diagnoses = *diagnoses}, .answers = *answers}),
          [&](const json& answer) { print_claim_options(answer, bill_money(context)); });
   });
 

@@ -17,6 +17,7 @@
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
 #include "ledger/transaction.h"
+#include "node/claims/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -66,22 +67,22 @@ Result<Entry> read_entry(const std::string& text, const char* option, const char
 }
 
 /// The ruling as the API takes it.
-Result<json> ruling_body(const ReviewOptions& options, const BillMoney& money) {
-  json out = {{"verdict", options.verdict}, {"reason", options.reason}, {"with_bill", true}};
-  if (!options.pre_existing.empty()) out["pre_existing"] = options.pre_existing == "yes";
-  if (!options.diagnoses.empty()) out["diagnoses"] = options.diagnoses;
+Result<v1::RulingInput> ruling_body(const ReviewOptions& options, const BillMoney& money) {
+  v1::RulingInput out{
+      .verdict = options.verdict, .reason = options.reason, .diagnoses = options.diagnoses};
+  if (!options.pre_existing.empty()) out.pre_existing = options.pre_existing == "yes";
   for (const std::string& text : options.item_classes) {
     TRY(const Entry one, read_entry(text, "--item-class", "ITEM=CLASS, such as 3=C"));
-    out["item_classes"].push_back({{"item", one.number}, {"class", one.value}});
+    out.item_classes.push_back({one.number, one.value});
   }
   for (const std::string& text : options.refused_items) {
     TRY(const Entry one, read_entry(text, "--refuse", "ITEM=REASON, such as 3=整形项目"));
-    out["refused_items"].push_back({{"item", one.number}, {"reason", one.value}});
+    out.refused_items.push_back({one.number, one.value});
   }
   for (const std::string& text : options.expenses) {
     TRY(const Entry one, read_entry(text, "--expense", "LIABILITY=AMOUNT, such as 2=50000.00"));
     TRY(const std::uint64_t amount, fhir::parse_amount(one.value, money.minor_digits));
-    out["expenses"].push_back({{"liability", one.number}, {"amount_fen", amount}});
+    out.expenses.push_back({one.number, amount});
   }
   return out;
 }
@@ -156,8 +157,8 @@ Result<std::string> sign_proposal(const Context& context, const json& proposal,
 
 Result<json> prepare(const Context& context, ApiClient& client, const ReviewOptions& options) {
   if (options.proposal.empty()) {
-    TRY(const json body, ruling_body(options, bill_money(context)));
-    return client.request_json("POST", "/v1/claims/" + options.claim + "/proposal", body);
+    TRY(const v1::RulingInput ruling, ruling_body(options, bill_money(context)));
+    return client.call<v1::ProposeDecision>(options.claim, {.ruling = ruling, .with_bill = true});
   }
   if (!std::filesystem::exists(options.proposal) && options.proposal.size() >= 8) {
     TRY(const json waiting, client.request_list("/v1/proposals", "proposals"));
@@ -171,9 +172,10 @@ Result<json> prepare(const Context& context, ApiClient& client, const ReviewOpti
   const json proposal = json::parse(text, nullptr, false);
   if (!proposal.is_object()) return fail(Errc::bad_json, "the proposal's file is no JSON object");
   // Only its name is taken from the file. What is shown and signed comes from the node.
-  return client.request_json(
-      "POST", "/v1/claims/" + options.claim + "/proposal",
-      {{"content_hash", exact_text_at(proposal, "content_hash")}, {"with_bill", true}});
+  const auto hash = Hash::from_hex_text(exact_text_at(proposal, "content_hash"));
+  if (!hash) return fail(Errc::bad_argument, "'content_hash' must be hexadecimal digits of an id");
+  return client.call<v1::ProposeDecision>(options.claim,
+                                          {.content_hash = *hash, .with_bill = true});
 }
 
 /// Items may belong to a liability that persons decide. Plain acceptance pays them under the other
@@ -189,9 +191,8 @@ json other_payouts(const Context& context, ApiClient& client, const ReviewOption
   if (!options.proposal.empty() || options.verdict != "accept" || !body ||
       std::none_of(reasons.begin(), reasons.end(), is_left))
     return out;
-  body->erase("with_bill");
-  (*body)["access"] = number_at(proposal, "access_height");
-  const auto shown = client.request_json("POST", "/v1/claims/" + options.claim + "/options", *body);
+  const auto shown = client.call<v1::ShowOptions>(
+      options.claim, {.ruling = *body, .access = number_at(proposal, "access_height")});
   if (!shown) return out;
   for (const json& question : (*shown)["questions"]) {
     for (const json& choice : question["choices"]) {
@@ -263,12 +264,13 @@ Result<json> review(Context& context, const ReviewOptions& options) {
   }
   TRY(check_pays(options, proposal));
   TRY(confirm_payout(context, options, proposal));
-  json body = {{"content_hash", proposal.value("content_hash", "")}};
-  TRY(body["cosignature"], sign_proposal(context, proposal, options, "content"));
+  v1::SignDecision::In in;
+  TRY(in.content_hash, Hash::from_hex_text(exact_text_at(proposal, "content_hash")));
+  TRY(in.cosignature, sign_proposal(context, proposal, options, "content"));
   if (proposal.contains("content_alone")) {
-    TRY(body["cosignature_alone"], sign_proposal(context, proposal, options, "content_alone"));
+    TRY(in.cosignature_alone, sign_proposal(context, proposal, options, "content_alone"));
   }
-  TRY(json answer, client.request_json("POST", "/v1/claims/" + options.claim + "/decision", body));
+  TRY(json answer, client.call<v1::SignDecision>(options.claim, in));
   for (const char* name :
        {"payable_fen", "billed_fen", "withheld", "content", "content_alone", "content_hash",
         "due_ms", "explanation_zh", "explanation_en", "persons_needed", "reasons", "difference_fen",
@@ -403,7 +405,7 @@ void add_to_person(CLI::App& group, Context& context) {
       "  baolian claim to-person 41d0…");
   const auto id = add_required(*command, "claim", "claim id");
   command->callback([id, &context] {
-    show(context, context.post("/v1/claims/" + *id + "/to-person", json::object()),
+    show(context, context.call<v1::PassToPerson>(*id, {}),
          "in review, certified at height {height:d}; decide with: baolian claim review {claim}\n");
   });
 }
@@ -531,11 +533,9 @@ void add_close_case(CLI::App& group, Context& context) {
   const auto name = std::make_shared<std::string>();
   close->add_option("--case", *name, "its name, such as year_differs, if the claim has several");
   close->callback([id, reason, is_same, in_full, name, &context] {
-    json body = {{"reason", *reason}};
-    if (!name->empty()) body["case"] = *name;
-    if (*in_full) body["pay_in_full"] = true;
-    if (*is_same) body["same_person"] = true;  // older nodes refuse the field
-    show(context, context.post("/v1/claims/" + *id + "/close-case", body), [](const json& answer) {
+    const v1::CloseCase::In in{
+        .reason = *reason, .name = *name, .same_person = *is_same, .pay_in_full = *in_full};
+    show(context, context.call<v1::CloseCase>(*id, in), [](const json& answer) {
       print_filled(answer, "case of {claim} closed\n");
       if (!answer.contains("same_person") && !answer.contains("closed")) {
         fmt::print(

@@ -8,6 +8,7 @@
 #include "cli/runtime/institutions.h"
 #include "formats/fhir/money.h"
 #include "ledger/genesis.h"
+#include "node/claims/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -70,14 +71,16 @@ Result<json> search_body(const Context& context, const SearchOptions& options) {
 }
 
 Result<json> search_all_pages(const Context& context, const SearchOptions& options) {
-  TRY(json body, search_body(context, options));
+  TRY(const json body, search_body(context, options));
   TRY(ApiClient client, context.connect());
-  body["limit"] = 1000;
+  v1::SearchClaims::In in;
+  node::api::read_json(body, in.terms);
+  in.terms.limit = 1000;
   json rows = json::array();
   while (true) {
-    TRY(json page, client.request_json("POST", "/v1/claims/search", body));
+    TRY(json page, client.call<v1::SearchClaims>(in));
     for (json& row : page["claims"]) rows.push_back(std::move(row));
-    body["after"] = page["next"];
+    node::api::read_json(page["next"], in.after);
     if (!page["next"].is_null()) continue;
     page["claims"] = std::move(rows);
     return page;

@@ -16,6 +16,8 @@
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
 #include "ledger/genesis.h"
+#include "node/claims/counter/counter_api.h"
+#include "node/claims/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -41,10 +43,9 @@ struct SettleOptions {
 
 Result<json> ask_cover(Context& context, const SettleOptions& options) {
   TRY(const std::string person, read_one_person(context, options.person, options.person_file));
-  json body = {{"person", {{"value", person}}}};
-  if (!options.day.empty()) body["day"] = options.day;
-  if (!options.stay.empty()) body["number"] = options.stay;
-  return context.post("/v1/counter/cover", body);
+  v1::AskCover::In in{.person = {person}, .number = options.stay};
+  if (!options.day.empty()) in.day = options.day;
+  return context.call<v1::AskCover>(in);
 }
 
 /// The end of the second year after the cover, so that late bills can be claimed.
@@ -80,15 +81,15 @@ Result<json> post_counter_bill(Context& context, const SettleOptions& options,
   if (!bill) return fail(bill.error().code, options.file + ": " + bill.error().context);
   TRY(ApiClient client, context.connect());
   TRY(const std::string answer,
-      client.request_text("POST", target + (options.base_cost_item ? "1" : "0"), *std::move(bill),
-                          "application/fhir+json"));
+      client.request_text("POST", target, *std::move(bill), "application/fhir+json"));
   json out = json::parse(answer, nullptr, false);
   if (!out.is_object()) return fail(Errc::bad_json, "the node's answer is no JSON");
   return out;
 }
 
 Result<json> ask_preview(Context& context, const SettleOptions& options) {
-  return post_counter_bill(context, options, "/v1/counter/preview?base_cost_item=");
+  return post_counter_bill(context, options,
+                           v1::target_of<v1::PreviewBill>({options.base_cost_item}));
 }
 
 void print_previewed_split(const json& answer) {
@@ -100,13 +101,13 @@ void print_previewed_split(const json& answer) {
 }
 
 Result<json> settle_bill(Context& context, const SettleOptions& options) {
-  std::string target =
-      fmt::format("/v1/counter/settle?wait_ms={}&anyway={:d}", options.wait_ms, options.anyway);
+  v1::Settle::In in{.wait_ms = options.wait_ms,
+                    .anyway = options.anyway,
+                    .base_cost_item = options.base_cost_item};
   if (!options.refund.empty()) {
-    TRY(const std::uint64_t refund, counter_amount(context, options.refund, "--refund"));
-    target += fmt::format("&refund={}", refund);
+    TRY(in.refund, counter_amount(context, options.refund, "--refund"));
   }
-  auto out = post_counter_bill(context, options, target + "&base_cost_item=");
+  auto out = post_counter_bill(context, options, v1::target_of<v1::Settle>(in));
   if (out || out.error().code != Errc::closed) return out;
   return fail(Errc::closed,
               "the node did not answer, and the bill may be reported. Send the same "
@@ -114,18 +115,19 @@ Result<json> settle_bill(Context& context, const SettleOptions& options) {
                   out.error().context + ")");
 }
 
-void print_split(const json& split) {
-  if (split.value("repeated", false)) fmt::print("reported before; this is how it stands\n");
-  fmt::print("{}", split_text(split));
-  if (!exact_text_at(split, "message").empty()) print_filled(split, "note: {message}\n");
-  const bool is_at_counter = split.value("at_counter", false);
+void print_split(const json& answer) {
+  const v1::ReportedSplit reported = v1::answer_of<v1::Settle>(answer);
+  const node::Split& split = reported.split;
+  if (reported.repeated) fmt::print("reported before; this is how it stands\n");
+  fmt::print("{}", split_text(answer));
+  if (!reported.message.empty()) fmt::print("note: {}\n", input::printable(reported.message));
   // Another stay may have the same number, or get it before the command is run.
-  const std::string stay = exact_text_at(split, "stay").substr(0, 12);
-  const auto due = split.value("due_now_fen", std::int64_t{0});
-  if (split.value("receipt_missing", false) || split.value("refund_unconfirmed", false)) {
+  const std::string stay = split.stay.hex().substr(0, 12);
+  const std::int64_t due = split.due_now_fen;
+  if (split.receipt_missing || split.refund_unconfirmed) {
     fmt::print("first record what the patient has paid: baolian counter leave {} --paid AMOUNT\n",
                stay);
-  } else if (is_at_counter) {
+  } else if (split.at_counter) {
     fmt::print("when {}: baolian counter leave {}\n",
                due < 0 ? "the hospital has paid the patient" : "the patient has paid", stay);
   } else if (due != 0) {
@@ -135,7 +137,7 @@ void print_split(const json& split) {
 
 Result<json> read_split(Context& context, const std::string& stay, StayUse use) {
   TRY(const std::string id, named_stay(context, stay, use));
-  TRY(json out, context.get("/v1/stays/" + id));
+  TRY(json out, context.call<v1::ShowStay>(id, {}));
   if (out.contains("payers")) return out;
   return fail(Errc::not_authorized,
               "a split needs the role data_officer and protocol version 3; 'baolian stay payers' "
@@ -145,7 +147,7 @@ Result<json> read_split(Context& context, const std::string& stay, StayUse use) 
 Result<json> ask_splits(Context& context, const SettleOptions& options) {
   if (!options.stay.empty()) return read_split(context, options.stay, StayUse::look);
   TRY(ApiClient client, context.connect());
-  return client.request_list("/v1/stays?state=open", "stays");
+  return client.request_list(v1::target_of<v1::ListStays>({.state = "open"}), "stays");
 }
 
 void print_splits(const json& answer) {
@@ -159,33 +161,31 @@ void print_splits(const json& answer) {
 }
 
 Result<json> let_leave(Context& context, const SettleOptions& options) {
-  json body = json::object();
+  v1::Leave::In in{.above_bill = options.above_bill};
   if (!options.paid.empty()) {
     const bool is_paid_out = options.paid.starts_with('-');
-    TRY(body[is_paid_out ? "paid_out_fen" : "paid_fen"],
+    TRY((is_paid_out ? in.paid_out_fen : in.paid_fen),
         counter_amount(context, options.paid.substr(is_paid_out ? 1 : 0), "--paid"));
   }
-  if (options.above_bill) body["above_bill"] = true;
   TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
-  return context.post("/v1/stays/" + id + "/leave", body);
+  return context.call<v1::Leave>(id, in);
 }
 
 Result<json> reverse_bill(Context& context, const SettleOptions& options) {
-  json body = json::object();
+  v1::Reverse::In in{.wait_ms = options.wait_ms, .wrong_person = options.wrong_person};
   if (!options.refund.empty()) {
-    TRY(body["refund_fen"], counter_amount(context, options.refund, "--refund"));
+    TRY(in.refund_fen, counter_amount(context, options.refund, "--refund"));
   }
-  if (options.wrong_person) body["wrong_person"] = true;
   TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
-  return context.post(fmt::format("/v1/stays/{}/reverse?wait_ms={}", id, options.wait_ms), body);
+  return context.call<v1::Reverse>(id, in);
 }
 
 /// An insurer writes its letter a moment after the decision.
 Result<json> fetch_letter(Context& context, const SettleOptions& options, const json& payer) {
   constexpr int kAttempts = 5;
   for (int attempt = 1;; ++attempt) {
-    auto out = context.post("/v1/claims/" + exact_text_at(payer, "claim") + "/letter",
-                            {{"language", options.language}, {"form", options.reference}});
+    auto out = context.call<v1::DeliverLetter>(
+        exact_text_at(payer, "claim"), {.language = options.language, .form = options.reference});
     if (out || out.error().code != Errc::busy || attempt == kAttempts) return out;
     std::this_thread::sleep_for(std::chrono::milliseconds(400));
   }
@@ -362,7 +362,7 @@ Result<std::uint64_t> counter_amount(const Context& context, std::string text, c
 Result<std::string> named_stay(Context& context, const std::string& text, StayUse use,
                                const std::string& kinds) {
   TRY(const json found,
-      context.post("/v1/stays/query", {{"number", text}, {"all", use == StayUse::change}}));
+      context.call<v1::FindStays>({.number = text, .all = use == StayUse::change}));
   const json& stays = found["stays"];
   if (stays.empty()) {
     TRY(const std::string id, whole_id(context, kinds, /*must_exist=*/false, text));

@@ -9,6 +9,7 @@
 #include "cli/persons/person_file.h"
 #include "formats/input/table.h"
 #include "net/http_target.h"
+#include "node/insurance/policies/policies_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -105,20 +106,15 @@ struct WantedPolicies {
 Result<json> find_policies(const Context& context, const WantedPolicies& wanted) {
   if (!wanted.number.empty() || !wanted.file.empty()) {
     TRY(const std::string person, read_one_person(context, wanted.number, wanted.file));
-    return context.post("/v1/policies/query", {{"person", {{"value", person}}}});
+    return context.call<v1::FindPolicies>({.person = {person}});
   }
-  std::string target = "/v1/policies?limit=1000";
-  const auto add_filter = [&](const char* name, const std::string& value) {
-    if (!value.empty()) target += fmt::format("&{}={}", name, net::percent_encode(value));
-  };
-  add_filter("holder", wanted.holder);
-  add_filter("state", wanted.state);
-  add_filter("product", wanted.product);
+  v1::ListPolicies::In in{
+      .holder = wanted.holder, .state = wanted.state, .product = wanted.product, .limit = 1000};
   TRY(ApiClient client, context.connect());
   json out = {{"policies", json::array()}, {"next", wanted.after}};
   while (!out["next"].is_null() && out["policies"].size() < ApiClient::kRowsMax) {
-    const std::string after = net::percent_encode(exact_text_at(out, "next"));
-    TRY(json page, client.request_json("GET", after.empty() ? target : target + "&after=" + after));
+    TRY(in.after, v1::id_or_zeros<PolicyId>(exact_text_at(out, "next"), "after"));
+    TRY(json page, client.call<v1::ListPolicies>(in));
     for (json& row : page["policies"]) out["policies"].push_back(std::move(row));
     out["next"] = std::move(page["next"]);
   }

@@ -15,6 +15,7 @@
 #include "crypto/base64.h"
 #include "formats/input/table.h"
 #include "ledger/transaction.h"
+#include "node/insurance/policies/policies_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -52,17 +53,26 @@ std::vector<json*> parts_of_file(json& file) {
   return out;
 }
 
-/// Sends these members of a part to the route for its kind. `step`: "check" or "send".
-Result<json> post_part(ApiClient& client, const json& part, const std::string& step,
-                       std::initializer_list<const char*> members) {
-  json body = json::object();
-  for (const char* name : members) {
-    if (part.contains(name)) body[name] = part[name];
+/// A part of a file has the inputs of the route among its members.
+template <typename Route>
+Result<json> call_with_part(ApiClient& client, const json& part) {
+  typename Route::In in;
+  node::api::read_json(part, in);
+  return client.call<Route>(in);
+}
+
+Result<json> check_officer_part(ApiClient& client, const json& part) {
+  return part.contains("kind") ? call_with_part<v1::CheckChange>(client, part)
+                               : call_with_part<v1::CheckPastCover>(client, part);
+}
+
+Result<json> send_officer_part(ApiClient& client, const json& part) {
+  const bool is_change = part.contains("kind");
+  if (is_change || part.contains("request_id")) {
+    client.use_request_id(exact_text_at(part, "request_id"));
   }
-  if (!part.contains("kind")) return client.request_json("POST", "/v1/policies/past/" + step, body);
-  body["kind"] = part["kind"];
-  if (step == "send") body.erase("forms_base64");
-  return client.request_json("POST", "/v1/policies/changes/" + step, body);
+  return is_change ? call_with_part<v1::SendChange>(client, part)
+                   : call_with_part<v1::SendPastCover>(client, part);
 }
 
 Result<json> prepare(Context& context, EnrolOptions& options, const std::string& output) {
@@ -97,8 +107,7 @@ Result<json> approve_file(Context& context, const std::string& path, bool only_s
   TRY(const Profile profile, context.profile());
   json out;
   for (json* part : parts_of_file(file)) {
-    TRY(json checked,
-        post_part(client, *part, "check", {"institution", "content_base64", "forms_base64"}));
+    TRY(json checked, check_officer_part(client, *part));
     TRY((*part)["cosignature"],
         sign_part(profile, *signer, *part, number_at(checked, "signature_ms")));
     if (out.is_null()) {
@@ -125,9 +134,7 @@ Result<json> send_approved(Context& context, const std::string& path) {
   json out;
   std::optional<Error> refusal;
   for (const json* part : parts) {
-    const auto answer =
-        post_part(client, *part, "send",
-                  {"request_id", "content_base64", "forms_base64", "own_base64", "cosignature"});
+    const auto answer = send_officer_part(client, *part);
     if (!part->contains("kind") || (!answer && answer.error().code != Errc::rejected))
       return answer;
     if (!answer) refusal = answer.error();

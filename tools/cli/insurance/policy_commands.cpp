@@ -16,6 +16,7 @@
 #include "crypto/random.h"
 #include "formats/input/lists/list_frame.h"
 #include "formats/input/table.h"
+#include "node/insurance/policies/policies_api.h"
 #include "progress_bar.h"
 #include "vault/subject_keys.h"
 
@@ -247,19 +248,18 @@ struct ConfirmOptions {
 
 /// Asks page by page. The lines are kept only for --json.
 Result<ConsentCounts> confirm_pages(const Context& context, const ConfirmOptions& options,
-                                    json body, Spool& lines) {
+                                    v1::ConfirmPolicies::In in, Spool& lines) {
   TRY(ApiClient client, context.connect());
   ConsentCounts out;
   const char* joint = "\n";
   std::string after = options.after;
   const std::vector<std::string>& named = options.policies;
   for (std::size_t first = 0;;) {
-    for (; first < named.size() && body["policies"].size() < EnrolOptions::kPersonsOfCall;
-         ++first) {
-      body["policies"].push_back(named[first]);
+    for (; first < named.size() && in.policies.size() < EnrolOptions::kPersonsOfCall; ++first) {
+      in.policies.push_back(named[first]);
     }
-    if (!after.empty()) body["after"] = after;
-    auto part = client.request_json("POST", "/v1/policies/confirm", body);
+    in.after = after;
+    auto part = client.call<v1::ConfirmPolicies>(in);
     if (!part && after.empty()) return part.error();
     if (!part) {
       return fail(
@@ -272,7 +272,7 @@ Result<ConsentCounts> confirm_pages(const Context& context, const ConfirmOptions
       if (context.json) lines.add(std::exchange(joint, ",\n") + line.dump());
     }
     if ((*part)["next"].is_null() && first == named.size()) return out;
-    body.erase("policies");
+    in.policies.clear();
     if (named.empty()) after = exact_text_at(*part, "next");
     if (tools::ProgressBar::is_wanted()) {
       tools::ProgressBar().show("asked about", out.confirmed + out.open, named.size(),
@@ -282,15 +282,15 @@ Result<ConsentCounts> confirm_pages(const Context& context, const ConfirmOptions
 }
 
 Result<void> confirm(const Context& context, const ConfirmOptions& options) {
-  json codes = json::array();
+  std::vector<v1::CodeInput> codes;
   if (!options.codes_file.empty()) {
     TRY(const auto read, read_codes(context, options.codes_file));
     for (const auto& [person, code] : read) {
-      codes.push_back({{"person", {{"value", person}}}, {"code", code}});
+      codes.push_back({.person = v1::PersonInput{.value = person}, .code = code});
     }
   }
   Spool lines;
-  const auto counts = confirm_pages(context, options, {{"codes", std::move(codes)}}, lines);
+  const auto counts = confirm_pages(context, options, {.codes = std::move(codes)}, lines);
   if (tools::ProgressBar::is_wanted()) tools::ProgressBar().clear();
   if (!counts) return counts.error();
   warn_if_behind();

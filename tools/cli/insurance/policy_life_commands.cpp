@@ -19,6 +19,7 @@
 #include "formats/input/sheet.h"
 #include "formats/input/table_cells.h"
 #include "ledger/genesis.h"
+#include "node/insurance/policies/policies_api.h"
 #include "progress_bar.h"
 
 namespace baolian::cli {
@@ -521,9 +522,8 @@ Result<json> name_payee(Context& context, const PayeeOptions& options) {
                                                 options.file, persons.size()));
   }
   TRY(report_table(file.notes()));
-  json body = {{"person", json::object({{"value", persons.front()}})}};
-  if (!options.form.empty()) body["form"] = options.form;
-  return context.post("/v1/policies/" + options.policy + "/payee", body);
+  return context.call<v1::SetPayee>(options.policy,
+                                    {.person = {persons.front()}, .form = options.form});
 }
 
 void print_payee(const json& answer) {

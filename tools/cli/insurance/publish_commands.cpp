@@ -15,6 +15,7 @@
 #include "formats/input/code_table.h"
 #include "formats/input/product_file.h"
 #include "formats/input/table.h"
+#include "node/insurance/policies/policies_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -236,7 +237,7 @@ void add_policy_show_command(CLI::App& policy_group, Context& context) {
       "Example:\n  baolian policy show 5c…");
   const auto id = add_required(*command, "policy", "policy id");
   command->callback([id, &context] {
-    const auto answer = context.get("/v1/policies/" + *id);
+    const auto answer = context.call<v1::ShowPolicy>(*id, {});
     if (answer && answer->value("outcome", "") == "denied") context.exit = Exit::refused;
     show(context, answer, print_policy);
   });

@@ -10,6 +10,7 @@
 #include "cli/runtime/output.h"
 #include "core/file.h"
 #include "formats/input/table.h"
+#include "node/claims/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -104,10 +105,9 @@ Result<json> deliver(Context& context, const DeliverOptions& options) {
     path = std::filesystem::absolute(options.output).string();
     TRY(files::create_file(path, {}));
   }
-  const auto answer =
-      context.post("/v1/claims/" + options.claim + "/letter", {{"decision", options.decision},
-                                                               {"language", options.language},
-                                                               {"form", options.reference}});
+  const auto answer = context.call<v1::DeliverLetter>(
+      options.claim,
+      {.decision = options.decision, .language = options.language, .form = options.reference});
   if (path.empty()) return answer;
   if (!answer) {
     (void)files::remove_file(path);

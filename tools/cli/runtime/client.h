@@ -4,6 +4,7 @@
 
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 
 #include "core/ids.h"
@@ -15,7 +16,11 @@ namespace baolian::ledger {
 struct Genesis;
 }
 
+namespace baolian::node::v1 {}
+
 namespace baolian::cli {
+
+namespace v1 = node::v1;
 
 /// Exit codes (docs/operations.md, Command line).
 enum class Exit : int {
@@ -60,6 +65,20 @@ class ApiClient {
   void use_evidence_version(std::uint16_t version) { evidence_version_ = version; }
   std::uint16_t evidence_version() const { return evidence_version_; }
 
+  /// Calls a typed route (node/runtime/api/typed_route.h). Returns the node's answer unchanged, for
+  /// --json; v1::answer_of<Route>() gives it its type. Errors are those of request_json().
+  template <typename Route>
+  Result<nlohmann::json> call(const typename Route::In& in) {
+    return call<Route>(std::nullopt, in);
+  }
+  /// The same with the id of the path as a person typed it. The node checks it.
+  template <typename Route>
+  Result<nlohmann::json> call(const std::optional<std::string>& id, const typename Route::In& in) {
+    static_assert(!Route::kRoute.takes_file, "use request_text() with v1::target_of()");
+    const auto request = request_of(Route::kRoute, in, id);
+    return request_json(std::string(Route::kRoute.method), request.target, request.body);
+  }
+
   /// The answer's JSON. Errors of the API become Errors with the API's own words; that of a write
   /// whose outcome is open says the request id under which to ask again.
   Result<nlohmann::json> request_json(const std::string& method, const std::string& target,
@@ -99,6 +118,16 @@ struct Context {
   /// One request on a connection of its own.
   Result<nlohmann::json> get(const std::string& target) const;
   Result<nlohmann::json> post(const std::string& target, const nlohmann::json& body) const;
+  template <typename Route>
+  Result<nlohmann::json> call(const typename Route::In& in) const {
+    return call<Route>(std::nullopt, in);
+  }
+  template <typename Route>
+  Result<nlohmann::json> call(const std::optional<std::string>& id,
+                              const typename Route::In& in) const {
+    TRY(ApiClient client, connect());
+    return client.call<Route>(id, in);
+  }
   /// The member's own key, for what a person signs.
   Result<std::unique_ptr<crypto::Signer>> signer() const;
   Result<Profile> profile() const { return load_profile(profile_path); }

@@ -329,6 +329,7 @@ std::vector<ApiRoute> consent_routes() {
        .path = "/v1/consents",
        .summary = "Records the consent of a person.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .retry = Retry::by_operation,
        .members = api::scope_fields() + Fields{api::person_field(),
                                                {"grantee"},
                                                {"from"},
@@ -347,6 +348,7 @@ std::vector<ApiRoute> consent_routes() {
        .path = "/v1/consents/query",
        .summary = "The consents of a person.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
+       .retry = Retry::runs_again,
        .members = {required(api::person_field()), {"grantee"}},
        .answer =
            "consents:[Consent={consent grantee grantee_name purposes:[Purpose] "
@@ -359,6 +361,7 @@ std::vector<ApiRoute> consent_routes() {
        .path = "/v1/consents/*/revoke",
        .summary = "Revokes a consent at the request of its person.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .retry = Retry::by_operation,
        .members = api::evidence_fields() + Fields{{"consent"}},
        .withdraws_right = true,
        .answer = "...WrittenOrToSign",
@@ -367,6 +370,7 @@ std::vector<ApiRoute> consent_routes() {
        .path = "/v1/consents/*/form",
        .summary = "The form behind a commitment on the chain.",
        .roles = {Role::compliance, Role::data_officer},
+       .retry = Retry::runs_again,
        .records_access = true,
        .answer =
            "consent person? form? salt? canonical? commitment? taken_by? taken_by_key? taker_salt? "

@@ -293,6 +293,7 @@ std::vector<ApiRoute> account_routes(AccountAgent& accounts) {
        .path = "/v1/accounts",
        .summary = "The monthly accounts of this institution with their sums.",
        .roles = kAccountants,
+       .retry = Retry::runs_again,
        .parameters = {{"month"}},
        .allows_token = true,
        .answer = "currency accounts:[Account={institution institution_name month "
@@ -304,6 +305,7 @@ std::vector<ApiRoute> account_routes(AccountAgent& accounts) {
        .path = "/v1/accounts/*/*",
        .summary = "The account of one month with another institution, and the payouts behind it.",
        .roles = kAccountants,
+       .retry = Retry::runs_again,
        .parameters = {{"side"}, {"after"}, {"limit", Field::count}},
        .records_access = true,
        .allows_token = true,
@@ -315,6 +317,7 @@ std::vector<ApiRoute> account_routes(AccountAgent& accounts) {
        .path = "/v1/accounts/*/*/confirm",
        .summary = "Confirms that the money of a month has arrived, which settles the account.",
        .roles = kAccountants,
+       .retry = Retry::by_operation,
        .members = {required({"reference"}),
                    {"amount_fen", Field::number},
                    {"with"},

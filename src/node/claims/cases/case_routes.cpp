@@ -12,6 +12,7 @@
 #include "node/claims/decisions/held_payments.h"
 #include "node/claims/decisions/pending_decisions.h"
 #include "node/claims/decisions/public_contents.h"
+#include "node/claims/desk/claims_api.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/correspondence/corrected_cases.h"
 #include "node/persons/pseudonyms/person_policies.h"
@@ -250,8 +251,7 @@ Result<std::string> list_cases(const Staff& staff, const ApiCall& call) {
   return out.dump();
 }
 
-Result<StaffNote> note_of(const ApiCall& call) {
-  TRY(std::string reason, api::text(call.body, "reason"));
+Result<StaffNote> note_of(const ApiCall& call, std::string reason) {
   if (reason.empty() || reason.size() > 1024) {
     return api::bad_body("'reason' must be 1 to 1,024 bytes");
   }
@@ -259,11 +259,11 @@ Result<StaffNote> note_of(const ApiCall& call) {
 }
 
 /// The case comes back with the next decision that keeps money.
-Result<std::string> close_kept_case(const Staff& staff, const ApiCall& call,
-                                    const claims::ClaimRows& rows) {
-  TRY(const StaffNote note, note_of(call));
-  TRY(const bool pays_in_full, api::flag_or(call.body, "pay_in_full", false));
-  if (!pays_in_full && has_held_order(staff.services, call.node.payments, rows)) {
+Result<v1::CloseCase::Out> close_kept_case(const Staff& staff, const ApiCall& call,
+                                           const v1::CloseCase::In& in,
+                                           const claims::ClaimRows& rows) {
+  TRY(const StaffNote note, note_of(call, in.reason));
+  if (!in.pay_in_full && has_held_order(staff.services, call.node.payments, rows)) {
     return fail(Errc::bad_argument,
                 "the kept money has not left yet: a bank order of this claim is held. Lower it "
                 "with 'baolian claim lower-payment', or close the case with --pay-in-full");
@@ -272,29 +272,34 @@ Result<std::string> close_kept_case(const Staff& staff, const ApiCall& call,
                       contracts::id_cast<Hash>(rows.id), "money stays kept"));
   staff.services.store.put(kClosedKeptCases, decision_id(rows.id, rows.payout->number), note);
   staff.work.enqueue(rows.id);
-  return json{{"claim", rows.id.hex()}, {"case", "closed"}}.dump();
+  return v1::CloseCase::Out{.claim = rows.id};
 }
 
-/// `id`: of the claim, or of a stay that has none. The case comes back with another cause.
-Result<std::string> close_cause(const Staff& staff, const ApiCall& call, const Hash& id,
-                                PayoutCaseKind kind, const Hash& cause, Changes changes = {}) {
-  TRY(const StaffNote note, note_of(call));
+/// The path may name a stay that has no claim. The case comes back with another cause.
+Result<v1::CloseCase::Out> close_cause(const Staff& staff, const ApiCall& call,
+                                       const v1::CloseCase::In& in, PayoutCaseKind kind,
+                                       const Hash& cause, Changes changes = {}) {
+  TRY(const StaffNote note, note_of(call, in.reason));
+  const auto id = contracts::id_cast<Hash>(in.claim);
   const std::string name(enum_name(kind));
   TRY(api::log_action(staff.services, call.member, "claim close-case", id, name));
   changes.put(kClosedPayoutCases, cause, note);
   staff.services.store.commit(std::move(changes));
-  return json{{"claim", id.hex()}, {"case", "closed"}, {"closed", name}}.dump();
+  return v1::CloseCase::Out{.claim = in.claim, .closed = name};
 }
 
-Result<std::string> close_own_stay(const Staff& staff, const ApiCall& call, const Hash& id) {
-  TRY(const auto open, open_own_stay(staff.services, contracts::id_cast<EncounterId>(id)));
+Result<v1::CloseCase::Out> close_own_stay(const Staff& staff, const ApiCall& call,
+                                          const v1::CloseCase::In& in) {
+  TRY(const auto open, open_own_stay(staff.services, contracts::id_cast<EncounterId>(in.claim)));
   if (!open) return fail(Errc::not_found, "this insurer has no such claim");
-  return close_cause(staff, call, id, PayoutCaseKind::own_stay, open->cause);
+  return close_cause(staff, call, in, PayoutCaseKind::own_stay, open->cause);
 }
 
 /// `named`: empty for the claim's only case.
-Result<std::string> close_payout_case(const Staff& staff, const ApiCall& call,
-                                      const claims::ClaimRows& rows, const std::string& named) {
+Result<v1::CloseCase::Out> close_payout_case(const Staff& staff, const ApiCall& call,
+                                             const v1::CloseCase::In& in,
+                                             const claims::ClaimRows& rows,
+                                             const std::string& named) {
   // Read first, so that two adjusters who close one case at once write the same sum.
   TRY(const auto outside, staff.services.store.get(kSettledOutside, rows.claim.policy));
   TRY(const std::vector<PayoutCase> open, open_payout_cases(staff.services, rows.id));
@@ -302,9 +307,8 @@ Result<std::string> close_payout_case(const Staff& staff, const ApiCall& call,
   for (const PayoutCase& one : open) {
     names += (names.empty() ? "" : ", ") + std::string(enum_name(one.kind));
     if (named.empty() ? open.size() > 1 : named != enum_name(one.kind)) continue;
-    TRY(const bool pays_in_full, api::flag_or(call.body, "pay_in_full", false));
     // Cancelling the order is no way out: hospital and policy year would still count it as paid.
-    if (holds_orders(one.kind) && !pays_in_full && has_open_order(call.node.payments, rows)) {
+    if (holds_orders(one.kind) && !in.pay_in_full && has_open_order(call.node.payments, rows)) {
       return fail(Errc::bad_argument,
                   "the money has not left yet: this case holds a bank order. Leave the case open "
                   "until the hospital corrects the bill, or close it with --pay-in-full");
@@ -316,8 +320,7 @@ Result<std::string> close_payout_case(const Staff& staff, const ApiCall& call,
                       static_cast<std::int64_t>(one.paid));
     }
     staff.payouts.enqueue(rows.claim.policy);
-    return close_cause(staff, call, contracts::id_cast<Hash>(rows.id), one.kind, one.cause,
-                       std::move(changes));
+    return close_cause(staff, call, in, one.kind, one.cause, std::move(changes));
   }
   if (!open.empty()) {
     return api::bad_body("name one of the claim's cases with --case ('case' in a request): " +
@@ -329,17 +332,18 @@ Result<std::string> close_payout_case(const Staff& staff, const ApiCall& call,
                             : "the claim has no such case; 'baolian claim cases' lists them");
 }
 
-Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+Result<v1::CloseCase::Out> close_case(const Staff& staff, const ApiCall& call,
+                                      const v1::CloseCase::In& in) {
+  const ClaimId& id = in.claim;
   const auto rows = claims::read_claim(staff.services.state(), staff.services.epoch(), id);
   if (!rows || rows->claim.insurer() != staff.services.self) {
-    return close_own_stay(staff, call, contracts::id_cast<Hash>(id));
+    return close_own_stay(staff, call, in);
   }
-  const std::string named = api::text_or(call.body, "case", "");
+  const std::string& named = in.name;
   if (!named.empty() && named != "bill_corrected" && named != "money_kept") {
-    return close_payout_case(staff, call, *rows, named);
+    return close_payout_case(staff, call, in, *rows, named);
   }
-  TRY(const bool is_same_person, api::flag_or(call.body, "same_person", false));
+  const bool is_same_person = in.same_person;
   // The hospital's answer may come after the case was closed, and an adjuster may have erred.
   const LocalStore& store = staff.services.store;
   const bool changes_answer =
@@ -348,10 +352,10 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
       std::ranges::count(cases_of(staff, *rows), claims::StepKind::check_correction,
                          &claims::Step::kind) > 0;
   if (!changes_answer && !is_corrected) {
-    if (open_kept_money(staff.services, *rows) > 0) return close_kept_case(staff, call, *rows);
-    return close_payout_case(staff, call, *rows, named);
+    if (open_kept_money(staff.services, *rows) > 0) return close_kept_case(staff, call, in, *rows);
+    return close_payout_case(staff, call, in, *rows, named);
   }
-  TRY(StaffNote note, note_of(call));
+  TRY(StaffNote note, note_of(call, in.reason));
   // is_case_closed() compares it with the times of blocks.
   note.since = staff.services.chain.header(staff.services.chain.height())->timestamp;
   TRY(api::log_action(staff.services, call.member, "claim close-case", contracts::id_cast<Hash>(id),
@@ -361,7 +365,7 @@ Result<std::string> close_case(const Staff& staff, const ApiCall& call) {
   is_same_person ? changes.put(kSamePersons, id, Mark()) : changes.erase(kSamePersons, id);
   store.commit(std::move(changes));
   staff.work.enqueue(id);
-  return json{{"claim", id.hex()}, {"case", "closed"}, {"same_person", is_same_person}}.dump();
+  return v1::CloseCase::Out{.claim = id, .same_person = is_same_person};
 }
 
 Result<std::string> list_policies(const Staff& staff, const ApiCall& call) {
@@ -426,7 +430,8 @@ Result<std::string> change_policies(const Staff& staff, const ApiCall& call) {
   if (ends) {
     for (const PolicyId& policy : policies) changes.erase(kHeldPolicies, policy);
   } else {
-    TRY(const StaffNote note, note_of(call));
+    TRY(const std::string reason, api::text(call.body, "reason"));
+    TRY(const StaffNote note, note_of(call, reason));
     for (const PolicyId& policy : policies) {
       TRY(mark_with_renewals(staff.services, policy, note, changes));
     }
@@ -446,6 +451,7 @@ std::vector<ApiRoute> case_routes(const Services& services, const PublicContents
        .path = "/v1/cases",
        .summary = "The claims that wait for an adjuster.",
        .roles = {Role::claims_adjuster, Role::compliance},
+       .retry = Retry::runs_again,
        .parameters = {{"limit", Field::count}, {"after"}, {"amounts", Field::flag}, {"claim"}},
        .records_access = true,
        .answer = "cases:[Case={claim case state?:ClaimState signed:bool work product_name "
@@ -453,20 +459,12 @@ std::vector<ApiRoute> case_routes(const Services& services, const PublicContents
                  "taken_over_fen?:int paid_fen?:int by_terms_fen?:int}] next:text|null "
                  "payouts_checked:bool currency? access_height?:int",
        .handler = std::bind_front(list_cases, staff)},
-      {.method = "POST",
-       .path = "/v1/claims/*/close-case",
-       .summary = "Ends a case that no decision ends, with a note.",
-       .roles = {Role::claims_adjuster},
-       .members = {required({"reason"}),
-                   {"case"},
-                   {"same_person", Field::flag},
-                   {"pay_in_full", Field::flag}},
-       .answer = "claim case same_person?:bool closed?",
-       .handler = std::bind_front(close_case, staff)},
+      v1::route<v1::CloseCase>(std::bind_front(close_case, staff)),
       {.method = "GET",
        .path = "/v1/manual-reviews",
        .summary = "The policies whose claims only adjusters decide.",
        .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
+       .retry = Retry::runs_again,
        .parameters = {{"limit", Field::count}, {"after"}},
        .answer = "policies:[{policy reason listed_by since_ms:int}] next:text|null",
        .handler = std::bind_front(list_policies, staff)},
@@ -474,6 +472,7 @@ std::vector<ApiRoute> case_routes(const Services& services, const PublicContents
        .path = "/v1/manual-reviews",
        .summary = "Adds policies to the manual reviews, or removes them.",
        .roles = {Role::claims_adjuster, Role::compliance},
+       .retry = Retry::kept_answer,
        .members = {{"policies", Field::texts}, {"reason"}, {"end", Field::flag}},
        .answer = "policies:int manual_review:bool",
        .handler = std::bind_front(change_policies, staff)},

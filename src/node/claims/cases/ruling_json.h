@@ -6,26 +6,20 @@
 
 #include "contracts/adjudication/bill.h"
 #include "node/claims/decisions/pending_decisions.h"
-#include "node/runtime/api/api_route.h"
+#include "node/claims/desk/claims_api.h"
 
 namespace baolian::node {
 
 struct BillDoubt;
 struct Proposal;
 
-Fields ruling_fields();
-/// Reads {"verdict", "reason"} and the optional entries "item_classes" [{"item", "class"}],
-/// "refused_items" [{"item", "reason"}] and "expenses" [{"liability", "amount_fen"}]. Items count
-/// from 0. Requires: the route declares the entries as lists of objects.
 /// Returns: Errc::bad_argument with the wrong member.
-Result<contracts::Ruling> read_ruling(const nlohmann::json& body);
-/// For claims::DiagnosisChoice.
-std::vector<std::string> chosen_diagnoses(const nlohmann::json& body);
+Result<contracts::Ruling> read_ruling(const v1::RulingInput& in);
 
 // In review_routes.cpp.
 nlohmann::json bill_doubts_json(const std::vector<BillDoubt>& doubts);
 Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
-                                    const Proposal& proposal);
+                                    const Proposal& proposal, bool with_bill);
 /// The signed proposals for the decision that the claim waits for, by content hash. It omits a
 /// proposal whose bill or balances have changed, because approve() would refuse it.
 std::map<Hash, SignedProposal> open_proposals(const Services& services,

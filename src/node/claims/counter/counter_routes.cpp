@@ -20,7 +20,6 @@
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_errors.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/monitoring/monitor.h"
@@ -30,11 +29,8 @@
 namespace baolian::node {
 namespace {
 
-using api::json;
 using Steady = std::chrono::steady_clock;
 
-constexpr std::uint64_t kSplitWaitMs = 2'000;
-constexpr std::uint64_t kSplitWaitMaxMs = 30'000;
 constexpr std::uint64_t kLookMs = 15 * 60'000;
 constexpr std::size_t kLooksAtOnce = 1'000;  // limit of a transaction
 constexpr auto kReasonsWait = std::chrono::milliseconds(1'000);
@@ -71,14 +67,11 @@ Result<Height> record_preview(const ApiCall& call, const std::string& person) {
   return services.access.record_question(*gateway, "counter preview", person);
 }
 
-Result<fhir::BaseCostItem> base_cost_item_of(const ApiCall& call) {
-  TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
-  return adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out;
+fhir::BaseCostItem base_cost_item_of(bool adds_item) {
+  return adds_item ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out;
 }
 
-Result<Steady::time_point> end_of_waiting(const ApiCall& call) {
-  TRY(const std::uint64_t wait_ms, api::query_number(call.http, "wait_ms", kSplitWaitMs));
-  if (wait_ms > kSplitWaitMaxMs) return api::bad_body("'wait_ms' must be at most 30000");
+Steady::time_point end_of_waiting(std::uint64_t wait_ms) {
   return Steady::now() + std::chrono::milliseconds(static_cast<std::int64_t>(wait_ms));
 }
 
@@ -259,45 +252,46 @@ Result<void> Counter::record_look(const ApiCall& call, const EncounterId& stay) 
   return record_looks(*this, call, {stay});
 }
 
-Result<json> Counter::show(const ApiCall& call, const EncounterId& stay) {
+Result<Split> Counter::show(const ApiCall& call, const EncounterId& stay) {
   TRY(record_look(call, stay));
-  TRY(const Split split, certified_split(call, stay));
-  return api::answer_json(split);
+  return certified_split(call, stay);
 }
 
-Result<json> Counter::list_open(const ApiCall& call) const {
+Result<v1::ListStays::Out> Counter::list_open(const ApiCall& call,
+                                              const v1::ListStays::In& in) const {
   const Services& services = call.services;
   TRY(Roles{Role::data_officer}.require(call.member));
   TRY(check_settlement_rules(services));
-  TRY(const std::size_t limit, api::query_limit(call.http));
-  TRY(const EncounterId after, api::query_after<EncounterId>(call.http));
+  const auto limit = std::min<std::size_t>(in.limit, api::kPageMax);
+  TRY(const EncounterId after,
+      in.after ? api::id_from<EncounterId>(*in.after, "'after'") : EncounterId());
   TRY(services.access.record_question(call.member, "counter show", ""));
-  json out = {{"stays", json::array()}, {"next", nullptr}};
+  v1::ListStays::Out out;
   Changes done;
   const auto end = Steady::now() + kReasonsWait;
   TRY(services.store.find_key(kCounterStays, after, [&](const EncounterId& stay) {
     auto split = splits_.read(stay);
     if (split) add_reasons(*split, end);
-    if (split && split->is_open()) out["stays"].push_back(api::answer_json(*split));
+    if (split && split->is_open()) out.stays.emplace_back().split = *split;
     if (split && !split->is_open()) done.erase(kCounterStays, stay);
-    if (out["stays"].size() < limit) return false;
-    out["next"] = stay.hex();
+    if (out.stays.size() < limit) return false;
+    out.next = stay.hex();
     return true;
   }));
   services.store.commit_later(std::move(done));
   return out;
 }
 
-Result<Cover> Counter::cover(const ApiCall& call) const {
+Result<Cover> Counter::cover(const ApiCall& call, const v1::AskCover::In& in) const {
   const Services& services = call.services;
   TRY(check_preview_rules(call));
   UnfiledEncounter stay;
-  TRY(stay.person, api::person_number(services, call.body));
-  TRY(stay.admitted_day, api::civil_day_or(call.body, "day", services.pseudonyms.today()));
+  TRY(stay.person, v1::number_of(services, in.person));
+  TRY(stay.admitted_day, v1::day_of(in.day, "day", services.pseudonyms.today()));
   const std::uint32_t day = stay.discharged_day = stay.admitted_day;
   TRY(services.access.record_question(call.member, "counter cover", stay.person));
   TRY(services.pseudonyms.find(stay.person, PersonScope::of_stay(day, day)));
-  if (const std::string number = api::text_or(call.body, "number", ""); !number.empty()) {
+  if (const std::string& number = in.number; !number.empty()) {
     TagScope tags(services);
     tags.add_stay(services.self, number);
     TRY(tags.ask());
@@ -313,10 +307,10 @@ Result<Cover> Counter::cover(const ApiCall& call) const {
   return out;
 }
 
-Result<Preview> Counter::preview(const ApiCall& call) const {
+Result<Preview> Counter::preview(const ApiCall& call, const v1::PreviewBill::In& in) const {
   const Services& services = call.services;
   TRY(check_preview_rules(call));
-  TRY(const fhir::BaseCostItem base_cost_item, base_cost_item_of(call));
+  const fhir::BaseCostItem base_cost_item = base_cost_item_of(in.base_cost_item);
   TagScope tags(services);
   TRY(const fhir::Discharge draft, only_bill(call, base_cost_item, tags, kDraftDaysAhead));
   const contracts::ClaimPayload& bill = draft.payload;
@@ -338,8 +332,6 @@ Result<Preview> Counter::preview(const ApiCall& call) const {
 
 Result<Hash> Counter::check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item,
                                  GateOptions& gate) const {
-  TRY(const std::uint64_t anyway, api::query_number(call.http, "anyway", 0));
-  gate.anyway = anyway == 1;
   TagScope tags(call.services);
   TRY(const fhir::Discharge discharge, only_bill(call, base_cost_item, tags));
   const contracts::ClaimPayload& bill = discharge.payload;
@@ -352,32 +344,27 @@ Result<Hash> Counter::check_bill(const ApiCall& call, fhir::BaseCostItem base_co
   return hash;
 }
 
-Result<std::string> Counter::settle(const ApiCall& call) {
+Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle::In& in) {
   TRY(check_settlement_rules(call.services));
-  TRY(const Steady::time_point end, end_of_waiting(call));
-  TRY(const fhir::BaseCostItem base_cost_item, base_cost_item_of(call));
-  std::optional<std::uint64_t> refund;
-  if (call.http.query.contains("refund")) {
-    TRY(refund, api::query_number(call.http, "refund", 0));
-  }
+  const Steady::time_point end = end_of_waiting(in.wait_ms);
+  const fhir::BaseCostItem base_cost_item = base_cost_item_of(in.base_cost_item);
   GateOptions gate;
+  gate.anyway = in.anyway;
   TRY(const Hash sent, check_bill(call, base_cost_item, gate));
   TRY(const DischargeReport report,
       call.node.discharges.settle(call.http.body, base_cost_item, call.node.monitor.expect_blocks(),
-                                  refund, gate));
+                                  in.refund, gate));
   return answer_report(call, report.outcomes.front(), end, sent);
 }
 
-Result<std::string> Counter::reverse(const ApiCall& call) {
+Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Reverse::In& in) {
   const Services& services = call.services;
   TRY(check_settlement_rules(services));
-  TRY(const Steady::time_point end, end_of_waiting(call));
-  TRY(const EncounterId stay, api::id_from<EncounterId>(call.path[2], "the stay"));
+  const Steady::time_point end = end_of_waiting(in.wait_ms);
+  const EncounterId& stay = in.stay;
   CounterOptions options;
-  TRY(options.is_of_other_person, api::flag_or(call.body, "wrong_person", false));
-  if (call.body.contains("refund_fen")) {
-    TRY(options.refund, api::number_or(call.body, "refund_fen", 0, 0, contracts::kExpenseMax));
-  }
+  options.is_of_other_person = in.wrong_person;
+  options.refund = in.refund_fen;
   Result<void> ready = call.node.monitor.expect_blocks();
   if (ready && services.submitter.has_unanswered())
     ready = services.submitter.wait_for_unanswered();
@@ -410,9 +397,10 @@ Result<std::string> Counter::reverse(const ApiCall& call) {
   return answer_report(call, outcome, end, std::nullopt);
 }
 
-Result<std::string> Counter::answer_report(const ApiCall& call, const DischargeOutcome& outcome,
-                                           Steady::time_point end,
-                                           const std::optional<Hash>& sent) {
+Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
+                                                 const DischargeOutcome& outcome,
+                                                 Steady::time_point end,
+                                                 const std::optional<Hash>& sent) {
   if (outcome.code == kBillHasFaults) {
     return api::with_faults(refuse(ApiCode::bill_has_faults, outcome.message),
                             api::answer_json(outcome.faults).dump());
@@ -434,9 +422,6 @@ Result<std::string> Counter::answer_report(const ApiCall& call, const DischargeO
   wait_for_payers(splits_, outcome.encounter, end);
   stays_.answered(outcome.encounter);
   TRY(const Split split, certified_split(call, outcome.encounter));
-  json out = api::answer_json(split);
-  out["repeated"] = outcome.is_repeated;
-  out["corrected"] = outcome.is_corrected;
   std::string message = outcome.message;
   const auto newest = sent ? reported_.report_of(outcome.encounter) : std::nullopt;
   if (newest && !newest->has_decision && newest->bill != sent) {
@@ -444,28 +429,26 @@ Result<std::string> Counter::answer_report(const ApiCall& call, const DischargeO
                    "another request has replaced this bill meanwhile, so check whether the split "
                    "shows the right one");
   }
-  out["message"] = message;
-  return out.dump();
+  return v1::ReportedSplit{.split = split,
+                           .repeated = outcome.is_repeated,
+                           .corrected = outcome.is_corrected,
+                           .message = message};
 }
 
-Result<std::string> Counter::leave(const ApiCall& call) {
+Result<Split> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
   TRY(check_settlement_rules(call.services));
-  TRY(const EncounterId stay, api::id_from<EncounterId>(call.path[2], "the stay"));
+  const EncounterId& stay = in.stay;
   std::optional<std::int64_t> paid;
-  if (call.body.contains("paid_fen") || call.body.contains("paid_out_fen")) {
-    TRY(const std::uint64_t taken,
-        api::number_or(call.body, "paid_fen", 0, 0, contracts::kExpenseMax));
-    TRY(const std::uint64_t given,
-        api::number_or(call.body, "paid_out_fen", 0, 0, contracts::kExpenseMax));
-    paid = static_cast<std::int64_t>(taken) - static_cast<std::int64_t>(given);
+  if (in.paid_fen || in.paid_out_fen) {
+    paid = static_cast<std::int64_t>(in.paid_fen.value_or(0)) -
+           static_cast<std::int64_t>(in.paid_out_fen.value_or(0));
   }
-  TRY(const bool is_above_bill, api::flag_or(call.body, "above_bill", false));
   // Also without the network the patient must be able to leave.
   const Result<void> recorded = record_look(call, stay);
   if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
   const auto reported = contracts::find_encounter(call.services.state(), stay);
   if (reported) TRY(call.begin_change(reported->payload.version));
-  if (const Result<void> left = stays_.leave(stay, paid, is_above_bill); !left) {
+  if (const Result<void> left = stays_.leave(stay, paid, in.above_bill); !left) {
     return amounts_error(left.error());
   }
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
@@ -477,75 +460,16 @@ Result<std::string> Counter::leave(const ApiCall& call) {
         "the patient has left, but the split cannot be shown: " + cause_of(recorded.error()));
   }
   add_reasons(split, Steady::now() + kReasonsWaitAtLeaving);
-  return api::answer_json(split).dump();
-}
-
-std::string Counter::split_shape(bool is_optional) {
-  if (!is_optional) return api::members_of<Split>();
-  std::string out;
-  const auto add = [&out]<typename Member>(std::string_view name, Member Split::*) {
-    if (name != "number") out.append(name).append("?:").append(api::shape_of<Member>()).append(" ");
-  };
-  visit_fields<Split>([&](const auto&... f) { (add(f.name, f.member), ...); });
-  return out;
+  return split;
 }
 
 std::vector<ApiRoute> Counter::routes() {
-  const std::string reported = split_shape() + "repeated:bool corrected:bool message";
   return {
-      {.method = "POST",
-       .path = "/v1/counter/cover",
-       .summary = "The policies of a person, and whether each can pay at the counter.",
-       .roles = {Role::data_officer},
-       .members = {required(api::person_field()), {"day"}, {"number"}},
-       .allows_token = true,
-       .answer = api::members_of<Cover>(),
-       .handler = api::answer(std::bind_front(&Counter::cover, this))},
-      {.method = "POST",
-       .path = "/v1/counter/preview",
-       .summary = "Who would pay what of a bill. Nothing is reported.",
-       .roles = {Role::data_officer},
-       .parameters = {{"base_cost_item", Field::flag}},
-       .takes_file = true,
-       .allows_token = true,
-       .answer = api::members_of<Preview>(),
-       .handler = api::answer(std::bind_front(&Counter::preview, this))},
-      {.method = "POST",
-       .path = "/v1/counter/settle",
-       .summary =
-           "Reports or corrects the bill of a patient at the counter, and answers who pays what.",
-       .roles = {Role::data_officer},
-       .parameters = {number_up_to("wait_ms", kSplitWaitMaxMs),
-                      {"refund", Field::number},
-                      {"anyway", Field::flag},
-                      {"base_cost_item", Field::flag}},
-       .takes_file = true,
-       .is_known_by_content = true,
-       .allows_token = true,
-       .answer = reported,
-       .handler = std::bind_front(&Counter::settle, this)},
-      {.method = "POST",
-       .path = "/v1/stays/*/reverse",
-       .summary = "Reverses the bill of a stay, and answers who gets what back.",
-       .roles = {Role::data_officer},
-       .parameters = {number_up_to("wait_ms", kSplitWaitMaxMs)},
-       .members = {{"refund_fen", Field::number}, {"wrong_person", Field::flag}},
-       .is_known_by_content = true,
-       .withdraws_right = true,
-       .allows_token = true,
-       .answer = reported,
-       .handler = std::bind_front(&Counter::reverse, this)},
-      {.method = "POST",
-       .path = "/v1/stays/*/leave",
-       .summary = "Lets the patient go, and records what the patient paid or got back.",
-       .roles = {Role::data_officer},
-       .members = {{"paid_fen", Field::number},
-                   {"paid_out_fen", Field::number},
-                   {"above_bill", Field::flag}},
-       .is_known_by_content = true,
-       .allows_token = true,
-       .answer = split_shape(),
-       .handler = std::bind_front(&Counter::leave, this)},
+      v1::route<v1::AskCover>(std::bind_front(&Counter::cover, this)),
+      v1::route<v1::PreviewBill>(std::bind_front(&Counter::preview, this)),
+      v1::route<v1::Settle>(std::bind_front(&Counter::settle, this)),
+      v1::route<v1::Reverse>(std::bind_front(&Counter::reverse, this)),
+      v1::route<v1::Leave>(std::bind_front(&Counter::leave, this)),
   };
 }
 

@@ -6,6 +6,7 @@
 #include <mutex>
 #include <optional>
 
+#include "node/claims/counter/counter_api.h"
 #include "node/claims/counter/preview.h"
 #include "node/claims/counter/split.h"
 #include "node/claims/decisions/stay_ledger.h"
@@ -35,32 +36,29 @@ class Counter {
 
   /// The members of a Split. They follow from the bill, so the access is recorded first; one entry
   /// serves a member for 15 minutes. Returns: the errors of SplitReader::read() and of the access.
-  Result<api::json> show(const ApiCall& call, const EncounterId& stay);
+  Result<Split> show(const ApiCall& call, const EncounterId& stay);
 
-  /// One page of the stays with open points, as `stays` and `next`.
-  Result<api::json> list_open(const ApiCall& call) const;
-
-  /// The members of a Split in the notation of answer_shape.h. `is_optional`: all or none.
-  static std::string split_shape(bool is_optional = false);
+  /// One page of the stays with open points. Each has only its split.
+  Result<v1::ListStays::Out> list_open(const ApiCall& call, const v1::ListStays::In& in) const;
 
   /// Returns whether the member has a look at this version of a bill already.
   bool note_look(const ApiCall& call, const Commitment& bill, bool is_recorded);
 
  private:
-  Result<Cover> cover(const ApiCall& call) const;
-  Result<Preview> preview(const ApiCall& call) const;
-  Result<std::string> settle(const ApiCall& call);
-  Result<std::string> reverse(const ApiCall& call);
+  Result<Cover> cover(const ApiCall& call, const v1::AskCover::In& in) const;
+  Result<Preview> preview(const ApiCall& call, const v1::PreviewBill::In& in) const;
+  Result<v1::ReportedSplit> settle(const ApiCall& call, const v1::Settle::In& in);
+  Result<v1::ReportedSplit> reverse(const ApiCall& call, const v1::Reverse::In& in);
   /// Adds the faults that only the counter stops for. Returns the BillHashes::bill of the bill.
   Result<Hash> check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item,
                           GateOptions& gate) const;
   /// `sent`: of check_bill(); none for a reversal.
-  Result<std::string> answer_report(const ApiCall& call, const DischargeOutcome& outcome,
-                                    std::chrono::steady_clock::time_point end,
-                                    const std::optional<Hash>& sent);
+  Result<v1::ReportedSplit> answer_report(const ApiCall& call, const DischargeOutcome& outcome,
+                                          std::chrono::steady_clock::time_point end,
+                                          const std::optional<Hash>& sent);
   /// Asks the insurers that wait for a paper or a person why, but not after `end`.
   void add_reasons(Split& split, std::chrono::steady_clock::time_point end) const;
-  Result<std::string> leave(const ApiCall& call);
+  Result<Split> leave(const ApiCall& call, const v1::Leave::In& in);
   Result<Split> certified_split(const ApiCall& call, const EncounterId& stay) const;
   Result<void> record_look(const ApiCall& call, const EncounterId& stay);
 

@@ -19,7 +19,6 @@
 #include "node/records/access/record_index.h"
 #include "node/records/access/search_words.h"
 #include "node/runtime/api/api_answer.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/refusal.h"
@@ -38,14 +37,14 @@ struct StayParts {
   Counter& counter;
 };
 
-json stay_row(const StayParts& parts, const Services& services, const EarlierReport& report) {
-  json claims = json::array();
+v1::Stay stay_row(const StayParts& parts, const Services& services, const EarlierReport& report) {
+  std::vector<v1::StayClaim> claims;
   for (const auto& [id, claim] : report.claims) {
-    claims.push_back({{"claim", id.hex()},
-                      {"insurer_name", institution_name(services.state(), claim.insurer())},
-                      {"state", enum_name(claim.phase)}});
+    claims.push_back({.claim = id,
+                      .insurer_name = institution_name(services.state(), claim.insurer()),
+                      .state = std::string(enum_name(claim.phase))});
   }
-  json withdrawn_from = json::array();
+  std::vector<std::string> withdrawn_from;
   for (const auto& [id, claim] :
        baolian::claims::claims_of_stay(services.state(), report.encounter)) {
     if (claim.phase == contracts::ClaimPhase::withdrawn)
@@ -58,63 +57,70 @@ json stay_row(const StayParts& parts, const Services& services, const EarlierRep
     waits_for = "policy";
   if (left.policies > 0 && left.filings.empty())
     waits_for = left.gone.empty() ? "consent" : "insurer";
-  return {{"id", report.encounter.hex()},
-          {"number", stay_number(services, report.encounter, report.state.record_list)},
-          {"reversed", report.state.invoices.empty()},
-          {"reported_ms", report.state.reported_at.value},
-          {"lapses_ms", report.state.lapses_at.value},
-          {"outcome", !claims.empty()      ? "filed"
-                      : left.lacks_consent ? "invited"
-                                           : "unfiled"},
-          {"waits_for", waits_for},
-          {"withdrawn_from", withdrawn_from},
-          {"claims", claims}};
+  return {.id = report.encounter,
+          .number = stay_number(services, report.encounter, report.state.record_list),
+          .reversed = report.state.invoices.empty(),
+          .reported_ms = report.state.reported_at,
+          .lapses_ms = report.state.lapses_at,
+          .outcome = !claims.empty()      ? "filed"
+                     : left.lacks_consent ? "invited"
+                                          : "unfiled",
+          .waits_for = waits_for,
+          .withdrawn_from = withdrawn_from,
+          .claims = claims};
 }
 
-Result<std::string> list_waiting_stays(const StayParts& parts, const ApiCall& call) {
-  TRY(const std::size_t limit, api::query_limit(call.http));
-  TRY(const Commitment after, api::query_after<Commitment>(call.http));
+Result<v1::ListStays::Out> list_waiting_stays(const StayParts& parts, const ApiCall& call,
+                                              const v1::ListStays::In& in) {
+  const auto limit = std::min<std::size_t>(in.limit, api::kPageMax);
+  TRY(const Commitment after,
+      in.after ? api::id_from<Commitment>(*in.after, "'after'") : Commitment());
   TRY(const auto page, call.services.store.scan(kStays, after, limit));
-  json out = {{"stays", json::array()}, {"next", nullptr}};
+  v1::ListStays::Out out;
   for (const auto& [list, stay] : page) {
     const auto report = parts.reported.report_of(stay.encounter);
     if (report && report->state.record_list == list)
-      out["stays"].push_back(stay_row(parts, call.services, *report));
+      out.stays.push_back(stay_row(parts, call.services, *report));
   }
-  if (page.size() == limit) out["next"] = page.back().key.hex();
-  return out.dump();
+  if (page.size() == limit) out.next = page.back().key.hex();
+  return out;
 }
 
-Result<std::string> list_open_stays(const StayParts& parts, const ApiCall& call) {
-  TRY(json out, parts.counter.list_open(call));
+Result<v1::ListStays::Out> list_open_stays(const StayParts& parts, const ApiCall& call,
+                                           const v1::ListStays::In& in) {
+  TRY(v1::ListStays::Out out, parts.counter.list_open(call, in));
   std::vector<EncounterId> shown;
-  for (json& split : out["stays"]) {
-    TRY(const EncounterId stay, api::id_member<EncounterId>(split, "stay"));
-    const auto report = parts.reported.report_of(stay);
-    if (report) split.update(stay_row(parts, call.services, *report));
-    shown.push_back(stay);
+  for (v1::Stay& row : out.stays) {
+    Split split = *std::move(row.split);
+    const auto report = parts.reported.report_of(split.stay);
+    if (!report) return fail(Errc::internal, "a stay with a split is not on the chain");
+    row = stay_row(parts, call.services, *report);
+    shown.push_back(split.stay);
+    row.split = std::move(split);
   }
   TRY(record_looks(parts.counter, call, shown));
-  return out.dump();
+  return out;
 }
 
-Result<std::string> list_stays(const StayParts& parts, const ApiCall& call) {
-  if (const auto state = call.http.query.find("state"); state != call.http.query.end()) {
-    if (state->second == "open") return list_open_stays(parts, call);
-    if (state->second != "waiting")
+Result<v1::ListStays::Out> list_stays(const StayParts& parts, const ApiCall& call,
+                                      const v1::ListStays::In& in) {
+  if (in.state) {
+    if (*in.state == "open") return list_open_stays(parts, call, in);
+    if (*in.state != "waiting")
       return api::bad_body("'state' must be waiting or open, or left out");
-    return list_waiting_stays(parts, call);
+    return list_waiting_stays(parts, call, in);
   }
   const Services& services = call.services;
   const ledger::LogId log{ledger::LogKind::reports_of_institution,
                           contracts::id_cast<Hash>(services.self)};
-  TRY(const std::size_t limit, api::query_limit(call.http));
-  TRY(const std::uint64_t after, api::query_number(call.http, "after", UINT64_MAX));
+  const auto limit = std::min<std::size_t>(in.limit, api::kPageMax);
+  const auto after = in.after ? api::parse_number(*in.after) : UINT64_MAX;
+  if (!after) return api::bad_body("'after' must be a number");
   const std::uint64_t first = services.chain.first_log_index(log);
-  const std::uint64_t end = std::clamp(after, first, services.chain.log_frontier(log).count);
+  const std::uint64_t end = std::clamp(*after, first, services.chain.log_frontier(log).count);
   std::uint64_t begin = end - std::min<std::uint64_t>(end - first, limit);
   const auto entries = services.chain.log_entries(log, {}, TimeMs{UINT64_MAX}, begin, end - begin);
-  json stays = json::array();
+  std::vector<v1::Stay> stays;
   for (auto one = entries.rbegin(); one != entries.rend(); ++one) {
     const auto leaves = services.chain.read_leaves(one->entry.height);
     if (!leaves && leaves.error().code != Errc::pruned) return leaves.error();
@@ -131,18 +137,19 @@ Result<std::string> list_stays(const StayParts& parts, const ApiCall& call) {
     if (report && report->state.payload.record == sent->payload.record)
       stays.push_back(stay_row(parts, services, *report));
   }
-  return json{{"stays", stays}, {"next", begin > first ? json(std::to_string(begin)) : json()}}
-      .dump();
+  return v1::ListStays::Out{std::move(stays),
+                            begin > first ? std::optional(std::to_string(begin)) : std::nullopt};
 }
 
-Result<std::string> find_stays(const StayParts& parts, const ApiCall& call) {
+Result<v1::FindStays::Out> find_stays(const StayParts& parts, const ApiCall& call,
+                                      const v1::FindStays::In& in) {
   const Services& services = call.services;
-  if (call.body.contains("person") == call.body.contains("number")) {
+  if (in.person.has_value() == in.number.has_value()) {
     return api::bad_body("name either 'person' or the 'number' of a stay");
   }
   std::vector<EncounterId> found;
-  if (call.body.contains("person")) {
-    TRY(const std::string person, api::person_number(services, call.body));
+  if (in.person) {
+    TRY(const std::string person, v1::number_of(services, *in.person));
     if (!services.pseudonyms.can_derive(kCare)) {
       return fail(Errc::not_authorized, "this node has no key for the pseudonyms of patients");
     }
@@ -157,13 +164,12 @@ Result<std::string> find_stays(const StayParts& parts, const ApiCall& call) {
         found.push_back(*stay);
     }
   } else if (services.pseudonyms.can_tag()) {
-    const std::string number = api::text_or(call.body, "number", "");
+    const std::string& number = *in.number;
     TagScope tags(services);
     tags.add_stay(services.self, number);
     TRY(tags.ask());
     const auto tag = reported_stay(services, number);
     if (tag) found.push_back(contracts::encounter_id(services.self, *tag));
-    TRY(const bool wants_all, api::flag_or(call.body, "all", false));
     TRY(const std::vector<Hash> further, stays_with_number(services, number));
     for (const Hash& one : further) {
       const auto id = contracts::id_cast<EncounterId>(one);
@@ -176,21 +182,19 @@ Result<std::string> find_stays(const StayParts& parts, const ApiCall& call) {
       const auto stay = contracts::find_encounter(services.state(), id);
       return stay && is_of_wrong_person(services, *stay);
     };
-    if (!wants_all && !std::ranges::all_of(found, is_wrong)) std::erase_if(found, is_wrong);
+    if (!in.all && !std::ranges::all_of(found, is_wrong)) std::erase_if(found, is_wrong);
   }
-  json stays = json::array();
+  std::vector<v1::Stay> stays;
   for (const EncounterId& id : found) {
     if (const auto report = parts.reported.report_of(id))
       stays.push_back(stay_row(parts, services, *report));
   }
-  std::sort(stays.begin(), stays.end(),
-            [](const json& a, const json& b) { return a["reported_ms"] > b["reported_ms"]; });
-  return json{{"stays", stays}, {"next", nullptr}}.dump();
+  std::ranges::sort(stays, std::greater(), &v1::Stay::reported_ms);
+  return v1::FindStays::Out{std::move(stays)};
 }
 
 /// The id can also be that of the stay's bill or of one of its claims.
-Result<EarlierReport> stay_in_path(const StayParts& parts, const ApiCall& call) {
-  TRY(EncounterId id, api::id_from<EncounterId>(call.path[2], "the stay"));
+Result<EarlierReport> stay_in_path(const StayParts& parts, const ApiCall& call, EncounterId id) {
   TRY(call.node.index.wait_for_records());
   const auto claim = contracts::find_claim(call.services.state(), contracts::id_cast<ClaimId>(id));
   id = stay_of_bill(call.services, claim ? claim->payload.record : contracts::id_cast<RecordId>(id))
@@ -200,19 +204,19 @@ Result<EarlierReport> stay_in_path(const StayParts& parts, const ApiCall& call) 
   return fail(Errc::not_found, "this hospital has no such stay, or a correction has replaced it");
 }
 
-Result<std::string> show_stay(const StayParts& parts, const ApiCall& call) {
-  TRY(const EarlierReport report, stay_in_path(parts, call));
-  json out = stay_row(parts, call.services, report);
-  TRY(const std::uint64_t amounts, api::query_number(call.http, "amounts", 1));
-  if (amounts == 1 && call.services.rules().has_settlement && call.member.has(Role::data_officer)) {
-    TRY(const json split, parts.counter.show(call, report.encounter));
-    out.update(split);
+Result<v1::Stay> show_stay(const StayParts& parts, const ApiCall& call,
+                           const v1::ShowStay::In& in) {
+  TRY(const EarlierReport report, stay_in_path(parts, call, in.stay));
+  v1::Stay out = stay_row(parts, call.services, report);
+  if (in.amounts && call.services.rules().has_settlement && call.member.has(Role::data_officer)) {
+    TRY(out.split, parts.counter.show(call, report.encounter));
+    out.number = out.split->number;
+    out.reversed = out.split->reversed;
   }
-  return out.dump();
+  return out;
 }
 
-/// What a cashier needs of a bill: no diagnoses, and only the items that lack something.
-json bill_summary(const contracts::ClaimPayload& bill) {
+v1::BillSummary bill_summary(const contracts::ClaimPayload& bill) {
   using contracts::Invoice;
   // aid_fen includes other funds on all chains.
   const std::vector<Invoice> invoices = without_format_3(bill).invoices;
@@ -222,33 +226,33 @@ json bill_summary(const contracts::ClaimPayload& bill) {
       out += std::min((invoice.*part).value_or(0), UINT64_MAX - out);
     return out;
   };
-  json unclassified = json::array();
+  std::vector<v1::UnclassifiedItem> unclassified;
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
     const contracts::Item& item = bill.items[i];
     if (item.catalogue_class != contracts::CatalogueClass::unknown) continue;
-    unclassified.push_back(
-        {{"item", i}, {"name", item.name}, {"amount_fen", item.amount.value_or(0)}});
+    unclassified.push_back({.item = i, .name = item.name, .amount_fen = item.amount.value_or(0)});
   }
-  return {{"number", bill.encounter_number},
-          {"person", vault::normalize_person_id(bill.person.value)},
-          {"admitted", contracts::civil_date_text(bill.admitted_day)},
-          {"discharged", contracts::civil_date_text(bill.discharged_day)},
-          {"kind", enum_name(bill.details.kind)},
-          {"interim", bill.details.is_interim},
-          {"reversed", bill.invoices.empty()},
-          {"total_fen", sum(&Invoice::total)},
-          {"basic_pool_fen", sum(&Invoice::basic_pool)},
-          {"serious_illness_fen", sum(&Invoice::serious_illness)},
-          {"aid_fen", sum(&Invoice::aid)},
-          {"has_payment_split", std::ranges::all_of(bill.invoices, contracts::has_payment_split)},
-          {"items", bill.items.size()},
-          {"items_without_class", unclassified},
-          {"problems", claims::problem_texts(bill)}};
+  return {.number = bill.encounter_number,
+          .person = vault::normalize_person_id(bill.person.value),
+          .admitted = contracts::civil_date_text(bill.admitted_day),
+          .discharged = contracts::civil_date_text(bill.discharged_day),
+          .kind = bill.details.kind,
+          .interim = bill.details.is_interim,
+          .reversed = bill.invoices.empty(),
+          .total_fen = sum(&Invoice::total),
+          .basic_pool_fen = sum(&Invoice::basic_pool),
+          .serious_illness_fen = sum(&Invoice::serious_illness),
+          .aid_fen = sum(&Invoice::aid),
+          .has_payment_split = std::ranges::all_of(bill.invoices, contracts::has_payment_split),
+          .items = bill.items.size(),
+          .items_without_class = unclassified,
+          .problems = claims::problem_texts(bill)};
 }
 
-Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {
+Result<v1::ShowPayers::Out> show_payers(const StayParts& parts, const ApiCall& call,
+                                        const v1::ShowPayers::In& in) {
   const Services& services = call.services;
-  TRY(const EarlierReport asked, stay_in_path(parts, call));
+  TRY(const EarlierReport asked, stay_in_path(parts, call, in.stay));
   TRY(call.node.monitor.expect_blocks());
   TRY(const RecordReading read, read_own_bill(call, asked.encounter, asked.state));
   parts.counter.note_look(call, asked.state.payload.commitment, true);
@@ -256,18 +260,18 @@ Result<std::string> show_payers(const StayParts& parts, const ApiCall& call) {
       services.access.open_read({asked.state.payload.record, asked.state.payload.version},
                                 read.outcome));
   TRY(const contracts::ClaimPayload bill, contracts::decode_bill(plain.view()));
-  json out = stay_row(parts, services, asked);
+  v1::ShowPayers::Out out{.stay = stay_row(parts, services, asked)};
   for (std::size_t i = 0; i < asked.claims.size(); ++i) {
     const auto& [id, claim] = asked.claims[i];
     const auto payable =
         payable_up_to(services, id, static_cast<std::uint16_t>(claim.next_decision - 1));
-    if (payable) out["claims"][i]["payable_fen"] = *payable;
+    if (payable) out.stay.claims[i].payable_fen = *payable;
   }
-  out["bill"] = bill_summary(bill);
-  out["currency"] = services.genesis.currency;
-  out["corrected_too_late"] = is_corrected_too_late(services.state(), asked.encounter);
-  out["access_height"] = read.outcome.height.value;
-  return out.dump();
+  out.bill = bill_summary(bill);
+  out.currency = services.genesis.currency;
+  out.corrected_too_late = is_corrected_too_late(services.state(), asked.encounter);
+  out.access_height = read.outcome.height;
+  return out;
 }
 
 Result<std::string> check_discharges(const ApiCall& call) {
@@ -284,7 +288,7 @@ Result<std::string> check_discharges(const ApiCall& call) {
   for (std::size_t i = 0; i < examined.size(); ++i) {
     const fhir::Discharge& one = file.discharges[i];
     const std::optional<EarlierReport>& earlier = examined[i].place.earlier;
-    json bill = bill_summary(one.payload);
+    json bill = api::answer_json(bill_summary(one.payload));
     bill["faults"] = api::answer_json(examined[i].faults);
     bill["report"] = !earlier                               ? "new"
                      : is_repetition(*earlier, one.payload) ? "repeated"
@@ -311,6 +315,7 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .path = "/v1/discharges/check",
        .summary = "Checks the stays of a file without reporting them.",
        .roles = {Role::clinician, Role::data_officer},
+       .retry = Retry::runs_again,
        .parameters = {{"base_cost_item", Field::flag}, {"draft", Field::flag}},
        .takes_file = true,
        .allows_token = true,
@@ -319,46 +324,10 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
                  "]}] "
                  "skipped:[{encounter error message}] passed_over:[text]",
        .handler = check_discharges},
-      {.method = "GET",
-       .path = "/v1/stays",
-       .summary = "The stays that this hospital reported.",
-       .roles = {Role::clinician, Role::data_officer},
-       .parameters = {{"state"}, {"limit", Field::count}, {"after"}},
-       .allows_token = true,
-       .answer =
-           "stays:[Stay={id number reversed:bool reported_ms:int lapses_ms:int "
-           "outcome:'filed'|'invited'|'unfiled' waits_for:'nothing'|'consent'|'policy'|'insurer' "
-           "withdrawn_from:[text] claims:[{claim insurer_name state payable_fen?:int}] " +
-           Counter::split_shape(true) + "}] next:text|null",
-       .handler = std::bind_front(list_stays, parts)},
-      {.method = "POST",
-       .path = "/v1/stays/query",
-       .summary = "The stays of a person, or those with a number.",
-       .roles = {Role::clinician, Role::data_officer},
-       .members = {api::person_field(), {"number"}, {"all", Field::flag}},
-       .answer = "stays:[Stay] next:null",
-       .handler = std::bind_front(find_stays, parts)},
-      {.method = "GET",
-       .path = "/v1/stays/*",
-       .summary = "One stay with the states of its claims; for a data officer, who pays what.",
-       .roles = {Role::clinician, Role::data_officer},
-       .parameters = {{"amounts", Field::flag}},
-       .allows_token = true,
-       .answer = "...Stay",
-       .handler = std::bind_front(show_stay, parts)},
-      {.method = "POST",
-       .path = "/v1/stays/*/payers",
-       .summary = "Who bears the bill of a stay.",
-       .roles = {Role::clinician, Role::data_officer},
-       .records_access = true,
-       .answer = "...Stay currency corrected_too_late:bool access_height:int "
-                 "bill:BillSummary={number person admitted discharged total_fen:int "
-                 "kind:'inpatient_discharge'|'special_outpatient'|'pharmacy_sale'|'therapy_course' "
-                 "interim:bool reversed:bool "
-                 "basic_pool_fen:int serious_illness_fen:int aid_fen:int has_payment_split:bool "
-                 "items:int problems:[text] "
-                 "items_without_class:[{item:int name amount_fen:int}]}",
-       .handler = std::bind_front(show_payers, parts)},
+      v1::route<v1::ListStays>(std::bind_front(list_stays, parts)),
+      v1::route<v1::FindStays>(std::bind_front(find_stays, parts)),
+      v1::route<v1::ShowStay>(std::bind_front(show_stay, parts)),
+      v1::route<v1::ShowPayers>(std::bind_front(show_payers, parts)),
   };
 }
 

@@ -9,7 +9,7 @@
 
 namespace baolian::node {
 
-/// Threads: the dispatcher's thread.
+/// Threads: the event loop.
 class ClaimNotices {
  public:
   /// All arguments outlive this object.

@@ -11,6 +11,7 @@
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/public_contents.h"
 #include "node/claims/decisions/recompute.h"
+#include "node/claims/desk/claims_api.h"
 #include "node/claims/payments/decision_json.h"
 #include "node/claims/payments/payment_outbox.h"
 #include "node/persons/attestation/allowed_writes.h"
@@ -109,26 +110,18 @@ struct ClaimFilter {
   }
 };
 
-Result<ClaimFilter> read_claim_filter(const net::HttpRequest& http) {
+Result<ClaimFilter> read_claim_filter(const v1::ListClaims::In& in) {
   ClaimFilter out;
-  const json query = http.query;
-  if (query.contains("state")) {
-    TRY(out.phase, api::one_of<ClaimPhase>(http.query.at("state"), "state"));
+  if (in.state) {
+    TRY(out.phase, api::one_of<ClaimPhase>(*in.state, "state"));
   }
-  TRY(out.reporter, api::id_or(query, "reporter", InstitutionId()));
-  TRY(out.insurer, api::id_or(query, "insurer", InstitutionId()));
-  TRY(out.filed_from.value, api::query_number(http, "filed_from_ms", 0));
-  TRY(out.filed_to.value, api::query_number(http, "filed_to_ms", UINT64_MAX));
-  if (query.contains("due_before_ms")) {
-    TRY(const std::uint64_t due, api::query_number(http, "due_before_ms", 0));
-    out.due_before = TimeMs{due};
-  }
-  TRY(const std::uint64_t newest, api::query_number(http, "newest", 0));
-  out.is_newest_first = newest == 1;
-  for (const char* name :
-       {"reporter", "insurer", "filed_from_ms", "filed_to_ms", "due_before_ms"}) {
-    out.is_newest_first = out.is_newest_first || query.contains(name);
-  }
+  TRY(out.reporter, v1::id_or_zeros<InstitutionId>(in.reporter, "reporter"));
+  TRY(out.insurer, v1::id_or_zeros<InstitutionId>(in.insurer, "insurer"));
+  out.filed_from = TimeMs{in.filed_from_ms.value_or(0)};
+  out.filed_to = TimeMs{in.filed_to_ms.value_or(UINT64_MAX)};
+  if (in.due_before_ms) out.due_before = TimeMs{*in.due_before_ms};
+  out.is_newest_first = in.newest || in.reporter || in.insurer || in.filed_from_ms ||
+                        in.filed_to_ms || in.due_before_ms;
   return out;
 }
 
@@ -180,18 +173,18 @@ std::uint16_t last_payable(const ledger::StateReader& state, const ClaimId& id,
 }
 
 /// Adds the payouts that stand to the listed claims, once the access to each is recorded.
-Result<void> add_listed_payouts(const ApiCall& call, json& out) {
+Result<void> add_listed_payouts(const ApiCall& call, v1::ListClaims::Out& out) {
   const Services& services = call.services;
   if (!api::is_own_kind(services, ledger::InstitutionKind::insurer)) {
     return api::bad_body(
         "only insurers list claims with amounts; 'baolian counter show' has those of a stay");
   }
   TRY(check_may_view(services, call.member));
-  out["currency"] = services.genesis.currency;
+  out.currency = services.genesis.currency;
   std::vector<ClaimId> decided;
-  std::vector<std::pair<json*, json>> payouts;
-  for (json& row : out["claims"]) {
-    TRY(const ClaimId id, api::id_member<ClaimId>(row, "claim"));
+  std::vector<std::pair<v1::Claim*, v1::Claim>> with_payouts;
+  for (v1::Claim& row : out.claims) {
+    const ClaimId& id = row.claim;
     TRY(const contracts::ClaimState claim, visible_claim(services, id));
     if (claim.insurer() != services.self) continue;
     const std::uint16_t number = last_payable(services.state(), id, claim);
@@ -200,11 +193,10 @@ Result<void> add_listed_payouts(const ApiCall& call, json& out) {
     const auto whole = payable_up_to(services, id, number);
     if (!decision || !amounts || !whole) continue;
     decided.push_back(id);
-    json& payout =
-        payouts.emplace_back(&row, payout_change_json(*amounts, decision->payload_version)).second;
-    payout["payable_fen"] = *whole;
-    payout["decided_version"] = decision->payload_version;
-    payout.erase("bill_version");  // the row has the newest one
+    v1::Claim& full = with_payouts.emplace_back(&row, row).second;
+    full.payout = payout_answer(*amounts);
+    full.payout->payable_fen = *whole;
+    full.decided_version = decision->payload_version;
   }
   if (decided.empty()) return ok();
   TRY(const ClaimView view,
@@ -214,18 +206,17 @@ Result<void> add_listed_payouts(const ApiCall& call, json& out) {
     return node::refuse(Errc::rejected, contracts::Code::originator_role,
                         "your role may not see payouts; list the claims without amounts");
   }
-  out["access_height"] = view.height.value;
+  out.access_height = view.height;
   for (std::size_t i = 0; i < decided.size(); ++i) {
-    if (view.shows(decided[i])) payouts[i].first->update(payouts[i].second);
+    if (view.shows(decided[i])) *with_payouts[i].first = std::move(with_payouts[i].second);
   }
   return ok();
 }
 
-Result<std::string> list_claims(const ApiCall& call) {
-  TRY(const std::uint64_t with_amounts, api::query_number(call.http, "amounts", 0));
-  TRY(const std::size_t limit, api::query_limit(call.http));
-  TRY(ClaimFilter filter, read_claim_filter(call.http));
-  TRY(const ClaimId after, api::query_after<ClaimId>(call.http));
+Result<v1::ListClaims::Out> list_claims(const ApiCall& call, const v1::ListClaims::In& in) {
+  const auto limit = std::min<std::size_t>(in.limit, api::kPageMax);
+  TRY(ClaimFilter filter, read_claim_filter(in));
+  const ClaimId after = in.after.value_or(ClaimId());
   TRY(call.node.index.wait());
   std::map<std::pair<TimeMs, ClaimId>, contracts::ClaimState> found;
   for (const ClaimPhase phase : phases_to_read(filter)) {
@@ -241,68 +232,63 @@ Result<std::string> list_claims(const ApiCall& call) {
       return found.size() >= full;
     }));
   }
-  json claims = json::array();
-  json next = nullptr;
+  v1::ListClaims::Out out;
   for (const auto& [place, claim] : found) {
-    if (claims.size() == limit) break;
-    claims.push_back(claim_json(call.services.state(), place.second, claim));
-    if (claims.size() == limit) next = place.second.hex();
+    if (out.claims.size() == limit) break;
+    out.claims.push_back(claim_answer(call.services.state(), place.second, claim));
+    if (out.claims.size() == limit) out.next = place.second;
   }
-  std::sort(claims.begin(), claims.end(), [](const json& a, const json& b) {
-    return a["filed_ms"].get<std::uint64_t>() < b["filed_ms"].get<std::uint64_t>();
-  });
-  json out = {{"claims", claims}, {"next", next}};
-  if (with_amounts == 1) TRY(add_listed_payouts(call, out));
-  return out.dump();
+  std::ranges::sort(out.claims, {}, &v1::Claim::filed_ms);
+  if (in.amounts) TRY(add_listed_payouts(call, out));
+  return out;
 }
 
-Result<std::string> show_claim(const ApiCall& call) {
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+Result<v1::ShowClaim::Out> show_claim(const ApiCall& call, const v1::OneClaim& in) {
+  const ClaimId& id = in.claim;
   TRY(const contracts::ClaimState claim, visible_claim(call.services, id));
-  return claim_json(call.services.state(), id, claim).dump();
+  return claim_answer(call.services.state(), id, claim);
 }
 
 /// When a claim reached each step, with its last payable decision on the newest bill; 0: not yet.
-json steps_json(const ledger::StateReader& state, const ClaimId& id,
-                const contracts::ClaimState& claim) {
+v1::ClaimSteps steps_of_claim(const ledger::StateReader& state, const ClaimId& id,
+                              const contracts::ClaimState& claim) {
   const auto encounter = contracts::find_encounter(state, claim.encounter);
   auto decision = contracts::find_decision(state, id, last_payable(state, id, claim));
   if (decision && decision->payload_version != claim.payload.version) decision.reset();
-  return {{"reported_ms", encounter ? encounter->reported_at.value : 0},
-          {"opened_ms", claim.phase == ClaimPhase::filed ? 0 : claim.opened_at.value},
-          {"decided_ms", decision ? decision->decided_at.value : 0},
-          {"countersigned",
-           decision && decision->countersigning == contracts::Countersigning::countersigned},
-          {"paid_ms", decision ? decision->paid_at.value : 0}};
+  return {.reported_ms = encounter ? encounter->reported_at.value : 0,
+          .opened_ms = claim.phase == ClaimPhase::filed ? 0 : claim.opened_at.value,
+          .decided_ms = decision ? decision->decided_at.value : 0,
+          .countersigned =
+              decision && decision->countersigning == contracts::Countersigning::countersigned,
+          .paid_ms = decision ? decision->paid_at.value : 0};
 }
 
-Result<std::string> claim_timeline(const ApiCall& call) {
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+Result<v1::ShowTimeline::Out> claim_timeline(const ApiCall& call, const v1::OneClaim& in) {
+  const ClaimId& id = in.claim;
   TRY(const contracts::ClaimState claim, visible_claim(call.services, id));
   const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(id)};
   const auto found =
       call.services.chain.log_entries(log, TimeMs{0}, TimeMs{UINT64_MAX}, 0, SIZE_MAX);
   const auto views = views_of(call.services.chain, found);
-  json entries = json::array();
+  std::vector<v1::TimelineEntry> entries;
   for (std::size_t i = 0; i < found.size(); ++i) {
     const ledger::LogEntry& entry = found[i].entry;
-    entries.push_back({{"time_ms", entry.time.value},
-                       {"height", entry.height.value},
-                       {"leaf", entry.operation},
-                       {"operation", views[i].operation},
-                       {"event", views[i].outcome},
-                       {"institution_name", views[i].institution}});
+    entries.push_back({.time_ms = entry.time,
+                       .height = entry.height,
+                       .leaf = entry.operation,
+                       .operation = views[i].operation,
+                       .event = views[i].outcome,
+                       .institution_name = views[i].institution});
   }
-  return json{{"claim", id.hex()},
-              {"steps", steps_json(call.services.state(), id, claim)},
-              {"first_index_here", call.services.chain.first_log_index(log)},
-              {"entries", entries}}
-      .dump();
+  return v1::ShowTimeline::Out{.claim = id,
+                               .steps = steps_of_claim(call.services.state(), id, claim),
+                               .first_index_here = call.services.chain.first_log_index(log),
+                               .entries = std::move(entries)};
 }
 
-Result<std::string> explain_claim(const ApiCall& call) {
+Result<std::string> explain_claim(const ApiCall& call, const v1::OneClaim& in) {
   TRY(check_may_view(call.services, call.member));
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  const ClaimId& id = in.claim;
   TRY(const contracts::ClaimState claim, own_claim(call.services, id));
   TRY(auto decided, decisions_of(call.services.chain, id));
   std::vector<DecisionFacts> all;
@@ -345,16 +331,18 @@ Result<std::string> explain_claim(const ApiCall& call) {
   return out.dump();
 }
 
-Result<std::string> supplement_claim(const ApiCall& call) {
+Result<v1::SupplementClaim::Out> supplement_claim(const ApiCall& call,
+                                                  const v1::SupplementClaim::In& in) {
   const Stopwatch watch;
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  const ClaimId& id = in.claim;
   TRY(const RequestId request, api::request_id(call, call.body));
   TRY(const auto before, api::written_before<contracts::ClaimsSupplement>(call.services, request));
   if (before) {
-    json out = api::write_fields(*before, watch.ms());
-    out["claim"] = before->content.claim.hex();
-    for (const auto& one : before->content.records) out["record"] = one.record.hex();
-    return out.dump();
+    v1::SupplementClaim::Out out{.written = v1::receipt_of(before->outcome, watch.ms()),
+                                 .claim = before->content.claim};
+    out.written.repeated = true;
+    for (const auto& one : before->content.records) out.record = one.record;
+    return out;
   }
   const auto claim = contracts::find_claim(call.services.state(), id);
   const auto encounter =
@@ -365,9 +353,9 @@ Result<std::string> supplement_claim(const ApiCall& call) {
                 "no such claim here; its insurer, its hospital and the bureau take papers");
   }
   TRY(check_insurer_stays(call.services.state(), claim->insurer()));
-  TRY(const Bytes plain, api::base64_member(call.body, "content_base64"));
+  TRY(const Bytes plain, v1::bytes_of_base64(in.content_base64, "content_base64"));
   if (plain.empty()) return api::bad_body("the paper is empty; scan it again");
-  TRY(const std::string reference, api::form_reference(call.body));
+  const std::string& reference = in.form;
   const api::StaffAction action{call, "claim supplement", id.hex()};
   TRY(action.step(check_waits_for_paper(call.services, id)));
 
@@ -402,10 +390,8 @@ Result<std::string> supplement_claim(const ApiCall& call) {
       return action.log_refusal(receipt_error(outcome.receipt));
     }
   }
-  json out = api::write_fields(outcomes.back(), watch.ms());
-  out["claim"] = id.hex();
-  out["record"] = record.record.record.hex();
-  return out.dump();
+  return v1::SupplementClaim::Out{v1::receipt_of(outcomes.back(), watch.ms()), id,
+                                  record.record.record};
 }
 
 Result<std::string> withdraw_claim(const ApiCall& call) {
@@ -424,15 +410,15 @@ Result<std::string> request_review(const ApiCall& call) {
                             "claim request-review");
 }
 
-Result<std::string> recompute_payout(const ApiCall& call) {
+Result<v1::RecomputePayout::Out> recompute_payout(const ApiCall& call, const v1::OneClaim& in) {
   TRY(check_may_view(call.services, call.member));
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  const ClaimId& id = in.claim;
   TRY(const contracts::ClaimState claim, own_claim(call.services, id));
   if (claim.insurer() != call.services.self) {
     return fail(Errc::not_authorized, "only the insurer's node holds all openings of a decision");
   }
-  json decisions = json::array();
-  bool holds = true;
+  v1::RecomputePayout::Out out{
+      .claim = id, .holds = true, .currency = call.services.genesis.currency};
   TRY(auto decided, decisions_of(call.services.chain, id));
   std::erase_if(decided, [](const PostedDecision& one) {
     return one.content.outcome != contracts::Outcome::payable;
@@ -444,103 +430,34 @@ Result<std::string> recompute_payout(const ApiCall& call) {
   for (const auto& [content, at, adjusters] : decided) {
     TRY(const Recomputation result,
         recompute(call.services, call.node.contents, file, content, &call.member));
-    holds = holds && result.holds();
-    json checks = json::array();
-    for (const auto& check : result.checks) {
-      checks.push_back({{"what", check.what}, {"holds", check.holds}});
-    }
-    json row = payout_change_json(result.decided, content.payload_version, payee_in(content));
-    row.update({{"number", content.number},
-                {"recomputed_fen", result.recomputed},
-                {"checks", checks},
-                {"explanation_zh", result.explanation_zh},
-                {"explanation_en", result.explanation_en}});
-    decisions.push_back(std::move(row));
+    out.holds = out.holds && result.holds();
+    v1::RecomputedDecision row{
+        .number = content.number,
+        .payout = payout_answer(decided_amounts(result.decided, payee_in(content))),
+        .bill_version = content.payload_version,
+        .recomputed_fen = result.recomputed,
+        .explanation_zh = result.explanation_zh,
+        .explanation_en = result.explanation_en};
+    for (const auto& check : result.checks) row.checks.push_back({check.what, check.holds});
+    out.decisions.push_back(std::move(row));
   }
-  return json{{"claim", id.hex()},
-              {"holds", holds},
-              {"currency", call.services.genesis.currency},
-              {"decisions", decisions}}
-      .dump();
+  return out;
 }
-
-Fields claim_list_fields() {
-  return {{"state"},
-          {"limit", Field::count},
-          {"after"},
-          {"newest", Field::flag},
-          {"reporter"},
-          {"insurer"},
-          {"filed_from_ms", Field::number},
-          {"filed_to_ms", Field::number},
-          {"due_before_ms", Field::number},
-          {"amounts", Field::flag}};
-}
-
-constexpr const char* kClaimListShape =
-    "claims:[Claim={claim state:ClaimState insurer insurer_name reporter reporter_name policy "
-    "product consent encounter filed_ms:int due due_ms:int record version:int bill_version:int "
-    "kind "
-    "payable_fen?:int difference_fen?:int kept_fen?:int benefit_fen?:int decided_version?:int "
-    "payee?:'person'|'hospital'}] next:text|null currency? access_height?:int";
-
-constexpr const char* kExplanationShape =
-    "claim state:ClaimState currency waits_for? attempts?:int access_height?:int outcome?:'denied' "
-    "code? decisions:[{number:int outcome ...Deciders ...Amounts? explanation_zh? explanation_en? "
-    "payment?:Payment}]";
-
-constexpr const char* kTimelineShape =
-    "claim first_index_here:int steps:{reported_ms:int opened_ms:int decided_ms:int "
-    "countersigned:bool paid_ms:int} entries:[{time_ms:int height:int leaf:int operation event "
-    "institution_name}]";
 
 }  // namespace
 
 std::vector<ApiRoute> claim_routes() {
   return {
-      {.method = "GET",
-       .path = "/v1/claims",
-       .summary = "The claims that this institution may see.",
-       .roles = kAnyMember,
-       .parameters = claim_list_fields(),
-       .records_access = true,
-       .allows_token = true,
-       .answer = kClaimListShape,
-       .handler = list_claims},
-      {.method = "GET",
-       .path = "/v1/claims/*",
-       .summary = "One claim.",
-       .roles = kAnyMember,
-       .allows_token = true,
-       .answer = "...Claim",
-       .handler = show_claim},
-      {.method = "GET",
-       .path = "/v1/claims/*/timeline",
-       .summary = "What happened to a claim, in order.",
-       .roles = kAnyMember,
-       .allows_token = true,
-       .answer = kTimelineShape,
-       .handler = claim_timeline},
-      {.method = "GET",
-       .path = "/v1/claims/*/explanation",
-       .summary = "The decisions on a claim with their reasons.",
-       .roles = kAnyMember,
-       .records_access = true,
-       .allows_token = true,
-       .answer = kExplanationShape,
-       .handler = explain_claim},
-      {.method = "POST",
-       .path = "/v1/claims/*/supplement",
-       .summary = "Adds a paper to a claim.",
-       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
-       .members = {required({"content_base64"}), {"form"}},
-       .allows_token = true,
-       .answer = "...Written claim? record?",
-       .handler = supplement_claim},
+      v1::route<v1::ListClaims>(list_claims),
+      v1::route<v1::ShowClaim>(show_claim),
+      v1::route<v1::ShowTimeline>(claim_timeline),
+      v1::route<v1::ExplainClaim>(explain_claim),
+      v1::route<v1::SupplementClaim>(supplement_claim),
       {.method = "POST",
        .path = "/v1/claims/*/withdraw",
        .summary = "Withdraws a claim at the request of its person.",
        .roles = {Role::clinician, Role::data_officer},
+       .retry = Retry::by_operation,
        .members = api::evidence_fields() + Fields{{"claim"}},
        .withdraws_right = true,
        .answer = "...WrittenOrToSign",
@@ -549,17 +466,11 @@ std::vector<ApiRoute> claim_routes() {
        .path = "/v1/claims/*/review",
        .summary = "Asks for a review of the decision.",
        .roles = {Role::clinician, Role::data_officer},
+       .retry = Retry::by_operation,
        .members = api::evidence_fields() + Fields{{"claim"}},
        .answer = "...WrittenOrToSign",
        .handler = request_review},
-      {.method = "POST",
-       .path = "/v1/claims/*/recompute",
-       .summary = "Computes the payout again from the bill.",
-       .roles = kAnyMember,
-       .records_access = true,
-       .answer = "claim holds:bool currency decisions:[{number:int payable_fen:int ...PayoutChange "
-                 "recomputed_fen:int checks:[Check] explanation_zh explanation_en}]",
-       .handler = recompute_payout},
+      v1::route<v1::RecomputePayout>(recompute_payout),
   };
 }
 

@@ -3,6 +3,7 @@
 #include "contracts/claims/amounts.h"
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/desk/bill_changes.h"
+#include "node/claims/desk/claims_api.h"
 #include "node/claims/desk/desk_routes.h"
 #include "node/claims/payments/decision_json.h"
 #include "node/persons/consents/consent_request.h"
@@ -20,12 +21,12 @@ constexpr std::size_t kBankReferenceBytesMax = 128;
 
 /// The version that a parameter names, or else the newest one here up to `last`. An insurer has
 /// only those that it fetched: a correction can overtake another one.
-Result<std::uint32_t> held_version(const ApiCall& call, const RecordId& bill, const char* name,
-                                   std::uint32_t last) {
+Result<std::uint32_t> held_version(const ApiCall& call, const RecordId& bill,
+                                   std::optional<std::uint64_t> named, std::uint32_t last) {
   const auto is_held = [&](std::uint32_t one) {
     return call.services.records.contains({bill, one});
   };
-  if (!call.http.query.contains(name)) {
+  if (!named) {
     for (std::uint32_t one = last; one > 0; --one) {
       if (is_held(one)) return one;
     }
@@ -33,7 +34,7 @@ Result<std::uint32_t> held_version(const ApiCall& call, const RecordId& bill, co
                 "this insurer has no two versions of the bill to compare; 'baolian claim bill' "
                 "shows the newest one");
   }
-  TRY(const std::uint64_t number, api::query_number(call.http, name, 0));
+  const std::uint64_t number = *named;
   if (number == 0 || number > last) {
     return api::bad_body(
         "versions count from 1: 'from' must be below 'to', and 'to' at most the claim's "
@@ -56,16 +57,16 @@ json payout_on(const Services& services, const ClaimId& id, const contracts::Cla
   return nullptr;
 }
 
-Result<std::string> compare_versions(const ApiCall& call) {
+Result<std::string> compare_versions(const ApiCall& call, const v1::CompareVersions::In& in) {
   const Services& services = call.services;
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  const ClaimId& id = in.claim;
   const auto claim = contracts::find_claim(services.state(), id);
   if (!claim || claim->insurer() != services.self) {
     return fail(Errc::not_found, "this insurer has no such claim");
   }
   const RecordId& bill = claim->payload.record;
-  TRY(const std::uint32_t to, held_version(call, bill, "to", claim->payload.version));
-  TRY(const std::uint32_t from, held_version(call, bill, "from", to - 1));
+  TRY(const std::uint32_t to, held_version(call, bill, in.to, claim->payload.version));
+  TRY(const std::uint32_t from, held_version(call, bill, in.from, to - 1));
   const std::vector<contracts::RecordRef> versions = {{bill, from}, {bill, to}};
   TRY(const auto plain, services.access.open_claim(id, versions, &call.member));
   TRY(const contracts::ClaimPayload before, contracts::decode_bill(plain[0].view()));
@@ -82,11 +83,10 @@ Result<std::string> compare_versions(const ApiCall& call) {
 }
 
 /// `book` posts a decision with a lower kept part and returns its number.
-Result<std::string> lower_kept_part(
-    const ApiCall& call, const char* command, const std::string& detail,
+Result<v1::LoweredPayout> lower_kept_part(
+    const ApiCall& call, const ClaimId& id, const char* command, const std::string& detail,
     const std::function<Result<std::uint16_t>(const ClaimId&)>& book) {
   const Services& services = call.services;
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
   const api::StaffAction action{call, command, id.hex()};
   TRY(action.log(detail));
   const auto claim = contracts::find_claim(services.state(), id);
@@ -101,25 +101,29 @@ Result<std::string> lower_kept_part(
   if (!decision || !amounts) {
     return fail(Errc::not_found, "the money is booked, but this node cannot open the decision");
   }
-  json out = payout_change_json(*amounts, decision->payload_version);
-  out.update({{"claim", id.hex()}, {"decision", number}, {"currency", services.genesis.currency}});
-  return out.dump();
+  return v1::LoweredPayout{.claim = id,
+                           .decision = number,
+                           .currency = services.genesis.currency,
+                           .payable_fen = amounts->payout,
+                           .difference_fen = amounts->difference,
+                           .kept_fen = amounts->kept,
+                           .benefit_fen = amounts->benefit,
+                           .bill_version = decision->payload_version,
+                           .payee = amounts->payee == PayeeKind::person ? "person" : "hospital"};
 }
 
-Result<std::string> take_money_back(const ApiCall& call) {
-  TRY(const std::uint64_t amount,
-      api::number_or(call.body, "amount_fen", 0, 1, contracts::kAmountMax));
-  TRY(const std::string reference, api::text(call.body, "reference"));
+Result<v1::LoweredPayout> take_money_back(const ApiCall& call, const v1::BookMoneyBack::In& in) {
+  const std::string& reference = in.reference;
   if (reference.empty() || reference.size() > kBankReferenceBytesMax) {
     return api::bad_body("'reference' must be the bank's reference of the payment, 1 to 128 bytes");
   }
-  return lower_kept_part(call, "claim money-back", reference, [&](const ClaimId& id) {
-    return call.node.adjudication.book_money_back(id, amount, reference, call.member);
+  return lower_kept_part(call, in.claim, "claim money-back", reference, [&](const ClaimId& id) {
+    return call.node.adjudication.book_money_back(id, in.amount_fen, reference, call.member);
   });
 }
 
-Result<std::string> lower_payment(const ApiCall& call) {
-  return lower_kept_part(call, "claim lower-payment", "", [&](const ClaimId& id) {
+Result<v1::LoweredPayout> lower_payment(const ApiCall& call, const v1::OneClaim& in) {
+  return lower_kept_part(call, in.claim, "claim lower-payment", "", [&](const ClaimId& id) {
     return call.node.adjudication.lower_payment(id, call.node.payments, call.member);
   });
 }
@@ -128,35 +132,9 @@ Result<std::string> lower_payment(const ApiCall& call) {
 
 std::vector<ApiRoute> correction_routes() {
   return {
-      {.method = "GET",
-       .path = "/v1/claims/*/versions",
-       .summary = "The difference between two versions of a claim's bill.",
-       .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
-       .parameters = {{"from", Field::count}, {"to", Field::count}},
-       .records_access = true,
-       .answer = "claim newest:int from:int to:int currency before:BillSums={total_fen:int "
-                 "public_fen:int admitted discharged} after:BillSums invoices:[{number "
-                 "change:'added'|'removed'|'changed'|'same' before_fen:int|null "
-                 "after_fen:int|null}] items:[{change:'added'|'removed'|'changed' name code "
-                 "invoice before:{amount_fen:int|null class}|null after:{amount_fen:int|null "
-                 "class}|null}] diagnoses:[{change:'added'|'removed' code}] "
-                 "payout_before_fen:int|null payout_after_fen:int|null",
-       .handler = compare_versions},
-      {.method = "POST",
-       .path = "/v1/claims/*/money-back",
-       .summary = "Books money that the person returned of a kept part.",
-       .roles = {Role::claims_adjuster},
-       .members = {required({"amount_fen", Field::count}), required({"reference"})},
-       .records_access = true,
-       .answer = "claim decision:int currency payable_fen:int ...PayoutChange",
-       .handler = take_money_back},
-      {.method = "POST",
-       .path = "/v1/claims/*/lower-payment",
-       .summary = "Takes the kept part off a bank order that is held.",
-       .roles = {Role::claims_adjuster},
-       .records_access = true,
-       .answer = "claim decision:int currency payable_fen:int ...PayoutChange",
-       .handler = lower_payment},
+      v1::route<v1::CompareVersions>(compare_versions),
+      v1::route<v1::BookMoneyBack>(take_money_back),
+      v1::route<v1::LowerPayment>(lower_payment),
   };
 }
 

@@ -41,6 +41,7 @@ std::vector<ApiRoute> LetterRoutes::routes() {
        .path = "/v1/letters",
        .summary = "The letters of this insurer that wait.",
        .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
+       .retry = Retry::runs_again,
        .parameters = {{"limit", Field::count}, {"after"}},
        .answer = "letters:[Letter={claim decision:int person about:'papers'|'decision' held:bool "
                  "due_ms:int|null}] next:text|null",
@@ -49,20 +50,14 @@ std::vector<ApiRoute> LetterRoutes::routes() {
        .path = "/v1/letters/query",
        .summary = "The letters for a person at the counter.",
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+       .retry = Retry::runs_again,
        .members = {required(api::person_field())},
        .answer =
            "letters:[{claim insurer_name reporter_name filed_ms:int reviews:int state:ClaimState "
            "due_ms:int|null letter:'none'|'waits'|'given'|'on_request'|'asks_for_papers'}] "
            "access_height?:int",
        .handler = std::bind_front(&LetterRoutes::find, this)},
-      {.method = "POST",
-       .path = "/v1/claims/*/letter",
-       .summary = "Hands a letter to its person.",
-       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
-       .members = {{"decision", Field::number}, {"language"}, {"form"}},
-       .records_access = true,
-       .answer = "claim decision:int language letter more:int height:int repeated:bool request_id",
-       .handler = std::bind_front(&LetterRoutes::deliver, this)},
+      v1::route<v1::DeliverLetter>(std::bind_front(&LetterRoutes::deliver, this)),
   };
 }
 
@@ -108,17 +103,17 @@ Result<std::string> LetterRoutes::find(const ApiCall& call) const {
   return out.dump();
 }
 
-Result<std::string> LetterRoutes::deliver(const ApiCall& call) const {
+Result<v1::DeliverLetter::Out> LetterRoutes::deliver(const ApiCall& call,
+                                                     const v1::DeliverLetter::In& in) const {
   LetterVisit visit;
   TRY(const RequestId request, api::request_id(call, call.body));
-  TRY(visit.claim, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(const std::uint64_t number, api::number_or(call.body, "decision", 0, 0, UINT16_MAX));
-  visit.number = static_cast<std::uint16_t>(number);
-  const std::string language = api::text_or(call.body, "language", "zh");
+  visit.claim = in.claim;
+  visit.number = static_cast<std::uint16_t>(in.decision.value_or(0));
+  const std::string language = in.language.value_or("zh");
   const auto known = enum_from_name<contracts::Language>(language);
   if (!known) return api::bad_body("'language' must be zh or en");
   visit.language = *known;
-  TRY(visit.form, api::form_reference(call.body));
+  visit.form = in.form.value_or("");
   visit.member = call.member;
   // A retry gets the same letter, not the next one. It is another access, so it needs another id.
   const std::pair key(visit.claim, request);
@@ -133,15 +128,14 @@ Result<std::string> LetterRoutes::deliver(const ApiCall& call) const {
   visit.log = [&] { return action.log(api::logged_form(visit.form)); };
   visit.record = [&] { return services_.access.record_letter(call.member, visit.claim); };
   TRY(const LetterAnswer letter, action.step(counter_.hand_over(visit)));
-  return json{{"claim", visit.claim.hex()},
-              {"decision", letter.number},
-              {"language", language},
-              {"letter", letter.text},
-              {"more", letter.more},
-              {"height", letter.height.value},
-              {"repeated", earlier.has_value()},
-              {"request_id", request.hex()}}
-      .dump();
+  return v1::DeliverLetter::Out{.claim = visit.claim,
+                                .decision = letter.number,
+                                .language = language,
+                                .letter = letter.text,
+                                .more = letter.more,
+                                .height = letter.height,
+                                .repeated = earlier.has_value(),
+                                .request_id = request};
 }
 
 }  // namespace baolian::node

@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "node/claims/desk/claims_api.h"
 #include "node/persons/correspondence/letter_counter.h"
 #include "node/runtime/api/api_route.h"
 
@@ -23,7 +24,8 @@ class LetterRoutes {
  private:
   Result<std::string> list(const ApiCall& call) const;
   Result<std::string> find(const ApiCall& call) const;
-  Result<std::string> deliver(const ApiCall& call) const;
+  Result<v1::DeliverLetter::Out> deliver(const ApiCall& call,
+                                         const v1::DeliverLetter::In& in) const;
 
   const Services& services_;
   LetterOutbox& letters_;

@@ -167,6 +167,7 @@ std::vector<ApiRoute> mailing_routes(const LetterStore& letters, LetterCounter& 
        .path = "/v1/mailings",
        .summary = "The letters that are due, by deadline; or those that were printed.",
        .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
+       .retry = Retry::runs_again,
        .parameters = {{"printed", Field::flag}, {"limit", Field::count}, {"after"}, {"claim"}},
        .answer = "letters:[{...Letter printed_ms?:int}] next:text|null",
        .handler = std::bind_front(list_mailings, std::cref(letters))},
@@ -174,6 +175,7 @@ std::vector<ApiRoute> mailing_routes(const LetterStore& letters, LetterCounter& 
        .path = "/v1/mailings",
        .summary = "Records letters as sent and returns them for printing.",
        .roles = {Role::claims_adjuster, Role::data_officer},
+       .retry = Retry::runs_again,  // each showing of a letter is recorded
        .members = {required({"letters", Field::objects, {{"claim"}, {"decision", Field::number}}}),
                    {"language"},
                    {"form"}},

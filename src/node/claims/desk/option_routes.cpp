@@ -82,14 +82,13 @@ void add_letter_preview(const Services& services, const CaseFile& file,
   out["persons_needed"] = persons_needed(file, decision);
 }
 
-Result<std::vector<desk::Choice>> read_answers(const json& body,
+Result<std::vector<desk::Choice>> read_answers(const std::vector<std::string>& given,
                                                const std::vector<desk::Question>& questions) {
-  const json& given = api::list_member(body, "answers");
   std::vector<desk::Choice> out(questions.size(), desk::Choice::open);
   if (given.size() > out.size())
     return api::bad_body("'answers' has more entries than the claim has questions");
   for (std::size_t i = 0; i < given.size(); ++i) {
-    TRY(out[i], api::one_of<desk::Choice>(given[i].get<std::string>(), "answers"));
+    TRY(out[i], api::one_of<desk::Choice>(given[i], "answers"));
     if (out[i] != desk::Choice::open && std::ranges::count(questions[i].choices, out[i]) == 0) {
       return api::bad_body("answer " + std::to_string(i + 1) + " is no choice of its question");
     }
@@ -206,8 +205,8 @@ Result<void> add_selected(const Services& services, const CaseLook& look,
 }
 
 /// Adds the questions, and the payout of what the adjuster has selected.
-Result<void> add_questions(const ApiCall& call, const CaseLook& look, const Ruling& asked,
-                           json& out) {
+Result<void> add_questions(const ApiCall& call, const v1::ShowOptions::In& in, const CaseLook& look,
+                           const Ruling& asked, json& out) {
   const auto may = [&](ReviewDecision verdict) {
     return std::ranges::count(look.verdicts, verdict) > 0;
   };
@@ -218,9 +217,8 @@ Result<void> add_questions(const ApiCall& call, const CaseLook& look, const Ruli
   if (!may(ReviewDecision::accept)) return ok();
   const Selection entered{
       {ReviewDecision::accept, asked.reason, asked.entries, asked.is_pre_existing}, {}};
-  TRY(Selection selection,
-      with_diagnoses(call.services, look, entered, chosen_diagnoses(call.body)));
-  TRY(selection.answers, read_answers(call.body, selection.questions));
+  TRY(Selection selection, with_diagnoses(call.services, look, entered, in.ruling.diagnoses));
+  TRY(selection.answers, read_answers(in.answers, selection.questions));
   for (std::size_t i = 0; i < selection.questions.size(); ++i) {
     out["questions"].push_back(question_json(look, selection, i));
   }
@@ -342,13 +340,15 @@ void add_staff_facts(const Services& services, const CaseFile& file, json& out) 
   out["correction"] = is_case_closed(services, file.id) ? closed : "open";
 }
 
-Result<std::string> show_options(const PendingDecisions& pending, const ApiCall& call) {
+Result<std::string> show_options(const PendingDecisions& pending, const ApiCall& call,
+                                 const v1::ShowOptions::In& in) {
   const Services& services = call.services;
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(const std::uint64_t access, api::number_or(call.body, "access", 0, 0, UINT64_MAX));
-  json body = {{"verdict", "accept"}, {"reason", "…"}};
-  body.update(call.body);
-  TRY(const Ruling asked, read_ruling(body));
+  const ClaimId& id = in.claim;
+  const std::uint64_t access = in.access;
+  v1::RulingInput ruling = in.ruling;
+  if (!ruling.verdict) ruling.verdict = "accept";
+  if (!ruling.reason) ruling.reason = "…";
+  TRY(const Ruling asked, read_ruling(ruling));
   TRY(const CaseLook look, call.node.adjudication.look_at(id, call.member, Height{access}));
   const CaseFile& file = look.file;
   const auto policy = contracts::find_policy(services.state(), file.claim.policy);
@@ -374,7 +374,7 @@ Result<std::string> show_options(const PendingDecisions& pending, const ApiCall&
   TRY(out["similar_bills"], desk::similar_bills_json(call, look.comparison, !goes_on));
   add_staff_facts(services, file, out);
   TRY(out["proposals"], signed_proposals(services, pending, file));
-  TRY(add_questions(call, look, asked, out));
+  TRY(add_questions(call, in, look, asked, out));
   return out.dump();
 }
 
@@ -412,52 +412,19 @@ Result<std::string> show_signed(const PendingDecisions& pending, const ApiCall& 
   TRY(const auto content, decode<contracts::ClaimsDecide>(found->content));
   TRY(const Proposal proposal,
       call.node.adjudication.proposed(content.claim, name, call.member, Height{access}));
-  return proposal_answer(call, content.claim, proposal);
+  return proposal_answer(call, content.claim, proposal, call.body.value("with_bill", false));
 }
 
 }  // namespace
 
 std::vector<ApiRoute> option_routes(const PendingDecisions& pending) {
   return {
-      {.method = "POST",
-       .path = "/v1/claims/*/options",
-       .summary = "The bill of a claim, its open questions, and the payout of each answer.",
-       .roles = {Role::claims_adjuster},
-       .members = ruling_fields() + Fields{{"answers", Field::texts}, {"access", Field::number}},
-       .records_access = true,
-       .answer =
-           "claim state:ClaimState access_height:int review_requested:bool product:{name_zh "
-           "name_en liabilities:[{liability:int name_zh name_en is_benefit:bool "
-           "deductible_fen:int}]} "
-           "person_above_fen:int|null bill:Bill={person encounter admitted discharged "
-           "department diagnoses:[text] diagnosis_names:[text] "
-           "invoices:[{number total_fen:int|null}] items:[{name "
-           "code invoice:int class amount_fen:int|null returned:bool liability:int}] "
-           "total_fen:int has_payment_split:bool basic_insurance_fen:int other_funds_fen:int "
-           "bill_version:int kind interim:bool registration?:{number code} prescription?:{hospital "
-           "number day:text|null days_of_supply:int|null}} doubts:[Doubt] "
-           "similar_bills:[{claim? state?:ClaimState reporter_name? common_days?:int "
-           "signs?:['overlap'|'invoice_number'|'items_and_time'|'items_and_number'] bill?:Bill "
-           "obstacle?:{code message}}] "
-           "verdicts:[Verdict='accept'|'decline'|'ask_paper'] questions:[{what items:[int] "
-           "liability:int choices:[{choice payable_fen:int ...PayoutChange "
-           "lines:[PayoutLine={liability:int "
-           "expense_fen:int paid_fen:int}] ruling:Ruling={verdict:Verdict reason "
-           "item_classes:[{item:int class}] refused_items:[{item:int reason}] "
-           "expenses:[{liability:int amount_fen:int}] pre_existing?:bool diagnoses?:[text]}}]}] "
-           "ambiguous_diagnoses?:[{code candidates:[{choice code name excluded:bool "
-           "has_questions:bool obstacle? payout?:{payable_fen:int ...PayoutChange "
-           "lines:[PayoutLine] ruling:Ruling}}]}] "
-           "selected?:Preview={...Payout "
-           "letter_zh letter_en persons_needed:int} decisions:[{...Payout ...Deciders "
-           "number:int payment?:Payment explanation_zh explanation_en}] "
-           "proposals:[{...Preview ...Signatures}] obstacle?:{code message} papers:[text] "
-           "pre_existing?:bool policy_note? correction?:'open'|'letters_held'|'same_person'",
-       .handler = std::bind_front(show_options, std::cref(pending))},
+      v1::route<v1::ShowOptions>(std::bind_front(show_options, std::cref(pending))),
       {.method = "GET",
        .path = "/v1/proposals",
        .summary = "The decisions that wait for a second signature.",
        .roles = {Role::claims_adjuster},
+       .retry = Retry::runs_again,
        .parameters = {{"limit", Field::count}, {"after"}},
        .answer = "proposals:[{...Signatures claim due_ms:int}] next:text|null",
        .handler = std::bind_front(list_proposals, std::cref(pending))},
@@ -465,6 +432,7 @@ std::vector<ApiRoute> option_routes(const PendingDecisions& pending) {
        .path = "/v1/proposals/*",
        .summary = "The decision that another adjuster has signed.",
        .roles = {Role::claims_adjuster},
+       .retry = Retry::runs_again,
        .members = {{"with_bill", Field::flag}, {"access", Field::number}},
        .records_access = true,
        .answer = "...ProposedDecision",

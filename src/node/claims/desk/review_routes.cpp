@@ -4,6 +4,7 @@
 #include "crypto/base64.h"
 #include "node/claims/cases/ruling_json.h"
 #include "node/claims/decisions/claim_adjudicator.h"
+#include "node/claims/desk/claims_api.h"
 #include "node/claims/payments/decision_json.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/records/access/record_access.h"
@@ -18,8 +19,9 @@ namespace {
 using api::json;
 
 /// Reads the caller's own signature on a decision.
-Result<ledger::Cosignature> approval_of(const ApiCall& call, const char* name) {
-  TRY(const Bytes bytes, api::hex_member(call.body, name));
+Result<ledger::Cosignature> approval_of(const ApiCall& call, const std::optional<std::string>& hex,
+                                        const char* name) {
+  TRY(const Bytes bytes, v1::bytes_of_hex(hex, name));
   TRY(ledger::Cosignature out, decode<ledger::Cosignature>(bytes));
   if (out.key != call.member.member.signing_key ||
       out.capacity != ledger::Capacity::second_approver) {
@@ -29,53 +31,48 @@ Result<ledger::Cosignature> approval_of(const ApiCall& call, const char* name) {
   return out;
 }
 
-Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call) {
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
-  TRY(const std::uint64_t access, api::number_or(call.body, "access", 0, 0, UINT64_MAX));
+Result<std::string> propose(ClaimAdjudicator& adjudicator, const ApiCall& call,
+                            const v1::ProposeDecision::In& in) {
+  const ClaimId& id = in.claim;
   Proposal proposal;
-  if (call.body.contains("content_hash")) {
-    TRY(const Hash content_hash, api::id_member<Hash>(call.body, "content_hash"));
-    TRY(proposal, adjudicator.proposed(id, content_hash, call.member, Height{access}));
+  if (in.content_hash) {
+    TRY(proposal, adjudicator.proposed(id, *in.content_hash, call.member, Height{in.access}));
   } else {
-    TRY(const contracts::Ruling ruling, read_ruling(call.body));
+    TRY(const contracts::Ruling ruling, read_ruling(in.ruling));
     TRY(proposal,
-        adjudicator.propose(id, ruling, call.member, Height{access}, chosen_diagnoses(call.body)));
+        adjudicator.propose(id, ruling, call.member, Height{in.access}, in.ruling.diagnoses));
   }
-  return proposal_answer(call, id, proposal);
+  return proposal_answer(call, id, proposal, in.with_bill);
 }
 
-Result<std::string> approve(ClaimAdjudicator& adjudicator, const ApiCall& call) {
+Result<v1::SignDecision::Out> approve(ClaimAdjudicator& adjudicator, const ApiCall& call,
+                                      const v1::SignDecision::In& in) {
   const Stopwatch watch;
-  TRY(const Hash content_hash, api::id_member<Hash>(call.body, "content_hash"));
-  TRY(const ledger::Cosignature cosignature, approval_of(call, "cosignature"));
+  TRY(const ledger::Cosignature cosignature, approval_of(call, in.cosignature, "cosignature"));
   std::optional<ledger::Cosignature> alone;
-  if (call.body.contains("cosignature_alone")) {
-    TRY(alone, approval_of(call, "cosignature_alone"));
+  if (in.cosignature_alone) {
+    TRY(alone, approval_of(call, in.cosignature_alone, "cosignature_alone"));
   }
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+  const ClaimId& id = in.claim;
   // The insurer's auditors see this entry also if the chain never gets a decision.
   const api::StaffAction action{call, "claim review", id.hex()};
   TRY(action.log());
-  TRY(const auto approval, action.step(adjudicator.approve(id, content_hash, cosignature, alone)));
-  if (approval.needs_person) return json{{"outcome", "another_person_must_sign"}}.dump();
-  if (!approval.outcome) {
-    return json{{"outcome", "signed"}, {"waits_for", approval.waits_for}}.dump();
-  }
-  json out = api::write_fields(*approval.outcome, watch.ms());
-  out["outcome"] = "decided";
-  return out.dump();
+  TRY(const auto approval,
+      action.step(adjudicator.approve(id, in.content_hash, cosignature, alone)));
+  using Out = v1::SignDecision::Out;
+  if (approval.needs_person) return Out{.outcome = "another_person_must_sign"};
+  if (!approval.outcome) return Out{.outcome = "signed", .waits_for = approval.waits_for};
+  return Out{.written = v1::receipt_of(*approval.outcome, watch.ms()), .outcome = "decided"};
 }
 
-Result<std::string> pass_to_person(ClaimAdjudicator& adjudicator, const ApiCall& call) {
-  TRY(const ClaimId id, api::id_from<ClaimId>(call.path[2], "the claim"));
+Result<v1::PassToPerson::Out> pass_to_person(ClaimAdjudicator& adjudicator, const ApiCall& call,
+                                             const v1::OneClaim& in) {
+  const ClaimId& id = in.claim;
   const api::StaffAction action{call, "claim to-person", id.hex()};
   TRY(action.log());
   TRY(const OperationOutcome outcome, action.step(adjudicator.pass_to_person(id, call.member)));
-  return json{{"claim", id.hex()},
-              {"state", "in_review"},
-              {"height", outcome.height.value},
-              {"request_id", outcome.request_id.hex()}}
-      .dump();
+  return v1::PassToPerson::Out{id, contracts::ClaimPhase::in_review, outcome.height,
+                               outcome.request_id};
 }
 
 }  // namespace
@@ -89,8 +86,7 @@ json bill_doubts_json(const std::vector<BillDoubt>& doubts) {
 }
 
 Result<std::string> proposal_answer(const ApiCall& call, const ClaimId& id,
-                                    const Proposal& proposal) {
-  TRY(const bool with_bill, api::flag_or(call.body, "with_bill", false));
+                                    const Proposal& proposal, bool with_bill) {
   TRY(const auto content, decode<contracts::ClaimsDecide>(proposal.content));
   json out = decision_json(proposal.decision, content);
   out["claim"] = id.hex();
@@ -146,28 +142,9 @@ std::vector<MemberId> signers_of(const Services& services, const SignedProposal&
 
 std::vector<ApiRoute> review_routes(ClaimAdjudicator& adjudicator) {
   return {
-      {.method = "POST",
-       .path = "/v1/claims/*/proposal",
-       .summary = "The decision that would follow from a ruling.",
-       .roles = {Role::claims_adjuster},
-       .members = ruling_fields() +
-                  Fields{{"content_hash"}, {"with_bill", Field::flag}, {"access", Field::number}},
-       .records_access = true,
-       .answer = "...ProposedDecision",
-       .handler = std::bind_front(propose, std::ref(adjudicator))},
-      {.method = "POST",
-       .path = "/v1/claims/*/decision",
-       .summary = "Signs a proposed decision.",
-       .roles = {Role::claims_adjuster},
-       .members = {required({"content_hash"}), {"cosignature"}, {"cosignature_alone"}},
-       .answer = "...Written? outcome:'decided'|'signed'|'another_person_must_sign' waits_for?",
-       .handler = std::bind_front(approve, std::ref(adjudicator))},
-      {.method = "POST",
-       .path = "/v1/claims/*/to-person",
-       .summary = "Takes a claim from the program.",
-       .roles = {Role::claims_adjuster},
-       .answer = "claim state:ClaimState height:int request_id",
-       .handler = std::bind_front(pass_to_person, std::ref(adjudicator))},
+      v1::route<v1::ProposeDecision>(std::bind_front(propose, std::ref(adjudicator))),
+      v1::route<v1::SignDecision>(std::bind_front(approve, std::ref(adjudicator))),
+      v1::route<v1::PassToPerson>(std::bind_front(pass_to_person, std::ref(adjudicator))),
   };
 }
 

@@ -11,6 +11,7 @@
 #include "formats/fhir/money.h"
 #include "formats/fhir/person_number.h"
 #include "node/claims/decisions/claim_index.h"
+#include "node/claims/desk/claims_api.h"
 #include "node/claims/desk/search_ids.h"
 #include "node/claims/discharges/reported_numbers.h"
 #include "node/claims/discharges/tag_scope.h"
@@ -18,14 +19,12 @@
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_index.h"
 #include "node/records/access/search_words.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 
 namespace baolian::node {
 namespace {
 
-using api::json;
 using contracts::id_cast;
 using ClaimSet = std::set<ClaimId>;
 
@@ -36,7 +35,6 @@ constexpr Roles kInsurerPayoutRoles = {Role::claims_adjuster, Role::compliance, 
                                        Role::gateway};
 constexpr Roles kReporterPayoutRoles = {Role::claims_adjuster, Role::data_officer, Role::compliance,
                                         Role::gateway};
-constexpr std::size_t kSearchPage = 50;
 constexpr std::size_t kSearchTextMax = 128;  // of an entry of the staff log
 
 /// Empty or 0: not searched by.
@@ -49,15 +47,16 @@ struct SearchTerms {
   bool is_one_text = false;  ///< the terms are readings of one text, so any of them may hold
 };
 
-Result<std::string> search_text(const json& body, const std::string& name) {
-  if (!body.contains(name)) return std::string();
-  std::string out = normalized(api::text_or(body, name.c_str(), ""));
+Result<std::string> search_text(const std::optional<std::string>& typed, const std::string& name) {
+  if (!typed) return std::string();
+  std::string out = normalized(*typed);
   if (!out.empty() && out.size() <= kSearchTextMax) return out;
   return api::bad_body("'" + name + "' must have 1 to 128 bytes");
 }
 
-Result<std::string> search_digits(const json& body, const std::string& name) {
-  TRY(std::string text, search_text(body, name));
+Result<std::string> search_digits(const std::optional<std::string>& typed,
+                                  const std::string& name) {
+  TRY(std::string text, search_text(typed, name));
   if (text.empty()) return text;
   if (auto digits = id_digits(text)) return *std::move(digits);
   return api::bad_body("'" + name + "' must be an id, or at least its first 8 digits");
@@ -93,19 +92,19 @@ SearchTerms readings_of_text(const ApiCall& call, const std::string& text) {
   return out;
 }
 
-Result<SearchTerms> read_search_terms(const ApiCall& call) {
+Result<SearchTerms> read_search_terms(const ApiCall& call, const v1::SearchInput& in) {
   SearchTerms out;
-  TRY(out.claim, search_digits(call.body, "claim"));
-  TRY(out.policy, search_digits(call.body, "policy"));
-  TRY(out.stay, search_text(call.body, "stay"));
-  TRY(out.amount, api::number_or(call.body, "amount_fen", 0, 0, contracts::kAmountMax));
-  if (call.body.contains("person")) {
-    TRY(out.person, api::known_person(call.services, call.body));
+  TRY(out.claim, search_digits(in.claim, "claim"));
+  TRY(out.policy, search_digits(in.policy, "policy"));
+  TRY(out.stay, search_text(in.stay, "stay"));
+  TRY(out.amount, v1::number_or(in.amount_fen, "amount_fen", 0, 0, contracts::kAmountMax));
+  if (in.person) {
+    TRY(out.person, v1::known_number_of(call.services, in.person));
     if (out.person.empty() || out.person.size() > kSearchTextMax) {
       return api::bad_body("the person's number must have 1 to 128 bytes");
     }
   }
-  TRY(const std::string text, search_text(call.body, "text"));
+  TRY(const std::string text, search_text(in.text, "text"));
   const bool has_terms =
       out.amount > 0 || !(out.claim + out.policy + out.stay + out.person).empty();
   if (has_terms == !text.empty()) {
@@ -277,17 +276,54 @@ Result<void> record_payouts(const ApiCall& call, const ClaimSet& by_payout, Foun
   return ok();
 }
 
-Result<std::string> answer_search(const ApiCall& call) {
-  TRY(const ClaimId after, api::id_or(call.body, "after", ClaimId{}));
-  TRY(const FoundClaims found, search_claims(call, after));
-  json out = {{"claims", json::array()},
-              {"next", found.next ? json(found.next->hex()) : json()},
-              {"searched_by", found.searched_by}};
-  for (const auto& [id, claim] : found.claims) {
-    out["claims"].push_back(claim_json(call.services.state(), id, claim));
+Result<FoundClaims> search_page(const ApiCall& call, const v1::SearchInput& in,
+                                const ClaimId& after) {
+  const Services& services = call.services;
+  TRY(const std::size_t limit, v1::number_or(in.limit, "limit", 0, 1, api::kPageMax));
+  contracts::ClaimPhase phase = kAnyPhase;
+  if (in.state) {
+    TRY(phase, api::one_of<contracts::ClaimPhase>(*in.state, "state"));
   }
-  if (found.recorded != Height{}) out["access_height"] = found.recorded.value;
-  return out.dump();
+  const auto last = contracts::find_claim(services.state(), after);
+  if (!last && !after.is_zero()) return api::bad_body("'after' names no claim");
+  TRY(call.node.index.wait());
+  TRY(SearchTerms terms, read_search_terms(call, in));
+  TRY(check_searchable(services, terms));
+  FoundClaims out;
+  TRY(out.recorded, record_search(call, terms));
+  TRY(const SearchHits hits, find_hits(services, terms));
+  // A mistyped number must not look like a person without claims.
+  if (hits.all.empty() && in.person) TRY(v1::number_of(services, *in.person));
+  out.searched_by = hits.searched_by;
+  std::vector<claims::ClaimOfStay> rest;
+  for (const ClaimId& id : hits.all) {
+    auto claim = contracts::find_claim(services.state(), id);
+    if (!claim || !may_see(services, *claim)) continue;
+    if (last && std::pair(claim->filed_at, id) >= std::pair(last->filed_at, after)) continue;
+    if (phase == kAnyPhase || phase == claim->phase) rest.push_back({id, *std::move(claim)});
+  }
+  std::ranges::sort(rest, {},
+                    [](const auto& one) { return std::pair(one.claim.filed_at, one.id); });
+  // `next` must not name a claim whose payout was refused, so a page without rows goes on.
+  while (out.claims.empty() && !rest.empty()) {
+    for (; out.claims.size() < limit && !rest.empty(); rest.pop_back()) {
+      out.claims.push_back(std::move(rest.back()));
+    }
+    TRY(record_payouts(call, hits.by_payout, out));
+  }
+  if (!rest.empty()) out.next = out.claims.back().id;
+  return out;
+}
+
+Result<v1::SearchClaims::Out> answer_search(const ApiCall& call, const v1::SearchClaims::In& in) {
+  TRY(const ClaimId after, v1::id_or_zeros<ClaimId>(in.after, "after"));
+  TRY(const FoundClaims found, search_page(call, in.terms, after));
+  v1::SearchClaims::Out out{.next = found.next, .searched_by = found.searched_by};
+  for (const auto& [id, claim] : found.claims) {
+    out.claims.push_back(claim_answer(call.services.state(), id, claim));
+  }
+  if (found.recorded != Height{}) out.access_height = found.recorded;
+  return out;
 }
 
 /// A claim is a legal basis only for the purpose of payment, which the roles of a hospital's
@@ -337,61 +373,19 @@ Result<ClaimView> view_payouts(const ApiCall& call, const std::vector<claims::Cl
 }
 
 Fields search_fields() {
-  return {{"text"},  api::person_field(),          {"stay"},  {"policy"},
-          {"claim"}, {"amount_fen", Field::count}, {"state"}, {"limit", Field::count}};
-}
-
-Result<FoundClaims> search_claims(const ApiCall& call, const ClaimId& after) {
-  const Services& services = call.services;
-  TRY(const std::size_t limit, api::number_or(call.body, "limit", kSearchPage, 1, api::kPageMax));
-  contracts::ClaimPhase phase = kAnyPhase;
-  if (call.body.contains("state")) {
-    TRY(phase, api::one_of<contracts::ClaimPhase>(api::text_or(call.body, "state", ""), "state"));
-  }
-  const auto last = contracts::find_claim(services.state(), after);
-  if (!last && !after.is_zero()) return api::bad_body("'after' names no claim");
-  TRY(call.node.index.wait());
-  TRY(SearchTerms terms, read_search_terms(call));
-  TRY(check_searchable(services, terms));
-  FoundClaims out;
-  TRY(out.recorded, record_search(call, terms));
-  TRY(const SearchHits hits, find_hits(services, terms));
-  // A mistyped number must not look like a person without claims.
-  if (hits.all.empty() && call.body.contains("person"))
-    TRY(api::person_number(services, call.body));
-  out.searched_by = hits.searched_by;
-  std::vector<claims::ClaimOfStay> rest;
-  for (const ClaimId& id : hits.all) {
-    auto claim = contracts::find_claim(services.state(), id);
-    if (!claim || !may_see(services, *claim)) continue;
-    if (last && std::pair(claim->filed_at, id) >= std::pair(last->filed_at, after)) continue;
-    if (phase == kAnyPhase || phase == claim->phase) rest.push_back({id, *std::move(claim)});
-  }
-  std::ranges::sort(rest, {},
-                    [](const auto& one) { return std::pair(one.claim.filed_at, one.id); });
-  // `next` must not name a claim whose payout was refused, so a page without rows goes on.
-  while (out.claims.empty() && !rest.empty()) {
-    for (; out.claims.size() < limit && !rest.empty(); rest.pop_back()) {
-      out.claims.push_back(std::move(rest.back()));
-    }
-    TRY(record_payouts(call, hits.by_payout, out));
-  }
-  if (!rest.empty()) out.next = out.claims.back().id;
+  Fields out;
+  for (const v1::Input& one : v1::inputs_of<v1::SearchInput>()) out.push_back(one.field);
   return out;
 }
 
+Result<FoundClaims> search_claims(const ApiCall& call, const ClaimId& after) {
+  v1::SearchInput in;
+  api::read_json(call.body, in);
+  return search_page(call, in, after);
+}
+
 std::vector<ApiRoute> search_routes() {
-  const ApiRoute search = {
-      .method = "POST",
-      .path = "/v1/claims/search",
-      .summary = "Finds claims by person, stay, policy, claim or payout.",
-      .roles = kAnyMember,
-      .members = search_fields() + Fields{{"after"}},
-      .records_access = true,
-      .allows_token = true,
-      .answer = "claims:[Claim] next:text|null searched_by:[text] access_height?:int",
-      .handler = answer_search};
-  return joined({{search}, id_routes()});
+  return joined({{v1::route<v1::SearchClaims>(answer_search)}, id_routes()});
 }
 
 }  // namespace baolian::node

@@ -130,6 +130,7 @@ std::vector<ApiRoute> id_routes() {
            .path = "/v1/ids",
            .summary = "The ids that begin with these digits.",
            .roles = kAnyMember,
+           .retry = Retry::runs_again,
            .parameters = {{"kinds"}, {"digits"}},
            .answer = api::members_of<FoundIds>(),
            .handler = api::answer(complete_ids)}};

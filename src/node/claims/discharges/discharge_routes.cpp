@@ -129,6 +129,7 @@ std::vector<ApiRoute> discharge_routes() {
        .summary = "Reports the stays of a file (FHIR, or calls of the national interface) and "
                   "files their claims.",
        .roles = {Role::clinician, Role::data_officer},
+       .retry = Retry::runs_again,
        .parameters = {{"base_cost_item", Field::flag},
                       {"paid", Field::number},
                       {"refund", Field::number},
@@ -149,6 +150,7 @@ std::vector<ApiRoute> discharge_routes() {
        .path = "/v1/rejected-stays",
        .summary = "Stays of kept files that were rejected after their sender had gone.",
        .roles = {Role::clinician, Role::data_officer},
+       .retry = Retry::runs_again,
        .allows_token = true,
        .answer = "stays:[{id number code arrived_ms:int}]",
        .handler = list_rejected_stays},
@@ -156,6 +158,7 @@ std::vector<ApiRoute> discharge_routes() {
        .path = "/v1/rejected-stays/*/close",
        .summary = "Takes a stay that needs no report off that list.",
        .roles = {Role::data_officer},
+       .retry = Retry::kept_answer,
        .answer = "number",
        .handler = close_rejected_stay},
   };

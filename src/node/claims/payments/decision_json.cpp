@@ -2,47 +2,58 @@
 
 #include <nlohmann/json.hpp>
 
+#include "node/claims/payments/claim_answers.h"
+
 namespace baolian::node {
 
 using nlohmann::json;
 
-json claim_json(const ledger::StateReader& state, const ClaimId& id,
-                const contracts::ClaimState& claim) {
+v1::Claim claim_answer(const ledger::StateReader& state, const ClaimId& id,
+                       const contracts::ClaimState& claim) {
   const auto stay = contracts::find_encounter(state, claim.encounter);
-  return {{"claim", id.hex()},
-          {"state", std::string(enum_name(claim.phase))},
-          {"insurer", claim.insurer().hex()},
-          {"insurer_name", institution_name(state, claim.insurer())},
-          {"reporter", claim.reporter.hex()},
-          {"reporter_name", institution_name(state, claim.reporter)},
-          {"policy", claim.policy.hex()},
-          {"product", claim.product.hex()},
-          {"consent", claim.consent.hex()},
-          {"encounter", claim.encounter.hex()},
-          {"filed_ms", claim.filed_at.value},
-          {"due", std::string(enum_name(claim.due_kind))},
-          {"due_ms", claim.due.value},
-          {"record", claim.payload.record.hex()},
-          {"version", claim.payload.version},
-          {"bill_version", claim.payload.version},
-          {"kind", enum_name(stay ? stay->kind : contracts::ReportKind::inpatient_discharge)}};
+  return {.claim = id,
+          .state = claim.phase,
+          .insurer = claim.insurer(),
+          .insurer_name = institution_name(state, claim.insurer()),
+          .reporter = claim.reporter,
+          .reporter_name = institution_name(state, claim.reporter),
+          .policy = claim.policy,
+          .product = claim.product,
+          .consent = claim.consent,
+          .encounter = claim.encounter,
+          .filed_ms = claim.filed_at,
+          .due = std::string(enum_name(claim.due_kind)),
+          .due_ms = claim.due,
+          .record = claim.payload.record,
+          .version = claim.payload.version,
+          .bill_version = claim.payload.version,
+          .kind = std::string(
+              enum_name(stay ? stay->kind : contracts::ReportKind::inpatient_discharge))};
+}
+
+v1::Payout payout_answer(const DecisionAmounts& amounts) {
+  return {.payable_fen = amounts.payout,
+          .difference_fen = amounts.difference,
+          .kept_fen = amounts.kept,
+          .benefit_fen = amounts.benefit,
+          .payee = amounts.payee == PayeeKind::person ? "person" : "hospital"};
+}
+
+DecisionAmounts decided_amounts(const contracts::Decision& decision, PayeeKind payee) {
+  const std::uint64_t before = decision.replacement ? decision.replacement->paid_before : 0;
+  const auto difference = static_cast<std::int64_t>(decision.payable - before);
+  return {decision.payable, decision.kept(), difference, {}, payee, decision.benefit()};
 }
 
 json payout_change_json(const DecisionAmounts& amounts, std::uint32_t bill_version) {
-  return {{"payable_fen", amounts.payout},
-          {"difference_fen", amounts.difference},
-          {"kept_fen", amounts.kept},
-          {"benefit_fen", amounts.benefit},
-          {"bill_version", bill_version},
-          {"payee", amounts.payee == PayeeKind::person ? "person" : "hospital"}};
+  json out = api::answer_json(payout_answer(amounts));
+  out["bill_version"] = bill_version;
+  return out;
 }
 
 json payout_change_json(const contracts::Decision& decision, std::uint32_t bill_version,
                         PayeeKind payee) {
-  const std::uint64_t before = decision.replacement ? decision.replacement->paid_before : 0;
-  const auto difference = static_cast<std::int64_t>(decision.payable - before);
-  return payout_change_json(
-      {decision.payable, decision.kept(), difference, {}, payee, decision.benefit()}, bill_version);
+  return payout_change_json(decided_amounts(decision, payee), bill_version);
 }
 
 PayeeKind payee_in(const contracts::ClaimsDecide& content) {

@@ -10,8 +10,15 @@
 
 namespace baolian::node {
 
-nlohmann::json claim_json(const ledger::StateReader& state, const ClaimId& id,
-                          const contracts::ClaimState& claim);
+namespace v1 {
+struct Claim;
+struct Payout;
+}  // namespace v1
+
+v1::Claim claim_answer(const ledger::StateReader& state, const ClaimId& id,
+                       const contracts::ClaimState& claim);
+v1::Payout payout_answer(const DecisionAmounts& amounts);
+DecisionAmounts decided_amounts(const contracts::Decision& decision, PayeeKind payee);
 /// The whole payout, the difference that moves, the kept part, the bill's version and the payee.
 nlohmann::json payout_change_json(const DecisionAmounts& amounts, std::uint32_t bill_version);
 nlohmann::json payout_change_json(const contracts::Decision& decision, std::uint32_t bill_version,

@@ -7,6 +7,7 @@
 #include "node/claims/discharges/claim_filer.h"
 #include "node/consortium/administration/routes.h"
 #include "node/insurance/policies/enrolment_routes.h"
+#include "node/insurance/policies/policies_api.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_answer.h"
@@ -52,40 +53,6 @@ struct EnrolmentCounts {
       FIELD(days, at_most(kPoliciesCounted), "ascending"),
       FIELD(open, at_most(32), "consents without effect"),
       FIELD(next, "for `after`; add the counts of all pages"),
-  };
-};
-
-struct PersonPolicy {
-  PolicyId policy;
-  ProductId product;
-  std::uint32_t product_version = 0;
-  std::optional<contracts::BothLanguages> product_name;
-  std::string from;
-  std::string to;
-  std::string state;
-  std::string consent;
-  bool manual_review = false;
-
-  FIELDS(PersonPolicy){
-      FIELD(policy, "its id"),
-      FIELD(product, "its product"),
-      FIELD(product_version, "by which it pays"),
-      FIELD(product_name, "null for a product without content"),
-      FIELD(from, at_most(16), "first day of cover"),
-      FIELD(to, at_most(16), "last one"),
-      FIELD(state, at_most(16), "as in the list of all policies"),
-      FIELD(consent, at_most(32), "confirmed, revoked, not_asked, or the attestor's last answer"),
-      FIELD(manual_review, "whether persons decide all its claims"),
-  };
-};
-
-struct PersonPolicies {
-  std::vector<PersonPolicy> policies;
-  std::optional<Height> access_height;
-
-  FIELDS(PersonPolicies){
-      FIELD(policies, at_most(UINT32_MAX), "with this insurer; the latest cover first"),
-      FIELD(access_height, "null if the question is recorded in the node's staff log"),
   };
 };
 
@@ -135,15 +102,15 @@ Result<EnrolmentCounts> count_enrolment(const ApiCall& call) {
   return out;
 }
 
-Result<PersonPolicies> query_policies(const ApiCall& call) {
+Result<v1::PersonPolicies> query_policies(const ApiCall& call, const v1::FindPolicies::In& in) {
   const Services& services = call.services;
   if (!api::is_own_kind(services, ledger::InstitutionKind::insurer)) {
     return fail(Errc::not_authorized, "only an insurer has policies");
   }
-  TRY(const std::string person, api::person_number(services, call.body));
+  TRY(const std::string person, v1::number_of(services, in.person));
   TRY(const Person insured, services.pseudonyms.find(person, {.audience = services.self}));
   TRY(const Height recorded, services.access.record_question(call.member, "policy list", person));
-  PersonPolicies out;
+  v1::PersonPolicies out;
   if (recorded.value > 0) out.access_height = recorded;
   const auto add = [&](const ledger::KeyValue& row) {
     const auto id = contracts::keys::last_id<PolicyId>(row.key);
@@ -175,16 +142,11 @@ std::vector<ApiRoute> insured_routes() {
        .path = "/v1/products/*/enrolment",
        .summary = "How many persons were enrolled each day, and why consents have no effect.",
        .roles = kOfficers,
+       .retry = Retry::runs_again,
        .parameters = {{"from"}, {"to"}, {"limit", Field::count}, {"after"}},
        .answer = api::members_of<EnrolmentCounts>(),
        .handler = api::answer(count_enrolment)},
-      {.method = "POST",
-       .path = "/v1/policies/query",
-       .summary = "The policies of a person. The question is recorded.",
-       .roles = kOfficers,
-       .members = {required(api::person_field())},
-       .answer = api::members_of<PersonPolicies>(),
-       .handler = api::answer(query_policies)},
+      v1::route<v1::FindPolicies>(query_policies),
   };
 }
 

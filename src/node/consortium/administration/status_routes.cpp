@@ -264,6 +264,7 @@ std::vector<ApiRoute> status_routes() {
        .path = "/v1/status",
        .summary = "The state of this node.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .names_its_height = true,
        .allows_token = true,
        .answer =
@@ -289,6 +290,7 @@ std::vector<ApiRoute> status_routes() {
        .path = "/v1/headers/*",
        .summary = "The header of a block.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .names_its_height = true,
        .answer = api::members_of<HeaderAnswer>(),
        .handler = api::answer(show_header)},
@@ -296,6 +298,7 @@ std::vector<ApiRoute> status_routes() {
        .path = "/v1/checkpoint",
        .summary = "The newest certified header with its certificate.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .names_its_height = true,
        .allows_token = true,
        .answer = "header:object certificate:object",
@@ -304,6 +307,7 @@ std::vector<ApiRoute> status_routes() {
        .path = "/v1/contradictions",
        .summary = "Validators that signed conflicting messages.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .answer = "contradictions:[{validator:int key signed_as epoch:int first:{body signature} "
                  "second:{body signature}}]",
        .handler = list_contradictions},

@@ -283,6 +283,7 @@ std::vector<ApiRoute> governance_routes(const Services& services, Connected conn
        .path = "/v1/governance",
        .summary = "Proposals, votes and the nodes of the network.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .answer =
            "protocol_version:int epoch:int first_height:int consensus validators:int nodes:[{node "
            "institution institution_name address duty replaces connected:bool "
@@ -299,6 +300,7 @@ std::vector<ApiRoute> governance_routes(const Services& services, Connected conn
        .summary = "The members of this institution.",
        .roles = {Role::system_admin, Role::security_admin, Role::audit_admin, Role::compliance,
                  Role::auditor},
+       .retry = Retry::runs_again,
        .answer = "members:[Member={member kind key roles:[Role] software name valid_from_ms:int "
                  "valid_to_ms:int valid:bool program}]",
        .handler = [](const ApiCall& call) { return own_members(call.services); }},
@@ -306,6 +308,7 @@ std::vector<ApiRoute> governance_routes(const Services& services, Connected conn
        .path = "/v1/network/card",
        .summary = "The present nodes with proofs, for a node that joins.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .answer = "*:any",
        .handler = show_network_card},
   };

@@ -56,9 +56,9 @@ std::string network_card_to_json(const NetworkCard& card) {
   return ledger::json_text(ledger::to_json_form(card)) + "\n";
 }
 
-Result<contracts::NodesAt> read_network_card(std::string_view json,
+Result<contracts::NodesAt> read_network_card(std::string_view text,
                                              const ledger::Genesis& genesis) {
-  TRY(const ledger::Json parsed, ledger::parse_json_text(json, {.bytes_max = kCardBytesMax}));
+  TRY(const ledger::Json parsed, ledger::parse_json_text(text, {.bytes_max = kCardBytesMax}));
   TRY(const NetworkCard card, ledger::from_json_form<NetworkCard>(parsed));
   const ChainId chain = ledger::chain_id_of(genesis);
   if (card.chain_id != chain) {

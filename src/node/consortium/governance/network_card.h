@@ -47,6 +47,6 @@ Result<NetworkCard> make_network_card(const ledger::Chain& chain, Submitter& sub
 
 std::string network_card_to_json(const NetworkCard& card);
 /// Reads and verifies a card. Returns: the nodes; Errc::bad_json, wrong_chain, evidence_invalid.
-Result<contracts::NodesAt> read_network_card(std::string_view json, const ledger::Genesis& genesis);
+Result<contracts::NodesAt> read_network_card(std::string_view text, const ledger::Genesis& genesis);
 
 }  // namespace baolian::node

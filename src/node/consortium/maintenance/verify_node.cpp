@@ -63,15 +63,15 @@ Result<ledger::OpenedForAudit> open_written_store(const std::string& data, bool 
 }  // namespace
 
 Result<ledger::Checkpoint> checkpoint_from_json(std::string_view text) {
-  TRY(const ledger::Json json, ledger::parse_json_text(text, {.bytes_max = kCheckpointFileMax}));
-  if (!json.is_object() || !json.contains("header") || !json.contains("certificate")) {
+  TRY(const ledger::Json file, ledger::parse_json_text(text, {.bytes_max = kCheckpointFileMax}));
+  if (!file.is_object() || !file.contains("header") || !file.contains("certificate")) {
     return fail(Errc::bad_json,
                 "a checkpoint is an object with header and certificate, as `baolian --json audit "
                 "checkpoint` prints it");
   }
   ledger::Checkpoint out;
-  TRY(out.header, ledger::from_json_form<ledger::Header>(json["header"]));
-  TRY(out.certificate, ledger::from_json_form<crypto::ExecCertificate>(json["certificate"]));
+  TRY(out.header, ledger::from_json_form<ledger::Header>(file["header"]));
+  TRY(out.certificate, ledger::from_json_form<crypto::ExecCertificate>(file["certificate"]));
   return out;
 }
 

@@ -9,6 +9,7 @@
 #include "crypto/base64.h"
 #include "node/claims/discharges/claim_filer.h"
 #include "node/insurance/policies/enrolment.h"
+#include "node/insurance/policies/policies_api.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/attestation/shown_persons.h"
 #include "node/persons/consents/api_attestation.h"
@@ -70,13 +71,14 @@ class OpenPolicies {
   std::set<PolicyId> found_;
 };
 
-/// Reads "codes": [{"person": {"value"}, "code"}] into a map by normalized person id.
-Result<std::map<std::string, std::string>> read_codes_of_persons(const Services& services,
-                                                                 const json& body) {
+/// By normalized person id.
+Result<std::map<std::string, std::string>> read_codes_of_persons(
+    const Services& services, const v1::ConfirmPolicies::In& in) {
   std::map<std::string, std::string> out;
-  for (const json& item : api::list_member(body, "codes")) {
-    TRY(const std::string person, api::known_person(services, item));
-    auto code = api::read_one_time_code(item);
+  if (!in.codes) return out;
+  for (const v1::CodeInput& item : *in.codes) {
+    TRY(const std::string person, v1::known_number_of(services, item.person));
+    auto code = api::read_one_time_code(json::object({{"code", item.code.value_or("")}}));
     if (!code) {
       return api::bad_body("code " + std::to_string(out.size() + 1) + ": " + code.error().context);
     }
@@ -85,14 +87,13 @@ Result<std::map<std::string, std::string>> read_codes_of_persons(const Services&
   return out;
 }
 
-Result<std::set<PolicyId>> read_policies(const json& body) {
+Result<std::set<PolicyId>> read_policies(const std::vector<std::string>& list) {
   std::set<PolicyId> out;
-  const json& list = api::list_member(body, "policies");
   if (list.size() > kPoliciesOfCall) {
     return api::bad_body("'policies' must be a list of at most 1,000 ids");
   }
-  for (const json& item : list) {
-    TRY(const PolicyId id, api::id_from<PolicyId>(item.get<std::string>(), "each policy"));
+  for (const std::string& item : list) {
+    TRY(const PolicyId id, api::id_from<PolicyId>(item, "each policy"));
     out.insert(id);
   }
   return out;
@@ -144,36 +145,101 @@ std::uint64_t officer_signature_ms(const Services& services) {
   return services.rules().confirms_each_consent ? 7 * 24 * kHourMs : kHourMs;
 }
 
-}  // namespace
-
-Result<std::string> AttestationApi::confirm_policies(const ApiCall& call) {
-  TRY(const std::set<PolicyId> wanted, read_policies(call.body));
-  TRY(auto codes, read_codes_of_persons(services_, call.body));
-  OpenPolicies open(services_, std::move(codes));
-  json out = {{"next", nullptr}, {"lines", json::array()}};
+Result<v1::ConfirmPolicies::Out> confirm_policies(AttestationClient& client, const ApiCall& call,
+                                                  const v1::ConfirmPolicies::In& in) {
+  const Services& services = call.services;
+  TRY(const std::set<PolicyId> wanted, read_policies(in.policies));
+  TRY(auto codes, read_codes_of_persons(services, in));
+  OpenPolicies open(services, std::move(codes));
+  v1::ConfirmPolicies::Out out;
   if (wanted.empty()) {
-    TRY(const std::string next, find_next(services_, api::text_or(call.body, "after", ""), open));
-    if (!next.empty()) out["next"] = next;
+    TRY(const std::string next, find_next(services, in.after, open));
+    if (!next.empty()) out.next = next;
   } else {
-    TRY(find_named(services_, wanted, open));
+    TRY(find_named(services, wanted, open));
   }
-  std::size_t confirmed = 0;
   if (!open.forms.forms.empty()) {
     // A refusal of the evaluators must not look like a silent attestor. Their answers are kept for
     // the next step.
-    TRY(encode_for_attestor(services_, open.forms, std::nullopt));
-    const auto states = client_.confirm(open.forms, services_.chain.certified_height());
+    TRY(encode_for_attestor(services, open.forms, std::nullopt));
+    const auto states = client.confirm(open.forms, services.chain.certified_height());
     for (std::size_t i = 0; i < states.size(); ++i) {
-      if (states[i] == AttestationState::confirmed) ++confirmed;
-      out["lines"].push_back(api::note_state(
-          services_, contracts::enrolled_policy(open.forms.forms[i].consent), states[i]));
+      if (states[i] == AttestationState::confirmed) ++out.confirmed;
+      out.lines.push_back(api::note_state(
+          services, contracts::enrolled_policy(open.forms.forms[i].consent), states[i]));
     }
   }
-  out["confirmed"] = confirmed;
-  return out.dump();
+  return out;
 }
 
 // Cover that starts in the past -------------------------------------------------------------------
+
+Result<v1::CheckPastCover::Out> check_past_cover(AttestationClient& client, const ApiCall& call,
+                                                 const v1::CheckPastCover::In& in) {
+  const Services& services = call.services;
+  const InstitutionId& insurer = in.institution;
+  TRY(const Bytes content_bytes, v1::bytes_of_base64(in.content_base64, "content_base64"));
+  TRY(const Bytes forms_bytes, v1::bytes_of_base64(in.forms_base64, "forms_base64"));
+  TRY(const Attestor::PastCover cover,
+      client.attestor().check_past_cover(insurer, content_bytes, forms_bytes));
+  TRY(api::log_action(
+      services, call.member, "policy approve", institution_name(services.state(), insurer),
+      "cover in the past of " + std::to_string(cover.content.lines.size()) + " persons"));
+  std::vector<v1::ShownCover> lines;
+  for (std::size_t i = 0; i < cover.content.lines.size(); ++i) {
+    const auto& line = cover.content.lines[i];
+    lines.push_back({cover.forms.forms[i].kept.form.person,
+                     contracts::civil_date_text(line.from_day),
+                     contracts::civil_date_text(line.to_day)});
+  }
+  return v1::CheckPastCover::Out{institution_name(services.state(), insurer), cover.content.product,
+                                 officer_signature_ms(services), std::move(lines)};
+}
+
+Result<v1::SendPastCover::Out> send_past_cover(AttestationClient& client, const ApiCall& call,
+                                               const v1::SendPastCover::In& in) {
+  const Services& services = call.services;
+  const Stopwatch watch;
+  TRY(const RequestId id, api::request_id(call, call.body));
+  TRY(const Bytes content_bytes, v1::bytes_of_base64(in.content_base64, "content_base64"));
+  TRY(const PoliciesEnrol enrolment, decode<PoliciesEnrol>(content_bytes));
+  TRY(Bytes forms_bytes, v1::bytes_of_base64(in.forms_base64, "forms_base64"));
+  TRY(auto written, api::written_before<PoliciesEnrol>(services, id));
+  const auto kept = services.forms.find_operation(enrolment.lines.front().evidence);
+  const KeptForms forms = kept ? *kept : KeptForms();
+  const auto as_listed = [&](const PoliciesEnrol& content) {
+    return kept ? in_order_of_forms(shown(forms), content) : content;
+  };
+  if (!written) {
+    const api::EnrolmentRequest request{as_listed(enrolment), forms};
+    TRY(const auto locked, client.lock_persons(api::subjects_of(services, request)));
+    if (api::has_enrolled(services, request)) {
+      return fail(
+          Errc::already_exists,
+          "a person of this file got a policy of this product since it was prepared. Nobody "
+          "was enrolled: prepare it again with 'policy enrol-past --skip-enrolled'");
+    }
+    ledger::Operation operation = contracts::make_operation(enrolment, id);
+    TRY(const Bytes signature_bytes, v1::bytes_of_hex(in.cosignature, "cosignature"));
+    TRY(operation.cosignatures.emplace_back(), decode<ledger::Cosignature>(signature_bytes));
+    TRY(OperationOutcome outcome, api::send(services, std::move(operation)));
+    written = {std::move(outcome), enrolment, /*repeated=*/false};
+  }
+  v1::SendPastCover::Out out{.written = v1::receipt_of(written->outcome, watch.ms())};
+  if (written->repeated) out.written.repeated = true;
+  written->content = as_listed(written->content);
+  const auto states = client.confirm_sealed(std::move(forms_bytes), written->outcome.height);
+  const std::size_t count = written->content.lines.size();
+  out.states =
+      api::note_states(services, written->content,
+                       states && states->size() == count
+                           ? *states
+                           : std::vector<AttestationState>(count, AttestationState::not_answered));
+  out.ids = api::enrolled_ids(written->content);
+  return out;
+}
+
+}  // namespace
 
 Result<std::string> AttestationApi::prepare_past_cover(const ApiCall& call) {
   TRY(const RequestId id, api::request_id(call, call.body));
@@ -200,103 +266,20 @@ Result<std::string> AttestationApi::prepare_past_cover(const ApiCall& call) {
       .dump();
 }
 
-Result<std::string> AttestationApi::check_past_cover(const ApiCall& call) {
-  TRY(const InstitutionId insurer, api::id_member<InstitutionId>(call.body, "institution"));
-  TRY(const Bytes content_bytes, api::base64_member(call.body, "content_base64"));
-  TRY(const Bytes forms_bytes, api::base64_member(call.body, "forms_base64"));
-  TRY(const Attestor::PastCover cover,
-      client_.attestor().check_past_cover(insurer, content_bytes, forms_bytes));
-  TRY(api::log_action(
-      services_, call.member, "policy approve", institution_name(services_.state(), insurer),
-      "cover in the past of " + std::to_string(cover.content.lines.size()) + " persons"));
-  json lines = json::array();
-  for (std::size_t i = 0; i < cover.content.lines.size(); ++i) {
-    const auto& line = cover.content.lines[i];
-    lines.push_back({{"person", cover.forms.forms[i].kept.form.person},
-                     {"from", contracts::civil_date_text(line.from_day)},
-                     {"to", contracts::civil_date_text(line.to_day)}});
-  }
-  return json{{"institution_name", institution_name(services_.state(), insurer)},
-              {"product", cover.content.product.hex()},
-              {"signature_ms", officer_signature_ms(services_)},
-              {"lines", lines}}
-      .dump();
-}
-
-Result<std::string> AttestationApi::send_past_cover(const ApiCall& call) {
-  const Stopwatch watch;
-  TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(const Bytes content_bytes, api::base64_member(call.body, "content_base64"));
-  TRY(const PoliciesEnrol enrolment, decode<PoliciesEnrol>(content_bytes));
-  TRY(Bytes forms_bytes, api::base64_member(call.body, "forms_base64"));
-  TRY(auto written, api::written_before<PoliciesEnrol>(services_, id));
-  const auto kept = services_.forms.find_operation(enrolment.lines.front().evidence);
-  const KeptForms forms = kept ? *kept : KeptForms();
-  const auto as_listed = [&](const PoliciesEnrol& content) {
-    return kept ? in_order_of_forms(shown(forms), content) : content;
-  };
-  if (!written) {
-    const api::EnrolmentRequest request{as_listed(enrolment), forms};
-    TRY(const auto locked, client_.lock_persons(api::subjects_of(services_, request)));
-    if (api::has_enrolled(services_, request)) {
-      return fail(
-          Errc::already_exists,
-          "a person of this file got a policy of this product since it was prepared. Nobody "
-          "was enrolled: prepare it again with 'policy enrol-past --skip-enrolled'");
-    }
-    ledger::Operation operation = contracts::make_operation(enrolment, id);
-    TRY(const Bytes signature_bytes, api::hex_member(call.body, "cosignature"));
-    TRY(operation.cosignatures.emplace_back(), decode<ledger::Cosignature>(signature_bytes));
-    TRY(OperationOutcome outcome, api::send(services_, std::move(operation)));
-    written = {std::move(outcome), enrolment, /*repeated=*/false};
-  }
-  json out = api::write_fields(*written, watch.ms());
-  written->content = as_listed(written->content);
-  const auto states = client_.confirm_sealed(std::move(forms_bytes), written->outcome.height);
-  const std::size_t count = written->content.lines.size();
-  api::add_states(services_, out, written->content,
-                  states && states->size() == count
-                      ? *states
-                      : std::vector<AttestationState>(count, AttestationState::not_answered));
-  api::add_policies(out, written->content);
-  return out.dump();
-}
-
 std::vector<ApiRoute> AttestationApi::enrolment_routes() {
   return {
-      {.method = "POST",
-       .path = "/v1/policies/confirm",
-       .summary = "Has the consents of policies confirmed.",
-       .roles = {Role::claims_adjuster, Role::data_officer},
-       .members = {{"policies", Field::texts},
-                   {"codes", Field::objects, {api::person_field(), {"code"}}},
-                   {"after"}},
-       .allows_token = true,
-       .answer = "lines:[EnrolmentLine] confirmed:int next:text|null",
-       .handler = std::bind_front(&AttestationApi::confirm_policies, this)},
+      v1::route<v1::ConfirmPolicies>(std::bind_front(confirm_policies, std::ref(client_))),
       {.method = "POST",
        .path = "/v1/policies/past",
        .summary = "Prepares an enrolment whose cover starts in the past.",
        .roles = {Role::claims_adjuster, Role::data_officer},
+       .retry = Retry::by_operation,
        .members = api::enrolment_fields(),
        .answer = "request_id chain_id institution institution_name persons:int content_base64 "
                  "forms_base64",
        .handler = std::bind_front(&AttestationApi::prepare_past_cover, this)},
-      {.method = "POST",
-       .path = "/v1/policies/past/check",
-       .summary = "Shows such an enrolment to the officer who signs it.",
-       .roles = {Role::attestor},
-       .members = {required({"institution"}), required({"content_base64"}),
-                   required({"forms_base64"})},
-       .answer = "institution_name product signature_ms:int lines:[{person from to}]",
-       .handler = std::bind_front(&AttestationApi::check_past_cover, this)},
-      {.method = "POST",
-       .path = "/v1/policies/past/send",
-       .summary = "Sends an enrolment that the officer has signed.",
-       .roles = {Role::claims_adjuster, Role::data_officer},
-       .members = {required({"content_base64"}), required({"forms_base64"}), {"cosignature"}},
-       .answer = "...Written lines:[EnrolmentLine] attested:bool policies:[text] consents:[text]",
-       .handler = std::bind_front(&AttestationApi::send_past_cover, this)},
+      v1::route<v1::CheckPastCover>(std::bind_front(check_past_cover, std::ref(client_))),
+      v1::route<v1::SendPastCover>(std::bind_front(send_past_cover, std::ref(client_))),
   };
 }
 

@@ -38,17 +38,18 @@ Result<void> check_default_liability(const contracts::Product& product) {
 
 /// Adds the sums of one liability, as its decisions would have booked them. What the tiers have
 /// granted is left out: the engine then takes it from the expense.
-Result<std::uint16_t> add_opening_sums(const contracts::Product& product, const api::json& item,
+Result<std::uint16_t> add_opening_sums(const contracts::Product& product, const v1::SumsInput& item,
                                        std::map<std::uint16_t, std::uint64_t>& sums) {
-  if (item.value("liability", api::json()).is_null()) TRY(check_default_liability(product));
+  if (!item.liability) TRY(check_default_liability(product));
   TRY(const std::uint64_t number,
-      api::number_or(item, "liability", product.liabilities.front().id, 1, UINT16_MAX));
+      v1::number_or(item.liability, "liability", product.liabilities.front().id, 1, UINT16_MAX));
   const auto* const liability = product.find_liability(static_cast<std::uint32_t>(number));
   if (liability == nullptr) return api::bad_body("the product has no such liability");
-  TRY(const std::uint64_t expense, api::number_or(item, "expense_fen", 0, 0, kBalanceAmountMax));
+  TRY(const std::uint64_t expense,
+      v1::number_or(item.expense_fen, "expense_fen", 0, 0, kBalanceAmountMax));
   TRY(const std::uint64_t earlier,
-      api::number_or(item, "pre_existing_fen", 0, 0, kBalanceAmountMax));
-  TRY(const std::uint64_t paid, api::number_or(item, "paid_fen", 0, 0, kBalanceAmountMax));
+      v1::number_or(item.pre_existing_fen, "pre_existing_fen", 0, 0, kBalanceAmountMax));
+  TRY(const std::uint64_t paid, v1::number_or(item.paid_fen, "paid_fen", 0, 0, kBalanceAmountMax));
   if (expense > 0 && liability->terms.benefit) {
     return api::bad_body(
         "this liability pays a fixed sum and counts no expense; write 0, or name another "
@@ -76,14 +77,14 @@ Result<std::uint16_t> add_opening_sums(const contracts::Product& product, const 
   return liability->id;
 }
 
-Result<OpenedBalance> read_balance(const ApiCall& call, const ChosenPolicy& policy) {
+Result<OpenedBalance> read_balance(const ApiCall& call, const ChosenPolicy& policy,
+                                   const std::vector<v1::SumsInput>& items) {
   TRY(const contracts::Product product,
       terms_of_policy(call.services, call.node.contents, policy.state));
-  const api::json& items = api::list_member(call.body["lines"][policy.index], "sums");
   if (items.empty() || product.liabilities.empty()) return api::bad_body("it has no sums");
   std::map<std::uint16_t, std::uint64_t> sums;
   OpenedBalance out{{0, crypto::new_blinding()}, {}};
-  for (const api::json& item : items) {
+  for (const v1::SumsInput& item : items) {
     TRY(const std::uint16_t liability, add_opening_sums(product, item, sums));
     out.total.amount += sums.at(contracts::liability_accumulator(liability));
   }
@@ -95,7 +96,8 @@ Result<OpenedBalance> read_balance(const ApiCall& call, const ChosenPolicy& poli
   return out;
 }
 
-Result<std::string> prepare_balances(const ApiCall& call) {
+Result<v1::PrepareBalances::Out> prepare_balances(const ApiCall& call,
+                                                  const v1::PrepareBalances::In& in) {
   const Services& services = call.services;
   TRY(require_policy_life(services));
   TRY(const RequestId id, api::request_id(call, call.body));
@@ -108,12 +110,13 @@ Result<std::string> prepare_balances(const ApiCall& call) {
     if (!services.state().read(contracts::keys::policy_total(policy))) return true;
     return api::bad_body("the policy has balances or a decision already");
   };
-  TRY(PolicyChoice choice, choose_policies(call, kBalanceLinesMax, /*takes_several=*/false, judge));
+  TRY(PolicyChoice choice, choose_policies(call, {in.product, named_in(in.lines), in.period},
+                                           kBalanceLinesMax, /*takes_several=*/false, judge));
   TRY(refuse_without_forms(services, choice));
   contracts::PoliciesSetBalances content;
   OfficerPapers papers;
   for (const ChosenPolicy& one : choice.policies) {
-    auto opened = read_balance(call, one);
+    auto opened = read_balance(call, one, in.lines[one.index].sums);
     if (!opened) {
       choice.refuse(one.index, opened.error());
       continue;
@@ -121,31 +124,14 @@ Result<std::string> prepare_balances(const ApiCall& call) {
     TRY(content.lines.emplace_back(), commit_balance(one.id, *opened));
     papers.balances.push_back(*std::move(opened));
   }
-  if (content.lines.empty()) return changed_json(choice).dump();
-  TRY(const api::json out,
-      for_officer(call, contracts::make_operation(content, id), std::move(papers), choice));
-  return out.dump();
+  if (content.lines.empty()) return v1::PreparedChange{.changed = unwritten_change(choice)};
+  return for_officer(call, contracts::make_operation(content, id), std::move(papers), choice);
 }
 
 }  // namespace
 
 std::vector<ApiRoute> policy_balance_routes() {
-  const Field sums{"sums",
-                   Field::objects,
-                   {{"liability", Field::number},
-                    {"expense_fen", Field::number},
-                    {"pre_existing_fen", Field::number},
-                    {"paid_fen", Field::number}}};
-  return {
-      {.method = "POST",
-       .path = "/v1/policies/balances",
-       .summary = "Prepares opening balances for an officer of the bureau.",
-       .roles = {Role::data_officer},
-       .members = list_period_fields() +
-                  Fields{{"product"},
-                         required({"lines", Field::objects, named_policy_fields() + Fields{sums}})},
-       .answer = std::string(kChangedShape) + kForOfficerShape,
-       .handler = prepare_balances}};
+  return {v1::route<v1::PrepareBalances>(prepare_balances)};
 }
 
 }  // namespace baolian::node

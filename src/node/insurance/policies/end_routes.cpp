@@ -58,32 +58,31 @@ Result<void> check_end_evidence(const EndRequest& end) {
   return ok();
 }
 
-Result<EndRequest> read_end(const ApiCall& call) {
-  const api::json& body = call.body;
+Result<EndRequest> read_end(const ApiCall& call, const v1::EndPolicies::In& in) {
   EndRequest out;
-  TRY(out.reason, api::one_of<EndReason>(api::text_or(body, "reason", ""), "reason"));
-  TRY(out.paper, api::form_reference(body));
+  TRY(out.reason, api::one_of<EndReason>(in.reason, "reason"));
+  TRY(out.paper, api::form_reference(api::json::object({{"form", in.form}})));
   if (enum_name(out.reason).size() + 1 + out.paper.size() > ConsentForm::kReferenceBytesMax) {
     return api::bad_body("'form' is too long");
   }
-  TRY(out.code, api::read_one_time_code(body));
-  TRY(out.person_signs, api::flag_or(body, "person_signs", false));
-  TRY(out.officer_signs, api::flag_or(body, "officer_signs", false));
-  TRY(out.takes_all, api::flag_or(body, "all", false));
+  TRY(out.code, api::read_one_time_code(api::json::object({{"code", in.code}})));
+  out.person_signs = in.person_signs;
+  out.officer_signs = in.officer_signs;
+  out.takes_all = in.all;
   const bool is_death = out.reason == EndReason::death;
   out.officer_signs |= is_death;
   TRY(check_end_evidence(out));
   const bool never_began = out.reason <= EndReason::no_consent;
-  if (out.takes_all && (!never_began || body.contains("lines"))) {
+  if (out.takes_all && (!never_began || in.lines)) {
     return api::bad_body("'all' stands in place of 'lines', for the reasons unpaid and no_consent");
   }
   if (never_began) {
-    if (body.contains("last_day")) return api::bad_body("such a policy has no 'last_day'");
+    if (in.last_day) return api::bad_body("such a policy has no 'last_day'");
     return out;
   }
   const std::uint32_t today = api::civil_today(call.services);
   TRY(out.last_day,
-      api::civil_day_or(body, "last_day", is_death ? std::nullopt : std::optional(today)));
+      v1::day_of(in.last_day, "last_day", is_death ? std::nullopt : std::optional(today)));
   if (is_death && *out.last_day > today) return api::bad_body("'last_day' is yet to come");
   if (!is_death && *out.last_day < today) {
     return api::bad_body("'last_day' must be today or later; only a death ends cover in the past");
@@ -135,12 +134,13 @@ Result<bool> judge_end(const Services& services, const EndRequest& end, const Po
 }
 
 /// The next page of all policies whose time to pay or to consent is over. Sets `next`.
-Result<PolicyChoice> choose_overdue(const ApiCall& call, const EndRequest& end, api::json& next) {
+Result<PolicyChoice> choose_overdue(const ApiCall& call, const v1::EndPolicies::In& in,
+                                    const EndRequest& end, std::optional<std::string>& next) {
   const Services& services = call.services;
-  TRY(const ProductId product, api::id_or(call.body, "product", ProductId{}));
+  TRY(const ProductId product, v1::id_or_zeros<ProductId>(in.product, "product"));
   Bytes from;
-  if (call.body.contains("after")) {
-    TRY(from, api::hex_member(call.body, "after"));
+  if (in.after) {
+    TRY(from, v1::bytes_of_hex(in.after, "after"));
     from.push_back(0);
   }
   const auto rows =
@@ -200,9 +200,13 @@ Result<void> note_deaths_of_ended(const ApiCall& call, const PolicyChoice& choic
   return ok();
 }
 
-Result<api::json> write_end(const ApiCall& call, const RequestId& id, const EndRequest& end,
-                            const PolicyChoice& choice) {
-  if (choice.policies.empty()) return changed_json(choice);
+v1::EndPolicies::Out end_answer(v1::Changed changed) {
+  return {.result = {.changed = std::move(changed)}};
+}
+
+Result<v1::EndPolicies::Out> write_end(const ApiCall& call, const RequestId& id,
+                                       const EndRequest& end, const PolicyChoice& choice) {
+  if (choice.policies.empty()) return end_answer(unwritten_change(choice));
   if (end.is_of_one_policy() && choice.policies.size() > 1) {
     return api::bad_body("a code or a key ends one policy; name it or its product");
   }
@@ -222,7 +226,9 @@ Result<api::json> write_end(const ApiCall& call, const RequestId& id, const EndR
   note_deaths(call.services, end.reason, choice);
   ledger::Operation operation = contracts::make_operation(content, id);
   if (end.officer_signs) {
-    return for_officer(call, operation, {.version = {}, .ends = forms.forms}, choice);
+    v1::EndPolicies::Out out;
+    TRY(out.result, for_officer(call, operation, {.version = {}, .ends = forms.forms}, choice));
+    return out;
   }
   if (end.is_of_one_policy()) {
     ShownForms evidence = shown(forms);
@@ -230,60 +236,47 @@ Result<api::json> write_end(const ApiCall& call, const RequestId& id, const EndR
     const api::StaffAction action{call, "policy end", content.lines.front().policy.hex()};
     TRY(action.log_form(evidence.forms.front(), end.person_signs));
     if (end.person_signs) {
-      api::json out = changed_json(choice);
-      out.update(api::to_sign(call, operation));
+      v1::EndPolicies::Out out = end_answer(unwritten_change(choice));
+      api::read_json(api::to_sign(call, operation), out.for_person);
       return out;
     }
     TRY(operation.cosignatures.emplace_back(),
         action.step(call.node.attestation.attest(operation, evidence)));
   }
-  return write_change(call, "policy end", operation, choice);
+  TRY(v1::Changed changed, write_change(call, "policy end", operation, choice));
+  return end_answer(std::move(changed));
 }
 
-Result<std::string> end_policies_early(const ApiCall& call) {
+Result<v1::EndPolicies::Out> end_policies_early(const ApiCall& call,
+                                                const v1::EndPolicies::In& in) {
   TRY(require_policy_life(call.services));
   TRY(const RequestId id, api::request_id(call, call.body));
   TRY(const auto before, changed_before(call, id));
-  if (before) return before->dump();
-  TRY(const EndRequest end, read_end(call));
+  if (before) return end_answer(*before);
+  TRY(const EndRequest end, read_end(call, in));
   const auto judge = [&](const PolicyId& policy, const contracts::PolicyState& state) {
     return judge_end(call.services, end, policy, state);
   };
-  api::json next;
-  TRY(PolicyChoice choice, end.takes_all
-                               ? choose_overdue(call, end, next)
-                               : choose_policies(call, kEndLinesMax, /*takes_several=*/true, judge,
-                                                 /*takes_person=*/end.reason == EndReason::death));
+  PolicySelection named{.product = in.product};
+  if (in.lines) named.lines = *in.lines;
+  v1::NextEnds page;
+  TRY(PolicyChoice choice,
+      end.takes_all ? choose_overdue(call, in, end, page.next)
+                    : choose_policies(call, named, kEndLinesMax, /*takes_several=*/true, judge,
+                                      /*takes_person=*/end.reason == EndReason::death));
   if (end.officer_signs) {
     TRY(refuse_without_forms(call.services, choice));
   }
   if (end.reason == EndReason::death) TRY(note_deaths_of_ended(call, choice));
-  TRY(api::json out, write_end(call, id, end, choice));
-  if (end.takes_all) out["next"] = next;
-  return out.dump();
+  TRY(v1::EndPolicies::Out out, write_end(call, id, end, choice));
+  if (end.takes_all) out.page = std::move(page);
+  return out;
 }
 
 }  // namespace
 
 std::vector<ApiRoute> policy_end_routes() {
-  return {
-      {.method = "POST",
-       .path = "/v1/policies/end",
-       .summary = "Ends policies early, or prepares that for a signature.",
-       .roles = {Role::data_officer},
-       .members = {required({"reason"}),
-                   {"last_day"},
-                   {"product"},
-                   {"lines", Field::objects, named_policy_fields()},
-                   {"all", Field::flag},
-                   {"after"},
-                   {"form"},
-                   {"code"},
-                   {"person_signs", Field::flag},
-                   {"officer_signs", Field::flag}},
-       .withdraws_right = true,
-       .answer = std::string(kChangedShape) + kForOfficerShape + "next?:text|null to_sign?:ToSign",
-       .handler = end_policies_early}};
+  return {v1::route<v1::EndPolicies>(end_policies_early)};
 }
 
 }  // namespace baolian::node

@@ -17,6 +17,7 @@
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/consents/consent_request.h"
+#include "node/persons/consents/enrolment_answer.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/resources.h"
@@ -340,11 +341,16 @@ json confirm_enrolled(const ApiCall& call, const Written<contracts::PoliciesEnro
     return call.services.rules().manages_policies && contracts::is_account(line.premium_source);
   });
   if (forms != nullptr) {
-    add_states(call.services, out, content,
-               call.node.attestation.confirm(shown_enrolment(content, *forms, codes),
-                                             written.outcome.height));
+    const v1::Attestations states =
+        note_states(call.services, content,
+                    call.node.attestation.confirm(shown_enrolment(content, *forms, codes),
+                                                  written.outcome.height));
+    out["lines"] = answer_json(states.lines);
+    out["attested"] = states.attested;
   }
-  add_policies(out, content);
+  const v1::EnrolledIds ids = enrolled_ids(content);
+  out["policies"] = answer_json(ids.policies);
+  out["consents"] = answer_json(ids.consents);
   return out;
 }
 
@@ -654,6 +660,7 @@ std::vector<ApiRoute> policy_routes() {
        .path = "/v1/policies",
        .summary = "Enrols persons in a product.",
        .roles = {Role::claims_adjuster, Role::data_officer},
+       .retry = Retry::by_operation,
        .members = api::enrolment_fields() + Fields{{"refuse_lines", Field::flag}},
        .allows_token = true,
        .answer = "...Written? height:int certified_ms:int attested:bool skipped_enrolled:int "

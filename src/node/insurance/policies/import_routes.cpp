@@ -118,6 +118,7 @@ std::vector<ApiRoute> policy_import_routes() {
        .path = "/v1/policies/import",
        .summary = "Checks or imports a list of persons, and gives the result of each line.",
        .roles = {Role::claims_adjuster, Role::data_officer},
+       .retry = Retry::runs_again,  // goes on with what is still open
        .members = {required({"file_base64"}),
                    {"file_name"},
                    required({"product"}),

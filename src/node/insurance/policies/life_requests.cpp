@@ -13,7 +13,6 @@
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
-#include "node/runtime/api/api_fields.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/enrolled_policies.h"
 #include "node/runtime/store/tables.h"
@@ -22,9 +21,10 @@ namespace baolian::node {
 namespace {
 
 /// The oldest first. The node has the secrets of its customers, so it asks no evaluator.
-Result<std::vector<ChosenPolicy>> policies_of_line(const Services& services, const api::json& line,
+Result<std::vector<ChosenPolicy>> policies_of_line(const Services& services,
+                                                   const v1::NamedPolicy& line,
                                                    const ProductId& product) {
-  if (line.contains("policy") == line.contains("person")) {
+  if (line.policy.has_value() == line.person.has_value()) {
     return api::bad_body("name either 'policy' or 'person'");
   }
   std::vector<ChosenPolicy> out;
@@ -33,11 +33,11 @@ Result<std::vector<ChosenPolicy>> policies_of_line(const Services& services, con
     if (!policy || policy->insurer() != services.self) return;
     if (product.is_zero() || policy->product == product) out.push_back({0, id, *policy});
   };
-  if (line.contains("policy")) {
-    TRY(const PolicyId id, api::id_member<PolicyId>(line, "policy"));
+  if (line.policy) {
+    TRY(const PolicyId id, api::id_from<PolicyId>(*line.policy, "'policy'"));
     add(id);
   } else {
-    TRY(const std::string number, api::person_number(services, line));
+    TRY(const std::string number, v1::number_of(services, *line.person));
     for (const auto& subject : services.pseudonyms.known(number).lasting(services.self)) {
       ledger::for_each_row(
           services.state(), contracts::keys::subject_policies(subject),
@@ -50,8 +50,8 @@ Result<std::vector<ChosenPolicy>> policies_of_line(const Services& services, con
 }
 
 /// Policies of the same persons that go on after the new last day, such as a renewal.
-Result<api::json> remaining_policies(const Services& services,
-                                     const contracts::PoliciesEnd& content) {
+Result<std::vector<PolicyId>> remaining_policies(const Services& services,
+                                                 const contracts::PoliciesEnd& content) {
   std::set<PolicyId> ids;
   for (const contracts::EndLine& line : content.lines) {
     TRY(const auto all, policies_of_same_person(services, line.policy));
@@ -60,9 +60,7 @@ Result<api::json> remaining_policies(const Services& services,
     }
   }
   for (const contracts::EndLine& line : content.lines) ids.erase(line.policy);
-  api::json out = api::json::array();
-  for (const PolicyId& id : ids) out.push_back(id.hex());
-  return out;
+  return std::vector<PolicyId>(ids.begin(), ids.end());
 }
 
 /// None: it was done before. If no policy fits, the newest one says why.
@@ -87,10 +85,11 @@ bool is_discharged_after(const contracts::Decision& decision, std::uint32_t day)
 }
 
 /// Payouts for stays that ended after the new last day. They stand, so a person must look at them.
-Result<api::json> claims_after_end(const ApiCall& call, const contracts::PoliciesEnd& content) {
+Result<std::vector<ClaimId>> claims_after_end(const ApiCall& call,
+                                              const contracts::PoliciesEnd& content) {
   const Services& services = call.services;
   TRY(call.node.index.wait());
-  api::json out = api::json::array();
+  std::vector<ClaimId> out;
   for (const contracts::EndLine& line : content.lines) {
     TRY(const auto rows, services.store.scan_of(kClaimsOfPolicies, line.policy));
     for (const auto& row : rows) {
@@ -102,21 +101,21 @@ Result<api::json> claims_after_end(const ApiCall& call, const contracts::Policie
       if (!kept) continue;
       const auto decided = decode<contracts::Decision>(kept->file.decision);
       if (decided && decided->payable > 0 && is_discharged_after(*decided, line.last_day)) {
-        out.push_back(claim.hex());
+        out.push_back(claim);
       }
     }
   }
   return out;
 }
 
-Result<api::json> written_change(const ApiCall& call, const ledger::Operation& operation,
-                                 const PolicyChoice& choice, const api::json& fields) {
-  api::json out = changed_json(choice);
-  out.update(fields);
-  for (const PolicyId& id : changed_policies(operation)) out["policies"].push_back(id.hex());
+Result<v1::Changed> written_change(const ApiCall& call, const ledger::Operation& operation,
+                                   const PolicyChoice& choice, const v1::WriteReceipt& receipt) {
+  v1::Changed out = unwritten_change(choice);
+  out.written = receipt;
+  out.policies = changed_policies(operation);
   if (const auto end = contracts::content_of<contracts::PoliciesEnd>(operation)) {
-    TRY(out["claims_after_end"], claims_after_end(call, *end));
-    TRY(out["remaining_policies"], remaining_policies(call.services, *end));
+    TRY(out.claims_after_end, claims_after_end(call, *end));
+    TRY(out.remaining_policies, remaining_policies(call.services, *end));
   }
   return out;
 }
@@ -131,28 +130,25 @@ Result<void> require_policy_life(const Services& services) {
   return fail(Errc::not_authorized, "a change of a policy needs protocol version 3");
 }
 
-Fields named_policy_fields() { return {{"policy"}, api::person_field()}; }
-
-Fields list_period_fields() { return {{"begins_by"}, {"lasts_until"}}; }
-
 void PolicyChoice::refuse(std::size_t index, const Error& why) {
-  refused.push_back({{"index", index}, {"reason", why.context}});
+  refused.push_back({index, why.context});
 }
 
-Result<PolicyChoice> choose_policies(const ApiCall& call, std::size_t lines_max, bool takes_several,
+Result<PolicyChoice> choose_policies(const ApiCall& call, const PolicySelection& named,
+                                     std::size_t lines_max, bool takes_several,
                                      const JudgePolicy& judge, bool takes_person) {
-  TRY(const ProductId product, api::id_or(call.body, "product", ProductId{}));
-  const api::json& lines = api::list_member(call.body, "lines");
+  TRY(const ProductId product, v1::id_or_zeros<ProductId>(named.product, "product"));
+  const std::vector<v1::NamedPolicy>& lines = named.lines;
   if (lines.empty() || lines.size() > lines_max) {
     return api::bad_body(fmt::format("'lines' must have 1 to {} policies or persons", lines_max));
   }
-  TRY(const std::uint32_t begins_by, api::civil_day_or(call.body, "begins_by", UINT32_MAX));
-  TRY(const std::uint32_t lasts_until, api::civil_day_or(call.body, "lasts_until", 0U));
+  TRY(const std::uint32_t begins_by, v1::day_of(named.period.begins_by, "begins_by", UINT32_MAX));
+  TRY(const std::uint32_t lasts_until, v1::day_of(named.period.lasts_until, "lasts_until", 0U));
   PolicyChoice out;
   std::set<PolicyId> seen;
   const auto take = [&](std::size_t index) -> Result<void> {
     TRY(auto all, policies_of_line(call.services, lines[index], product));
-    if (takes_person && (lines[index].contains("policy") || !product.is_zero())) {
+    if (takes_person && (lines[index].policy || !product.is_zero())) {
       TRY(const auto same, policies_of_same_person(call.services, all.back().id));
       all.clear();
       for (const auto& [id, policy] : same) all.push_back({0, id, policy});
@@ -209,34 +205,32 @@ Result<void> refuse_without_forms(const Services& services, PolicyChoice& choice
   return ok();
 }
 
-api::json changed_json(const PolicyChoice& choice) {
-  return {{"policies", api::json::array()},
-          {"unchanged", choice.unchanged},
-          {"refused", choice.refused}};
+v1::Changed unwritten_change(const PolicyChoice& choice) {
+  return {.unchanged = choice.unchanged, .refused = choice.refused};
 }
 
-Result<std::optional<api::json>> changed_before(const ApiCall& call, const RequestId& id) {
+Result<std::optional<v1::Changed>> changed_before(const ApiCall& call, const RequestId& id) {
   TRY(const auto earlier, api::find_earlier(call.services, id));
-  if (!earlier) return std::optional<api::json>();
-  api::json fields = api::write_fields(earlier->outcome, 0);
-  fields["repeated"] = true;
-  TRY(api::json out, written_change(call, earlier->operation, PolicyChoice(), fields));
+  if (!earlier) return std::optional<v1::Changed>();
+  v1::WriteReceipt receipt = v1::receipt_of(earlier->outcome, 0);
+  receipt.repeated = true;
+  TRY(v1::Changed out, written_change(call, earlier->operation, PolicyChoice(), receipt));
   return std::make_optional(std::move(out));
 }
 
-Result<api::json> write_change(const ApiCall& call, const std::string& command,
-                               const ledger::Operation& operation, const PolicyChoice& choice) {
+Result<v1::Changed> write_change(const ApiCall& call, const std::string& command,
+                                 const ledger::Operation& operation, const PolicyChoice& choice) {
   const Stopwatch watch;
   const std::vector<PolicyId> ids = changed_policies(operation);
   const api::StaffAction action{
       call, command, ids.size() == 1 ? ids.front().hex() : fmt::format("{} policies", ids.size())};
   TRY(action.log("request " + operation.request_id.hex()));
   TRY(const OperationOutcome outcome, action.step(api::send(call.services, operation)));
-  return written_change(call, operation, choice, api::write_fields(outcome, watch.ms()));
+  return written_change(call, operation, choice, v1::receipt_of(outcome, watch.ms()));
 }
 
-Result<api::json> for_officer(const ApiCall& call, const ledger::Operation& operation,
-                              OfficerPapers papers, const PolicyChoice& choice) {
+Result<v1::PreparedChange> for_officer(const ApiCall& call, const ledger::Operation& operation,
+                                       OfficerPapers papers, const PolicyChoice& choice) {
   const Services& services = call.services;
   if (operation.content.size() > ledger::kOperationContentBytesMax) {
     return api::bad_body("these lines do not fit into one operation; send fewer at once");
@@ -246,20 +240,19 @@ Result<api::json> for_officer(const ApiCall& call, const ledger::Operation& oper
   const auto bureaus = bureaus_for(services, PolicyId{});
   if (bureaus.empty()) return fail(Errc::not_found, "this chain has no bureau that could sign");
   const bool is_end = papers.balances.empty();
-  api::json part = {{"kind", is_end ? "end" : "balances"},
-                    {"request_id", operation.request_id.hex()},
-                    {"institution", services.self.hex()},
-                    {"content_base64", crypto::base64_encode(operation.content)}};
+  v1::OfficerPart part{.kind = is_end ? "end" : "balances",
+                       .request_id = operation.request_id,
+                       .institution = services.self,
+                       .content_base64 = crypto::base64_encode(operation.content)};
   if (!is_end) {
     TRY(const Bytes own, seal_to_node(services, services.self, encode(papers)));
-    part["own_base64"] = crypto::base64_encode(own);
+    part.own_base64 = crypto::base64_encode(own);
   }
   TRY(papers.shown, show_policies(services, ids));
   TRY(const Bytes sealed, seal_to_node(services, bureaus.front(), encode(papers)));
-  part["forms_base64"] = crypto::base64_encode(sealed);
-  api::json out = changed_json(choice);
-  for (const PolicyId& id : ids) out["policies"].push_back(id.hex());
-  out["for_officer"] = std::move(part);
+  part.forms_base64 = crypto::base64_encode(sealed);
+  v1::PreparedChange out{unwritten_change(choice), std::move(part)};
+  out.changed.policies = ids;
   return out;
 }
 

@@ -7,26 +7,28 @@
 #include <vector>
 
 #include "contracts/policies/life.h"
+#include "node/insurance/policies/life_api.h"
 #include "node/insurance/policies/policy_forms.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/base/decision_file.h"
 
 namespace baolian::node {
 
-/// The members of changed_json(), for ApiRoute::answer.
-inline constexpr const char* kChangedShape =
-    "...Written? policies:[text] unchanged:int refused:[{index:int reason}] "
-    "claims_after_end?:[text] remaining_policies?:[text] ";
-inline constexpr const char* kForOfficerShape =
-    "for_officer?:{kind request_id institution content_base64 forms_base64 own_base64?} ";
-
 /// Returns: Errc::not_authorized unless this is an insurer on a chain of protocol version 3.
 Result<void> require_policy_life(const Services& services);
 
-/// A line names a policy, or a person.
-Fields named_policy_fields();
-/// With these members, choose_policies() takes only policies of the period that a list names.
-Fields list_period_fields();
+struct PolicySelection {
+  std::string product = {};
+  std::vector<v1::NamedPolicy> lines = {};
+  v1::ListPeriod period = {};
+};
+template <typename Line>
+std::vector<v1::NamedPolicy> named_in(const std::vector<Line>& lines) {
+  std::vector<v1::NamedPolicy> out;
+  out.reserve(lines.size());
+  for (const Line& line : lines) out.push_back({line.policy, line.person});
+  return out;
+}
 
 struct ChosenPolicy {
   std::size_t index = 0;  ///< of its line
@@ -36,28 +38,29 @@ struct ChosenPolicy {
 struct PolicyChoice {
   std::vector<ChosenPolicy> policies;
   std::size_t unchanged = 0;
-  api::json refused = api::json::array();
+  std::vector<v1::RefusedLine> refused{};
   std::vector<ChosenPolicy> done{};  ///< all policies of the lines that were done before
 
   void refuse(std::size_t index, const Error& why);
 };
 /// True: the request changes this policy. False: it did so before. An error says why it cannot.
 using JudgePolicy = std::function<Result<bool>(const PolicyId&, const contracts::PolicyState&)>;
-/// Reads "product" and "lines". `takes_several`: a person stands for all policies that fit.
+/// `takes_several`: a person stands for all policies that fit.
 /// `takes_person`: a line stands for its person, whatever policy or product it names.
-Result<PolicyChoice> choose_policies(const ApiCall& call, std::size_t lines_max, bool takes_several,
+Result<PolicyChoice> choose_policies(const ApiCall& call, const PolicySelection& named,
+                                     std::size_t lines_max, bool takes_several,
                                      const JudgePolicy& judge, bool takes_person = false);
 /// Refuses the lines of policies whose person cannot be shown to an officer, so that they do not
 /// stop the others. Returns: the errors of LocalStore::get().
 Result<void> refuse_without_forms(const Services& services, PolicyChoice& choice);
 
 /// The answer while nothing is written.
-api::json changed_json(const PolicyChoice& choice);
+v1::Changed unwritten_change(const PolicyChoice& choice);
 /// The answer if this request id was used before.
-Result<std::optional<api::json>> changed_before(const ApiCall& call, const RequestId& id);
+Result<std::optional<v1::Changed>> changed_before(const ApiCall& call, const RequestId& id);
 /// Sends the operation and notes it in the staff log under the name of its command.
-Result<api::json> write_change(const ApiCall& call, const std::string& command,
-                               const ledger::Operation& operation, const PolicyChoice& choice);
+Result<v1::Changed> write_change(const ApiCall& call, const std::string& command,
+                                 const ledger::Operation& operation, const PolicyChoice& choice);
 
 /// What a policy had used up before the chain.
 struct OpenedBalance {
@@ -83,8 +86,8 @@ struct OfficerPapers {
   };
 };
 /// The answer with "for_officer". It fills `papers.shown`. Call refuse_without_forms() first.
-Result<api::json> for_officer(const ApiCall& call, const ledger::Operation& operation,
-                              OfficerPapers papers, const PolicyChoice& choice);
+Result<v1::PreparedChange> for_officer(const ApiCall& call, const ledger::Operation& operation,
+                                       OfficerPapers papers, const PolicyChoice& choice);
 Result<contracts::BalanceLine> commit_balance(const PolicyId& policy, const OpenedBalance& opened);
 
 }  // namespace baolian::node

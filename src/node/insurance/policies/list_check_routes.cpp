@@ -95,6 +95,7 @@ std::vector<ApiRoute> list_check_routes() {
        .path = "/v1/lists/check",
        .summary = "Reads a list of agreements or of premiums received. Stores nothing.",
        .roles = {Role::data_officer, Role::attestor},
+       .retry = Retry::runs_again,
        .members = {required({"file_base64"}),
                    {"file_name"},
                    required({"purpose"}),

@@ -8,6 +8,7 @@
 #include "node/claims/payments/payee.h"
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/enrolment_routes.h"
+#include "node/insurance/policies/policies_api.h"
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_answer.h"
@@ -20,50 +21,44 @@ namespace {
 
 /// Bounds the time of one request. A city's product has millions of policies.
 constexpr std::size_t kPoliciesLookedAt = 20'000;
-constexpr std::size_t kPoliciesOfPage = 100;
-
-constexpr std::string_view kPolicyRowShape =
-    "policy product product_version:int premium_class:int class_name:{zh en}|null premium_source "
-    "from to state holder county by_guardian:bool enrolled_ms:int waits_since_ms:int|null "
-    "ended_ms:int|null premium_refusal? pay_by?";
 
 /// Describes policies, without a person's number. Reads each product once.
 class PolicyRows {
  public:
   explicit PolicyRows(const ApiCall& call) : call_(call) {}
 
-  api::json row(const PolicyId& id, const contracts::PolicyState& policy) {
+  v1::PolicyRow row(const PolicyId& id, const contracts::PolicyState& policy) {
     const auto own =
         or_throw(call_.services.store.get(kEnrolledPolicies, id)).value_or(EnrolledPolicy());
     const auto time_if = [](bool has_it, TimeMs time) {
-      return has_it ? api::json(time.value) : api::json();
+      return has_it ? std::optional(time) : std::nullopt;
     };
-    api::json out = {{"policy", id.hex()},
-                     {"product", policy.product.hex()},
-                     {"product_version", policy.product_version},
-                     {"premium_class", policy.premium_class},
-                     {"class_name", class_name(policy)},
-                     {"premium_source", enum_name(policy.premium_source)},
-                     {"from", contracts::civil_date_text(policy.from_day)},
-                     {"to", contracts::civil_date_text(policy.to_day)},
-                     {"state", shown_policy_state(policy)},
-                     {"holder", own.holder},
-                     {"county", own.county},
-                     {"by_guardian", policy.life.is_by_guardian},
-                     {"enrolled_ms", policy.enrolled_at.value},
-                     {"waits_since_ms",
-                      time_if(policy.phase == contracts::PolicyPhase::pending, policy.enrolled_at)},
-                     {"ended_ms", time_if(policy.life.ended_at != TimeMs{}, policy.life.ended_at)}};
+    v1::PolicyRow out{.policy = id,
+                      .product = policy.product,
+                      .product_version = policy.product_version,
+                      .premium_class = policy.premium_class,
+                      .class_name = class_name(policy),
+                      .premium_source = std::string(enum_name(policy.premium_source)),
+                      .from = contracts::civil_date_text(policy.from_day),
+                      .to = contracts::civil_date_text(policy.to_day),
+                      .state = std::string(shown_policy_state(policy)),
+                      .holder = own.holder,
+                      .county = own.county,
+                      .by_guardian = policy.life.is_by_guardian,
+                      .enrolled_ms = policy.enrolled_at,
+                      .waits_since_ms = time_if(policy.phase == contracts::PolicyPhase::pending,
+                                                policy.enrolled_at),
+                      .ended_ms = time_if(policy.life.ended_at != TimeMs{}, policy.life.ended_at)};
     if (policy.phase != contracts::PolicyPhase::pending) return out;
     if (const auto refusal = or_throw(call_.services.store.get(kPremiumRefusals, id))) {
-      out["premium_refusal"] = enum_name(refusal->reason);
-      out["pay_by"] = contracts::civil_date_text(refusal->pay_by());
+      out.premium_refusal = enum_name(refusal->reason);
+      out.pay_by = contracts::civil_date_text(refusal->pay_by());
     }
     return out;
   }
 
  private:
-  api::json class_name(const contracts::PolicyState& policy) {
+  std::optional<contracts::BothLanguages> class_name(const contracts::PolicyState& policy) {
     const auto [known, is_new] = classes_.try_emplace({policy.product, policy.product_version});
     std::vector<contracts::ProductClass>& classes = known->second;
     if (is_new) {
@@ -78,7 +73,7 @@ class PolicyRows {
     }
     const auto found =
         std::ranges::find(classes, policy.premium_class, &contracts::ProductClass::id);
-    return found == classes.end() ? api::json() : api::answer_json(found->name);
+    return found == classes.end() ? std::nullopt : std::optional(found->name);
   }
 
   const ApiCall& call_;
@@ -111,22 +106,19 @@ Result<void> visit_policies(const Services& services, const std::string& holder,
   }
 }
 
-Result<std::string> list_policies(const ApiCall& call) {
+Result<v1::ListPolicies::Out> list_policies(const ApiCall& call, const v1::ListPolicies::In& in) {
   if (!api::is_own_kind(call.services, ledger::InstitutionKind::insurer)) {
     return fail(Errc::not_authorized, "only an insurer has policies");
   }
-  const api::json query = call.http.query;
-  const std::string state = api::text_or(query, "state", "");
+  const std::string& state = in.state;
   if (!state.empty() && state != "ended" && !enum_from_name<contracts::PolicyPhase>(state)) {
     return api::bad_body(
         "'state' must be one of active, pending, ended, lapsed, refund_due, refunded");
   }
-  TRY(const ProductId product, api::id_or(query, "product", ProductId()));
-  TRY(const std::uint64_t limit, api::query_number(call.http, "limit", kPoliciesOfPage));
-  TRY(const PolicyId after, api::query_after<PolicyId>(call.http));
+  TRY(const ProductId product, v1::id_or_zeros<ProductId>(in.product, "product"));
   PolicyRows rows(call);
-  api::json out = {{"policies", api::json::array()}, {"next", nullptr}};
-  api::json& page = out["policies"];
+  v1::ListPolicies::Out out;
+  std::vector<v1::PolicyRow>& page = out.policies;
   std::size_t looked_at = 0;
   const auto visit = [&](const PolicyId& id, const contracts::PolicyState* policy) {
     if (policy != nullptr && policy->insurer() == call.services.self &&
@@ -134,13 +126,13 @@ Result<std::string> list_policies(const ApiCall& call) {
         (state.empty() || shown_policy_state(*policy) == state)) {
       page.push_back(rows.row(id, *policy));
     }
-    const bool is_full = page.size() >= std::min<std::uint64_t>(limit, api::kPageMax) ||
+    const bool is_full = page.size() >= std::min<std::uint64_t>(in.limit, api::kPageMax) ||
                          ++looked_at == kPoliciesLookedAt;
-    if (is_full) out["next"] = id.hex();
+    if (is_full) out.next = id;
     return is_full;
   };
-  TRY(visit_policies(call.services, api::text_or(query, "holder", ""), after, visit));
-  return out.dump();
+  TRY(visit_policies(call.services, in.holder, in.after.value_or(PolicyId()), visit));
+  return out;
 }
 
 /// Decided claims of a policy, from which its totals are computed.
@@ -157,28 +149,27 @@ Result<std::vector<ClaimId>> decided_claims(const ApiCall& call, const PolicyId&
   return out;
 }
 
-Result<std::string> show_policy(const ApiCall& call) {
-  TRY(const PolicyId id, api::id_from<PolicyId>(call.path[2], "the policy"));
+Result<v1::ShowPolicy::Out> show_policy(const ApiCall& call, const v1::ShowPolicy::In& in) {
+  const PolicyId& id = in.policy;
   const auto policy = contracts::find_policy(call.services.state(), id);
   if (!policy || policy->insurer() != call.services.self) {
     return fail(Errc::not_found, "no such policy here");
   }
-  api::json out = PolicyRows(call).row(id, *policy);
-  out["currency"] = call.services.genesis.currency;
+  v1::ShowPolicy::Out out{.row = PolicyRows(call).row(id, *policy)};
+  out.currency = call.services.genesis.currency;
   TRY(const std::string payee, named_payee(call.services, id));
-  if (!payee.empty()) out["payee"] = masked_recipient(payee);
+  if (!payee.empty()) out.payee = masked_recipient(payee);
   TRY(const auto chosen, call.services.store.get(kPayees, id));
-  if (chosen && !chosen->proposed.empty())
-    out["proposed_payee"] = masked_recipient(chosen->proposed);
+  if (chosen && !chosen->proposed.empty()) out.proposed_payee = masked_recipient(chosen->proposed);
   const auto total = ledger::read_as<contracts::PolicyTotal>(call.services.state(),
                                                              contracts::keys::policy_total(id));
   const auto paid = call.services.openings.sum(total ? total->total : GroupElement{});
-  auto values = api::json::array();
+  std::vector<v1::PolicySum> values;
   const Bytes prefix = contracts::keys::accumulators(id);
   for (const auto& row : call.services.state().scan(prefix, prefix, 256)) {
     const auto state = decode<contracts::AccumulatorState>(row.value);
     const auto opening = state ? call.services.openings.accumulator(state->amount) : std::nullopt;
-    if (opening) values.push_back({{"id", opening->id}, {"amount_fen", opening->amount}});
+    if (opening) values.push_back({opening->id, opening->amount});
   }
   // The totals are computed from the bills of these claims. Before the first decision there are
   // none.
@@ -186,15 +177,16 @@ Result<std::string> show_policy(const ApiCall& call) {
   if (!claims.empty()) {
     TRY(const ClaimView view,
         call.services.access.view_claims(call.member, claims, "sums of policy " + id.hex()));
-    out["access_height"] = view.height.value;
+    out.access_height = view.height;
     if (!view.denied.empty()) {
-      api::add_denial(out, view.denied.begin()->second);
-      return out.dump();
+      out.denial = v1::AccessDenial{"denied",
+                                    std::string(contracts::code_name(view.denied.begin()->second))};
+      return out;
     }
   }
-  if (paid) out["paid_fen"] = paid->amount;
-  out["accumulators"] = values;
-  return out.dump();
+  if (paid) out.paid_fen = paid->amount;
+  out.accumulators = std::move(values);
+  return out;
 }
 
 }  // namespace
@@ -207,25 +199,8 @@ std::string_view shown_policy_state(const contracts::PolicyState& policy) {
 
 std::vector<ApiRoute> policy_list_routes() {
   return {
-      {.method = "GET",
-       .path = "/v1/policies",
-       .summary = "The policies of this insurer, without their persons.",
-       .roles = kAnyMember,
-       .parameters = {{"holder"}, {"state"}, {"product"}, {"limit", Field::count}, {"after"}},
-       .allows_token = true,
-       .answer = "policies:[{" + std::string(kPolicyRowShape) + "}] next:text|null",
-       .handler = list_policies},
-      {.method = "GET",
-       .path = "/v1/policies/*",
-       .summary = "A policy with its claims and sums.",
-       .roles = kAnyMember,
-       .records_access = true,
-       .allows_token = true,
-       .answer = std::string(kPolicyRowShape) +
-                 " currency payee? proposed_payee? access_height?:int outcome?:'denied' code? "
-                 "paid_fen?:int "
-                 "accumulators?:[{id:int amount_fen:int}]",
-       .handler = show_policy},
+      v1::route<v1::ListPolicies>(list_policies),
+      v1::route<v1::ShowPolicy>(show_policy),
   };
 }
 

@@ -11,6 +11,7 @@
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/life_requests.h"
 #include "node/insurance/policies/life_routes.h"
+#include "node/insurance/policies/policies_api.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/runtime/api/api_fields.h"
@@ -22,16 +23,14 @@ namespace {
 
 constexpr std::size_t kReceivedLinesMax = 500;
 
-Result<void> refuse_other_amounts(const ApiCall& call, PolicyChoice& choice) {
+Result<void> refuse_other_amounts(const ApiCall& call, const std::vector<v1::PremiumInput>& lines,
+                                  PolicyChoice& choice) {
   ClassPremiums premiums(call.services, call.node.contents);
   const ledger::Genesis& genesis = call.services.genesis;
   for (ChosenPolicy& one : std::exchange(choice.policies, {})) {
-    const api::json& line = call.body["lines"][one.index];
-    if (line.contains("paid_fen")) {
+    if (const auto paid = lines[one.index].paid_fen) {
       TRY(const std::optional<std::uint64_t> premium, premiums.of(one.state));
-      TRY(const std::uint64_t paid,
-          api::number_or(line, "paid_fen", premium.value_or(0), 0, UINT64_MAX));
-      if (premium && paid != *premium) {
+      if (premium && *paid != *premium) {
         choice.refuse(one.index, api::bad_body("the amount is not the premium of " +
                                                fhir::format_money(*premium, genesis.minor_digits,
                                                                   genesis.currency)));
@@ -43,11 +42,12 @@ Result<void> refuse_other_amounts(const ApiCall& call, PolicyChoice& choice) {
   return ok();
 }
 
-Result<std::string> receive_premiums(const ApiCall& call) {
+Result<v1::ReceivePremiums::Out> receive_premiums(const ApiCall& call,
+                                                  const v1::ReceivePremiums::In& in) {
   TRY(require_policy_life(call.services));
   TRY(const RequestId id, api::request_id(call, call.body));
   TRY(const auto before, changed_before(call, id));
-  if (before) return before->dump();
+  if (before) return *before;
   const std::uint32_t today = api::civil_today(call.services);
   const auto judge = [&](const PolicyId&, const contracts::PolicyState& policy) -> Result<bool> {
     if (!policy.holds_its_days()) return api::bad_body("the policy has ended; enrol again");
@@ -60,16 +60,14 @@ Result<std::string> receive_premiums(const ApiCall& call) {
     }
     return true;
   };
-  TRY(PolicyChoice choice,
-      choose_policies(call, kReceivedLinesMax, /*takes_several=*/false, judge));
-  TRY(refuse_other_amounts(call, choice));
-  if (choice.policies.empty()) return changed_json(choice).dump();
+  TRY(PolicyChoice choice, choose_policies(call, {in.product, named_in(in.lines), in.period},
+                                           kReceivedLinesMax, /*takes_several=*/false, judge));
+  TRY(refuse_other_amounts(call, in.lines, choice));
+  if (choice.policies.empty()) return unwritten_change(choice);
   contracts::PoliciesPremium content{
       {}, call.services.self, contracts::PremiumAnswer::received, {}};
   for (const ChosenPolicy& one : choice.policies) content.policies.push_back(one.id);
-  TRY(const api::json out,
-      write_change(call, "policy received", contracts::make_operation(content, id), choice));
-  return out.dump();
+  return write_change(call, "policy received", contracts::make_operation(content, id), choice);
 }
 
 /// Returns how many orders that the bank had refused now go to this payee.
@@ -89,7 +87,7 @@ Result<std::size_t> readdress_orders(const ApiCall& call, const PolicyId& policy
 
 /// The second member states the number again, so two persons have read it from the papers.
 Result<PolicyPayee> take_payee(const ApiCall& call, const PolicyId& policy, const PayeeScope& scope,
-                               const std::string& number) {
+                               const std::string& number, const std::string& paper) {
   static std::mutex changing;
   const std::lock_guard lock(changing);
   const LocalStore& store = call.services.store;
@@ -97,7 +95,6 @@ Result<PolicyPayee> take_payee(const ApiCall& call, const PolicyId& policy, cons
   PolicyPayee out = stored.value_or(PolicyPayee());
   // An adult who names the payee of the childhood again names it for the later policies too.
   const bool is_new = number != out.payee || out.is_of_minor != scope.is_of_minor;
-  TRY(const std::string paper, api::form_reference(call.body));
   const MemberId& member = call.member.member.id;
   bool is_confirmed = false;
   if (!is_new) {
@@ -127,14 +124,14 @@ Result<PolicyPayee> take_payee(const ApiCall& call, const PolicyId& policy, cons
   return out;
 }
 
-Result<std::string> set_payee(const ApiCall& call) {
+Result<v1::SetPayee::Out> set_payee(const ApiCall& call, const v1::SetPayee::In& in) {
   TRY(require_policy_life(call.services));
-  TRY(const PolicyId id, api::id_from<PolicyId>(call.path[2], "the policy"));
+  const PolicyId& id = in.policy;
   const auto policy = contracts::find_policy(call.services.state(), id);
   if (!policy || policy->insurer() != call.services.self) {
     return fail(Errc::not_found, "no such policy here");
   }
-  TRY(const std::string number, api::person_number(call.services, call.body));
+  TRY(const std::string number, v1::number_of(call.services, in.person));
   if (const auto read = read_person_number(number, call.services.genesis.person_id_systems);
       read && !read->defect.empty()) {
     return api::bad_body("the payee's number: " + read->defect);
@@ -147,48 +144,27 @@ Result<std::string> set_payee(const ApiCall& call) {
     return api::bad_body(
         "the person begins this policy as an adult; name its payee from the 18th birthday on");
   }
-  TRY(const PolicyPayee payee, take_payee(call, id, scope, number));
+  TRY(const PolicyPayee payee, take_payee(call, id, scope, number, in.form));
   const bool is_set = payee.proposed.empty();
   std::size_t changed = 0;
-  api::json policies = api::json::array();
   for (const PolicyId& one : scope.policies) {
-    policies.push_back(one.hex());
     if (!is_set) continue;
     TRY(const std::size_t orders, readdress_orders(call, one, number));
     changed += orders;
   }
-  return api::json{{"policy", id.hex()},
-                   {"policies", std::move(policies)},
-                   {"state", is_set ? "set" : "proposed"},
-                   {"payee", masked_recipient(number)},
-                   {"orders_changed", changed}}
-      .dump();
+  return v1::SetPayee::Out{.policy = id,
+                           .policies = scope.policies,
+                           .state = is_set ? "set" : "proposed",
+                           .payee = masked_recipient(number),
+                           .orders_changed = changed};
 }
 
 }  // namespace
 
 std::vector<ApiRoute> policy_money_routes() {
-  const Field paid{"paid_fen", Field::number};
   return {
-      {.method = "POST",
-       .path = "/v1/policies/received",
-       .summary = "Gives effect to waiting policies whose premium was paid in another way.",
-       .roles = {Role::data_officer},
-       .members = list_period_fields() +
-                  Fields{{"product"},
-                         required({"lines", Field::objects, named_policy_fields() + Fields{paid}})},
-       .allows_token = true,
-       .answer = kChangedShape,
-       .handler = receive_premiums},
-      {.method = "POST",
-       .path = "/v1/policies/*/payee",
-       .summary = "Proposes or confirms who gets the payouts of a policy's person.",
-       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
-       .members = {required(api::person_field()), {"form"}},
-       .is_known_by_content = true,
-       .withdraws_right = true,
-       .answer = "policy policies:[text] state:'proposed'|'set' payee orders_changed:int",
-       .handler = set_payee},
+      v1::route<v1::ReceivePremiums>(receive_premiums),
+      v1::route<v1::SetPayee>(set_payee),
   };
 }
 

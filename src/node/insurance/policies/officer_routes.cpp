@@ -9,6 +9,7 @@
 #include "crypto/sealed_box.h"
 #include "node/insurance/policies/life_requests.h"
 #include "node/insurance/policies/life_routes.h"
+#include "node/insurance/policies/policies_api.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/policy_life.h"
@@ -19,9 +20,10 @@ namespace {
 /// The file must travel to the bureau and back.
 constexpr std::uint64_t kChangeSignatureMs = 7ULL * 86'400'000;
 
-Result<ledger::Operation> read_change(const api::json& body, const RequestId& id) {
-  TRY(const Bytes content, api::base64_member(body, "content_base64"));
-  const std::string kind = api::text_or(body, "kind", "");
+Result<ledger::Operation> read_change(const std::string& kind,
+                                      const std::optional<std::string>& base64,
+                                      const RequestId& id) {
+  TRY(const Bytes content, v1::bytes_of_base64(base64, "content_base64"));
   if (kind == "end") {
     TRY(const auto end, decode<contracts::PoliciesEnd>(content));
     return contracts::make_operation(end, id);
@@ -31,8 +33,9 @@ Result<ledger::Operation> read_change(const api::json& body, const RequestId& id
   return contracts::make_operation(balances, id);
 }
 
-Result<OfficerPapers> open_papers(const ApiCall& call, const char* name) {
-  TRY(const Bytes sealed, api::base64_member(call.body, name));
+Result<OfficerPapers> open_papers(const ApiCall& call, const std::optional<std::string>& base64,
+                                  const char* name) {
+  TRY(const Bytes sealed, v1::bytes_of_base64(base64, name));
   const auto plain = crypto::open_sealed(call.services.keys.vault_encryption(), sealed);
   if (!plain) return api::bad_body("this file is damaged, or sealed to another institution");
   return decode<OfficerPapers>(plain->view());
@@ -87,7 +90,7 @@ std::string opening_sum_name(std::uint16_t id) {
 }
 
 Result<void> add_ends(const contracts::PoliciesEnd& content, const OfficerPapers& papers,
-                      api::json& lines) {
+                      std::vector<v1::ChangeLine>& lines) {
   if (papers.ends.size() != content.lines.size()) return papers_differ();
   for (std::size_t i = 0; i < content.lines.size(); ++i) {
     if (commitment_of(papers.ends[i]) != content.lines[i].evidence) {
@@ -96,39 +99,37 @@ Result<void> add_ends(const contracts::PoliciesEnd& content, const OfficerPapers
     }
     const std::string& reference = papers.ends[i].form.reference;
     const std::size_t space = std::min(reference.find(' '), reference.size());
-    lines[i]["reason"] = reference.substr(0, space);
-    lines[i]["form"] = reference.substr(std::min(space + 1, reference.size()));
-    lines[i]["last_day"] = contracts::civil_date_text(content.lines[i].last_day);
+    lines[i].reason = reference.substr(0, space);
+    lines[i].form = reference.substr(std::min(space + 1, reference.size()));
+    lines[i].last_day = contracts::civil_date_text(content.lines[i].last_day);
   }
   return ok();
 }
 
-void add_balances(const OfficerPapers& papers, api::json& lines) {
+void add_balances(const OfficerPapers& papers, std::vector<v1::ChangeLine>& lines) {
   for (std::size_t i = 0; i < papers.balances.size(); ++i) {
-    lines[i]["paid_fen"] = papers.balances[i].total.amount;
-    lines[i]["sums"] = api::json::array();
+    lines[i].paid_fen = papers.balances[i].total.amount;
+    auto& sums = lines[i].sums.emplace();
     for (const AccumulatorOpening& sum : papers.balances[i].sums) {
-      lines[i]["sums"].push_back(
-          {{"id", sum.id}, {"name", opening_sum_name(sum.id)}, {"amount_fen", sum.amount}});
+      sums.push_back({sum.id, opening_sum_name(sum.id), sum.amount});
     }
   }
 }
 
-Result<std::string> check_change(const ApiCall& call) {
+Result<v1::CheckChange::Out> check_change(const ApiCall& call, const v1::CheckChange::In& in) {
   const Services& services = call.services;
-  TRY(const InstitutionId insurer, api::id_member<InstitutionId>(call.body, "institution"));
-  TRY(const ledger::Operation operation, read_change(call.body, RequestId{}));
-  TRY(const OfficerPapers papers, open_papers(call, "forms_base64"));
+  const InstitutionId& insurer = in.institution;
+  TRY(const ledger::Operation operation, read_change(in.kind, in.content_base64, RequestId{}));
+  TRY(const OfficerPapers papers, open_papers(call, in.forms_base64, "forms_base64"));
   const auto persons = persons_of_policies(services, insurer, papers.shown);
-  api::json lines = api::json::array();
+  std::vector<v1::ChangeLine> lines;
   for (const PolicyId& id : changed_policies(operation)) {
     const auto policy = contracts::find_policy(services.state(), id);
     if (!persons.contains(id))
       return line_refused(lines.size(), id, why_no_person(policy, insurer));
-    lines.push_back({{"policy", id.hex()},
-                     {"person", persons.at(id)},
-                     {"from", contracts::civil_date_text(policy->from_day)},
-                     {"to", contracts::civil_date_text(policy->to_day)}});
+    lines.push_back({.policy = id,
+                     .cover = {persons.at(id), contracts::civil_date_text(policy->from_day),
+                               contracts::civil_date_text(policy->to_day)}});
   }
   const auto end = contracts::content_of<contracts::PoliciesEnd>(operation);
   if (end) {
@@ -140,18 +141,15 @@ Result<std::string> check_change(const ApiCall& call) {
   const std::string name = institution_name(services.state(), insurer);
   TRY(api::log_action(services, call.member, "policy approve", name,
                       fmt::format("{} of {} policies", end ? "end" : "balances", lines.size())));
-  return api::json{{"institution_name", name},
-                   {"currency", services.genesis.currency},
-                   {"signature_ms", kChangeSignatureMs},
-                   {"lines", lines}}
-      .dump();
+  return v1::CheckChange::Out{name, services.genesis.currency, kChangeSignatureMs,
+                              std::move(lines)};
 }
 
 /// Also for an operation that the chain has: a restored node gets the openings back from the file.
 /// Returns how many of the policies have these totals on the chain.
-Result<std::size_t> keep_balances(const ApiCall& call,
+Result<std::size_t> keep_balances(const ApiCall& call, const v1::SendChange::In& in,
                                   const contracts::PoliciesSetBalances& content) {
-  TRY(const OfficerPapers papers, open_papers(call, "own_base64"));
+  TRY(const OfficerPapers papers, open_papers(call, in.own_base64, "own_base64"));
   TRY(check_balances(content, papers));
   Changes changes;
   std::size_t out = 0;
@@ -169,14 +167,14 @@ Result<std::size_t> keep_balances(const ApiCall& call,
   return out;
 }
 
-Result<std::string> send_change(const ApiCall& call) {
+Result<v1::Changed> send_change(const ApiCall& call, const v1::SendChange::In& in) {
   TRY(require_policy_life(call.services));
   TRY(const RequestId id, api::request_id(call, call.body));
-  TRY(ledger::Operation operation, read_change(call.body, id));
+  TRY(ledger::Operation operation, read_change(in.kind, in.content_base64, id));
   const auto balances = contracts::content_of<contracts::PoliciesSetBalances>(operation);
   PolicyChoice choice;
   if (balances) {
-    TRY(choice.unchanged, keep_balances(call, *balances));
+    TRY(choice.unchanged, keep_balances(call, in, *balances));
   }
   // The file does not say whether an end is a death, and payouts depend on that.
   const auto end = contracts::content_of<contracts::PoliciesEnd>(operation);
@@ -186,38 +184,19 @@ Result<std::string> send_change(const ApiCall& call) {
                 "policy end' again");
   }
   TRY(const auto before, changed_before(call, id));
-  if (before) return before->dump();
-  if (balances && choice.unchanged == balances->lines.size()) return changed_json(choice).dump();
-  TRY(const Bytes signature, api::hex_member(call.body, "cosignature"));
+  if (before) return *before;
+  if (balances && choice.unchanged == balances->lines.size()) return unwritten_change(choice);
+  TRY(const Bytes signature, v1::bytes_of_hex(in.cosignature, "cosignature"));
   TRY(operation.cosignatures.emplace_back(), decode<ledger::Cosignature>(signature));
-  TRY(const api::json out, write_change(call, "policy send", operation, PolicyChoice()));
-  return out.dump();
+  return write_change(call, "policy send", operation, PolicyChoice());
 }
 
 }  // namespace
 
 std::vector<ApiRoute> policy_officer_routes() {
   return {
-      {.method = "POST",
-       .path = "/v1/policies/changes/check",
-       .summary = "Shows ends or opening balances to the officer who signs them.",
-       .roles = {Role::attestor},
-       .members = {required({"kind"}), required({"institution"}), required({"content_base64"}),
-                   required({"forms_base64"})},
-       .answer = "institution_name currency signature_ms:int lines:[{policy person from to reason? "
-                 "form? last_day? paid_fen?:int sums?:[{id:int name amount_fen:int}]}]",
-       .handler = check_change},
-      {.method = "POST",
-       .path = "/v1/policies/changes/send",
-       .summary = "Sends ends or opening balances that the officer has signed.",
-       .roles = {Role::data_officer},
-       .members = {required({"kind"}),
-                   required({"content_base64"}),
-                   {"own_base64"},
-                   required({"cosignature"})},
-       .withdraws_right = true,
-       .answer = kChangedShape,
-       .handler = send_change},
+      v1::route<v1::CheckChange>(check_change),
+      v1::route<v1::SendChange>(send_change),
   };
 }
 

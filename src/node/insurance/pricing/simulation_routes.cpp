@@ -95,6 +95,7 @@ std::vector<ApiRoute> simulation_routes() {
            .path = "/v1/products/simulate",
            .summary = "What one or two products would pay for a set of bills. Stores nothing.",
            .roles = kAnyMember,
+           .retry = Retry::runs_again,
            .members = {required({"products", Field::objects, {{"file_base64"}, lists_field()}}),
                        required({"bills", Field::objects, {{"name"}, {"file_base64"}}}),
                        {"columns"},

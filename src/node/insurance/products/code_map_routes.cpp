@@ -177,6 +177,7 @@ std::vector<ApiRoute> code_map_routes() {
            .path = "/v1/code-maps/lookup",
            .summary = "The code maps in use, and what they make of a code.",
            .roles = kAnyMember,
+           .retry = Retry::kept_answer,
            .members = {{"code"}, {"system"}},
            .answer = "maps:[{" + summary +
                      "content publisher_name published_ms:int has_code:bool has_more:bool}]",
@@ -185,6 +186,7 @@ std::vector<ApiRoute> code_map_routes() {
            .path = "/v1/code-maps/preview",
            .summary = "Reads a table of code pairs and gives its canonical form. Stores nothing.",
            .roles = kAnyMember,
+           .retry = Retry::kept_answer,
            .members = {required({"file_base64"}),
                        required({"name"}),
                        {"source_system"},

@@ -305,6 +305,7 @@ std::vector<ApiRoute> statistics_routes() {
        .summary =
            "Insured persons, premium and payouts of a product, and the parts of its sharers.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .parameters = {{"version", Field::count}},
        .allows_token = true,
        .answer = api::members_of<ProductStatistics>(),

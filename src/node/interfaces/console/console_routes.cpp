@@ -132,6 +132,7 @@ std::vector<ApiRoute> console_routes(const Services& services, Feed& feed) {
        .path = "/v1/me",
        .summary = "The member who asks.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .allows_token = true,
        .answer = "member kind roles:[Role] valid_to_ms:int institution_kinds:[text]",
        .handler = show_caller},
@@ -139,6 +140,7 @@ std::vector<ApiRoute> console_routes(const Services& services, Feed& feed) {
        .path = "/v1/feed",
        .summary = "Events that concern this institution, in order.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .parameters =
            {{"after"}, {"kinds"}, {"limit", Field::count}, number_up_to("wait_ms", kFeedWaitMaxMs)},
        .allows_token = true,
@@ -154,6 +156,7 @@ std::vector<ApiRoute> console_routes(const Services& services, Feed& feed) {
        .path = "/v1/overview",
        .summary = "Counts and durations of recent stays, claims and accesses.",
        .roles = kAnyMember,
+       .retry = Retry::runs_again,
        .parameters = {{"from_ms", Field::number}},
        .allows_token = true,
        .answer = "from_ms:int complete:bool stays:StepCount={count:int median_ms:int|null} "

@@ -293,12 +293,14 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .path = "/v1/my/status",
        .summary = "Whose key this is, and whether the lists have changed.",
        .roles = kPerson,
+       .retry = Retry::runs_again,
        .answer = "person registered:bool insurers:[text] revision:int",
        .handler = for_owner(phones, my_status, PhoneStage::admitted)},
       {.method = "GET",
        .path = "/v1/my/accesses",
        .summary = "Who accessed the own data.",
        .roles = kPerson,
+       .retry = Retry::runs_again,
        .parameters = api::window_fields(),
        .records_access = true,
        .answer =
@@ -312,6 +314,7 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .path = "/v1/my/consents",
        .summary = "The own consents.",
        .roles = kPerson,
+       .retry = Retry::runs_again,
        .records_access = true,
        .answer = "consents:[Consent] not_confirmed_left_out?:int consents_left_out?:int",
        .handler = for_recorded_look(phones, my_consents)},
@@ -319,6 +322,7 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .path = "/v1/my/claims",
        .summary = "The own claims.",
        .roles = kPerson,
+       .retry = Retry::runs_again,
        .records_access = true,
        .answer =
            "claims:[{claim insurer_name state letter due_ms:int|null reviews:int reporter_name? "
@@ -329,6 +333,7 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .path = "/v1/my/claims/*/letter",
        .summary = "The letter about an own claim, with its amounts.",
        .roles = kPerson,
+       .retry = Retry::runs_again,
        .members = {{"decision", Field::number}, {"language"}},
        .records_access = true,
        .answer =
@@ -340,6 +345,7 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .path = "/v1/my/reminders",
        .summary = "What ends soon, or waits for the person.",
        .roles = kPerson,
+       .retry = Retry::runs_again,
        .records_access = true,
        .answer = "reminders:[{what:'paper_due'|'letter_waits'|'paid'|'consent_ends'|'cover_ends' "
                  "institution_name due_ms:int claim? consent?}]",

@@ -70,6 +70,10 @@ class ShapeReader {
         continue;
       }
       TRY(out["properties"][name], take(":") ? type() : named("text"));
+      if (take("\"")) {
+        out["properties"][name]["description"] = take_while([](char c) { return c != '"'; });
+        if (!take("\"")) return expected("the end of the description");
+      }
       needed.erase(name);
       if (is_needed) needed.insert(name);
     }

@@ -6,6 +6,7 @@
 ///   name                  a text
 ///   name:TYPE             text, int, real, bool, null, object (any members) or any
 ///   name?:TYPE            the member may be missing
+///   name:TYPE "words"     with a description, as api::members_of() writes it
 ///   [TYPE]  {MEMBERS}     a list, an object
 ///   {*:TYPE}              an object whose other members have any names
 ///   'paid'|'open'|null    one of these; api::shape_of<Enum>() gives the names of an enum

@@ -263,6 +263,7 @@ std::vector<ApiRoute> fhir_audit_routes(std::vector<ApiRoute> questions) {
            .path = "/v1/fhir/AuditEvent/_search",
            .summary = "Accesses about a person, to a record or by an institution, as FHIR.",
            .roles = kAuditRoles,
+           .retry = Retry::runs_again,
            .parameters = {{"from_ms", Field::number}},
            .members = api::window_fields() +
                       Fields{api::person_field(), {"record"}, {"institution"}, {"reason"}},

@@ -46,6 +46,7 @@ std::vector<ApiRoute> unsigned_routes() {
                     .path = path,
                     .summary = summary,
                     .roles = kAnyMember,
+                    .retry = Retry::runs_again,
                     .answer = answer,
                     .handler = {}};
   };
@@ -53,6 +54,11 @@ std::vector<ApiRoute> unsigned_routes() {
           get("/readyz", "Whether a claim can be filed now.", "...Readiness"),
           get("/version", "The version of the program.", "version commit"),
           get("/openapi.json", "This document.", "*:any")};
+}
+
+json described(json value, const Field& field) {
+  if (!field.meaning.empty()) value["description"] = field.meaning;
+  return value;
 }
 
 json request_object_schema(const Fields& members);
@@ -87,7 +93,7 @@ json request_field_schema(const Field& field) {
 json request_object_schema(const Fields& members) {
   json out = {{"type", "object"}, {"additionalProperties", members.empty()}};
   for (const Field& field : members) {
-    out["properties"][std::string(field.name)] = request_field_schema(field);
+    out["properties"][std::string(field.name)] = described(request_field_schema(field), field);
     if (field.is_required) out["required"].push_back(field.name);
   }
   return out;
@@ -162,10 +168,14 @@ void add_openapi_operation(const ApiRoute& route, const Schemas& schemas, json& 
   const std::string path = openapi_path(route.path, out);
   const std::string method = route.method == "GET" ? "get" : "post";
   out["operationId"] = openapi_operation_id(method, path);
+  for (std::size_t i = 0; i < route.segments.size(); ++i) {
+    out["parameters"][i]["description"] = route.segments[i].meaning;
+  }
   for (const Field& field : route.parameters) {
     const json schema = field.kind == Field::flag ? json{{"type", "integer"}, {"enum", {0, 1}}}
                                                   : request_field_schema(field);
-    out["parameters"].push_back({{"name", field.name}, {"in", "query"}, {"schema", schema}});
+    out["parameters"].push_back(
+        described({{"name", field.name}, {"in", "query"}, {"schema", schema}}, field));
   }
   if (path.starts_with("/v1/")) {
     add_openapi_callers(route, out);
@@ -229,9 +239,9 @@ Result<ApiDescription> describe_routes(const std::vector<ApiRoute>& routes) {
   const std::vector<ApiRoute> all = joined({routes, unsigned_routes()});
   std::vector<Shape> shapes = {shared_shapes()};
   for (const ApiRoute& route : all) {
-    const bool gets_repeated =
-        repeats_of(route) == Repeats::kept && route.answer.find("repeated") == std::string::npos;
-    shapes.push_back({route_name(route), route.answer + (gets_repeated ? " repeated?:bool" : "")});
+    // First, so that a route's own member of this name replaces it.
+    const char* const repeated = route.retry == Retry::kept_answer ? "repeated?:bool " : "";
+    shapes.push_back({route_name(route), repeated + route.answer});
   }
   TRY(Schemas schemas, Schemas::read(shapes));
   json document = json::parse(kOpenApiFrame);

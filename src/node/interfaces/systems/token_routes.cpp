@@ -151,6 +151,7 @@ std::vector<ApiRoute> token_routes(Tokens& tokens, const std::vector<ApiRoute>& 
        .path = "/v1/tokens",
        .summary = "Makes a token for a system. It is shown only once.",
        .roles = {Role::security_admin},
+       .retry = Retry::runs_again,  // the answer is a secret
        .members = {required({"member"}), required({"name"}), required({"routes", Field::texts}),
                    required({"to"}), required({"networks", Field::texts})},
        .answer = "id token",
@@ -159,6 +160,7 @@ std::vector<ApiRoute> token_routes(Tokens& tokens, const std::vector<ApiRoute>& 
        .path = "/v1/tokens",
        .summary = "The tokens of this node and their use.",
        .roles = {Role::security_admin, Role::audit_admin},
+       .retry = Retry::runs_again,
        .parameters = {{"limit", Field::count}, {"after"}},
        .answer = "tokens:[Token={id name member routes:[text] networks:[text] to "
                  "state:'valid'|'expired'|'ended' created_ms:int last_used_ms:int refused:int}] "
@@ -168,6 +170,7 @@ std::vector<ApiRoute> token_routes(Tokens& tokens, const std::vector<ApiRoute>& 
        .path = "/v1/tokens/*/end",
        .summary = "Ends a token.",
        .roles = {Role::security_admin},
+       .retry = Retry::kept_answer,
        .answer = "id",
        .handler = std::bind_front(end_token, std::ref(tokens))},
   };

@@ -78,6 +78,7 @@ std::vector<ApiRoute> AttestationApi::routes() {
        .path = "/v1/authorizations",
        .summary = "Issues a one-time code to a person.",
        .roles = {Role::data_officer, Role::attestor},
+       .retry = Retry::runs_again,  // the answer is a secret
        .members = api::scope_fields() + Fields{required(api::person_field()),
                                                {"grantee"},
                                                {"to"},
@@ -92,6 +93,7 @@ std::vector<ApiRoute> AttestationApi::routes() {
        .path = "/v1/agreed-lists",
        .summary = "Takes a list of persons who agreed.",
        .roles = {Role::attestor},
+       .retry = Retry::kept_answer,
        .members = api::scope_fields() +
                   Fields{{"grantee"}, {"to"}, {"agreed_on"}, {"persons", Field::list}},
        .is_known_by_content = true,
@@ -101,6 +103,7 @@ std::vector<ApiRoute> AttestationApi::routes() {
        .path = "/v1/person-keys",
        .summary = "Keys of persons that lack evidence or are stopped.",
        .roles = {Role::data_officer, Role::attestor},
+       .retry = Retry::runs_again,
        .parameters = {{"all", Field::flag}, {"after"}},
        .answer = "keys:[{key audience audience_name registered_ms:int attested_by "
                  "attested_by_name stopped?:{member member_name?}}] next:text|null",
@@ -109,6 +112,7 @@ std::vector<ApiRoute> AttestationApi::routes() {
        .path = "/v1/person-keys/take-over",
        .summary = "Lets the caller answer for the keys that another member registered.",
        .roles = {Role::data_officer},
+       .retry = Retry::kept_answer,
        .members = {required({"member"})},
        .answer = "member",
        .handler = take_over_keys},
@@ -116,6 +120,7 @@ std::vector<ApiRoute> AttestationApi::routes() {
        .path = "/v1/person-keys/*/remove",
        .summary = "Removes the key of a person.",
        .roles = {Role::data_officer, Role::attestor},
+       .retry = Retry::by_operation,
        .members = {{"form"}},
        .withdraws_right = true,
        .answer = "...Written",

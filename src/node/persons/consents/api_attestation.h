@@ -26,11 +26,8 @@ class AttestationApi {
   Result<std::string> take_list(const ApiCall& call);
   Result<std::string> list_keys(const ApiCall& call);
   Result<std::string> remove_key(const ApiCall& call);
-  // api_enrolments.cpp: at the insurer, and the officer's check of cover that starts in the past
-  Result<std::string> confirm_policies(const ApiCall& call);
+  // api_enrolments.cpp: at the insurer
   Result<std::string> prepare_past_cover(const ApiCall& call);
-  Result<std::string> check_past_cover(const ApiCall& call);
-  Result<std::string> send_past_cover(const ApiCall& call);
 
   const Services& services_;
   AttestationClient& client_;

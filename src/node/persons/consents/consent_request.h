@@ -13,6 +13,12 @@
 #include "node/runtime/api/resources.h"
 #include "node/runtime/store/consent_forms.h"
 
+namespace baolian::node::v1 {
+struct AttestedPolicy;
+struct Attestations;
+struct EnrolledIds;
+}  // namespace baolian::node::v1
+
 namespace baolian::node::api {
 
 /// The audience of a consent to this grantee: an insurer has its own, all others share the care
@@ -117,12 +123,12 @@ ShownForms shown_enrolment(const contracts::PoliciesEnrol& content, const KeptFo
 
 bool has_past_cover(const Services& services, const contracts::PoliciesEnrol& content);
 
-/// Adds the ids of its "policies" and of their "consents".
-void add_policies(json& out, const contracts::PoliciesEnrol& content);
-/// Adds "lines", a row for each policy, and "attested", whether all policies are confirmed.
-void add_states(const Services& services, json& out, const contracts::PoliciesEnrol& content,
-                const std::vector<AttestationState>& states);
+v1::EnrolledIds enrolled_ids(const contracts::PoliciesEnrol& content);
+/// Calls note_state() for each policy.
+v1::Attestations note_states(const Services& services, const contracts::PoliciesEnrol& content,
+                             const std::vector<AttestationState>& states);
 /// Also keeps the reason of a refusal, for the overview of a product's enrolment.
-json note_state(const Services& services, const PolicyId& policy, AttestationState state);
+v1::AttestedPolicy note_state(const Services& services, const PolicyId& policy,
+                              AttestationState state);
 
 }  // namespace baolian::node::api

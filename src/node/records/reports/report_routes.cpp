@@ -188,6 +188,7 @@ std::vector<ApiRoute> file_routes(KeptLogs& logs) {
                     .path = path,
                     .summary = summary,
                     .roles = kLogSenderRoles,
+                    .retry = Retry::runs_again,
                     .parameters = {{"columns"}, {"rows"}, {"sheet"}},
                     .takes_file = true,
                     .is_known_by_content = true,
@@ -239,6 +240,7 @@ std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
        .path = "/v1/accesses/*/metadata",
        .summary = "The CapabilityStatement for a FHIR client that sends AuditEvents.",
        .roles = kLogSenderRoles,
+       .retry = Retry::runs_again,
        .parameters = fhir_client_parameters() + Fields{{"mode"}},
        .allows_token = true,
        .answer = "resourceType status kind date fhirVersion format:[text] software:object "
@@ -248,6 +250,7 @@ std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
        .path = "/v1/accesses/*/issuers",
        .summary = "Names the issuers in a system's log whose ids the list of patients has.",
        .roles = {Role::data_officer},
+       .retry = Retry::kept_answer,
        .members = {required({"issuers", Field::texts})},
        .is_known_by_content = true,
        .answer = "issuers:[text] assigned:int",
@@ -256,6 +259,7 @@ std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
        .path = "/v1/accesses/*/report",
        .summary = "Reports the queued accesses of a system at once.",
        .roles = kLogSenderRoles,
+       .retry = Retry::kept_answer,
        .is_known_by_content = true,
        .allows_token = true,
        .answer = "...ReportingSystem",
@@ -264,6 +268,7 @@ std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
        .path = "/v1/accesses/*/end",
        .summary = "Reports that a system has ended.",
        .roles = {Role::data_officer},
+       .retry = Retry::kept_answer,
        .is_known_by_content = true,
        .answer = "...ReportingSystem",
        .handler = std::bind_front(end_system, std::ref(reports))},
@@ -271,6 +276,7 @@ std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
        .path = "/v1/audit/reports",
        .summary = "The systems that report accesses.",
        .roles = kAuditRoles,
+       .retry = Retry::runs_again,
        .answer = "systems:[ReportingSystem={institution institution_name system "
                  "state:'reporting'|'overdue'|'ended' reports:int complete_from_ms:int "
                  "complete_until_ms:int due_ms:int|null "

@@ -205,6 +205,7 @@ std::vector<ApiRoute> with_list_of_routes(const std::vector<ApiRoute>& routes) {
       .path = "/v1/routes",
       .summary = "All routes that need a signature.",
       .roles = kAnyMember,
+      .retry = Retry::runs_again,
       .answer = "routes:[{method path summary records_access:bool allows_token:bool roles:[Role]}]",
       .handler = {}};
   std::vector<ApiRoute> out = joined({{list}, routes});

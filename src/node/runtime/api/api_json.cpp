@@ -11,6 +11,7 @@
 #include "crypto/hash.h"
 #include "crypto/random.h"
 #include "formats/fhir/dates.h"
+#include "node/runtime/api/write_receipt.h"
 #include "node/runtime/store/consent_forms.h"
 #include "vault/subject_keys.h"
 
@@ -309,14 +310,7 @@ json to_sign(const ApiCall& call, const ledger::Operation& operation) {
 }
 
 json write_fields(const OperationOutcome& outcome, std::uint64_t certified_ms) {
-  return {{"request_id", outcome.request_id.hex()},
-          {"tx_id", outcome.tx_id.hex()},
-          {"height", outcome.height.value},
-          {"leaf", outcome.leaf},
-          {"block_time_ms", outcome.block_time.value},
-          {"certified_ms", certified_ms},
-          {"status", "applied"},
-          {"code", "ok"}};
+  return answer_json(v1::receipt_of(outcome, certified_ms));
 }
 
 void add_denial(json& out, std::uint16_t code) {

@@ -39,9 +39,9 @@ Fields operator+(Fields left, const Fields& right) {
   return left;
 }
 
-bool ApiRoute::has_path(const std::vector<std::string>& segments) const {
+bool ApiRoute::has_path(const std::vector<std::string>& asked) const {
   std::string_view rest = path;
-  for (const std::string& segment : segments) {
+  for (const std::string& segment : asked) {
     if (rest.empty()) return false;
     const std::string_view own = rest.substr(1, rest.find('/', 1) - 1);
     if (own != "*" && own != segment) return false;

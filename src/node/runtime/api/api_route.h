@@ -1,5 +1,5 @@
-/// The declaration of a route of the HTTPS API. It stands beside its handler. The checks of roles
-/// and fields, the list in GET /v1/routes and the OpenAPI document read it.
+/// A route of the HTTPS API, as the checks of roles and fields, GET /v1/routes and the OpenAPI
+/// document read it. A new one is made from a declaration with types (typed_route.h).
 #pragma once
 
 #include <chrono>
@@ -85,6 +85,25 @@ inline constexpr Roles kPerson = Roles::person();
 inline constexpr Roles kAuditRoles = {Role::auditor, Role::compliance, Role::audit_admin,
                                       Role::data_officer, Role::lawful_access};
 
+/// What happens to a request that comes again with its request id.
+enum class Retry : std::uint8_t {
+  kept_answer,   ///< it gets the first answer, which the node stores (kept_requests.h)
+  by_operation,  ///< the handler gives the id to its operation on the chain (api::request_id())
+  /// For a GET, a file, a question, and every answer that must not be stored. A write must be safe
+  /// to repeat by itself.
+  runs_again,
+};
+
+class DeclaredRetry {
+ public:
+  DeclaredRetry() = delete;  // so a route without it does not compile
+  constexpr DeclaredRetry(Retry retry) : retry_(retry) {}
+  constexpr bool operator==(Retry retry) const { return retry_ == retry; }
+
+ private:
+  Retry retry_;
+};
+
 /// A parameter of the query, or a member of the JSON body.
 struct Field {
   enum Kind : std::uint8_t {
@@ -102,6 +121,7 @@ struct Field {
   std::vector<Field> members = {};
   bool is_required = false;   ///< only for members of the body itself
   std::uint64_t maximum = 0;  ///< of a number, for the OpenAPI document; 0: none
+  std::string_view meaning = {};
 };
 inline Field number_up_to(std::string_view name, std::uint64_t maximum) {
   return {.name = name, .kind = Field::number, .maximum = maximum};
@@ -121,6 +141,8 @@ struct ApiRoute {
   std::string_view path;  ///< "/v1/claims/*": a star matches one segment
   std::string_view summary;
   Roles roles;  ///< the handler may require more, for example a member of a bureau
+  DeclaredRetry retry;
+  Fields segments = {};  ///< the stars of a typed route's path
   Fields parameters = {};
   Fields members = {};
   bool takes_file = false;  ///< the body is JSON or XML with rules of its own
@@ -142,7 +164,7 @@ struct ApiRoute {
   std::string answer = {};
   ApiHandler handler;
 
-  bool has_path(const std::vector<std::string>& segments) const;
+  bool has_path(const std::vector<std::string>& asked) const;
 };
 
 std::vector<ApiRoute> joined(std::initializer_list<std::vector<ApiRoute>> lists);

@@ -1,6 +1,5 @@
 #include "node/runtime/api/kept_requests.h"
 
-#include <algorithm>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string_view>
@@ -14,43 +13,6 @@
 
 namespace baolian::node {
 namespace {
-
-constexpr std::string_view kPathsWithOwnIds[] = {"/v1/accounts/*/*/confirm",
-                                                 "/v1/audit/orders",
-                                                 "/v1/catalog",
-                                                 "/v1/claims/*/review",
-                                                 "/v1/claims/*/supplement",
-                                                 "/v1/claims/*/withdraw",
-                                                 "/v1/consents",
-                                                 "/v1/consents/*/revoke",
-                                                 "/v1/my/operations",
-                                                 "/v1/operations",
-                                                 "/v1/person-keys",
-                                                 "/v1/person-keys/*/remove",
-                                                 "/v1/policies",
-                                                 "/v1/policies/balances",
-                                                 "/v1/policies/changes/send",
-                                                 "/v1/policies/end",
-                                                 "/v1/policies/past",
-                                                 "/v1/policies/past/send",
-                                                 "/v1/policies/received",
-                                                 "/v1/products",
-                                                 "/v1/records",
-                                                 "/v1/records/*/read",
-                                                 "/v1/records/*/request"};
-
-/// Questions change nothing but the record of who asked, and their answers must not be stored.
-constexpr std::string_view kBeginningsOfQuestions[] = {"/v1/audit/", "/v1/fhir/", "/v1/my/",
-                                                       "/v1/proposals/"};
-constexpr std::string_view kEndsOfQuestions[] = {
-    "/check",    "/cover", "/lines",     "/options",      "/original", "/payers",
-    "/proposal", "/query", "/recompute", "/registration", "/search",   "/simulate"};
-
-constexpr std::string_view kWritesNotKept[] = {
-    // The answer is a secret, or a letter of which each showing is recorded.
-    "/v1/authorizations", "/v1/tokens", "/v1/claims/*/letter", "/v1/mailings",
-    // A repeat goes on with what is still open.
-    "/v1/claims/*/decision", "/v1/policies/confirm", "/v1/policies/import"};
 
 /// More than a request adds, so the tables shrink to the requests of Config::request_ids_kept_ms.
 constexpr std::size_t kForgottenAtOnce = 16;
@@ -182,21 +144,8 @@ Result<std::string> run_kept_request(const ApiRoute& route, ApiCall call, const 
 
 }  // namespace
 
-Repeats repeats_of(const ApiRoute& route) {
-  const std::string_view path = route.path;
-  if (route.method != "POST" || route.takes_file) return Repeats::anew;
-  if (std::ranges::count(kPathsWithOwnIds, path) > 0) return Repeats::by_handler;
-  const bool is_question =
-      std::ranges::any_of(kBeginningsOfQuestions,
-                          [&](std::string_view one) { return path.starts_with(one); }) ||
-      std::ranges::any_of(kEndsOfQuestions,
-                          [&](std::string_view one) { return path.ends_with(one); });
-  const bool is_exception = std::ranges::count(kWritesNotKept, path) > 0;
-  return is_question || is_exception ? Repeats::anew : Repeats::kept;
-}
-
 Result<void> KeptRequests::check_id(const ApiRoute& route, const ApiCall& call) const {
-  if (!call.body.contains("request_id") || repeats_of(route) == Repeats::anew) return ok();
+  if (!call.body.contains("request_id") || route.retry == Retry::runs_again) return ok();
   TRY(const RequestId id, api::id_member<RequestId>(call.body, "request_id"));
   call.request_id = id;
   TRY(const auto kept, services_.store.get(kKeptRequests, key_of_request(services_, id)));
@@ -205,7 +154,7 @@ Result<void> KeptRequests::check_id(const ApiRoute& route, const ApiCall& call) 
 }
 
 Result<std::string> KeptRequests::answer(const ApiRoute& route, const ApiCall& call) {
-  if (!call.request_id || repeats_of(route) != Repeats::kept) return route.handler(call);
+  if (!call.request_id || route.retry != Retry::kept_answer) return route.handler(call);
   const Salt key = key_of_request(services_, *call.request_id);
   const auto locked = running_.lock({key});
   TRY(const auto kept, services_.store.get(kKeptRequests, key));

@@ -10,14 +10,6 @@
 
 namespace baolian::node {
 
-/// Who recognizes a request that comes again.
-enum class Repeats : std::uint8_t {
-  kept,        ///< KeptRequests. So it is for every POST that kept_requests.cpp does not list
-  by_handler,  ///< the handler, which gives its operation the id (api::request_id())
-  anew,        ///< runs again: a question, a file, or an exception that docs/api.md names
-};
-Repeats repeats_of(const ApiRoute& route);
-
 /// Threads: safe for concurrent use.
 class KeptRequests {
  public:

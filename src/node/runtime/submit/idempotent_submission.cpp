@@ -26,12 +26,12 @@ struct Attempt {
 };
 
 /// State of a step. Neither member is set while an attempt is sent and its outcome is not known.
-struct Progress {
+struct SubmissionState {
   std::optional<ledger::Receipt> done{};
   std::optional<Attempt> due{};  ///< the attempt to send next
 };
 
-Progress progress_of(const Submitter& submitter, const IdempotentSubmission& step) {
+SubmissionState progress_of(const Submitter& submitter, const IdempotentSubmission& step) {
   TimeMs executed_before;
   for (std::uint32_t number = 0;; ++number) {
     const RequestId id = step_request_id(step.name, step.of, number);
@@ -78,7 +78,7 @@ RequestId step_request_id(std::string_view name, const Hash& of, std::uint32_t a
 TimeMs submit_once(const Services& services, const IdempotentSubmission& step,
                    ledger::Operation operation) {
   const TimeMs now = services.clock();
-  const Progress progress = progress_of(services.submitter, step);
+  const SubmissionState progress = progress_of(services.submitter, step);
   if (progress.done) return step.is_done ? now + kStepLookAgainMs : kNotByTime;
   if (!progress.due) return now + kWithoutEffect.first_ms;
   if (const auto until = waits_until(services, step, *progress.due)) return *until;

@@ -1,0 +1,361 @@
+/// The routes of a hospital's counter and of its stays (docs/settlement.md).
+#pragma once
+
+#include "contracts/adjudication/payout.h"
+#include "node/claims/counter/preview.h"
+#include "node/claims/counter/split.h"
+#include "node/runtime/api/typed_route.h"
+
+namespace baolian::node::v1 {
+
+inline constexpr std::uint64_t kSplitWaitMs = 2'000;
+inline constexpr std::uint64_t kSplitWaitMaxMs = 30'000;
+
+struct ReportedSplit {
+  Split split = {};
+  bool repeated = false;
+  bool corrected = false;
+  std::string message = {};
+
+  FIELDS(ReportedSplit){
+      INLINE_FIELDS(split),
+      FIELD(repeated, "the same was reported before"),
+      FIELD(corrected, "it replaced an earlier bill"),
+      FIELD(message, kAnyLength, "a note for the clerk; may be empty"),
+  };
+};
+
+struct StayClaim {
+  ClaimId claim = {};
+  std::string insurer_name = {};
+  std::string state = {};
+  std::optional<std::uint64_t> payable_fen = {};
+
+  FIELDS(StayClaim){
+      FIELD(claim, "its id"),
+      FIELD(insurer_name, kAnyLength, "as on the chain"),
+      FIELD(state, kAnyLength, "of the claim"),
+      OMITTED_FIELD(payable_fen, "the payout that stands"),
+  };
+};
+
+struct Stay {
+  static constexpr std::string_view kSchema = "Stay";
+  std::optional<Split> split = {};
+  EncounterId id = {};
+  std::string number = {};
+  bool reversed = false;
+  TimeMs reported_ms = {};
+  TimeMs lapses_ms = {};
+  std::string outcome = {};
+  std::string waits_for = {};
+  std::vector<std::string> withdrawn_from = {};
+  std::vector<StayClaim> claims = {};
+
+  FIELDS(Stay){
+      INLINE_FIELDS(split),
+      FIELD(id, "of the stay"),
+      FIELD(number, kAnyLength, "of the stay, as written"),
+      FIELD(reversed, "the newest version has no invoice"),
+      FIELD(reported_ms, "time of the report"),
+      FIELD(lapses_ms, "no claim can be filed after it"),
+      SHAPED_FIELD(outcome, "'filed'|'invited'|'unfiled'",
+                   "invited: it has no claim, and a consent is missing"),
+      SHAPED_FIELD(waits_for, "'nothing'|'consent'|'policy'|'insurer'", "what holds up a claim"),
+      FIELD(withdrawn_from, kAnyLength, "names of the insurers whose claim was withdrawn"),
+      FIELD(claims, kAnyLength, "of the stay"),
+  };
+};
+
+struct UnclassifiedItem {
+  std::uint64_t item = 0;
+  std::string name = {};
+  std::uint64_t amount_fen = 0;
+
+  FIELDS(UnclassifiedItem){
+      FIELD(item, "its place in the bill, from 0"),
+      FIELD(name, kAnyLength, "as in the bill"),
+      FIELD(amount_fen, "of the item"),
+  };
+};
+
+/// What a cashier needs of a bill: no diagnoses, and only the items that lack something.
+struct BillSummary {
+  static constexpr std::string_view kSchema = "BillSummary";
+  std::string number = {};
+  std::string person = {};
+  std::string admitted = {};
+  std::string discharged = {};
+  contracts::ReportKind kind = {};
+  bool interim = false;
+  bool reversed = false;
+  std::uint64_t total_fen = 0;
+  std::uint64_t basic_pool_fen = 0;
+  std::uint64_t serious_illness_fen = 0;
+  std::uint64_t aid_fen = 0;
+  bool has_payment_split = false;
+  std::uint64_t items = 0;
+  std::vector<UnclassifiedItem> items_without_class = {};
+  std::vector<std::string> problems = {};
+
+  FIELDS(BillSummary){
+      FIELD(number, kAnyLength, "of the stay, as written"),
+      FIELD(person, kAnyLength, "the patient's number"),
+      FIELD(admitted, kAnyLength, "civil date"),
+      FIELD(discharged, kAnyLength, "civil date"),
+      FIELD(kind, "of the bill"),
+      FIELD(interim, "the stay goes on"),
+      FIELD(reversed, "it has no invoice"),
+      FIELD(total_fen, "of all invoices"),
+      FIELD(basic_pool_fen, "paid by the pool of the basic insurance"),
+      FIELD(serious_illness_fen, "paid by the serious illness insurance"),
+      FIELD(aid_fen, "paid by medical aid and other funds"),
+      FIELD(has_payment_split, "every invoice says who paid what"),
+      FIELD(items, "their number"),
+      FIELD(items_without_class, kAnyLength, "those without a class of the catalogue"),
+      FIELD(problems, kAnyLength, "of the bill, in words"),
+  };
+};
+
+struct AskCover {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/counter/cover",
+      .summary = "The policies of a person, and whether each can pay at the counter.",
+      .roles = {Role::data_officer},
+      .retry = Retry::runs_again,
+      .allows_token = true,
+  };
+  struct In {
+    PersonInput person = {};
+    std::optional<std::string> day = {};
+    std::string number = {};
+
+    FIELDS(In){
+        INPUT(person, "the patient", .is_required = true),
+        INPUT(day, "such as 2026-11-22; default: today"),
+        INPUT(number, "of the stay, if it has one"),
+    };
+  };
+  using Out = Cover;
+};
+
+struct PreviewBill {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/counter/preview",
+      .summary = "Who would pay what of a bill. Nothing is reported.",
+      .roles = {Role::data_officer},
+      .retry = Retry::runs_again,
+      .takes_file = true,
+      .allows_token = true,
+  };
+  struct In {
+    bool base_cost_item = false;
+
+    FIELDS(In){
+        INPUT(base_cost_item, "adds an item for the part of the total that no item explains")};
+  };
+  using Out = Preview;
+};
+
+struct Settle {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/counter/settle",
+      .summary =
+          "Reports or corrects the bill of a patient at the counter, and answers who pays what.",
+      .roles = {Role::data_officer},
+      .retry = Retry::runs_again,
+      .takes_file = true,
+      .is_known_by_content = true,
+      .allows_token = true,
+  };
+  struct In {
+    std::uint64_t wait_ms = kSplitWaitMs;
+    std::optional<std::uint64_t> refund = {};
+    bool anyway = false;
+    bool base_cost_item = false;
+
+    FIELDS(In){
+        INPUT(wait_ms, "how long to wait for the insurers; default 2000", .place = Place::query,
+              .max = kSplitWaitMaxMs),
+        INPUT(refund, "what the hospital pays back in all, minor units"),
+        INPUT(anyway, "reports the bill in spite of its faults"),
+        INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
+    };
+  };
+  using Out = ReportedSplit;
+};
+
+struct Reverse {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/stays/*/reverse",
+      .summary = "Reverses the bill of a stay, and answers who gets what back.",
+      .roles = {Role::data_officer},
+      .retry = Retry::kept_answer,
+      .is_known_by_content = true,
+      .withdraws_right = true,
+      .allows_token = true,
+  };
+  struct In {
+    EncounterId stay = {};
+    std::uint64_t wait_ms = kSplitWaitMs;
+    std::optional<std::uint64_t> refund_fen = {};
+    bool wrong_person = false;
+
+    FIELDS(In){
+        INPUT(stay, "id of the stay", .place = Place::path),
+        INPUT(wait_ms, "how long to wait for the insurers; default 2000", .place = Place::query,
+              .max = kSplitWaitMaxMs),
+        INPUT(refund_fen, "what the hospital pays back in all", .max = contracts::kExpenseMax),
+        INPUT(wrong_person, "the bill was reported for the wrong person"),
+    };
+  };
+  using Out = ReportedSplit;
+};
+
+struct Leave {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/stays/*/leave",
+      .summary = "Lets the patient go, and records what the patient paid or got back.",
+      .roles = {Role::data_officer},
+      .retry = Retry::kept_answer,
+      .is_known_by_content = true,
+      .allows_token = true,
+  };
+  struct In {
+    EncounterId stay = {};
+    std::optional<std::uint64_t> paid_fen = {};
+    std::optional<std::uint64_t> paid_out_fen = {};
+    bool above_bill = false;
+
+    FIELDS(In){
+        INPUT(stay, "id of the stay", .place = Place::path),
+        INPUT(paid_fen, "what the patient has paid in all, less refunds",
+              .max = contracts::kExpenseMax),
+        INPUT(paid_out_fen, "what the hospital has paid out above what it took",
+              .max = contracts::kExpenseMax),
+        INPUT(above_bill, "confirms a payment above the bill"),
+    };
+  };
+  using Out = Split;
+};
+
+struct ListStays {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/stays",
+      .summary = "The stays that this hospital reported.",
+      .roles = {Role::clinician, Role::data_officer},
+      .retry = Retry::runs_again,
+      .allows_token = true,
+  };
+  struct In {
+    std::optional<std::string> state = {};
+    std::uint64_t limit = 1000;
+    std::optional<std::string> after = {};
+
+    FIELDS(In){
+        INPUT(state, "waiting: for a claim; open: with open points at the counter"),
+        INPUT(limit, "rows of a page, at most 1000", .is_positive = true),
+        INPUT(after, "`next` of the page before"),
+    };
+  };
+  struct Out {
+    std::vector<Stay> stays = {};
+    std::optional<std::string> next = {};
+
+    FIELDS(Out){
+        FIELD(stays, kAnyLength, "one page"),
+        FIELD(next, "for `after`; null on the last page"),
+    };
+  };
+};
+
+struct FindStays {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/stays/query",
+      .summary = "The stays of a person, or those with a number.",
+      .roles = {Role::clinician, Role::data_officer},
+      .retry = Retry::runs_again,
+  };
+  struct In {
+    std::optional<PersonInput> person = {};
+    std::optional<std::string> number = {};
+    bool all = false;
+
+    FIELDS(In){
+        INPUT(person, "the patient; or give `number`"),
+        INPUT(number, "of a stay"),
+        INPUT(all, "also stays that were reported for a wrong person"),
+    };
+  };
+  struct Out {
+    std::vector<Stay> stays = {};
+    std::nullptr_t next = {};
+
+    FIELDS(Out){
+        FIELD(stays, kAnyLength, "the newest first"),
+        FIELD(next, "there is only one page"),
+    };
+  };
+};
+
+struct ShowStay {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/stays/*",
+      .summary = "One stay with the states of its claims; for a data officer, who pays what.",
+      .roles = {Role::clinician, Role::data_officer},
+      .retry = Retry::runs_again,
+      .allows_token = true,
+  };
+  struct In {
+    EncounterId stay = {};
+    bool amounts = true;
+
+    FIELDS(In){
+        INPUT(stay, "id of the stay, of its bill or of one of its claims", .place = Place::path),
+        INPUT(amounts, "0 leaves out who pays what, and records no access"),
+    };
+  };
+  using Out = Stay;
+};
+
+struct ShowPayers {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/stays/*/payers",
+      .summary = "Who bears the bill of a stay.",
+      .roles = {Role::clinician, Role::data_officer},
+      .retry = Retry::runs_again,
+      .records_access = true,
+  };
+  struct In {
+    EncounterId stay = {};
+
+    FIELDS(In){
+        INPUT(stay, "id of the stay, of its bill or of one of its claims", .place = Place::path)};
+  };
+  struct Out {
+    Stay stay = {};
+    BillSummary bill = {};
+    std::string currency = {};
+    bool corrected_too_late = false;
+    Height access_height = {};
+
+    FIELDS(Out){
+        INLINE_FIELDS(stay),
+        FIELD(bill, "its newest version"),
+        FIELD(currency, kAnyLength, "ISO 4217"),
+        FIELD(corrected_too_late, "a correction came too late for the decisions"),
+        FIELD(access_height, "the block that records this access"),
+    };
+  };
+};
+
+}  // namespace baolian::node::v1

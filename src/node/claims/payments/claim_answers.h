@@ -1,0 +1,69 @@
+/// A claim and its payout in the answers of several routes.
+#pragma once
+
+#include "node/runtime/api/typed_route.h"
+
+namespace baolian::node::v1 {
+
+struct Payout {
+  std::uint64_t payable_fen = 0;
+  std::int64_t difference_fen = 0;
+  std::uint64_t kept_fen = 0;
+  std::uint64_t benefit_fen = 0;
+  std::string payee = {};
+
+  FIELDS(Payout){
+      FIELD(payable_fen, "the whole payout"),
+      FIELD(difference_fen, "to the payout before"),
+      FIELD(kept_fen, "the part that is no longer due"),
+      FIELD(benefit_fen, "the part that is a fixed benefit"),
+      SHAPED_FIELD(payee, "'person'|'hospital'", "who gets the payout"),
+  };
+};
+
+struct Claim {
+  static constexpr std::string_view kSchema = "Claim";
+  ClaimId claim = {};
+  contracts::ClaimPhase state = {};
+  InstitutionId insurer = {};
+  std::string insurer_name = {};
+  InstitutionId reporter = {};
+  std::string reporter_name = {};
+  PolicyId policy = {};
+  ProductId product = {};
+  ConsentId consent = {};
+  EncounterId encounter = {};
+  TimeMs filed_ms = {};
+  std::string due = {};
+  TimeMs due_ms = {};
+  RecordId record = {};
+  std::uint64_t version = 0;
+  std::uint64_t bill_version = 0;
+  std::string kind = {};
+  std::optional<Payout> payout = {};
+  std::optional<std::uint64_t> decided_version = {};
+
+  FIELDS(Claim){
+      FIELD(claim, "its id"),
+      SHAPED_FIELD(state, "ClaimState", "where it stands"),
+      FIELD(insurer, "its id"),
+      FIELD(insurer_name, kAnyLength, "its name"),
+      FIELD(reporter, "id of the hospital"),
+      FIELD(reporter_name, kAnyLength, "its name"),
+      FIELD(policy, "under which it is filed"),
+      FIELD(product, "of the policy"),
+      FIELD(consent, "on which it rests"),
+      FIELD(encounter, "id of the stay"),
+      FIELD(filed_ms, "when it was filed"),
+      FIELD(due, kAnyLength, "the kind of its deadline"),
+      FIELD(due_ms, "that deadline"),
+      FIELD(record, "of the bill"),
+      FIELD(version, "the same as `bill_version`"),
+      FIELD(bill_version, "the newest one"),
+      FIELD(kind, kAnyLength, "of the report"),
+      INLINE_FIELDS(payout),
+      OMITTED_FIELD(decided_version, "of the bill on which the payout was decided"),
+  };
+};
+
+}  // namespace baolian::node::v1

@@ -1,0 +1,248 @@
+/// The routes that change policies (docs/api.md). The handlers check the values of a line, so that
+/// a bad one does not stop the others.
+#pragma once
+
+#include "node/runtime/api/typed_route.h"
+#include "node/runtime/api/write_receipt.h"
+
+namespace baolian::node::v1 {
+
+struct NamedPolicy {
+  std::optional<std::string> policy = {};
+  std::optional<PersonInput> person = {};
+
+  FIELDS(NamedPolicy){
+      INPUT(policy, "its id"),
+      INPUT(person, "in place of `policy`"),
+  };
+};
+
+struct ListPeriod {
+  std::optional<std::string> begins_by = {};
+  std::optional<std::string> lasts_until = {};
+
+  FIELDS(ListPeriod){
+      INPUT(begins_by, "only policies that begin on this day or earlier"),
+      INPUT(lasts_until, "only policies that last until this day or longer"),
+  };
+};
+
+struct RefusedLine {
+  std::uint64_t index = 0;
+  std::string reason = {};
+
+  FIELDS(RefusedLine){
+      FIELD(index, "its place in `lines`, from 0"),
+      FIELD(reason, kAnyLength, "why it is refused"),
+  };
+};
+
+struct Changed {
+  std::optional<WriteReceipt> written = {};
+  std::vector<PolicyId> policies = {};
+  std::uint64_t unchanged = 0;
+  std::vector<RefusedLine> refused = {};
+  std::optional<std::vector<ClaimId>> claims_after_end = {};
+  std::optional<std::vector<PolicyId>> remaining_policies = {};
+
+  FIELDS(Changed){
+      INLINE_FIELDS(written),
+      FIELD(policies, kAnyLength, "that the operation changes"),
+      FIELD(unchanged, "lines that were done before"),
+      FIELD(refused, kAnyLength, "lines that were left out"),
+      OMITTED_FIELD(claims_after_end, "with payouts for stays that ended after the new last day"),
+      OMITTED_FIELD(remaining_policies, "of the same persons, which go on after that day"),
+  };
+};
+
+struct OfficerPart {
+  std::string kind = {};
+  RequestId request_id = {};
+  InstitutionId institution = {};
+  std::string content_base64 = {};
+  std::string forms_base64 = {};
+  std::optional<std::string> own_base64 = {};
+
+  FIELDS(OfficerPart){
+      FIELD(kind, kAnyLength, "end or balances"),
+      FIELD(request_id, "under which to send it"),
+      FIELD(institution, "the insurer"),
+      FIELD(content_base64, kAnyLength, "the prepared operation"),
+      FIELD(forms_base64, kAnyLength, "its papers, sealed to the bureau"),
+      OMITTED_FIELD(own_base64, "for balances: the papers that are sealed to the insurer"),
+  };
+};
+
+struct PreparedChange {
+  Changed changed = {};
+  std::optional<OfficerPart> for_officer = {};
+
+  FIELDS(PreparedChange){
+      INLINE_FIELDS(changed),
+      OMITTED_FIELD(for_officer, "what an officer of the bureau must sign first"),
+  };
+};
+
+struct PremiumInput {
+  std::optional<std::string> policy = {};
+  std::optional<PersonInput> person = {};
+  std::optional<std::uint64_t> paid_fen = {};
+
+  FIELDS(PremiumInput){
+      INPUT(policy, "its id"),
+      INPUT(person, "in place of `policy`"),
+      INPUT(paid_fen, "the line is refused unless this is the premium"),
+  };
+};
+
+struct ReceivePremiums {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/policies/received",
+      .summary = "Gives effect to waiting policies whose premium was paid in another way.",
+      .roles = {Role::data_officer},
+      .retry = Retry::by_operation,
+      .allows_token = true,
+  };
+  struct In {
+    ListPeriod period = {};
+    std::string product = {};
+    std::vector<PremiumInput> lines = {};
+
+    FIELDS(In){
+        INLINE_INPUTS(period),
+        INPUT(product, "only policies of this product"),
+        INPUT(lines, "1 to 500", .is_required = true),
+    };
+  };
+  using Out = Changed;
+};
+
+struct SumsInput {
+  std::optional<std::uint64_t> liability = {};
+  std::optional<std::uint64_t> expense_fen = {};
+  std::optional<std::uint64_t> pre_existing_fen = {};
+  std::optional<std::uint64_t> paid_fen = {};
+
+  FIELDS(SumsInput){
+      INPUT(liability, "its number; needed if the product has several for bills"),
+      INPUT(expense_fen, "counted so far"),
+      INPUT(pre_existing_fen, "the part for pre-existing diseases"),
+      INPUT(paid_fen, "paid so far"),
+  };
+};
+
+struct BalanceInput {
+  std::optional<std::string> policy = {};
+  std::optional<PersonInput> person = {};
+  std::vector<SumsInput> sums = {};
+
+  FIELDS(BalanceInput){
+      INPUT(policy, "its id"),
+      INPUT(person, "in place of `policy`"),
+      INPUT(sums, "one for each liability"),
+  };
+};
+
+struct PrepareBalances {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/policies/balances",
+      .summary = "Prepares opening balances for an officer of the bureau.",
+      .roles = {Role::data_officer},
+      .retry = Retry::by_operation,
+  };
+  struct In {
+    ListPeriod period = {};
+    std::string product = {};
+    std::vector<BalanceInput> lines = {};
+
+    FIELDS(In){
+        INLINE_INPUTS(period),
+        INPUT(product, "only policies of this product"),
+        INPUT(lines, "1 to 200", .is_required = true),
+    };
+  };
+  using Out = PreparedChange;
+};
+
+struct OperationToSign {
+  std::uint64_t kind = 0;
+  std::string content = {};
+  InstitutionId institution = {};
+  std::vector<std::string> cosignatures = {};
+
+  FIELDS(OperationToSign){
+      FIELD(kind, "of the operation"),
+      FIELD(content, kAnyLength, "its bytes"),
+      FIELD(institution, "its sender"),
+      FIELD(cosignatures, kAnyLength, "that it has so far"),
+  };
+};
+
+struct ForPerson {
+  RequestId request_id = {};
+  OperationToSign to_sign = {};
+
+  FIELDS(ForPerson){
+      FIELD(request_id, "of the operation"),
+      SHAPED_FIELD(to_sign, "ToSign", "what the person's key must sign first"),
+  };
+};
+
+struct NextEnds {
+  std::optional<std::string> next = {};
+
+  FIELDS(NextEnds){
+      FIELD(next, kAnyLength, "with `all`: `after` of the next page; null at the end"),
+  };
+};
+
+struct EndPolicies {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/policies/end",
+      .summary = "Ends policies early, or prepares that for a signature.",
+      .roles = {Role::data_officer},
+      .retry = Retry::by_operation,
+      .withdraws_right = true,
+  };
+  struct In {
+    std::string reason = {};
+    std::optional<std::string> last_day = {};
+    std::string product = {};
+    std::optional<std::vector<NamedPolicy>> lines = {};
+    bool all = false;
+    std::optional<std::string> after = {};
+    std::string form = {};
+    std::string code = {};
+    bool person_signs = false;
+    bool officer_signs = false;
+
+    FIELDS(In){
+        INPUT(reason, "unpaid, no_consent, left, death or request", .is_required = true),
+        INPUT(last_day, "of cover; default: today, but not for a death"),
+        INPUT(product, "only policies of this product"),
+        INPUT(lines, "1 to 500"),
+        INPUT(all, "all overdue policies, in place of `lines`"),
+        INPUT(after, "`next` of the page before"),
+        INPUT(form, "number of the certificate or form"),
+        INPUT(code, "the person's one-time code"),
+        INPUT(person_signs, "prepares the end for the person's own key"),
+        INPUT(officer_signs, "prepares the end for an officer of the bureau"),
+    };
+  };
+  struct Out {
+    PreparedChange result = {};
+    std::optional<ForPerson> for_person = {};
+    std::optional<NextEnds> page = {};
+
+    FIELDS(Out){
+        INLINE_FIELDS(result),
+        INLINE_FIELDS(for_person),
+        INLINE_FIELDS(page),
+    };
+  };
+};
+
+}  // namespace baolian::node::v1
