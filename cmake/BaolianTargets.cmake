@@ -59,8 +59,9 @@ if(BAOLIAN_CCACHE)
       CCACHE_SLOPPINESS=pch_defines,time_macros ${BAOLIAN_CCACHE})
 endif()
 
-# Reading headers is most of a build. Up to twenty files of a folder as one: a faster cold build, for a little more after
-# a change of one file. Helpers in anonymous namespaces of one folder must then differ in name or signature.
+# Reading headers is most of a build. Up to 20 files of a folder, or 30 of a subject of the node, are one unit:
+# a faster cold build, for a little more after a change of one file.
+# Their helpers in anonymous namespaces must then differ in name or signature.
 option(BAOLIAN_UNITY "Compile several source files of a folder together" OFF)
 
 function(baolian_unity target)
@@ -73,9 +74,13 @@ function(baolian_unity target)
     cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR})
     cmake_path(GET source PARENT_PATH folder)
     file(RELATIVE_PATH folder ${CMAKE_SOURCE_DIR} ${folder})
-    string(REGEX REPLACE "^(src/sim|tools/cli|tests/node)/.*" "\\1" folder ${folder})
+    string(REGEX REPLACE "^(src/node/[a-z]+|src/sim|tools/cli|tests/node)/.*" "\\1" folder ${folder})
     string(MAKE_C_IDENTIFIER ${folder} folder)
-    math(EXPR batch "0${count_${folder}} / 20")
+    if(target STREQUAL baolian_node)
+      math(EXPR batch "0${count_${folder}} / 30")
+    else()
+      math(EXPR batch "0${count_${folder}} / 20")
+    endif()
     math(EXPR count_${folder} "0${count_${folder}} + 1")
     set_source_files_properties(${source} TARGET_DIRECTORY ${target} PROPERTIES UNITY_GROUP ${folder}_${batch})
   endforeach()
