@@ -212,9 +212,10 @@ struct InstitutionParts::State : Base, InstitutionStores {
                              std::bind_front(&Monitor::set_problem, &monitor, "figures")};
   EventDispatcher dispatcher{services, known_certified, event_handlers()};
   bool has_swept = false;
-  Task old_files{reconciler, {.name = "old_files", .backoff = {kLapseDayMs, kLapseDayMs}}, [this] {
-                   return remove_old_files();
-                 }};
+  Task old_files{
+      reconciler,
+      {.name = "old_files", .backoff = {kLapseDayMs, kLapseDayMs}, .has_low_priority = true},
+      [this] { return remove_old_files(); }};
   Task warnings{reconciler, {.name = "warnings", .from = StartPhase::started}, [this] {
                   return update_warnings();
                 }};

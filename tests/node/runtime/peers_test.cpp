@@ -93,13 +93,15 @@ TEST_CASE("a node calls its own institution like another one", "[requests]") {
   CHECK(echo.peers.call(kEchoCall, echo.node.self(), {.text = "own"}).value().text == "own");
 }
 
-TEST_CASE("one institution cannot occupy all threads", "[requests]") {
+TEST_CASE("one institution cannot occupy all threads, nor queue without limit", "[requests]") {
   EchoNode echo;
-  for (int i = 0; i < 100; ++i) echo.ask(1, "slow");
+  for (int i = 0; i < 1'000; ++i) echo.ask(1, "slow");
   echo.ask(2, "quick");
   CHECK(echo.has_replied(1));
   echo.released.close();
-  CHECK(echo.has_replied(101));
+  CHECK(echo.has_replied(2 + 256));
+  echo.node.services().reconciler.stop();
+  CHECK(echo.replies == 2 + 256);
 }
 
 TEST_CASE("a stranger's request and one whose answer throws are dropped", "[requests]") {

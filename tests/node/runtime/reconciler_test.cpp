@@ -81,12 +81,24 @@ TEST_CASE("no reason for a further attempt is lost", "[reconciler]") {
   bool is_first = true;
   work.result = [&] {
     if (std::exchange(is_first, false)) wake();
-    return Next::when_online(other, "away");
+    return Next::when_online(other, "away", work.now + 60'000);
   };
   CHECK(work.after(0) == Attempted{1, 1});
   CHECK(work.status().waits_for == "away");
+  CHECK(work.after(3'000).empty());
   wake();
   CHECK(work.after(0) == Attempted{1});
+}
+
+TEST_CASE("a node that connects in a loop cannot spin a controller", "[reconciler]") {
+  OwedWork work;
+  work.result = [&] { return Next::when_online({}, "away", work.now + 60'000); };
+  std::size_t attempts = 0;
+  for (int i = 0; i < 100; ++i) {
+    work.reconciler.on_online({});
+    attempts += work.after(100).size();
+  }
+  CHECK(attempts == 4);
 }
 
 TEST_CASE("threads keep to phase and concurrency, and share no key", "[reconciler]") {

@@ -9,6 +9,7 @@
 #include "core/file.h"
 #include "ledger/audit/archive_check.h"
 #include "ledger/chain/archive_write.h"
+#include "node/runtime/scheduling/thread_pool.h"
 #include "replica/header_reader.h"
 
 namespace baolian::node {
@@ -31,11 +32,14 @@ BlockBackfill::BlockBackfill(const Config& config, Ports ports)
       // The other nodes need a moment to connect.
       not_before_(Steady::now() + milliseconds(kBackfillPollMs)),
       answer_ms_(config.answer_ms),
-      task_(ports_.reconciler, {.name = "block_backfill", .from = StartPhase::recovered},
+      task_(ports_.reconciler,
+            {.name = "block_backfill", .from = StartPhase::recovered, .has_low_priority = true},
             [this] { return reconcile(); }) {
   is_complete_ = ports_.chain.base().value == 0;
-  ports_.peers.listen<HistoryQuery>(any_institution, std::bind_front(&BlockBackfill::answer, this),
-                                    /*concurrency=*/1);
+  const auto on_query = [this](const InstitutionId& from, const HistoryQuery& query) {
+    with_low_priority([&] { answer(from, query); });
+  };
+  ports_.peers.listen<HistoryQuery>(any_institution, on_query, /*concurrency=*/1, /*queued_max=*/2);
   const auto on_part = [this](const InstitutionId& from, HistoryPart part) {
     const std::lock_guard lock(mutex_);
     parts_[from] = std::move(part);

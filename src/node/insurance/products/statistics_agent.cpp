@@ -98,7 +98,7 @@ StatisticsAgent::StatisticsAgent(const Services& services, std::function<Height(
       noted_(std::move(noted)),
       warn_(std::move(warn)),
       reports_(
-          services.reconciler, {.name = "statistics"},
+          services.reconciler, {.name = "statistics", .has_low_priority = true},
           [this](const auto&) { return KeyPage<ProductId>{own_products(services_)}; },
           std::bind_front(&StatisticsAgent::reconcile, this)),
       day_change_(services.reconciler, {.name = "statistics_day", .concurrency = kEventLoop},

@@ -79,7 +79,9 @@ struct LetterReply {
   };
 };
 
-inline constexpr Call<LetterRequest, LetterReply> kLetterCall{
-    {.callers = active_institution, .timeout_ms = 30'000, .needs_only_connection = true}};
+inline constexpr Call<LetterRequest, LetterReply> kLetterCall{{.callers = active_institution,
+                                                               .timeout_ms = 30'000,
+                                                               .queued_max = 8,
+                                                               .needs_only_connection = true}};
 
 }  // namespace baolian::node

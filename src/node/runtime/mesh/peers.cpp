@@ -21,13 +21,15 @@ namespace {
 
 constexpr std::uint64_t kLastAttemptAfterMs = 10'000;
 constexpr std::uint64_t kCallTimerMs = 500;
+/// Of one institution, over all kinds.
+constexpr std::size_t kQueuedBytesMax = std::size_t{64} << 20;
 
 struct IncomingMessage {
   Bytes bytes;
   std::uint64_t arrived_ms = 0;
   Height after;
 
-  bool is_late() const { return steady_ms() >= arrived_ms + kLastAttemptAfterMs; }
+  bool is_late(std::uint64_t now_ms) const { return now_ms >= arrived_ms + kLastAttemptAfterMs; }
 };
 
 }  // namespace
@@ -53,6 +55,7 @@ struct Peers::State {
     CallRules rules;
     Answer answer;
     FairQueue<InstitutionId, IncomingMessage> queue{};
+    std::map<InstitutionId, std::size_t> queued{};
     std::multiset<InstitutionId> served{};  ///< now
   };
   struct OpenCall {
@@ -72,6 +75,7 @@ struct Peers::State {
   std::map<std::uint8_t, Server> servers;  ///< fixed after the start; `mutex` guards their queues
   std::map<std::uint8_t, ReadReply> readers GUARDED_BY(mutex);
   std::map<CallKey, OpenCall> calls GUARDED_BY(mutex);
+  std::map<InstitutionId, std::size_t> queued_bytes GUARDED_BY(mutex);
   FairQueue<InstitutionId, Bytes> for_loop GUARDED_BY(mutex);
   std::optional<Height> certified GUARDED_BY(mutex);
   bool is_stopped GUARDED_BY(mutex) = false;
@@ -140,24 +144,35 @@ struct Peers::State {
     if (done) done(reply);
   }
 
-  /// Drops the message if the institution's share is full: its node asks again.
-  void push(Server& server, const InstitutionId& from, IncomingMessage message) REQUIRES(mutex) {
+  /// Drops the message if the institution's share is full: its node asks again. The share is small,
+  /// because dispatch() reads it on the thread that also carries the votes.
+  bool push(Server& server, const InstitutionId& from, IncomingMessage message) REQUIRES(mutex) {
     const std::size_t size = message.bytes.size();
-    server.queue.push(from, size, std::move(message));
+    if (server.queued[from] >= server.rules.queued_max ||
+        queued_bytes[from] + size > kQueuedBytesMax ||
+        !server.queue.push(from, size, std::move(message))) {
+      return false;
+    }
+    ++server.queued[from];
+    queued_bytes[from] += size;
     set_timer();
+    return true;
   }
 
   void dispatch(Server& server) REQUIRES(mutex) {
-    if (!certified || is_stopped) return;
+    if (!certified || is_stopped || server.queue.empty()) return;
+    const std::uint64_t now_ms = steady_ms();
     const std::size_t limit = server.rules.concurrency;
     const auto is_ready = [&, height = *certified](const InstitutionId& from,
                                                    const IncomingMessage& message) {
       return 2 * server.served.count(from) < limit &&
-             (message.after <= height || message.is_late());
+             (message.after <= height || message.is_late(now_ms));
     };
     while (server.served.size() < limit) {
       auto next = server.queue.take(is_ready);
       if (!next) return;
+      --server.queued[next->first];
+      queued_bytes[next->first] -= next->second.bytes.size();
       server.served.insert(next->first);
       reconciler.post(std::bind_front(&State::answer, this, std::ref(server), next->first,
                                       std::move(next->second)));
@@ -165,7 +180,7 @@ struct Peers::State {
   }
 
   void answer(Server& server, const InstitutionId& from, IncomingMessage& message) {
-    const bool is_last = message.is_late();
+    const bool is_last = message.is_late(steady_ms());
     std::optional<Height> after;
     try {
       after = server.answer(from, message.bytes, is_last);
@@ -273,8 +288,7 @@ void Peers::on_message(const InstitutionId& from, Bytes message) {
     state_->for_loop.push(from, size, std::move(message));
     return state_->messages.wake();
   }
-  state_->push(server, from, {std::move(message), steady_ms(), {}});
-  state_->dispatch(server);
+  if (state_->push(server, from, {std::move(message), steady_ms(), {}})) state_->dispatch(server);
 }
 
 void Peers::on_connection(const InstitutionId& institution) {

@@ -34,7 +34,8 @@ bool active_institution(const Services& services, const InstitutionId& id);
 struct CallRules {
   Callers callers;  ///< others get no answer
   std::uint64_t timeout_ms;
-  std::size_t concurrency = 8;  ///< answers at a time; one institution gets at most half
+  std::size_t concurrency = 8;   ///< answers at a time; one institution gets at most half
+  std::size_t queued_max = 256;  ///< of one institution; further requests are dropped
   /// By default a call fails at once unless the other node is known to have caught up (Readiness).
   /// With this, a connection is enough.
   bool needs_only_connection = false;
@@ -137,11 +138,13 @@ class Peers {
                });
   }
 
-  /// For messages without a reply. `handler` takes (from, message).
+  /// For messages without a reply. `handler` takes (from, message). The event loop limits only
+  /// the bytes that wait.
   template <typename Message, typename Handler>
-  void listen(Callers senders, Handler handler, std::size_t concurrency = kEventLoop) {
+  void listen(Callers senders, Handler handler, std::size_t concurrency = kEventLoop,
+              std::size_t queued_max = 256) {
     add_server(
-        kind_of<Message>(), {senders, 0, concurrency},
+        kind_of<Message>(), {senders, 0, concurrency, queued_max},
         [handler](const InstitutionId& from, BytesView bytes, bool) -> std::optional<Height> {
           if (auto message = decode<Message>(bytes)) handler(from, *std::move(message));
           return std::nullopt;

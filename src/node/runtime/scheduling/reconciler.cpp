@@ -19,6 +19,8 @@ constexpr TimeMs kNotDue{UINT64_MAX};
 /// The clock can jump, so the timer reads it this often. Long delays end on multiples of it, so
 /// that an idle node wakes once for all of them.
 constexpr std::uint64_t kTimerStepMs = 500;
+/// A node that connects again and again ends a backoff only this often.
+constexpr std::uint64_t kComebackEveryMs = 3'000;
 constexpr Backoff kScanBackoff{.max_ms = 60'000};
 
 struct QueuedKey {
@@ -31,6 +33,10 @@ struct QueuedKey {
   bool is_timer = false;  ///< it is due only because its last attempt named a time
   std::string reason;
   std::optional<InstitutionId> awaited;
+};
+struct Comeback {
+  std::uint64_t arrival = 0;
+  TimeMs due;  ///< for the keys that awaited it
 };
 /// The empty key stands for the scan.
 using QueuedKeys = std::map<Bytes, QueuedKey>;
@@ -49,6 +55,7 @@ struct Reconciler::Queue {
   QueuedKeys keys;
   /// Those that do not run.
   std::map<std::pair<TimeMs, std::uint64_t>, QueuedKeys::iterator> by_due;
+  std::set<InstitutionId> awaited;  ///< by some key
   std::size_t threads = 0;
   bool is_removed = false;
   ControllerStatus errors;
@@ -74,14 +81,14 @@ struct Reconciler::State {
   std::uint64_t arrivals GUARDED_BY(mutex) = 0;
   TimeMs last_time GUARDED_BY(mutex);
   TimeMs timer_at GUARDED_BY(mutex);
-  /// The value of `arrivals` when each came back.
-  std::map<InstitutionId, std::uint64_t> online GUARDED_BY(mutex);
+  std::map<InstitutionId, Comeback> online GUARDED_BY(mutex);
   ThreadPool pool;
 
   /// After the clock was set back each key is due: none may wait as long as the clock was ahead.
   TimeMs read_clock() REQUIRES(mutex) {
     const TimeMs time = clock();
     if (time + kTimerStepMs >= std::exchange(last_time, time)) return time;
+    online.clear();
     for (Queue& queue : queues) {
       for (auto key = queue.keys.begin(); key != queue.keys.end(); ++key)
         schedule(queue, key, time);
@@ -116,7 +123,10 @@ struct Reconciler::State {
       if (!std::exchange(loop_runs, true)) pool.post([this] { run_event_loop(); });
     } else if (queue.threads < queue.options.concurrency) {
       ++queue.threads;
-      pool.post([this, &queue] { drain(queue, UINT64_MAX); });
+      pool.post([this, &queue] {
+        const auto work = [&] { drain(queue, UINT64_MAX); };
+        queue.options.has_low_priority ? with_low_priority(work) : work();
+      });
     }
   }
 
@@ -201,7 +211,11 @@ struct Reconciler::State {
     const Backoff& backoff = place->first.empty() ? kScanBackoff : queue.options.backoff;
     TimeMs due = next.time.value_or(next.is_owed ? time + backoff.pause_ms(key.retries) : kNotDue);
     if (next.delay_ms) due = end_of_delay(time, *next.delay_ms);
-    if (next.awaited && online[*next.awaited] > key.arrival) due = time;
+    if (next.awaited) {
+      queue.awaited.insert(*next.awaited);
+      const Comeback& back = online[*next.awaited];
+      if (back.arrival > key.arrival) due = std::min(due, back.due);
+    }
     key.is_timer = !next.is_owed && due > time && key.due == kNotDue;
     // What was enqueued during the attempt may have come too late for it.
     due = std::min(std::max(due, time), std::exchange(key.due, kNotDue));
@@ -306,10 +320,13 @@ void Reconciler::rescan_all() {
 void Reconciler::on_online(const InstitutionId& institution) {
   const MutexLock lock(state_->mutex);
   const TimeMs time = state_->read_clock();
-  state_->online[institution] = ++state_->arrivals;
+  Comeback& back = state_->online[institution];
+  back.arrival = ++state_->arrivals;
+  if (back.due <= time) back.due = std::max(time, back.due + kComebackEveryMs);
   for (Queue& queue : state_->queues) {
+    if (queue.awaited.erase(institution) == 0) continue;
     for (auto key = queue.keys.begin(); key != queue.keys.end(); ++key) {
-      if (key->second.awaited == institution) state_->schedule(queue, key, time);
+      if (key->second.awaited == institution) state_->schedule(queue, key, back.due);
     }
     state_->dispatch(queue);
   }

@@ -65,6 +65,7 @@ struct ControllerOptions {
   std::uint64_t page_pause_ms = 0;  ///< between two pages of a scan
   std::uint64_t turn_ms = 10;       ///< on the event loop, before the others have a turn
   StartPhase from = StartPhase::current;
+  bool has_low_priority = false;  ///< for long computations; not on the event loop
 };
 
 struct ControllerStatus {

@@ -60,4 +60,13 @@ void in_parallel(std::size_t count, const std::function<void(std::size_t)>& job)
   for (std::future<void>& one : others) one.get();
 }
 
+/// On a thread of its own, because a thread cannot raise its priority again.
+void with_low_priority(const std::function<void()>& job) {
+  const auto run = [&job] {
+    set_niceness(10);
+    job();
+  };
+  std::async(std::launch::async, run).get();
+}
+
 }  // namespace baolian::node

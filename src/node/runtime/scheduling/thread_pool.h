@@ -41,4 +41,7 @@ class ThreadPool {
 /// Calls `job` with 0 to `count` - 1 at the same time, and waits for all. Throws what one throws.
 void in_parallel(std::size_t count, const std::function<void(std::size_t)>& job);
 
+/// Waits for a job that takes only the processor time which others leave.
+void with_low_priority(const std::function<void()>& job);
+
 }  // namespace baolian::node
