@@ -216,6 +216,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
       reconciler,
       {.name = "old_files", .backoff = {kLapseDayMs, kLapseDayMs}, .has_low_priority = true},
       [this] { return remove_old_files(); }};
+  Task failures{reconciler, {.name = "failure_warnings"}, [this] { return warn_of_failures(); }};
   Task warnings{reconciler, {.name = "warnings", .from = StartPhase::started}, [this] {
                   return update_warnings();
                 }};
@@ -224,6 +225,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   Result<void> open_claims();
   void report_needs();
   Next update_warnings();
+  Next warn_of_failures();
   Result<Next> remove_old_files();
   EventDispatcher::Handlers event_handlers();
   void on_record_event(const ChainEvent& one);
@@ -388,6 +390,17 @@ Result<Next> InstitutionParts::State::remove_old_files() {
   const auto done = local->rows().rewrite_old_files(reconciler.stopping());
   if (done) return Next::within(kLapseDayMs);
   return fail(done.error().code, "erased rows stay on the disk for now: " + done.error().context);
+}
+
+Next InstitutionParts::State::warn_of_failures() {
+  std::size_t waiting = 0;
+  for (const ControllerStatus& one : reconciler.status()) {
+    const std::string subject = "background work '" + one.name + "' fails";
+    monitor.set_problem(
+        subject, one.is_failing ? std::optional(subject + ": " + one.waits_for) : std::nullopt);
+    waiting += one.waiting;
+  }
+  return Next::within(2'000 + waiting / 10);  // the status reads each key
 }
 
 Next InstitutionParts::State::update_warnings() {

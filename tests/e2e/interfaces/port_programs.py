@@ -97,6 +97,7 @@ def check_refusal(net):
     wait_for("the refusal", 60, lambda: any("no account" in one["reason"] for one in payments(net)), 0.5)
     Bank.accounts.write_text(f"{PERSON},6200\n{WITHOUT_ACCOUNT},closed\n")
     wait_for("the bank's rejection", 60, lambda: any("account closed" in one["reason"] for one in payments(net)), 0.5)
+    wait_for("a warning", 60, lambda: any("'payments' fails" in one for one in net.status("insurer-a")["warnings"]), 0.5)
     Bank.accounts.write_text(f"{PERSON},6200\n{WITHOUT_ACCOUNT},6201\n")
     wait_for("the payment", 60, lambda: net.cli(ADJUSTER, "claim", "show", claim)["state"] == "closed", 0.5)
 

@@ -61,10 +61,12 @@ TEST_CASE("failed work pauses longer each time, and the status shows it", "[reco
   CHECK(work.status().waiting == 1);
   CHECK(work.status().since == first);
   CHECK(work.status().errors == 4);
+  CHECK(work.status().is_failing);
   work.result = [] { return Next::within(60'000); };
   work.now = TimeMs{5};  // a clock that was ahead delays nothing
   CHECK(work.after(0).size() == 1);
   CHECK(work.status().waiting == 0);
+  CHECK_FALSE(work.status().is_failing);
   CHECK(work.status().last_error == "the bank is closed");
 }
 

@@ -56,12 +56,15 @@ Next ClaimWork::reconcile(const ClaimId& claim) {
   const MutexLock lock(mutex_);
   const auto open = open_.find(claim);
   if (open == open_.end()) return Next::done();
+  Next out = Next::done();
   for (const auto& [step, attempts] : open->second) {
     if (!attempts.is_stuck()) continue;
     const std::string reason = attempts.reason.empty() ? "the other node is away" : attempts.reason;
-    return Next::retry(std::string(enum_name(step.first)) + ": " + reason, claims::kNever);
+    out = Next::retry(std::string(enum_name(step.first)) + ": " + reason, claims::kNever);
+    out.is_failure = step.first == StepKind::send_letter;
+    if (out.is_failure) break;
   }
-  return Next::done();
+  return out;
 }
 
 TimeMs ClaimWork::next_turn(const InstitutionId& institution) {

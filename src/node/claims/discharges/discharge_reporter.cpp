@@ -526,8 +526,11 @@ DischargeReporter::DischargeReporter(const Services& services, const Stores& sto
       version1_(services, stores.contents),
       gate_(services, stores.reported),
       sender_(services.reconciler,
-              {.name = "unsent_discharges", .backoff = {kUnsentEveryMs, kUnsentEveryMs}},
-              [this] { return send_unsent(); }) {}
+              {.name = "unsent_discharges", .backoff = {kUnsentEveryMs, kUnsentEveryMs}}, [this] {
+                Next next = send_unsent();
+                next.items = stores_.unsent.files().size();
+                return next;
+              }) {}
 
 Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
                                                      fhir::BaseCostItem base_cost_item,

@@ -18,6 +18,7 @@ constexpr std::uint64_t kNotOwedMs = 200;
 constexpr std::uint64_t kHeldMs = 2'000;
 /// Pauses end on multiples of this, so that one pass serves many orders.
 constexpr std::uint64_t kPaymentPassMs = 500;
+constexpr std::uint32_t kFailingAttempts = 3;
 
 bool is_paid(const PaymentOrder& order) {
   return order.state == PaymentState::paid || order.state == PaymentState::posted;
@@ -96,12 +97,23 @@ Next PaymentOutbox::next_pass(TimeMs now) {
   const std::lock_guard lock(mutex_);
   if (due_.empty()) return Next::done();
   TimeMs first{UINT64_MAX};
-  for (const auto& [decision, due] : due_) first = std::min(first, due);
+  TimeMs oldest = now;
+  std::size_t failing = 0;
+  for (const auto& [decision, due] : due_) {
+    const PaymentOrder& unpaid = open_.at(decision);
+    first = std::min(first, due);
+    oldest = std::min(oldest, unpaid.ordered_at);
+    if (unpaid.attempts >= kFailingAttempts && !held_.contains(decision)) ++failing;
+  }
   if (first > now) first = first + (kPaymentPassMs - first.value % kPaymentPassMs);
-  return Next::retry(
-      fmt::format("orders that are not paid: {}, held: {}; see `baolian payment list`", due_.size(),
-                  held_.size()),
-      first);
+  Next out = Next::retry(fmt::format("orders that are not paid after several attempts: {}, held: "
+                                     "{}; see `baolian payment list`",
+                                     failing, held_.size()),
+                         first);
+  out.items = due_.size();
+  out.since = oldest;
+  out.is_failure = failing > 0;
+  return out;
 }
 
 void PaymentOutbox::take_answers(TimeMs now) {

@@ -160,19 +160,23 @@ Result<Next> PremiumCollector::reconcile(const ErrandKey& place) {
   }
   const bool has_progress = errand->policies.size() < before;
   if (has_progress) services_.store.put(kBureauErrands, place, *errand);
+  const auto counted = [&](Next next) {
+    next.items = errand->policies.size();
+    return next;
+  };
   if (!has_bureau) {
     // Any bureau may come, or the last day may pass. All rows together get one attempt a second.
     without_bureau_.insert(place);
     const TimeMs time = services_.clock() + kBureauPollMs * without_bureau_.size();
-    if (bureaus.empty()) return Next::retry("the network has no bureau", time);
-    return Next::when_online(bureaus.front(), "no bureau's node is online", time);
+    if (bureaus.empty()) return counted(Next::retry("the network has no bureau", time));
+    return counted(Next::when_online(bureaus.front(), "no bureau's node is online", time));
   }
   // The backoff begins again.
   if (has_progress || was_without_bureau) return Next::within(kErrandPauses.first_ms);
-  if (asked.empty()) return Next::retry("the persons' consents are not confirmed");
+  if (asked.empty()) return counted(Next::retry("the persons' consents are not confirmed"));
   const auto away = std::ranges::find_if_not(bureaus, is_online);
-  return Next::when_online(away == bureaus.end() ? bureaus.front() : *away,
-                           "no bureau has given a final answer");
+  return counted(Next::when_online(away == bureaus.end() ? bureaus.front() : *away,
+                                   "no bureau has given a final answer"));
 }
 
 Next PremiumCollector::finish(const ErrandKey& place) {

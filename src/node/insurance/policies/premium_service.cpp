@@ -253,11 +253,13 @@ Result<Next> PremiumService::settle_open() {
     const std::lock_guard lock(mutex_);
     settle(page);
   }
-  if (has_new_rows_.exchange(false)) return Next::within(kSettlementPauses.first_ms);
-  TRY(const auto left, services_.store.keys(kOpenDebits, std::nullopt, 1));
-  return left.empty()
-             ? Next::done()
-             : Next::retry("debits or refunds wait for the personal accounts or for a block");
+  attempts_ = has_new_rows_.exchange(false) ? 1 : attempts_ + 1;
+  TRY(const auto left, services_.store.keys(kOpenDebits, std::nullopt, LocalStore::kAllRows));
+  if (left.empty()) return Next::done();
+  Next out = Next::retry("debits or refunds wait for the personal accounts or for a block",
+                         services_.clock() + kSettlementPauses.pause_ms(attempts_));
+  out.items = left.size();
+  return out;
 }
 
 PremiumService::Outcomes PremiumService::reported(Result<Outcomes> outcomes) const {

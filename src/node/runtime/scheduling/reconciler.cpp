@@ -21,6 +21,7 @@ constexpr TimeMs kNotDue{UINT64_MAX};
 constexpr std::uint64_t kTimerStepMs = 500;
 /// A node that connects again and again ends a backoff only this often.
 constexpr std::uint64_t kComebackEveryMs = 3'000;
+constexpr std::uint32_t kFailingAfterRetries = 3;
 constexpr Backoff kScanBackoff{.max_ms = 60'000};
 
 struct QueuedKey {
@@ -29,6 +30,8 @@ struct QueuedKey {
   std::uint64_t arrival = 0;  ///< orders the keys of one time
   TimeMs since;               ///< of the owed work
   std::uint32_t retries = 0;
+  std::size_t items = 1;
+  bool has_failed = false;
   bool is_running = false;
   bool is_timer = false;  ///< it is due only because its last attempt named a time
   std::string reason;
@@ -201,8 +204,10 @@ struct Reconciler::State {
     const TimeMs time = read_clock();
     QueuedKey& key = place->second;
     std::string news;
-    if (!result && !stopping) {
-      if (next.reason != key.reason) news = next.reason;
+    const bool had_failed = std::exchange(key.has_failed, !result || next.is_failure);
+    // A controller logs its own failures, and may name one again without a new attempt.
+    if (!stopping && (!result || (next.is_failure && !had_failed))) {
+      if (!result && next.reason != key.reason) news = next.reason;
       ++queue.errors.errors;
       queue.errors.last_error = next.reason;
       queue.errors.last_error_at = time;
@@ -222,6 +227,8 @@ struct Reconciler::State {
     key.is_running = false;
     key.reason = std::move(next.reason);
     key.awaited = next.awaited;
+    key.items = next.items;
+    key.since = next.since.value_or(key.since);
     schedule(queue, place, due);
     if (due == kNotDue && !next.is_owed) queue.keys.erase(place);
     return news;
@@ -338,16 +345,20 @@ std::vector<ControllerStatus> Reconciler::status() const {
   const TimeMs time = state_->clock();
   for (const Queue& queue : state_->queues) {
     ControllerStatus& one = out.emplace_back(queue.errors);
-    TimeMs reason_since = kNotDue;
+    std::pair best(true, kNotDue);
     for (const auto& [name, key] : queue.keys) {
       // A timer's ordinary round is no work that waits.
       if (key.retries == 0 && key.since + (key.is_timer ? kTimerStepMs : 0) > time) continue;
-      ++one.waiting;
+      one.waiting += key.items;
       one.since = std::min(one.since.value_or(time), key.since);
-      if (key.reason.empty() || key.since >= reason_since) continue;
-      reason_since = key.since;
+      const bool is_failing = key.has_failed && key.retries >= kFailingAfterRetries;
+      if (key.reason.empty() || std::pair(!is_failing, key.since) >= best) continue;
+      best = {!is_failing, key.since};
+      one.is_failing = is_failing;
       one.waits_for = key.reason;
     }
+    if (one.waiting > 0 && one.waits_for.empty() && queue.threads > 0)
+      one.waits_for = "an attempt is under way";
     if (queue.options.from > state_->phase) one.waits_for = "the node is catching up";
   }
   std::ranges::sort(out, {}, &ControllerStatus::name);

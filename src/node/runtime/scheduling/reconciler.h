@@ -44,6 +44,10 @@ struct Next {
   std::string reason{};
   bool is_owed = false;
   std::optional<InstitutionId> awaited{};
+  // For `node status`, if work is owed.
+  std::size_t items = 1;          ///< for which the key stands
+  std::optional<TimeMs> since{};  ///< if the state knows since when
+  bool is_failure = false;        ///< as after an error: a person may have to act
 };
 
 /// How far the node has come since its start.
@@ -70,9 +74,10 @@ struct ControllerOptions {
 
 struct ControllerStatus {
   std::string name;
-  std::size_t waiting = 0;        ///< keys whose work is owed now
+  std::size_t waiting = 0;        ///< items of work that are owed now
   std::optional<TimeMs> since{};  ///< of the oldest of them
-  std::string waits_for{};        ///< the reason of the oldest one that has any
+  std::string waits_for{};        ///< the reason of the oldest one that has any, failures first
+  bool is_failing = false;        ///< that reason is a failure, and has lasted for several attempts
   std::uint64_t errors = 0;       ///< since the start
   std::string last_error{};
   std::optional<TimeMs> last_error_at{};
