@@ -75,7 +75,7 @@ struct Hospital {
   }
 };
 
-TEST_CASE("ids that may be in the list by chance blame nobody") {
+TEST_CASE("ids that may match the list by chance stay unassigned") {
   const auto log = [](const Texts& ids) {
     std::string out;
     for (const std::string& id : ids) out += audit_xml(id + "^^^X");

@@ -24,7 +24,7 @@ using node::PersonFile;
 Result<void> report_table(const input::TableNotes& notes);
 
 /// Shows the questions about a list to a person at a terminal, and adds a yes to `choices`.
-/// Returns: `stop` itself if it is no question or nobody can be asked.
+/// Returns: `stop` itself if it is no question or the command cannot ask at a terminal.
 Result<void> ask_about_list(const Context& context, const std::string& path, const Error& stop,
                             input::TableChoices& choices);
 /// Repeats `run` after a yes.

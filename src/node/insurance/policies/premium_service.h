@@ -60,7 +60,7 @@ class PremiumService {
   NotificationOutbox& notices_;
   const Report report_;
   std::atomic<bool> has_new_rows_{false};  ///< in kOpenDebits: the backoff begins again
-  std::uint32_t attempts_ = 0;             ///< since then
+  std::uint32_t attempts_ = 0;             ///< of settle_open(), since the last new row
   PolicyRound round_;
   std::timed_mutex mutex_;  ///< held from the look at a policy until its money has moved
   mutable std::mutex

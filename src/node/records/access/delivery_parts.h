@@ -97,7 +97,7 @@ class OutgoingDeliveries {
   void add(const GrantId& grant, Outgoing what, std::uint64_t now_ms);
   void remove(const GrantId& grant);
   void on_wanted(const InstitutionId& from, const PartsWanted& wanted, std::uint64_t now_ms);
-  /// Sends what was asked for, and begins again where nobody answers.
+  /// Sends the requested parts. Restarts a delivery if its receiver does not answer.
   void work(std::uint64_t now_ms);
 
  private:
