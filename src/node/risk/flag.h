@@ -45,6 +45,19 @@ struct StoppedClaim {
   };
 };
 
+/// A version of a stopped bill, with which each correction is compared.
+struct FlaggedVersion {
+  contracts::RecordRef record{};
+  risk::Finding finding{};
+  std::uint32_t rules_version = 0;
+
+  FIELDS(FlaggedVersion){
+      FIELD(record, "the version of the bill"),
+      FIELD(finding, "what the rule found in it"),
+      FIELD(rules_version, "under which it did"),
+  };
+};
+
 struct FlaggedBill {
   EncounterId stay{};
   contracts::RecordRef record{};
@@ -56,6 +69,7 @@ struct FlaggedBill {
   std::optional<ClaimId> other_claim{};
   std::uint32_t last_version = 0;
   std::vector<StoppedClaim> stopped{};
+  std::vector<FlaggedVersion> versions{};
 
   FIELDS(FlaggedBill){
       FIELD(stay, "of the bill"),
@@ -68,6 +82,7 @@ struct FlaggedBill {
       FIELD(other_claim, "of a readmission"),
       FIELD(last_version, "the newest version of the bill to which the flag applies"),
       FIELD(stopped, at_most(65'536), "the claims that it holds or held"),
+      FIELD(versions, at_most(65'536), "all flagged since the stop; empty: only `record`"),
   };
 };
 

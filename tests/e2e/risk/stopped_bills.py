@@ -43,7 +43,7 @@ class Scene:
     def __init__(self, city: City) -> None:
         self.city = city
         used: set[str] = set()
-        self.men = [unused_twin("99999919700101001", used) for _ in range(32)]
+        self.men = [unused_twin("99999919700101001", used) for _ in range(36)]
         self.woman = unused_twin("99999919700101002", used)
         self.twice_insured = [unused_twin("99999919700101001", used) for _ in range(2)]
         city.enrol(INSURER, publish_indemnity(city, INSURER, 1), [*self.men, self.woman, *self.twice_insured], day(0), day(300))
@@ -200,6 +200,28 @@ def disguised_charges(scene: Scene) -> None:
     check(not Stay(scene, person=stay.person, days=(20, 23)).waits(), "other days are paid")
 
 
+def stepwise_corrections(scene: Scene) -> None:
+    added = item("其他费用", 200)
+    stay = Stay(scene, beds(8)).send(beds(8), added)
+    check(stay.send(beds(3), added).waits(), "an item that a flagged correction added is a rise")
+    check(not stay.send(beds(3)).waits(), "the true correction is paid")
+    stay = Stay(scene, beds(8), added).send(beds(8))
+    check(stay.send(beds(3), added).waits(), "a later stopped version counts too")
+
+
+def recoded_diagnoses(scene: Scene) -> None:
+    if scene.city.net.programs.protocol_version < 4:
+        return
+    stay = Stay(scene, disease="N80.000")
+    stay.facts["diagnoses"] = [["K35.800", "诊断"]]
+    flag, = stay.send().has("another code lifts no stop", "only-women stop open")
+    stay.review()
+    stay.closes(flag, "unfounded", 0)
+    for code, count in (("N80.000", 1), ("O80.000", 2)):
+        stay.facts["diagnoses"] = [[code, "诊断"]]
+        check(len(stay.send().options()["flags"]) == count, f"only a new diagnosis gets a new flag: {code}")
+
+
 def accepted_bill(scene: Scene) -> None:
     stay = Stay(scene, beds(8))
     flag, = stay.has("a stop", "beds stop open")
@@ -294,8 +316,9 @@ def test(_make: Any, options: argparse.Namespace) -> None:
             days.go_to(FIRST_DAY + timedelta(40))
             probe = {"person": {"value": scene.woman}}
             city.wait("blocks after the jump", lambda: city.try_to_ask(f"{A}-registrar", "/v1/counter/cover", probe)[0])
-            for stories in ([default_marks, default_stops, grown_overlap, readmissions], [Scene.publish],
-                            [corrected_bill, reissued_bill, disguised_charges, accepted_bill, small_and_falling_amounts, unchanged_bill_pays_more, two_claims],
+            for stories in ([default_marks, default_stops, grown_overlap, recoded_diagnoses, readmissions], [Scene.publish],
+                            [corrected_bill, reissued_bill, disguised_charges, stepwise_corrections, accepted_bill,
+                             small_and_falling_amounts, unchanged_bill_pays_more, two_claims],
                             [wrong_rule_and_sample], [share_of_adjusters], [crash_and_restore]):
                 for story, _ in zip(stories, threads.map(lambda story: story(scene), stories)):
                     print(f"{story.__name__}: ok", flush=True)

@@ -1,5 +1,6 @@
 /// Routes by which an insurer's staff finds work that needs a person: open cases, and the policies
 /// whose claims are never decided automatically.
+#include <algorithm>
 #include <charconv>
 
 #include "contracts/claims/state.h"
@@ -21,6 +22,7 @@
 #include "node/persons/correspondence/corrected_cases.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/records/access/record_access.h"
+#include "node/risk/flags.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/decision_id.h"
@@ -82,6 +84,18 @@ contracts::BothLanguages product_name(const Staff& staff, const ProductId& id,
   return product ? product->name : contracts::BothLanguages();
 }
 
+/// A stop can be due before the review, because a later payer waits.
+Result<TimeMs> due_of_case(const Services& services, const claims::Step& step,
+                           const claims::ClaimRows& rows) {
+  TimeMs due = step.due;
+  if (step.kind != claims::StepKind::review) return due;
+  TRY(const std::vector<Flag> flags, services.flags.of_stay(rows.claim.encounter));
+  for (const Flag& flag : flags) {
+    if (flag.is_stop && flag.state == FlagState::open) due = std::min(due, flag.due_at);
+  }
+  return due;
+}
+
 /// Stays without a claim follow all claims. Their cursor is this text and the stay.
 constexpr std::string_view kAfterStay = "stay.";
 
@@ -110,7 +124,8 @@ class CaseList {
     for (const claims::Step& step : cases_of(staff_, *rows)) {
       json& row = add_row(*rows, case_name(step, claim));
       row["work"] = work_name(staff_, step, *rows, call_.member.member.id);
-      if (step.due != claims::kNever) row["due_ms"] = step.due.value;
+      TRY(const TimeMs due, due_of_case(services_, step, *rows));
+      if (due != claims::kNever) row["due_ms"] = due.value;
       if (step.kind != claims::StepKind::check_kept_money) continue;
       amounts_[cases_.size() - 1] = {id, {{"kept_fen", open_kept_money(services_, *rows)}}};
     }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -34,7 +35,7 @@ struct Screening {
   contracts::ClaimPayload bill{};
   FactsOfCase facts{};
   std::optional<risk::BillCheck> check{};  ///< none: the bill is decided again, and no rule runs
-  std::map<contracts::RecordRef, contracts::ClaimPayload> stopped_versions{};
+  std::map<contracts::RecordRef, contracts::ClaimPayload> opened_versions{};
 
   std::uint32_t version() const { return file.claim.payload.version; }
 };
@@ -56,25 +57,45 @@ bool has_stopped_bill(const Flag& flag) {
   return !flag.bill->stopped.empty() && flag.state != FlagState::unfounded;
 }
 
-bool has_stopped_earlier_version(const Screening& run, const Flag& flag) {
-  return has_stopped_bill(flag) && flag.bill->record.version < run.version();
+std::vector<FlaggedVersion> flagged_versions(const Flag& flag) {
+  if (!flag.bill->versions.empty()) return flag.bill->versions;
+  return {FlaggedVersion{flag.bill->record, flag.bill->finding, flag.rules_version}};
+}
+
+const contracts::ClaimPayload* opened_version(const Screening& run,
+                                              const contracts::RecordRef& record) {
+  const auto found = run.opened_versions.find(record);
+  return found == run.opened_versions.end() ? nullptr : &found->second;
+}
+
+Result<void> open_earlier_version(Screening& run, const contracts::RecordRef& record) {
+  if (record.version >= run.version() || run.opened_versions.contains(record) ||
+      !run.services.records.contains(record)) {
+    return ok();
+  }
+  claims::ClaimOfStay earlier{run.file.id, run.file.claim};
+  earlier.claim.payload = record;
+  TRY(auto bill, open_other_bill(run.services, earlier));
+  if (bill) run.opened_versions.emplace(record, *std::move(bill));
+  return ok();
 }
 
 /// Each access takes some block times, so the stay is not locked yet.
-Result<void> open_stopped_versions(Screening& run) {
+Result<void> open_flagged_versions(Screening& run) {
   if (run.version() <= 1) return ok();
   TRY(const std::vector<Flag> flags, run.services.flags.of_stay(run.file.claim.encounter));
   for (const Flag& flag : flags) {
-    const contracts::RecordRef& record = flag.bill->record;
-    if (!has_stopped_earlier_version(run, flag) || run.stopped_versions.contains(record) ||
-        risk::still_charged(flag.bill->finding, nullptr, run.file.payload) == 0 ||
-        !run.services.records.contains(record)) {
-      continue;
+    // A stop that is still open here may turn out to be accepted once the stay is locked.
+    if ((flag.state == FlagState::unfounded || flag.is_stop) &&
+        !flag.bill->finding.diagnoses.empty() &&
+        std::ranges::count(run.check->findings, flag.rule, &risk::Finding::rule) > 0) {
+      TRY(open_earlier_version(run, flag.bill->record));
     }
-    claims::ClaimOfStay earlier{run.file.id, run.file.claim};
-    earlier.claim.payload = record;
-    TRY(auto bill, open_other_bill(run.services, earlier));
-    if (bill) run.stopped_versions.emplace(record, *std::move(bill));
+    if (!has_stopped_bill(flag)) continue;
+    for (const FlaggedVersion& one : flagged_versions(flag)) {
+      if (risk::still_charged(one.finding, nullptr, run.file.payload) > 0)
+        TRY(open_earlier_version(run, one.record));
+    }
   }
   return ok();
 }
@@ -136,7 +157,7 @@ Result<void> run_bill_rules(const ClaimIndex& index, Screening& run) {
   run.bill = supplemented_bill(run.file);
   run.check = risk::check_bill(run.rules.rules, run.bill, run.facts.stay);
   TRY(inherit_reversed_stops(run));
-  return open_stopped_versions(run);
+  return open_flagged_versions(run);
 }
 
 void take_finding(const Screening& run, const risk::Finding& finding, Flag& flag) {
@@ -170,28 +191,45 @@ bool has_passed(const risk::BillCheck& check, const std::string& rule) {
 }
 
 /// What a later version still charges of a stop's part in doubt; 0 if that is below stop_from.
-/// Another name or quantity can pass the rule and ask for the same money.
+/// Another name or quantity can pass the rule and ask for the same money. Every flagged
+/// version counts, because an item that one of them added is no rise against that one.
 std::uint64_t doubt_left(const Screening& run, const Flag& flag) {
-  if (!has_stopped_earlier_version(run, flag)) return 0;
-  const auto opened = run.stopped_versions.find(flag.bill->record);
-  const auto* flagged = opened == run.stopped_versions.end() ? nullptr : &opened->second;
-  const std::uint64_t left = risk::still_charged(flag.bill->finding, flagged, run.file.payload);
+  if (!has_stopped_bill(flag)) return 0;
+  std::uint64_t left = 0;
+  for (const FlaggedVersion& one : flagged_versions(flag)) {
+    if (one.record.version >= run.version()) continue;
+    left = std::max(
+        left, risk::still_charged(one.finding, opened_version(run, one.record), run.file.payload));
+  }
   return left < run.rules.rules.stop_from ? 0 : left;
+}
+
+/// Another code passes these rules at no cost, and only a person can tell which code is true.
+bool is_stop_on_codes(const Flag& flag) {
+  const risk::Kind kind = flag.bill->finding.kind;
+  return has_stopped_bill(flag) &&
+         (kind == risk::Kind::name || kind == risk::Kind::person ||
+          kind == risk::Kind::quiet_days || kind == risk::Kind::readmission);
 }
 
 /// A rule that was since removed or loosened proves no correction, so the flag's own must pass too.
 Result<bool> is_flag_corrected(const Screening& run, const Flag& flag) {
   if (flag.bill->finding.kind == risk::Kind::sample || !has_passed(*run.check, flag.rule))
     return false;
-  if (flag.rules_version == run.rules.number) return true;
-  TRY(const auto then, run.services.risk_rules.version(flag.rules_version));
-  return has_passed(risk::check_bill(then->rules, run.bill, run.facts.stay), flag.rule);
+  for (const FlaggedVersion& one : flagged_versions(flag)) {
+    if (one.rules_version == run.rules.number) continue;
+    TRY(const auto then, run.services.risk_rules.version(one.rules_version));
+    if (!has_passed(risk::check_bill(then->rules, run.bill, run.facts.stay), flag.rule))
+      return false;
+  }
+  return true;
 }
 
 /// Closes a flag of an earlier version of the bill, or lets it go on.
 Result<void> follow_correction(const Screening& run, Flag& flag) {
   if (flag.bill->last_version >= run.version()) return ok();
-  const bool is_still_charged = doubt_left(run, flag) > 0;
+  const std::uint64_t left = doubt_left(run, flag);
+  const bool is_still_charged = left > 0 || (is_stop_on_codes(flag) && !run.bill.invoices.empty());
   const bool lacks_fact = std::ranges::count(run.check->not_checked, flag.rule) > 0;
   // What one correction cannot lift, two in a row must not lift either.
   if (flag.state == FlagState::confirmed && !flag.closed_by && !flag.bill->stopped.empty() &&
@@ -201,9 +239,12 @@ Result<void> follow_correction(const Screening& run, Flag& flag) {
     flag.bill->saved = 0;
   }
   if (flag.state != FlagState::open) {
+    const bool gets_new_flag = std::ranges::any_of(run.check->findings, [&](const auto& one) {
+      return one.rule == flag.rule && one.in_doubt >= left;
+    });
     // Leaving a fact out or rewording it must not lift what an adjuster has confirmed.
     if (flag.state == FlagState::confirmed && flag.closed_by &&
-        (lacks_fact || (is_still_charged && has_passed(*run.check, flag.rule)))) {
+        (lacks_fact || (is_still_charged && !gets_new_flag))) {
       flag.bill->last_version = run.version();
     }
     return ok();
@@ -228,18 +269,48 @@ bool has_doubt_grown(const risk::Finding& accepted, const risk::Finding& now) {
          (is_counted && now.count > accepted.count);
 }
 
+std::set<std::string> doubted_diagnoses(const contracts::ClaimPayload& bill,
+                                        const risk::Finding& finding) {
+  std::set<std::string> out;
+  for (const std::uint16_t place : finding.diagnoses) {
+    if (place < bill.diagnoses.size()) out.insert(bill.diagnoses[place].code);
+    for (const auto& further : bill.additions.diagnosis_codes) {
+      if (further.index == place) out.insert(further.code);
+    }
+  }
+  return out;
+}
+
+bool is_accepted_doubt(const Screening& run, const Flag& flag, const risk::Finding& now) {
+  if (flag.state != FlagState::unfounded || has_doubt_grown(flag.bill->finding, now)) return false;
+  if (now.diagnoses.empty()) return true;
+  const auto* accepted = opened_version(run, flag.bill->record);
+  return accepted != nullptr &&
+         std::ranges::includes(doubted_diagnoses(*accepted, flag.bill->finding),
+                               doubted_diagnoses(run.bill, now));
+}
+
+void note_flagged_version(const Screening& run, const risk::Finding& finding, Flag& flag) {
+  std::vector<FlaggedVersion> all = flagged_versions(flag);
+  const FlaggedVersion now{run.file.claim.payload, finding, run.rules.number};
+  if (std::ranges::count(all, now) > 0) return;
+  all.push_back(now);
+  flag.bill->versions = std::move(all);
+}
+
 void add_bill_finding(const Screening& run, const risk::Finding& finding,
                       std::vector<Flag>& flags) {
   bool is_known = false;
   for (Flag& flag : flags) {
     if (flag.rule != finding.rule) continue;
+    if (has_stopped_bill(flag) && flag.bill->last_version == run.version())
+      note_flagged_version(run, finding, flag);
     if (flag.state == FlagState::open) {
       if (finding.in_doubt >= doubt_left(run, flag)) take_finding(run, finding, flag);
       return;
     }
-    is_known =
-        is_known || flag.bill->last_version == run.version() ||
-        (flag.state == FlagState::unfounded && !has_doubt_grown(flag.bill->finding, finding));
+    is_known = is_known || flag.bill->last_version == run.version() ||
+               is_accepted_doubt(run, flag, finding);
   }
   if (!is_known) flags.push_back(new_bill_flag(run, finding));
 }
@@ -277,7 +348,10 @@ bool weigh_flag(const Screening& run, Flag& flag) {
   if (was_stopped && is_cleared(run.services, *own, run.version())) return false;
   if (was_stopped && flag.is_stop && !run.is_for_program) return true;
   std::uint64_t at_risk = risk::amount_at_risk(bill.finding, added_payout(run));
-  if (const std::uint64_t left = doubt_left(run, flag); left > 0) at_risk = std::min(at_risk, left);
+  // The flag has taken a finding in this version only if that covers what earlier ones leave.
+  const bool is_current = bill.record.version == run.version();
+  if (const std::uint64_t left = doubt_left(run, flag); left > 0 && !is_current)
+    at_risk = std::min(added_payout(run), left);
   const bool has_others = bill.stopped.size() > (was_stopped ? 1U : 0U);
   // Of several claims and decisions, the flag shows the highest amount.
   const bool is_first = run.check && bill.claim == run.file.id && !has_others;
