@@ -9,12 +9,14 @@
 #include "crypto/random.h"
 #include "node/claims/discharges/bill_versions.h"
 #include "node/claims/discharges/unfiled_encounters.h"
+#include "node/persons/correspondence/claimant_index.h"
 #include "node/records/access/corrected_reports.h"
 #include "node/records/access/record_access.h"
 #include "node/records/access/record_index.h"
 #include "node/runtime/base/decision_file.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/compared_bills.h"
+#include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/letter.h"
 #include "node/runtime/tables/bill_risk.h"
 #include "node/runtime/tables/destruction_tables.h"
@@ -121,7 +123,7 @@ Result<void> add_unaccepted_reports(const Services& services, const RecordId& id
       has_first_report = has_first_report || bill.version == 1;
     } else if (contracts::find_record(services.state(), bill.record)) {
       continue;  // it has an erasure of its own
-    } else if (is_closed) {
+    } else if (is_closed || services.records.is_destroyed(bill)) {
       out.documents.push_back(bill);
     } else {
       out.may_lack_reports = true;
@@ -165,6 +167,44 @@ Result<BillSources> read_bill_sources(const Services& services, const UnfiledEnc
     if (bill) add(bill->openings.record_list_salt, bill->records);
   }
   return out;
+}
+
+Result<bool> destroy_expired_reports(const Services& services, UnfiledEncounters& stays,
+                                     const RecordId& id, const contracts::RecordState& record) {
+  if (record.custodian != services.self || record.record_class != contracts::RecordClass::bill)
+    return true;
+  constexpr std::size_t kReportsAtOnce = 1000;
+  // Only the call that sealed a report signs it: a file that is sent again is sealed again.
+  constexpr std::uint64_t kReportLifeMs = 2 * kLapseDayMs;
+  // The time is read first, so that the state is not older than it.
+  const TimeMs now = deletion_time(services.chain, services.clock());
+  TRY(const auto stay, services.store.get(kStaysOfRecords, id));
+  const ClaimantIndex claimants(services.store);
+  const auto person = stay ? claimants.get(*stay) : claimants.get(id);
+  bool is_complete = true;
+  for (std::optional<UncheckedReport> after; !services.reconciler.stopping().load();) {
+    TRY(const auto page, services.store.scan(kUncheckedReports, after, kReportsAtOnce));
+    if (page.empty()) return is_complete;
+    after = page.back().key;
+    Changes checked;
+    for (const auto& [key, named] : page) {
+      const auto& [sealed_at, list] = key.first;
+      const auto& [bill, source] = key.second;
+      if (!contracts::find_record(services.state(), bill)) {
+        if (now <= sealed_at + kReportLifeMs && !services.records.is_destroyed({bill, 1})) {
+          if (!person || *person == named) is_complete = false;
+          continue;
+        }
+        if (!contracts::find_record(services.state(), source))
+          TRY(services.records.destroy({source, 1}));
+        TRY(services.records.destroy({bill, 1}));
+        if (const auto waiting = stays.waiting(list)) stays.forget(*waiting);
+      }
+      checked.erase(kUncheckedReports, key);
+    }
+    if (checked.size() > 0) services.store.commit(std::move(checked));
+  }
+  return false;
 }
 
 Result<void> clear_bill_rows(const Services& services, const RecordId& id, TimeMs erased_at,

@@ -22,6 +22,12 @@ struct BillSources {
 Result<BillSources> read_bill_sources(const Services& services, const UnfiledEncounters& stays,
                                       const RecordId& id, const contracts::RecordState& record);
 
+/// Destroys the files of all first reports that the chain can accept no more: any of them may be
+/// the own bill `id` under a wrong number. Does nothing for other records. Requires: the newest
+/// blocks and a confirmed clock. Returns: false while a report of the bill's person may arrive.
+Result<bool> destroy_expired_reports(const Services& services, UnfiledEncounters& stays,
+                                     const RecordId& id, const contracts::RecordState& record);
+
 /// Adds the changes that remove the bill's items and diagnoses from the local store. Letters and
 /// explanations get a short text in their place: their rows prove the handover and the amounts.
 /// Decisions after `destroyed_at` were made without the bill, and keep their texts.

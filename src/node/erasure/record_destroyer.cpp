@@ -13,6 +13,7 @@
 #include "contracts/codes.h"
 #include "contracts/events.h"
 #include "crypto/hash.h"
+#include "ledger/members.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/discharges/unfiled_encounters.h"
 #include "node/erasure/bill_remains.h"
@@ -60,7 +61,18 @@ bool has_open_delivery(const Services& services, const RecordId& id) {
   return is_found;
 }
 
-bool has_one_gateway(const Services& services) {
+/// Nodes can share a gateway, and a gateway needs no node, so both count. A node of the genesis may
+/// have kept its disk after it was removed.
+bool has_one_vault(const Services& services) {
+  std::set<PublicKey> nodes;
+  for (const contracts::NodeState& one : contracts::stored_nodes(services.state())) {
+    if (one.institution == services.self) nodes.insert(one.node.consensus_key);
+  }
+  for (const ledger::Institution& one : ledger::first_members(services.genesis).institutions()) {
+    if (one.id != services.self) continue;
+    for (const ledger::Node& node : one.nodes) nodes.insert(node.consensus_key);
+  }
+  if (nodes.size() > 1) return false;
   std::set<MemberId> gateways;
   ledger::for_each_row(services.state(), as_bytes("member/"), [&](const ledger::KeyValue& row) {
     const auto one = decode<contracts::MemberState>(row.value);
@@ -78,7 +90,7 @@ Result<bool> is_lost_by_restore(const Services& services, TimeMs since) {
     return gap.first != TimeMs{} && gap.first <= since && since <= gap.second;
   };
   if (std::ranges::none_of(gaps, covers)) return false;
-  return has_one_gateway(services);
+  return has_one_vault(services);
 }
 
 std::pair<RecordId, Hash> key_of_doubt(const RecordId& id, const std::string& doubt) {
@@ -210,6 +222,8 @@ Result<Next> RecordDestroyer::advance(const RecordId& id) const {
   if (!copy) return finish();
   TRY(std::optional<Next> later, postpone(*copy));
   if (later) return *later;
+  TRY(const bool are_reports_gone,
+      destroy_expired_reports(services_, parts_.stays, id, copy->record));
   TRY(const BillSources sources, read_bill_sources(services_, parts_.stays, id, copy->record));
   // Blocks have passed meanwhile. They may have brought a review, an order or a new copy.
   copy = find_copy(id);
@@ -230,6 +244,9 @@ Result<Next> RecordDestroyer::advance(const RecordId& id) const {
             file + ".erased");
   }
   if (copy->held.empty() || copy->is_stated_destroyed()) return finish();
+  if (!are_reports_gone)
+    return Next::retry(
+        "an unaccepted report of an erased bill's patient is less than two days old");
   TRY(check_no_copy_left(*copy, sources));
   return send_receipt(*copy, std::nullopt);
 }
@@ -245,7 +262,7 @@ Result<void> RecordDestroyer::check_no_copy_left(const Copy& copy,
           "reports of its stay that the chain never accepted may have left files"));
     }
   }
-  if (has_one_gateway(services_)) return ok();
+  if (has_one_vault(services_)) return ok();
   return require_decision(services_, copy.id, "other_nodes",
                           "another node of this institution may still have a copy");
 }
@@ -276,8 +293,8 @@ Result<std::optional<Next>> RecordDestroyer::postpone(const Copy& copy) const {
       return std::optional(std::move(next));
     }
   }
-  // With several gateways, the answer may come from a node with other options and other rows.
-  const bool is_own_answer = copy.is_stated_destroyed() && has_one_gateway(services_);
+  // With several vaults, the answer may come from a node with other options and other rows.
+  const bool is_own_answer = copy.is_stated_destroyed() && has_one_vault(services_);
   if (copy.has_files && !is_own_answer) TRY(check_doubts(copy, today));
   if (has_open_delivery(services_, copy.id)) return wait("a delivery of an erased record is open");
   // A delivery that has just ended removes the answer, and its copy has a time of its own.

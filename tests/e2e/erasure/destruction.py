@@ -90,9 +90,9 @@ def secret_files(folder, record=""):
     return {file.name for file in folder.glob(f"{record}*") if file.suffix != ".erased"}
 
 
-def refused_report(w):
-    """The files that stay 2 leaves when it comes with the invoice of stay 1."""
-    stays = [network.bundles.stay(number, UNFILED, [("drug", 90.0, "A")]) for number in (1, 2)]
+def refused_report(w, refused):
+    """The files that a stay leaves when it comes with the invoice of stay 1."""
+    stays = [network.bundles.stay(number, UNFILED, [("drug", 90.0, "A")]) for number in (1, refused)]
     taken, own = (network.bundles.resources(stay, "Claim")[0] for stay in stays)
     own["identifier"] = taken["identifier"]
     file = w.net.root / "refused.json"
@@ -111,7 +111,7 @@ def prepare(w):
     check("4,201.00" in net.cli(ADJUSTER, "letter", "deliver", w.claim)["letter"], "the letter has the bill's figures")
     net.cli(OFFICER, "audit", "request-bill", w.claim, "--order", "order 17", "--output", net.root / "order.json")
     net.cli("bureau-compliance", "audit", "approve", net.root / "order.json")
-    w.unaccepted = refused_report(w)
+    w.unaccepted = refused_report(w, 2) | refused_report(w, 9)  # the chain never gets stay 9
     for amount in (100.0, 120.0):
         corrected = insured_stays.report(net, 2, UNFILED, [("drug", amount, "A")])
     net.cli("hospital-a-registrar", "counter", "leave", corrected["encounter"], "--paid", "120.00")  # a debt would hold the erasure
@@ -144,7 +144,7 @@ def erase(w):
     w.move(4)
     w.expect(PAID, w.bill, {"hospital-a": "destroyed", "insurer-a": "destroyed", "bureau": "kept"})
     w.expect(UNFILED, w.unfiled, {"hospital-a": "destroyed"})
-    check(not w.unaccepted & w.files("hospital-a"), "the refused report goes with the bill of its stay")
+    check(not w.unaccepted & w.files("hospital-a"), "refused reports go with the bill, whatever their stay")
     w.expect(SHARED, w.shared, {"hospital-b": "kept", "hospital-a": "destroyed"})
     network.wait_for("a warning of the missing file", 30, lambda: f"{w.lost}.1.erased" in json.dumps(w.net.status("hospital-a")))
     w.expect(LOST, w.lost, {"hospital-a": "waits"})

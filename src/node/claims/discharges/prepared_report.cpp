@@ -18,6 +18,7 @@
 #include "node/records/access/record_access.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/destruction_tables.h"
 #include "vault/envelope.h"
@@ -122,9 +123,17 @@ Result<void> DischargeReporter::seal(fhir::Discharge& discharge,
   if (!sealed) return std::move(sealed).error();
   report.payload = {bill.record, bill.version, kPayloadLevel, sealed->commitment};
   report.vault = services_.vault_member;
-  // Before the files: if the chain refuses the report, only this row leads an erasure to them.
-  services_.store.put(kSealedReports, {out.stay.encounter, {bundle.record, report.record_list}},
-                      bill);
+  // Before the files: if the chain refuses the report, only these rows lead an erasure to them.
+  Changes notes;
+  notes.put(kSealedReports, {out.stay.encounter, {bundle.record, report.record_list}}, bill);
+  if (amended == nullptr) {
+    // A transaction's life counts from the newest block if this node's clock is behind.
+    const TimeMs now =
+        std::max(services_.clock(), deletion_time(services_.chain, TimeMs{UINT64_MAX}));
+    notes.put(kUncheckedReports, {{now, report.record_list}, {bill.record, bundle.record}},
+              out.stay.person);
+  }
+  services_.store.commit(std::move(notes));
   TRY(services_.records.put(sealed_bundle));
   if (amended == nullptr) return services_.records.put(*sealed);
   keep_unplaced(services_, *sealed);

@@ -20,6 +20,10 @@ inline constexpr Table<RecordId, Mark> kFinishedDestructions{123, "finished_dest
 inline constexpr Table<std::pair<EncounterId, std::pair<RecordId, Commitment>>,
                        contracts::RecordRef>
     kSealedReports{127, "sealed_reports"};
+/// The person of each first report that the chain may lack, by time of sealing, record list, bill
+/// and source document.
+using UncheckedReport = std::pair<std::pair<TimeMs, Commitment>, std::pair<RecordId, RecordId>>;
+inline constexpr Table<UncheckedReport, std::string> kUncheckedReports{139, "unchecked_reports"};
 /// The doubt that a data officer must decide now, and those that one has decided.
 inline constexpr Table<RecordId, std::string> kHeldDestructions{128, "held_destructions"};
 inline constexpr Table<std::pair<RecordId, Hash>, Mark> kDecidedDoubts{129, "decided_doubts"};
