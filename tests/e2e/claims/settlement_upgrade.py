@@ -5,7 +5,7 @@ import argparse
 import json
 import sys
 import tempfile
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
@@ -125,11 +125,29 @@ def held_orders(rounds: Rounds, person: Person) -> None:
     check("held" not in order_of(person, "s4"), "the adjuster has freed the order")
 
 
+def asks_about_death(person: Person, stay: str) -> bool:
+    target = f"/v1/cases?claim={payer_of(person, stay, 'remainder')['claim']}"
+    return any(one["case"] == "possible_death" for one in person.city.ask(f"{person.node('remainder')}-adjuster", target)["cases"])
+
+
+def end_on_its_own_day(rounds: Rounds, person: Person) -> None:
+    person.end({"policy": "town", "last_day": rounds.days.today.isoformat()})
+    day = rounds.days.today + timedelta(days=2)
+    rounds.days.go_to(day)
+    take(rounds, person, bill("report", 6, 1000) | {"from": (day - timedelta(days=1)).isoformat(), "to": day.isoformat()})
+    claim = case_of(person, "possible_death", "remainder")["claim"]
+    person.city.wait("the program has granted the later stay", lambda: payer_of(person, "s6", "remainder")["state"] == "agreed")
+    adjuster(person, "claim", "close-case", claim, "--case", "possible_death", "--reason", "has left", policy="remainder")
+    check(not asks_about_death(person, "s6"), "the adjuster has answered")
+
+
 def death_at_first_payer(person: Person) -> None:
     target = (f"{person.node('remainder')}-adjuster", f"/v1/policies/{person.policies['remainder']}")
     paid = person.city.ask(*target)["paid_fen"]
     person.end({"policy": "town", "last_day": "2026-02-20"})
-    check(case_of(person, "possible_death", "remainder")["claim"] == payer_of(person, "s3", "remainder")["claim"], "the stay after the death is asked about")
+    person.city.wait("the higher grant waits", lambda: payer_of(person, "s3", "remainder")["state"] == "person_decides")
+    person.city.wait("the open and the paid claim are asked about", lambda: asks_about_death(person, "s3") and asks_about_death(person, "s6"))
+    check(not asks_about_death(person, "s2"), "the stay before the death is not")
     check(person.city.ask(*target)["paid_fen"] == paid, "the second payer pays no more by itself")
 
 
@@ -169,6 +187,7 @@ def upgrade(rounds: Rounds) -> None:
 def test(_network: object, options: argparse.Namespace) -> None:
     with tempfile.TemporaryDirectory() as folder, network_for(wrong_years(Path(folder)), options, 3, options.keep) as rounds:
         upgrade(rounds)
+        end_on_its_own_day(rounds, rounds.persons[0])
         death_at_first_payer(rounds.persons[0])
         held_orders(rounds, rounds.persons[1])
         stay_after_death(rounds, rounds.persons[0])

@@ -469,8 +469,8 @@ std::optional<std::string> payout_case_text(const json& one, const std::string& 
       {"second_policy", "deductibles and limits began anew in the year of an ended policy"},
       {"paid_duplicate", "a correction made the bill a probable duplicate of another one"},
       {"possible_death",
-       "another insurer ended its cover on a past day, as for a death; ask it, and end our policy "
-       "too before you decide"},
+       "another insurer ended its cover early, perhaps for a death; ask it, and if so end our "
+       "policy first"},
       {"duplicate_gone",
        "declined as a duplicate, but the other bill is gone; a review corrects it"},
       {"own_stay", "own stay under own policy: settle it outside the network"}};

@@ -87,6 +87,11 @@ void PayoutChecker::on_event(const ledger::Event& event, const ledger::Operation
   for (const PolicyId& policy : changed_policies(services_.self, event, leaf)) {
     enqueue_person_of(policy);
   }
+  const auto ended = contracts::event_as<contracts::PoliciesEnded>(event);
+  if (ended && !linked_.empty()) {
+    for (const PolicyId& other : changed_policies(ended->insurer, event, leaf))
+      enqueue_linked_to(other);
+  }
   if (!may_change_cases(event)) return;
   const auto own = contracts::find_institution(services_.state(), services_.self);
   if (!own || !own->is(ledger::InstitutionKind::insurer)) return;
@@ -129,6 +134,20 @@ void PayoutChecker::enqueue_stay_of(const ClaimId& claim) {
   }
 }
 
+void PayoutChecker::enqueue_linked_to(const PolicyId& other) {
+  const auto policy = contracts::find_policy(services_.state(), other);
+  if (!policy) return;
+  // The policy may be younger than our last check, which then knew another one of its pseudonym.
+  ledger::for_each_row(services_.state(), contracts::keys::subject_policies(policy->subject),
+                       [&](const ledger::KeyValue& row) {
+                         const auto id = contracts::keys::last_id<PolicyId>(row.key);
+                         for (auto one = linked_.lower_bound({id, PolicyId{}});
+                              one != linked_.end() && one->first == id; ++one) {
+                           enqueue_person_of(one->second);
+                         }
+                       });
+}
+
 Next PayoutChecker::reconcile_person(const PolicyId& policy) {
   if (const auto same = policies_of_same_person(services_, policy)) {
     for (const auto& one : *same) {
@@ -164,6 +183,7 @@ KeyPage<PolicyId> PayoutChecker::scan(const std::optional<PolicyId>& after) {
 Result<Next> PayoutChecker::update_cases(const PolicyId& policy) {
   const LocalStore& store = services_.store;
   TRY(PolicyCases found, check_policy(services_, contents_, policy));
+  for (const PolicyId& other : found.linked) linked_.emplace(other, policy);
   for (auto& [claim, cases] : found.of_claims) {
     std::erase_if(cases,
                   [&](const PayoutCase& one) { return store.has(kClosedPayoutCases, one.cause); });

@@ -9,6 +9,7 @@
 
 #include <optional>
 #include <set>
+#include <utility>
 
 #include "core/mutex.h"
 #include "ledger/transaction.h"
@@ -37,6 +38,7 @@ class PayoutChecker {
   void enqueue_at(const PolicyId& policy, TimeMs time);
   void enqueue_stay_of(const ClaimId& claim);
   void enqueue_person_of(const PolicyId& policy);
+  void enqueue_linked_to(const PolicyId& other);
   Next reconcile_person(const PolicyId& policy);
   KeyPage<PolicyId> scan(const std::optional<PolicyId>& after);
   Next reconcile(const PolicyId& policy);
@@ -49,6 +51,8 @@ class PayoutChecker {
   ClaimWork& work_;
   std::set<PolicyId> failed_;  ///< their last check
   Bytes round_;                ///< the state's key at which the scan goes on
+  /// Another insurer's policy, and ours of the same person. The first round fills it.
+  std::set<std::pair<PolicyId, PolicyId>> linked_;
   mutable Mutex mutex_;
   std::set<PolicyId> unchecked_ GUARDED_BY(mutex_);
   /// Their cover changed, which concerns the person's other ones.

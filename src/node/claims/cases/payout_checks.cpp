@@ -7,6 +7,7 @@
 #include "claims/claim_rows.h"
 #include "claims/year_replay.h"
 #include "contracts/adjudication/rules.h"
+#include "contracts/calendar.h"
 #include "crypto/hash.h"
 #include "node/claims/cases/overpayments.h"
 #include "node/claims/decisions/claim_adjudicator.h"
@@ -240,6 +241,7 @@ struct JudgedDays {
   std::uint64_t last = 0;
   std::uint64_t cover_to = 0;
   std::uint64_t unbroken_from = 0;
+  std::uint64_t discharged = 0;
 };
 
 /// nullopt: the bill is reversed or declined, so its days played no part.
@@ -252,10 +254,12 @@ std::optional<JudgedDays> judged_days(const PolicyYear& year, const PaidClaim& c
   const std::uint64_t admitted = day("admitted_day").value_or(0);
   const std::uint64_t discharged = day("discharged_day").value_or(0);
   const CoverBasis basis = year.product.cover_basis;
-  return JudgedDays{admitted, basis == CoverBasis::discharge ? discharged : admitted,
+  return JudgedDays{admitted,
+                    basis == CoverBasis::discharge ? discharged : admitted,
                     basis == CoverBasis::admission ? admitted : discharged,
                     day("cover_to_day").value_or(0),
-                    day("unbroken_from_day").value_or(year.policy.from_day)};
+                    day("unbroken_from_day").value_or(year.policy.from_day),
+                    discharged};
 }
 
 std::uint64_t unbroken_from_today(const PolicyYear& year, const PaidClaim& claim) {
@@ -526,6 +530,50 @@ Result<void> check_holds(const PolicyYear& year, PolicyCases& out) {
   return ok();
 }
 
+/// False also if this node lacks the blocks, so that it asks once more.
+bool has_ruling_after(const Services& services, const ClaimId& claim, TimeMs time) {
+  const auto posted = decisions_of(services.chain, claim);
+  return posted && std::ranges::any_of(*posted, [&](const PostedDecision& one) {
+           if (one.at <= time || one.adjusters.empty()) return false;
+           const auto decision = posted_decision_of(services, claim, one.content.number);
+           return decision && decision->cause() != contracts::CauseKind::money;
+         });
+}
+
+/// Asks about the standing grants for stays that outlast another insurer's ended policy.
+Result<void> check_death(const PolicyYear& year, const PolicyId& other, PolicyCases& out) {
+  const Services& services = year.services;
+  const auto ended = contracts::find_policy(services.state(), other);
+  if (!ended || ended->life.ended_at == TimeMs{} || !ended->holds_its_days()) return ok();
+  const TimeMs ended_at = ended->life.ended_at;
+  const std::uint32_t last = ended->to_day;
+  const std::uint32_t recorded =
+      contracts::civil_day(ended_at, services.genesis.utc_offset_minutes);
+  if (last > recorded || year.policy.to_day <= last) return ok();
+  constexpr auto kKind = PayoutCaseKind::possible_death;
+  for (PaidClaim one : year.paid) {
+    std::vector<PayoutCase>& cases = out.of_claims[one.own.id];
+    if (std::ranges::count(cases, kKind, &PayoutCase::kind) > 0) continue;
+    TRY(const KeptDecision kept,
+        find_posted(services.store, services.state(), one.own.id, one.payout.number));
+    TRY(one.decision, decode<contracts::Decision>(kept.file.decision));
+    JudgedDays days = judged_days(year, one).value_or(JudgedDays{.discharged = UINT32_MAX});
+    if (kept.file.settlement && kept.file.settlement->facts.grant) {
+      days.admitted = kept.file.settlement->facts.grant->admitted_day;
+      days.discharged = kept.file.settlement->facts.grant->order.discharged_day;
+    }
+    if (one.paid() == 0 || days.discharged <= last) continue;
+    // Adjusters who decide a claim are told only of an end on a past day.
+    if (last < recorded && has_ruling_after(services, one.own.id, ended_at)) continue;
+    // Persons who leave have an end on its own day too, so one answer serves all later stays.
+    const Hash cause = last == recorded && days.admitted > last
+                           ? cause_of(kKind, year.id, other, last)
+                           : cause_of(kKind, one.own.id, other, last);
+    if (!services.store.has(kClosedPayoutCases, cause)) cases.push_back({kKind, cause, one.paid()});
+  }
+  return ok();
+}
+
 Result<void> check_payouts(PolicyYear& year, PolicyCases& out) {
   const Services& services = year.services;
   TRY(year.of_product, policies_of_same_person(services, year.id));
@@ -533,6 +581,10 @@ Result<void> check_payouts(PolicyYear& year, PolicyCases& out) {
                 [&](const auto& one) { return one.second.product != year.policy.product; });
   for (const PaidClaim& one : year.paid) {
     TRY(check_duplicate(year, one, out.of_claims[one.own.id]));
+  }
+  if (services.rules().replays_years) {
+    TRY(out.linked, policies_at_other_insurers(services, year.paid.front().own.claim));
+    for (const PolicyId& other : out.linked) TRY(check_death(year, other, out));
   }
   if (is_plain(year)) return ok();
   const auto row =

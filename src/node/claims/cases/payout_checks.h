@@ -6,6 +6,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "node/claims/decisions/public_contents.h"
@@ -23,6 +24,8 @@ struct PolicyCases {
   std::map<ClaimId, std::vector<PayoutCase>> of_claims{};
   /// The year pays too little, and the program is still deciding its claims again.
   bool is_provisional = false;
+  /// The person's policies at other insurers. Their end can open a case.
+  std::set<PolicyId> linked{};
 };
 
 /// Requires: the index of claims is complete. Returns: Errc::busy if the policy got a decision

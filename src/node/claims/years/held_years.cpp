@@ -106,7 +106,8 @@ void add_destroyed_bills(const Services& services, const OpenedYear& year,
   }
 }
 
-/// Each insurer has its own pseudonym for a person. Only a stay with claims at both links the two.
+}  // namespace
+
 Result<std::set<PolicyId>> policies_at_other_insurers(const Services& services,
                                                       const contracts::ClaimState& own) {
   const ledger::StateReader& state = services.state();
@@ -134,8 +135,6 @@ Result<std::set<PolicyId>> policies_at_other_insurers(const Services& services,
   }
   return out;
 }
-
-}  // namespace
 
 Result<std::vector<YearHold>> holds_of_year(const Services& services, const OpenedYear& year) {
   std::vector<YearHold> out;

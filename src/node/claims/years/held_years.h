@@ -2,6 +2,8 @@
 /// then decides no payout in it until an adjuster confirms the replay (docs/guides/corrections.md).
 #pragma once
 
+#include <set>
+
 #include "crypto/hash.h"
 #include "node/claims/years/policy_years.h"
 #include "node/runtime/store/payout_cases.h"
@@ -54,6 +56,10 @@ Result<bool> has_unbooked_payment(const Services& services, const PolicyId& poli
 /// Refuses a decision that could move money again which was settled outside the network.
 Result<void> check_outside_money(const std::vector<YearHold>& holds,
                                  const contracts::Decision& decision, bool is_with_hospital);
+
+/// Each insurer has its own pseudonym for a person. Only a stay with claims at both links the two.
+Result<std::set<PolicyId>> policies_at_other_insurers(const Services& services,
+                                                      const contracts::ClaimState& own);
 
 /// Whether another payer's cover was ended afterwards, on a day before this one. Only a death
 /// does that, and the person's other insurers are not told of it.
