@@ -68,7 +68,8 @@ bool has_one_vault(const Services& services) {
   for (const contracts::NodeState& one : contracts::stored_nodes(services.state())) {
     if (one.institution == services.self) nodes.insert(one.node.consensus_key);
   }
-  for (const ledger::Institution& one : ledger::first_members(services.genesis).institutions()) {
+  const ledger::Members first = ledger::first_members(services.genesis);
+  for (const ledger::Institution& one : first.institutions()) {
     if (one.id != services.self) continue;
     for (const ledger::Node& node : one.nodes) nodes.insert(node.consensus_key);
   }
