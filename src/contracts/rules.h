@@ -111,6 +111,8 @@ struct Rules {
   bool reads_name_asker = version >= 4;
   /// The revocation of a consent without effect marks all future pseudonym keys.
   bool marks_all_future_keys = version >= 4;
+  /// catalog.publish has the kind `file`.
+  bool has_public_files = version >= 4;
   /// A hospital's clinician can open a record without a consent, with the basis break_glass.
   bool has_emergency_access = version >= 4;
   /// A record can be erased, and those who have it answer.

@@ -387,8 +387,8 @@ Result<void> check_product(const Product& product) {
 }
 
 Result<void> check_list(const CodeList& list) {
-  if (list.kind == CatalogKind::code_map) {
-    return fail(Errc::bad_argument, "list: its kind is that of a code map");
+  if (!is_list_kind(list.kind)) {
+    return fail(Errc::bad_argument, "list: its kind is that of a code map or a file");
   }
   for (const CodeRange& one : list.entries) {
     const bool is_name = one.system.empty() && one.first == one.last;

@@ -52,7 +52,7 @@ Result<ListFile> read_list_json(std::string_view text) {
   contracts::CodeList& list = out.list;
   TRY(const std::string kind, object.text("kind"));
   list.kind = enum_from_name<CatalogKind>(kind).value_or(CatalogKind::code_map);
-  if (list.kind == CatalogKind::code_map) {
+  if (!contracts::is_list_kind(list.kind)) {
     return fail(Errc::bad_argument, "kind must be one of: institutions, items, diagnoses");
   }
   TRY(list.name, read_name(object));

@@ -54,7 +54,8 @@ Result<void> PublicContents::check(BytesView bytes) {
   const auto map = decode<contracts::CodeMap>(bytes);
   if (map) return contracts::check_code_map(*map);
   if (const auto list = decode<contracts::CodeList>(bytes)) return contracts::check_list(*list);
-  return fail(Errc::bad_argument, "it is no product, no code map and no list");
+  if (decode<contracts::PublicFile>(bytes)) return ok();
+  return fail(Errc::bad_argument, "it is no product, no code map, no list and no public file");
 }
 
 Result<Bytes> PublicContents::bytes(const Hash& content) const {
@@ -134,6 +135,28 @@ Result<std::string> PublicContents::source_system(const Hash& map) const {
   const auto read = code_map(map);
   const std::lock_guard lock(mutex_);
   return systems_[map] = read ? read->source.system : std::string();
+}
+
+Result<contracts::PublicFile> PublicContents::file(const Hash& content) const {
+  TRY(const Bytes raw, bytes(content));
+  return decode<contracts::PublicFile>(raw);
+}
+
+Result<std::string> PublicContents::file_type(const Hash& content) const {
+  const bool is_here = contains(content);
+  {
+    const std::lock_guard lock(mutex_);
+    if (!is_here) {
+      if (file_types_.erase(content) > 0) lost_.insert(content);
+      return fail(Errc::not_found, "the public file is not here");
+    }
+    const auto known = file_types_.find(content);
+    if (known != file_types_.end()) return known->second;
+  }
+  TRY(const Bytes raw, bytes(content));
+  const auto read = decode<contracts::PublicFile>(raw);
+  const std::lock_guard lock(mutex_);
+  return file_types_[content] = read ? read->type : std::string();
 }
 
 }  // namespace baolian::node

@@ -1,4 +1,4 @@
-/// Public contents that the chain refers to by hash: products, code maps and lists. Missing ones
+/// Public contents that the chain refers to by hash: products, code maps, lists and files. Missing ones
 /// are fetched from other nodes. The hash is checked, so a wrong answer is rejected.
 ///
 /// Persistence: one unencrypted file per content under `<data>/contents`.
@@ -12,6 +12,7 @@
 
 #include "contracts/adjudication/code_map.h"
 #include "contracts/adjudication/product.h"
+#include "contracts/catalog/operations.h"
 #include "core/ids.h"
 #include "core/result.h"
 
@@ -48,7 +49,7 @@ class PublicContents {
   Result<Bytes> bytes(const Hash& content) const;
   /// The contents whose files were removed since the last call. They must be fetched again.
   std::set<Hash> take_lost();
-  /// Returns: Errc::bad_argument if the bytes are no valid product, code map or list.
+  /// Returns: Errc::bad_argument if the bytes are no valid product, code map, list or file.
   static Result<void> check(BytesView bytes);
   /// Decodes and checks a content. Returns: as bytes(); Errc::bad_argument for an invalid product.
   Result<contracts::Product> product(const Hash& content) const;
@@ -62,6 +63,10 @@ class PublicContents {
   /// Code system of the map's diagnoses, without decoding a large map each time; empty if the
   /// content is no map. Returns: Errc::not_found.
   Result<std::string> source_system(const Hash& map) const;
+  /// Reads it from the disk. Returns: as bytes(); an error of the codec if it is no public file.
+  Result<contracts::PublicFile> file(const Hash& content) const;
+  /// Without reading it each time; empty if the content is no public file. Returns: as bytes().
+  Result<std::string> file_type(const Hash& content) const;
 
  private:
   explicit PublicContents(std::string directory) : directory_(std::move(directory)) {}
@@ -72,6 +77,7 @@ class PublicContents {
   mutable std::map<Hash, std::string> systems_;  ///< by map
   mutable std::map<Hash, std::shared_ptr<const contracts::CodeList>> lists_;
   mutable std::map<Hash, std::shared_ptr<const claims::IndexedMap>> maps_;
+  mutable std::map<Hash, std::string> file_types_;
   mutable std::set<Hash> lost_;
 };
 

@@ -6,6 +6,7 @@
 #include <array>
 #include <cerrno>
 #include <charconv>
+#include <cmath>
 #include <cstring>
 #include <filesystem>
 #include <functional>
@@ -77,6 +78,27 @@ Setter number(T& out, std::int64_t low, std::int64_t high) {
                           std::to_string(*value));
     }
     out = static_cast<T>(*value);
+    return ok();
+  };
+}
+
+Setter hundredths(std::uint32_t& out, std::uint32_t high) {
+  return [&out, high](std::string_view key, const toml::node& node) -> Result<void> {
+    const double scaled = 100 * node.value<double>().value_or(-1);
+    const bool fits =
+        scaled >= 0 && scaled <= 100.0 * high && std::abs(scaled - std::round(scaled)) < 1e-6;
+    if (!fits)
+      return bad(key, "must be 0 to " + std::to_string(high) + ", with at most two decimals");
+    out = static_cast<std::uint32_t>(std::lround(scaled));
+    return ok();
+  };
+}
+
+Setter true_or_false(bool& out) {
+  return [&out](std::string_view key, const toml::node& node) -> Result<void> {
+    const auto value = node.value_exact<bool>();
+    if (!value) return bad(key, "must be true or false, without quotes");
+    out = *value;
     return ok();
   };
 }
@@ -194,6 +216,62 @@ Setter level(std::string& out) {
   return text_setter(take, "must be trace, debug, info, warn or error");
 }
 
+std::map<std::string, Setter, std::less<>> setters_of(Config& config,
+                                                      const std::string& directory) {
+  return {
+      {"name", text(config.name)},
+      {"institution", institution_id(config.institution)},
+      {"data_directory", path(config.data_directory, directory)},
+      {"genesis", path(config.genesis_file, directory)},
+      {"network_card", path(config.network_card, directory)},
+      {"keystore", path(config.keystore_file, directory)},
+      {"passphrase_file", path(config.passphrase_file, directory)},
+      {"mesh_listen", address(config.mesh_listen)},
+      {"api_listen", address(config.api_listen)},
+      {"metrics_listen", address(config.metrics_listen, /*may_be_empty=*/true)},
+      {"public_api_listen", address(config.public_api_listen, /*may_be_empty=*/true)},
+      {"public_api_certificate", path(config.public_api_certificate, directory)},
+      {"public_api_key", path(config.public_api_key, directory)},
+      {"console_listen", loopback_address(config.console_listen)},
+      {"console_directory", path(config.console_directory, directory)},
+      {"console_demo", path(config.console_demo, directory)},
+      {"console_lock_minutes", number(config.console_lock_minutes, 1, 480)},
+      {"log_level", level(config.log_level)},
+      {"log_json", number(config.log_json, 0, 1)},
+      {"store_flush_ms", number(config.store_flush_ms, 10, 60'000)},
+      {"log_segment_mib", number(config.log_segment_mib, 8, 1024)},
+      {"api_body_mib", number(config.api_body_mib, 1, 256)},
+      {"disk_warning_mib", number(config.disk_warning_mib, 0, 100'000'000)},
+      {"disk_reserve_mib", number(config.disk_reserve_mib, 0, 100'000'000)},
+      {"retention", retention(config.retention_ms)},
+      {"request_ids_kept", span(config.request_ids_kept_ms)},
+      {"archive_span", number(config.archive_span, 1, ledger::kArchiveSpanMax)},
+      {"snapshot_heights", number(config.snapshot_heights, 0, 100'000'000)},
+      {"snapshot_gap_s", number(config.snapshot_gap_s, 0, 30 * 86'400)},
+      {"access_syslog", syslog_listener(config, directory)},
+      {"access_programs", log_programs(config.access_programs)},
+      {"access_report_every", span(config.access_report_every_ms)},
+      {"access_keep_days", number(config.access_keep_days, 40, 36'500)},
+      {"keep_claim_days", number(config.keep_claim_days, 0, 36'500)},
+      {"keep_own_days", number(config.keep_own_days, 0, 36'500)},
+      {"lab_folder", path(config.lab_folder, directory)},
+      {"lab_budget", hundredths(config.lab_budget_hundredths, 1000)},
+      {"region_office", true_or_false(config.region_office)},
+      {"notice_program", command(config.notice_program)},
+      {"notice_program_limit", span(config.notice_program_limit_ms)},
+      {"payment_program", command(config.payment_program)},
+      {"payment_program_limit", span(config.payment_program_limit_ms)},
+      {"payment_inquiry_program", command(config.payment_inquiry_program)},
+      {"refund_assumed_receipts", number(config.refund_assumed_receipts, 0, 1)},
+      {"letter_program", command(config.letter_program)},
+      {"settlement_program", command(config.settlement_program)},
+      {"history_program", command(config.history_program)},
+      {"premium_program", command(config.premium_program)},
+      {"letter_program_limit", span(config.letter_program_limit_ms)},
+      {"peer_addresses", addresses(config.peer_addresses)},
+  };
+}
+
 Result<void> check_complete(const Config& config) {
   if (config.institution.is_zero()) return bad("institution", "is missing");
   if (config.data_directory.empty()) return bad("data_directory", "is missing");
@@ -244,55 +322,7 @@ Result<Config> parse_config(std::string_view input, const std::string& directory
                                           std::string(e.description()));
   }
   Config config;
-  const std::map<std::string, Setter, std::less<>> setters = {
-      {"name", text(config.name)},
-      {"institution", institution_id(config.institution)},
-      {"data_directory", path(config.data_directory, directory)},
-      {"genesis", path(config.genesis_file, directory)},
-      {"network_card", path(config.network_card, directory)},
-      {"keystore", path(config.keystore_file, directory)},
-      {"passphrase_file", path(config.passphrase_file, directory)},
-      {"mesh_listen", address(config.mesh_listen)},
-      {"api_listen", address(config.api_listen)},
-      {"metrics_listen", address(config.metrics_listen, /*may_be_empty=*/true)},
-      {"public_api_listen", address(config.public_api_listen, /*may_be_empty=*/true)},
-      {"public_api_certificate", path(config.public_api_certificate, directory)},
-      {"public_api_key", path(config.public_api_key, directory)},
-      {"console_listen", loopback_address(config.console_listen)},
-      {"console_directory", path(config.console_directory, directory)},
-      {"console_demo", path(config.console_demo, directory)},
-      {"console_lock_minutes", number(config.console_lock_minutes, 1, 480)},
-      {"log_level", level(config.log_level)},
-      {"log_json", number(config.log_json, 0, 1)},
-      {"store_flush_ms", number(config.store_flush_ms, 10, 60'000)},
-      {"log_segment_mib", number(config.log_segment_mib, 8, 1024)},
-      {"api_body_mib", number(config.api_body_mib, 1, 256)},
-      {"disk_warning_mib", number(config.disk_warning_mib, 0, 100'000'000)},
-      {"disk_reserve_mib", number(config.disk_reserve_mib, 0, 100'000'000)},
-      {"retention", retention(config.retention_ms)},
-      {"request_ids_kept", span(config.request_ids_kept_ms)},
-      {"archive_span", number(config.archive_span, 1, ledger::kArchiveSpanMax)},
-      {"snapshot_heights", number(config.snapshot_heights, 0, 100'000'000)},
-      {"snapshot_gap_s", number(config.snapshot_gap_s, 0, 30 * 86'400)},
-      {"access_syslog", syslog_listener(config, directory)},
-      {"access_programs", log_programs(config.access_programs)},
-      {"access_report_every", span(config.access_report_every_ms)},
-      {"access_keep_days", number(config.access_keep_days, 40, 36'500)},
-      {"keep_claim_days", number(config.keep_claim_days, 0, 36'500)},
-      {"keep_own_days", number(config.keep_own_days, 0, 36'500)},
-      {"notice_program", command(config.notice_program)},
-      {"notice_program_limit", span(config.notice_program_limit_ms)},
-      {"payment_program", command(config.payment_program)},
-      {"payment_program_limit", span(config.payment_program_limit_ms)},
-      {"payment_inquiry_program", command(config.payment_inquiry_program)},
-      {"refund_assumed_receipts", number(config.refund_assumed_receipts, 0, 1)},
-      {"letter_program", command(config.letter_program)},
-      {"settlement_program", command(config.settlement_program)},
-      {"history_program", command(config.history_program)},
-      {"premium_program", command(config.premium_program)},
-      {"letter_program_limit", span(config.letter_program_limit_ms)},
-      {"peer_addresses", addresses(config.peer_addresses)},
-  };
+  const auto setters = setters_of(config, directory);
   for (const auto& [key, node] : table) {
     const auto setter = setters.find(std::string_view(key.str()));
     if (setter == setters.end()) {
