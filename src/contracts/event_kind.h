@@ -27,6 +27,7 @@ enum class EventKind : std::uint16_t {
   list_queried = 207,
   deposited = 208,
   accesses_reported = 209,
+  record_exported = 210,
   record_erased = 211,
   erasure_answered = 212,
 

@@ -27,6 +27,7 @@ constexpr auto kNames = std::to_array<std::pair<EventKind, std::string_view>>({
     {EventKind::list_queried, "list_queried"},
     {EventKind::deposited, "deposited"},
     {EventKind::accesses_reported, "accesses_reported"},
+    {EventKind::record_exported, "record_exported"},
     {EventKind::record_erased, "record_erased"},
     {EventKind::erasure_answered, "erasure_answered"},
     {EventKind::product_registered, "product_registered"},

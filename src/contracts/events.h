@@ -219,6 +219,24 @@ struct Deposited {
   };
 };
 
+struct RecordExported {
+  static constexpr EventKind kKind = EventKind::record_exported;
+  Version<1> version;
+  InstitutionId exporter;
+  ChainId home;
+  std::optional<EncounterId> encounter{};
+  std::optional<RecordRef> record{};
+  std::optional<SubjectId> subject{};
+
+  FIELDS(RecordExported){
+      FIELD(exporter, "the hospital or pharmacy that sends"),
+      FIELD(home, "chain id of the region that gets the message"),
+      FIELD(encounter, "the stay, if named"),
+      FIELD(record, "its bill, if a version is named"),
+      FIELD(subject, "the person of that bill, audience care, if known"),
+  };
+};
+
 struct RecordErased {
   static constexpr EventKind kKind = EventKind::record_erased;
   Version<1> version;

@@ -137,6 +137,7 @@ constexpr std::array kHandlers{
     handler<PoliciesEnd, end_policies>(),
     handler<PoliciesSetBalances, set_balances>(),
     handler<ProductReport, report_product>(),
+    handler<RecordsExport, export_record>(),
     handler<RecordsErase, erase_record>(),
     handler<RecordsEraseReceipt, answer_erasure>(),
 };

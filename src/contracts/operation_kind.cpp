@@ -35,7 +35,7 @@ constexpr std::array kKinds{
     KindEntry{OperationKind::records_release, "records.release", kAvailable},
     KindEntry{OperationKind::records_receive, "records.receive", kAvailable},
     KindEntry{OperationKind::records_list, "records.list", kSince2},
-    KindEntry{OperationKind::records_export, "records.export", kReserved},
+    KindEntry{OperationKind::records_export, "records.export", kSince4},
     KindEntry{OperationKind::records_break_glass, "records.break_glass", kReserved},
     KindEntry{OperationKind::records_report, "records.report", kSince3},
     KindEntry{OperationKind::records_restrict, "records.restrict", kReserved},

@@ -191,6 +191,7 @@ constexpr std::array kDefaults4{
     weight_of(kWeightBase, OperationKind::consent_revoke,
               kRevocationWeight + kClaimsPerConsentMax * kClearingWeight),
     weight_of(kWeightBase, OperationKind::records_receive, 14),
+    weight_of(kWeightBase, OperationKind::records_export, 5),
     weight_of(kWeightBase, OperationKind::records_erase, 4),
     weight_of(kWeightBase, OperationKind::records_erase_receipt, 3),
     weight_of(kWeightBase, OperationKind::claims_decide, kReopeningWeight),

@@ -117,6 +117,8 @@ struct Rules {
   bool has_emergency_access = version >= 4;
   /// A record can be erased, and those who have it answer.
   bool has_erasure = version >= 4;
+  /// A stay can go to another region, and then gets no claim on this chain.
+  bool has_exports = version >= 4;
 };
 
 }  // namespace baolian::contracts

@@ -28,10 +28,21 @@ bool is_erased(const ledger::StateReader& state, const RecordId& id) {
   return record && record->is_erased();
 }
 
+std::optional<ChainId> home_of_stay(const ledger::StateReader& state, const EncounterId& id) {
+  const auto stay = find_encounter(state, id);
+  return stay ? home_of_bill(state, stay->payload.record) : std::nullopt;
+}
+
+std::optional<ChainId> home_of_bill(const ledger::StateReader& state, const RecordId& id) {
+  const auto record = find_record(state, id);
+  return record ? record->marks.home : std::nullopt;
+}
+
 TimeMs erasable_from(const ledger::StateReader& state, const RecordId& id,
                      std::uint64_t filing_lapse_ms) {
   const auto record = find_record(state, id);
-  if (!record || record->record_class != RecordClass::bill || !record->subject) return {};
+  if (!record || record->record_class != RecordClass::bill) return {};
+  if (!record->subject && !record->marks.home) return {};
   const auto first = ledger::read_as<RecordVersion>(state, keys::record_version({id, 1}));
   ASSERT(first.has_value());
   return first->registered_at + filing_lapse_ms + 1;

@@ -19,7 +19,11 @@ std::optional<InstitutionState> find_institution(const ledger::StateReader& stat
 std::optional<RecordState> find_record(const ledger::StateReader& state, const RecordId& id);
 /// False also for an unknown record.
 bool is_erased(const ledger::StateReader& state, const RecordId& id);
-/// The first block time at which records.erase takes the record. Only a bill with a person waits.
+/// The chain to which the stay was exported. None also for an unknown stay.
+std::optional<ChainId> home_of_stay(const ledger::StateReader& state, const EncounterId& id);
+std::optional<ChainId> home_of_bill(const ledger::StateReader& state, const RecordId& id);
+/// The first block time at which records.erase takes the record. Only a bill with a person or a
+/// home waits.
 TimeMs erasable_from(const ledger::StateReader& state, const RecordId& id,
                      std::uint64_t filing_lapse_ms);
 std::optional<ErasureState> find_erasure(const ledger::StateReader& state, const RecordId& id,

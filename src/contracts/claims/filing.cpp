@@ -153,6 +153,9 @@ void accept_disclosure(OperationContext& context, EncounterState& encounter,
 Code file_for_insurer(OperationContext& context, const EncounterId& tag,
                       const EncounterState& encounter, const std::vector<RecordRef>& records,
                       const Filing& filing, std::vector<FiledClaim>& filed) {
+  if (context.rules().has_exports && home_of_bill(context.state, encounter.payload.record)) {
+    return Code::stay_exported;
+  }
   const auto insurer = find_institution(context.state, filing.subject.audience);
   if (!insurer || !insurer->is(ledger::InstitutionKind::insurer)) return Code::insurer_unknown;
   if (context.rules().refuses_own_stays && filing.subject.audience == encounter.reporter) {

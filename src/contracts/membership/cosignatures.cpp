@@ -37,6 +37,7 @@ bool takes(const OperationContext& context, Capacity capacity) {
       return capacity == Capacity::originator;
     case OperationKind::records_read:
     case OperationKind::records_list:
+    case OperationKind::records_export:
     case OperationKind::records_erase:
       return capacity == Capacity::originator;
     case OperationKind::records_deposit:

@@ -34,7 +34,7 @@ Code erase_record(OperationContext& context, const RecordsErase& content) {
     return Code::record_in_use;
   }
 
-  record->erased_at = context.now();
+  record->marks.erased_at = context.now();
   context.state.write_as(keys::record(content.record), *record);
   log_erasure(context, content.record, *record);
   context.emit(RecordErased{.version = {},

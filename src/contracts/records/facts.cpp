@@ -180,6 +180,17 @@ void write_deposit(FactWriter& facts, const RecordsDeposit&, const Deposited& ev
   facts.enforced("receive_until", facts.time(event.due));
 }
 
+void write_export(FactWriter& facts, const RecordsExport& content, const RecordExported& event) {
+  facts.enforced("reading", event.record ? "exported" : "message");
+  if (event.record) facts.enforced("record", record_text(*event.record));
+  facts.enforced("reader", event.exporter.hex());
+  write_member(facts, content.employee);
+  write_subject(facts, event.subject, event.exporter);
+  if (event.encounter) facts.enforced("encounter", event.encounter->hex());
+  facts.enforced("home", event.home.hex());
+  facts.stated("message_commitment", content.message.hex(), institution_text(event.exporter));
+}
+
 void write_erase(FactWriter& facts, const RecordsErase& content, const RecordErased& event) {
   facts.enforced("erasure", "erased");
   facts.enforced("record", record_text(event.record));
@@ -241,6 +252,7 @@ std::span<const FactHandler> records_facts() {
       {OperationKind::records_list, decoded<write_list>},
       {OperationKind::records_deposit, decoded<write_deposit>},
       {OperationKind::records_report, decoded<write_access_report>},
+      {OperationKind::records_export, decoded<write_export>},
       {OperationKind::records_erase, decoded<write_erase>},
       {OperationKind::records_erase_receipt, decoded<write_erase_receipt>},
   };

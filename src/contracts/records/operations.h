@@ -153,6 +153,37 @@ struct RecordsList {
   };
 };
 
+/// The stay that a message to another region is about.
+struct ExportedStay {
+  EncounterId encounter;
+  std::optional<std::uint32_t> bill_version{};
+
+  FIELDS(ExportedStay){
+      FIELD(encounter, "a stay that the sender reported"),
+      FIELD(bill_version, "if the message has a bill"),
+  };
+};
+
+/// records.export, by a hospital or pharmacy: a message leaves for another region. Since protocol
+/// version 4. Cosigners: 0 or 1 originator.
+struct RecordsExport {
+  static constexpr OperationKind kKind = OperationKind::records_export;
+  Version<1> version;
+  Originator employee;  ///< a person or program; validators check that it is of the sender
+  ChainId home;
+  Commitment message;  ///< commit_export_message()
+  std::optional<ExportedStay> stay{};
+
+  FIELDS(RecordsExport){
+      FIELD(employee, "the sender's member who acts"),
+      FIELD(home, "chain id of the region that gets the message"),
+      FIELD(message, "salted commitment to the message"),
+      FIELD(stay, "if the message is about one"),
+  };
+};
+
+Commitment commit_export_message(const Salt& salt, BytesView message);
+
 /// records.erase, by the custodian or a medical-insurance bureau: closes a record with all its
 /// versions. Since protocol version 4. Cosigners: 0 or 1 originator.
 struct RecordsErase {

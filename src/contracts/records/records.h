@@ -13,6 +13,7 @@ Code release_record(OperationContext& context, const RecordsRelease& content);
 Code receive_record(OperationContext& context, const RecordsReceive& content);
 Code record_list_query(OperationContext& context, const RecordsList& content);
 Code report_accesses(OperationContext& context, const RecordsReport& content);
+Code export_record(OperationContext& context, const RecordsExport& content);
 Code erase_record(OperationContext& context, const RecordsErase& content);
 Code answer_erasure(OperationContext& context, const RecordsEraseReceipt& content);
 

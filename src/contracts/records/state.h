@@ -7,22 +7,33 @@
 
 namespace baolian::contracts {
 
+/// What protocol version 4 keeps of a record. Neither mark is ever removed.
+struct RecordMarks {
+  TimeMs erased_at{};
+  std::optional<ChainId> home{};
+
+  FIELDS(RecordMarks){
+      FIELD(erased_at, "block time of records.erase, ms; 0 = not erased"),
+      FIELD(home, "the chain to which this bill was exported"),
+  };
+};
+
 struct RecordState {
   Version<1> version;
   InstitutionId custodian;
   std::optional<SubjectId> subject;  ///< audience care; none for a bill until a claim is filed
   RecordClass record_class{RecordClass::document};
   std::uint32_t newest_version = 1;
-  TimeMs erased_at{};  ///< 0 while the record is not erased
+  RecordMarks marks{};
 
-  bool is_erased() const { return erased_at != TimeMs{}; }
+  bool is_erased() const { return marks.erased_at != TimeMs{}; }
   FIELDS(RecordState){
       FIELD(custodian, "who registered and keeps it"),
       FIELD(subject, "audience care; none for an unfiled payload"),
       FIELD(record_class, "coarse class"),
       FIELD(newest_version, "versions 1..newest exist"),
   };
-  ADDED_FIELD(erased_at, "block time of records.erase, ms; since protocol version 4");
+  ADDED_FIELD(marks, "since protocol version 4");
 };
 
 struct RecordVersion {

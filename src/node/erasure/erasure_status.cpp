@@ -50,19 +50,20 @@ std::vector<v1::ErasedCopy> confirmed_copies(const Services& services, const Rec
                                              const contracts::RecordState& record,
                                              const AccessList& accesses) {
   std::map<InstitutionId, TimeMs> holders;
-  ledger::for_each_row(services.state(), contracts::keys::holders_of_record(id),
-                       [&](const ledger::KeyValue& row) {
-                         const auto held = decode<contracts::HolderState>(row.value);
-                         TimeMs& since = holders[contracts::keys::last_id<InstitutionId>(row.key)];
-                         since = std::max({since, record.erased_at, held ? held->since : TimeMs{}});
-                       });
+  ledger::for_each_row(
+      services.state(), contracts::keys::holders_of_record(id), [&](const ledger::KeyValue& row) {
+        const auto held = decode<contracts::HolderState>(row.value);
+        TimeMs& since = holders[contracts::keys::last_id<InstitutionId>(row.key)];
+        since = std::max({since, record.marks.erased_at, held ? held->since : TimeMs{}});
+      });
   // The state has only the time of a holder's first copy.
   for (const AccessRow& one : accesses.rows) {
     const auto holder = holders.find(one.originator.institution);
     if (holder != holders.end()) holder->second = std::max(holder->second, one.delivered);
   }
   holders.erase(record.custodian);
-  std::vector<v1::ErasedCopy> out = {erased_copy(services, id, record.custodian, record.erased_at)};
+  std::vector<v1::ErasedCopy> out = {
+      erased_copy(services, id, record.custodian, record.marks.erased_at)};
   for (const auto& [holder, since] : holders)
     out.push_back(erased_copy(services, id, holder, since));
   return out;
@@ -98,7 +99,7 @@ CopiesOfErased copies_of_erased(const Services& services, const RecordId& id,
       continue;
     }
     copy->state = CopyState::unconfirmed;
-    if (day(services.clock()) > day(std::max(released, record.erased_at)) + kSilentDaysMax)
+    if (day(services.clock()) > day(std::max(released, record.marks.erased_at)) + kSilentDaysMax)
       out.is_late = true;
   }
   return out;
@@ -117,7 +118,7 @@ void append_erasure_row(const Services& services, v1::ErasureOfRecord row, v1::E
   if (record.is_erased()) {
     row.state = ErasureStep::erased;
     row.not_before_ms.reset();
-    row.erased_ms = record.erased_at;
+    row.erased_ms = record.marks.erased_at;
     CopiesOfErased found = copies_of_erased(services, row.record, record);
     row.copies = std::move(found.copies);
     if (!found.has_whole_log) out.left_out = {ErasureGap::lost_blocks};

@@ -358,7 +358,7 @@ Result<void> RecordDestroyer::destroy(const Copy& copy, const BillSources& sourc
   const TimeMs destroyed_at =
       copy.is_stated_destroyed() ? copy.answer->answered_at : TimeMs{UINT64_MAX};
   Changes changes;
-  TRY(clear_bill_rows(services_, copy.id, copy.record.erased_at, destroyed_at, changes));
+  TRY(clear_bill_rows(services_, copy.id, copy.record.marks.erased_at, destroyed_at, changes));
   changes.put(kFinishedDestructions, copy.id, Mark());
   services_.store.commit(std::move(changes));
   return ok();

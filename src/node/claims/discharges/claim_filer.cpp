@@ -332,6 +332,7 @@ ClaimFiler::Fileable ClaimFiler::find_for(const Person& person, const UnfiledEnc
   if (!is_correction && is_of_other_person(stay)) return out;
   const auto reported = contracts::find_encounter(services_.state(), stay.encounter);
   if (reported && contracts::is_erased(services_.state(), reported->payload.record)) return out;
+  if (reported && contracts::home_of_bill(services_.state(), reported->payload.record)) return out;
   // The report commits to the whole list, so a claim cannot leave an erased document out.
   for (const contracts::RecordRef& one : stay.records) {
     if (contracts::is_erased(services_.state(), one.record)) return out;

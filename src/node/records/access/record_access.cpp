@@ -68,7 +68,7 @@ Error destroyed_error(const ledger::Genesis& genesis, TimeMs erased_at, const st
 Result<void> RecordAccess::check_not_destroyed(const RecordRef& record) const {
   const auto state = contracts::find_record(parts_.chain.state(), record.record);
   if (!state || !state->is_erased() || !parts_.records.is_destroyed(record)) return ok();
-  return destroyed_error(parts_.genesis, state->erased_at, "this institution");
+  return destroyed_error(parts_.genesis, state->marks.erased_at, "this institution");
 }
 
 Result<void> RecordAccess::check_original_exists(const RecordId& record) const {
@@ -77,7 +77,8 @@ Result<void> RecordAccess::check_original_exists(const RecordId& record) const {
   if (!row || !row->is_erased()) return ok();
   const auto answer = contracts::find_erasure(state, record, row->custodian);
   if (!answer || !answer->is_destroyed()) return ok();
-  return destroyed_error(parts_.genesis, row->erased_at, institution_name(state, row->custodian));
+  return destroyed_error(parts_.genesis, row->marks.erased_at,
+                         institution_name(state, row->custodian));
 }
 
 Result<void> RecordAccess::check_reviewable(const contracts::ClaimState& claim) const {
