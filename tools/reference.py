@@ -231,6 +231,7 @@ VALUES = {
     "text": "text", "level": "text", "path": "path", "institution_id": "64 hexadecimal digits", "address": "IP address:port",
     "loopback_address": "loopback address:port", "span": "duration", "retention": 'duration or `"forever"`', "command": "command",
     "syslog_listener": "list of two texts", "log_programs": "list of texts", "addresses": "table",
+    "hundredths": "0 to 1,000, with up to two decimals", "true_or_false": "`true` or `false`",
 }
 
 
@@ -244,6 +245,8 @@ def option_facts() -> dict[str, tuple[str, str]]:
         values = " to ".join(f"{number_of(initial.get(one, one)):,}" for one in bounds) if kind == "number" else VALUES[kind]
         if member not in initial:
             default = "required" if f'bad("{name}", "is missing")' in parser else "empty"
+        elif kind == "hundredths":
+            default = f"`{number_of(initial[member]) / 100:g}`"
         elif kind in ("span", "retention"):
             count, unit = span_of(number_of(initial[member]))
             default = f'`"{count}{unit[0]}"`'

@@ -414,7 +414,7 @@ std::string filled(const std::string& document) {
                    type_sections<BillDetails, SpecialDisease, Prescription, PublicSettlement,
                                  SettlementTerms, Liability3, LiabilityTerms, Benefit, CodeRange,
                                  DeductibleGroup3, Tier, PolicyTerms, ProductClass, ClassAmount,
-                                 ProductSharer, BothLanguages, CodeList>());
+                                 ProductSharer, BothLanguages, CodeList, PublicFile>());
 }
 
 /// The rows between the markers of a frozen block: number and name.

@@ -147,6 +147,25 @@ TEST_CASE("lists: an institution publishes 1,000 versions a day", "[figures]") {
   CHECK(world.run("X", next).applied());
 }
 
+TEST_CASE("public files: version 3 refuses them before any other check", "[figures]") {
+  CityChain world;
+  for (const char* sender : {"bureau", "X", "A"}) {
+    CHECK(world.run(sender, list_of(1, CatalogKind::file)).code() == Code::content_malformed);
+  }
+}
+
+TEST_CASE("public files: validators treat them as lists", "[figures]") {
+  CityChain world(4);
+  const CatalogPublish file = list_of(1, CatalogKind::file);
+  CHECK(world.run("A", file).code() == Code::institution_kind_not_allowed);
+  const auto publisher = GENERATE(as<std::string>{}, "X", "bureau");
+  REQUIRE(world.run(publisher, file).applied());
+  CHECK(world.run(publisher, file).code() == Code::catalog_exists);
+  CHECK(world.run(publisher, list_of(2, CatalogKind::items)).code() == Code::catalog_kind_differs);
+  CHECK(world.read<ListsOfDay>(keys::lists_of_day(world.institution(publisher)))->count == 1);
+  CHECK_FALSE(world.state().read(keys::catalog_content(file.content)).has_value());
+}
+
 TEST_CASE("maps: they count as lists do, and no insurer publishes one", "[figures]") {
   CityChain world;
   for (std::uint32_t version = 1; version <= 1'000; ++version) {

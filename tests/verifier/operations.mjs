@@ -451,7 +451,7 @@ export const CatalogPublish = extended('CatalogPublish', [
   ['catalog', fixed(32)],
   ['catalog_version', u32],
   ['content', fixed(32)],
-], ['kind', enumeration('CatalogKind', { 1: 'institutions', 2: 'items', 3: 'diagnoses' })]);
+], ['kind', enumeration('CatalogKind', { 1: 'institutions', 2: 'items', 3: 'diagnoses', 4: 'file' })]);
 
 export const SystemSweep = struct('SystemSweep', [
   ['version', version(1)],

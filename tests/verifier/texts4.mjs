@@ -24,6 +24,7 @@ export const NAMES_4 = new Map([
   ['registration', { en: 'stay or visit', zh: '就诊' }],
   ['registration=not_checked', { en: 'registration not checked', zh: '就诊登记未经核验' }],
   ['registration=none', { en: 'no registration named', zh: '未注明就诊登记' }],
+  ['list_kind=file', { en: 'public file', zh: '公开文件' }],
   ['asked_by', { en: 'member for whom the program read', zh: '要求程序调阅的人员' }],
   ['adjuster', { en: 'adjuster who decided', zh: '作出决定的理赔人员' }],
   ['acting_program', { en: 'program that sent the request', zh: '提交请求的程序' }],

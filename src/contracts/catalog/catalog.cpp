@@ -23,7 +23,7 @@ Code check_version(const OperationContext& context, const CatalogPublish& conten
   return before->kind == content.kind ? Code::applied : Code::catalog_kind_differs;
 }
 
-/// Every node fetches all lists and maps, and reads their rows for each decision.
+/// Every node fetches all lists, maps and files, and reads their rows for each decision.
 Code count_list(OperationContext& context) {
   Bytes key = keys::lists_of_day(context.sender.institution);
   auto lists = context.state.read_as<ListsOfDay>(key).value_or(ListsOfDay{});

@@ -32,6 +32,7 @@ constexpr std::array kNames4 = {
     NameText{"registration", "stay or visit", "就诊"},
     NameText{"registration=not_checked", "registration not checked", "就诊登记未经核验"},
     NameText{"registration=none", "no registration named", "未注明就诊登记"},
+    NameText{"list_kind=file", "public file", "公开文件"},
     NameText{"asked_by", "member for whom the program read", "要求程序调阅的人员"},
     NameText{"adjuster", "adjuster who decided", "作出决定的理赔人员"},
     NameText{"acting_program", "program that sent the request", "提交请求的程序"},

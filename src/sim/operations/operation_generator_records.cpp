@@ -303,7 +303,7 @@ void OperationGenerator::publish_catalog() {
   content.content = draw_id<Hash>(prng_);
   InstitutionId publisher = world_.bureau;
   if (draws_version_3()) {
-    content.kind = static_cast<contracts::CatalogKind>(prng_.below(4));
+    content.kind = static_cast<contracts::CatalogKind>(prng_.below(is_version_4() ? 5 : 4));
     publisher = one_of(world_.institutions);
   }
   add(actor(publisher, Role::agent), content);

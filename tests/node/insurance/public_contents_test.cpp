@@ -6,6 +6,7 @@
 #include "node/claims/years/stated_inputs.h"
 #include "node/hospital_node.h"
 #include "node/insurance/products/content_exchange.h"
+#include "node/insurance/products/public_files.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -147,6 +148,60 @@ TEST_CASE("contents: each institution that named a content is asked for it", "[c
   node.move_clock(kMapOnItsWayMs);
   node.services().reconciler.run_due();
   CHECK(problem);
+}
+
+TEST_CASE("public files: a missing one is fetched, and stops nothing", "[contents]") {
+  test::HospitalNode node;
+  const auto contents = PublicContents::open(node.path("contents")).value();
+  const bool is_own = GENERATE(false, true);
+  const contracts::PublicFile file{{}, "later_type", "{}"};
+  const auto sent = file_publication(numbered<CatalogId>(5), file, 258).value();
+  node.write(keys::catalog(sent.catalog, sent.catalog_version),
+             contracts::CatalogState{
+                 {}, is_own ? node.self() : node.insurer(), sent.content, node.clock(), sent.kind});
+  const auto listed = [&](std::string_view type) {
+    return public_files(node.services().state(), *contents, type);
+  };
+  CHECK_FALSE(listed("regions").at(0).is_here);
+  CHECK(check_maps(node.services(), *contents, node.clock()).has_value());
+
+  std::set<InstitutionId> asked;
+  node.on_sent = [&](const InstitutionId& to, const Bytes&) { asked.insert(to); };
+  std::optional<std::string> problem;
+  ContentExchange exchange(node.services(), *contents, [&](const auto& text) { problem = text; });
+  const auto wait = [&] {
+    for (int i = 0; i < 3; ++i) {
+      node.services().reconciler.run_due();
+      node.move_clock(kMapOnItsWayMs);
+    }
+  };
+  wait();
+  CHECK(asked.size() == (is_own ? 2U : 1U));
+  CHECK_FALSE(problem);
+
+  SECTION("another node sends it") {
+    node.services().peers.on_message(node.insurer(), encode(ContentReply{{}, encode(file)}));
+  }
+  SECTION("the node stores it itself") { REQUIRE(contents->put(encode(file)).has_value()); }
+  wait();
+  asked.clear();
+  wait();
+  CHECK(asked.empty());
+  CHECK(listed("regions").empty());
+  const PublishedFile found = listed(file.type).at(0);
+  CHECK((found.is_here && found.id == sent.catalog && found.version == 258));
+  CHECK(contents->file(found.content).value().text == file.text);
+}
+
+TEST_CASE("public files: they have limits, and no list has their kind", "[contents]") {
+  contracts::PublicFile file{{}, "regions", std::string(contracts::PublicFile::kTextBytesMax, ' ')};
+  CHECK(file_publication({}, file).has_value());
+  file.text += ' ';
+  CHECK_FALSE(file_publication({}, file).has_value());
+  CHECK_FALSE(file_publication({}, {{}, "regions", "\xFF"}).has_value());
+  CHECK_FALSE(file_publication({}, {{}, "", "{}"}).has_value());
+  const contracts::CodeList list{{}, contracts::CatalogKind::file, {"表", "list"}, {}};
+  CHECK_FALSE(PublicContents::check(encode(list)).has_value());
 }
 
 }  // namespace

@@ -39,6 +39,19 @@ TEST_CASE("access logs come by syslog and from programs", "[config]") {
   require_refused(kLeast + "access_keep_days = 7", "40 to");
 }
 
+TEST_CASE("the options of laboratory and office are read exactly", "[config]") {
+  CHECK(parse(kLeast + "lab_folder = 'lab'")->lab_folder == "/srv/node/lab");
+  CHECK(parse(kLeast)->lab_budget_hundredths == 1'000);
+  CHECK(parse(kLeast + "lab_budget = 3")->lab_budget_hundredths == 300);
+  CHECK(parse(kLeast + "lab_budget = 2.3")->lab_budget_hundredths == 230);
+  for (const char* wrong : {"-1", "1000.01", "0.125", "nan", "inf", "'2'", "true"}) {
+    require_refused(kLeast + "lab_budget = " + wrong, "two decimals");
+  }
+  CHECK_FALSE(parse(kLeast)->region_office);
+  CHECK(parse(kLeast + "region_office = true")->region_office);
+  require_refused(kLeast + "region_office = 'false'", "true or false");
+}
+
 TEST_CASE("a bureau may name a program that looks up settlements", "[config]") {
   CHECK(parse(kLeast + "premium_program = ['/bin/sh', 'debit']")->premium_program.size() == 2);
   require_refused(kLeast + "premium_program = ['sh']", "premium_program");

@@ -335,6 +335,8 @@ class RequiredCheck {
       if (product.insurer == self_) need(product.content);
     });
     each<contracts::CatalogState>("catalog/", [&](BytesView, const auto& catalog) {
+      // The node works without a public file, and fetches it from any other node.
+      if (catalog.kind == contracts::CatalogKind::file) return;
       if (catalog.publisher == self_) need(catalog.content);
     });
   }

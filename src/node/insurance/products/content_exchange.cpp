@@ -48,14 +48,16 @@ void ContentExchange::want_all() {
   });
   ledger::for_each_row(services_.state(), to_bytes("catalog/"), [&](const ledger::KeyValue& row) {
     const auto catalog = decode<contracts::CatalogState>(row.value);
-    if (catalog) want(catalog->content, catalog->publisher);
+    if (catalog)
+      want(catalog->content, catalog->publisher, catalog->kind == contracts::CatalogKind::file);
   });
 }
 
-void ContentExchange::want(const Hash& content, const InstitutionId& publisher) {
+void ContentExchange::want(const Hash& content, const InstitutionId& publisher, bool is_file) {
   if (content.is_zero()) return;
+  is_only_file_.try_emplace(content, true).first->second &= is_file;
   if (const std::uintmax_t size = contents_.size_of(content); size > 0) {
-    stored_bytes_[publisher] += size;
+    stored_bytes_[{publisher, is_file}] += size;
     return;
   }
   if (publisher == services_.self) return want_again(content);
@@ -64,9 +66,17 @@ void ContentExchange::want(const Hash& content, const InstitutionId& publisher) 
   if (std::ranges::count(publishers, publisher) == 0) publishers.push_back(publisher);
 }
 
+bool ContentExchange::is_only_file(const Hash& content) const {
+  const auto found = is_only_file_.find(content);
+  return found != is_only_file_.end() && found->second;
+}
+
 void ContentExchange::want_again(const Hash& content) {
-  spdlog::warn("contents/{}.content was lost or damaged; other nodes are asked for it",
-               content.hex());
+  // A publisher may store its file only after the chain has named it.
+  if (!is_only_file(content)) {
+    spdlog::warn("contents/{}.content was lost or damaged; other nodes are asked for it",
+                 content.hex());
+  }
   Wanted& wanted = wanted_[content];
   wanted.was_here = true;
   wanted.publishers.clear();
@@ -86,7 +96,8 @@ void ContentExchange::on_product(const contracts::ProductRegistered& event) {
 void ContentExchange::on_catalog(const contracts::CatalogPublished& event) {
   const auto catalog = ledger::read_as<contracts::CatalogState>(
       services_.state(), contracts::keys::catalog(event.catalog, event.catalog_version));
-  if (catalog) want(catalog->content, event.publisher);
+  if (catalog)
+    want(catalog->content, event.publisher, catalog->kind == contracts::CatalogKind::file);
 }
 
 void ContentExchange::on_request(const InstitutionId& from, const Hash& content) {
@@ -107,10 +118,11 @@ void ContentExchange::on_reply(BytesView bytes) {
   // Store only requested contents, so that other nodes cannot fill the disk.
   const auto wanted = wanted_.find(hash);
   if (wanted == wanted_.end()) return;
-  const auto stored_bytes = [&](const InstitutionId& one) { return stored_bytes_[one]; };
+  const bool is_file = is_only_file(hash);
+  const auto stored_bytes = [&](const InstitutionId& one) { return stored_bytes_[{one, is_file}]; };
   const InstitutionId publisher =
       *std::ranges::min_element(wanted->second.publishers, {}, stored_bytes);
-  const auto stored = store(bytes, publisher);
+  const auto stored = store(bytes, stored_bytes_[{publisher, is_file}]);
   if (stored || stored.error().code != Errc::io_failed) {
     wanted_.erase(wanted);
     fetches_.enqueue(hash);
@@ -121,9 +133,8 @@ void ContentExchange::on_reply(BytesView bytes) {
   }
 }
 
-Result<void> ContentExchange::store(BytesView bytes, const InstitutionId& publisher) {
+Result<void> ContentExchange::store(BytesView bytes, std::uintmax_t& sum) {
   TRY(PublicContents::check(bytes));
-  std::uintmax_t& sum = stored_bytes_[publisher];
   if (sum + bytes.size() > kShareBytes) {
     return fail(Errc::limit_exceeded, "this node keeps 256 MiB of that institution's already");
   }
@@ -135,6 +146,10 @@ Result<void> ContentExchange::store(BytesView bytes, const InstitutionId& publis
 Next ContentExchange::ask(const Hash& content) {
   const auto found = wanted_.find(content);
   if (found == wanted_.end()) return Next::done();
+  if (contents_.size_of(content) > 0) {
+    wanted_.erase(found);
+    return Next::done();
+  }
   Wanted& wanted = found->second;
   const TimeMs now = services_.clock();
   const InstitutionId publisher = wanted.publishers[wanted.asked++ % wanted.publishers.size()];
@@ -143,7 +158,9 @@ Next ContentExchange::ask(const Hash& content) {
       is_there ? std::clamp(2 * wanted.pause_ms, kAskAgainMinMs, kAskAgainMaxMs) : kAskAgainMinMs;
   if (wanted.since == TimeMs{}) wanted.since = now;
   services_.send(publisher, encode(ContentRequest{{}, content}));
-  return Next::when_online(publisher, "a product, code map or list has not arrived",
+  return Next::when_online(publisher,
+                           is_only_file(content) ? "a public file has not arrived"
+                                                 : "a product, code map or list has not arrived",
                            now + wanted.pause_ms + wanted_.size() / kContentsPerMs);
 }
 
@@ -158,6 +175,7 @@ Next ContentExchange::report_missing() {
 std::optional<std::string> ContentExchange::missing_text(TimeMs now) const {
   std::map<InstitutionId, std::size_t> missing;
   for (const auto& [content, wanted] : wanted_) {
+    if (is_only_file(content)) continue;  // no claim needs it
     const std::uint64_t patience_ms = wanted.was_here ? kLostMs : kMapOnItsWayMs;
     if (wanted.since == TimeMs{} || now < wanted.since + patience_ms) continue;
     if (wanted.was_here) {

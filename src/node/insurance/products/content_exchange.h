@@ -1,7 +1,8 @@
 /// Fetches public contents that the chain names and this node does not have, from the institutions
 /// that published them. Sends own ones to nodes that ask.
 ///
-/// Bounds:  kShareBytes on the disk for the contents of one institution.
+/// Bounds:  kShareBytes on the disk for the contents of one institution, and as much for its
+///          public files, so that these displace nothing that claims need.
 /// Threads: only the event loop, except for on_request().
 #pragma once
 
@@ -36,10 +37,11 @@ class ContentExchange {
   Next ask(const Hash& content);
   Next report_missing();
   std::optional<std::string> missing_text(TimeMs now) const;
-  void want(const Hash& content, const InstitutionId& publisher);
+  void want(const Hash& content, const InstitutionId& publisher, bool is_file = false);
+  bool is_only_file(const Hash& content) const;
   /// For a content that was here before: each node may have it.
   void want_again(const Hash& content);
-  Result<void> store(BytesView bytes, const InstitutionId& publisher);
+  Result<void> store(BytesView bytes, std::uintmax_t& sum);
 
   static constexpr std::uintmax_t kShareBytes = 256 * 1024 * 1024;
   static constexpr std::uint64_t kAskAgainMinMs = 2'000;
@@ -65,8 +67,11 @@ class ContentExchange {
   const Report report_;
   std::optional<std::string> reported_;
   std::map<Hash, Wanted> wanted_;
-  std::map<InstitutionId, std::uintmax_t> stored_bytes_;  ///< by publisher
-  std::mutex mutex_;                                      // guards answered_ms_
+  /// For each content of the chain: whether it is named only as a public file.
+  std::map<Hash, bool> is_only_file_;
+  /// By publisher, and true for its public files.
+  std::map<std::pair<InstitutionId, bool>, std::uintmax_t> stored_bytes_;
+  std::mutex mutex_;  // guards answered_ms_
   std::map<std::pair<InstitutionId, Hash>, std::uint64_t> answered_ms_;
   Controller<Hash> fetches_;
   Task missing_;
