@@ -59,6 +59,7 @@
 #include "node/records/access/record_index.h"
 #include "node/records/access/record_sender.h"
 #include "node/records/reports/access_reports.h"
+#include "node/regions/office/office.h"
 #include "node/risk/access_notices.h"
 #include "node/risk/emergency_reviews.h"
 #include "node/risk/flags.h"
@@ -211,6 +212,8 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::unique_ptr<ClaimAdjudicator> adjudication;
   std::unique_ptr<DecisionCountersigner> countersign;
   std::optional<Counter> counter;
+  regions::DirectoryInForce region_directory{services, *contents};
+  std::optional<regions::Office> office;
   UncollectedPayouts uncollected{
       services, std::bind_front(&Monitor::set_problem, &monitor, "uncollected payouts")};
   std::unique_ptr<BillDeposits> deposits;

@@ -152,8 +152,8 @@ contracts::RecordsRead own_bill_reading(const ApiCall& call, const EncounterId& 
   contracts::RecordsRead reading;
   reading.record = {reported.payload.record, reported.payload.version};
   // The request has no purpose, so the node records the usual one of the role.
-  reading.purpose =
-      call.member.has(Role::data_officer) ? contracts::Purpose::hoperat : contracts::Purpose::treat;
+  const bool is_clerk = call.member.has(Role::data_officer) || services.config.region_office;
+  reading.purpose = is_clerk ? contracts::Purpose::hoperat : contracts::Purpose::treat;
   reading.basis = {contracts::BasisKind::care, contracts::id_cast<Hash>(stay)};
   reading.vault = services.vault_member;
   reading.originator = {services.self, call.member.member.id, contracts::SignedBy::institution};

@@ -44,6 +44,12 @@ class Counter {
   /// Returns whether the member has a look at this version of a bill already.
   bool note_look(const ApiCall& call, const Commitment& bill, bool is_recorded);
 
+  /// Waits for the insurers until `end`. `sent`: of check_bill(); none for a reversal.
+  Result<v1::ReportedSplit> answer_report(const ApiCall& call, const DischargeOutcome& outcome,
+                                          std::chrono::steady_clock::time_point end,
+                                          const std::optional<Hash>& sent);
+  Result<Split> leave(const ApiCall& call, const v1::Leave::In& in);
+
  private:
   Result<Cover> cover(const ApiCall& call, const v1::AskCover::In& in) const;
   Result<Preview> preview(const ApiCall& call, const v1::PreviewBill::In& in) const;
@@ -52,13 +58,8 @@ class Counter {
   /// Adds the faults that only the counter stops for. Returns the BillHashes::bill of the bill.
   Result<Hash> check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item,
                           GateOptions& gate) const;
-  /// `sent`: of check_bill(); none for a reversal.
-  Result<v1::ReportedSplit> answer_report(const ApiCall& call, const DischargeOutcome& outcome,
-                                          std::chrono::steady_clock::time_point end,
-                                          const std::optional<Hash>& sent);
   /// Asks the insurers that wait for a paper or a person why, but not after `end`.
   void add_reasons(Split& split, std::chrono::steady_clock::time_point end) const;
-  Result<Split> leave(const ApiCall& call, const v1::Leave::In& in);
   Result<Split> certified_split(const ApiCall& call, const EncounterId& stay) const;
   Result<void> record_look(const ApiCall& call, const EncounterId& stay);
 
