@@ -48,7 +48,7 @@ constexpr std::array kCodesOfProtocol3 = std::to_array<NumberRange>({{25, 25},
 constexpr std::array kKindsOfProtocol3 = std::to_array<NumberRange>(
     {{20, 20}, {302, 302}, {312, 312}, {315, 316}, {417, 417}, {501, 501}});
 constexpr std::array kCodesOfProtocol4 =
-    std::to_array<NumberRange>({{99, 99}, {250, 257}, {476, 476}});
+    std::to_array<NumberRange>({{99, 99}, {250, 257}, {476, 480}});
 
 Error invalid(std::string what) { return fail(Errc::evidence_invalid, std::move(what)); }
 

@@ -4,7 +4,7 @@ baolian_test(baolian_contracts_test LABEL unit
           claim_payload_test.cpp claims_test.cpp claim_states_test.cpp decisions_test.cpp follow_up_test.cpp
           inconsistent_state_test.cpp sweep_test.cpp person_key_test.cpp member_cache_test.cpp amend_test.cpp scenario_test.cpp evidence2_test.cpp formats_test.cpp
           replacement_test.cpp reopening_test.cpp protocol4_test.cpp next_bill_test.cpp accounts_test.cpp claim_states3_test.cpp policy_life_test.cpp product_figures_test.cpp
-  ALONE erasure_test.cpp policies_test.cpp governance_test.cpp protocol2_test.cpp protocol3_test.cpp table_test.cpp
+  ALONE erasure_test.cpp export_test.cpp policies_test.cpp governance_test.cpp protocol2_test.cpp protocol3_test.cpp table_test.cpp
   LINK baolian::contracts)
 
 # The engine has no part in execution, so its tests are a program of their own.

@@ -336,7 +336,7 @@ std::string contents() {
          content_section<AccountsSettle>() + content_section<PoliciesPremium>() +
          content_section<PoliciesEnd>() + content_section<PoliciesSetBalances>() +
          content_section<ProductReport>() + content_section<RecordsErase>() +
-         content_section<RecordsEraseReceipt>();
+         content_section<RecordsEraseReceipt>() + content_section<RecordsExport>();
   return out + sums();
 }
 
@@ -370,7 +370,8 @@ std::string events() {
          event_section<AccountSettled>() + event_section<AccountsOverdue>() +
          event_section<PremiumsAnswered>() + event_section<PoliciesEnded>() +
          event_section<BalancesSet>() + event_section<ProductReported>() +
-         event_section<RecordErased>() + event_section<ErasureAnswered>();
+         event_section<RecordErased>() + event_section<ErasureAnswered>() +
+         event_section<RecordExported>();
   return out;
 }
 

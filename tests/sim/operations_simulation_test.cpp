@@ -34,14 +34,17 @@ TEST_CASE("operations sim: no operation meets a state that its rule does not exp
 
 TEST_CASE("operations sim: version 4, from the genesis and by a vote", "[sim][operations]") {
   std::uint64_t receipts = 0;
+  std::uint64_t exports = 0;
   for (const std::uint64_t seed : {15U, 18U}) {
     const OperationsConfig config{.seed = seed, .blocks = 1'000};
     INFO("repeat with: " << repeating_command(config));
     OperationsReport report = simulate_operations(config);
     CHECK(report.violation.value_or("") == "");
     receipts += report.applied[contracts::OperationKind::records_erase_receipt];
+    exports += report.applied[contracts::OperationKind::records_export];
   }
   CHECK(receipts > 0);
+  CHECK(exports > 0);
 }
 
 TEST_CASE("operations sim: the audit of policies finds each broken rule", "[sim][policy_audit]") {

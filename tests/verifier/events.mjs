@@ -315,6 +315,15 @@ export const ListQueried = struct('ListQueried', [
   ['member', fixed(32)],
 ]);
 
+export const RecordExported = struct('RecordExported', [
+  ['version', version(1)],
+  ['exporter', fixed(32)],
+  ['home', fixed(32)],
+  ['encounter', option(fixed(32))],
+  ['record', option(RecordRef)],
+  ['subject', option(SubjectId)],
+]);
+
 export const RecordErased = struct('RecordErased', [
   ['version', version(1)],
   ['record', RecordRef],
@@ -400,6 +409,7 @@ const TABLE = [
   [207, 'list_queried', ListQueried],
   [208, 'deposited', Deposited],
   [209, 'accesses_reported', AccessesReported],
+  [210, 'record_exported', RecordExported],
   [211, 'record_erased', RecordErased],
   [212, 'erasure_answered', ErasureAnswered],
   [301, 'product_registered', ProductRegistered],

@@ -7,6 +7,7 @@
 // Rows that belong to a line of a batch also get its number i.
 
 import { ZERO_HASH } from './crypto.mjs';
+import { RECORDS_EXPORT } from './exportrows.mjs';
 import { POLICY_ROWS } from './policyrows.mjs';
 import { DATE, ENCOUNTER, INSTITUTION, MONTH, POLICY, RECORD, SET, SUBJECT, agreed, always, attested, bySender, enforced, stated } from './rows.mjs';
 
@@ -787,6 +788,7 @@ const FACT_ROWS_2 = new Map([
   ['records.request', RECORDS_REQUEST_2],
   ['records.list', RECORDS_LIST],
   ['records.deposit', RECORDS_DEPOSIT],
+  ['records.export', RECORDS_EXPORT],
   ['records.erase', RECORDS_ERASE],
   ['records.erase_receipt', RECORDS_ERASE_RECEIPT],
   ['policies.enrol', POLICIES_ENROL_2],

@@ -209,6 +209,16 @@ export const RecordsReceive = struct('RecordsReceive', [
   ['journal', Journal],
 ]);
 
+const ExportedStay = struct('ExportedStay', [['encounter', fixed(32)], ['bill_version', option(u32)]]);
+
+export const RecordsExport = struct('RecordsExport', [
+  ['version', version(1)],
+  ['employee', Originator],
+  ['home', fixed(32)],
+  ['message', fixed(32)],
+  ['stay', option(ExportedStay)],
+]);
+
 export const RecordsErase = struct('RecordsErase', [['version', version(1)], ['record', fixed(32)], ['employee', Originator], ['form', fixed(32)]]);
 
 export const RecordsEraseReceipt = struct('RecordsEraseReceipt', [['version', version(1)], ['record', RecordRef], ['kept_until', option(u32)]]);
@@ -499,7 +509,7 @@ const TABLE = [
   [204, 'records.release', RecordsRelease],
   [205, 'records.receive', RecordsReceive],
   [206, 'records.list', RecordsList],
-  [207, 'records.export', null],
+  [207, 'records.export', RecordsExport],
   [208, 'records.break_glass', null],
   [209, 'records.report', RecordsReport],
   [210, 'records.restrict', null],

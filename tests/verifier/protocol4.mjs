@@ -13,6 +13,10 @@ export const PROTOCOL_4 = {
     [256, 'emergency_reason_missing'],
     [257, 'not_for_emergencies'],
     [476, 'insurer_is_reporter'],
+    [477, 'stay_exported'],
+    [478, 'stay_has_claims'],
+    [479, 'stay_not_exported'],
+    [480, 'home_wrong'],
   ]),
   kinds: new Map(),
 };

@@ -323,6 +323,7 @@ function testDocument(document) {
   section('facts of protocol version 3', () => testLeaves('leaves3.txt', 10, { texts: 3, offset: 480, protocol: 3 }));
   section('facts of corrections and accounts', () => testLeaves('leaves_settlement.txt', 10, { texts: 3, offset: 480, protocol: 3 }));
   section('facts of reopened claims', () => testLeaves('leaves_reopening.txt', 4, { texts: 3, offset: 480, protocol: 4 }));
+  section('facts of exports', () => testLeaves('leaves_export.txt', 4, { texts: 4, offset: 480, protocol: 4 }));
   section('facts of emergencies and erasures', () => testLeaves('leaves_erasure.txt', 7, { texts: 4, offset: 480, protocol: 4 }));
   section('facts of products and policies', () => testLeaves('leaves_policies.txt', 10, { texts: 3, offset: 480, protocol: 3 }));
   section('agreed needs two institutions', testAgreed);

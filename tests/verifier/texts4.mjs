@@ -9,6 +9,10 @@ export const TEMPLATES_4 = new Map([
     en: 'An erasure closes all versions of a record, except to claims and legal orders. That the person asked for it, and that a copy was destroyed or must be kept, is what the institutions stated and signed. The chain does not prove it.',
     zh: '病历删除后，其全部版本除理赔和依法调取外均不得调阅。删除系本人申请、副本已销毁或须继续保存，均为有关机构所作并签名的陈述，链上不予证明。',
   }],
+  [80, {
+    en: 'The chain knows a message for another region only by its commitment. It does not prove that the patient agreed, that the message arrived, or who read it there.',
+    zh: '发往其他地区的报文，链上仅登记其承诺值。患者是否同意、报文是否送达、在当地由谁调阅，链上均不予证明。',
+  }],
   [109, {
     en: 'Proved: {log}, {rows} in all; erasures and their receipts, {erasures} in all.',
     zh: '证明内容：{log}，共 {rows} 项；删除及其回执，共 {erasures} 项。',
@@ -52,4 +56,13 @@ export const NAMES_4 = new Map([
   ['reason=emergency_reason_missing', { en: 'no reason for the emergency was given', zh: '未说明紧急调阅理由' }],
   ['reason=not_for_emergencies', { en: 'no emergency opens this record', zh: '该病历不在紧急调阅范围内' }],
   ['reason=institution_kind_not_allowed', { en: 'this kind of institution may not do it', zh: '此类机构无此权限' }],
+  ['operation=records.export', { en: 'message to another region', zh: '发送跨区域报文' }],
+  ['reading=exported', { en: 'sent to another region', zh: '已发往其他地区' }],
+  ['reading=message', { en: 'message to another region; no reported bill named', zh: '已向其他地区发送报文，未注明已上报的账单' }],
+  ['home', { en: 'chain of the region that gets the message', zh: '接收地区的链标识' }],
+  ['message_commitment', { en: 'commitment to the message', zh: '报文承诺值' }],
+  ['reason=stay_exported', { en: 'the stay is settled in another region', zh: '本次就诊已转其他地区结算' }],
+  ['reason=stay_has_claims', { en: 'the stay has a claim on this chain', zh: '本次就诊已在本地立案' }],
+  ['reason=stay_not_exported', { en: 'no bill of the stay was sent to another region', zh: '本次就诊的账单尚未发往其他地区' }],
+  ['reason=home_wrong', { en: 'no other region is named', zh: '未指明其他地区' }],
 ]);

@@ -117,6 +117,7 @@ export function makeLimits(s) {
     ...ofKind[s.kind](),
     ...(s.facts.some(({ facts }) => facts.some(({ name }) => name === 'report_number')) ? [say(78, {})] : []),
     ...(countErasures(s) > 0 ? [say(79, {})] : []),
+    ...(s.evidence.texts >= 4 && s.facts.some(({ facts }) => facts.some(({ name }) => name === 'home')) ? [say(80, {})] : []),
     say(65, {}),
     ...(s.kind === 'state' ? [] : [say(71, {})]),
     say(66, {}),

@@ -18,6 +18,11 @@ constexpr std::array kTemplates4 = {
                  "what the institutions stated and signed. The chain does not prove it.",
                  "病历删除后，其全部版本除理赔和依法调取外均不得调阅。删除系本人申请、副本已销毁或"
                  "须继续保存，均为有关机构所作并签名的陈述，链上不予证明。"},
+    TextTemplate{80, "limits: a fact home",
+                 "The chain knows a message for another region only by its commitment. It does not "
+                 "prove that the patient agreed, that the message arrived, or who read it there.",
+                 "发往其他地区的报文，链上仅登记其承诺值。患者是否同意、报文是否送达、在当地由谁调"
+                 "阅，链上均不予证明。"},
     TextTemplate{109, "words: log_window with a fact erasure",
                  "Proved: {log}, {rows} in all; erasures and their receipts, {erasures} in all.",
                  "证明内容：{log}，共 {rows} 项；删除及其回执，共 {erasures} 项。"},
@@ -68,6 +73,19 @@ constexpr std::array kNames4 = {
              "该病历不在紧急调阅范围内"},
     NameText{"reason=institution_kind_not_allowed", "this kind of institution may not do it",
              "此类机构无此权限"},
+    NameText{"operation=records.export", "message to another region", "发送跨区域报文"},
+    NameText{"reading=exported", "sent to another region", "已发往其他地区"},
+    NameText{"reading=message", "message to another region; no reported bill named",
+             "已向其他地区发送报文，未注明已上报的账单"},
+    NameText{"home", "chain of the region that gets the message", "接收地区的链标识"},
+    NameText{"message_commitment", "commitment to the message", "报文承诺值"},
+    NameText{"reason=stay_exported", "the stay is settled in another region",
+             "本次就诊已转其他地区结算"},
+    NameText{"reason=stay_has_claims", "the stay has a claim on this chain",
+             "本次就诊已在本地立案"},
+    NameText{"reason=stay_not_exported", "no bill of the stay was sent to another region",
+             "本次就诊的账单尚未发往其他地区"},
+    NameText{"reason=home_wrong", "no other region is named", "未指明其他地区"},
 };
 
 }  // namespace

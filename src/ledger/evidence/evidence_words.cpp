@@ -195,6 +195,8 @@ std::vector<Sentence> evidence_limits(const Evidence& evidence, const Genesis& g
   };
   if (std::ranges::any_of(evidence.facts, is_report)) say(78);
   if (count_erasures(evidence) > 0) say(79);
+  const auto is_export = [](const FactGroup& group) { return find_fact(group, "home") != nullptr; };
+  if (evidence.texts >= 4 && std::ranges::any_of(evidence.facts, is_export)) say(80);
   say(65);
   if (!std::holds_alternative<StateQuestion>(evidence.question)) say(71);
   say(66);

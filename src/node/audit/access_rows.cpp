@@ -140,8 +140,27 @@ class AccessCollector {
       AccessRow& row =
           step(entry, *received, is_ok ? AccessOutcome::received : AccessOutcome::mismatched);
       if (is_ok) row.delivered = entry.time;
+    } else if (const auto exported = event_as<contracts::RecordExported>(event)) {
+      take_export(entry, operation, *exported);
     } else if (is_in_window(entry)) {
       take_erasure(entry, operation, event);
+    }
+  }
+
+  /// A message without a version of a bill is no access to a record.
+  void take_export(const ledger::LogEntry& entry, const ledger::Operation& operation,
+                   const contracts::RecordExported& event) {
+    const auto content = contracts::content_of<contracts::RecordsExport>(operation);
+    if (!content || !event.record) return;
+    AccessRow& row = add_row(entry, operation, AccessOutcome::exported, *event.record);
+    row.originator = content->employee;
+    row.purpose = contracts::Purpose::hpaymt;
+    row.basis.kind = contracts::BasisKind::care;
+    row.custodian = event.exporter;
+    row.home = event.home;
+    const auto member = member_by_id(chain_.state(), event.exporter, content->employee.member);
+    if (member && member->member.kind == ledger::MemberKind::system) {
+      row.mode = contracts::ReadMode::automatic;
     }
   }
 
@@ -331,7 +350,10 @@ json access_json(const ledger::StateReader& state, const AccessRow& row) {
         roles_json(member_by_id(state, row.originator.institution, row.asked_by));
     if (!row.is_asker_provable) out["asked_by_not_in_evidence"] = true;
   }
-  if (row.basis.kind == contracts::BasisKind::care) {
+  if (row.outcome == AccessOutcome::exported) {
+    out["basis"] = "form";
+    out["home"] = row.home.hex();
+  } else if (row.basis.kind == contracts::BasisKind::care) {
     out["registration"] = row.basis.id.is_zero() ? "none" : "not_checked";
   }
   if (row.for_unnamed) out["for_unnamed_person"] = true;

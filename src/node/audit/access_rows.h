@@ -23,10 +23,11 @@ enum class AccessOutcome : std::uint8_t {
   released = 4,    ///< sent by the custodian
   received = 5,    ///< arrived and opened
   mismatched = 6,  ///< the delivered record did not match
+  exported = 7,    ///< a bill was sent to another region
 };
 constexpr auto enum_names(AccessOutcome) {
-  return std::array<std::string_view, 7>{"",         "denied",   "read",      "granted",
-                                         "released", "received", "mismatched"};
+  return std::array<std::string_view, 8>{"",         "denied",   "read",       "granted",
+                                         "released", "received", "mismatched", "exported"};
 }
 
 struct AccessRow {
@@ -51,6 +52,7 @@ struct AccessRow {
   std::optional<GrantId> grant;  ///< for a request
   TimeMs delivered;              ///< for a request: when the record arrived; 0: not yet
   TimeMs released{};             ///< for a request: when the custodian sent it; 0: not yet
+  ChainId home{};                ///< for an export
 };
 
 /// An erasure or a receipt of one. The logs of accesses have it, but it counts as no access.

@@ -173,6 +173,7 @@ std::vector<ledger::TransactionBody> OperationGenerator::draw_block() {
     if (prng_.chance_percent(10)) access_in_emergency();
     if (prng_.chance_percent(5)) erase_record();
     if (prng_.chance_percent(15)) answer_erasure();
+    if (prng_.chance_percent(8)) export_stay();
   }
   if (drafts_.empty()) return {};
   if (prng_.chance_percent(10)) drafts_.push_back(one_of(drafts_));

@@ -163,6 +163,7 @@ class OperationGenerator {
   void report_accesses();
   void deposit_record();
   void access_in_emergency();
+  void export_stay();
   void erase_record();
   void answer_erasure();
   void publish_catalog();

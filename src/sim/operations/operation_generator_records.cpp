@@ -240,6 +240,22 @@ void OperationGenerator::access_in_emergency() {
   send(&contracts::RecordsRequest::recipient);
 }
 
+void OperationGenerator::export_stay() {
+  const auto stay = any<contracts::EncounterState>(keys::encounter);
+  if (!stay) return report();
+  const Actor officer = actor(stay->second.reporter, Role::data_officer);
+  contracts::RecordsExport content;
+  content.employee = originator(officer);
+  const auto home = contracts::home_of_stay(chain_.state(), stay->first);
+  content.home = home && prng_.chance_percent(80) ? *home : draw_id<ChainId>(prng_);
+  content.message = draw_id<Commitment>(prng_);
+  if (prng_.chance_percent(80)) {
+    content.stay = contracts::ExportedStay{stay->first};
+    if (prng_.chance_percent(70)) content.stay->bill_version = stay->second.payload.version;
+  }
+  add(actor(stay->second.reporter, Role::agent), content, {{Capacity::originator, officer.signer}});
+}
+
 void OperationGenerator::erase_record() {
   const auto record = any<contracts::RecordState>(keys::record);
   if (!record) return register_record();

@@ -34,6 +34,7 @@ std::string purpose_words(const json& access) {
 std::string basis_words(const json& access) {
   const std::string kind = text_at(access, "basis");
   if (kind == "legal") return "order";
+  if (kind == "form") return "signed form, only stated";
   if (kind == "break_glass") return "EMERGENCY, only stated";
   const auto id = access.find("basis_id");
   const bool has_id = id != access.end() && id->is_string();
@@ -50,6 +51,8 @@ std::string outcome_words(const json& access) {
   if (outcome == "granted") return "allowed, not delivered";
   if (outcome == "released") return "sent, not received";
   if (outcome == "mismatched") return "another record arrived";
+  if (access.contains("home_name")) return "sent to " + text_at(access, "home_name");
+  if (access.contains("home")) return "sent to the region of chain " + short_id(access["home"]);
   return outcome;
 }
 

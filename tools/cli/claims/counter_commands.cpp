@@ -83,6 +83,7 @@ void print_my_accesses(json answer) {
   auto& rows = answer["accesses"].get_ref<json::array_t&>();
   for (json& row : rows) {
     if (text_at(row, "basis") == "break_glass") row["purpose"] = "EMERGENCY";
+    if (text_at(row, "outcome") == "exported") row["outcome"] = "sent to another region";
   }
   for (json row : answer.value("reported", json::array())) {
     row["class"] = row["system"];

@@ -7,6 +7,7 @@ export const basisWords = defineWords({
   care: ['本机构病历', 'own record'],
   legal: ['依法调取', 'legal order'],
   break_glass: ['紧急情况', 'emergency'],
+  form: ['患者同意书（自述）', 'signed form (stated)'],
 });
 
 /** The texts of evidence files are fixed, and have another Chinese term for revoking than the screens. */

@@ -96,6 +96,16 @@ Result<json> audit_event(const Services& services, const Addresses& addresses, c
   if (access.at("basis") == "break_glass") {
     out["purposeOfEvent"].push_back(coded(hl7_system("v3-ActReason"), "BTG"));
   }
+  if (outcome == "exported") {
+    out["type"] = coding(kDicom, kExportEvent);
+    out.erase("subtype");
+    out["agent"][0] = {{"type", coded(kDicom, kDestinationRole)},
+                       {"who", reference("Organization", "chain", access.at("home"))},
+                       {"requestor", false}};
+    if (json& member = out["agent"][2]; member.is_object()) member.erase("type");  // no recipient
+    out["outcome"] = "0";
+    return out;
+  }
   if (outcome == "granted") return out;  // nothing has left the custodian, so it is open
   const bool is_success = outcome != "denied" && outcome != "mismatched";
   out["outcome"] = is_success ? "0" : "4";

@@ -145,6 +145,8 @@ void index_records(const Services& services, const ledger::Event& event) {
     if (!read->subject) add_record(services, read->record.record, changes);
   } else if (const auto granted = event_as<contracts::Granted>(event)) {
     if (!granted->subject) add_record(services, granted->record.record, changes);
+  } else if (const auto exported = event_as<contracts::RecordExported>(event)) {
+    if (exported->record) add_record(services, exported->record->record, changes);
   } else if (const auto registered = event_as<contracts::RecordRegistered>(event)) {
     add_record(services, registered->record.record, changes);
     if (registered->custodian == services.self) {

@@ -49,6 +49,7 @@ export const accessWords = defineWords({
   erased: ['已删除', 'erased'],
   destroyed: ['所存资料已销毁', 'copy destroyed'],
   kept: (date: string) => [`须保存至 ${date}`, `copy kept until ${date}`],
+  sentTo: (region: string) => [`已发往${region}`, `sent to ${region}`],
   afterEnd: ['发生在授权终止后', 'after a consent ended'],
 });
 
@@ -59,6 +60,7 @@ const outcomeWords = defineWords({
   granted: ['已准许，未送达', 'allowed, not delivered'],
   released: ['已发出，未接收', 'sent, not received'],
   mismatched: ['收到的病历不符', 'another record arrived'],
+  exported: ['已发往其他地区', 'sent to another region'],
 });
 
 export const gapWords = defineWords({
@@ -125,7 +127,8 @@ export const gapWords = defineWords({
 });
 
 export const purposeText = (access: Access) => chainWord('purpose', access.purpose);
-export const outcomeText = (access: Access) => wordFor(outcomeWords, access.outcome);
+export const outcomeText = (access: Access) =>
+  access.home_name ? accessWords.sentTo(access.home_name) : wordFor(outcomeWords, access.outcome);
 export const erasureText = ({ step, kept_until = '' }: Erasure) =>
   step === 'kept' ? accessWords.kept(kept_until) : accessWords[step];
 export const refusalText = ({ code, why, cause }: Access) =>
@@ -142,7 +145,7 @@ export function readerRole(access: Access): string {
 export function basisText({ basis, basis_id: id }: Pick<Access, 'basis' | 'basis_id'>): string {
   if (basis === 'break_glass') return accessWords.emergency;
   const kind = wordFor(basisWords, basis);
-  if (basis === 'care' || basis === 'legal') return kind;
+  if (basis === 'care' || basis === 'legal' || basis === 'form') return kind;
   return id ? `${kind} ${shortId(id)}` : accessWords.noneNamed(kind);
 }
 

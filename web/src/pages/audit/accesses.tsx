@@ -81,7 +81,11 @@ const either =
 
 function columnsOf(basis: Column<Access>['cell'], forAuditor?: boolean): Column<Row>[] {
   const tone = (row: Access) =>
-    isRefused(row) || row.basis === 'break_glass' ? 'bad' : ['read', 'received'].includes(row.outcome) ? 'ok' : 'warn';
+    isRefused(row) || row.basis === 'break_glass'
+      ? 'bad'
+      : ['read', 'received', 'exported'].includes(row.outcome)
+        ? 'ok'
+        : 'warn';
   const record = ({ record: id = '' }: Access | Erasure) => (forAuditor ? <RecordLink id={id} /> : <Id of={id} />);
   return [
     timeColumn(),

@@ -42,6 +42,7 @@ const withReported = ({ accesses, reported = [] }: Answer): Access[] =>
     .sort((a, b) => a.time_ms - b.time_ms);
 
 function sentence(access: Access): string {
+  if (access.outcome === 'exported') return words.sentAway;
   if (access.letter_for_name && !isRefused(access)) return words.openedLetter(access.letter_for_name);
   const role = access.read_by === 'program' ? 'program' : (access.roles.find((one) => one in readerWords) ?? 'staff');
   if (access.kind) return words.inOwnSystem(wordFor(readerWords, role), wordFor(didWords, access.kind));

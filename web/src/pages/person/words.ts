@@ -105,6 +105,7 @@ export const words = defineWords({
     `${who}调阅了您的${what}，用于${why}`,
     `${who} read your ${what} for ${why}`,
   ],
+  sentAway: ['您的账单已发往参保地，用于理赔', 'Your bill was sent to the region of your insurance'],
   openedLetter: (place: string) => [
     `程序调出了您的理赔通知书，供${place}的窗口或您的手机显示`,
     `A program opened your letter, for the counter of ${place} or for your phone`,
@@ -284,6 +285,7 @@ export const basisWords = defineWords({
   care: ['依据：该机构自有病历，就诊登记未经核验', 'Its own record; registration not checked'],
   legal: ['依据：法定调取手续', 'Under a legal order'],
   break_glass: ['依据：紧急救治', 'In an emergency'],
+  form: ['依据：该机构称您已签署同意书', 'It states that you signed a form'],
 });
 
 export const consentStateWords = defineWords({
