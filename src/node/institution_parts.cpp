@@ -544,7 +544,12 @@ ApiParts InstitutionParts::api_parts() const {
       [&all](const auto& call, const auto& log) { return all.audit->rights().admit(call, log); },
       [&all](const auto& facts) { return all.audit->rights().check_operation(facts); },
       [&all](const auto& key) { return all.phones->owner_of(key).has_value(); },
-      &all.reports.lists()};
+      &all.reports.lists(),
+      [&all](const ChainId& chain) {
+        const auto directory = all.region_directory.get();
+        const regions::Region* const region = directory ? (*directory)->find(chain) : nullptr;
+        return region != nullptr ? region->name : std::string();
+      }};
 }
 
 std::vector<ApiRoute> InstitutionParts::routes() const {

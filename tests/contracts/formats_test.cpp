@@ -304,13 +304,14 @@ std::string contents() {
            std::string(entry.name) + " | " + note_of(entry.availability) + " |\n";
   }
   out += "\nParts of contents:\n\n";
-  out += type_sections<SubjectId, Basis, Originator, Journal, RecordRef, ConsentException,
-                       ConsentTerms, ConsentReference, EnrolLine, PayloadRef, InvoiceLine, Filing,
-                       RecordList, Disclosure, PayoutLine, AccumulatorLine, AccumulatorAmount,
-                       InstitutionChange, StandingChange, NodeAddition, NodeChange, MemberKeyChange,
-                       GovernanceChanges, VersionSwitchBody, AdministratorSignature, EmergencyPlan,
-                       PseudonymChange, ReportedAccess, Settlement, AccountId, Sharer, EndLine,
-                       BalanceLine, PersonRow, DayReport, MonthReport>();
+  out +=
+      type_sections<SubjectId, Basis, Originator, Journal, RecordRef, ExportedStay,
+                    ConsentException, ConsentTerms, ConsentReference, EnrolLine, PayloadRef,
+                    InvoiceLine, Filing, RecordList, Disclosure, PayoutLine, AccumulatorLine,
+                    AccumulatorAmount, InstitutionChange, StandingChange, NodeAddition, NodeChange,
+                    MemberKeyChange, GovernanceChanges, VersionSwitchBody, AdministratorSignature,
+                    EmergencyPlan, PseudonymChange, ReportedAccess, Settlement, AccountId, Sharer,
+                    EndLine, BalanceLine, PersonRow, DayReport, MonthReport>();
   out += "Contents:\n\n";
   out += content_section<ConsentGive>() + content_section<ConsentConfirm>() +
          content_section<ConsentRevoke>() + content_section<ConsentRegisterKey>() +
@@ -387,16 +388,17 @@ std::string deadline_kinds() {
 
 std::string state_values() {
   return "## 17. State of the native contracts\n\nValues under the keys of section 9.\n\n" +
-         type_sections<
-             ChainRules, InstitutionState, MemberState, MemberKey, NonceWindow, ConsentState,
-             PersonKeyState, RecordState, RecordVersion, HolderState, GrantState, ProductState,
-             CatalogState, ListsOfDay, MembersEnrolled, PolicyEndState, EnrolmentConsent,
-             PolicyState, EncounterState, InvoiceState, DecisionRef, ClaimState, DecisionState,
-             PolicyTotal, AccumulatorState, ClaimPointer, QuestionState, MissingDelivery,
-             UnopenedDecision, GovernanceState, NodeState, StandingState, KeyCheckState,
-             ProposalState, RecentProposals, EvaluatorsState, PseudonymKeysState, AccessSourceState,
-             EncounterSettlement, InvoicePayout, PayoutState, AccountState, PolicyLife, ClassCount,
-             ProductPersons, ProductPayouts, ProductEntry, ErasureState, Marker>() +
+         type_sections<ChainRules, InstitutionState, MemberState, MemberKey, NonceWindow,
+                       ConsentState, PersonKeyState, RecordState, RecordMarks, RecordVersion,
+                       HolderState, GrantState, ProductState, CatalogState, ListsOfDay,
+                       MembersEnrolled, PolicyEndState, EnrolmentConsent, PolicyState,
+                       EncounterState, InvoiceState, DecisionRef, ClaimState, DecisionState,
+                       PolicyTotal, AccumulatorState, ClaimPointer, QuestionState, MissingDelivery,
+                       UnopenedDecision, GovernanceState, NodeState, StandingState, KeyCheckState,
+                       ProposalState, RecentProposals, EvaluatorsState, PseudonymKeysState,
+                       AccessSourceState, EncounterSettlement, InvoicePayout, PayoutState,
+                       AccountState, PolicyLife, ClassCount, ProductPersons, ProductPayouts,
+                       ProductEntry, ErasureState, Marker>() +
          "Kinds in the keys of deadlines:" + deadline_kinds() + ".\n\n" + parameters();
 }
 

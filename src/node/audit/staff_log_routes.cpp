@@ -10,6 +10,7 @@
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_fields.h"
+#include "node/runtime/api/resources.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -116,6 +117,15 @@ void name_own_readers(const Services& services, json& accesses) {
   }
 }
 
+void name_homes(const ApiParts& node, json& accesses) {
+  if (!node.region_name) return;
+  for (json& row : accesses) {
+    const auto home = ChainId::from_hex_text(row.value("home", ""));
+    const std::string name = home ? node.region_name(*home) : "";
+    if (!name.empty()) row["home_name"] = name;
+  }
+}
+
 /// The list has persons' numbers, so each look at it is recorded like a question about a person.
 Result<std::string> list_entries(const ApiCall& call) {
   const Services& services = call.services;
@@ -165,6 +175,7 @@ ApiHandler with_staff(ApiHandler ask) {
       TRY(add_own_staff(call.services, is_asked, window, answer));
     }
     name_own_readers(call.services, answer["accesses"]);
+    name_homes(call.node, answer["accesses"]);
     return answer.dump();
   };
 }

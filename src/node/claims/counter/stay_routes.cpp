@@ -52,7 +52,8 @@ v1::Stay stay_row(const StayParts& parts, const Services& services, const Earlie
       withdrawn_from.push_back(institution_name(services.state(), claim.insurer()));
   }
   const bool is_erased = contracts::is_erased(services.state(), report.state.payload.record);
-  const auto waiting = is_erased ? std::nullopt : parts.unfiled.waiting(report.state.record_list);
+  const bool is_closed = is_erased || contracts::home_of_stay(services.state(), report.encounter);
+  const auto waiting = is_closed ? std::nullopt : parts.unfiled.waiting(report.state.record_list);
   const auto left = waiting ? parts.filer.find(*waiting) : ClaimFiler::Fileable{};
   const char* waits_for = "nothing";
   if (waiting && claims.empty() && left.policies == 0 && left.own_policies.empty())
@@ -83,6 +84,7 @@ Result<v1::ListStays::Out> list_waiting_stays(const StayParts& parts, const ApiC
   for (const auto& [list, stay] : page) {
     const auto report = parts.reported.report_of(stay.encounter);
     if (report && report->state.record_list == list &&
+        !contracts::home_of_stay(call.services.state(), stay.encounter) &&
         !contracts::is_erased(call.services.state(), report->state.payload.record))
       out.stays.push_back(stay_row(parts, call.services, *report));
   }

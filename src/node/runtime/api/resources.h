@@ -47,6 +47,8 @@ struct ApiParts {
   /// before a signature is verified, so it must be quick.
   std::function<bool(const PublicKey&)> is_person_key = {};
   ReportedLists* reported = nullptr;
+  /// The name of a chain's region; empty if the directory of regions lacks it.
+  std::function<std::string(const ChainId&)> region_name = {};
 };
 
 std::vector<ApiRoute> status_routes();
