@@ -59,6 +59,7 @@
 #include "node/records/access/record_index.h"
 #include "node/records/access/record_sender.h"
 #include "node/records/reports/access_reports.h"
+#include "node/regions/bureau/directory_api.h"
 #include "node/regions/office/office.h"
 #include "node/risk/access_notices.h"
 #include "node/risk/emergency_reviews.h"
@@ -573,6 +574,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  product_terms_routes(),
                  pricing::simulation_routes(),
                  code_map_routes(),
+                 regions::directory_routes(),
                  patient_record_routes(),
                  emergency_count_routes(),
                  insured_routes(),

@@ -35,8 +35,8 @@ struct PublicFile {
   };
 };
 
-/// catalog.publish, by a bureau, a regulator or an operator; of a list or file also by an insurer. Versions
-/// are numbered from 1 without gaps.
+/// catalog.publish, by a bureau, a regulator or an operator; of a list or file also by an insurer.
+/// Versions are numbered from 1 without gaps.
 struct CatalogPublish {
   static constexpr OperationKind kKind = OperationKind::catalog_publish;
   Version<1> version;

@@ -319,6 +319,7 @@ def routes(world):
         "POST /v1/code-maps/lookup": Line("/v1/code-maps/lookup", {}),
         "POST /v1/code-maps/preview": Line("/v1/code-maps/preview", {"file_base64": "", "name": "x"}, may_fail=True),
         "POST /v1/catalog/check": Line("/v1/catalog/check", {"file_base64": ""}, may_fail=True),
+        "POST /v1/catalog/regions": Line("/v1/catalog/regions", {"file_base64": ""}, may_fail=True),
         "POST /v1/catalog": Line("/v1/catalog", {"content_base64": ""}, may_fail=True),
         "POST /v1/policies": Line("/v1/policies", enrol),
         "GET /v1/policies/*": Line(f"/v1/policies/{policy}", profiles=overseen, shows=facts("amount")),

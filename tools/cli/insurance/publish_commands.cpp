@@ -4,6 +4,7 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
+#include <tuple>
 
 #include "cli/claims/bill_view.h"
 #include "cli/insurance/code_map_commands.h"
@@ -19,6 +20,7 @@
 #include "formats/input/table.h"
 #include "node/claims/cases/years_api.h"
 #include "node/insurance/policies/policies_api.h"
+#include "node/regions/bureau/directory_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -91,9 +93,30 @@ void print_versions(const json& answer) {
   fmt::print("{}", table.text());
 }
 
+/// Also for a file with a mistake further down, so that the error is about a directory.
+bool is_regions_json(const std::string& text) {
+  bool is_found = false;
+  const auto look = [&is_found](int depth, json::parse_event_t event, const json& value) {
+    if (depth == 1 && event == json::parse_event_t::key && value == "regions") is_found = true;
+    return depth == 0;
+  };
+  std::ignore = json::parse(text, look, /*allow_exceptions=*/false);
+  return is_found;
+}
+
+Result<json> publish_regions(Context& context, const std::string& text,
+                             const PublishOptions& options) {
+  if (options.table.is_preview || !options.id.empty() || options.version != 0) {
+    return fail(Errc::bad_argument,
+                "a directory of regions takes no --preview, --catalog or --version-number");
+  }
+  return context.call<v1::PublishRegions>({.file_base64 = crypto::base64_encode(as_bytes(text))});
+}
+
 Result<json> publish_catalog(Context& context, const PublishOptions& options) {
   TRY(const std::string text, read_text_file(options.file, input::kCodeTableBytesMax));
   const bool is_json = input::begins_like_json(text) || options.file.ends_with(".json");
+  if (is_json && is_regions_json(text)) return publish_regions(context, text, options);
   const bool is_list = is_json && input::is_list_json(text);
   if (!is_json || options.table.is_preview) {
     if (is_list) return fail(Errc::bad_argument, "--preview is for code maps, and this is a list");
@@ -220,12 +243,14 @@ void add_publish_command(CLI::App& product_group, Context& context) {
 void add_catalog_commands(CLI::App& app, Context& context) {
   auto* group = add_group(app, "catalog", "Code maps, and the lists that products name");
   auto* command =
-      group->add_subcommand("publish", "Publish a code map, or the next version of a list");
+      group->add_subcommand("publish", "Publish a code map, a list or the directory of regions");
   command->footer(
       "For a bureau, regulator or operator; lists also for an insurer. A version of a list counts\n"
       "for services from tomorrow on, also under policies that exist.\n"
       "A code map is JSON, or a table (CSV, xlsx) with a pair of codes and the target's name in\n"
-      "each line. It replaces the whole map for its code system at once.\n\nExamples:\n"
+      "each line. It replaces the whole map for its code system at once.\n"
+      "A JSON file with \"regions\" replaces the directory of regions; only the bureau "
+      "may.\n\nExamples:\n"
       "  baolian catalog publish examples/catalog/icd10-pairs.csv --preview\n"
       "  baolian catalog publish special-drugs.json\n"
       "  baolian catalog publish examples/catalog/icd10-clinical-to-insurance.json");

@@ -1,5 +1,5 @@
-/// Public contents that the chain refers to by hash: products, code maps, lists and files. Missing ones
-/// are fetched from other nodes. The hash is checked, so a wrong answer is rejected.
+/// Public contents that the chain refers to by hash: products, code maps, lists and files. Missing
+/// ones are fetched from other nodes. The hash is checked, so a wrong answer is rejected.
 ///
 /// Persistence: one unencrypted file per content under `<data>/contents`.
 #pragma once

@@ -44,20 +44,6 @@ Result<Region> read_region(ledger::Json entry, const Directory& before) {
   return out;
 }
 
-/// Founders come first, in the order of the genesis. Zeros if the chain has no bureau.
-InstitutionId directory_publisher(const Services& services) {
-  for (const ledger::Members& members :
-       {ledger::first_members(services.genesis), services.members()}) {
-    for (const ledger::Institution& one : members.institutions()) {
-      if (std::ranges::count(one.kinds, ledger::InstitutionKind::medical_insurance) > 0 &&
-          contracts::standing_of(services.state(), one.id) != contracts::Standing::removed) {
-        return one.id;
-      }
-    }
-  }
-  return {};
-}
-
 Result<Region> as_home(const Services& services, const Region* region) {
   if (region == nullptr) {
     return directory_error(
@@ -73,6 +59,19 @@ Result<Region> as_home(const Services& services, const Region* region) {
 }
 
 }  // namespace
+
+InstitutionId directory_publisher(const Services& services) {
+  for (const ledger::Members& members :
+       {ledger::first_members(services.genesis), services.members()}) {
+    for (const ledger::Institution& one : members.institutions()) {
+      if (std::ranges::count(one.kinds, ledger::InstitutionKind::medical_insurance) > 0 &&
+          contracts::standing_of(services.state(), one.id) != contracts::Standing::removed) {
+        return one.id;
+      }
+    }
+  }
+  return {};
+}
 
 const Region* Directory::find(std::string_view code) const {
   const auto found = std::ranges::find(regions, code, &Region::code);

@@ -63,6 +63,10 @@ bool is_region_code(std::string_view text);
 /// ledger::parse_json_text().
 Result<Directory> read_directory(std::string_view json);
 
+/// The chain's first bureau. Founders come first, in the order of the genesis.
+/// Zeros if the chain has no bureau.
+InstitutionId directory_publisher(const Services& services);
+
 /// The directory that the chain's first bureau published last. It is parsed once.
 ///
 /// Threads: safe for concurrent use.
