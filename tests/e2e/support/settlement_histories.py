@@ -207,6 +207,9 @@ class Person:
         if out or away or self.city.net.protocol_version < 4:
             return out
         right, found = self.case.grants(self.done), {f"{policy} {stay}": granted(payer) for policy, stay, payer in claims}
+        for policy, stay, payer in claims:  # while adjusters look at a higher grant, the hospital shows the standing one
+            if granted(payer) < right.get(f"{policy} {stay}", 0) and self.city.claim(self.node(policy), payer["claim"]).get("state") == "in_review":
+                self.accept_overlap(policy, payer["claim"])
         return [f"granted {key} {text(found.get(key, 0))}, right: {text(right.get(key, 0))}" for key in right | found
                 if right.get(key, 0) != found.get(key, 0)] + [f"the split of {name} is not final" for name, one in self.splits.items() if not one["complete"]]
 
