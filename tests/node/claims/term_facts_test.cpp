@@ -57,10 +57,10 @@ struct CaseWithTerms {
   /// Without a code, the content never arrives.
   void publish(std::uint32_t version, const std::string& code) {
     const contracts::CodeList codes{{}, kKind, {"目录", "list"}, {{"", code, code}}};
-    const Hash content =
+    const Hash hash =
         code.empty() ? ledger::test::numbered<Hash>(version) : contents->put(encode(codes)).value();
     node.write(contracts::keys::catalog(list, version),
-               contracts::CatalogState{{}, node.insurer(), content, node.clock(), kKind});
+               contracts::CatalogState{{}, node.insurer(), hash, node.clock(), kKind});
   }
 
   Result<contracts::TermFacts> terms() const {
@@ -71,7 +71,7 @@ struct CaseWithTerms {
     DecisionFile decided;
     decided.settlement.emplace().facts.terms = stated;
     decided.settlement->policy = {policy.from_day, policy.to_day, 0};
-    return do_terms_hold(node.services(), *contents, file, {}, decided).value();
+    return do_terms_hold(node.services(), *contents, file, content, decided).value();
   }
 
   static constexpr auto kKind = contracts::CatalogKind::diagnoses;
@@ -80,6 +80,7 @@ struct CaseWithTerms {
       PublicContents::open(node.path("contents")).value();
   const CatalogId list = ledger::test::numbered<CatalogId>(1);
   CaseFile file;
+  contracts::ClaimsDecide content;
   contracts::PolicyState policy;
 };
 
@@ -165,6 +166,18 @@ TEST_CASE("terms: a decision after the end of a policy states the new last day",
   CHECK_FALSE(one.holds(terms));
   one.policy.to_day = ended.to_day;
   CHECK(one.holds(terms));
+}
+
+TEST_CASE("terms: an end that overtakes a grant counts only if it cuts the stay", "[terms]") {
+  const bool cuts_stay = GENERATE(false, true);
+  CaseWithTerms one;
+  one.content.engine = 5;
+  const contracts::TermFacts terms = one.terms().value();
+  contracts::PolicyState ended = one.policy;
+  ended.to_day = one.file.payload.discharged_day - (cuts_stay ? 1U : 0U);
+  ended.life.ended_at = TimeMs{1};
+  one.node.write(contracts::keys::policy(one.file.claim.policy), ended);
+  CHECK(one.holds(terms) == !cuts_stay);
 }
 
 TEST_CASE("terms: the rows of version 4 give the last day between two ends", "[terms]") {

@@ -293,10 +293,12 @@ Result<bool> do_terms_hold(const Services& services, const PublicContents& conte
   // If one block has both, either order is possible.
   const TimeMs ended_at = policy->life.ended_at;
   bool is_last_day_right = ended_at <= decided_at && days.to_day == last_covered_day(*policy);
-  if (!is_last_day_right && ended_at >= decided_at && days.to_day >= policy->to_day) {
-    // Blocks are read only if the days that the policy has lost concern this stay.
+  // An end can overtake a decision on its way to the chain.
+  const bool may_lack_end = content.engine >= 5 ? ended_at != TimeMs{} : ended_at >= decided_at;
+  if (!is_last_day_right && may_lack_end && days.to_day >= policy->to_day) {
+    // That matters only if the days that the policy has lost concern this stay.
     is_last_day_right = file.payload.discharged_day <= last_covered_day(*policy);
-    if (!is_last_day_right) {
+    if (!is_last_day_right && ended_at >= decided_at) {
       TRY(const auto then, last_day_before(services.chain, file.claim.policy, *policy, decided_at));
       is_last_day_right = days.to_day == then;
     }
