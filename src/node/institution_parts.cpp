@@ -51,6 +51,7 @@
 #include "node/interfaces/phone/person_routes.h"
 #include "node/interfaces/systems/fhir_routes.h"
 #include "node/interfaces/systems/port_programs.h"
+#include "node/lab/answerer.h"
 #include "node/persons/consents/api_attestation.h"
 #include "node/persons/pseudonyms/pseudonym_agent.h"
 #include "node/records/access/bill_deposits.h"
@@ -230,6 +231,9 @@ struct InstitutionParts::State : Base, InstitutionStores {
   AccessReports reports{services, monitor};
   StaffChecker staff_checker{services, reports.logs()};
   std::optional<AccessNotices> access_notices;
+  lab::Published lab_files{services, *contents};
+  lab::Answerer lab_answerer{services, *contents, lab_files,
+                             std::bind_front(&Monitor::has_caught_up, &monitor)};
   GovernanceAgent governance{services};
   AccountAgent accounts{services};
   DeadlineSweeper deadlines{services};
@@ -419,6 +423,7 @@ void InstitutionParts::State::on_event(const ChainEvent& one) {
     content_exchange->on_product(*product);
   } else if (const auto catalog = contracts::event_as<contracts::CatalogPublished>(event)) {
     content_exchange->on_catalog(*catalog);
+    if (catalog->publisher == services.self) lab_answerer.wake();
   }
 }
 
@@ -573,6 +578,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  administrator_routes(governance),
                  product_terms_routes(),
                  pricing::simulation_routes(),
+                 lab::lab_routes(all.lab_files, all.lab_answerer),
                  code_map_routes(),
                  regions::directory_routes(),
                  patient_record_routes(),

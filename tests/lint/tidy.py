@@ -33,7 +33,7 @@ LAYERS = {
 # Subfolders in the order of their layers: each may include those before it. "" is the folder itself.
 SUBFOLDERS = {
     "ledger": ["", "storage", "files", "chain", "evidence", "audit"],
-    "node": ["runtime", "persons", "records", "risk", "claims", "insurance", "audit", "erasure", "regions", "interfaces", "consortium", ""],
+    "node": ["runtime", "persons", "records", "risk", "claims", "insurance", "lab", "audit", "erasure", "regions", "interfaces", "consortium", ""],
 }
 FILES_MAX = 38  # in one folder of src, so that a newcomer finds his way
 

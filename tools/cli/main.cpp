@@ -11,6 +11,7 @@
 #include "cli/interfaces/feed_commands.h"
 #include "cli/interfaces/interface_commands.h"
 #include "cli/interfaces/token_commands.h"
+#include "cli/lab/lab_commands.h"
 #include "cli/records/access_log_commands.h"
 #include "cli/risk/flag_commands.h"
 #include "cli/risk/run_command.h"
@@ -49,6 +50,7 @@ void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
   baolian::cli::add_letter_commands(app, context);
   baolian::cli::add_desk_commands(app, context);
   baolian::cli::add_catalog_commands(app, context);
+  baolian::cli::add_lab_commands(app, context);
   baolian::cli::add_search_commands(app, context);
   baolian::cli::add_port_commands(app, context);
   CLI::App& risk = *baolian::cli::add_group(app, "risk", "Rules that flag bills and accesses");

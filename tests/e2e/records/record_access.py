@@ -369,6 +369,11 @@ def routes(world):
         "GET /v1/accesses/*/metadata": None,
         "POST /v1/visits": None,
         "POST /v1/risk/run": Line("/v1/risk/run", {}, (COMPLIANCE,), may_fail=True),
+        "GET /v1/lab/questions": Line("/v1/lab/questions"),
+        # They need protocol version 4: laboratory.py.
+        "POST /v1/lab/questions": None,
+        "GET /v1/lab/questions/*": None,
+        "POST /v1/lab/questions/*/approval": None,
         "GET /v1/accounts": Line("/v1/accounts"),
         "GET /v1/audit/counter": Line("/v1/audit/counter", profiles=("bureau-compliance",)),
         # They need protocol version 3: accounts.py.

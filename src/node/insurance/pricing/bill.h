@@ -15,6 +15,7 @@ struct Bill {
   std::string person;                   ///< normalized
   std::optional<std::int32_t> birth{};  ///< days since 1970-01-01, negative before it
   std::uint32_t discharged_day = 0;
+  std::uint32_t equal_persons = 1;  ///< for how many the person stands
   std::uint64_t discharged_ms = 0;
   std::string stay{};        ///< tells copies of a FHIR bill; empty for a line of a table
   std::string class_name{};  ///< normalized; empty: the age decides

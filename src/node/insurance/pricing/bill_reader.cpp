@@ -211,11 +211,7 @@ Result<void> BillReader::cancel_refunded() {
   for (const Bill& one : out_.bills) {
     const auto refund = refunds_.lower_bound({one.person, {}});
     if (refund == refunds_.end() || refund->first.first != one.person) continue;
-    return fail(Errc::bad_argument,
-                refund->second +
-                    ": the amounts are negative, but no bill of this person has the same "
-                    "days, diagnoses and amounts; deduct them from their bill, or leave the line "
-                    "out with --rows ignore=LINES");
+    return fail(Errc::bad_argument, refund->second + ": " + kRefundDiffers);
   }
   for (const auto& one : std::exchange(refunds_, {})) {
     TRY(take(one.second, fail(Errc::bad_amount, "total: a refund without its bill")));
@@ -318,6 +314,11 @@ Result<Bills> BillReader::finish() && {
     return std::tie(a.person, a.discharged_day, a.discharged_ms, a.position) <
            std::tie(b.person, b.discharged_day, b.discharged_ms, b.position);
   });
+  const auto differ = [](const Bill& a, const Bill& b) {
+    return a.equal_persons != b.equal_persons && a.person == b.person;
+  };
+  if (std::ranges::adjacent_find(out_.bills, differ) != out_.bills.end())
+    return fail(Errc::bad_argument, kEqualPersonsDiffer);
   return std::move(out_);
 }
 

@@ -31,6 +31,7 @@ const std::vector<ColumnNames>& column_names() {
       {"birth", {"出生日期"}},
       {"class", {"版本", "投保版本"}},
       {"pre_existing", {"既往症", "是否既往症"}},
+      {"equal_persons", {}},
       {"other_fund",
        {"大病保险支付", "大病支付", "大额支付", "医疗救助支付", "医疗救助基金支出", "公务员补助",
         "公务员补助支付", "其他基金支付"}},
@@ -320,6 +321,12 @@ Result<Bill> BillColumns::read_bill(const input::SheetRow& row, const fhir::Fhir
   TRY(read_invoice(row, options.minor_digits, is_refund, payload));
   if (!cell(row, birth).empty() && out.birth > std::int64_t{payload.discharged_day}) {
     return in_column(birth, "it is after discharged");
+  }
+  if (const std::string_view text = cell(row, equal_persons); !text.empty()) {
+    const auto persons = input::read_amount(text, 0);
+    if (!persons || *persons == 0 || *persons > 1'000'000'000)
+      return in_column(equal_persons, "write a whole number from 1 to 1,000,000,000");
+    out.equal_persons = static_cast<std::uint32_t>(*persons);
   }
   out.is_refund = is_refund;
   TRY(out.is_pre_existing, yes_or_no(cell(row, pre_existing)));

@@ -12,6 +12,12 @@
 
 namespace baolian::node::pricing {
 
+inline constexpr const char* kRefundDiffers =
+    "the amounts are negative, but no bill of this person has the same days, diagnoses and "
+    "amounts; deduct them from their bill, or leave the line out with --rows ignore=LINES";
+inline constexpr const char* kEqualPersonsDiffer =
+    "equal_persons: all lines of one person must have the same number";
+
 class BillColumns {
  public:
   /// Ownership: refers to the sheet, and tells it which columns are used.
@@ -40,6 +46,7 @@ class BillColumns {
     birth,  ///< this one and the following ones may be missing
     premium_class,
     pre_existing,
+    equal_persons,
     other_fund,  ///< any number of columns, which are added to paid_by_basic
     kColumns
   };

@@ -7,7 +7,7 @@
 
 #include "contracts/adjudication/payout.h"
 #include "formats/fhir/money.h"
-#include "formats/input/table.h"
+#include "node/insurance/pricing/svg.h"
 
 namespace baolian::node::pricing {
 namespace {
@@ -26,16 +26,6 @@ constexpr std::uint64_t kCurvePoints = 200;
 /// People who confuse red and green can tell these apart.
 constexpr std::array kColours = {"#0072b2", "#e69f00", "#009e73", "#cc79a7",
                                  "#d55e00", "#56b4e9", "#000000", "#999999"};
-
-std::string svg_text(double x, double y, std::string_view text, const char* anchor = "start",
-                     int size = 13) {
-  std::string escaped;
-  for (const char c : input::printable(text)) {
-    escaped += c == '<' ? "&lt;" : c == '>' ? "&gt;" : c == '&' ? "&amp;" : std::string(1, c);
-  }
-  return fmt::format("<text x='{:.1f}' y='{:.1f}' text-anchor='{}' font-size='{}'>{}</text>\n", x,
-                     y, anchor, size, escaped);
-}
 
 /// From 0 to a round number that is not below the largest value.
 struct Axis {
@@ -62,14 +52,11 @@ class Chart {
     const std::string curves = curve_panel();
     const double width = curves.empty() ? kPanelWidth : 2 * kPanelWidth;
     const std::size_t lines = plan_.changed.empty() ? 0 : plan_.designs.size();
-    return fmt::format(
-        "<svg xmlns='http://www.w3.org/2000/svg' width='{0:.0f}' height='{1:.0f}' "
-        "viewBox='0 0 {0:.0f} {1:.0f}' font-family='sans-serif' fill='#222'>\n"
-        "<rect width='100%' height='100%' fill='white'/>\n{2}{3}"
-        "<g transform='translate({4:.0f})'>\n{5}</g>\n{6}</svg>\n",
+    return svg_file(
         width, kLegendTop + kLegendLine * static_cast<double>(lines),
-        svg_text(24, 36, name_of(report_.designs.front().name), "start", 20), curves,
-        width - kPanelWidth, bar_panel(), legend());
+        fmt::format("{}{}<g transform='translate({:.0f})'>\n{}</g>\n{}",
+                    svg_text(24, 36, name_of(report_.designs.front().name), "start", 20), curves,
+                    width - kPanelWidth, bar_panel(), legend()));
   }
 
  private:
@@ -94,9 +81,7 @@ class Chart {
                       svg_text(24, 91, subtitle, "start", 12) +
                       svg_text(kPlotLeft + kPlotWidth / 2, kPlotBottom + 44, below, "middle");
     for (std::uint64_t value = 0; value <= axis.end; value += axis.step) {
-      out += fmt::format("<path d='M{:.0f} {:.1f}h{:.0f}' stroke='{}'/>\n", kPlotLeft,
-                         axis.y(value), kPlotWidth, value == 0 ? "#222" : "#ddd");
-      out += svg_text(kPlotLeft - 8, axis.y(value) + 4, label(value), "end");
+      out += svg_grid_line(kPlotLeft, axis.y(value), kPlotWidth, label(value), value == 0);
     }
     return out;
   }

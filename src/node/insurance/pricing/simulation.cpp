@@ -25,10 +25,10 @@ struct Paid {
   std::uint64_t sum = 0;
 
   void add(std::uint64_t payout) { add(Paid{1, payout > 0 ? 1U : 0U, payout}); }
-  void add(const Paid& other) {
-    persons += other.persons;
-    persons_paid += other.persons_paid;
-    sum = add_limited(sum, other.sum);
+  void add(const Paid& other, std::uint64_t times = 1) {
+    persons += times * other.persons;
+    persons_paid += times * other.persons_paid;
+    sum = add_limited(sum, scaled(other.sum, times, 1));
   }
 };
 
@@ -42,15 +42,15 @@ struct Tally {
   std::map<std::size_t, Paid> by_liability;
   std::map<std::uint32_t, std::uint32_t> last_days;  ///< of the policy years, by their first day
 
-  void add(const Tally& other) {
-    bills.adjuster += other.bills.adjuster;
-    bills.uninsured += other.bills.uninsured;
-    bills.waiting += other.bills.waiting;
-    for (const auto& [code, count] : other.bills.reasons) bills.reasons[code] += count;
-    accepted.add(other.accepted);
-    declined.add(other.declined);
+  void add(const Tally& other, std::uint64_t times = 1) {
+    bills.adjuster += times * other.bills.adjuster;
+    bills.uninsured += times * other.bills.uninsured;
+    bills.waiting += times * other.bills.waiting;
+    for (const auto& [code, count] : other.bills.reasons) bills.reasons[code] += times * count;
+    accepted.add(other.accepted, times);
+    declined.add(other.declined, times);
     for (const auto rows : {&Tally::by_age, &Tally::by_size, &Tally::by_liability}) {
-      for (const auto& [row, paid] : other.*rows) (this->*rows)[row].add(paid);
+      for (const auto& [row, paid] : other.*rows) (this->*rows)[row].add(paid, times);
     }
     last_days.insert(other.last_days.begin(), other.last_days.end());
   }
@@ -137,7 +137,6 @@ Report report_of(const Plan& plan, const Bills& read) {
   out.currency = plan.designs.front().product.currency;
   out.weight_ppm = plan.weight_ppm;
   out.growth_ppm = static_cast<std::int64_t>(plan.growth_factor_ppm) - std::int64_t{kMillion};
-  out.bills = read.bills.size();
   out.repeated_bills = read.repeated;
   out.unreadable_count = read.unreadable_count;
   out.unreadable = read.unreadable;
@@ -147,7 +146,8 @@ Report report_of(const Plan& plan, const Bills& read) {
   std::set<std::uint32_t> months;
   for (const Bill& bill : read.bills) {
     months.insert(contracts::civil_month(bill.discharged_day));
-    if (bill.is_from_table()) ++out.table_bills;
+    out.bills += bill.equal_persons;
+    if (bill.is_from_table()) out.table_bills += bill.equal_persons;
   }
   out.years = std::max<std::uint64_t>(1, scaled(months.size(), 1, 12));
   return out;
@@ -178,6 +178,7 @@ Result<Report> simulate(const Plan& plan, const Bills& bills, const Workers& wor
   workers.for_each(persons.size(), [&](std::size_t person, unsigned thread) {
     if (thread == 0) workers.progress("persons decided", person, persons.size());
     ThreadResult& result = results[thread];
+    const std::uint32_t times = persons[person].front().equal_persons;
     std::vector<contracts::ClaimPayload> payloads;
     for (const Bill& bill : persons[person]) {
       auto payload = contracts::decode_bill(bill.payload);
@@ -186,14 +187,17 @@ Result<Report> simulate(const Plan& plan, const Bills& bills, const Workers& wor
         return;
       }
       grow(*payload, plan.growth_factor_ppm);
-      result.billed = add_limited(result.billed, contracts::billed_total(*payload));
+      result.billed =
+          add_limited(result.billed, scaled(contracts::billed_total(*payload), times, 1));
       payloads.push_back(*std::move(payload));
     }
     for (std::size_t i = 0; i < simulators.size(); ++i) {
-      Tally& tally = result.designs[i];
+      Tally of_one;
+      Tally& tally = times == 1 ? result.designs[i] : of_one;
       for (const auto& policy : simulators[i].decide(persons[person], payloads, tally.bills)) {
         count_policy(plan.designs[i].product, policy, tally);
       }
+      if (times > 1) result.designs[i].add(of_one, times);
     }
   });
   Report out = report_of(plan, bills);

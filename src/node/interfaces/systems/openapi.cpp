@@ -147,6 +147,7 @@ std::string openapi_path(std::string_view rest, json& operation) {
     rest.remove_prefix(1 + segment.size());
     if (before == "v1") operation["tags"].push_back(segment);
     before = segment == "*" ? name_of_star(before) : segment;
+    if (out == "/v1/lab/questions") before = "id";  // audit questions are named by their height
     if (before == "id" && out.find("{id}") != std::string::npos) before = "number";
     out += segment == "*" ? "/{" + before + "}" : "/" + before;
     if (segment != "*") continue;

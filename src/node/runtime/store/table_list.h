@@ -22,6 +22,7 @@
 #include "node/runtime/tables/emergency_tables.h"
 #include "node/runtime/tables/erasure_request_tables.h"
 #include "node/runtime/tables/flag_tables.h"
+#include "node/runtime/tables/lab_tables.h"
 #include "node/runtime/tables/staff_checks.h"
 
 namespace baolian::node {
@@ -151,6 +152,7 @@ inline constexpr std::array kTables = {
     info_of(kClosedPayoutCases, "", true),
     info_of(kSettledOutside, "", false),
     info_of(kBookingsDue, "", false),
+    info_of(kLabApprovals, "", false),
     info_of(kFlags, "", false),
     info_of(kListedFlags, "", false),
     info_of(kFlagsByTime, "", false),
