@@ -47,7 +47,8 @@ struct AnswerBills {
   };
 };
 
-/// Requires: as table_of(). Returns: Errc::bad_argument unless the question is by an amount, with or without age.
+/// Requires: as table_of().
+/// Returns: Errc::bad_argument unless the question is by an amount, with or without age.
 Result<AnswerBills> bills_of(const Question& question, const Counts& counts);
 
 }  // namespace baolian::node::lab
