@@ -5,6 +5,7 @@
 #include <set>
 #include <string>
 
+#include "claims/relayed_numbers.h"
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
 
@@ -23,13 +24,14 @@ bool is_real_number(const contracts::Invoice& invoice) {
   constexpr std::ptrdiff_t kDigitsMin = 4;
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
   return !invoice.code.empty() ||
-         std::ranges::count_if(normalized(invoice.number), is_digit) >= kDigitsMin;
+         std::ranges::count_if(normalized(printed_invoice_number(invoice.number)), is_digit) >=
+             kDigitsMin;
 }
 
 std::vector<Hash> invoice_numbers_of(const contracts::ClaimPayload& bill) {
   std::set<Hash> out;
   for (const contracts::Invoice& invoice : bill.invoices) {
-    std::string number = normalized(invoice.number);
+    std::string number = normalized(printed_invoice_number(invoice.number));
     number.erase(0, number.find_first_not_of('0'));
     if (!number.empty() && is_real_number(invoice)) out.insert(hash_of_text(number));
   }

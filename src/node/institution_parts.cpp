@@ -351,6 +351,9 @@ Result<void> InstitutionParts::State::open_claims() {
                            .program_limit_ms = config.letter_program_limit_ms});
   letter_counter = std::make_unique<LetterCounter>(services, *letters);
   letter_routes = std::make_unique<LetterRoutes>(services, *letters, *letter_counter);
+  TRY(regions::check_office_option(services));
+  office.emplace(region_directory, Previewer{services, *contents, counter_exchange, bureaus},
+                 *counter, *reported, *letter_counter);
   monitor.set_problem("local", loss_warning(*local));
   recovery = std::make_unique<OpeningsRecovery>(
       services, *contents, claimants, std::bind_front(&Monitor::set_problem, &monitor, "openings"),
@@ -512,6 +515,10 @@ void InstitutionParts::end_waiting() {
 }
 
 void InstitutionParts::open_syslog(const net::TlsIdentity& own) { state_->reports.listen(own); }
+
+OpenRoute InstitutionParts::open_office(const Hash& fingerprint) {
+  return state_->office->open(fingerprint);
+}
 
 void InstitutionParts::stop() {
   state_->reconciler.stop();

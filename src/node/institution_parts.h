@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "net/tls_identity.h"
+#include "node/runtime/api/open_route.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/services.h"
 
@@ -36,6 +37,8 @@ class InstitutionParts {
   void start();
   /// `own`: the certificate of the API.
   void open_syslog(const net::TlsIdentity& own);
+  /// `fingerprint`: of that certificate.
+  OpenRoute open_office(const Hash& fingerprint);
   /// Wakes the requests that wait for another node or for background work. Call it before stop().
   void end_waiting();
   void stop();

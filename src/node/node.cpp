@@ -322,7 +322,8 @@ Result<void> Node::State::open_api() {
   TRY(ApiDescription description, describe_routes(routes));
   api = std::make_unique<Api>(institution->services(), institution->api_parts(), *transactions,
                               known_certified, fingerprint, std::move(routes),
-                              std::move(description), std::bind_front(&Tokens::admit, &*tokens));
+                              std::move(description), std::bind_front(&Tokens::admit, &*tokens),
+                              institution->open_office(fingerprint));
   net::TlsIdentity identity;
   identity.certificate_der = to_bytes(certificate->view());
   identity.private_key_der = key->clone();

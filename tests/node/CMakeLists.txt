@@ -31,9 +31,9 @@ baolian_test(baolian_node_counter_test LABEL unit
   SOURCES claims/counter_test.cpp runtime/typed_route_test.cpp
   LINK baolian::node nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_attestation_test LABEL unit
-  SOURCES persons/attestation_test.cpp records/reported_lists_test.cpp ../ledger/fixture.cpp
+  SOURCES persons/attestation_test.cpp records/reported_lists_test.cpp regions/office_test.cpp ../ledger/fixture.cpp
   ALONE persons/evaluation_test.cpp
-  LINK baolian::node)
+  LINK baolian::node nlohmann_json::nlohmann_json)
 baolian_test(baolian_person_file_test LABEL unit
   SOURCES insurance/person_file_test.cpp insurance/person_list_test.cpp
   ALONE ${CMAKE_SOURCE_DIR}/tools/cli/persons/person_file.cpp ${CMAKE_SOURCE_DIR}/tools/cli/runtime/client.cpp

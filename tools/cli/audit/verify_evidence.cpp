@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "cli/audit/source_record.h"
 #include "cli/audit/verify_page.h"
 #include "cli/claims/opened_claim.h"
 #include "cli/runtime/commands.h"
@@ -409,7 +410,9 @@ Result<void> verify(const VerifyOptions& options, Context& context) {
   const auto in_utf8 = node::json_file_text(file);
   TRY(const std::optional<OpenedClaim> claim, read_opened_claim(in_utf8 ? *in_utf8 : file));
   const ledger::Language language = language_of(options.language);
-  Checked checked = check(claim ? claim->evidence : file, genesis);
+  const auto of_source = in_utf8 ? evidence_of_source(*in_utf8) : std::nullopt;
+  Checked checked = check(of_source ? *of_source : claim ? claim->evidence : file, genesis);
+  const json sent = of_source ? open_source(*in_utf8, checked.verification) : json();
   const Opened opened = open_decisions(claim, checked.verification);
   const ledger::Verification& verification = checked.verification;
   if (!verification.ok) context.exit = Exit::invalid;
@@ -421,12 +424,17 @@ Result<void> verify(const VerifyOptions& options, Context& context) {
   }
   if (context.json) {
     json out = to_json(checked, genesis, language);
+    if (of_source) out["sent_bill"] = sent;
     if (claim) out["opened"] = opened_json(opened);
     if (claim) out["missing_decisions"] = opened.sealed;
     fmt::print("{}\n", out.dump(1));
   } else if (!verification.ok) {
     print_failure(verification, language);
   } else {
+    for (const std::string& line :
+         source_lines(sent, genesis.currency, language == ledger::Language::en)) {
+      fmt::print("{}\n", input::printable(line));
+    }
     for (const std::string& line : opened_lines(opened, genesis.currency, language)) {
       fmt::print("{}\n", input::printable(line));
     }

@@ -35,6 +35,10 @@ Result<void> check_emergency_reason(const std::string& reason) {
 
 Result<void> check_emergency(const Services& services, const std::string& reason) {
   TRY(require_emergency_access(services));
+  if (services.config.region_office) {
+    return fail(Errc::not_authorized,
+                "the office of a region treats nobody, so it has no emergency access");
+  }
   if (reason.size() <= StatedEmergency::kReasonBytesMax) return check_emergency_reason(reason);
   return api::bad_body("'emergency' may have 192 bytes at most, which are 64 Chinese characters");
 }

@@ -48,10 +48,10 @@ class Counter {
   Result<v1::ReportedSplit> answer_report(const ApiCall& call, const DischargeOutcome& outcome,
                                           std::chrono::steady_clock::time_point end,
                                           const std::optional<Hash>& sent);
+  Result<Cover> cover(const ApiCall& call, const v1::AskCover::In& in) const;
   Result<Split> leave(const ApiCall& call, const v1::Leave::In& in);
 
  private:
-  Result<Cover> cover(const ApiCall& call, const v1::AskCover::In& in) const;
   Result<Preview> preview(const ApiCall& call, const v1::PreviewBill::In& in) const;
   Result<v1::ReportedSplit> settle(const ApiCall& call, const v1::Settle::In& in);
   Result<v1::ReportedSplit> reverse(const ApiCall& call, const v1::Reverse::In& in);

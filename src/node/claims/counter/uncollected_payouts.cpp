@@ -27,6 +27,8 @@ UncollectedPayouts::UncollectedPayouts(const Services& services, Warn warn)
             [this] { return update_warning(); }) {}
 
 Result<Next> UncollectedPayouts::update_warning() const {
+  // The hospitals of other regions have the patients, and their own open points.
+  if (services_.config.region_office) return Next::done();
   std::uint64_t stays = 0;
   std::uint64_t uncollected = 0;
   TRY(services_.store.find_key(kCounterStays, EncounterId(), [&](const EncounterId& stay) {

@@ -383,7 +383,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
   TRY(const bool has_newer_calls,
       continues_calls(services_, discharge, earlier ? earlier->state.record_list : Commitment{}));
   const bool is_newer = earlier && earlier->arrived > source.arrived &&
-                        earlier->arrived <= latest && !has_newer_calls;
+                        earlier->arrived <= latest && !has_newer_calls && !source.relayed;
   // A reversal is repeated if the clerk learns only afterwards that the person was wrong.
   const bool is_same =
       earlier && is_repetition(*earlier, bill) && !source.counter.is_of_other_person;
@@ -429,7 +429,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
   const bool is_known = stores_.reported.has_invoice_of_another(invoices, stay, others);
   if (can_correct) others.corrected.insert(stay);
   const bool may_be_copy =
-      !invoices.empty() && (!is_known || others.bills.contains(hashes.stripped));
+      !source.relayed && !invoices.empty() && (!is_known || others.bills.contains(hashes.stripped));
   if (const auto why = may_be_copy ? copy_message(bill, hashes, stay, others) : ""; !why.empty()) {
     reject(out.outcome, contracts::Code::encounter_already_reported, why);
     if (has_lost_bill(place)) others.corrected.erase(stay);
@@ -449,6 +449,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
   }
   out.is_settled = false;
   if (amends && is_other_persons(*earlier, bill)) {
+    if (source.relayed) return fail(Errc::bad_argument, "the stay is of another person");
     Source of_other = source;
     of_other.counter.is_of_other_person = true;
     TRY(out.prepared, reverse(bill, place, of_other));

@@ -131,6 +131,12 @@ class DischargeReporter {
   Result<DischargeReport> reverse_stay(const EncounterId& stay, const contracts::ClaimPayload& bill,
                                        const Result<void>& network, const CounterOptions& counter);
 
+  /// At a region's office: reports this `version` of another hospital's bill. That hospital has
+  /// compared it with its own stays, and it must not touch those of others. So only the chain's
+  /// check of invoices applies. Returns: as reverse_stay().
+  Result<DischargeOutcome> relay(const fhir::Discharge& discharge, std::uint32_t version,
+                                 const CounterOptions& counter);
+
   /// The stays of a file that report() would take, and those that it would skip. Stores no bill.
   /// `days_ahead`: how far a discharge may lie in the future; above 0, the file is a draft.
   Result<fhir::DischargeFile> check(std::string_view file, fhir::BaseCostItem base_cost_item,
@@ -164,6 +170,7 @@ class DischargeReporter {
     const fhir::Discharge* made = nullptr;  ///< by this node, in place of the content
     GateOptions gate{};
     std::optional<contracts::RecordRef> repeats{};  ///< the version that `made` is a copy of
+    std::optional<std::uint32_t> relayed{};         ///< the version of relay()
   };
   /// The valid stays of a file. `report` has the others.
   struct Reportable {

@@ -21,6 +21,7 @@
 #include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/destruction_tables.h"
+#include "node/runtime/tables/office_tables.h"
 #include "vault/envelope.h"
 
 namespace baolian::node {
@@ -240,6 +241,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   if (amended != nullptr && payload.details.is_at_counter) {
     TRY(keep_assumed_receipt(services_, *out.amends, changes));
   }
+  if (source.relayed) changes.put(kRelayedVersions, out.stay.list(), *source.relayed);
   if (receipt) changes.put(kStatedReceipts, out.stay.list(), *receipt);
   if (out.amends || payload.details.is_at_counter || receipt || of_calls.is_in_doubt)
     changes.put(kCounterStays, out.stay.encounter, Mark());
@@ -338,6 +340,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare_same_bill(
   same.payload.details.refund.reset();
   // Files of the hospital's system must compare with this version as with the one before it.
   source.arrived = earlier->arrived;
+  TRY(source.relayed, services_.store.get(kRelayedVersions, earlier->state.record_list));
   TRY(const auto kept, services_.store.get(kBills, earlier->state.record_list));
   const BillHashes hashes = kept ? *kept : hashes_of(same.payload);
   TRY(Prepared out, prepare(std::move(same), place, hashes, tags, source));

@@ -11,6 +11,7 @@
 #include "node/claims/discharges/stay_persons.h"
 #include "node/claims/discharges/tag_scope.h"
 #include "node/runtime/scheduling/freed_memory.h"
+#include "node/runtime/tables/office_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -94,6 +95,8 @@ Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
   if (!is_newer) TRY(confirm_report(earlier, bill));
   TRY(check_repeated(earlier, source));
   TRY(restate_receipt(services_, earlier, source.counter, source.was_kept || is_newer));
+  if (source.relayed)
+    services_.store.put(kRelayedVersions, earlier.state.record_list, *source.relayed);
   out = first_result(earlier, bill);
   if (is_same) return out;
   out.message = "a newer file has this stay; this is its result";
@@ -217,6 +220,17 @@ Result<DischargeReport> DischargeReporter::reverse_stay(const EncounterId& stay,
   }
   return report_file(
       {"", fhir::BaseCostItem::leave_out, now, false, network, kWaitMs, counter, &reversal});
+}
+
+Result<DischargeOutcome> DischargeReporter::relay(const fhir::Discharge& discharge,
+                                                  std::uint32_t version,
+                                                  const CounterOptions& counter) {
+  Source source{"", fhir::BaseCostItem::leave_out, services_.clock()};
+  source.counter = counter;
+  source.made = &discharge;
+  source.relayed = version;
+  TRY(DischargeReport report, report_file(source));
+  return std::move(report.outcomes.front());
 }
 
 /// Each attempt seals the bills again. So it waits until there are new blocks, or until the node

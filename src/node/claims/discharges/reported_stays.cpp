@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "claims/relayed_numbers.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/claims.h"
 #include "contracts/claims/encounter_id.h"
@@ -542,6 +543,11 @@ ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill
   const std::string& number = bill.encounter_number;
   const StayFacts facts = facts_of(services_, bill);
   const std::optional<EncounterTag> first = reported_stay(services_, number);
+  // An office makes one number for each stay, so a correction may change all else.
+  if (services_.config.region_office && claims::is_relayed_stay_number(number)) {
+    const EncounterTag tag = first.value_or(stay_tag(services_, number));
+    return {tag, report_of(tag)};
+  }
   // This tag needs no row, so it is found also after the local store was lost.
   std::set<EncounterTag> tags = {
       further_stay_tag(services_, number, facts.person, facts.admitted_day)};

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "node/interfaces/systems/answer_shape.h"
+#include "node/regions/office/office_api.h"
 
 namespace baolian::node {
 namespace {
@@ -54,7 +55,9 @@ std::vector<ApiRoute> unsigned_routes() {
   return {get("/healthz", "Whether the process runs.", "ok:bool"),
           get("/readyz", "Whether a claim can be filed now.", "...Readiness"),
           get("/version", "The version of the program.", "version commit"),
-          get("/openapi.json", "This document.", "*:any")};
+          get("/openapi.json", "This document.", "*:any"),
+          v1::untyped(v1::SendToOffice::kRoute, v1::inputs_of<v1::SendToOffice::In>(),
+                      api::members_of<v1::SendToOffice::Out>(), {})};
 }
 
 json described(json value, const Field& field) {
@@ -107,8 +110,8 @@ json openapi_request_body(const ApiRoute& route) {
     return {{"required", true}, {"content", {{"text/csv", table}}}};
   }
   json out;
-  const json schema =
-      request_object_schema(route.takes_file ? Fields() : route.members + Fields{{"request_id"}});
+  const Fields id = route.path == regions::kMessagesPath ? Fields() : Fields{{"request_id"}};
+  const json schema = request_object_schema(route.takes_file ? Fields() : route.members + id);
   out["content"]["application/json"]["schema"] = schema;
   if (route.takes_file) out["content"]["application/xml"] = json::object();
   if (route.takes_file && route.path.starts_with("/v1/accesses/")) {
@@ -182,6 +185,7 @@ void add_openapi_operation(const ApiRoute& route, const Schemas& schemas, json& 
   }
   if (path.starts_with("/v1/")) {
     add_openapi_callers(route, out);
+    if (route.path == regions::kMessagesPath) out["security"] = json::array();
     if (method == "get")
       out["parameters"].push_back({{"$ref", "#/components/parameters/min_height"}});
   }

@@ -102,10 +102,17 @@ Attestor::Attestor(const Services& services) : services_(services) {
   services.peers.serve(kConfirmCall, std::bind_front(&Attestor::answer_confirm, this));
 }
 
-bool Attestor::can_attest() const { return services_.keys.has_member(key_name::kAttestor); }
+bool Attestor::can_attest() const {
+  return services_.keys.has_member(key_name::kAttestor) && !services_.config.region_office;
+}
 
 Result<void> Attestor::require_key() const {
   if (can_attest()) return ok();
+  if (services_.config.region_office) {
+    return fail(Errc::not_authorized,
+                "the office of a region sees no persons, so it takes no forms and registers no "
+                "keys; ask the medical-insurance bureau's counter");
+  }
   return fail(Errc::not_authorized,
               "this institution has no attestor key; ask the medical-insurance bureau's counter");
 }

@@ -19,6 +19,9 @@ struct Previewer;
 
 namespace baolian::node::regions {
 
+/// Returns: Errc::config_invalid if `region_office` is set, and the institution cannot be one.
+Result<void> check_office_option(const Services& services);
+
 class Office {
  public:
   /// All arguments but `previews` outlive this object.

@@ -45,6 +45,8 @@ Result<Region> read_region(ledger::Json entry, const Directory& before) {
 }
 
 Result<Region> as_home(const Services& services, const Region* region) {
+  if (services.config.region_office)
+    return directory_error("an office sends nothing to other regions");
   if (region == nullptr) {
     return directory_error(
         "the bureau's directory has no such region; `baolian region list` shows the codes");

@@ -224,7 +224,7 @@ std::vector<ApiRoute> with_list_of_routes(const std::vector<ApiRoute>& routes) {
 
 Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions,
          Height recovered_at, const Hash& certificate_fingerprint, std::vector<ApiRoute> routes,
-         ApiDescription description, TokenCheck check_token)
+         ApiDescription description, TokenCheck check_token, OpenRoute open_route)
     : services_(services),
       parts_(std::move(parts)),
       transactions_(transactions),
@@ -238,7 +238,8 @@ Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions
                           }}),
       routes_(std::move(routes)),
       description_(std::move(description)),
-      check_token_(std::move(check_token)) {}
+      check_token_(std::move(check_token)),
+      open_route_(std::move(open_route)) {}
 
 Api::~Api() { stop(); }
 
@@ -246,7 +247,7 @@ void Api::stop() {
   {
     const std::lock_guard lock(mutex_);
     stopping_ = true;
-    for (Queue* queue : {&writes_, &accesses_, &questions_}) {
+    for (Queue* queue : {&writes_, &accesses_, &questions_, &strangers_}) {
       queue->jobs.clear();  // destroyed responders answer 500
       queue->wake.notify_all();
     }
@@ -257,6 +258,7 @@ void Api::stop() {
 }
 
 Api::Queue& Api::queue_of(const net::HttpRequest& request) {
+  if (is_of_stranger(request)) return strangers_;
   if (is_transactions(request) || is_open(request)) return questions_;
   const ApiRoute* const route = find_route(routed_method(request), segments(request.path));
   if (route != nullptr && route->is_frequent) return accesses_;
@@ -278,9 +280,9 @@ net::HttpHandler Api::handler() {
     bool refused = false;
     {
       const std::lock_guard lock(mutex_);
-      refused = stopping_ ||
-                (&queue == &questions_ ? queue.jobs.size() >= kJobsMax
-                                       : writes_.jobs.size() + accesses_.jobs.size() >= kWritesMax);
+      refused = stopping_ || (&queue == &questions_ || &queue == &strangers_
+                                  ? queue.jobs.size() >= kJobsMax
+                                  : writes_.jobs.size() + accesses_.jobs.size() >= kWritesMax);
       if (!refused) queue.jobs.push_back({std::move(request), responder});
       if (!refused && queue.jobs.size() > queue.idle && queue.threads_left > 0) {
         --queue.threads_left;
@@ -385,6 +387,7 @@ Result<contracts::MemberState> Api::admit_person(const PublicKey& key) const {
 /// bodies use memory.
 net::HttpHeaderCheck Api::header_check() {
   return [this](net::HttpRequest& request) -> std::optional<net::HttpResponse> {
+    if (is_of_stranger(request)) return open_route_.check_header(request);
     if (is_transactions(request) || is_open(request)) return std::nullopt;
     if (const auto token = bearer_token(request)) {
       const auto key =
@@ -470,7 +473,31 @@ net::HttpResponse Api::answer_open(const net::HttpRequest& request) const {
   return out;
 }
 
+bool Api::is_of_stranger(const net::HttpRequest& request) const {
+  return request.method == "POST" && request.path == open_route_.path;
+}
+
+net::HttpResponse Api::answer_stranger(const net::HttpRequest& request) {
+  const ledger::Chain& chain = services_.chain;
+  const auto gateway = member_of_key(services_.state(), services_.gateway_key().public_key());
+  if (!gateway || chain.certified_height() < recovered_at_) {
+    return error_response(fail(Errc::busy, "this node has just started"));
+  }
+  const json body = json::object();
+  ApiCall call{services_, parts_, request, body, *gateway, segments(request.path)};
+  call.begin_change = [](std::uint32_t) { return ok(); };
+  // The places of reach_certified() are those of the members.
+  call.reach_certified = [&](Height height, std::chrono::milliseconds patience) -> Result<void> {
+    const auto is_certified = [&] { return chain.certified_height() >= height; };
+    services_.submitter.wait_until(is_certified, std::chrono::steady_clock::now() + patience);
+    if (is_certified()) return ok();
+    return fail(Errc::timed_out, "the newest block is not certified yet");
+  };
+  return open_route_.handler(call);
+}
+
 net::HttpResponse Api::answer(Job& job) {
+  if (is_of_stranger(job.request)) return answer_stranger(job.request);
   if (is_open(job.request)) return answer_open(job.request);
   return with_chain_headers(answer_signed(job), only_asks(job.request));
 }

@@ -14,6 +14,7 @@
 #include "net/https_server.h"
 #include "node/runtime/api/api_auth.h"
 #include "node/runtime/api/kept_requests.h"
+#include "node/runtime/api/open_route.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/submit/submission_queue.h"
@@ -39,14 +40,15 @@ struct ApiDescription {
 using TokenCheck = std::function<Result<PublicKey>(std::string_view token, const net::HttpRequest&,
                                                    const ApiRoute*)>;
 
-/// Threads: three pools, which grow as needed. Writes wait until they are certified: up to a minute
+/// Threads: four pools, which grow as needed. Writes wait until they are certified: up to a minute
 /// if the network has no quorum. So do accesses, of which hundreds wait for the same block. The
 /// third pool is for questions and pre-signed transactions, which never queue behind the others.
+/// The fourth is for the OpenRoute.
 class Api {
  public:
   Api(const Services& services, ApiParts parts, SubmissionQueue& transactions, Height recovered_at,
       const Hash& certificate_fingerprint, std::vector<ApiRoute> routes, ApiDescription description,
-      TokenCheck check_token);
+      TokenCheck check_token, OpenRoute open_route);
   ~Api();
 
   /// The handler for net::HttpsServer. Stop the server before destroying this object.
@@ -76,6 +78,8 @@ class Api {
   net::HttpResponse with_chain_headers(net::HttpResponse out, bool is_question) const;
   LaterAnswer answer_later(const ApiRoute& route, Job& job) const;
   net::HttpResponse answer_open(const net::HttpRequest& request) const;
+  bool is_of_stranger(const net::HttpRequest& request) const;
+  net::HttpResponse answer_stranger(const net::HttpRequest& request);
   net::HttpResponse answer_signed(Job& job);
   Result<void> accept_work(const ApiRoute& route, const ApiCall& call, const RequestId& id) const;
   net::HttpResponse answer_route(const ApiRoute& route, ApiCall call, Job& job);
@@ -104,12 +108,14 @@ class Api {
   const std::vector<ApiRoute> routes_;
   const ApiDescription description_;
   const TokenCheck check_token_;
+  const OpenRoute open_route_;
   KeptRequests kept_{services_};
   std::atomic<std::size_t> waiting_{0};
   std::mutex mutex_;  // guards all below
   Queue writes_{24};
   Queue accesses_{192};
   Queue questions_{32};
+  Queue strangers_{OpenRoute::kThreads};
   bool stopping_ = false;
   std::vector<std::thread> threads_;
 };

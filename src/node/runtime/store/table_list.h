@@ -23,6 +23,7 @@
 #include "node/runtime/tables/erasure_request_tables.h"
 #include "node/runtime/tables/flag_tables.h"
 #include "node/runtime/tables/lab_tables.h"
+#include "node/runtime/tables/office_tables.h"
 #include "node/runtime/tables/staff_checks.h"
 
 namespace baolian::node {
@@ -147,6 +148,10 @@ inline constexpr std::array kTables = {
     info_of(kStatedRefunds, "", false),
     info_of(kShownAmounts, "", false),
     info_of(kUnplacedBills, "", false),
+    info_of(kOfficeStays, "", true),
+    info_of(kStaysOfHospitals, "", true),
+    info_of(kRelayedVersions, "", true),
+    info_of(kOfficeCounts, "", false),
     info_of(kPreviews, "", false),
     info_of(kClosedKeptCases, "", true),
     info_of(kClosedPayoutCases, "", true),
