@@ -125,6 +125,8 @@ def test(make, options):
     made = {part: make(options=["--console-demo"], protocol_version=version) for part, version in versions.items()}
     for part in made.keys() & {"0/1/v3", "0/1/v4"}:
         give_clock(made[part])
+    if newest := made.get("0/1/v4"):
+        newest.configure("bureau", lab_folder=f'"{newest.root}"')
     with concurrent.futures.ThreadPoolExecutor() as pool:
         played = [pool.submit(play, net, setting, part) for part, net in made.items()]
     return int(any(one.result() for one in played))

@@ -13,6 +13,7 @@ export { deskPages } from './desk';
 export { emergencyPages } from './emergency';
 export { erasurePages } from './erasure';
 export { flagPages } from './flags';
+export { labPages } from './lab';
 export { livePages } from './live';
 export { personPages } from './person';
 export { coverPages } from './products';

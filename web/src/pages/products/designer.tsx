@@ -19,7 +19,7 @@ import { words } from './words';
 
 const TYPING_MS = 250;
 
-export type Draft = { file: File; follows?: string };
+export type Draft = { file: File; follows?: string; bills?: File };
 type OnFile = { onFile: (file: File | null) => void };
 
 /** The node's answers to the files. While somebody types, and while a file is null, the answers before stay. */
@@ -137,7 +137,7 @@ function Designs({ original, lists, draft, onFile }: Opened & OnFile & { draft: 
           ) : (
             <Loading />
           )}
-          <Simulation files={files} lists={lists} insured={insured} classes={designs.map(classesOf)} />
+          <Simulation files={files} lists={lists} insured={insured} classes={designs.map(classesOf)} firstBills={draft.bills} />
           {checked.terms[at] && <Trial file={file} lists={lists} />}
         </div>
       </div>

@@ -121,11 +121,11 @@ function Results({ answer, goal }: { answer: Answer; goal: number }) {
   );
 }
 
-/** A file is null while its design has a fault. */
-type Props = { files: (string | null)[]; lists: ListFile[]; insured: Insured; classes: FileClass[][] };
+/** A file is null while its design has a fault. `firstBills` are simulated at once. */
+type Props = { files: (string | null)[]; lists: ListFile[]; insured: Insured; classes: FileClass[][]; firstBills?: File };
 
-export function Simulation({ files, lists, insured, classes }: Props) {
-  const [bills, setBills] = useState<File | null>(null);
+export function Simulation({ files, lists, insured, classes, firstBills }: Props) {
+  const [bills, setBills] = useState(firstBills ?? null);
   const [choices, setChoices] = useState(NO_CHOICES);
   const [typed, setTyped] = useState({ weight: '1', growth: '0%', goal: '80%' });
   const [, minus = '', rise = ''] = /^([-−]?)(.*)$/.exec(normalized(typed.growth) || '0') ?? [];
@@ -142,7 +142,7 @@ export function Simulation({ files, lists, insured, classes }: Props) {
     insured: persons.map((pair) => pair.join('=')).join() || undefined,
   };
   const now = { files, options };
-  const [asked, ask] = useState<(typeof now & { bills: File }) | null>(null);
+  const [asked, ask] = useState<(typeof now & { bills: File }) | null>(bills && isReady ? { ...now, bills } : null);
   const load = useLoad(
     asked &&
       (async () => {

@@ -1,0 +1,128 @@
+// One question: the bureau's decision, the answer, and the product designer with the answer's bills.
+
+import { useState } from 'preact/hooks';
+import { api, dayTime, link, listed, Problem, shortId, useLoad, useWrite } from '../../core';
+import {
+  Facts,
+  givenChoices,
+  Head,
+  Loaded,
+  NO_CHOICES,
+  Notice,
+  Panel,
+  TableChoices,
+  TextField,
+  WriteButton,
+  WriteState,
+} from '../../ui';
+import { useRefresh } from '../administration/parts';
+import { firstDesign } from '../products/design';
+import { Designer, type Draft } from '../products/designer';
+import { billColumnWords } from '../products/simulation_words';
+import { Answer } from './answer';
+import { publicReason } from './ask';
+import { budgetLeft, type Lab, type Question, type Shown, State, titleOf } from './parts';
+import { columnWords, noiseWords, words } from './words';
+
+const PROGRESS_MS = 1500;
+
+/** It stays mounted while the node reads, so that the officer's choices outlast a failed reading. */
+function Decision({ lab, of, reload }: { lab: Lab; of: Question; reload: () => void }) {
+  const [choices, setChoices] = useState(NO_CHOICES);
+  const [reason, setReason] = useState('');
+  const write = useWrite();
+  useRefresh(reload, PROGRESS_MS);
+  if (!of.may_approve) return null;
+  const left = budgetLeft(lab, of.choices.to, of.choices.year);
+  const decide = (isApproved: boolean) =>
+    write.run(async (client) => {
+      const body = isApproved ? givenChoices(choices) : { refuse: publicReason(reason) };
+      await client.post('/v1/lab/questions/{id}/approval', { path: { id: of.question }, body });
+      reload();
+    });
+  return (
+    <Panel title={words.decision} padded>
+      {of.error && (
+        <Notice tone="bad">
+          <p class="strong">{words.failed}</p>
+          <p>{of.error}</p>
+        </Notice>
+      )}
+      <p>{words.aboutApproval}</p>
+      <Notice tone={of.cost_hundredths > left ? 'warn' : 'accent'}>{words.costs(of.cost_hundredths, left)}</Notice>
+      <TableChoices
+        value={choices}
+        onChange={setChoices}
+        problem={of.error ? new Problem('bad_argument', of.error) : null}
+        meanings={{ ...billColumnWords, ...columnWords }}
+      />
+      <TextField label={words.whyRefused} hint={words.isPublic} value={reason} onChange={setReason} />
+      <div class="row">
+        <WriteButton write={write} disabled={Boolean(reason.trim())} onClick={() => decide(true)}>
+          {words.approve}
+        </WriteButton>
+        <WriteButton write={write} class="" disabled={!reason.trim()} onClick={() => decide(false)}>
+          {words.refuse}
+        </WriteButton>
+      </div>
+      <WriteState write={write} />
+    </Panel>
+  );
+}
+
+const Details = ({ lab, of }: { lab: Lab; of: Question }) => (
+  <Panel padded>
+    <Facts
+      rows={[
+        [words.asker, `${of.asker_name} · ${dayTime(of.asked_ms)}`],
+        [words.bureau, lab.bureaus.find((one) => one.bureau === of.choices.to)?.name],
+        [words.reason, of.choices.reason],
+        [words.counties, listed(of.choices.counties)],
+        [words.noise, noiseWords[of.choices.noise]],
+        [words.whyRefused, of.refused],
+      ]}
+    />
+  </Panel>
+);
+
+function Opened({ lab, shown, reload }: { lab: Lab; shown: Shown; reload: () => void }) {
+  const [draft, setDraft] = useState<Draft | null>(null);
+  const { bills, table, question: id } = shown;
+  const design = (file: File | null) =>
+    setDraft(file && bills ? { file, bills: new File([bills.csv], `lab-${shortId(id)}-bills.csv`) } : null);
+  if (draft)
+    return (
+      <div class="products stack">
+        <Notice>{words.aboutBills(titleOf(lab, shown))}</Notice>
+        {!bills?.suits_pricing && <Notice tone="warn">{words.fewPersons}</Notice>}
+        <Designer draft={draft} onFile={design} />
+      </div>
+    );
+  return (
+    <div class="lab stack">
+      <Head title={titleOf(lab, shown)} note={<State of={shown} />}>
+        <a class="button" href={link('lab')}>
+          {words.questions}
+        </a>
+        {bills && (
+          <button
+            type="button"
+            class="button main"
+            onClick={() => design(new File([JSON.stringify(firstDesign())], 'product.json'))}
+          >
+            {words.design}
+          </button>
+        )}
+      </Head>
+      <Details lab={lab} of={shown} />
+      {!shown.answered_ms && <Decision lab={lab} of={shown} reload={reload} />}
+      {table && !bills && <p class="small soft">{words.noBills}</p>}
+      {table && <Answer id={id} table={table} />}
+    </div>
+  );
+}
+
+export function QuestionPage({ lab, id }: { lab: Lab; id: string }) {
+  const load = useLoad(() => api.get('/v1/lab/questions/{id}', { path: { id } }), [id]);
+  return <Loaded of={load}>{(shown) => <Opened lab={lab} shown={shown} reload={load.reload} />}</Loaded>;
+}

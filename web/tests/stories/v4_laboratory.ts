@@ -1,0 +1,58 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { check, net, type Page, press, see, signIn, story } from '../harness';
+import { switchLanguage } from '../harness/in_page';
+
+const ACTUARY = 'insurer-a-adjuster';
+
+/** Waits until the chart has this text, and compares it with the table. */
+async function agreedCounts(page: Page, text: string) {
+  await page.locator('.lab-chart', { hasText: text }).waitFor();
+  const names = await page.locator('tbody td:first-child').allTextContents();
+  const counts = (await page.locator('tbody td.num').allTextContents()).map((one) => Number(one.replaceAll(',', '')));
+  assert.deepEqual(
+    await page.locator('.lab-chart title').allTextContents(),
+    names.map((name, at) => `${name}: ${counts[at]}`),
+  );
+  return counts;
+}
+
+const thousands = (counts: number[]) => counts.map((persons) => Math.abs(Math.round(persons / 1000)));
+
+story('an actuary asks the laboratory, the bureau approves, and the answer opens the designer', async () => {
+  const year = (await net.get(ACTUARY, '/v1/lab/questions')).allowed.last_year;
+  const line = (age: number, yuan: number, persons: number) =>
+    `P${age},${year - age}-03-01,${year}-05-04,${year}-05-09,C34.9,${yuan},0,${yuan},${persons}\n`;
+  const heading = 'person,birth,admitted,discharged,diagnosis,total,paid_by_basic,class_c,equal_persons\n';
+  writeFileSync(`${net.root}/${year}.csv`, heading + line(30, 3000, 9000) + line(68, 21000, 4000));
+
+  const page = await signIn(ACTUARY, '#/lab');
+  await press(page, 'Ask a question');
+  await page.getByLabel('Dimension 1').selectOption('age');
+  await page.getByLabel('Dimension 2').selectOption('outside_catalogue');
+  await page.getByLabel('Noise').selectOption('fine');
+  await page.getByLabel('Purpose').fill('deductible <b>');
+  await see(page, 'The answer costs 2,');
+  await press(page, 'Send the question');
+  await see(page, 'Waits for the bureau');
+
+  const officer = await signIn('bureau-officer', '#/lab');
+  await officer.getByText('deductible <b>').click();
+  await press(officer, 'Approve');
+
+  // A bar is the sum of 82 cells, so its noise is nine times that of one.
+  const counts = await agreedCounts(page, '±11.2 persons');
+  await see(page, 'usually within 11.2 persons');
+  assert.deepEqual(thousands(counts), [0, 9, 0, 4, 0, 0]);
+  await page.evaluate(switchLanguage, 'zh');
+  assert.deepEqual(await agreedCounts(page, '±11.2 人'), counts);
+  await page.evaluate(switchLanguage, 'en');
+  await check(page, 'laboratory');
+  await page.getByLabel('Outside the catalogue').selectOption('20000');
+  assert.deepEqual(thousands(await agreedCounts(page, '±1.2 persons')), [0, 0, 0, 4, 0, 0]);
+
+  await press(page, 'Design a product with it');
+  await see(page, 'too large for pricing');
+  await see(page, /1(2,9|3,0)\d\d bills, each stands for 1/);
+  await page.locator('.result .named-values div', { hasText: /Persons paid(3,9|4,0)\d\d/ }).waitFor();
+});
