@@ -31,6 +31,7 @@ int main(int argc, char** argv) {
   const std::string_view task = argc > 3 ? argv[1] : "";
   if (task == "--stolen") return print(e2e::use_stolen_nodes(argv[2], {argv + 3, argv + argc}));
   if (task == "--request" && argc == 5) return print(e2e::force_request(argv[2], argv[3], argv[4]));
+  if (task == "--export") return print(e2e::force_export(argv[2], argv[3]));
   CLI::App app("baolian-load: readings over HTTPS, receipts kept outside of the nodes",
                "baolian-load");
   app.footer(

@@ -80,10 +80,14 @@ Result<nlohmann::json> send_calls(const std::string& profile_path, const std::st
 /// `--request PROFILE RECORD CONSENT` asks for a record under a consent that no node would choose.
 Result<nlohmann::json> force_request(const std::string& profile_file, const std::string& record,
                                      const std::string& consent);
+/// `--export PROFILE FILE` records any message to another region as an agent. The JSON file has
+/// "home" and "message", and may have "stay" and "version". The answer adds the "salt".
+Result<nlohmann::json> force_export(const std::string& profile_file, const std::string& file);
 /// `--stolen TASK NODE.TOML...` works on the keystores and disks of stopped nodes. TASK "spoil"
 /// falsifies one part of each key of an evaluator, and "lose" erases all. "mistake:A=B" lets the
 /// node take person A for B. "garble:N" makes the rows of table N unreadable, and "erase:N" erases
-/// them. Any other is a file with numbers or texts: the answer says which pseudonyms of the chain
+/// them. "shared" lists the ids in keys of the first node's state that the last node's chain has.
+/// Any other is a file with numbers or texts: the answer says which pseudonyms of the chain
 /// these nodes together give for each, and whether the chain has it openly.
 Result<nlohmann::json> use_stolen_nodes(const std::string& task,
                                         const std::vector<std::string>& configs);

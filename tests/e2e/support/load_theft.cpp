@@ -1,4 +1,5 @@
 /// What somebody can do with keystores and disks, and with a program that breaks the rules.
+#include <algorithm>
 #include <charconv>
 #include <fstream>
 #include <set>
@@ -6,6 +7,8 @@
 #include "cli/runtime/signed_operation.h"
 #include "contracts/calendar.h"
 #include "core/clock.h"
+#include "crypto/commitment.h"
+#include "crypto/random.h"
 #include "ledger/storage/audit_store.h"
 #include "load.h"
 #include "node/persons/pseudonyms/key_parts.h"
@@ -42,6 +45,7 @@ struct StolenChain {
   node::KeyCalendar calendar;
   std::set<Pseudonym> values;  ///< any 32 bytes in a row
   std::string bytes;
+  std::vector<Bytes> state_keys;
 };
 
 Result<StolenChain> read_stolen_chain(const StolenNode& from) {
@@ -57,6 +61,8 @@ Result<StolenChain> read_stolen_chain(const StolenNode& from) {
           out.values.insert(Pseudonym::from(bytes.first(Pseudonym::kSize)));
         }
       }
+      if (const BytesView key = rows->key(); family == ledger::Family::state)
+        out.state_keys.emplace_back(key.begin(), key.end());
       if (!as_text(rows->key()).starts_with("pseudonym_keys/")) continue;
       TRY(out.calendar.rows.emplace_back(), decode<contracts::PseudonymKeysState>(rows->value()));
     }
@@ -129,7 +135,45 @@ json found_pseudonyms(const std::vector<StolenNode>& nodes, const StolenChain& c
   return out;
 }
 
+/// Texts and numbers are equal on all chains, so only bytes that look random count.
+json shared_ids(const StolenChain& first, const StolenChain& second) {
+  json out = json::object();
+  for (const Bytes& key : first.state_keys) {
+    for (BytesView rest = key; rest.size() >= Pseudonym::kSize; rest = rest.subspan(1)) {
+      const Pseudonym id = Pseudonym::from(rest.first(Pseudonym::kSize));
+      if (std::ranges::count_if(id.bytes, [](std::uint8_t one) { return one > 127; }) > 4 &&
+          std::ranges::count(id.bytes, 0) < 4 && second.values.contains(id)) {
+        out[id.hex()] = to_hex(key);
+      }
+    }
+  }
+  return out;
+}
+
 }  // namespace
+
+Result<json> force_export(const std::string& profile_file, const std::string& file) {
+  cli::Context context;
+  context.profile_path = profile_file;
+  const json profile = json::parse(std::ifstream(profile_file));
+  const json in = json::parse(std::ifstream(file));
+  contracts::RecordsExport content;
+  TRY(content.employee.institution, InstitutionId::from_hex_text(profile.value("institution", "")));
+  TRY(content.employee.member, MemberId::from_hex_text(profile.value("member", "")));
+  content.employee.signed_by = contracts::SignedBy::member;
+  TRY(content.home, ChainId::from_hex_text(in.value("home", "")));
+  const Salt salt = crypto::new_salt();
+  content.message = contracts::commit_export_message(salt, as_bytes(in.value("message", "")));
+  if (in.contains("stay")) {
+    contracts::ExportedStay stay;
+    TRY(stay.encounter, EncounterId::from_hex_text(in.value("stay", "")));
+    if (in.contains("version")) stay.bill_version = in.value("version", 0U);
+    content.stay = stay;
+  }
+  TRY(json out, cli::send_signed(context, content));
+  out["salt"] = salt.hex();
+  return out;
+}
 
 Result<json> force_request(const std::string& profile_file, const std::string& record,
                            const std::string& consent) {
@@ -162,6 +206,10 @@ Result<json> use_stolen_nodes(const std::string& task, const std::vector<std::st
     nodes.push_back(std::move(one));
   }
   TRY(const StolenChain chain, read_stolen_chain(nodes.front()));
+  if (task == "shared") {
+    TRY(const StolenChain other, read_stolen_chain(nodes.back()));
+    return shared_ids(chain, other);
+  }
   const node::LocalStore& store = *nodes.front().store;
   json out = json::object();
   for (const auto& row : chain.calendar.rows) {
