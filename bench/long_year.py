@@ -105,6 +105,7 @@ def measure(rounds: Rounds, options: argparse.Namespace, folder: Path) -> None:
     person.case = long_year(options.bills, number, folder)  # its totals depend on the last correction
     p99 = sorted(times)[math.ceil(0.99 * len(times)) - 1]
     print(f"other patients' splits: median {statistics.median(times):.0f} ms, p99 {p99:.0f} ms, slowest of {len(times)} {max(times):.0f} ms", flush=True)
+    person.audit_step = options.bills  # each audit replays the whole year
     rounds.finish()
     wrong = differences(person.case, person.played)
     check(not wrong, "\n".join(wrong))

@@ -51,6 +51,7 @@ class Person:
         self.number = person_number(self.serial)
         self.played = Played()
         self.done = 0
+        self.audit_step = 1  # 1: every claim is audited at the end
         self.today = date.min
         self.policies: dict[str, str] = {}
         self.stays: dict[str, Stay] = {}
@@ -267,7 +268,7 @@ class Person:
                 if payout["claim"] in self.decisions:
                     totals["accounts"][f"{names[insurer]} {names[reporter]} {month}"] += payout["difference_fen"]
         self.played.totals = totals
-        for policy, stay, payer in claims:
+        for policy, stay, payer in claims[::self.audit_step]:
             audit = self.city.net.cli(f"{self.node(policy)}-compliance", "audit", "payout", payer["claim"], "--open", fine=None)
             check(audit.get("holds"), f"the audit of {policy} {stay} fails: {failed_checks(audit) or audit}")
 
