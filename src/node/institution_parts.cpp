@@ -61,6 +61,7 @@
 #include "node/records/access/record_sender.h"
 #include "node/records/reports/access_reports.h"
 #include "node/regions/bureau/directory_api.h"
+#include "node/regions/hospital/region_routes.h"
 #include "node/regions/office/office.h"
 #include "node/risk/access_notices.h"
 #include "node/risk/emergency_reviews.h"
@@ -213,8 +214,10 @@ struct InstitutionParts::State : Base, InstitutionStores {
   PayoutChecker payouts{services, *contents, index, work};
   std::unique_ptr<ClaimAdjudicator> adjudication;
   std::unique_ptr<DecisionCountersigner> countersign;
-  std::optional<Counter> counter;
   regions::DirectoryInForce region_directory{services, *contents};
+  regions::Exporter exporter{services, region_directory, monitor};
+  regions::RegionAccounts region_accounts{services, region_directory, exporter};
+  std::optional<Counter> counter;
   std::optional<regions::Office> office;
   UncollectedPayouts uncollected{
       services, std::bind_front(&Monitor::set_problem, &monitor, "uncollected payouts")};
@@ -342,7 +345,7 @@ Result<void> InstitutionParts::State::open_claims() {
       fetch_escrow);
   counter.emplace(SplitReader{services, *contents, *stays, *filings},
                   Previewer{services, *contents, counter_exchange, bureaus}, *reported,
-                  countersign->stays());
+                  countersign->stays(), exporter);
   content_exchange = std::make_unique<ContentExchange>(
       services, *contents, std::bind_front(&Monitor::set_problem, &monitor, "contents"));
   letters = std::make_unique<LetterOutbox>(
@@ -415,6 +418,7 @@ void InstitutionParts::State::on_event(const ChainEvent& one) {
   claims->on_event(event, leaf);
   claim_notices->on_event(event, one.height);
   destroyer->on_event(event);
+  exporter.on_event(event);
   filings->on_event(event, leaf);
   emergencies->on_event(event);
   statistics.on_event(event, leaf, one.height);
@@ -588,6 +592,8 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  lab::lab_routes(all.lab_files, all.lab_answerer),
                  code_map_routes(),
                  regions::directory_routes(),
+                 regions::region_routes({all.region_directory, *all.office, all.exporter,
+                                         all.region_accounts, *all.counter}),
                  patient_record_routes(),
                  emergency_count_routes(),
                  insured_routes(),

@@ -13,6 +13,7 @@
 #include "cli/interfaces/token_commands.h"
 #include "cli/lab/lab_commands.h"
 #include "cli/records/access_log_commands.h"
+#include "cli/regions/region_commands.h"
 #include "cli/risk/flag_commands.h"
 #include "cli/risk/run_command.h"
 #include "cli/risk/try_command.h"
@@ -61,6 +62,7 @@ void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
   baolian::cli::add_audit_commands(app, context);
   baolian::cli::add_access_log_commands(app, context);
   baolian::cli::add_verify_command(app, context);
+  baolian::cli::add_region_commands(app, context);
   baolian::cli::add_erasure_commands(app, context);
   baolian::cli::add_archive_commands(app, context);
 }

@@ -8,6 +8,7 @@
 #include "contracts/operations.h"
 #include "crypto/commitment.h"
 #include "crypto/random.h"
+#include "node/claims/counter/exported_stays.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/erasure/erasable_records.h"
@@ -134,6 +135,12 @@ bool has_open_money(const Services& services, const RecordId& bill) {
     return false;
   const auto money = read_stay_money(services, *stay);
   if (!money || money->is_at_counter) return true;
+  const auto exported = read_export(services, *stay);
+  if (!exported) return true;
+  if (const auto& sent = *exported; sent && (sent->owes_message() || sent->task.split)) {
+    return sent->owes_message() || sent->task.office_version != sent->newest.version ||
+           sent->task.split->is_open();
+  }
   const auto account = patient_account(services, *stay, *money);
   const auto is_unconfirmed = is_refund_unconfirmed(services, *stay, *money);
   if (!account || !is_unconfirmed) return true;

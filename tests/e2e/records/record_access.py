@@ -206,6 +206,9 @@ def person_routes(world):
         "POST /v1/counter/preview": Line("/v1/counter/preview", world.stay(79, PERSON), (REGISTRAR,), own_body=True),
         # They need protocol version 3: counter.py.
         **{f"POST /v1/{path}": None for path in ("counter/settle", "stays/*/leave", "stays/*/reverse")},
+        "GET /v1/regions": Line("/v1/regions", profiles=(REGISTRAR,)),
+        # They need a second network.
+        **{route: None for route in ("POST /v1/stays/*/send", "POST /v1/stays/*/letters", "GET /v1/regions/accounts", "POST /v1/regions/accounts")},
         "POST /v1/phones": Line("/v1/phones", {**person, "key": "01" * 33, "form": "1"}, (REGISTRAR,)),
         "GET /v1/phones/*": Line(f"/v1/phones/{'01' * 33}", profiles=(REGISTRAR,)),
         "POST /v1/phones/query": Line("/v1/phones/query", person, (REGISTRAR,)),

@@ -150,25 +150,6 @@ void print_account(const json& answer) {
   fmt::print("{}", account_gaps(answer));
 }
 
-/// Spreadsheets run a cell that begins like a formula, also in quotes.
-std::string csv_text(const std::string& text) {
-  const std::size_t first = text.find_first_not_of(' ');
-  const bool is_formula =
-      first != std::string::npos && std::string_view("=+-@").find(text[first]) != std::string::npos;
-  std::string out = is_formula ? "\"'" : "\"";
-  for (const char c : input::printable(text)) out.append(c == '"' ? 2 : 1, c);
-  return out + '"';
-}
-
-std::string csv_amount(const json& fen, const std::string& currency) {
-  if (!fen.is_number()) return "";
-  const auto value = fen.get<std::int64_t>();
-  std::string out = fhir::format_money(static_cast<std::uint64_t>(std::abs(value)),
-                                       fhir::currency_minor_digits(currency), "");
-  std::erase(out, ',');
-  return (value < 0 ? "-" : "") + out;
-}
-
 void print_account_csv(const json& answer) {
   const std::string currency = answer.value("currency", "CNY");
   // The byte order mark tells spreadsheets that the text is UTF-8.
@@ -257,6 +238,25 @@ void print_counter_times(const json& answer) {
 }
 
 }  // namespace
+
+/// Spreadsheets run a cell that begins like a formula, also in quotes.
+std::string csv_text(const std::string& text) {
+  const std::size_t first = text.find_first_not_of(' ');
+  const bool is_formula =
+      first != std::string::npos && std::string_view("=+-@").find(text[first]) != std::string::npos;
+  std::string out = is_formula ? "\"'" : "\"";
+  for (const char c : input::printable(text)) out.append(c == '"' ? 2 : 1, c);
+  return out + '"';
+}
+
+std::string csv_amount(const json& fen, const std::string& currency) {
+  if (!fen.is_number()) return "";
+  const auto value = fen.get<std::int64_t>();
+  std::string out = fhir::format_money(static_cast<std::uint64_t>(std::abs(value)),
+                                       fhir::currency_minor_digits(currency), "");
+  std::erase(out, ',');
+  return (value < 0 ? "-" : "") + out;
+}
 
 void add_account_commands(CLI::App& app, Context& context) {
   CLI::App& group = *add_group(app, "account", "Monthly accounts between insurers and hospitals");

@@ -5,6 +5,7 @@
 #include <CLI/CLI.hpp>
 
 #include "cli/claims/settlement_commands.h"
+#include "cli/claims/split_screen.h"
 #include "cli/persons/person_file.h"
 #include "cli/persons/person_key.h"
 #include "cli/records/reported_rows.h"
@@ -122,6 +123,7 @@ Result<json> ask_for_stays(Context& context, const CounterOptions& options) {
 
 void print_stay_list(json answer) {
   for (json& row : answer["stays"]) {
+    if (row.contains("sent_to")) row["outcome"] = "sent to " + text_at(row, "sent_to");
     if (row.value("erased", false)) row["outcome"] = text_at(row, "outcome") + ", bill erased";
   }
   counter_table("stays", {"id", "number", "reported_ms", "outcome", "waits_for"})(answer);
@@ -147,6 +149,9 @@ void print_stay_payers(const json& answer) {
         {text_at(claim, "insurer_name"), text_at(claim, "state"), amount(claim, "payable_fen")});
   }
   fmt::print("{}of a bill of {}\n", table.text(), amount(bill, "total_fen"));
+  if (!answer.contains("sent_to")) return;
+  print_filled(answer, "NOT INCLUDED above: the insurers of another region, {sent_to}\n");
+  if (answer.contains("payers")) fmt::print("\n{}", split_text(answer));
 }
 
 /// After closing the stay with the number or id in `options`, if there is one.
@@ -198,6 +203,7 @@ void add_stay_commands(CLI::App& group, Context& context) {
       "The access to the bill is recorded.\n\nExample:\n  baolian stay payers ZY-2026-0311");
   options = add_action<CounterOptions>(*payers, context, ask_for_payers, print_stay_payers);
   payers->add_option("stay", options->id, "its number or id")->required();
+  add_send_command(group, context);
   add_rejected_command(group, context);
 }
 

@@ -18,6 +18,7 @@
 #include "ledger/genesis.h"
 #include "node/claims/counter/counter_api.h"
 #include "node/claims/desk/claims_api.h"
+#include "node/regions/hospital/regions_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -34,6 +35,7 @@ struct SettleOptions {
   std::string paid;
   std::string language = "zh";
   std::string reference;
+  v1::RegionInput home;
   std::uint32_t wait_ms = 2'000;
   bool anyway = false;
   bool wrong_person = false;
@@ -43,9 +45,11 @@ struct SettleOptions {
 
 Result<json> ask_cover(Context& context, const SettleOptions& options) {
   TRY(const std::string person, read_one_person(context, options.person, options.person_file));
-  v1::AskCover::In in{.person = {person}, .number = options.stay};
+  v1::AskCover::In in{.person = {person}, .number = options.stay, .home = options.home};
   if (!options.day.empty()) in.day = options.day;
-  return context.call<v1::AskCover>(in);
+  TRY(json out, context.call<v1::AskCover>(in));
+  if (options.home.is_given()) out["region"] = options.home.region;
+  return out;
 }
 
 /// The end of the second year after the cover, so that late bills can be claimed.
@@ -63,7 +67,9 @@ void print_cover(const json& answer) {
   input::Table table({{"insurer"}, {"product"}, {"at the counter"}});
   for (const json& policy : answer["policies"]) {
     std::string state = text_at(policy, "state");
-    if (state == "consent_missing") {
+    if (state == "consent_missing" && answer.contains("region")) {
+      state = "consent missing: the person consents at home or on the phone";
+    } else if (state == "consent_missing") {
       state =
           "consent missing: let the person sign, then 'baolian consent give --person-file - "
           "--form NUMBER --to " +
@@ -89,7 +95,7 @@ Result<json> post_counter_bill(Context& context, const SettleOptions& options,
 
 Result<json> ask_preview(Context& context, const SettleOptions& options) {
   return post_counter_bill(context, options,
-                           v1::target_of<v1::PreviewBill>({options.base_cost_item}));
+                           v1::target_of<v1::PreviewBill>({options.base_cost_item, options.home}));
 }
 
 void print_bill_warnings(const json& answer) {
@@ -113,7 +119,8 @@ void print_previewed_split(const json& answer) {
 Result<json> settle_bill(Context& context, const SettleOptions& options) {
   v1::Settle::In in{.wait_ms = options.wait_ms,
                     .anyway = options.anyway,
-                    .base_cost_item = options.base_cost_item};
+                    .base_cost_item = options.base_cost_item,
+                    .home = options.home};
   if (!options.refund.empty()) {
     TRY(in.refund, counter_amount(context, options.refund, "--refund"));
   }
@@ -135,14 +142,17 @@ void print_split(const json& answer) {
   // Another stay may have the same number, or get it before the command is run.
   const std::string stay = split.stay.hex().substr(0, 12);
   const std::int64_t due = split.due_now_fen;
+  const char* const paid = split.is_exported() ? " --paid AMOUNT" : "";
+  if (split.region && !split.region->failure.empty())
+    fmt::print("the node tries again: {}\n", input::printable(split.region->failure));
   if (split.receipt_missing || split.refund_unconfirmed) {
     fmt::print("first record what the patient has paid: baolian counter leave {} --paid AMOUNT\n",
                stay);
   } else if (split.at_counter) {
-    fmt::print("when {}: baolian counter leave {}\n",
-               due < 0 ? "the hospital has paid the patient" : "the patient has paid", stay);
+    fmt::print("when {}: baolian counter leave {}{}\n",
+               due < 0 ? "the hospital has paid the patient" : "the patient has paid", stay, paid);
   } else if (due != 0) {
-    fmt::print("when the money has changed hands: baolian counter leave {}\n", stay);
+    fmt::print("when the money has changed hands: baolian counter leave {}{}\n", stay, paid);
   }
 }
 
@@ -212,8 +222,21 @@ Result<json> gather_printout(Context& context, const SettleOptions& options) {
   context.request_id.clear();  // each letter is a request of its own
   json letters = json::array();
   json missing = json::array();
+  const bool is_exported = out.contains("region") && out["region"]["state"] != "not_sent";
+  if (is_exported) {
+    const auto sent = context.call<v1::FetchHomeLetters>(
+        exact_text_at(out, "stay"), {.language = options.language, .form = options.reference});
+    if (sent) {
+      letters = sent->value("letters", letters);
+      missing = sent->value("letters_missing", missing);
+    } else {
+      missing.push_back({{"claim", nullptr},
+                         {"insurer_name", out["region"]["name"]},
+                         {"message", sent.error().context}});
+    }
+  }
   for (const json& payer : out["payers"]) {
-    bool has_more = payer["state"] == "agreed" || payer["state"] == "needs_paper";
+    bool has_more = !is_exported && (payer["state"] == "agreed" || payer["state"] == "needs_paper");
     while (has_more && letters.size() < kLettersMax) {
       const auto letter = fetch_letter(context, options, payer);
       has_more = letter && number_at(*letter, "more") > 0;
@@ -247,12 +270,28 @@ void print_printout(const json& answer) {
   }
 }
 
+Result<json> send_stay_home(Context& context, const SettleOptions& options) {
+  TRY(const std::string id, named_stay(context, options.stay, StayUse::hand_over));
+  return context.call<v1::SendStay>(id, {.region = options.home.region, .form = options.home.form});
+}
+
+void add_region_options(CLI::App& command, SettleOptions& options) {
+  const auto is_filled = [](const std::string& text) { return text.empty() ? "it is empty" : ""; };
+  auto* region = command.add_option("--region", options.home.region,
+                                    "where the patient is insured; see 'baolian region list'");
+  auto* form = command.add_option("--form", options.home.form,
+                                  "number of the signed form that allows sending the bill there");
+  region->check(is_filled)->needs(form);
+  form->check(is_filled)->needs(region);
+}
+
 void add_bill_options(CLI::App& command, SettleOptions& options) {
   command
       .add_option("file", options.file,
                   "one stay, as FHIR or national calls; '-' reads standard input")
       ->required();
   command.add_flag("--base-cost-item", options.base_cost_item, "as for 'baolian discharge'");
+  add_region_options(command, options);
 }
 
 void add_report_options(CLI::App& command, SettleOptions& options) {
@@ -275,6 +314,7 @@ void add_commands_before_discharge(CLI::App& group, Context& context) {
   cover->add_option("--person-file", options->person_file, "file with that number; - = stdin");
   cover->add_option("--day", options->day, "such as 2026-03-01; default: today");
   cover->add_option("--stay", options->stay, "its number, if the person consented for one stay");
+  add_region_options(*cover, *options);
 
   auto* preview = group.add_subcommand("preview", "Who would pay what of a bill (预结算)");
   preview->footer(
@@ -295,6 +335,7 @@ void add_commands_that_report(CLI::App& group, Context& context) {
       "The same stay with other content corrects the bill, and must have all its invoices.\n"
       "The newest file again changes nothing.\n\n"
       "Examples:\n  baolian counter settle bill.json\n"
+      "  baolian counter settle bill.json --region 330200 --form 2026-0412\n"
       "  baolian counter settle corrected.json");
   auto* options = add_action<SettleOptions>(*settle, context, settle_bill, print_split);
   add_bill_options(*settle, *options);
@@ -336,6 +377,7 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
       ->add_option("--paid", options->paid,
                    "what the patient has paid in all, less refunds; default: exactly what is due.\n"
                    "Needed at the counter while the split says that the share can rise.\n"
+                   "Always needed for a stay that another region settles.\n"
                    "Negative, as in --paid=-150.00, if the hospital has paid out more than it took")
       ->check(
           [](const std::string& amount) { return amount.empty() ? "the amount is empty" : ""; });
@@ -411,6 +453,18 @@ Result<std::string> named_stay(Context& context, const std::string& text, StayUs
               fmt::format("{} stays have this number; give the id of one: {}. 'baolian stay "
                           "payers ID' names its days",
                           stays.size(), ids));
+}
+
+void add_send_command(CLI::App& stay_group, Context& context) {
+  auto* send = stay_group.add_subcommand("send", "Send a reported stay to the patient's region");
+  send->footer(
+      "For a patient who has paid and left: the insurers there pay by bank. The stay then gets no\n"
+      "claim in this region, and that cannot be taken back. Corrections follow by themselves.\n\n"
+      "Example:\n  baolian stay send ZY-2026-0311 --region 330200 --form 2026-0412");
+  auto* options = add_action<SettleOptions>(*send, context, send_stay_home, print_split);
+  send->add_option("stay", options->stay, "its number or id")->required();
+  add_region_options(*send, *options);
+  send->get_option("--region")->required();
 }
 
 void add_settlement_commands(CLI::App& app, Context& context) {

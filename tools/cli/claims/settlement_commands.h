@@ -23,6 +23,9 @@ Result<std::string> named_stay(Context& context, const std::string& text, StayUs
 /// Takes an amount as the screen shows it, or without separators.
 Result<std::uint64_t> counter_amount(const Context& context, std::string text, const char* option);
 
+/// `stay send`.
+void add_send_command(CLI::App& stay_group, Context& context);
+
 /// `counter`.
 void add_settlement_commands(CLI::App& app, Context& context);
 

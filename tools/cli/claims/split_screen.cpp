@@ -51,6 +51,7 @@ class SplitScreen {
                    is_share_known() ? patient_remark() : say({"不详", "not known"})});
     const std::string rows = table.text();
     out += rows.substr(rows.find('\n') + 1);  // the columns need no headings
+    if (!region_note().empty()) out += region_note() + "\n";
     if (split_.value("consent_missing", false)) {
       out += say({"另有保单尚未授权；患者授权后将自动提交理赔申请\n",
                   "consent missing: a further policy gets its claim once the person consents\n"});
@@ -78,6 +79,7 @@ class SplitScreen {
   std::string points() const {
     std::vector<std::string> all;
     if (split_.value("at_counter", false)) all.emplace_back("at the counter");
+    if (awaits_office()) all.push_back(region_note());
     for (const json& payer : split_["payers"]) {
       if (payer["state"] != "agreed" ||
           (signed_at(payer, "kept_fen") > 0 && is_given(payer, "reason")))
@@ -106,6 +108,16 @@ class SplitScreen {
            fhir::format_money(static_cast<std::uint64_t>(std::abs(minor)), digits, "");
   }
 
+  bool awaits_office() const {
+    return is_given(split_, "region") &&
+           (split_["region"]["state"] == "waiting" || split_["region"]["state"] == "rejected");
+  }
+
+  std::string region_note() const {
+    if (!is_given(split_, "region") || exact_text_at(split_["region"], "note").empty()) return "";
+    return text_at(split_["region"], language_ == "zh" ? "note_zh" : "note");
+  }
+
   bool can_rise() const { return is_given(split_, "patient_pays_at_most_fen"); }
 
   bool is_share_known() const { return !split_.value("share_is_unknown", false); }
@@ -126,6 +138,8 @@ class SplitScreen {
     }
     if (split_.value("interim", false)) out += say({"，中途结算", ", interim"});
     if (split_.value("reversed", false)) out += say({"，已冲红", ", reversed"});
+    if (is_given(split_, "region"))
+      out += say({"，参保地：{}", ", insured in {}"}, {text_at(split_["region"], "name")});
     return out;
   }
 
@@ -192,6 +206,7 @@ class SplitScreen {
                  {amount(signed_at(split_, "patient_pays_at_most_fen"))});
     }
     if (split_.value("complete", true)) return "";
+    if (awaits_office()) return say({"尚未确定", "not final yet"});
     if (!split_.contains("stay")) return say({"可能更少", "or less"});
     if (split_.value("at_counter", false))
       return say({"等待答复后可能更少", "or less, if you wait"});
@@ -276,6 +291,7 @@ class SplitScreen {
       return "";
     }
     const std::string paid = amount(signed_at(split_, "paid_fen"));
+    if (due == 0 && awaits_office()) return say({"患者已付 {}\n", "paid {}\n"}, {paid});
     if (due == 0) return say({"患者已付 {}，已结清\n", "paid {}; nothing is due now\n"}, {paid});
     if (due > 0) {
       return say({"患者已付 {}，现应补交 {}\n", "paid {}; the patient now pays {}\n"},

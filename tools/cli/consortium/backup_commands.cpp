@@ -178,6 +178,9 @@ void show_restored(Context& context, const RestoreArguments& arguments,
       "  A lost disk.\n"
       "- Requests for erasure and their cancellations since that backup are lost. The node sends\n"
       "  no restored request for three days: a data officer repeats them from the forms.\n"
+      "- Tasks to send stays to other regions since that backup are lost. Stays that were sent go\n"
+      "  on; for the others a data officer runs 'baolian stay send'. Note transfers again with\n"
+      "  'baolian region account --paid'.\n"
       "- One-time codes are not restored: persons who lost theirs get new ones.\n");
 }
 

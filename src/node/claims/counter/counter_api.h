@@ -54,6 +54,7 @@ struct Stay {
   std::vector<std::string> withdrawn_from = {};
   std::vector<StayClaim> claims = {};
   bool erased = false;
+  std::optional<std::string> sent_to = {};
 
   FIELDS(Stay){
       INLINE_FIELDS(split),
@@ -68,6 +69,7 @@ struct Stay {
       FIELD(withdrawn_from, kAnyLength, "names of the insurers whose claim was withdrawn"),
       FIELD(claims, kAnyLength, "of the stay"),
       FIELD(erased, "its bill was erased; the amounts stay"),
+      OMITTED_FIELD(sent_to, "name of the region that settles it; its claims are on that chain"),
   };
 };
 
@@ -121,6 +123,19 @@ struct BillSummary {
   };
 };
 
+struct RegionInput {
+  std::string region = {};
+  std::string form = {};
+
+  bool is_given() const { return !region.empty() || !form.empty(); }
+
+  FIELDS(RegionInput){
+      INPUT(region, "code of the region in which the patient is insured, if that is another one"),
+      INPUT(form, "with `region`: number of the form that allows the hospital to send the bill",
+            .max = 128),
+  };
+};
+
 struct AskCover {
   static constexpr Route kRoute{
       .method = "POST",
@@ -136,11 +151,13 @@ struct AskCover {
     PersonInput person = {};
     std::optional<std::string> day = {};
     std::string number = {};
+    RegionInput home = {};
 
     FIELDS(In){
         INPUT(person, "the patient", .is_required = true),
         INPUT(day, "such as 2026-11-22; default: today"),
         INPUT(number, "of the stay, if it has one"),
+        INLINE_INPUTS(home),
     };
   };
   using Out = Cover;
@@ -151,7 +168,7 @@ struct PreviewBill {
       .method = "POST",
       .path = "/v1/counter/preview",
       /// The file has one stay. In `faults`, `invoice` and `item` count from 0. `notes` can have
-      /// `reverses_other_person`.
+      /// `reverses_other_person`, and with a region `not_sent`.
       .summary = "Who would pay what of a bill. Nothing is reported.",
       .roles = {Role::data_officer},
       .retry = Retry::runs_again,
@@ -160,9 +177,12 @@ struct PreviewBill {
   };
   struct In {
     bool base_cost_item = false;
+    RegionInput home = {};
 
     FIELDS(In){
-        INPUT(base_cost_item, "adds an item for the part of the total that no item explains")};
+        INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
+        INLINE_INPUTS(home),
+    };
   };
   using Out = Preview;
 };
@@ -184,6 +204,7 @@ struct Settle {
     std::optional<std::uint64_t> refund = {};
     bool anyway = false;
     bool base_cost_item = false;
+    RegionInput home = {};
 
     FIELDS(In){
         INPUT(wait_ms, "how long to wait for the insurers; default 2000", .place = Place::query,
@@ -191,6 +212,7 @@ struct Settle {
         INPUT(refund, "what the hospital pays back in all, minor units"),
         INPUT(anyway, "reports the bill in spite of its faults"),
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
+        INLINE_INPUTS(home),
     };
   };
   using Out = ReportedSplit;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "attestation/person_number.h"
+#include "contracts/adjudication/explain_words.h"
 #include "contracts/adjudication/payout.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
@@ -84,7 +85,7 @@ void wait_for_payers(const SplitReader& splits, const EncounterId& stay, Steady:
     if (is_being_decided(services.state(), stay)) return false;
     // After all have agreed, one may still take back what it kept.
     const auto split = splits.read(stay);
-    return !split || split->complete || split->receipt_missing ||
+    return !split || split->is_exported() || split->complete || split->receipt_missing ||
            !std::ranges::all_of(split->payers, is_agreed);
   };
   if (Steady::now() < end) services.submitter.wait_until(have_answered, end);
@@ -144,6 +145,30 @@ BillFault other_person_note(const EncounterId& stay) {
           " was reported for another person. This bill reverses it as a wrong person's, and "
           "becomes a new stay",
       "就诊 " + id + " 此前以他人名义上报；结算后该账单将按“身份有误”冲红，本账单作为新的就诊上报"};
+}
+
+constexpr contracts::Words kNewStayNeedsForm{
+    "新的就诊不会自动发往参保地；如患者在异地参保，请其重新签署授权书后再发送",
+    "the new stay goes to no other region. If this person is insured in one, take a new form and "
+    "run 'baolian stay send'"};
+constexpr contracts::Words kSettledHere{
+    "患者在本地有保单，本次就诊在本地结算；参保地的保单需凭纸质材料申请理赔",
+    "a policy of this region settles the stay, so policies at home need a claim on paper"};
+
+BillFault region_note(const char* code, const contracts::Words& words) {
+  return {code, std::string(words.en), std::string(words.zh)};
+}
+
+/// Whether the stay has a claim on this chain, or gets one with this bill.
+bool is_filed_here(const Services& services, const EncounterId& stay, const CheckedBill& checked) {
+  if (contracts::home_of_stay(services.state(), stay)) return false;
+  return has_local_claim(services, stay) ||
+         std::ranges::any_of(checked.payers,
+                             [](const Payer& one) { return one.cover.has_consent; });
+}
+
+ExportSender clerk_of(const ApiCall& call, std::uint64_t wait_ms = 0) {
+  return {.clerk = call.member.member.id, .wait_ms = wait_ms, .since = call.services.clock()};
 }
 
 contracts::RecordsRead own_bill_reading(const ApiCall& call, const EncounterId& stay,
@@ -270,8 +295,16 @@ Result<void> Counter::record_look(const ApiCall& call, const EncounterId& stay) 
   return record_looks(*this, call, {stay});
 }
 
+Result<std::optional<HomeRegions::Locked>> Counter::lock_export(const EncounterId& stay) const {
+  TRY(const auto task, find_export(splits_.services, stay));
+  return task ? std::optional(homes_.lock(stay)) : std::nullopt;
+}
+
 Result<Split> Counter::show(const ApiCall& call, const EncounterId& stay) {
   TRY(record_look(call, stay));
+  const ExportSender sender = clerk_of(call);
+  TRY(const auto locked, lock_export(stay));
+  if (locked) TRY(homes_.exchange(*locked, stay, sender));
   return certified_split(call, stay);
 }
 
@@ -307,7 +340,9 @@ Result<Cover> Counter::cover(const ApiCall& call, const v1::AskCover::In& in) co
   TRY(stay.person, v1::number_of(services, in.person));
   TRY(stay.admitted_day, v1::day_of(in.day, "day", services.pseudonyms.today()));
   const std::uint32_t day = stay.discharged_day = stay.admitted_day;
+  TRY(const auto task, homes_.task_for(in.home, EncounterId{}, stay.person));
   TRY(services.access.record_question(call.member, "counter cover", stay.person));
+  if (task) return homes_.cover(call, *task, day);
   TRY(services.pseudonyms.find(stay.person, PersonScope::of_stay(day, day)));
   if (const std::string& number = in.number; !number.empty()) {
     TagScope tags(services);
@@ -337,43 +372,143 @@ Result<Preview> Counter::preview(const ApiCall& call, const v1::PreviewBill::In&
   const ExaminedBill& examined = all.front();
   const EncounterId stay = contracts::encounter_id(services.self, examined.place.tag);
   CheckedBill checked = previews_.check(bill, stay);
+  const bool is_new_person = examined.reverses_other_person;
+  TRY(const auto task, homes_.task_for(in.home, is_new_person ? EncounterId{} : stay,
+                                       vault::normalize_person_id(bill.person.value)));
+  const bool goes_home = task && !is_new_person && !is_filed_here(services, stay, checked);
+  Preview out;
+  if (goes_home) {
+    TRY(out, homes_.preview(call, *task, stay, bill));
+    checked.faults = out.faults;
+  }
   checked.faults.insert(checked.faults.end(), examined.faults.begin(), examined.faults.end());
   if (auto fault = services.rules().has_settlement ? rejection_fault(examined) : std::nullopt) {
     checked.faults.push_back(*std::move(fault));
   }
   const bool corrects = examined.place.earlier.has_value();
-  Preview out = previews_.preview(bill, checked, recorded, corrects ? stay : EncounterId{});
+  if (!goes_home) out = previews_.preview(bill, checked, recorded, corrects ? stay : EncounterId{});
+  out.faults = checked.faults;
+  if (task && !goes_home)
+    out.notes.push_back(region_note("not_sent", is_new_person ? kNewStayNeedsForm : kSettledHere));
   if (examined.reverses_other_person) out.notes.push_back(other_person_note(stay));
-  out.warnings = bill_warnings(services, bill);
+  for (BillFault& one : bill_warnings(services, bill)) out.warnings.push_back(std::move(one));
   keep_preview(services, stay, out);
   return out;
 }
 
-Result<Hash> Counter::check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item,
-                                 GateOptions& gate) const {
-  TagScope tags(call.services);
-  TRY(const fhir::Discharge discharge, only_bill(call, base_cost_item, tags));
+struct Counter::Settling {
+  EncounterId stay{};
+  Hash bill{};  ///< BillHashes::bill
+  bool is_repeated = false;
+  GateOptions gate{};
+  std::optional<HomeRegions::Locked> locked{};
+  std::optional<ExportTask> task{};
+  std::string note{};
+};
+
+Result<bool> Counter::check_at_home(const ApiCall& call, const v1::Settle::In& in,
+                                    const fhir::Discharge& discharge, Settling& out) const {
+  const Services& services = call.services;
   const contracts::ClaimPayload& bill = discharge.payload;
-  const Hash hash = hashes_of(bill).bill;
-  if (gate.anyway) return hash;
-  const ReportedStays::Place place = reported_.place_of(bill, {}, call.services.clock());
+  const std::string person = vault::normalize_person_id(bill.person.value);
+  TRY(const std::vector<ExaminedBill> all, call.node.discharges.examine({discharge}));
+  const ExaminedBill& examined = all.front();
+  if (examined.reverses_other_person) {
+    TRY(homes_.task_for(in.home, EncounterId{}, person));
+    out.note = kNewStayNeedsForm.en;
+    return false;
+  }
+  TRY(out.task, homes_.task_for(in.home, out.stay, person));
+  // The report will reject such a bill, so it must not leave the hospital.
+  if (rejection_fault(examined) || (!examined.faults.empty() && !in.anyway)) out.task.reset();
+  if (!out.task) return false;
+  ExportTask& task = *out.task;
+  if (out.is_repeated) {
+    task.rejected_version = task.first_version = 0;
+  } else if (const auto& earlier = examined.place.earlier;
+             earlier && task.policy == HomePolicy::not_asked && task.waits_since == TimeMs{}) {
+    task.first_version = earlier->state.payload.version + 1;
+  }
+  const bool has_policy = task.policy == HomePolicy::found;
+  if (bill.invoices.empty() || task.form.empty() ||
+      (has_policy && (in.anyway || out.is_repeated)) || has_local_claim(services, out.stay)) {
+    return false;
+  }
+  const Result<Preview> at_home = homes_.preview(call, task, out.stay, bill);
+  if (!at_home) {
+    if (at_home.error().code != Errc::busy) return at_home.error();
+    task.failed_at = services.clock();
+    task.failure = reason_text(at_home.error());
+    if (task.waits_since == TimeMs{}) task.waits_since = task.failed_at;
+    return false;
+  }
+  if (!at_home->faults.empty() && !in.anyway) {
+    return api::with_faults(refuse(ApiCode::bill_has_faults, faults_message(at_home->faults)),
+                            api::answer_json(at_home->faults).dump());
+  }
+  if (!has_policy) task.policy = at_home->payers.empty() ? HomePolicy::none : HomePolicy::found;
+  if (task.policy == HomePolicy::none && in.home.is_given()) {
+    return fail(Errc::rejected, "nothing was reported: no policy in " + task.region_name +
+                                    " covers this stay. Check the region and the person's number, "
+                                    "or settle the bill without a region");
+  }
+  return true;
+}
+
+Result<void> Counter::check_bill(const ApiCall& call, const v1::Settle::In& in,
+                                 Settling& out) const {
+  const Services& services = call.services;
+  TagScope tags(services);
+  TRY(const fhir::Discharge discharge, only_bill(call, base_cost_item_of(in.base_cost_item), tags));
+  const contracts::ClaimPayload& bill = discharge.payload;
+  const ReportedStays::Place place = reported_.place_of(bill, {}, services.clock());
+  out.stay = contracts::encounter_id(services.self, place.tag);
+  out.bill = hashes_of(bill).bill;
   // A client that got no answer sends the same bill again.
-  if (place.earlier && is_repetition(*place.earlier, bill)) return hash;
-  gate.found = previews_.check(bill, contracts::encounter_id(call.services.self, place.tag)).faults;
-  return hash;
+  out.is_repeated = place.earlier && is_repetition(*place.earlier, bill);
+  out.gate.anyway = in.anyway;
+  TRY(const auto task, find_export(services, out.stay));
+  bool is_checked = false;
+  if (task || in.home.is_given()) {
+    out.locked.emplace(homes_.lock(out.stay));
+    TRY(is_checked, check_at_home(call, in, discharge, out));
+  }
+  if (in.anyway || out.is_repeated) return ok();
+  CheckedBill checked = previews_.check(bill, out.stay);
+  if (!is_checked || is_filed_here(services, out.stay, checked))
+    out.gate.found = std::move(checked.faults);
+  return ok();
 }
 
 Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle::In& in) {
-  TRY(check_settlement_rules(call.services));
+  const Services& services = call.services;
+  TRY(check_settlement_rules(services));
   const Steady::time_point end = end_of_waiting(in.wait_ms);
-  const fhir::BaseCostItem base_cost_item = base_cost_item_of(in.base_cost_item);
-  GateOptions gate;
-  gate.anyway = in.anyway;
-  TRY(const Hash sent, check_bill(call, base_cost_item, gate));
-  TRY(const DischargeReport report,
-      call.node.discharges.settle(call.http.body, base_cost_item, call.node.monitor.expect_blocks(),
-                                  in.refund, gate));
-  return answer_report(call, report.outcomes.front(), end, sent);
+  ExportSender sender = clerk_of(call, in.wait_ms);
+  sender.is_settling = true;
+  Settling bill;
+  TRY(check_bill(call, in, bill));
+  std::optional<ExportTask> earlier_task;
+  if (bill.locked && bill.task) {
+    TRY(earlier_task, find_export(services, bill.stay));
+    homes_.keep(*bill.locked, bill.stay, *bill.task);
+  }
+  TRY(DischargeReport report,
+      call.node.discharges.settle(call.http.body, base_cost_item_of(in.base_cost_item),
+                                  call.node.monitor.expect_blocks(), in.refund, bill.gate));
+  DischargeOutcome& outcome = report.outcomes.front();
+  const bool is_rejected = outcome.outcome == "rejected";
+  if (bill.locked && bill.task && (is_rejected || outcome.encounter != bill.stay)) {
+    earlier_task ? homes_.keep(*bill.locked, bill.stay, *earlier_task)
+                 : services.store.erase(kExportTasks, bill.stay);
+    bill.note = kNewStayNeedsForm.en;
+  }
+  if (bill.locked && !is_rejected) {
+    TRY(const std::string note, homes_.exchange(*bill.locked, bill.stay, sender));
+    if (!note.empty()) add_to_message(outcome.message, note);
+    if (!bill.note.empty()) add_to_message(outcome.message, bill.note);
+  }
+  return answer_report(call, outcome, end, bill.bill);
 }
 
 Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Reverse::In& in) {
@@ -381,6 +516,8 @@ Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Revers
   TRY(check_settlement_rules(services));
   const Steady::time_point end = end_of_waiting(in.wait_ms);
   const EncounterId& stay = in.stay;
+  const ExportSender sender = clerk_of(call, in.wait_ms);
+  TRY(const auto locked, lock_export(stay));
   CounterOptions options;
   options.is_of_other_person = in.wrong_person;
   options.refund = in.refund_fen;
@@ -413,6 +550,7 @@ Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Revers
     TRY(const DischargeReport report, call.node.discharges.reverse_stay(stay, bill, ok(), options));
     outcome = report.outcomes.front();
   }
+  if (locked) TRY(homes_.exchange(*locked, stay, sender));
   return answer_report(call, outcome, end, std::nullopt);
 }
 
@@ -463,6 +601,17 @@ Result<Split> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
     paid = static_cast<std::int64_t>(in.paid_fen.value_or(0)) -
            static_cast<std::int64_t>(in.paid_out_fen.value_or(0));
   }
+  const ExportSender sender = clerk_of(call);
+  TRY(const auto locked, lock_export(stay));
+  if (locked && !paid) {
+    TRY(const Split before, splits_.read(stay));
+    if (before.is_exported()) {
+      return refuse(
+          ApiCode::receipt_missing,
+          "nothing was done. Another region settles this stay, and needs the true receipt. Record "
+          "what the patient has paid in all with --paid (paid_fen in a request)");
+    }
+  }
   // Also without the network the patient must be able to leave.
   const Result<void> recorded = record_look(call, stay);
   if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
@@ -473,6 +622,7 @@ Result<Split> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
   }
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));
+  if (locked) TRY(homes_.exchange(*locked, stay, sender));
   TRY(Split split, splits_.read(stay));
   if (!recorded) {
     return rewrap(

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "node/claims/counter/counter_api.h"
+#include "node/claims/counter/home_regions.h"
 #include "node/claims/counter/preview.h"
 #include "node/claims/counter/split.h"
 #include "node/claims/decisions/stay_ledger.h"
@@ -29,14 +30,17 @@ class Counter {
  public:
   /// All arguments outlive this object.
   Counter(const SplitReader& splits, const Previewer& previews, const ReportedStays& reported,
-          StayLedger& stays)
-      : splits_(splits), previews_(previews), reported_(reported), stays_(stays) {}
+          StayLedger& stays, HomeRegions& homes)
+      : splits_(splits), previews_(previews), reported_(reported), stays_(stays), homes_(homes) {}
 
   std::vector<ApiRoute> routes();
 
   /// The members of a Split. They follow from the bill, so the access is recorded first; one entry
   /// serves a member for 15 minutes. Returns: the errors of SplitReader::read() and of the access.
   Result<Split> show(const ApiCall& call, const EncounterId& stay);
+
+  /// The same after record_looks(). It asks no office.
+  Result<Split> certified_split(const ApiCall& call, const EncounterId& stay) const;
 
   /// One page of the stays with open points. Each has only its split.
   Result<v1::ListStays::Out> list_open(const ApiCall& call, const v1::ListStays::In& in) const;
@@ -55,18 +59,24 @@ class Counter {
   Result<Preview> preview(const ApiCall& call, const v1::PreviewBill::In& in) const;
   Result<v1::ReportedSplit> settle(const ApiCall& call, const v1::Settle::In& in);
   Result<v1::ReportedSplit> reverse(const ApiCall& call, const v1::Reverse::In& in);
-  /// Adds the faults that only the counter stops for. Returns the BillHashes::bill of the bill.
-  Result<Hash> check_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item,
-                          GateOptions& gate) const;
+  struct Settling;
+  /// Finds the faults that only the counter stops for.
+  Result<void> check_bill(const ApiCall& call, const v1::Settle::In& in, Settling& out) const;
+  /// The same for a patient from another region, and makes the task. Returns whether the office has
+  /// checked the bill.
+  Result<bool> check_at_home(const ApiCall& call, const v1::Settle::In& in,
+                             const fhir::Discharge& discharge, Settling& out) const;
+  /// nullopt: no other region has to do with the stay.
+  Result<std::optional<HomeRegions::Locked>> lock_export(const EncounterId& stay) const;
   /// Asks the insurers that wait for a paper or a person why, but not after `end`.
   void add_reasons(Split& split, std::chrono::steady_clock::time_point end) const;
-  Result<Split> certified_split(const ApiCall& call, const EncounterId& stay) const;
   Result<void> record_look(const ApiCall& call, const EncounterId& stay);
 
   const SplitReader splits_;
   const Previewer previews_;
   const ReportedStays& reported_;
   StayLedger& stays_;
+  HomeRegions& homes_;
   std::mutex mutex_;  // guards looks_
   /// When an access was recorded, by member and the commitment to a version of a bill.
   std::map<std::pair<MemberId, Commitment>, TimeMs> looks_;

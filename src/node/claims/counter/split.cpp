@@ -6,6 +6,7 @@
 #include "claims/claim_rows.h"
 #include "contracts/calendar.h"
 #include "contracts/consent/consent.h"
+#include "node/claims/counter/exported_stays.h"
 #include "node/claims/counter/kept_previews.h"
 #include "node/claims/counter/waiting_reasons.h"
 #include "node/claims/decisions/stay_ledger.h"
@@ -225,6 +226,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   TRY(out.refund_unconfirmed, is_refund_unconfirmed(services, stay, money));
   out.due_now_fen = out.share_is_unknown ? 0 : account.due_now();
   if (!out.receipt_missing && !out.share_is_unknown) add_correction(money, out);
+  TRY(out, with_home_split(services, std::move(out)));
   add_previewed(services, out);
   return out;
 }

@@ -7,6 +7,7 @@
 
 #include "node/claims/decisions/public_contents.h"
 #include "node/claims/discharges/claim_filer.h"
+#include "node/runtime/api/api_answer.h"
 
 namespace baolian::node {
 
@@ -62,6 +63,36 @@ struct SplitPayer {
   };
 };
 
+enum class RegionState : std::uint8_t { answered = 1, waiting, rejected, not_sent };
+constexpr auto enum_names(RegionState) {
+  return std::to_array<std::string_view>({"", "answered", "waiting", "rejected", "not_sent"});
+}
+
+/// The region in which the patient is insured, if that is another one.
+struct SplitRegion {
+  static constexpr std::uint32_t kSignedBytesMax = 1 << 20;
+  std::string code{};
+  std::string name{};
+  RegionState state{RegionState::waiting};
+  std::string note{};
+  std::string note_zh{};
+  std::string failure{};
+  TimeMs answered_ms{};
+  std::string signed_answer{};
+
+  FIELDS(SplitRegion){
+      FIELD(code, at_most(128), "six digits"),
+      FIELD(name, at_most(128), "as in the directory"),
+      FIELD(state, "waiting, rejected: no amount is final; not_sent: the split is this region's"),
+      FIELD(note, at_most(4096), "what the clerk must know; may be empty"),
+      FIELD(note_zh, at_most(4096), "the same in Chinese"),
+      FIELD(failure, at_most(4096), "why the last message failed; empty if it did not"),
+      FIELD(answered_ms, "time of the office's last answer; 0: none"),
+      FIELD(signed_answer, at_most(kSignedBytesMax), "the office's last split, as it came"),
+  };
+};
+
+/// Offices send it and hospitals store it (exported_stays.h), so its fields are a format.
 struct Split {
   EncounterId stay;
   std::string number;
@@ -91,6 +122,9 @@ struct Split {
   std::optional<std::uint64_t> patient_pays_more_fen;
   std::optional<std::uint64_t> certain_fen;
   std::optional<std::uint64_t> patient_pays_at_most_fen{};
+  std::optional<SplitRegion> region{};
+
+  bool is_exported() const { return region && region->state != RegionState::not_sent; }
 
   /// Whether the counter still has to look at the stay.
   bool is_open() const {
@@ -120,13 +154,15 @@ struct Split {
       FIELD(paid_is_assumed, "no clerk has recorded a payment, so the first bill counts as paid"),
       FIELD(receipt_missing, "nothing is paid back until the patient's payment is recorded"),
       FIELD(refund_unconfirmed, "the hospital's own cashier may have paid the refund already"),
-      FIELD(share_is_unknown, "the bill was lost, so the patient's amounts mean nothing"),
+      FIELD(share_is_unknown,
+            "the bill was lost or an office lacks it, so the patient's amounts mean nothing"),
       FIELD(due_now_fen, "what the patient still pays the hospital; negative: gets from it"),
       FIELD(patient_gets_back_fen, "because of the correction, as the payouts stand"),
       FIELD(patient_pays_more_fen, "the same"),
       FIELD(certain_fen, "of what the patient gets back, the part that no insurer can claim"),
       FIELD(patient_pays_at_most_fen,
             "if payouts of open claims can fall; since protocol version 4"),
+      OMITTED_FIELD(region, "if the patient is insured in another region"),
   };
 };
 

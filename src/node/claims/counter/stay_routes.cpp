@@ -9,6 +9,7 @@
 #include "crypto/random.h"
 #include "node/claims/counter/bill_warnings.h"
 #include "node/claims/counter/counter_routes.h"
+#include "node/claims/counter/exported_stays.h"
 #include "node/claims/counter/looks.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/discharges/discharge_reporter.h"
@@ -60,6 +61,9 @@ v1::Stay stay_row(const StayParts& parts, const Services& services, const Earlie
     waits_for = "policy";
   if (left.policies > 0 && left.filings.empty())
     waits_for = left.gone.empty() ? "consent" : "insurer";
+  const auto task = contracts::home_of_stay(services.state(), report.encounter)
+                        ? or_throw(find_export(services, report.encounter))
+                        : std::nullopt;
   return {.id = report.encounter,
           .number = stay_number(services, report.encounter, report.state.record_list),
           .reversed = report.state.invoices.empty(),
@@ -71,7 +75,8 @@ v1::Stay stay_row(const StayParts& parts, const Services& services, const Earlie
           .waits_for = waits_for,
           .withdrawn_from = withdrawn_from,
           .claims = claims,
-          .erased = is_erased};
+          .erased = is_erased,
+          .sent_to = task ? std::optional(task->region_name) : std::nullopt};
 }
 
 Result<v1::ListStays::Out> list_waiting_stays(const StayParts& parts, const ApiCall& call,
@@ -272,6 +277,9 @@ Result<v1::ShowPayers::Out> show_payers(const StayParts& parts, const ApiCall& c
     const auto payable =
         payable_up_to(services, id, static_cast<std::uint16_t>(claim.next_decision - 1));
     if (payable) out.stay.claims[i].payable_fen = *payable;
+  }
+  if (out.stay.sent_to && call.member.has(Role::data_officer)) {
+    TRY(out.stay.split, parts.counter.show(call, asked.encounter));
   }
   out.bill = bill_summary(bill);
   out.currency = services.genesis.currency;

@@ -68,16 +68,6 @@ Result<std::vector<claims::StayPayout>> payouts_of_stay(const Services& services
   return out;
 }
 
-/// Whether the hospital's system has said something about the receipt that the node has left out.
-Result<bool> has_unrecorded_statement(const Services& services, const EncounterId& stay) {
-  TRY(const auto at, services.store.get(kUnrecordedStatements, stay));
-  if (!at) return false;
-  const auto reported = contracts::find_encounter(services.state(), stay);
-  if (!reported) return false;
-  TRY(const auto stated, services.store.get(kStatedReceipts, reported->record_list));
-  return !stated || stated->at < *at;
-}
-
 Result<std::int64_t> never_paid(const Services& services, const EncounterId& stay) {
   const auto reported = contracts::find_encounter(services.state(), stay);
   if (!reported) return std::int64_t{0};
@@ -113,6 +103,15 @@ std::mutex& receipts_mutex() {
 }
 
 }  // namespace
+
+Result<bool> has_unrecorded_statement(const Services& services, const EncounterId& stay) {
+  TRY(const auto at, services.store.get(kUnrecordedStatements, stay));
+  if (!at) return false;
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported) return false;
+  TRY(const auto stated, services.store.get(kStatedReceipts, reported->record_list));
+  return !stated || stated->at < *at;
+}
 
 Result<bool> may_have_left(const Services& services, const contracts::EncounterState& stay) {
   TRY(const TimeMs lost_at, last_loss(services.store));

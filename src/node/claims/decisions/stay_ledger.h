@@ -37,6 +37,9 @@ bool is_open_amount_known(const Services& services, const contracts::EncounterSt
 Result<std::optional<CounterReceipt>> find_receipt(const Services& services,
                                                    const EncounterId& stay);
 
+/// Whether the hospital's system has said something about the receipt that the node has left out.
+Result<bool> has_unrecorded_statement(const Services& services, const EncounterId& stay);
+
 /// A clerk who gets no answer lets the patient pay the open amount, and insurers then pay by bank.
 /// `is_waiting`: this receipt counts only if the node ends before StayLedger::answered().
 CounterReceipt receipt_without_answer(const claims::BillVersion& bill, bool is_waiting);

@@ -7,6 +7,7 @@
 
 #include "contracts/adjudication/payout.h"
 #include "formats/fhir/money.h"
+#include "node/claims/counter/exported_stays.h"
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/runtime/store/tables.h"
 
@@ -44,7 +45,10 @@ Result<void> add_refund(const Services& services, const EncounterId& stay,
   const auto not_negative = [](std::int64_t amount) {
     return static_cast<std::uint64_t>(std::max<std::int64_t>(amount, 0));
   };
-  const std::int64_t due = money->due_to_hospital();
+  TRY(const auto task, find_export(services, stay));
+  const bool has_home_split = task && task->split;
+  const std::int64_t due =
+      money->due_to_hospital() - (has_home_split ? credited_in(*task->split) : 0);
   const std::uint64_t credited =
       std::min(fall, not_negative(static_cast<std::int64_t>(money->versions.back().open) - due));
   const std::uint64_t refund = counter.refund.value_or(credited);
@@ -57,6 +61,9 @@ Result<void> add_refund(const Services& services, const EncounterId& stay,
                     "with 'baolian counter leave --paid'");
   }
   out.versions.back().refund = counter.is_of_other_person ? credited : refund;
+  // The office gets what was stated, and applies these rules with the payouts that stand.
+  if (contracts::home_of_stay(services.state(), stay)) out.versions.back().refund = counter.refund;
+  if (has_home_split) return ok();
   // Only an assumed payment moves to the right person's stay, and only if that assumes it too.
   TRY(const claims::PatientAccount account, patient_account(services, stay, *money));
   if (!counter.refund && (counter.is_present || !account.is_assumed)) return ok();

@@ -73,8 +73,10 @@ Changes rows_of_version(const Services& services, const fhir::Discharge& dischar
   return out;
 }
 
-void note_dropped_invoices(const Services& services, const contracts::EncounterState& amended,
-                           const fhir::Discharge& next, std::string& note) {
+void note_correction(const Services& services, const contracts::EncounterState& amended,
+                     const fhir::Discharge& next, std::string& note) {
+  if (contracts::home_of_bill(services.state(), amended.payload.record))
+    add_to_message(note, "this bill goes on to the region in which the patient is insured");
   const auto reported = or_throw(services.store.get(kBillTotals, amended.record_list));
   if (!reported) return;
   std::string numbers;
@@ -224,7 +226,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   TRY(add_filings(amended, out));
   if (out.corrects) out.take_back(*earlier);
   add_report(payload, out.amends.has_value(), out);
-  if (amended != nullptr) note_dropped_invoices(services_, *amended, discharge, out.note);
+  if (amended != nullptr) note_correction(services_, *amended, discharge, out.note);
 
   Changes changes =
       out.totals ? rows_of_version(services_, discharge, out.stay, *out.totals) : Changes();

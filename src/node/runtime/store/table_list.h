@@ -21,6 +21,7 @@
 #include "node/runtime/tables/bill_risk.h"
 #include "node/runtime/tables/emergency_tables.h"
 #include "node/runtime/tables/erasure_request_tables.h"
+#include "node/runtime/tables/export_tables.h"
 #include "node/runtime/tables/flag_tables.h"
 #include "node/runtime/tables/lab_tables.h"
 #include "node/runtime/tables/office_tables.h"
@@ -147,6 +148,10 @@ inline constexpr std::array kTables = {
     info_of(kUnrecordedStatements, "", false),
     info_of(kStatedRefunds, "", false),
     info_of(kShownAmounts, "", false),
+    info_of(kExportTasks, "", false),
+    info_of(kExportHomes, "", false),
+    info_of(kHomeAccounts, "", false),
+    info_of(kRegionTransfers, "", false),
     info_of(kUnplacedBills, "", false),
     info_of(kOfficeStays, "", true),
     info_of(kStaysOfHospitals, "", true),

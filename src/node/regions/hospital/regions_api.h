@@ -1,0 +1,199 @@
+/// The routes for stays and accounts across regions (docs/spec/regions.md).
+#pragma once
+
+#include "node/claims/counter/counter_api.h"
+#include "node/regions/protocol/messages.h"
+
+namespace baolian::node::v1 {
+
+struct SendStay {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/stays/*/send",
+      /// Insurers pay the patient by bank. If the office does not answer, the node goes on by
+      /// itself. A bill that the office has rejected is sent again.
+      .summary = "Sends a reported stay to the region in which the patient is insured.",
+      .roles = {Role::data_officer},
+      .retry = Retry::runs_again,
+      .is_known_by_content = true,
+      .allows_token = true,
+  };
+  struct In {
+    EncounterId stay = {};
+    std::string region = {};
+    std::string form = {};
+
+    FIELDS(In){
+        INPUT(stay, "id of the stay", .place = Place::path),
+        INPUT(region, "its code of six digits", .is_required = true),
+        INPUT(form, "number of the form that allows the hospital to send the bill",
+              .is_required = true, .max = regions::kFormBytesMax),
+    };
+  };
+  using Out = Split;
+};
+
+struct FetchHomeLetters {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/stays/*/letters",
+      .summary = "Hands over the letters about a stay that another region settles.",
+      .roles = {Role::data_officer},
+      .retry = Retry::runs_again,
+      .records_access = true,
+  };
+  struct In {
+    EncounterId stay = {};
+    std::string language = "zh";
+    std::string form = {};
+
+    FIELDS(In){
+        INPUT(stay, "id of the stay", .place = Place::path),
+        INPUT(language, "zh or en; default: zh"),
+        INPUT(form, "number of the paper on which the person signed for the letters",
+              .max = regions::kFormBytesMax),
+    };
+  };
+  struct Out {
+    std::vector<regions::PrintedLetter> letters = {};
+    std::vector<regions::MissingLetter> letters_missing = {};
+
+    FIELDS(Out){
+        FIELD(letters, kAnyLength, "in the order of payers"),
+        FIELD(letters_missing, kAnyLength, "of insurers that gave none"),
+    };
+  };
+};
+
+struct WaitingExport {
+  EncounterId stay = {};
+  std::string region = {};
+  TimeMs since_ms = {};
+  std::string waits_for = {};
+
+  FIELDS(WaitingExport){
+      FIELD(stay, "its id"),
+      FIELD(region, kAnyLength, "the code of its home"),
+      FIELD(since_ms, "when it began to wait"),
+      SHAPED_FIELD(waits_for, "'office'|'clerk'", "clerk: the office has rejected the bill"),
+  };
+};
+
+struct ListRegions {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/regions",
+      .summary = "The directory of regions, and the stays whose messages wait.",
+      .roles = kAnyMember,
+      .retry = Retry::runs_again,
+      .allows_token = true,
+  };
+  struct In {
+    FIELDS(In){};
+  };
+  struct Out {
+    ChainId chain_id = {};
+    std::vector<node::regions::Region> regions = {};
+    std::vector<WaitingExport> waiting = {};
+    std::optional<node::regions::Region> own_entry = {};
+
+    FIELDS(Out){
+        FIELD(chain_id, "of this node; a home is any other region with an office"),
+        FIELD(regions, kAnyLength, "by code"),
+        FIELD(waiting, kAnyLength, "the oldest first"),
+        FIELD(own_entry, "at an office: what the directories of other regions need"),
+    };
+  };
+};
+
+struct RegionAccount {
+  static constexpr std::string_view kSchema = "RegionAccount";
+  std::string party = {};
+  std::string region = {};
+  std::string name = {};
+  std::optional<std::int64_t> sum_fen = {};
+  std::string state = {};
+  bool may_lack_stays = false;
+  std::string failure = {};
+  TimeMs as_of_ms = {};
+  std::optional<std::int64_t> paid_fen = {};
+  std::string reference = {};
+  std::vector<regions::AccountRow> rows = {};
+  std::string signed_answer = {};
+
+  FIELDS(RegionAccount){
+      FIELD(party, kAnyLength, "names the other side; empty if the hospital is not known"),
+      FIELD(region, kAnyLength, "its code"),
+      FIELD(name, kAnyLength, "of the home, or at an office of the hospital"),
+      FIELD(sum_fen, "what the office owes; negative: what the hospital owes; null: not known"),
+      SHAPED_FIELD(state, "'unknown'|'open'|'due'|'overdue'|'paid'|'nothing_due'",
+                   "open: the month runs; unknown: the sum is not known to be complete"),
+      FIELD(may_lack_stays, "the office has rows whose hospital it does not know"),
+      FIELD(failure, kAnyLength, "why the office gave no answer now; empty if it did"),
+      FIELD(as_of_ms, "time of the sum"),
+      FIELD(paid_fen, "the sum when its transfer was noted"),
+      FIELD(reference, kAnyLength, "of that transfer"),
+      FIELD(rows, kAnyLength, "the decisions behind the sum"),
+      FIELD(signed_answer, kAnyLength, "at a hospital: the office's answer, as it came"),
+  };
+};
+
+struct RegionAccountList {
+  std::string month = {};
+  std::string due = {};
+  std::string currency = {};
+  bool is_office = false;
+  std::vector<RegionAccount> accounts = {};
+
+  FIELDS(RegionAccountList){
+      FIELD(month, kAnyLength, "such as 2026-03"),
+      FIELD(due, kAnyLength, "the last day for the transfers"),
+      FIELD(currency, kAnyLength, "ISO 4217"),
+      FIELD(is_office, "this node pays the sums"),
+      FIELD(accounts, kAnyLength, "by region"),
+  };
+};
+
+struct ListRegionAccounts {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/regions/accounts",
+      /// A hospital's node asks each home to which it has exported a stay.
+      .summary = "What offices and hospitals of different regions owe each other for a month.",
+      .roles = {Role::data_officer, Role::compliance},
+      .retry = Retry::runs_again,
+      .records_access = true,
+  };
+  struct In {
+    std::optional<std::string> month = {};
+
+    FIELDS(In){INPUT(month, "such as 2026-03; default: this month")};
+  };
+  using Out = RegionAccountList;
+};
+
+struct NoteRegionTransfer {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/regions/accounts",
+      /// The note is for the present sum. If the sum changes, the account is not paid any more.
+      .summary = "Notes the bank transfer of one such account.",
+      .roles = {Role::data_officer, Role::compliance},
+      .retry = Retry::runs_again,
+      .is_known_by_content = true,
+  };
+  struct In {
+    std::string month = {};
+    std::string party = {};
+    std::string reference = {};
+
+    FIELDS(In){
+        INPUT(month, "such as 2026-03", .is_required = true),
+        INPUT(party, "`party` or `name` of the account", .is_required = true),
+        INPUT(reference, "of the bank", .is_required = true, .max = 128),
+    };
+  };
+  using Out = RegionAccountList;
+};
+
+}  // namespace baolian::node::v1

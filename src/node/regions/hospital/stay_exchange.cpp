@@ -1,0 +1,197 @@
+#include "node/regions/hospital/stay_exchange.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "contracts/adjudication/payout.h"
+#include "crypto/random.h"
+#include "node/claims/discharges/bill_versions.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/scheduling/reconciler.h"
+#include "node/runtime/store/receipts.h"
+
+namespace baolian::node::regions {
+namespace {
+
+Error unfit_answer() { return fail(Errc::busy, "the office's answer does not fit this stay"); }
+
+/// Sums of such amounts cannot overflow.
+bool is_possible_amount(std::int64_t amount) {
+  constexpr std::int64_t kMost = std::int64_t{1} << 52;
+  return -kMost < amount && amount < kMost;
+}
+
+}  // namespace
+
+Result<Preview> ask_home_preview(const Services& services, OfficeClient& client,
+                                 const ExportTask& task, const EncounterId& stay,
+                                 const contracts::ClaimPayload& bill,
+                                 const std::optional<MemberId>& clerk) {
+  Message message{.kind = MessageKind::preview, .form = task.form, .bill = travelling_bill(bill)};
+  if (contracts::home_of_stay(services.state(), stay)) message.stay = stay;
+  TRY(OfficeReply reply, client.send(task.home, message, clerk));
+  if (!reply.answer.preview) return unfit_answer();
+  Preview& out = *reply.answer.preview;
+  if (out.currency != services.genesis.currency)
+    return fail(Errc::rejected, "that region has another currency");
+  out.number = bill.encounter_number;
+  return std::move(out);
+}
+
+Result<contracts::ClaimPayload> StayExchange::open_version(std::uint32_t version) const {
+  const contracts::RecordRef record{bill.newest.record, version};
+  place_bill(services, record);
+  if (!services.records.contains(record))
+    return fail(Errc::not_found, "this node has lost the bill; report it again");
+  const auto agent = member_of_key(services.state(), services.agent_key().public_key());
+  if (!agent) return fail(Errc::not_authorized, "the agent's key is no member of the chain");
+  contracts::RecordsRead reading;
+  reading.record = record;
+  reading.purpose = contracts::Purpose::hpaymt;
+  reading.basis = {contracts::BasisKind::care, contracts::id_cast<Hash>(bill.stay)};
+  reading.vault = services.vault_member;
+  reading.originator = {services.self, agent->member.id, contracts::SignedBy::institution};
+  reading.mode = contracts::ReadMode::automatic;
+  reading.asked_by = sender.clerk;
+  TRY(const RecordReading read, services.access.read(reading, crypto::random_id<RequestId>()));
+  if (read.denied) return fail(Errc::not_authorized, "the chain denied the access to the bill");
+  TRY(const crypto::Secret plain, services.access.open_read(record, read.outcome));
+  return contracts::decode_bill(plain.view());
+}
+
+Result<void> StayExchange::check_split(const Answer& answer) const {
+  if (answer.bill_version > bill.newest.version) return unfit_answer();
+  if (!answer.split) return ok();
+  const Split& split = *answer.split;
+  const auto& versions = bill.money.versions;
+  const auto own = std::ranges::find(versions, split.bill_version, &claims::BillVersion::number);
+  // A node that has lost a bill counts its amount as zero.
+  const bool is_other_bill = own != versions.end() && own->open != 0 && split.total != 0 &&
+                             own->open != split.total - split.public_funds;
+  const bool are_possible =
+      split.public_funds <= split.total && split.total <= contracts::kExpenseMax &&
+      is_possible_amount(split.paid_fen) && is_possible_amount(split.due_now_fen) &&
+      std::ranges::all_of(split.payers, is_possible_amount, &SplitPayer::to_hospital_fen);
+  if (split.stay != bill.stay || split.bill_version != answer.bill_version || split.region ||
+      split.currency != services.genesis.currency || is_other_bill || !are_possible) {
+    return unfit_answer();
+  }
+  return ok();
+}
+
+Result<void> StayExchange::ask(const Message& message) {
+  ExportTask& task = bill.task;
+  TRY(OfficeReply reply, client.send(task.home, message, sender.clerk));
+  TRY(check_split(reply.answer));
+  if (reply.signed_answer.size() > SplitRegion::kSignedBytesMax) return unfit_answer();
+  task.answered_at = services.clock();
+  if (message.kind != MessageKind::show) task.changed_at = task.answered_at;
+  task.office_version = reply.answer.bill_version;
+  if (reply.answer.split) {
+    task.split = std::move(reply.answer.split);
+    task.signed_answer = std::move(reply.signed_answer);
+  }
+  if (message.kind == MessageKind::bill) note = reply.answer.note;
+  if (task.office_version < message.bill_version) return unfit_answer();
+  return ok();
+}
+
+Message StayExchange::bill_message(std::uint32_t version,
+                                   const contracts::ClaimPayload& payload) const {
+  const ExportTask& task = bill.task;
+  const bool corrects = task.split && task.office_version != 0;
+  Message out{.kind = MessageKind::bill,
+              .stay = bill.stay,
+              .bill_version = version,
+              .form = task.form,
+              .bill = travelling_bill(payload)};
+  if (version == bill.newest.version) {
+    out.is_waiting =
+        sender.is_settling &&
+        (bill.money.is_at_counter || (corrects && bill.money.versions.back().is_of_other_person));
+    out.wait_ms = static_cast<std::uint32_t>(sender.wait_ms);
+  }
+  const auto own = std::ranges::find(bill.money.versions, version, &claims::BillVersion::number);
+  if (own != bill.money.versions.end()) {
+    if (corrects) out.refund_fen = own->refund;
+    out.is_wrong_person = own->is_of_other_person;
+  }
+  // Insurers must know of a refund that was handed out before they decide on this version.
+  const std::optional<ExportReceipt>& receipt = bill.receipt;
+  if (receipt && bill.has_unsent_receipt() && !receipt->is_assumed && receipt->paid >= 0 &&
+      receipt->bill_version <= version && !out.is_waiting &&
+      !(task.split && task.split->at_counter)) {
+    out.paid_fen = receipt->paid;
+    out.is_above_bill = true;  // this node has checked it
+  }
+  return out;
+}
+
+Result<void> StayExchange::send_bill(std::uint32_t version) {
+  ExportTask& task = bill.task;
+  auto payload = open_version(version);
+  while (!payload && payload.error().code == Errc::not_found && version < bill.newest.version)
+    payload = open_version(++version);
+  if (!payload) return payload.error();
+  const auto end_if_rejected = [&](const Error& error) -> Result<void> {
+    if (error.code != Errc::rejected) return error;
+    task.rejected_version = version;
+    task.rejection = clipped(error.context, ExportTask::kReasonBytesMax);
+    return ok();
+  };
+  // An export cannot be taken back, and ends all claims on this chain.
+  if (task.policy != HomePolicy::found) {
+    const auto preview =
+        ask_home_preview(services, client, task, bill.stay, *payload, sender.clerk);
+    if (!preview) return end_if_rejected(preview.error());
+    task.policy = preview->payers.empty() ? HomePolicy::none : HomePolicy::found;
+    if (task.policy == HomePolicy::none) return ok();
+  }
+  Message message = bill_message(version, *payload);
+  Result<void> sent = ask(message);
+  if (!sent && sent.error().code == Errc::rejected && message.paid_fen) {
+    // A delayed message can have brought the patient to the office's counter. Then `leave` follows.
+    message.paid_fen.reset();
+    sent = ask(message);
+  }
+  if (!sent && sent.error().code == Errc::rejected && message.refund_fen) {
+    // Payouts that this node did not know can rule out the refund. A clerk must say what was paid.
+    services.store.put(kUnrecordedStatements, bill.stay, services.clock());
+    message.refund_fen.reset();
+    sent = ask(message);
+  }
+  if (!sent) return end_if_rejected(sent.error());
+  if (bill.receipt && task.split && !task.split->paid_is_assumed &&
+      message.paid_fen == task.split->paid_fen) {
+    task.sent_receipt = bill.receipt->at;
+  }
+  return ok();
+}
+
+Result<void> StayExchange::send_receipt(const ExportReceipt& receipt) {
+  TRY(ask({.kind = MessageKind::leave,
+           .stay = bill.stay,
+           .bill_version = bill.task.office_version,
+           .paid_fen = receipt.paid,
+           .is_above_bill = true}));
+  const std::optional<Split>& split = bill.task.split;
+  if (!split || split->at_counter || split->paid_is_assumed || split->paid_fen != receipt.paid)
+    return fail(Errc::busy, "the office has not recorded the receipt");
+  bill.task.sent_receipt = receipt.at;
+  return ok();
+}
+
+Result<void> StayExchange::run() {
+  if (bill.must_ask || (bill.is_marked && !bill.owes_message()))
+    TRY(ask({.kind = MessageKind::show, .stay = bill.stay}));
+  while (bill.task.policy != HomePolicy::none) {
+    if (bill.receipt && bill.owes_receipt()) TRY(send_receipt(*bill.receipt));
+    const std::uint32_t version = bill.next_version();
+    if (version == 0) break;
+    if (services.reconciler.stopping()) return fail(Errc::busy, "the node stops");
+    TRY(send_bill(version));
+  }
+  return ok();
+}
+
+}  // namespace baolian::node::regions

@@ -1,0 +1,37 @@
+/// One attempt to bring an office up to date about a stay.
+#pragma once
+
+#include <string>
+
+#include "node/claims/counter/home_regions.h"
+#include "node/regions/hospital/office_client.h"
+
+namespace baolian::node::regions {
+
+/// `stay`: it is named only if it has the mark.
+Result<Preview> ask_home_preview(const Services& services, OfficeClient& client,
+                                 const ExportTask& task, const EncounterId& stay,
+                                 const contracts::ClaimPayload& bill,
+                                 const std::optional<MemberId>& clerk);
+
+/// Requires: the lock of the stay. All members outlive this object.
+struct StayExchange {
+  const Services& services;
+  OfficeClient& client;
+  const ExportSender& sender;
+  ExportedBill& bill;  ///< its task gets the answers; the caller stores it
+  std::string note{};
+
+  /// Sends what is owed, or else `show`. Returns: the first failure.
+  Result<void> run();
+
+ private:
+  Result<contracts::ClaimPayload> open_version(std::uint32_t version) const;
+  Result<void> ask(const Message& message);
+  Result<void> check_split(const Answer& answer) const;
+  Result<void> send_bill(std::uint32_t version);
+  Message bill_message(std::uint32_t version, const contracts::ClaimPayload& payload) const;
+  Result<void> send_receipt(const ExportReceipt& receipt);
+};
+
+}  // namespace baolian::node::regions
