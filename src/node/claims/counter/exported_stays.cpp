@@ -142,9 +142,9 @@ Result<std::optional<ExportTask>> find_export(const Services& services, const En
     if (!task || task->home != *home) task = ExportTask{.home = *home};
     task->policy = HomePolicy::found;
     task->person.clear();
-  } else if (task && contracts::find_encounter(services.state(), stay) &&
-             ClaimantIndex(services.store).find(stay) != task->person) {
-    task.reset();
+  } else if (task && contracts::find_encounter(services.state(), stay)) {
+    const auto person = ClaimantIndex(services.store).find(stay);
+    if (!person || *person != task->person) task.reset();
   }
   return task;
 }
