@@ -155,15 +155,20 @@ class Person:
         """If an insurer decides between the clerk's look and the receipt, or the share can still rise, the node asks for the amount."""
         stay = self.stays[step["stay"]]
         clerk, target = f"{stay.reporter}-registrar", f"/v1/stays/{stay.id}/leave"
+
+        def receipt(paid: int) -> Json:
+            return self.city.ask(clerk, target, {"paid_fen": max(paid, 0), "paid_out_fen": max(-paid, 0), "above_bill": True})
+
         if "paid" in step:
-            paid = fen(step["paid"])
-        else:
-            shown = self.split(step["stay"])
-            left, _ = self.city.try_to_ask(clerk, target, {})
-            if left and not left["receipt_missing"]:
-                return
-            paid = shown["paid_fen"] + shown["due_now_fen"]
-        self.city.ask(clerk, target, {"paid_fen": max(paid, 0), "paid_out_fen": max(-paid, 0), "above_bill": True})
+            receipt(fen(step["paid"]))
+            return
+        shown = self.split(step["stay"])
+        left, _ = self.city.try_to_ask(clerk, target, {})
+        if left and not left["receipt_missing"]:
+            return
+        left = receipt(shown["paid_fen"] + shown["due_now_fen"])
+        if shown["at_counter"] and left["due_now_fen"] > 0:  # the share rose after the look, and the patient is still there
+            receipt(left["paid_fen"] + left["due_now_fen"])
 
     def money_back(self, step: Json) -> None:
         for payer in self.split(step["stay"])["payers"]:
@@ -200,17 +205,17 @@ class Person:
         claims, away = self.claims(), self.city.paused & set(self.nodes.values())
         out = []
         for policy, stay, payer in claims:
-            if not away & {self.node(policy), self.stays[stay].reporter} and payer["state"] != "agreed":
-                if payer["state"] == "person_decides":
+            # While adjusters have a decided claim, the payer's row shows the standing grant, which may be too low, too high or right.
+            in_review = any((one["claim"], one["state"]) == (payer["claim"], "in_review") for one in self.splits[stay]["claims"])
+            state = "person_decides" if in_review and payer["state"] == "agreed" else payer["state"]
+            if not away & {self.node(policy), self.stays[stay].reporter} and state != "agreed":
+                if state == "person_decides":
                     self.accept_overlap(policy, payer["claim"])
-                if payer["state"] != "waits_for_earlier":
-                    out.append(f"{policy} {stay} is {payer['state']}")
+                if state != "waits_for_earlier":
+                    out.append(f"{policy} {stay} is {state}")
         if out or away or self.city.net.protocol_version < 4:
             return out
         right, found = self.case.grants(self.done), {f"{policy} {stay}": granted(payer) for policy, stay, payer in claims}
-        for policy, stay, payer in claims:  # while adjusters look at a higher grant, the hospital shows the standing one
-            if granted(payer) < right.get(f"{policy} {stay}", 0) and self.city.claim(self.node(policy), payer["claim"]).get("state") == "in_review":
-                self.accept_overlap(policy, payer["claim"])
         return [f"granted {key} {text(found.get(key, 0))}, right: {text(right.get(key, 0))}" for key in right | found
                 if right.get(key, 0) != found.get(key, 0)] + [f"the split of {name} is not final" for name, one in self.splits.items() if not one["complete"]]
 
