@@ -9,15 +9,18 @@
 #   tools/demo.sh --base-port N     the nodes get the ten ports from N on; default: free ones
 #   tools/demo.sh --consensus raft  the same under Raft instead of PBFT: it bears crashes, not lies
 #   tools/demo.sh --summary FILE    writes what happened as JSON
+#   tools/demo.sh --regions         another story on two networks: insured in Ningbo, treated in Chengdu (7 consoles, 14 ports of nodes)
 #   tools/demo.sh --stop            stops a network that was left running; a new run also stops it, and replaces its data
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 network=demo-network
+story=scenario
 arguments=()
 while (($# > 0)); do
   case $1 in
     --once | --verbose) arguments+=("$1") ;;
+    --regions) story=two_regions ;;
     --console-port | --base-port)
       [[ ${2-} =~ ^[1-9][0-9]{3,4}$ && $2 -ge 1024 && $2 -le 65000 ]] || { echo "demo.sh: $1 needs a port from 1024 to 65000" >&2; exit 2; }
       arguments+=("$1" "$2")
@@ -37,7 +40,7 @@ while (($# > 0)); do
       exec python3 tools/demo/scenario.py --network "$network" --stop
       ;;
     -h | --help)
-      sed -n '2,12s/^# \{0,1\}//p' "$0"
+      sed -n '2,13s/^# \{0,1\}//p' "$0"
       exit 0
       ;;
     *)
@@ -47,6 +50,11 @@ while (($# > 0)); do
   esac
   shift
 done
+
+if [[ $story == two_regions && " ${arguments[*]} " =~ \ --(consensus|summary)\  ]]; then
+  echo "demo.sh: --regions always uses PBFT and writes no summary; leave out --${BASH_REMATCH[1]}" >&2
+  exit 2
+fi
 
 tools/install-packages.sh
 mkdir -p build
@@ -76,4 +84,4 @@ else
     exit 1
   fi
 fi
-exec python3 tools/demo/scenario.py --network "$network" --bin build/demo/bin "${arguments[@]}"
+exec python3 "tools/demo/$story.py" --network "$network" --bin build/demo/bin "${arguments[@]}"

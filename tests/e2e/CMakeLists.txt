@@ -38,6 +38,7 @@ baolian_e2e(policy_import_version2 SCRIPT insurance/policy_import ARGUMENTS --pr
 baolian_e2e(claims/tutorial)
 baolian_e2e(claims/demo)
 baolian_e2e(demo_raft SCRIPT claims/demo ARGUMENTS --consensus raft)
+baolian_e2e(interfaces/demo_regions)
 baolian_e2e(interfaces/console_site)
 baolian_e2e(interfaces/feed)
 baolian_e2e(erasure/emergency_access)

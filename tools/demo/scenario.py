@@ -57,7 +57,10 @@ def is_free(port: int) -> bool:
 
 
 class Network:
-    def __init__(self, directory, binaries, consensus="pbft"):
+    def __init__(self, directory, binaries, consensus="pbft", nodes=tuple(NODES), options=()):
+        """`options` of `network init` must name the institutions, if `nodes` are not its usual ones."""
+        self.nodes = nodes
+        self.options = options
         self.consensus = consensus
         self.directory = pathlib.Path(directory).resolve()
         self.binaries = pathlib.Path(binaries).resolve()
@@ -72,8 +75,8 @@ class Network:
         stop_recorded(self.directory)
         if console_port is None and has_usual_ports and all(map(is_free, CONSOLE_PORTS)):
             console_port = CONSOLE_PORTS[0]
-        options, taken = [], set()
-        for option, first, count in (("--console-port", console_port, len(NODES)), ("--base-port", base_port, 2 * len(NODES))):
+        options, taken = list(self.options), set()
+        for option, first, count in (("--console-port", console_port, len(self.nodes)), ("--base-port", base_port, 2 * len(self.nodes))):
             if first is not None:
                 for port in range(first, first + count):
                     expect(port not in taken and is_free(port), f"port {port} is in use; give {option} the first of {count} free ports")
@@ -83,7 +86,7 @@ class Network:
             shutil.rmtree(self.directory)
         made = self.run(["network", "init", str(self.directory), "--test-keystores", "--consensus", self.consensus,
                          "--protocol-version", "4", "--console-demo", *options])
-        return {name: node["console"] for name, node in zip(NODES, json.loads(made.stdout)["nodes"])}
+        return {name: node["console"] for name, node in zip(self.nodes, json.loads(made.stdout)["nodes"])}
 
     def has_pages(self) -> bool:
         return (self.binaries.parent / "share/baolian/console/index.html").exists()
@@ -95,14 +98,14 @@ class Network:
         self.pid_file().write_text(f"{process.pid}\n{self.pid_file().read_text()}")
 
     def start(self):
-        for node in NODES:
+        for node in self.nodes:
             with open(self.directory / f"{node}.log", "wb") as log:
                 self.processes[node] = subprocess.Popen(
                     [str(self.binaries / "baoliand"), "--config", str(self.directory / "nodes" / node / "node.toml")],
                     stdout=log, stderr=log, start_new_session=True, env=self.environment)
         self.pid_file().write_text("".join(f"{p.pid}\n" for p in self.processes.values()))
         deadline = time.monotonic() + 30
-        for node in NODES:
+        for node in self.nodes:
             while True:
                 status = self.ask(f"{node}-compliance", "node", "status", check=False)
                 if status and all(peer["connected"] for peer in status.get("peers", [{"connected": False}])):
@@ -137,8 +140,8 @@ class Network:
 def stop_recorded(directory):
     """Stops the processes of an earlier run that was left running."""
     pids = pathlib.Path(directory) / "pids"
-    if not pids.exists():
-        return 0
+    if not pids.exists():  # two_regions.py keeps its networks one folder deeper
+        return sum(stop_recorded(inner.parent) for inner in list(pids.parent.glob("*/pids")))
     stopped = 0
     for line in pids.read_text().split():
         try:

@@ -38,11 +38,11 @@ class Settlement:
         answer = self.network.ask(CLERK, "counter", *arguments)
         return answer, round((time.monotonic() - start) * 1000)
 
-    def cover(self, wanted: list[str]) -> list[Json]:
+    def cover(self, wanted: list[str], *options: str) -> list[Json]:
         """The hospital's node learns of a policy or consent a moment after the node that wrote it."""
         deadline = time.monotonic() + 10
         while True:
-            policies: list[Json] = self.counter("cover", "--person", self.person)[0]["policies"]
+            policies: list[Json] = self.counter("cover", "--person", self.person, *options)[0]["policies"]
             if [policy["state"] for policy in policies] == wanted:
                 return policies
             self.expect(time.monotonic() < deadline, f"the cover is {policies}")
@@ -62,8 +62,8 @@ class Settlement:
         self.cover(["ready"] * 3)
         self.story.detail("the patient signs the missing consent at once, not on the day of discharge")
 
-    def settle(self, example: str, wanted: list[int], say: Callable[[str], None]) -> Json:
-        split, ms = self.counter("settle", self.write(example, bundles.read(example)), "--wait-ms", "20000")
+    def settle(self, example: str, wanted: list[int], say: Callable[[str], None], *options: str) -> Json:
+        split, ms = self.counter("settle", self.write(example, bundles.read(example)), "--wait-ms", "20000", *options)
         self.expect([payer["pays_fen"] for payer in split["payers"]] == wanted, f"{example}: the split is {split}")
         say(f"结算 bill {yuan(split['total'])}, public funds {yuan(split['public'])} ({ms} ms)")
         for payer in split["payers"]:

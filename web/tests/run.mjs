@@ -11,7 +11,7 @@ const [part, parts, group] = (process.argv[3] ?? '0/1/usual').split('/');
 const areas = (process.env.BAOLIAN_STORIES ?? '').split(',');
 const files = readdirSync(join(tests, kind))
   .filter((name) => /\.tsx?$/.test(name) && (kind === 'unit' || areas.some((area) => name.startsWith(area))))
-  .filter((name) => (/^v\d$/.test(group) ? name.startsWith(`${group}_`) : !/^v\d_/.test(name)))
+  .filter((name) => (/^(v\d|regions)$/.test(group) ? name.startsWith(`${group}_`) : !/^(v\d|regions)_/.test(name)))
   .sort()
   .filter((_, index) => index % Number(parts) === Number(part));
 if (files.length === 0) throw new Error(`no file of tests/${kind} begins with ${areas.join(' or ')}`);

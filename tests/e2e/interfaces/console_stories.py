@@ -92,21 +92,30 @@ def console_of(net, name):
 
 def play(net, setting, part):
     start_stopped(net)
-    ours, theirs = socket.socketpair()
-    setting = setting | {"root": str(net.root), "directory": str(net.directory), "socket": theirs.fileno(), "protocol": net.protocol_version,
+    setting = setting | {"root": str(net.root), "directory": str(net.directory), "protocol": net.protocol_version,
                          "consoles": {name: console_of(net, name) for name in network.NODES}}
+    return run_stories(setting, part, lambda name, arguments: perform(net, name, arguments))
+
+
+def find_chromium():
+    # The headless shell has no browser window to draw, which saves two fifths of the time.
+    return shutil.which(os.environ.get("BAOLIAN_CHROMIUM", "chromium-headless-shell")) or shutil.which("chromium")
+
+
+def run_stories(setting, part, answer):
+    ours, theirs = socket.socketpair()
+    setting = setting | {"socket": theirs.fileno()}
     with subprocess.Popen(["node", WEB / "tests" / "run.mjs", "stories", part], pass_fds=[theirs.fileno()],
                           env=os.environ | {"BAOLIAN_SETTING": json.dumps(setting)}) as stories, ours, ours.makefile("rb") as calls:
         theirs.close()
         for line in calls:
-            ours.sendall(json.dumps(perform(net, *json.loads(line)), default=str).encode() + b"\n")
+            ours.sendall(json.dumps(answer(*json.loads(line)), default=str).encode() + b"\n")
     return stories.returncode
 
 
 def test(make, options):
     build = pathlib.Path(options.node).resolve().parents[1]
-    # The headless shell has no browser window to draw, which saves two fifths of the time.
-    chromium = shutil.which(os.environ.get("BAOLIAN_CHROMIUM", "chromium-headless-shell")) or shutil.which("chromium")
+    chromium = find_chromium()
     if not chromium:
         print("not run: Chromium is not installed")
         return network.SKIPPED

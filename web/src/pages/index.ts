@@ -17,3 +17,4 @@ export { labPages } from './lab';
 export { livePages } from './live';
 export { personPages } from './person';
 export { coverPages } from './products';
+export { regionPages } from './regions';

@@ -59,6 +59,15 @@ const ofConsole: Record<string, string> = defineWords({
  */
 export const CAUSES: [part: string, zh: string, en?: string][] = [
   ['your roles on the chain do not allow this', '当前账号的角色不能办理此项业务。请交由有权限的人员办理。'],
+  ['nothing was reported: no policy in', '参保地没有保障本次就诊的保单，账单未上报。请核对参保地和证件号码，或改按本地结算。'],
+  ['no policy there covers the stay', '参保地没有保障本次就诊的保单，账单未发送。'],
+  [
+    ' gave no valid answer: ',
+    '参保地暂未答复。仍可办理结算：患者先行垫付，赔款随后到账。',
+    'The home region does not answer. You can still settle: the patient pays first, and gets the payouts later.',
+  ],
+  ['The stay was sent to another region', '本次就诊已发往另一地区，不能撤回。其他地区的保单需凭纸质材料申请理赔。'],
+  ['the stay has a claim in this region', '本次就诊已在本地理赔，参保地的保单需凭纸质材料申请理赔。'],
   ['must give the reason, as one line', '请填写紧急事由。', 'Enter the reason.'],
   ['the bill in this record names another', '该账单上的证件号码与患者不符，不予显示。'],
   ['the report was reversed or corrected', '该资料已冲红或更正，可能不属于该患者。'],

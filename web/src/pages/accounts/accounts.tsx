@@ -19,6 +19,7 @@ import {
 import { type Column, Dialog, Head, Id, Loaded, Notice, Panel, PrintButton, Select, Table } from '../../ui';
 import { Button, openClaim } from '../desk/claim_list';
 import { allRows } from '../desk/model';
+import { OtherRegions, useRegionAccounts } from '../regions/accounts';
 import { Confirm, monthOptions } from './confirm';
 import { stateWords, words } from './words';
 
@@ -161,6 +162,7 @@ export function Accounts() {
   const [chosen, choose] = useState('');
   const accounts = useLoad(async () => (await api.get('/v1/accounts', { query: { month } })).accounts, [month]);
   useReloadOn(['account.', 'claim.decided'], accounts.reload);
+  const otherRegions = useRegionAccounts(month);
   const open = accounts.data?.find((one) => keyOf(one) === chosen);
   if (open) return <OneAccount key={chosen} account={open} onBack={() => choose('')} onChange={accounts.reload} />;
   const unsettled = (receives: boolean) =>
@@ -191,6 +193,7 @@ export function Accounts() {
           ]}
         />
       </Panel>
+      <OtherRegions {...otherRegions} />
     </div>
   );
 }

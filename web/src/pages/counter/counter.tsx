@@ -7,6 +7,7 @@ import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
 import { KeyChanges } from '../audit/key_changes';
 import { useReported } from '../audit/reported';
 import { ErasureTask } from '../erasure/request';
+import { InsuredIn, useHome } from '../regions/insured_in';
 import { Consents } from './consents';
 import { askCover, Cover } from './cover';
 import { Letters } from './letters';
@@ -14,7 +15,7 @@ import { PhoneTask } from './phone';
 import { settleWords } from './settle_words';
 import { StayOnce } from './stay';
 import { StaysOf } from './stays';
-import { type ForPerson, hasWrongCheckDigit, masked, NextPerson, Visit } from './visit';
+import { type ForPerson, type Home, hasWrongCheckDigit, masked, NextPerson, Visit } from './visit';
 import { taskHints, taskWords, words } from './words';
 
 const CLEAR_MS = 120_000;
@@ -58,8 +59,10 @@ function Tasks({ person }: ForPerson) {
   const [task, setTask] = useState<Task>(isCoverPage() ? 'cover' : isErasurePage() ? 'erasure' : 'letters');
   // A consent changes both, so they are asked for again on the way back.
   const letters = useLoad(task === 'letters' ? () => api.post('/v1/letters/query', { body: { person } }) : null, []);
-  const cover = useLoad(task === 'cover' ? () => askCover(person) : null, []);
-  const error = letters.error ?? cover.error;
+  const choice = useHome(person.value);
+  const { home, isPending } = choice;
+  const cover = useLoad(task === 'cover' && !isPending ? () => askCover(person, home) : null, [home]);
+  const error = letters.error ?? (home ? undefined : cover.error);
   if (error?.status === 400) return <NumberField typed={person.value} fault={error.message} />;
   return (
     <>
@@ -70,7 +73,8 @@ function Tasks({ person }: ForPerson) {
       <div class="no-print">
         <Tabs value={task} onChange={setTask} options={tasksHere().map((one) => [one, taskWords[one]])} />
       </div>
-      {task === 'cover' && <Cover person={person} of={cover} />}
+      {task === 'cover' && <InsuredIn choice={choice} />}
+      {task === 'cover' && !isPending && <Cover person={person} of={cover} home={home} />}
       {task === 'letters' && <Letters of={letters} />}
       {task === 'consents' && <Consents person={person} />}
       {task === 'stays' && <StaysOf person={person} />}
@@ -163,17 +167,20 @@ export const atCounter =
   ({ route }: PageProps) => {
     const [number, serve] = useState('');
     const [round, setRound] = useState(0);
+    const [homes] = useState(new Map<string, Home | undefined>());
     const clear = () => {
+      homes.clear();
       const { page, parts, query } = address.value;
       // Shown anew, a stay in the address would be one more access.
       if (parts.length || query.has('claim')) return go(page);
+      if (query.has('region')) go(page);
       serve('');
       setRound((before) => before + 1);
     };
     useClearing(clear);
     useEffect(() => address.subscribe(() => serve('')), []);
     return (
-      <Visit.Provider value={{ serve, clear }}>
+      <Visit.Provider value={{ serve, clear, homes }}>
         <div class="counter stack">
           {number ? <Tasks key={number} person={{ value: number }} /> : <Start key={round} route={route} />}
         </div>

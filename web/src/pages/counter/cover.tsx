@@ -3,16 +3,18 @@
 import { useState } from 'preact/hooks';
 import { api, dayRange, type Load, link, type PostAnswer, useLoad, wordFor } from '../../core';
 import { causeOf, Dialog, Loaded, Notice, Panel, Table } from '../../ui';
+import { regionWords } from '../regions/words';
 import { NewConsent } from './consents';
 import { payerWords, settleWords } from './settle_words';
 import { adviceFor, productOf } from './split';
-import { type ForPerson, useFocusOnMain } from './visit';
+import { type ForPerson, type Home, useFocusOnMain } from './visit';
 import { words } from './words';
 
 type Found = PostAnswer<'/v1/counter/cover'>;
 type Policy = Found['policies'][number];
+type Props = ForPerson & { of: Load<Found>; home?: Home };
 
-function Policies({ person, of }: ForPerson & { of: Load<Found> }) {
+function Policies({ person, of, home }: Props) {
   const [signing, setSigning] = useState<Policy>();
   const [warning, setWarning] = useState<string>();
   const onGiven = (reason?: string) => {
@@ -22,6 +24,7 @@ function Policies({ person, of }: ForPerson & { of: Load<Found> }) {
   };
   const remedy = (row: Policy) => {
     if (row.state !== 'consent_missing') return <span class="soft">{adviceFor(row.state)}</span>;
+    if (home) return <span class="soft">{regionWords.consentAtHome}</span>;
     return (
       <button type="button" class="button small main" onClick={() => setSigning(row)}>
         {settleWords.takeConsent}
@@ -68,15 +71,15 @@ function Policies({ person, of }: ForPerson & { of: Load<Found> }) {
   );
 }
 
-export function Cover({ person, of }: ForPerson & { of: Load<Found> }) {
+export function Cover({ person, of, home }: Props) {
   useFocusOnMain(of.data);
-  const lacksConsent = of.data?.policies.some(({ state }) => state === 'consent_missing');
+  const lacksConsent = !home && of.data?.policies.some(({ state }) => state === 'consent_missing');
   return (
     <>
-      <Policies person={person} of={of} />
+      <Policies person={person} of={of} home={home} />
       {of.data && (
         <div>
-          <a class={`button ${lacksConsent ? '' : 'main'}`} href={link('discharge')}>
+          <a class={`button ${lacksConsent ? '' : 'main'}`} href={link('discharge', { region: home?.region })}>
             {settleWords.toBill}
           </a>
         </div>
@@ -85,7 +88,8 @@ export function Cover({ person, of }: ForPerson & { of: Load<Found> }) {
   );
 }
 
-export const askCover = (person: ForPerson['person']) => api.post('/v1/counter/cover', { body: { person } });
+export const askCover = (person: ForPerson['person'], home?: Home) =>
+  api.post('/v1/counter/cover', { body: { person, ...home } });
 
 /** Takes a consent without leaving the bill. */
 export function CoverButton({ person, onClose }: ForPerson & { onClose?: () => void }) {

@@ -21,6 +21,8 @@ import {
   wordFor,
 } from '../../core';
 import { causeOf, describeProblem, Head, Loaded, Notice, Panel, Table, WriteButton, WriteState } from '../../ui';
+import { type HomeChoice, InsuredIn, useHome } from '../regions/insured_in';
+import { regionWords } from '../regions/words';
 import { BillHead, Faults, faultsOf, type Step, Warnings } from './bill';
 import { FILE_MIB_MAX } from './papers';
 import { PatientsShare, PreviewNote, Settle, type Settled, sendFile } from './preview';
@@ -30,7 +32,7 @@ import { Bar, PayerTable } from './shares';
 import { type Preview, previewShares } from './split';
 import { maySettle, Stay } from './stay';
 import { Outcome } from './stays';
-import { masked, NextPerson, useFocusOnMain } from './visit';
+import { type Home, masked, NextPerson, useFocusOnMain } from './visit';
 import { refusalWords, reportWords, words } from './words';
 
 type Checked = PostAnswer<'/v1/discharges/check'> & {
@@ -260,9 +262,15 @@ function stepsBefore(faults: number, preview: Load<Preview>, settles: boolean): 
 const reportText = (report: string) =>
   report === 'correction' && hasSettlement() ? settleWords.isCorrection : wordFor(reportWords, report);
 
-type FindingsProps = { files: Checked[]; only?: Checked['bills'][number]; preview: Load<Preview>; isDraft?: boolean };
+type FindingsProps = {
+  files: Checked[];
+  only?: Checked['bills'][number];
+  preview: Load<Preview>;
+  isDraft?: boolean;
+  home?: Home;
+};
 
-function Findings({ files, only, preview, isDraft }: FindingsProps) {
+function Findings({ files, only, preview, isDraft, home }: FindingsProps) {
   const bills = files.flatMap((file) => file.bills);
   const previewed = only?.has_payment_split && preview.data;
   const shares = previewed && { total: previewed.total, funds: previewed.public, shares: previewShares(previewed) };
@@ -278,7 +286,7 @@ function Findings({ files, only, preview, isDraft }: FindingsProps) {
         {only ? <Faults bill={only} found={preview.data?.faults ?? only.faults} /> : bills.length > 0 && <Bills bills={bills} />}
         {only && <Warnings of={only.warnings} />}
         {only && shares && <PayerTable bill={only} isDraft={isDraft} {...shares} />}
-        {only && <PreviewNote bill={only} preview={preview} />}
+        {only && <PreviewNote bill={only} home={home} preview={preview} />}
         {files.flatMap(({ name, passed_over }) =>
           passed_over.map((note) => (
             <p class="small soft">
@@ -296,6 +304,11 @@ function dueTitle(isPreviewed: boolean, isCorrection: boolean) {
   return hasSettlement() ? (isPreviewed ? estimate : words.openAmount) : words.afterFunds;
 }
 
+function usePreview(content: Uint8Array | undefined, { home, isPending }: HomeChoice) {
+  const ask = () => sendFile(api, withQuery('/v1/counter/preview', home), content);
+  return useLoad<Preview>(content && !isPending ? ask : null, [home]);
+}
+
 function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   // Kept across attempts: a file that is sent again would contradict the correction in a later one.
   const [reports] = useState(new Map<Checked, Report>());
@@ -307,8 +320,10 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   const content = only && skipped === 0 ? files.find((file) => file.bills.length)?.content : undefined;
   const isCorrection = only?.report === 'correction';
   const asks = content && (only?.report === 'new' || isCorrection) && mayPreview() && !files[0]?.draft;
-  const preview = useLoad<Preview>(asks ? () => sendFile(api, '/v1/counter/preview', content) : null, []);
   const settles = Boolean(content) && maySettle() && only?.report !== 'too_late';
+  const choice = useHome(settles ? only?.person : '');
+  const { home, isPending } = choice;
+  const preview = usePreview(asks ? content : undefined, choice);
   const found = bills.flatMap((bill) => faultsOf(bill, false, preview.data?.faults ?? bill.faults));
   const faults = found.length + skipped;
   const waits = preview.data ? preview.data.faults.length > 0 : found.some((one) => one.waits);
@@ -343,15 +358,24 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
         bill={only}
         steps={stepsBefore(faults, preview, settles)}
       />
+      {settles && <InsuredIn choice={choice} isReported={only?.report !== 'new'} />}
       <div class="counter-columns">
-        <Findings files={files} only={only} preview={preview} />
+        <Findings files={files} home={home} only={only} preview={preview} />
         <Panel title={only && dueTitle(Boolean(previewed), isCorrection)} padded>
           {only && <PatientsShare bill={only} preview={previewed} />}
           <WriteState write={write} />
-          {settles && (
-            <Settle content={content} isCorrection={isCorrection} hasFaults={waits} write={write} onSettled={setSettled} />
+          {isPending && <p>{regionWords.askFirst}</p>}
+          {settles && !isPending && (
+            <Settle
+              home={home}
+              content={content}
+              isCorrection={isCorrection}
+              hasFaults={waits}
+              write={write}
+              onSettled={setSettled}
+            />
           )}
-          {bills.length > 0 && !(settles && only?.report !== 'new') && (
+          {bills.length > 0 && !choice.typed.region && !(settles && only?.report !== 'new') && (
             <WriteButton write={write} class={settles ? '' : 'main'} onClick={() => write.run(report)}>
               {settles ? settleWords.reportOnly : words.report(bills.length)}
             </WriteButton>
@@ -369,16 +393,18 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
 /** Nothing of a draft can be sent, but its file may also have an interim bill or a cancellation. */
 function Draft({ file, draft, onFiles }: OnFiles & { file: Checked; draft: Checked }) {
   const [isLeftOut, leaveOut] = useState(false);
-  const preview = useLoad<Preview>(() => sendFile(api, '/v1/counter/preview', draft.content), []);
   const [bill] = draft.bills;
+  const choice = useHome(bill?.person);
+  const preview = usePreview(draft.content, choice);
   if (isLeftOut || !bill) return <Review files={[file]} onFiles={onFiles} />;
   const previewed = bill.has_payment_split ? preview.data : undefined;
   const faults = faultsOf(bill, false, preview.data?.faults ?? bill.faults).length;
   return (
     <>
       <BillHead title={settleWords.draft} bill={bill} steps={stepsBefore(faults, preview, maySettle())} />
+      <InsuredIn choice={choice} isReported={bill.report !== 'new'} />
       <div class="counter-columns">
-        <Findings files={[draft]} only={bill} preview={preview} isDraft />
+        <Findings files={[draft]} home={choice.home} only={bill} preview={preview} isDraft />
         <Panel title={dueTitle(Boolean(previewed), bill.report === 'correction')} padded>
           <PatientsShare bill={bill} preview={previewed} />
           <p>{settleWords.draftAdvice}</p>

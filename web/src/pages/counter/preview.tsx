@@ -4,11 +4,13 @@ import { useState } from 'preact/hooks';
 import { amount, type Client, hasSettlement, type Load, type PostAnswer, type Write, withQuery } from '../../core';
 import { ErrorNote, Form, WriteButton } from '../../ui';
 import { LargeSum } from '../person/parts';
+import { regionWords } from '../regions/words';
 import { AmountDue, type Bill, fundsOf } from './bill';
 import { CoverButton } from './cover';
 import { RefundField, refundOf } from './refund';
 import { settleWords } from './settle_words';
 import { isAgreed, type Preview } from './split';
+import type { Home } from './visit';
 import { words } from './words';
 
 export type Settled = PostAnswer<'/v1/counter/settle'>;
@@ -45,7 +47,7 @@ export function PatientsShare({ bill, preview }: { bill: Bill; preview?: Preview
   );
 }
 
-export function PreviewNote({ bill, preview }: { bill: Bill; preview: Load<Preview> }) {
+export function PreviewNote({ bill, preview, home }: { bill: Bill; preview: Load<Preview>; home?: Home }) {
   const payers = preview.data?.payers ?? [];
   if (!preview.data) return <ErrorNote error={preview.error} retry={preview.reload} />;
   return (
@@ -53,9 +55,12 @@ export function PreviewNote({ bill, preview }: { bill: Bill; preview: Load<Previ
       <p class="small soft grow">
         {settleWords.previewBinds} {!payers.every(isAgreed) && settleWords.previewLacks}
       </p>
-      {payers.some(({ state }) => state === 'consent_missing') && (
-        <CoverButton person={{ value: bill.person }} onClose={preview.reload} />
-      )}
+      {payers.some(({ state }) => state === 'consent_missing') &&
+        (home ? (
+          <p class="small warn">{regionWords.consentAtHome}</p>
+        ) : (
+          <CoverButton person={{ value: bill.person }} onClose={preview.reload} />
+        ))}
       <button type="button" class="button small" disabled={preview.loading} onClick={preview.reload}>
         {settleWords.previewAgain}
       </button>
@@ -65,20 +70,21 @@ export function PreviewNote({ bill, preview }: { bill: Bill; preview: Load<Previ
 
 type SettleProps = {
   content?: Uint8Array;
+  home?: Home;
   isCorrection: boolean;
   hasFaults: boolean;
   write: Write;
   onSettled: (answer: Settled) => void;
 };
 
-export function Settle({ content, isCorrection, hasFaults: known, write, onSettled }: SettleProps) {
+export function Settle({ content, home, isCorrection, hasFaults: known, write, onSettled }: SettleProps) {
   const [typed, setTyped] = useState('');
   // Without a preview, only the refusal tells that the bureau has other figures.
   const [wasRefused, setRefused] = useState(false);
   if (!wasRefused && write.error?.message.includes('bill_has_faults')) setRefused(true);
   const hasFaults = known || wasRefused;
   const settle = async (client: Client) => {
-    const query = { wait_ms: WAIT_MS, refund: refundOf(typed), anyway: hasFaults ? 1 : undefined };
+    const query = { wait_ms: WAIT_MS, refund: refundOf(typed), anyway: hasFaults ? 1 : undefined, ...home };
     onSettled(await sendFile(client, withQuery('/v1/counter/settle', query), content));
   };
   const label = isCorrection ? settleWords.correct : settleWords.settle;

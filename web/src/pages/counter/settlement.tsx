@@ -20,6 +20,9 @@ import {
 } from '../../core';
 import { Form, Loaded, Notice, Panel, printOnly, TextField, WriteButton, WriteState } from '../../ui';
 import { LargeSum, LetterText } from '../person/parts';
+import { HomeNotice, homeLetters, isExported, officeDelay, regionNote } from '../regions/exported';
+import { maySend, SendStay } from '../regions/insured_in';
+import { regionWords } from '../regions/words';
 import { type Bill, BillHead, BillNames, Faults, faultsOf, NoStay, type Step } from './bill';
 import { CoverButton } from './cover';
 import { EnterClasses } from './papers';
@@ -33,6 +36,8 @@ import { words } from './words';
 
 /** A decision's amounts can reach the node after its event. */
 const LOOK_EVERY_MS = 1000;
+/** Each look at an exported stay is a message to the office, which the chain records. */
+const ASK_OFFICE_EVERY_MS = 10_000;
 
 type Props = { split: Split; bill: Bill };
 
@@ -43,7 +48,7 @@ const sharesOf = (split: Split) => ({ total: split.total, funds: split.public, s
 
 function headline(split: Split): string {
   const due = split.due_now_fen;
-  if (!split.complete) return settleWords.missing(missingOf(split).length);
+  if (!split.complete) return officeDelay(split) || settleWords.missing(missingOf(split).length);
   if (needsReceipt(split)) return settleWords.receiptMissing;
   if (split.at_counter && due >= 0) return settleWords.patientPays(unbroken(due));
   if (due === 0) return split.consent_missing || split.premium_pending ? settleWords.claimMissing : settleWords.done;
@@ -59,7 +64,7 @@ function stepsOf({ split, bill }: Props, isPrinted: boolean): Step[] {
     { name: settleWords.settle, note: settleWords.version(split.bill_version), state: 'done' },
     {
       name: settleWords.insurers,
-      note: settleWords.agreedOf(payers.filter(isAgreed).length, payers.length),
+      note: officeDelay(split) ? regionWords.notFinal : settleWords.agreedOf(payers.filter(isAgreed).length, payers.length),
       state: complete ? 'done' : 'open',
     },
     {
@@ -178,6 +183,8 @@ function Printout({ split, bill, letters, gaps }: Props & { letters: string[]; g
             {config.institution_name} · {dayTime(now())} · {settleWords.version(split.bill_version)}
           </p>
           <BillNames bill={bill} />
+          {split.region && <p class="strong">{regionWords.home(split.region.name)}</p>}
+          {regionNote(split) && <p class="counter-sentence">{regionNote(split)}</p>}
         </div>
         <Bar {...sharesOf(split)} />
         <PayerTable bill={bill} {...sharesOf(split)} />
@@ -202,7 +209,9 @@ function Print({ split, bill, isNext, onPrinted }: Props & { isNext: boolean; on
   const [gaps, setGaps] = useState<string[]>([]);
   const print = async (client: Client) => {
     const written = split.payers.filter(({ state }) => state === 'agreed' || state === 'needs_paper');
-    const found = await Promise.all(written.map((one) => lettersOf(client, one)));
+    const found = await (isExported(split)
+      ? homeLetters(client, split)
+      : Promise.all(written.map((one) => lettersOf(client, one))));
     const lacking = found.flatMap((one) => one.gap ?? []);
     setGaps(lacking);
     onPrinted();
@@ -228,7 +237,7 @@ function Waiting({ split }: { split: Split }) {
   const names = listed(missingOf(split).map((one) => one.insurer_name));
   return (
     <>
-      {split.at_counter && <p class="small soft">{laterAdvice(split, names)}</p>}
+      {split.at_counter && !officeDelay(split) && <p class="small soft">{laterAdvice(split, names)}</p>}
       {Boolean(split.patient_gets_back_fen) && <p class="small soft">{settleWords.onlyCertain}</p>}
       <div class="counter-wait">
         {split.at_counter && ownFen < split.patient_pays_fen && (
@@ -243,10 +252,18 @@ function Waiting({ split }: { split: Split }) {
   );
 }
 
+const MissingConsent = ({ split, bill }: Props) => (
+  <Notice tone="warn">
+    {split.at_counter ? settleWords.consentMissing : settleWords.lacksConsent}{' '}
+    {isExported(split) ? <p>{regionWords.consentAtHome}</p> : <CoverButton person={{ value: bill.person }} />}
+  </Notice>
+);
+
 function Settled({ split, bill, remark, reload }: Props & { remark?: string; reload: () => void }) {
   const { serve } = useContext(Visit);
   const [isPrinted, setPrinted] = useState(false);
   const isUnknown = needsReceipt(split) || split.share_is_unknown;
+  const showsDue = !isUnknown && !(officeDelay(split) && split.due_now_fen === 0);
   const isDue = !isUnknown && (split.at_counter || split.due_now_fen !== 0);
   const waiting = split.payers.filter(({ state }) => state === 'needs_paper').map(({ claim }) => claim);
   // While an insurer is missing, Enter must not let the patient go.
@@ -254,28 +271,24 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
   return (
     <>
       <BillHead title={headline(split)} bill={bill} steps={stepsOf({ split, bill }, isPrinted)} />
+      <HomeNotice split={split} reload={reload} />
       {remark && <Notice>{remark}</Notice>}
       {split.reversed && <Notice>{settleWords.reversed}</Notice>}
       {split.interim && <Notice>{settleWords.interim}</Notice>}
       {split.premium_pending && <Notice tone="warn">{settleWords.lacksPremium}</Notice>}
-      {split.consent_missing && (
-        <Notice tone="warn">
-          {split.at_counter ? settleWords.consentMissing : settleWords.lacksConsent}{' '}
-          <CoverButton person={{ value: bill.person }} />
-        </Notice>
-      )}
+      {split.consent_missing && <MissingConsent split={split} bill={bill} />}
       <div class="counter-columns">
         <Bar {...sharesOf(split)} aside={!split.reversed && <Reverse id={split.stay} number={split.number} onDone={reload} />} />
         <div class="stack">
           <PayerTable bill={bill} {...sharesOf(split)} />
-          {waiting.length > 0 && bill.items_without_class.length > 0 && (
+          {waiting.length > 0 && !isExported(split) && bill.items_without_class.length > 0 && (
             <EnterClasses items={bill.items_without_class} claims={waiting} />
           )}
           <Faults bill={bill} isDecided={split.complete && split.payers.length > 0} />
         </div>
-        <Panel title={isUnknown ? settleWords.payment : dueTitle(split)} padded>
+        <Panel title={showsDue ? dueTitle(split) : settleWords.payment} padded>
           <div>
-            {!isUnknown && <LargeSum fen={Math.abs(split.due_now_fen)} />}
+            {showsDue && <LargeSum fen={Math.abs(split.due_now_fen)} />}
             <Sums split={split} />
           </div>
           {isDue && <TakePayment key={`${split.at_counter}${split.paid_fen}`} split={split} onDone={reload} />}
@@ -284,6 +297,7 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
           {!split.at_counter && (
             <Print split={split} bill={bill} isNext={!isDue && !isUnknown} onPrinted={() => setPrinted(true)} />
           )}
+          {maySend(split) && <SendStay split={split} onDone={reload} />}
           <button type="button" class="button" onClick={() => serve(bill.person)}>
             {words.serve}
           </button>
@@ -305,12 +319,13 @@ export function Settlement({ id, bill: sent, preview, remark }: { id: string; bi
     bills.set(split.bill_version, bill);
     return { split: withPreview(split, preview), bill };
   }, [id]);
-  useFeed((events) => events.some(({ stay }) => stay === load.data?.split.stay) && load.reload());
+  const asksOffice = load.data && isExported(load.data.split);
+  useFeed((events) => !asksOffice && events.some(({ stay }) => stay === load.data?.split.stay) && load.reload());
   const isWaiting = load.data && (!load.data.split.complete || load.data.split.consent_missing);
   useEffect(() => {
-    const timer = isWaiting ? setInterval(load.reload, LOOK_EVERY_MS) : undefined;
+    const timer = isWaiting ? setInterval(load.reload, asksOffice ? ASK_OFFICE_EVERY_MS : LOOK_EVERY_MS) : undefined;
     return () => clearInterval(timer);
-  }, [isWaiting]);
+  }, [isWaiting, asksOffice]);
   return (
     <>
       {load.error && !load.data && <NoStay />}

@@ -23,6 +23,7 @@ import {
 import { claimStateWords, Loaded, Notice, Panel, PrintButton } from '../../ui';
 import { useCurrent } from '../person/current';
 import { progressWords } from '../person/words';
+import { regionWords } from '../regions/words';
 import { AmountDue, BillHead, Faults, faultsOf, fundsOf, NoStay, type Step } from './bill';
 import { EnterClasses } from './papers';
 import { Settlement } from './settlement';
@@ -54,6 +55,7 @@ export const withdrawnFrom = ({ withdrawn_from, claims }: Progress) =>
 
 function headline(stay: Payers): string {
   const { claims, outcome } = stay;
+  if (stay.sent_to != null) return regionWords.sentTo(stay.sent_to);
   if (claims.length === 0) {
     if (withdrawnFrom(stay).length > 0) return words.withdrawn;
     return outcome === 'invited' ? words.needsConsent : words.noClaimFiled;
@@ -111,7 +113,7 @@ function insurersShare(claim: Claim, at: number): Share {
 
 function privateShares(stay: Payers): Share[] {
   const fen = ownFen(stay);
-  const sum = stay.bill.has_payment_split ? amount(fen) : words.notKnown;
+  const sum = stay.bill.has_payment_split && stay.sent_to == null ? amount(fen) : words.notKnown;
   return [...stay.claims.map(insurersShare), { name: words.patient, part: 'own', fen, sum, why: words.theRest }];
 }
 
@@ -119,12 +121,14 @@ function Result({ stay, remark }: { stay: Payers; remark?: string }) {
   const { bill, claims } = stay;
   const { serve } = useContext(Visit);
   const isFinal =
-    claims.every((one) => isDecided(one) && one.payable_fen !== undefined) && !['consent', 'insurer'].includes(stay.waits_for);
+    stay.sent_to == null &&
+    claims.every((one) => isDecided(one) && one.payable_fen !== undefined) &&
+    !['consent', 'insurer'].includes(stay.waits_for);
   const withdrawn = withdrawnFrom(stay);
   const waiting = claims.filter(({ state }) => state === 'waiting_paper').map(({ claim }) => claim);
   return (
     <>
-      <BillHead title={headline(stay)} bill={bill} steps={stepsOf(stay)} />
+      <BillHead title={headline(stay)} bill={bill} steps={stepsOf(stay).slice(0, stay.sent_to == null ? undefined : 2)} />
       {stay.corrected_too_late && <Notice tone="warn">{words.wasCorrectedLate}</Notice>}
       {withdrawn.length > 0 && <Notice tone="warn">{words.withdrawnFrom(listed(withdrawn))}</Notice>}
       {stay.waits_for !== 'nothing' && (withdrawn.length === 0 || stay.outcome === 'invited') && (
@@ -132,7 +136,9 @@ function Result({ stay, remark }: { stay: Payers; remark?: string }) {
       )}
       {remark && <Notice>{remark}</Notice>}
       <div class="counter-columns">
-        {bill.has_payment_split && <Bar {...sumsOf(bill)} shares={privateShares(stay)} aside={<PrintButton />} />}
+        {bill.has_payment_split && stay.sent_to == null && (
+          <Bar {...sumsOf(bill)} shares={privateShares(stay)} aside={<PrintButton />} />
+        )}
         <div class="stack">
           <PayerTable bill={bill} {...sumsOf(bill)} shares={privateShares(stay)} />
           {waiting.length > 0 && bill.items_without_class.length > 0 && (

@@ -16,6 +16,8 @@ import {
   wordFor,
 } from '../../core';
 import { claimStateWords, common, Head, Panel, SearchField, Table, Tabs } from '../../ui';
+import { officeDelay, regionNote } from '../regions/exported';
+import { regionWords } from '../regions/words';
 import { RejectedStays } from './rejected_stays';
 import { payerWords, settleWords } from './settle_words';
 import { isAgreed } from './split';
@@ -28,6 +30,11 @@ type Row = GetAnswer<'/v1/stays/{id}'>;
 const TONES: Record<string, string> = { filed: 'ok', invited: 'warn', rejected: 'bad' };
 export const Outcome = ({ of }: { of: string }) => <span class={`chip ${TONES[of] ?? ''}`}>{wordFor(outcomeWords, of)}</span>;
 
+function resultOf({ erased, sent_to, outcome }: Row) {
+  if (erased) return words.billErased;
+  return sent_to == null ? <Outcome of={outcome} /> : <span class="chip ok">{regionWords.sentTo(sent_to)}</span>;
+}
+
 function StayTable({ rows, empty }: { rows: Load<Row[]>; empty: string }) {
   return (
     <Panel>
@@ -39,7 +46,7 @@ function StayTable({ rows, empty }: { rows: Load<Row[]>; empty: string }) {
         columns={[
           { title: words.stayNumber, cell: (row) => <b class="mono">{row.number || shortId(row.id)}</b> },
           { title: words.reported, cell: (row) => dayTime(row.reported_ms) },
-          { title: words.result, cell: (row) => (row.erased ? words.billErased : <Outcome of={row.outcome} />) },
+          { title: words.result, cell: resultOf },
           {
             title: words.claims,
             cell: (row) =>
@@ -64,6 +71,8 @@ function openPoints(row: Row) {
   return [
     row.erased && words.billErased,
     at_counter && settleWords.stillHere,
+    officeDelay(row),
+    row.region?.state === 'rejected' && regionNote(row),
     ...payers.filter((one) => !isAgreed(one)).map((one) => `${one.insurer_name} · ${wordFor(payerWords, one.state)}`),
     consent_missing && settleWords.lacksConsent,
     lacksReceipt(row) && settleWords.receiptMissing,
@@ -71,7 +80,10 @@ function openPoints(row: Row) {
   ].map((point) => point && <p>{point}</p>);
 }
 
-const dueCell = (row: Row) => (lacksReceipt(row) || row.share_is_unknown ? words.notKnown : amount(row.due_now_fen ?? 0));
+const dueCell = (row: Row) =>
+  lacksReceipt(row) || row.share_is_unknown || (officeDelay(row) && !row.due_now_fen)
+    ? words.notKnown
+    : amount(row.due_now_fen ?? 0);
 
 function OpenStays({ rows }: { rows: Load<Row[]> }) {
   return (

@@ -7,9 +7,15 @@ import { Dialog, Form, TextField, WriteButton, WriteState } from '../../ui';
 import { words } from './words';
 
 export type ForPerson = { person: { value: string } };
+/** The region in which the person is insured, and the form that allows messages to it. */
+export type Home = { region: string; form: string };
 
 /** `serve` shows the tasks for a person; `clear` removes everything about the person from the page. */
-export const Visit = createContext({ serve: (_number: string) => {}, clear: () => {} });
+export const Visit = createContext({
+  serve: (_number: string) => {},
+  clear: () => {},
+  homes: new Map<string, Home | undefined>(),
+});
 
 /** The next person in the queue can see the screen. */
 export const masked = (number: string) =>
