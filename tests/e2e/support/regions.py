@@ -39,6 +39,7 @@ class Proxy:
         self.port = port
         self.delay_s = 0.0  # in each direction
         self.fates: Sequence[str] = ("pass",)
+        self.first: list[str] = []
         self.seen: list[str] = []  # the fates of all connections so far
         self.random = random.Random(seed)
         self.open: set[socket.socket] = set()
@@ -46,9 +47,9 @@ class Proxy:
         self.address = f"{LOOPBACK}:{self.listener.getsockname()[1]}"
         threading.Thread(target=self.accept, daemon=True).start()
 
-    def set(self, *fates: str) -> None:
-        """Also ends the open connections."""
-        self.fates = fates
+    def set(self, *fates: str, first: Sequence[str] = ()) -> None:
+        """Also ends the open connections. `first`: the fates of the next ones, in order."""
+        self.fates, self.first = fates, list(first)
         self.end(*self.open.copy())
 
     def close(self) -> None:
@@ -66,7 +67,7 @@ class Proxy:
             while True:
                 client = self.listener.accept()[0]
                 self.open.add(client)
-                self.seen.append(self.random.choice(self.fates))
+                self.seen.append(self.first.pop(0) if self.first else self.random.choice(self.fates))
                 threading.Thread(target=self.serve, args=(client, self.seen[-1]), daemon=True).start()
 
     def serve(self, client: socket.socket, fate: str) -> None:
