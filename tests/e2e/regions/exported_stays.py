@@ -181,12 +181,10 @@ def wrong_person(w):
 
 
 def invoice_of_another_hospital(w):
-    # Chengdu's own chain would refuse an invoice that it knows, so the other hospital is one at home.
-    at_home, second = Patient(w, TOWN), Patient(w, TOWN, hospital=B)
-    w.home.follow(AT_HOME, TOWN)
-    w.home.settle(AT_HOME, at_home.bundle())
-    second.number = at_home.number
-    second.refused("invoice_already_reported", "counter", "settle", second.file(), *TO_HOME)
+    first, second = Patient(w, TOWN), Patient(w, TOWN, hospital=B)
+    first.settle_and_leave()
+    second.number = first.number
+    second.refused("reported with another stay", "counter", "settle", second.file(), *TO_HOME)
     expect(second.run("counter", "settle", second.file(), *TO_HOME, "--anyway"), office="rejected", due_now_fen=BILL)
     check("reported with another stay" in second.open_point()["region"]["note"], "the open point has the reason")
     check(w.waiting(B)[second.stay] == "clerk", "the node does not repeat it")

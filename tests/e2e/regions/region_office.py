@@ -76,8 +76,8 @@ class Offices(World):
     def source_record(self, split):
         """The request that brought the newest bill, as the adjuster gets it."""
         net, file = self.home.net, self.file(None).with_suffix(".source")
-        (record,) = net.cli(ADJUSTER, "claim", "bill", split["payers"][0]["claim"])["bill"]["records"]
-        net.cli(ADJUSTER, "record", "request", record["record"], "--purpose", "HPAYMT", "--output", file)
+        (record,) = net.cli(ADJUSTER, "claim", "bill", split["payers"][0]["claim"])["bill"]["source_records"]
+        net.cli(ADJUSTER, "record", "request", record, "--purpose", "HPAYMT", "--output", file)
         return json.loads(file.read_text(encoding="utf-8"))
 
 
@@ -101,7 +101,7 @@ def checks_of_a_message(w):
                   good | {"message": good["message"].replace('"100"', '"200"')},
                   w.request(operation={"stay": other.stay}, **leave),
                   w.request(operation={"version": 1}, **leave),
-                  w.request(B, operation={"message": good["message"]}, kind="show") | {"message": good["message"]}):
+                  w.request(B, operation={"message": good["message"]}, kind="show")):
         expect(w.post(wrong), code="evidence_invalid")
     expect(w.post(w.request(operation={"home": raft.chain_id}, kind="account", month=1)), code="evidence_invalid")
     check(w.staff_log() == before, "no refused message has reached the counter")

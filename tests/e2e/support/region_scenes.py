@@ -26,6 +26,7 @@ class World(Regions):
     def __init__(self, programs, days, **options):
         super().__init__(programs, hospitals={A: "hospital", B: "hospital"}, **options)
         self.days = days
+        self.home.consent_terms = self.home.consent_terms | {"classes": ["bill", "document"]}
 
     def start(self):
         super().start()

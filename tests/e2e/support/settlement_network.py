@@ -72,6 +72,8 @@ def bill(number: str, person: str, step: Json, version: int = 1, **details: Any)
 class City:
     """Its nodes are `reporters` (name: hospital or pharmacy), `insurer-0` and so on, `bureau`, and `observers`: hospitals without a vote."""
 
+    consent_terms = CONSENT_TERMS
+
     def __init__(self, programs: argparse.Namespace, insurers: int, reporters: dict[str, str], protocol_version: int = 3,
                  observers: Sequence[str] = (), **options: Any) -> None:
         voters = reporters | {"bureau": "medical_insurance+regulator"}
@@ -136,13 +138,13 @@ class City:
 
     def agree(self, insurer: str, persons: list[str], last: str) -> None:
         until = date(int(last[:4]) + 3, 1, 1).isoformat()
-        self.ask("bureau-officer", "/v1/agreed-lists", {"persons": persons, "grantee": self.net.institution(insurer), "to": until, **CONSENT_TERMS})
+        self.ask("bureau-officer", "/v1/agreed-lists", {"persons": persons, "grantee": self.net.institution(insurer), "to": until, **self.consent_terms})
 
     def enrol(self, insurer: str, product: str, persons: list[str], first: str, last: str) -> list[str]:
         """Policies of persons who agreed."""
         self.agree(insurer, persons, last)
         lines = [{"person": {"value": person}, "from": first, "to": last} for person in persons]
-        answer = self.ask(f"{insurer}-registrar", "/v1/policies", {"product": product, "lines": lines, **CONSENT_TERMS})
+        answer = self.ask(f"{insurer}-registrar", "/v1/policies", {"product": product, "lines": lines, **self.consent_terms})
         check(answer["attested"], f"the consents are not confirmed: {answer['lines']}")
         return answer["policies"]
 

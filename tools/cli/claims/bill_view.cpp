@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "claims/relayed_numbers.h"
 #include "cli/runtime/output.h"
 #include "crypto/base64.h"
 #include "formats/fhir/dates.h"
@@ -230,6 +231,15 @@ std::string prescription_text(const contracts::Prescription& one, const Words& s
   return out;
 }
 
+/// For a bill of another region: the records with which an adjuster can check the office.
+std::vector<std::string> relayed_sources(const ClaimPayload& bill) {
+  std::vector<std::string> out;
+  if (!claims::is_relayed_stay_number(bill.encounter_number)) return out;
+  out.reserve(bill.records.size());
+  for (const contracts::RecordRef& one : bill.records) out.push_back(one.record.hex());
+  return out;
+}
+
 /// Empty if a decision on a new bill pays just its grant.
 std::string grant_text(const json& decision, const std::string& currency) {
   static const std::map<std::string, std::string> causes = {
@@ -308,6 +318,8 @@ std::string bill_text(const ClaimPayload& bill, const BillMoney& money,
   out += line(say("admitted", "入院日期"), fhir::format_civil_day(bill.admitted_day));
   out += line(say("discharged", "出院日期"), fhir::format_civil_day(bill.discharged_day));
   if (!bill.department.empty()) out += line(say("department", "科室"), bill.department);
+  for (const std::string& id : relayed_sources(bill))
+    out += line(say("source record", "原始报文记录"), id);
   const contracts::BillDetails& details = bill.details;
   if (details.kind != contracts::ReportKind::inpatient_discharge) {
     out += line(say("kind", "类型"), kind_text(details.kind, say));
@@ -364,6 +376,7 @@ json bill_json(const ClaimPayload& bill, const BillMoney& money) {
               {"items", items},
               {"problems", problems}};
   out.update(details_json(bill.details));
+  if (const auto sources = relayed_sources(bill); !sources.empty()) out["source_records"] = sources;
   return out;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <iterator>
 #include <map>
 
 #include "contracts/calendar.h"
@@ -64,21 +65,27 @@ std::uint32_t RegionAccounts::day_of(TimeMs time) const {
 }
 
 Result<void> RegionAccounts::compare_splits(const ChainId& home,
-                                            const std::vector<AccountRow>& rows) {
+                                            const std::vector<EncounterId>& stays) {
   // Unsigned, so that the sums of a wrong answer may wrap around.
   std::map<EncounterId, std::uint64_t> sums;
-  for (const AccountRow& row : rows) sums.emplace(row.stay, 0);
+  std::map<EncounterId, TimeMs> decided;
+  for (const EncounterId& stay : stays) sums.emplace(stay, 0);
   TRY(const auto months, services_.store.scan_of(kHomeAccounts, home));
   for (const auto& month : months) {
     for (const AccountRow& row : month.value.account.rows) {
-      if (sums.contains(row.stay)) sums[row.stay] += static_cast<std::uint64_t>(row.difference_fen);
+      if (!sums.contains(row.stay)) continue;
+      sums[row.stay] += static_cast<std::uint64_t>(row.difference_fen);
+      decided[row.stay] = std::max(decided[row.stay], row.decided_ms);
     }
   }
   for (const auto& [stay, sum] : sums) {
     TRY(const auto task, find_export(services_, stay));
     if (!task || task->home != home) continue;
-    if (!task->split || static_cast<std::uint64_t>(credited_in(*task->split)) != sum)
+    // A decision can change the grant and move no money.
+    if (!task->split || static_cast<std::uint64_t>(credited_in(*task->split)) != sum ||
+        decided[stay] > task->answered_at) {
       TRY(exporter_.ask_again(stay));
+    }
   }
   return ok();
 }
@@ -94,11 +101,16 @@ Result<void> RegionAccounts::fetch(const ChainId& home, std::uint16_t month,
     return fail(Errc::busy, "the office's answer is no correct account of this month");
   // A restored office leaves out a stay until it gets a message about it.
   TRY(const auto before, services_.store.get(kHomeAccounts, {home, month_key(month)}));
-  std::vector<AccountRow> rows = before ? before->account.rows : std::vector<AccountRow>();
-  rows.insert(rows.end(), account->rows.begin(), account->rows.end());
+  std::vector<EncounterId> stays;
+  if (account->may_lack_stays) {
+    TRY(stays, services_.store.keys(kExportTasks, std::nullopt, LocalStore::kAllRows));
+  }
+  if (before)
+    std::ranges::transform(before->account.rows, std::back_inserter(stays), &AccountRow::stay);
+  std::ranges::transform(account->rows, std::back_inserter(stays), &AccountRow::stay);
   services_.store.put(kHomeAccounts, {home, month_key(month)},
                       HomeAccount{{}, now, *account, reply.signed_answer});
-  return compare_splits(home, rows);
+  return compare_splits(home, stays);
 }
 
 Result<Next> RegionAccounts::fetch_daily(const ChainId& home) {

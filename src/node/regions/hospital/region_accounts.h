@@ -60,7 +60,7 @@ class RegionAccounts {
   Result<v1::RegionAccountList> with_transfers(std::vector<Entry> all, std::uint16_t month) const;
   Result<void> fetch(const ChainId& home, std::uint16_t month,
                      const std::optional<MemberId>& clerk);
-  Result<void> compare_splits(const ChainId& home, const std::vector<AccountRow>& rows);
+  Result<void> compare_splits(const ChainId& home, const std::vector<EncounterId>& stays);
   Result<Next> fetch_daily(const ChainId& home);
   std::uint32_t day_of(TimeMs time) const;
 
