@@ -4,7 +4,9 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 
+#include "contracts/adjudication/rules.h"
 #include "node/insurance/pricing/growth.h"
 
 namespace baolian::node::lab {
@@ -14,13 +16,11 @@ constexpr std::uint64_t kPersonsForPricing = 50'000;
 constexpr std::array<unsigned, kUnknownAge> kMiddleAges = {9, 31, 52, 67, 82};
 
 /// The harmonic mean of the row's ends, because more persons are near the lower one.
-std::string amount_of_row(std::size_t row) {
+std::uint64_t fen_of_row(std::size_t row) {
   const auto starts = row_starts(Dimension::open);
-  if (row == 0) return "50.00";
-  if (row + 1 == starts.size()) return "1250000.00";
-  const std::uint64_t fen =
-      pricing::scaled(200 * starts[row], starts[row + 1], starts[row] + starts[row + 1]);
-  return fmt::format("{}.{:02}", fen / 100, fen % 100);
+  if (row == 0) return 5'000;
+  if (row + 1 == starts.size()) return 125'000'000;
+  return pricing::scaled(200 * starts[row], starts[row + 1], starts[row] + starts[row + 1]);
 }
 
 }  // namespace
@@ -75,6 +75,7 @@ Result<AnswerBills> bills_of(const Question& question, const Counts& counts) {
   const std::size_t bands = counts.size() / rows;
   AnswerBills out{
       "person,birth,admitted,discharged,diagnosis,total,paid_by_basic,class_c,equal_persons\n"};
+  double squares = 0;
   for (std::size_t band = 0, line = 0; band < bands; ++band) {
     const std::string birth = has_age && band != kUnknownAge
                                   ? fmt::format("{}-07-01", question.year - kMiddleAges[band] - 1)
@@ -83,15 +84,21 @@ Result<AnswerBills> bills_of(const Question& question, const Counts& counts) {
     std::int64_t persons = 0;
     for (std::size_t row = rows; row-- > 0;) {
       persons += counts[is_amount(question.by[0]) ? row * bands + band : band * rows + row];
+      const std::uint64_t fen = fen_of_row(row);
+      squares += std::pow(static_cast<double>(fen), 2);
       if (persons <= 0) continue;
-      const std::string amount = amount_of_row(row);
+      const std::string amount = fmt::format("{}.{:02}", fen / 100, fen % 100);
+      out.sum_fen = contracts::add_limited(
+          out.sum_fen, pricing::scaled(fen, static_cast<std::uint64_t>(persons), 1));
       out.csv += fmt::format("{0},{1},{2}-07-01,{2}-07-01,,{3},0.00,{4},{5}\n", ++line, birth,
                              question.year, amount,
                              rest[0] == Dimension::outside_catalogue ? amount : "0.00", persons);
       out.persons += static_cast<std::uint64_t>(std::exchange(persons, 0));
     }
   }
-  out.suits_pricing = out.persons >= kPersonsForPricing;
+  out.noise_fen = static_cast<std::uint64_t>(std::sqrt(squares) *
+                                             level_of(question.noise).deviation_hundredths / 100);
+  out.suits_pricing = out.persons >= kPersonsForPricing && 100 * out.noise_fen <= out.sum_fen;
   return out;
 }
 

@@ -38,12 +38,16 @@ AnswerTable table_of(const Question& question, Counts counts);
 struct AnswerBills {
   std::string csv{};
   std::uint64_t persons = 0;
+  std::uint64_t sum_fen = 0;
+  std::uint64_t noise_fen = 0;
   bool suits_pricing = false;
 
   FIELDS(AnswerBills){
       FIELD(csv, v1::kAnyLength, "a table of bills for a simulation; its name must end in .csv"),
       FIELD(persons, "for whom its lines stand"),
-      FIELD(suits_pricing, "false below 50,000 persons"),
+      FIELD(sum_fen, "of their amounts"),
+      FIELD(noise_fen, "standard deviation of the noise in that sum"),
+      FIELD(suits_pricing, "false if the noise exceeds 1 % of the sum, or below 50,000 persons"),
   };
 };
 

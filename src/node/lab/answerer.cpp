@@ -6,6 +6,7 @@
 
 #include "contracts/state_keys.h"
 #include "crypto/random.h"
+#include "node/insurance/pricing/texts.h"
 #include "node/lab/counting.h"
 #include "node/runtime/submit/idempotent_submission.h"
 #include "node/runtime/tables/lab_tables.h"
@@ -31,22 +32,66 @@ Result<void> check_budget(const Spending& spending, const Question& question) {
               : ""));
 }
 
+bool are_accepted(const Doubts& doubts, const std::string& anyway) {
+  const std::vector<std::string> keys = pricing::parts_of(anyway, ", ");
+  return std::ranges::all_of(
+      doubts, [&](const Label& one) { return std::ranges::count(keys, one.key) > 0; });
+}
+
+std::optional<contracts::CatalogState> first_version_of(const Services& services,
+                                                        const CatalogId& id) {
+  return ledger::read_as<contracts::CatalogState>(services.state(),
+                                                  contracts::keys::catalog(id, 1));
+}
+
+/// The table reader's errors name options that an approval does not have.
+Error with_choices_hint(Error error, const std::string& path) {
+  if (error.context.find("--") != std::string::npos) {
+    error.context += "\nThe node's administrator writes such choices into " + choices_path(path) +
+                     R"(, as in {"columns": "total=E", "rows": "ignore=5"}.)";
+  }
+  return error;
+}
+
 }  // namespace
 
-/// Validators take an id only once, and nobody else can compute it.
-CatalogId Answerer::answer_id(const CatalogId& id) const {
-  return CatalogId::from(services_.keys.keyed_hash("lab-answer", id.view()).view());
+CatalogId answer_id(const Services& services, const CatalogId& question) {
+  for (std::uint64_t number = 0;; ++number) {
+    const std::string text = fmt::format("{}/{}", question.hex(), number);
+    const auto id = CatalogId::from(services.keys.keyed_hash("lab-answer", as_bytes(text)).view());
+    const auto taken = first_version_of(services, id);
+    if (!taken || taken->publisher == services.self) return id;
+  }
 }
 
 std::optional<contracts::CatalogState> Answerer::answer_on_chain(const CatalogId& id) const {
-  return ledger::read_as<contracts::CatalogState>(services_.state(),
-                                                  contracts::keys::catalog(answer_id(id), 1));
+  const auto found = first_version_of(services_, answer_id(services_, id));
+  return found && found->publisher == services_.self ? found : std::nullopt;
 }
 
-Result<void> Answerer::check_can_count(const CatalogId& id, const Question& question) const {
+/// Nobody can know such a key without having been shown its doubt.
+Doubts Answerer::with_keys(const CatalogId& id, Doubts doubts) const {
+  for (Label& one : doubts) {
+    const std::string text = id.hex() + one.key + one.en;
+    one.key = services_.keys.keyed_hash("lab-doubt", as_bytes(text)).hex().substr(0, 6);
+  }
+  return doubts;
+}
+
+Doubts Answerer::privacy_doubts(const CatalogId& id, const Question& question) const {
+  if (!has_small_cells(question)) return {};
+  const Spending spending = published_.spending(services_.self, answer_id(services_, id));
+  return with_keys(id, small_cell_doubts(question, spending.on_small_cells(question.year)));
+}
+
+Result<void> Answerer::check_can_count(const CatalogId& id, const Question& question,
+                                       const std::string& anyway) const {
   if (services_.config.lab_folder.empty())
     return fail(Errc::rejected, "this node has no bills to count; set its option lab_folder");
-  return check_budget(published_.spending(services_.self, answer_id(id)), question);
+  TRY(check_budget(published_.spending(services_.self, answer_id(services_, id)), question));
+  const Doubts doubts = privacy_doubts(id, question);
+  if (are_accepted(doubts, anyway)) return ok();
+  return fail(Errc::rejected, doubts_text(doubts));
 }
 
 Result<void> Answerer::approve(const CatalogId& id, const LabApproval& approval) {
@@ -72,7 +117,7 @@ AnswerProgress Answerer::progress(const CatalogId& id) const {
 Next Answerer::finish(const CatalogId& id, const std::string& error) {
   const MutexLock lock(mutex_);
   services_.store.erase(kLabApprovals, id);
-  progress_[id] = {.is_published = error.empty(), .error = error};
+  progress_[id] = {.is_published = error.empty(), .error = error, .doubts = progress_[id].doubts};
   return Next::done();
 }
 
@@ -114,7 +159,7 @@ Result<std::string> Answerer::draw(const CatalogId& id, const LabApproval& appro
                 services_.config.lab_budget_hundredths,
                 crypto::random_id<Hash>()};
   if (!approval.refused.empty()) return file_of(answer).text;
-  TRY(check_can_count(id, *question));
+  TRY(check_can_count(id, *question, approval.anyway));
   const auto report = [&](unsigned percent) -> Result<void> {
     if (services_.reconciler.stopping()) return fail(Errc::closed, "the node stops");
     const MutexLock lock(mutex_);
@@ -122,11 +167,19 @@ Result<std::string> Answerer::draw(const CatalogId& id, const LabApproval& appro
     return ok();
   };
   TRY(report(0));
-  TRY(ExactCounts exact,
-      count_persons(*question,
-                    fmt::format("{}/{}.csv", services_.config.lab_folder, question->year),
-                    {approval.columns, approval.rows, approval.sheet}, report));
-  answer.counts = with_noise(std::move(exact.counts), question->noise);
+  const std::string path = fmt::format("{}/{}.csv", services_.config.lab_folder, question->year);
+  auto exact = count_persons(*question, path, {}, report);
+  if (!exact) return with_choices_hint(exact.error(), path);
+  if (exact->has_equal_persons)
+    return fail(Errc::bad_argument,
+                "the year's file must not use equal_persons: the noise hides only a person who "
+                "counts once");
+  if (Doubts doubts = with_keys(id, exact->doubts); !are_accepted(doubts, approval.anyway)) {
+    const MutexLock lock(mutex_);
+    progress_[id].doubts = std::move(doubts);
+    return fail(Errc::rejected, "the year's file may give a wrong table");
+  }
+  answer.counts = with_noise(std::move(exact->counts), question->noise);
   return file_of(answer).text;
 }
 
@@ -134,14 +187,15 @@ Result<Next> Answerer::publish(const CatalogId& id, const std::string& text) {
   const std::optional<Answer> answer = read_answer(text);
   if (!answer) return finish(id, "the counts are too large for an answer");
   const contracts::PublicFile file = file_of(*answer);
-  TRY(const contracts::CatalogPublish operation, file_publication(answer_id(id), file));
-  const IdempotentSubmission step{"lab answer", operation.content};
+  TRY(const contracts::CatalogPublish operation, file_publication(answer_id(services_, id), file));
+  const IdempotentSubmission step{"lab answer", public_hash(encode(operation))};
   // In this order, so that an operation which executes meanwhile is not taken for a failed one.
   const bool is_sent = !next_request_id(services_, step.name, step.of);
   const std::optional<ledger::Receipt> receipt = step_receipt(services_, step);
-  const auto stands = answer_on_chain(id);
-  if (stands && (stands->content != operation.content || stands->publisher != services_.self))
-    return finish(id, kAnsweredBefore);
+  const auto stands = first_version_of(services_, operation.catalog);
+  if (stands && stands->publisher != services_.self)
+    return Next::retry("another institution took the answer's id", services_.clock());
+  if (stands && stands->content != operation.content) return finish(id, kAnsweredBefore);
   if (!stands && receipt) return finish(id, receipt_error(*receipt).context);
   // A restored answer, or one of the bureau's second node, was drawn without knowing the others.
   Spending spending = published_.spending(services_.self, operation.catalog,

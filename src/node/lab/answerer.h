@@ -4,27 +4,24 @@
 #include <functional>
 #include <map>
 
+#include "node/lab/doubts.h"
 #include "node/lab/published.h"
 #include "node/runtime/scheduling/controller.h"
 
 namespace baolian::node {
 
 struct LabApproval {
-  static constexpr std::uint32_t kChoiceBytesMax = 4096;
+  static constexpr std::uint32_t kAnywayBytesMax = 256;
   Version<1> version{};
   std::string question{};
   std::string refused{};
-  std::string columns{};
-  std::string rows{};
-  std::string sheet{};
+  std::string anyway{};
   std::string answer{};
 
   FIELDS(LabApproval){
       FIELD(question, at_most(lab::kLabFileBytesMax), "the text of its file"),
       FIELD(refused, at_most(lab::kPublicReasonBytesMax), "the reason, if the officer refuses"),
-      FIELD(columns, at_most(kChoiceBytesMax), "how to read the year's file"),
-      FIELD(rows, at_most(kChoiceBytesMax), "likewise"),
-      FIELD(sheet, at_most(kChoiceBytesMax), "likewise"),
+      FIELD(anyway, at_most(kAnywayBytesMax), "the keys of the doubts that the officer accepts"),
       FIELD(answer, at_most(lab::kLabFileBytesMax),
             "the text of its file, once the noise is drawn"),
   };
@@ -37,7 +34,12 @@ struct AnswerProgress {
   std::optional<unsigned> percent_read{};
   bool is_published = false;  ///< for a request that has read the chain just before
   std::string error{};        ///< the approval is dropped
+  Doubts doubts{};            ///< about the file, if they were the error
 };
+
+/// The first of the question's ids that no other institution has taken. Validators take an id only
+/// once, and others learn it only from a submitted answer.
+CatalogId answer_id(const Services& services, const CatalogId& question);
 
 /// Threads: safe for concurrent use.
 class Answerer {
@@ -50,14 +52,17 @@ class Answerer {
         has_caught_up_(std::move(has_caught_up)) {}
 
   /// Returns: Errc::rejected if this node cannot answer with counts.
-  Result<void> check_can_count(const CatalogId& id, const Question& question) const;
+  Result<void> check_can_count(const CatalogId& id, const Question& question,
+                               const std::string& anyway) const;
+  /// Those that follow from earlier answers.
+  Doubts privacy_doubts(const CatalogId& id, const Question& question) const;
   /// Durable. Returns: Errc::rejected if the question is answered, or another decision is in work.
   Result<void> approve(const CatalogId& id, const LabApproval& approval);
   AnswerProgress progress(const CatalogId& id) const;
   void wake() const { task_.wake(); }
 
  private:
-  CatalogId answer_id(const CatalogId& id) const;
+  Doubts with_keys(const CatalogId& id, Doubts doubts) const;
   std::optional<contracts::CatalogState> answer_on_chain(const CatalogId& id) const;
   Result<Next> work();
   Result<std::string> draw(const CatalogId& id, const LabApproval& approval);

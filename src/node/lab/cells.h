@@ -33,7 +33,7 @@ std::span<const std::uint64_t> row_starts(Dimension dimension);
 std::size_t row_of(Dimension dimension, std::uint64_t value);
 /// Requires: a normalized code.
 std::uint16_t diagnosis_cell(std::string_view code);
-/// The first and the last cell of "C00-C97" or "C34"; all cells for an empty text.
+/// The first and the last cell of "C00-C97" or of one category; all cells for an empty text.
 std::optional<std::pair<std::uint16_t, std::uint16_t>> diagnosis_range(std::string_view text);
 
 std::size_t cell_count(const Question& question, Dimension dimension);

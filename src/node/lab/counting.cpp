@@ -11,6 +11,7 @@
 
 #include "contracts/adjudication/rules.h"
 #include "contracts/claims/payload.h"
+#include "core/file.h"
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
 #include "formats/fhir/person_number.h"
@@ -24,7 +25,7 @@ namespace {
 /// A later line can cancel any bill, so a person's sums are known only at the end.
 struct CountedBill {
   std::uint64_t person = 0;   ///< the first bytes of a hash
-  std::uint64_t content = 0;  ///< likewise, of days, diagnoses and amounts
+  std::uint64_t content = 0;  ///< likewise, of days, diagnoses, amounts and equal_persons
   std::uint64_t total = 0;
   std::uint64_t paid_by_basic = 0;
   std::uint64_t class_c = 0;
@@ -86,7 +87,9 @@ std::uint8_t sex_cell(std::string_view text, const std::string& person,
 
 /// The digits are the national platform's `insutype`.
 std::uint8_t insurance_cell(std::string_view text) {
-  if (text == "390" || input::has_any(text, {"居民", "RESIDENT"})) return 1;
+  if (input::is_any(text, {"390", "391"}) ||
+      input::has_any(text, {"居民", "新农合", "合作医疗", "RESIDENT"}))
+    return 1;
   if (text == "310" || input::has_any(text, {"职工", "EMPLOYEE"})) return 0;
   return kOtherInsurance;
 }
@@ -118,12 +121,15 @@ class PersonCounter {
     const auto bill = columns_.read(row, options_);
     if (!bill) {
       leave_out(out_.file.unreadable, row.line, bill.error().context);
+      weigh_left_out(row);
     } else if (year_of_day(bill->discharged_day) != question_.year) {
       leave_out(out_.file.of_other_years, row.line, "discharged in another year");
+      weigh_left_out(row);
     } else {
       TRY(const CountedBill one, counted(row, *bill));
+      if (one.equal_persons != 1) out_.has_equal_persons = true;
       if (bill->is_refund) {
-        refunds_.emplace(std::pair(one.person, one.content), row.line);
+        refunds_.emplace(std::pair(one.person, one.content), one);
       } else {
         bills_.push_back(one);
       }
@@ -143,12 +149,16 @@ class PersonCounter {
            ++at) {
         if (refunds_.extract({person, at->content}).empty()) own.push_back(*at);
       }
+      if (own.size() > 1) drop_repeated(own);
       std::ranges::reverse(own);
       if (!own.empty()) TRY(count(own));
     }
-    for (const auto& one : refunds_)
-      leave_out(out_.file.unreadable, one.second, "a refund without its bill");
+    for (const auto& one : refunds_) {
+      leave_out(out_.file.unreadable, one.second.line, "a refund without its bill");
+      shares_.left_out.add(one.second.total, one.second.class_c);
+    }
     TRY(check_file());
+    out_.doubts = file_doubts(question_, std::move(shares_));
     out_.file.notes = sheet_.notes().summary();
     return std::move(out_);
   }
@@ -175,21 +185,57 @@ class PersonCounter {
 
   void leave_out(std::uint64_t& lines, std::size_t line, std::string_view why) {
     ++lines;
-    if (out_.file.first_left_out.empty())
-      out_.file.first_left_out = fmt::format("line {}: {}", line, why);
+    if (shares_.first_left_out != 0) return;
+    shares_.first_left_out = line;
+    out_.file.first_left_out = fmt::format("line {}: {}", line, why);
+  }
+
+  /// By its highest amount, because the total can be the wrong one.
+  void weigh_left_out(const input::SheetRow& row) {
+    const input::TableNotes& notes = sheet_.notes();
+    bool is_known = row.fault.empty() && row.cell(notes.width()).empty();
+    std::uint64_t highest = 0;
+    std::uint64_t class_c = 0;
+    for (std::size_t i = 0; i < notes.width(); ++i) {
+      const std::string_view meaning = notes.meaning(i);
+      if (meaning != "total" && meaning != "paid_by_basic" && meaning != "class_c") continue;
+      const auto amount = input::read_amount(row.cell(i), options_.minor_digits);
+      if (!amount && meaning == "total") is_known = false;
+      if (amount) highest = std::max(highest, *amount);
+      if (amount && meaning == "class_c") class_c = *amount;
+    }
+    shares_.left_out.add(highest, class_c);
+    if (!is_known && shares_.first_without_amount == 0) shares_.first_without_amount = row.line;
+  }
+
+  /// Exports that overlap have the same stay twice.
+  void drop_repeated(std::vector<CountedBill>& own) {
+    std::set<std::uint64_t> contents;
+    std::set<std::pair<std::uint32_t, std::uint32_t>> stays;
+    for (const CountedBill& bill : std::exchange(own, {})) {
+      if (!contents.insert(bill.content).second) {
+        ++out_.file.repeated;
+        shares_.repeated.add(bill.total, bill.class_c);
+        continue;
+      }
+      if (!stays.emplace(bill.discharged, bill.days).second)
+        shares_.same_stay.add(bill.total, bill.class_c);
+      own.push_back(bill);
+    }
   }
 
   Result<CountedBill> counted(const input::SheetRow& row, const pricing::Bill& bill) {
     TRY(const contracts::ClaimPayload stay, contracts::decode_bill(bill.payload));
-    CountedBill out{.person = first_bytes(crypto::sha256(as_bytes(bill.person)).view()),
-                    .content = first_bytes(crypto::sha256(BytesView(bill.payload)).view()),
-                    .total = stay.invoices.front().total.value_or(0),
-                    .paid_by_basic = stay.invoices.front().basic_pool.value_or(0),
-                    .class_c = stay.items.back().amount.value_or(0),
-                    .line = static_cast<std::uint32_t>(row.line),
-                    .discharged = stay.discharged_day,
-                    .days = std::max(1U, stay.discharged_day - stay.admitted_day),
-                    .equal_persons = bill.equal_persons};
+    CountedBill out{
+        .person = first_bytes(crypto::sha256(as_bytes(bill.person)).view()),
+        .content = first_bytes(crypto::sha256(BytesView(bill.payload)).view()) ^ bill.equal_persons,
+        .total = stay.invoices.front().total.value_or(0),
+        .paid_by_basic = stay.invoices.front().basic_pool.value_or(0),
+        .class_c = stay.items.back().amount.value_or(0),
+        .line = static_cast<std::uint32_t>(row.line),
+        .discharged = stay.discharged_day,
+        .days = std::max(1U, stay.discharged_day - stay.admitted_day),
+        .equal_persons = bill.equal_persons};
     for (const Dimension one : needed_) {
       const std::string text = cell(row, one);
       bool is_told = true;
@@ -203,8 +249,8 @@ class PersonCounter {
         const auto named = counties_.find(text);
         out.county =
             named == counties_.end() ? static_cast<std::uint8_t>(counties_.size()) : named->second;
-        // Not whether it is named: an asker must not learn that from a missing answer.
         is_told = !text.empty();
+        if (is_told && !bill.is_refund) shares_.counties[text].add(out.total, out.class_c);
       } else if (one == Dimension::insurance) {
         out.insurance = insurance_cell(text);
         is_told = out.insurance != kOtherInsurance;
@@ -213,6 +259,7 @@ class PersonCounter {
         is_told = out.diagnosis != kOtherDiagnosis;
       }
       if (is_told) told_.insert(one);
+      if (!is_told && !bill.is_refund) shares_.unknown[one].add(out.total, out.class_c);
     }
     return out;
   }
@@ -221,7 +268,7 @@ class PersonCounter {
     const auto refund = refunds_.lower_bound({own.front().person, 0});
     if (refund != refunds_.end() && refund->first.first == own.front().person)
       return fail(Errc::bad_argument,
-                  fmt::format("line {}: {}", refund->second, pricing::kRefundDiffers));
+                  fmt::format("line {}: {}", refund->second.line, pricing::kRefundDiffers));
     const std::uint32_t persons = own.front().equal_persons;
     const auto add_to = [&](std::uint64_t& sum, std::uint64_t amount) {
       sum = contracts::add_limited(sum, pricing::scaled(amount, persons, 1));
@@ -231,6 +278,7 @@ class PersonCounter {
       if (bill.equal_persons != persons)
         return fail(Errc::bad_argument,
                     fmt::format("line {}: {}", bill.line, pricing::kEqualPersonsDiffer));
+      shares_.counted.add(bill.total, bill.class_c);
       add_to(out_.file.total_fen, bill.total);
       add_to(out_.file.paid_by_basic_fen, bill.paid_by_basic);
       add_to(out_.file.class_c_fen, bill.class_c);
@@ -274,8 +322,9 @@ class PersonCounter {
   std::map<Dimension, std::size_t> places_;
   std::map<std::string, std::uint8_t> counties_;
   std::deque<CountedBill> bills_;  ///< a vector would need room for a copy when it grows
-  /// Lines, by person and content.
-  std::multimap<std::pair<std::uint64_t, std::uint64_t>, std::size_t> refunds_;
+  /// By person and content.
+  std::multimap<std::pair<std::uint64_t, std::uint64_t>, CountedBill> refunds_;
+  FileShares shares_;
   ExactCounts out_;
 };
 
@@ -287,6 +336,26 @@ std::pair<std::uintmax_t, std::filesystem::file_time_type> size_and_time(const s
   return {size, std::filesystem::last_write_time(path, error)};
 }
 
+Result<void> add_stored_choices(const std::string& path, input::TableChoices& choices) {
+  const auto bytes = files::read_file(path);
+  if (!bytes && bytes.error().code == Errc::not_found) return ok();
+  if (!bytes) return bytes.error();
+  auto tree =
+      nlohmann::json::parse(std::string(as_text(*bytes)), nullptr, /*allow_exceptions=*/false);
+  const auto take = [&](const char* name, std::string& choice) {
+    if (!tree.contains(name) || !tree.at(name).is_string()) return;
+    if (choice.empty()) choice = tree.at(name).get<std::string>();
+    tree.erase(name);
+  };
+  take("columns", choices.columns);
+  take("rows", choices.rows);
+  take("sheet", choices.sheet);
+  if (tree.is_object() && tree.empty()) return ok();
+  return fail(
+      Errc::bad_argument,
+      path + R"( must be JSON in UTF-8 with columns, rows or sheet: {"columns": "total=E"})");
+}
+
 }  // namespace
 
 std::vector<std::string_view> column_meanings() {
@@ -296,9 +365,13 @@ std::vector<std::string_view> column_meanings() {
   return out;
 }
 
+std::string choices_path(const std::string& path) {
+  return std::filesystem::path(path).replace_extension(".choices.json").string();
+}
+
 Result<ExactCounts> count_persons(const Question& question, const std::string& path,
-                                  const input::TableChoices& choices,
-                                  const ReadingProgress& progress) {
+                                  input::TableChoices choices, const ReadingProgress& progress) {
+  TRY(add_stored_choices(choices_path(path), choices));
   const auto before = size_and_time(path);
   TRY(input::Sheet sheet,
       input::Sheet::open(

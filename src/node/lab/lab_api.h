@@ -188,12 +188,14 @@ struct ShowLabQuestion {
   };
   struct Out {
     LabQuestion question{};
+    std::vector<lab::Label> doubts{};
     std::optional<lab::AnswerTable> table{};
     std::optional<lab::AnswerBills> bills{};
     std::optional<std::string> csv{};
     std::optional<std::string> chart_svg{};
     FIELDS(Out){
         INLINE_FIELDS(question),
+        FIELD(doubts, kAnyLength, "what an approval must accept; only if the caller can approve"),
         FIELD(table, "if it is answered"),
         FIELD(bills, "of an answer by one amount, with or without age"),
         OMITTED_FIELD(csv, "the table as a file"),
@@ -212,20 +214,18 @@ struct ApproveLabQuestion {
   struct In {
     std::string question = {};
     std::optional<std::string> refuse = {};
-    std::string columns = {};
-    std::string rows = {};
-    std::string sheet = {};
+    std::string anyway = {};
     FIELDS(In){
         INPUT(question, "its id, or the first digits", .place = Place::path),
         INPUT(refuse, "the reason; all members can read it"),
-        INPUT(columns, "as for any table, about the year's file", .max = 4096),
-        INPUT(rows, "likewise", .max = 4096),
-        INPUT(sheet, "likewise", .max = 4096),
+        INPUT(anyway, "the keys of the doubts that the officer accepts, with commas", .max = 256),
     };
   };
   struct Out {
     CatalogId question{};
-    FIELDS(Out){FIELD(question, "its id; the question shows the progress")};
+    lab::Question choices{};
+    FIELDS(Out){FIELD(question, "its id; the question shows the progress"),
+                FIELD(choices, "what is asked")};
   };
 };
 

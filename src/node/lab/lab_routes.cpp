@@ -56,6 +56,16 @@ v1::LabAllowed allowed_choices(std::uint64_t last_year) {
   return out;
 }
 
+/// Without what changes no count.
+Question comparable(Question question) {
+  question.reason.clear();
+  if (question.only.size() == 3) question.only += "-" + question.only;
+  for (std::string& name : question.counties) name = normalized(name);
+  std::ranges::sort(question.counties);
+  std::ranges::sort(question.by);
+  return question;
+}
+
 struct LabRoutes {
   const Published& published;
   Answerer& answerer;
@@ -132,14 +142,14 @@ struct LabRoutes {
 
   /// An answered one, or else an open one that the bureau's list shows.
   std::optional<PublishedQuestion> same_question(const Services& services,
-                                                 Question question) const {
+                                                 const Question& question) const {
+    const Question wanted = comparable(question);
     std::optional<PublishedQuestion> out;
     std::map<InstitutionId, std::size_t> open;
     for (const PublishedQuestion& one : published.questions()) {
       const bool is_listed = !one.answered && !has_ended(services, one) &&
                              ++open[one.file.publisher] <= kUnansweredListed;
-      question.reason = one.choices->reason;
-      if (question != *one.choices) continue;
+      if (wanted != comparable(*one.choices)) continue;
       if (one.answered && one.answered->answer->refused.empty()) return one;
       if (is_listed) out = one;
     }
@@ -178,6 +188,11 @@ struct LabRoutes {
     TRY(const PublishedQuestion one, find(in.question));
     v1::ShowLabQuestion::Out out;
     TRY(out.question, described(call, one));
+    if (out.question.may_approve) {
+      out.doubts = answerer.privacy_doubts(one.file.id, *one.choices);
+      const AnswerProgress progress = answerer.progress(one.file.id);
+      out.doubts.insert(out.doubts.end(), progress.doubts.begin(), progress.doubts.end());
+    }
     if (out.question.state != LabState::answered) return out;
     TRY(const Counts counts, published.counts(*one.answered));
     out.table = table_of(*one.choices, counts);
@@ -203,14 +218,13 @@ struct LabRoutes {
       if (normalized(*in.refuse).empty()) return api::bad_body("'refuse' needs a reason");
       TRY(check_public_reason("refuse", *in.refuse));
     } else {
-      TRY(answerer.check_can_count(id, *one.choices));
+      TRY(answerer.check_can_count(id, *one.choices, in.anyway));
     }
+    const char* const approval = in.anyway.empty() ? "lab approve" : "lab approve --anyway";
     TRY(call.services.access.record_question(
-        call.member, in.refuse ? "lab approve --refuse" : "lab approve", id.hex()));
-    TRY(answerer.approve(
-        id,
-        {{}, file_of(*one.choices).text, in.refuse.value_or(""), in.columns, in.rows, in.sheet}));
-    return v1::ApproveLabQuestion::Out{id};
+        call.member, in.refuse ? "lab approve --refuse" : approval, id.hex()));
+    TRY(answerer.approve(id, {{}, file_of(*one.choices).text, in.refuse.value_or(""), in.anyway}));
+    return v1::ApproveLabQuestion::Out{id, *one.choices};
   }
 };
 

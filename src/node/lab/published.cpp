@@ -3,12 +3,17 @@
 #include <algorithm>
 
 #include "contracts/calendar.h"
+#include "node/lab/doubts.h"
 
 namespace baolian::node::lab {
 
 std::uint64_t Spending::of_year(std::uint64_t year) const {
   return (by_year.contains(year) ? by_year.at(year) : 0) +
          unknown_files * level_of(Noise::fine).cost_hundredths;
+}
+
+std::uint64_t Spending::on_small_cells(std::uint64_t year) const {
+  return Spending{.by_year = small_cells_by_year, .unknown_files = unknown_files}.of_year(year);
 }
 
 std::uint64_t Spending::left(std::uint64_t year) const {
@@ -29,8 +34,9 @@ std::uint64_t Published::last_year(TimeMs time) const {
   return year_of_day(contracts::civil_day(time, services_.genesis.utc_offset_minutes)) - 1;
 }
 
-std::vector<PublishedFile> Published::first_versions(std::string_view type) const {
-  std::vector<PublishedFile> out = public_files(services_.state(), contents_, type);
+std::vector<PublishedFile> Published::first_versions(
+    std::string_view type, const std::optional<InstitutionId>& publisher) const {
+  std::vector<PublishedFile> out = public_files(services_.state(), contents_, type, publisher);
   std::erase_if(out, [](const PublishedFile& one) { return one.version != 1; });
   return out;
 }
@@ -81,16 +87,18 @@ std::vector<PublishedQuestion> Published::questions() const {
 Spending Published::spending(const InstitutionId& bureau, const CatalogId& except,
                              TimeMs until) const {
   Spending out;
-  for (const PublishedFile& file : first_versions(kAnswerFile)) {
-    if (file.publisher != bureau || file.id == except || file.published_at > until) continue;
+  for (const PublishedFile& file : first_versions(kAnswerFile, bureau)) {
+    if (file.id == except || file.published_at > until) continue;
     const std::shared_ptr<const Answer> answer = parsed(file).answer;
     if (!answer) {
       ++out.unknown_files;
       continue;
     }
     out.budget_hundredths = answer->budget_hundredths;
-    if (answer->refused.empty())
-      out.by_year[answer->choices.year] += answer->choices.cost_hundredths();
+    if (!answer->refused.empty()) continue;
+    const Question& asked = answer->choices;
+    out.by_year[asked.year] += asked.cost_hundredths();
+    if (has_small_cells(asked)) out.small_cells_by_year[asked.year] += asked.cost_hundredths();
   }
   if (bureau == services_.self) out.budget_hundredths = services_.config.lab_budget_hundredths;
   return out;

@@ -25,10 +25,12 @@ struct PublishedQuestion {
 struct Spending {
   std::uint32_t budget_hundredths = 1'000;  ///< as the newest answer states it
   std::map<std::uint64_t, std::uint64_t> by_year{};
+  std::map<std::uint64_t, std::uint64_t> small_cells_by_year{};
   std::uint64_t unknown_files = 0;
 
   /// In hundredths. An unknown file may be the dearest answer about this year.
   std::uint64_t of_year(std::uint64_t year) const;
+  std::uint64_t on_small_cells(std::uint64_t year) const;
   std::uint64_t left(std::uint64_t year) const;
 };
 
@@ -55,7 +57,8 @@ class Published {
     Hash answers{};  ///< the content of the question that the answer repeats
   };
   Parsed parsed(const PublishedFile& file) const;
-  std::vector<PublishedFile> first_versions(std::string_view type) const;
+  std::vector<PublishedFile> first_versions(
+      std::string_view type, const std::optional<InstitutionId>& publisher = {}) const;
 
   const Services& services_;
   const PublicContents& contents_;

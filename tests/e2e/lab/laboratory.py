@@ -5,6 +5,7 @@ import csv
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import sys
@@ -20,7 +21,7 @@ YEAR = 2024
 CLASS_C = "10432.17"
 ROW = 41  # from 10,000 yuan
 NUMBER = "99999919800312"
-CROWD = 765_432_198  # a count that no file contains by chance
+CROWD = 900
 NOISE_MAX = 25  # of `medium`; exceeded once in 10^10 cells
 WAIT_S = 60
 
@@ -49,8 +50,8 @@ class Lab:
 
         return wait_for(f"{profile} sees the question as {state}", WAIT_S, reached)
 
-    def ask(self, by, *more):
-        question = self.net.cli(ACTUARY, "lab", "ask", "--year", YEAR, "--by", by, *more)["question"]
+    def ask(self, by, *more, year=YEAR):
+        question = self.net.cli(ACTUARY, "lab", "ask", "--year", year, "--by", by, *more)["question"]
         self.wait(OFFICER, question, "open")
         return question
 
@@ -61,8 +62,8 @@ class Lab:
         bureau, = self.get(profile)["bureaus"]
         return None if bureau["unknown_files"] else sum(one["spent_hundredths"] for one in bureau["years"] if one["year"] == YEAR)
 
-    def text(self, *arguments):
-        return self.net.run(self.net.programs.cli, "--profile", self.net.profile(ACTUARY), "lab", *arguments).stdout
+    def text(self, *arguments, by=ACTUARY):
+        return self.net.run(self.net.programs.cli, "--profile", self.net.profile(by), "lab", *arguments).stdout
 
     def write(self, text):
         self.file.unlink(missing_ok=True)
@@ -104,8 +105,25 @@ def first_answer(lab):
     check(lab.get("bureau-compliance", f"/{question}")["error"] is None and lab.spent() == 0, "nobody else does, and nothing is spent")
     lab.write(table(200, equal_persons=1000))
     lab.approve(question)
+    check("equal_persons" in lab.wait(OFFICER, question, "open")["error"], "nobody counts several times")
+    status, _ = lab.net.post(OFFICER, f"/v1/lab/questions/{question}/approval", {"rows": f"A={NUMBER}001X"})
+    check(status == 400, f"an approval chooses no lines: {status}")
+    lab.write(table(200).replace("total", "gross"))
+    lab.approve(question)
+    choices = lab.file.with_suffix(".choices.json")
+    check(choices.name in lab.wait(OFFICER, question, "open")["error"], "the error names the place for choices")
+    choices.write_text('{"columns": "total=E"}')
+    key = "yes"
+    for repeated in (50, 100):  # the key of one file's doubt does not serve for the next file
+        lab.write((table(200) + table(repeated)).replace("total", "gross"))
+        lab.approve(question, "--anyway", key)
+        doubt, = lab.wait(OFFICER, question, "open")["doubts"]
+        check("repeat another line" in doubt["en"] and lab.get("bureau-compliance", f"/{question}")["doubts"] == [], f"only for the officer: {doubt}")
+        key = doubt["key"]
+    check(f"--anyway {key}" in lab.text("show", question, by=OFFICER), "the command shows the way on")
+    check("by outside_catalogue, noise fine" in lab.text("approve", question, "--anyway", key, by=OFFICER), "the officer sees the choices")
     counts = lab.wait(ACTUARY, question, "answered")["table"]["counts"]
-    noise = [count - 200_000 * (row == ROW) for row, count in enumerate(counts)]
+    noise = [count - 200 * (row == ROW) for row, count in enumerate(counts)]
     check(len(noise) == 82 and 0 < max(map(abs, noise)) <= NOISE_MAX, f"counts with noise: {counts}")
     check("nothing was sent" in lab.text("ask", "--year", YEAR, "--by", "outside_catalogue", "--noise", "fine"), "the answer serves again")
     check("2 of 4.25 spent" in lab.text("list") and str(counts[ROW]) in lab.text("show", question), "the texts for people")
@@ -124,10 +142,16 @@ def chart_and_bills(lab, question, counts):
         check((shown["csv"], shown["chart_svg"]) == (text, chart.read_text(encoding="utf-8")), "the console gets the same files")
     net.cli(ACTUARY, "lab", "bills", question, "--output", lab.file, fine=(1,))
     made = net.cli(ACTUARY, "lab", "bills", question, "--output", bills)
-    check(made["suits_pricing"] and bills.read_text() == shown["bills"]["csv"], f"the bills: {made}")
+    check(not made["suits_pricing"] and bills.read_text() == shown["bills"]["csv"], f"the bills: {made}")
     product, file = ({"file_base64": base64.b64encode(one.read_bytes()).decode()} for one in (PRODUCT, bills))
     status, report = net.post(ACTUARY, "/v1/products/simulate", {"products": [product], "bills": [file | {"name": bills.name}]})
     check(status == 200 and report["bills"] == report["designs"][0]["persons"] == made["persons"], f"the designer takes a city: {report}")
+    refund = f"{NUMBER}000X,{YEAR}-03-01,{YEAR}-03-09,C34.9,-30000.00,-9000.00,-{CLASS_C},1\n"
+    lab.write(table(2, equal_persons=1000) + refund)
+    for command in (("product", "simulate", PRODUCT), ("lab", "try", "--year", YEAR, "--by", "sex", "--bills")):
+        check("amounts are negative" in net.cli(ACTUARY, *command, lab.file, fine=(1, 2))["message"], "one refund does not cancel 1,000 bills")
+    lab.write(table(200, equal_persons=1000))
+    check("diagnoses C00-C97" in lab.text("try", "--year", YEAR, "--by", "open", "--only", "C00-C97", "--bills", lab.file, "--output", bills), "a part is named")
     paid = net.cli(ACTUARY, "product", "simulate", PRODUCT, lab.file)["designs"][0]["paid_fen"]
     check(paid == 200_000 * 88_643, f"each of the equal persons gets 20 % above 6,000.00: {paid}")
     tried = net.cli(ACTUARY, "lab", "try", "--year", YEAR, "--by", "sex", "--bills", lab.file)["file"]
@@ -140,7 +164,7 @@ def crashes(lab):
     with lab.begin_reading(question):
         check(lab.spent() == 200, "reading spends nothing")
         net.kill("bureau")
-    lab.write(table(2, equal_persons=CROWD // 2))
+    lab.write(table(CROWD))
     net.start("bureau")
     check(abs(lab.wait(OFFICER, question, "answered")["table"]["counts"][ROW] - CROWD) <= NOISE_MAX, "the node reads again")
 
@@ -152,7 +176,7 @@ def crashes(lab):
         for one in validators:
             one.send_signal(signal.SIGSTOP)
         with pipe:
-            pipe.write(table(1, equal_persons=500))
+            pipe.write(table(500))
         check(lab.wait(OFFICER, again, "publishing")["table"] is None, "not even the officer sees counts before the block")
         net.kill("bureau")
     finally:
@@ -163,15 +187,15 @@ def crashes(lab):
     net.start("bureau")
     check(abs(lab.wait(ACTUARY, again, "answered")["table"]["counts"][ROW] - 500) <= NOISE_MAX, "the stored answer is published")
     check(lab.spent() == 400, "each answer costs once")
-    return lab.wait(ACTUARY, question, "answered")["table"]["counts"][ROW]
+    return lab.wait(ACTUARY, question, "answered")["table"]["counts"]
 
 
 def nothing_of_the_file(lab, published):
-    secrets = [NUMBER, CLASS_C, "are of another year", str(CROWD // 2)] + [str(CROWD)] * (published != CROWD)
+    secrets = [NUMBER, CLASS_C, "are of another year", "repeat another line", f"0,0,0,0,0,0,0,0,{CROWD},0,0,0,0,0,0,0,0"]
     has_answer = False
     for file in [*lab.net.root.glob("*.out"), *lab.home.rglob("*"), *lab.net.data("insurer-a").glob("contents/*")]:
         content = file.read_bytes() if file.is_file() else b""
-        has_answer |= str(published).encode() in content
+        has_answer |= ",".join(map(str, published)).encode() in content
         check(not [one for one in secrets if one.encode() in content], f"{file} has data of the year's file")
     check(has_answer, "the search finds what is public")
 
@@ -197,6 +221,20 @@ def last_of_the_budget(lab):
     check(lab.wait(OFFICER, second, "refused")["refused"] == "预算已用完" and lab.spent() == 425, "a refusal costs nothing")
 
 
+def small_cells(lab):
+    year = YEAR - 1
+    lab.file.with_name(f"{year}.csv").write_text(table(5, year))
+    first = lab.ask("age,sex", "--noise", "fine", year=year)
+    check("nothing was sent" in lab.text("ask", "--year", year, "--by", "sex,age", "--noise", "fine"), "the order makes no new question")
+    lab.approve(first)
+    second = lab.ask("sex", "--only", "C50", year=year)
+    lab.wait(OFFICER, first, "answered")
+    refusal = lab.approve(second, "--anyway", "yes", fine=(3,))
+    check("would cost 3 together" in refusal, refusal)
+    lab.approve(second, "--anyway", re.search(r"--anyway (\w+)", refusal)[1])
+    lab.wait(OFFICER, second, "answered")
+
+
 def test(make, options):
     net = make(protocol_version=4)
     clock = shifted_clock.install(options, net.root)
@@ -216,6 +254,7 @@ def test(make, options):
     check("only 0.25 of the budget" in lab.approve(too_dear, fine=(3,)), "a restore renews no budget")
     check("already" in lab.approve(question, fine=(3,)) and lab.get(OFFICER, f"/{question}")["table"]["counts"] == counts, "an answer is final")
     last_of_the_budget(lab)
+    small_cells(lab)
     clock.move(30 * 86400, pause=0)
     lab.wait(ACTUARY, too_dear, "ended")
 

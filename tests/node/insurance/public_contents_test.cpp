@@ -163,6 +163,8 @@ TEST_CASE("public files: a missing one is fetched, and stops nothing", "[content
     return public_files(node.services().state(), *contents, type);
   };
   CHECK_FALSE(listed("regions").at(0).is_here);
+  CHECK(public_files(node.services().state(), *contents, "regions", node.self()).empty() ==
+        !is_own);
   CHECK(check_maps(node.services(), *contents, node.clock()).has_value());
 
   std::set<InstitutionId> asked;

@@ -7,9 +7,12 @@
 #include <fstream>
 #include <numeric>
 
+#include "contracts/state_keys.h"
 #include "core/prng.h"
 #include "crypto/random.h"
+#include "node/hospital_node.h"
 #include "node/lab/answer_chart.h"
+#include "node/lab/answerer.h"
 #include "node/lab/counting.h"
 #include "support/catch.h"
 
@@ -127,6 +130,71 @@ TEST_CASE("a file that could give a wrong table gives none") {
   CHECK_THAT(filled_rows(question, ""), Catch::Contains("no bill"));
 }
 
+std::string doubts_about(const Question& question, const std::string& more_lines) {
+  std::string lines;
+  for (int i = 0; i < 200; ++i)
+    lines += fmt::format("P{},2024-03-01,2024-03-02,J18.9,100,0,0,,,鄞州区,{}\n", i,
+                         i < 100 ? "新农合" : "391");
+  const auto exact = count_lines(question, lines + more_lines);
+  REQUIRE(exact);
+  std::string out;
+  for (const Label& one : exact->doubts) out += one.en;
+  return out;
+}
+
+TEST_CASE("over one percent of unknown, repeated or missing lines or money is a doubt") {
+  using Catch::Contains;
+  const Question question{2024, {Dimension::insurance}};
+  const std::string again = "P1,2024-03-01,2024-03-02,J18.9,100,0,0,,,,390\n";
+  const std::string dear = "Q1,2024-03-01,2024-03-02,,5000,0,0,,,,999\n";
+  CHECK(doubts_about(question, again + again).empty());
+  CHECK_THAT(doubts_about(question, again + again + again), Contains("repeat another line"));
+  CHECK(filled_rows({2024, {Dimension::days}}, again + again) == "1 1;");
+  CHECK_THAT(doubts_about(question, "P" + dear.substr(1)), Contains("days of another line"));
+  CHECK_THAT(doubts_about(question, dear), Contains("20 % of the money, have an empty or unknown"));
+  CHECK(doubts_about({2024, {Dimension::days}}, dear).empty());
+  CHECK_THAT(doubts_about({2024, {Dimension::days}, "C00-C97"}, dear), Contains("diagnosis"));
+  CHECK_THAT(doubts_about(question, dear.substr(2)), Contains("20 % of the money, are left out"));
+  CHECK_THAT(doubts_about(question, "Q1,2024-03-01,2024-03-02,,much,0,0\n"),
+             Contains("unreadable amount"));
+}
+
+TEST_CASE("doubts name misspelled counties, but reveal no rare county or diagnosis") {
+  const auto by = [](std::vector<std::string> names) {
+    return Question{2024, {Dimension::county}, "C00-C97", std::move(names)};
+  };
+  CHECK(doubts_about(by({"鄞州区"}), "").empty());
+  CHECK_THAT(doubts_about(by({"330212"}), ""),
+             Catch::Contains("differently: 330212") && Catch::Contains("other: 鄞州区"));
+  CHECK(doubts_about(by({"鄞州区", "B"}), "Q1,2024-03-01,2024-03-02,C50.9,100,0,0,,,B,\n") ==
+        doubts_about(by({"鄞州区", "B"}), ""));
+}
+
+TEST_CASE("only questions with small cells need a confirmation above a cost of 2") {
+  CHECK(small_cell_doubts({2024, {Dimension::diagnosis}}, 100).empty());
+  CHECK(small_cell_doubts({2024, {Dimension::diagnosis}}, 125).size() == 1);
+  CHECK(small_cell_doubts({2024, {Dimension::open}}, 900).empty());
+}
+
+TEST_CASE("an answer takes the next id while another institution owns its id") {
+  test::HospitalNode node;
+  for (const InstitutionId& owner : {node.insurer(), node.insurer(), node.self()}) {
+    const CatalogId id = answer_id(node.services(), {});
+    node.write(contracts::keys::catalog(id, 1),
+               contracts::CatalogState{{}, owner, {}, node.clock(), contracts::CatalogKind::file});
+    CHECK((answer_id(node.services(), {}) == id) == (owner == node.self()));
+  }
+}
+
+TEST_CASE("bills suit pricing only if the noise is small against their sum") {
+  Question question{.year = 2024, .by = {Dimension::age, Dimension::open}, .noise = Noise::fine};
+  Counts counts(cell_count(question));
+  counts[41] = 100'000;
+  CHECK(bills_of(question, counts)->suits_pricing);
+  question.noise = Noise::coarse;
+  CHECK(!bills_of(question, counts)->suits_pricing);
+}
+
 TEST_CASE("the bills of an answer take negative counts from the rows below") {
   Counts by_age(6 * 82);
   Counts by_amount(6 * 82);
@@ -146,7 +214,7 @@ TEST_CASE("the bills of an answer take negative counts from the rows below") {
                              "1,1992-07-01,2024-07-01,2024-07-01,,1250000.00,0.00,1250000.00,1\n"
                              "2,1992-07-01,2024-07-01,2024-07-01,,10566.04,0.00,10566.04,4\n"
                              "3,,2024-07-01,2024-07-01,,50.00,0.00,50.00,49995\n"));
-  CHECK((bills->persons == 50'000 && bills->suits_pricing));
+  CHECK((bills->persons == 50'000 && !bills->suits_pricing));
   CHECK(bills_of({2024, {Dimension::outside_catalogue, Dimension::age}}, by_amount)->csv ==
         bills->csv);
   const auto few = bills_of({2024, {Dimension::open}}, Counts(82, 1));
@@ -163,7 +231,7 @@ TEST_CASE("nodes ignore a public file that breaks a rule of the laboratory") {
   CHECK((read_answer(file_of(answer).text) == answer));
   for (const char* change :
        {R"({"noise":"none"})", R"({"by":["name"]})", R"({"year":-1})", R"({"to":null})",
-        R"({"more":1})", R"({"noise":"fine","only":"C34"})"}) {
+        R"({"more":1})", R"({"noise":"fine","only":"C00-C97"})"}) {
     nlohmann::json text = api::answer_json(answer.choices);
     text.update(nlohmann::json::parse(change));
     CHECK(!read_question(text.dump()));

@@ -31,6 +31,7 @@ struct LabOptions {
   bool again = false;
   std::optional<std::uint64_t> listed_year;
   std::optional<std::string> refuse;
+  std::string anyway;
   std::string bills;
   input::TableChoices table;
   bool csv = false;
@@ -62,10 +63,10 @@ std::string lab_state_text(const v1::LabQuestion& one) {
   return std::string(enum_name(one.state));
 }
 
-void print_lab_error(const v1::LabQuestion& one) {
+void print_lab_error(const v1::LabQuestion& one, std::string_view advice) {
   if (!one.error) return;
-  print_printable(fmt::format("NOT ANSWERED, {}: {}\nCorrect that, and approve again.\n",
-                              short_id(one.question.hex()), *one.error));
+  print_printable(
+      fmt::format("NOT ANSWERED, {}: {}\n{}\n", short_id(one.question.hex()), *one.error, advice));
 }
 
 /// A mistyped name must not replace a file of real bills.
@@ -95,6 +96,9 @@ Result<void> write_lab_files(const LabOptions& options, const lab::Question& que
   TRY(write_lab_bills(options.output, bills.csv));
   answer.update({{"output", options.output},
                  {"persons", bills.persons},
+                 {"only", question.only},
+                 {"sum_fen", bills.sum_fen},
+                 {"noise_fen", bills.noise_fen},
                  {"suits_pricing", bills.suits_pricing}});
   return ok();
 }
@@ -106,8 +110,15 @@ void print_lab_files(const json& answer) {
                "{output}: bills of {persons:d} persons, for 'baolian product simulate'.\n"
                "They suit only a deductible of scope policy_year on the question's amount.\n"
                "They have no diagnoses. Persons without a bill are missing: use --insured.\n");
+  fmt::print("Their sum is {}; its noise has a standard deviation of {}.\n",
+             money(answer.at("sum_fen").get<std::uint64_t>(), "CNY"),
+             money(answer.at("noise_fen").get<std::uint64_t>(), "CNY"));
+  if (answer.at("only") != "")
+    print_filled(answer, "WARNING: they have only the expenses for the diagnoses {only}.\n");
   if (!answer.value("suits_pricing", true))
-    fmt::print("WARNING: with fewer than 50,000 persons the noise is too large for pricing.\n");
+    fmt::print(
+        "WARNING: the noise is too large for pricing. That needs 50,000 persons, and noise of at "
+        "most 1 % of the sum.\n");
 }
 
 void print_lab_table(const LabOptions& options, const lab::AnswerTable& table) {
@@ -138,9 +149,16 @@ Result<void> run_lab_try(Context& context, const LabOptions& options) {
                  {"cost_hundredths", question.cost_hundredths()},
                  {"file", node::api::answer_json(file)},
                  {"table", node::api::answer_json(table)}};
+  answer["doubts"] = json::array();
+  for (const lab::Label& one : exact->doubts) answer["doubts"].push_back(one.en);
   TRY(write_lab_files(options, question, table, answer));
   show(context, answer, [&](const json& shown) {
-    if (options.csv) return fmt::print("{}", exact_text_at(shown, "csv"));
+    std::string doubts;
+    for (const lab::Label& one : exact->doubts) doubts += "WARNING: " + one.en + "\n";
+    if (options.csv) {
+      fmt::print(stderr, "{}", doubts);
+      return fmt::print("{}", exact_text_at(shown, "csv"));
+    }
     fmt::print("{}; an answer would cost {}\n", lab_choices_text(question),
                hundredths_text(question.cost_hundredths()));
     print_lab_table(options, table);
@@ -152,7 +170,8 @@ Result<void> run_lab_try(Context& context, const LabOptions& options) {
                    "Lines left out: {unreadable:d} unreadable, {of_other_years:d} of other years; "
                    "the first is {first_left_out}\n");
     }
-    print_printable(file.notes);
+    if (file.repeated > 0) fmt::print("Repeated lines, left out: {}\n", file.repeated);
+    print_printable(file.notes + doubts);
     print_lab_files(shown);
   });
   return ok();
@@ -190,7 +209,8 @@ Result<void> run_lab_list(Context& context, const LabOptions& options) {
     }
     fmt::print("{}\n", out.questions.empty() ? "no questions\n" : table.text());
     if (out.left_out > 0) fmt::print("Older questions without an answer: {}\n", out.left_out);
-    for (const v1::LabQuestion& one : out.questions) print_lab_error(one);
+    for (const v1::LabQuestion& one : out.questions)
+      print_lab_error(one, "See 'baolian lab show'.");
     for (const v1::LabBureau& bureau : out.bureaus) {
       for (const v1::LabYear& one : bureau.years) {
         fmt::print("{}, budget for {}: {} of {} spent\n", input::printable(bureau.name), one.year,
@@ -223,7 +243,8 @@ Result<void> run_lab_show(Context& context, const LabOptions& options) {
     if (!one.choices.counties.empty())
       fmt::print("Counties: {}\n", fmt::join(one.choices.counties, ", "));
     if (one.refused) print_filled(shown, "Refused: {refused}\n");
-    print_lab_error(one);
+    print_lab_error(one, "Correct that, and approve again.");
+    if (!out.doubts.empty()) print_printable(lab::doubts_text(out.doubts) + "\n");
     if (out.table) print_lab_table(options, *out.table);
     print_lab_files(shown);
   });
@@ -243,11 +264,13 @@ Result<void> run_lab_bills(Context& context, const LabOptions& options) {
 
 Result<void> run_lab_approve(Context& context, const LabOptions& options) {
   if (options.refuse) TRY(lab::check_public_reason("refuse", *options.refuse));
-  const input::TableChoices& table = options.table;
   show(context,
-       context.call<v1::ApproveLabQuestion>(
-           {options.question, options.refuse, table.columns, table.rows, table.sheet}),
+       context.call<v1::ApproveLabQuestion>({options.question, options.refuse, options.anyway}),
        [&](const json& shown) {
+         const lab::Question asked = v1::answer_of<v1::ApproveLabQuestion>(shown).choices;
+         fmt::print("{}; cost {}\n", lab_choices_text(asked),
+                    hundredths_text(asked.cost_hundredths()));
+         if (!asked.counties.empty()) fmt::print("Counties: {}\n", fmt::join(asked.counties, ", "));
          fmt::print("{}; 'baolian lab show {}' shows the progress\n",
                     options.refuse ? "refused" : "approved", short_id(shown.at("question")));
        });
@@ -331,7 +354,8 @@ void add_lab_commands(CLI::App& app, Context& context) {
   approve->add_option_function<std::string>(
       "--refuse", [options](const std::string& reason) { options->refuse = reason; },
       "refuse it with this public reason");
-  add_table_options(*approve, options->table, lab::column_meanings());
+  approve->add_option("--anyway", options->anyway,
+                      "accepts doubts: their keys, as 'lab show' prints them");
   bills->add_option("--output", options->output, "the file to write (CSV)")->required();
 }
 

@@ -21,10 +21,13 @@ const thousands = (counts: number[]) => counts.map((persons) => Math.abs(Math.ro
 
 story('an actuary asks the laboratory, the bureau approves, and the answer opens the designer', async () => {
   const year = (await net.get(ACTUARY, '/v1/lab/questions')).allowed.last_year;
-  const line = (age: number, yuan: number, persons: number) =>
-    `P${age},${year - age}-03-01,${year}-05-04,${year}-05-09,C34.9,${yuan},0,${yuan},${persons}\n`;
-  const heading = 'person,birth,admitted,discharged,diagnosis,total,paid_by_basic,class_c,equal_persons\n';
-  writeFileSync(`${net.root}/${year}.csv`, heading + line(30, 3000, 9000) + line(68, 21000, 4000));
+  const lines = (age: number, yuan: number, persons: number) =>
+    Array.from(
+      { length: persons },
+      (_, n) => `P${age}-${n},${year - age}-03-01,${year}-05-04,${year}-05-09,C34.9,${yuan},0,${yuan}\n`,
+    ).join('');
+  const heading = 'person,birth,admitted,discharged,diagnosis,total,paid_by_basic,class_c\n';
+  writeFileSync(`${net.root}/${year}.csv`, heading + lines(30, 3000, 9000) + lines(68, 21000, 4000) + lines(30, 3000, 1000));
 
   const page = await signIn(ACTUARY, '#/lab');
   await press(page, 'Ask a question');
@@ -38,6 +41,11 @@ story('an actuary asks the laboratory, the bureau approves, and the answer opens
 
   const officer = await signIn('bureau-officer', '#/lab');
   await officer.getByText('deductible <b>').click();
+  await press(officer, 'Approve');
+  await see(officer, 'repeat another line');
+  assert(await officer.getByRole('button', { name: 'Approve' }).isDisabled());
+  await check(officer, 'laboratory-doubt');
+  await officer.getByLabel('I have checked this').check();
   await press(officer, 'Approve');
 
   // A bar is the sum of 82 cells, so its noise is nine times that of one.

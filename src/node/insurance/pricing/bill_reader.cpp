@@ -132,6 +132,13 @@ std::size_t remove_repeated(std::vector<Bill>& bills) {
   return std::erase_if(bills, [](const Bill& one) { return one.payload.empty(); });
 }
 
+/// A refund cancels a bill with the same key.
+std::pair<std::string, Bytes> refund_key(const Bill& bill) {
+  Bytes content = bill.payload;
+  for (const std::uint8_t byte : encode(bill.equal_persons)) content.push_back(byte);
+  return {bill.person, std::move(content)};
+}
+
 }  // namespace
 
 BillReader::BillReader(fhir::FhirOptions options, Workers workers,
@@ -204,9 +211,8 @@ Result<void> BillReader::add_table(const std::string& name, Result<input::Sheet>
 /// A refund can be in another file than its bill, such as that of the next month.
 Result<void> BillReader::cancel_refunded() {
   if (refunds_.empty()) return ok();
-  const std::size_t cancelled = std::erase_if(out_.bills, [&](const Bill& one) {
-    return !refunds_.extract({one.person, one.payload}).empty();
-  });
+  const std::size_t cancelled = std::erase_if(
+      out_.bills, [&](const Bill& one) { return !refunds_.extract(refund_key(one)).empty(); });
   out_.notes.push_back("bills that a negative line cancels: " + std::to_string(cancelled));
   for (const Bill& one : out_.bills) {
     const auto refund = refunds_.lower_bound({one.person, {}});
@@ -287,7 +293,7 @@ Result<void> BillReader::take(const std::string& place, Result<Bill> bill) {
                                           " bills; use the command baolian product simulate");
   }
   if (bill && bill->is_refund) {
-    refunds_.emplace(std::pair(std::move(bill->person), std::move(bill->payload)), place);
+    refunds_.emplace(refund_key(*bill), place);
   } else if (bill) {
     bill->payload.shrink_to_fit();
     bill->position = static_cast<std::uint32_t>(out_.bills.size());

@@ -8,12 +8,14 @@
 namespace baolian::node {
 
 std::vector<PublishedFile> public_files(const ledger::StateReader& state,
-                                        const PublicContents& contents, std::string_view type) {
+                                        const PublicContents& contents, std::string_view type,
+                                        const std::optional<InstitutionId>& publisher) {
   std::vector<PublishedFile> out;
   const Bytes prefix = to_bytes("catalog/");
   ledger::for_each_row(state, prefix, [&](const ledger::KeyValue& row) {
     const auto one = decode<contracts::CatalogState>(row.value);
     if (!one || one->kind != contracts::CatalogKind::file) return;
+    if (publisher && one->publisher != *publisher) return;
     const auto found = contents.file_type(one->content);
     if (found && *found != type) return;
     const BytesView key = BytesView(row.key).subspan(prefix.size());

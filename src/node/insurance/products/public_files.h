@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -23,8 +24,10 @@ struct PublishedFile {
 
 /// The files of this type, and those that are not here: they can have any type. In the order of
 /// time, version and id. It reads a file only once, so keep what you parse by its `content`.
+/// With `publisher`, the files of others cause no access to the disk.
 std::vector<PublishedFile> public_files(const ledger::StateReader& state,
-                                        const PublicContents& contents, std::string_view type);
+                                        const PublicContents& contents, std::string_view type,
+                                        const std::optional<InstitutionId>& publisher = {});
 
 /// The operation that publishes a file. Other nodes get it after PublicContents::put(encode(file)).
 /// Returns: Errc::bad_argument if the file exceeds a limit or is not UTF-8.

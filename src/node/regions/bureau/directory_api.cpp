@@ -33,8 +33,9 @@ Result<void> check_directory_publisher(const ApiCall& call) {
 /// The first id is random, since another institution could take one that it can foresee.
 CatalogId own_directory_id(const ApiCall& call) {
   auto out = crypto::random_id<CatalogId>();
-  for (const auto& one : public_files(call.services.state(), call.node.contents, "regions")) {
-    if (one.is_here && one.publisher == call.services.self) out = one.id;
+  for (const auto& one :
+       public_files(call.services.state(), call.node.contents, "regions", call.services.self)) {
+    if (one.is_here) out = one.id;
   }
   return out;
 }
@@ -58,8 +59,9 @@ Result<v1::PublishRegions::Out> publish_directory(const ApiCall& call,
     TRY(call.node.contents.put(encode(file)));
     // The chain may name a later file that this node has lost, and that can be a directory too.
     Hash last;
-    for (const auto& one : public_files(call.services.state(), call.node.contents, file.type)) {
-      if (one.publisher == call.services.self) last = one.id == id ? one.content : Hash{};
+    for (const auto& one :
+         public_files(call.services.state(), call.node.contents, file.type, call.services.self)) {
+      last = one.id == id ? one.content : Hash{};
     }
     if (last == next.content) return Out{{}, id, versions.size(), next.content, true};
     TRY(written, api::write_once(call.services, next, request));

@@ -114,9 +114,9 @@ Result<Directory> read_directory(std::string_view json) {
 Result<std::shared_ptr<const Directory>> DirectoryInForce::get() const {
   const InstitutionId bureau = directory_publisher(services_);
   std::optional<PublishedFile> newest;
-  for (const PublishedFile& one : public_files(services_.state(), contents_, "regions")) {
+  for (const PublishedFile& one : public_files(services_.state(), contents_, "regions", bureau)) {
     // A missing file with another id may be a table of the laboratory, which must stop no counter.
-    if (one.publisher == bureau && (one.is_here || !newest || newest->id == one.id)) newest = one;
+    if (one.is_here || !newest || newest->id == one.id) newest = one;
   }
   if (!newest) return std::make_shared<const Directory>();
   const MutexLock lock(mutex_);

@@ -1,34 +1,21 @@
 // One question: the bureau's decision, the answer, and the product designer with the answer's bills.
 
 import { useState } from 'preact/hooks';
-import { api, dayTime, link, listed, Problem, shortId, useLoad, useWrite } from '../../core';
-import {
-  Facts,
-  givenChoices,
-  Head,
-  Loaded,
-  NO_CHOICES,
-  Notice,
-  Panel,
-  TableChoices,
-  TextField,
-  WriteButton,
-  WriteState,
-} from '../../ui';
+import { api, dayTime, link, listed, shortId, useLoad, useWrite } from '../../core';
+import { Checkbox, Facts, Head, Loaded, Notice, Panel, TextField, WriteButton, WriteState } from '../../ui';
 import { useRefresh } from '../administration/parts';
 import { firstDesign } from '../products/design';
 import { Designer, type Draft } from '../products/designer';
-import { billColumnWords } from '../products/simulation_words';
 import { Answer } from './answer';
 import { publicReason } from './ask';
-import { budgetLeft, type Lab, type Question, type Shown, State, titleOf } from './parts';
-import { columnWords, noiseWords, words } from './words';
+import { budgetLeft, type Lab, type Question, type Shown, State, textOf, titleOf } from './parts';
+import { noiseWords, words } from './words';
 
 const PROGRESS_MS = 1500;
 
-/** It stays mounted while the node reads, so that the officer's choices outlast a failed reading. */
-function Decision({ lab, of, reload }: { lab: Lab; of: Question; reload: () => void }) {
-  const [choices, setChoices] = useState(NO_CHOICES);
+/** It stays mounted while the node reads, so that the officer's confirmations outlast a failed reading. */
+function Decision({ lab, of, reload }: { lab: Lab; of: Shown; reload: () => void }) {
+  const [accepted, setAccepted] = useState<Record<string, boolean>>({});
   const [reason, setReason] = useState('');
   const write = useWrite();
   useRefresh(reload, PROGRESS_MS);
@@ -36,7 +23,9 @@ function Decision({ lab, of, reload }: { lab: Lab; of: Question; reload: () => v
   const left = budgetLeft(lab, of.choices.to, of.choices.year);
   const decide = (isApproved: boolean) =>
     write.run(async (client) => {
-      const body = isApproved ? givenChoices(choices) : { refuse: publicReason(reason) };
+      const body = isApproved
+        ? { anyway: of.doubts.map(({ key }) => key).join() || undefined }
+        : { refuse: publicReason(reason) };
       await client.post('/v1/lab/questions/{id}/approval', { path: { id: of.question }, body });
       reload();
     });
@@ -50,15 +39,23 @@ function Decision({ lab, of, reload }: { lab: Lab; of: Question; reload: () => v
       )}
       <p>{words.aboutApproval}</p>
       <Notice tone={of.cost_hundredths > left ? 'warn' : 'accent'}>{words.costs(of.cost_hundredths, left)}</Notice>
-      <TableChoices
-        value={choices}
-        onChange={setChoices}
-        problem={of.error ? new Problem('bad_argument', of.error) : null}
-        meanings={{ ...billColumnWords, ...columnWords }}
-      />
+      {of.doubts.map((doubt) => (
+        <Notice key={doubt.key} tone="warn">
+          <p>{textOf(doubt)}</p>
+          <Checkbox
+            label={words.accept}
+            value={accepted[doubt.key] ?? false}
+            onChange={(is) => setAccepted({ ...accepted, [doubt.key]: is })}
+          />
+        </Notice>
+      ))}
       <TextField label={words.whyRefused} hint={words.isPublic} value={reason} onChange={setReason} />
       <div class="row">
-        <WriteButton write={write} disabled={Boolean(reason.trim())} onClick={() => decide(true)}>
+        <WriteButton
+          write={write}
+          disabled={Boolean(reason.trim()) || of.doubts.some(({ key }) => !accepted[key])}
+          onClick={() => decide(true)}
+        >
           {words.approve}
         </WriteButton>
         <WriteButton write={write} class="" disabled={!reason.trim()} onClick={() => decide(false)}>
@@ -94,7 +91,8 @@ function Opened({ lab, shown, reload }: { lab: Lab; shown: Shown; reload: () => 
     return (
       <div class="products stack">
         <Notice>{words.aboutBills(titleOf(lab, shown))}</Notice>
-        {!bills?.suits_pricing && <Notice tone="warn">{words.fewPersons}</Notice>}
+        {shown.choices.only && <Notice tone="warn">{words.onlyDiagnoses(shown.choices.only)}</Notice>}
+        {bills && !bills.suits_pricing && <Notice tone="warn">{words.muchNoise(bills.noise_fen, bills.sum_fen)}</Notice>}
         <Designer draft={draft} onFile={design} />
       </div>
     );

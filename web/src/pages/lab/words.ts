@@ -1,4 +1,4 @@
-import { count, defineWords } from '../../core';
+import { count, defineWords, money } from '../../core';
 
 /** Costs and budgets are given in hundredths. */
 export const words = defineWords({
@@ -60,6 +60,7 @@ export const words = defineWords({
     '上次批准未生成答复。请排除以下问题后重新批准。',
     'The last approval gave no answer. Correct this, and approve again.',
   ],
+  accept: ['已核实，仍予批准', 'I have checked this, and accept it'],
   whyRefused: ['驳回理由', 'Reason for a refusal'],
   approve: ['批准', 'Approve'],
   refuse: ['驳回', 'Refuse'],
@@ -85,15 +86,17 @@ export const words = defineWords({
     `测算账单由答复“${title}”生成，不含诊断，仅适用于针对该项费用的年度免赔额。未住院者不在其中，请填写各人群的参保人数。`,
     `The bills come from the answer “${title}”. They have no diagnoses, and suit only a yearly deductible on this amount. Persons without a stay are missing, so enter the insured persons of each class.`,
   ],
-  fewPersons: [
-    '不足 50,000 人，噪声影响过大，不宜用于定价。',
-    'With fewer than 50,000 persons the noise is too large for pricing.',
+  onlyDiagnoses: (range: string) => [
+    `账单仅含主要诊断为 ${range} 的费用。`,
+    `The bills have only the expenses for the diagnoses ${range}.`,
+  ],
+  muchNoise: (noise: number, sum: number) => [
+    `噪声影响过大，不宜用于定价：合计 ${money(sum)}，噪声约 ${money(noise)}。定价要求不少于 50,000 人，且噪声不超过合计的 1%。`,
+    `The noise is too large for pricing: about ${money(noise)} in a sum of ${money(sum)}. Pricing needs 50,000 persons, and noise of at most 1 %.`,
   ],
 });
 
 export const noiseWords = defineWords({ fine: ['精细', 'Fine'], medium: ['中等', 'Medium'], coarse: ['粗略', 'Coarse'] });
-
-export const columnWords = defineWords({ sex: ['性别', 'Sex'], county: ['区县', 'County'], insurance: ['险种', 'Insurance'] });
 
 export const stateWords = defineWords({
   open: ['待审批', 'Waits for the bureau'],

@@ -57,6 +57,7 @@ export const billColumnWords = defineWords({
   other_fund: ['其他基金支付（另计）', 'Paid by a further fund'],
   class_c: ['自费金额', 'Outside the catalogue'],
   birth: ['出生日期', 'Day of birth'],
+  equal_persons: ['同类人数', 'Equal persons'],
   class: ['投保版本', 'Class'],
   pre_existing: ['既往症', 'Pre-existing disease'],
 });
