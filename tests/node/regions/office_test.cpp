@@ -118,6 +118,11 @@ TEST_CASE("an office counts the questions of a day, also across a restart", "[re
   CHECK(refusal(message(MessageKind::cover, 2)).empty());
   const auto bill = message(MessageKind::bill, 1);
   for (int i = 0; i < 9; ++i) CHECK(refusal(bill).empty());
+  for (const MessageKind kind : {MessageKind::account, MessageKind::print, MessageKind::show}) {
+    const auto repeated = message(kind, 4);
+    for (int i = 0; i < (kind == MessageKind::show ? 16 : 1); ++i) CHECK(refusal(repeated).empty());
+    CHECK(refusal(repeated) == "already_answered");
+  }
   CHECK(refusal(fifth, 10).empty());
   for (int i = 0; i < 500; ++i) REQUIRE(refusal(message(MessageKind::account, 3)).empty());
   CHECK(refusal(message(MessageKind::cover, 3)) == "daily_limit");

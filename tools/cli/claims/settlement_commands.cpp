@@ -272,7 +272,8 @@ void print_printout(const json& answer) {
 
 Result<json> send_stay_home(Context& context, const SettleOptions& options) {
   TRY(const std::string id, named_stay(context, options.stay, StayUse::hand_over));
-  return context.call<v1::SendStay>(id, {.region = options.home.region, .form = options.home.form});
+  return context.call<v1::SendStay>(
+      id, {.region = options.home.region, .form = options.home.form, .anyway = options.anyway});
 }
 
 void add_region_options(CLI::App& command, SettleOptions& options) {
@@ -464,6 +465,7 @@ void add_send_command(CLI::App& stay_group, Context& context) {
   auto* options = add_action<SettleOptions>(*send, context, send_stay_home, print_split);
   send->add_option("stay", options->stay, "its number or id")->required();
   add_region_options(*send, *options);
+  send->add_flag("--anyway", options->anyway, "send a bill in which the office finds faults");
   send->get_option("--region")->required();
 }
 

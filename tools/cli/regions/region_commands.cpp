@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/claims/account_commands.h"
+#include "cli/claims/settlement_commands.h"
 #include "formats/input/table.h"
 #include "node/regions/hospital/regions_api.h"
 
@@ -18,6 +19,7 @@ using nlohmann::json;
 struct RegionAccountOptions {
   std::string month;
   std::vector<std::string> paid;
+  std::string amount;
   bool is_csv = false;
 };
 
@@ -53,6 +55,14 @@ std::string region_account_gaps(const json& answer) {
                          one["sum_fen"].is_null()
                              ? ""
                              : "; the sum is of " + iso_time(number_at(one, "as_of_ms")));
+    }
+    for (const json& stay : one["differences"]) {
+      const std::string currency = text_at(answer, "currency");
+      out += fmt::format(
+          "DIFFERENCE: {}: stay {} was credited {}, but the accounts have {}. If this lasts, ask "
+          "the office\n",
+          text_at(one, "party"), text_at(stay, "stay_number"),
+          money_at(stay, "credited_fen", currency), money_at(stay, "in_accounts_fen", currency));
     }
     if (one.value("may_lack_stays", false)) {
       out += fmt::format("INCOMPLETE: {}: the office has stays whose hospital it does not know\n",
@@ -105,13 +115,21 @@ void print_region_csv(const json& answer) {
   fmt::print(stderr, "{}", region_account_gaps(answer));
 }
 
+Result<json> note_region_transfer(Context& context, const RegionAccountOptions& options) {
+  v1::NoteRegionTransfer::In in{options.month, options.paid.front(), options.paid.back()};
+  if (!options.amount.empty()) {
+    in.hospital_pays = options.amount.starts_with('-');
+    TRY(in.amount_fen,
+        counter_amount(context, options.amount.substr(in.hospital_pays ? 1 : 0), "--amount"));
+  }
+  return context.call<v1::NoteRegionTransfer>(in);
+}
+
 Result<void> run_region_account(Context& context, const RegionAccountOptions& options) {
   v1::ListRegionAccounts::In in;
   if (!options.month.empty()) in.month = options.month;
-  TRY(const json answer, options.paid.empty()
-                             ? context.call<v1::ListRegionAccounts>(in)
-                             : context.call<v1::NoteRegionTransfer>(
-                                   {options.month, options.paid.front(), options.paid.back()}));
+  TRY(const json answer, options.paid.empty() ? context.call<v1::ListRegionAccounts>(in)
+                                              : note_region_transfer(context, options));
   show(context, answer, [&](const json& /*with_short_ids*/) {
     options.is_csv ? print_region_csv(answer) : print_region_accounts(answer);
   });
@@ -145,6 +163,11 @@ void add_region_commands(CLI::App& app, Context& context) {
   account.add_option("--paid", options->paid, "the party or its name, and the bank's reference")
       ->expected(2)
       ->needs(month);
+  account
+      .add_option("--amount", options->amount,
+                  "transferred for the month in all, negative if the hospital paid; default: the "
+                  "sum that you saw last")
+      ->needs("--paid");
   on_run(account, context, [&context, options] { return run_region_account(context, *options); });
 }
 

@@ -429,6 +429,10 @@ Result<bool> Counter::check_at_home(const ApiCall& call, const v1::Settle::In& i
              earlier && task.policy == HomePolicy::not_asked && task.waits_since == TimeMs{}) {
     task.first_version = earlier->state.payload.version + 1;
   }
+  const auto& reported = examined.place.earlier;
+  const std::uint32_t version =
+      (reported ? reported->state.payload.version : 0) + (out.is_repeated ? 0U : 1U);
+  if (in.anyway) task.anyway_version = version;
   const bool has_policy = task.policy == HomePolicy::found;
   if (bill.invoices.empty() || task.form.empty() ||
       (has_policy && (in.anyway || out.is_repeated)) || has_local_claim(services, out.stay)) {
@@ -446,6 +450,7 @@ Result<bool> Counter::check_at_home(const ApiCall& call, const v1::Settle::In& i
     return api::with_faults(refuse(ApiCode::bill_has_faults, faults_message(at_home->faults)),
                             api::answer_json(at_home->faults).dump());
   }
+  task.previewed_version = version;
   if (!has_policy) task.policy = at_home->payers.empty() ? HomePolicy::none : HomePolicy::found;
   if (task.policy == HomePolicy::none && in.home.is_given()) {
     return fail(Errc::rejected, "nothing was reported: no policy in " + task.region_name +

@@ -91,7 +91,8 @@ Result<Split> answered_split(const Services& services, const ExportedBill& bill,
                              Split out) {
   const bool is_paid_by_bank = local.at_counter && !out.at_counter;
   const bool has_newer_receipt = bill.has_unsent_receipt() && !bill.receipt->is_assumed;
-  if (local.at_counter || has_newer_receipt || bill.owes_receipt()) {
+  const bool has_own_payment = local.at_counter || has_newer_receipt || bill.owes_receipt();
+  if (has_own_payment) {
     out.at_counter = local.at_counter;
     out.paid_fen = local.paid_fen;
     out.paid_is_assumed = local.paid_is_assumed;
@@ -108,6 +109,17 @@ Result<Split> answered_split(const Services& services, const ExportedBill& bill,
     out.receipt_missing = true;
     out.due_now_fen = std::max<std::int64_t>(out.due_now_fen, 0);
     drop_correction(out);
+  } else if (!has_own_payment && !bill.supports_payment(out, local.paid_fen)) {
+    out.receipt_missing = true;
+    out.paid_fen = local.paid_fen;
+    out.paid_is_assumed = local.paid_is_assumed;
+    out.due_now_fen = 0;
+    drop_correction(out);
+  }
+  // Only the office's word would stand behind this refund.
+  if (!bill.is_amount_known && out.due_now_fen < 0) {
+    out = without_refund(std::move(out));
+    out.share_is_unknown = true;
   }
   out.refund_unconfirmed = local.refund_unconfirmed;
   if (!local.number.empty()) out.number = local.number;
@@ -160,6 +172,28 @@ std::uint32_t ExportedBill::next_version() const {
   return task.office_version == 0 ? newest.version : done + 1;
 }
 
+std::int64_t ExportedBill::denied_by_refunds() const {
+  std::uint64_t out = 0;
+  for (std::size_t v = 1; v < money.versions.size(); ++v) {
+    const claims::BillVersion& one = money.versions[v];
+    if (!one.refund || (receipt && one.number <= receipt->bill_version)) continue;
+    const std::uint64_t before = money.versions[v - 1].open;
+    out += before - std::min(before, one.open + *one.refund);
+  }
+  return static_cast<std::int64_t>(out);
+}
+
+bool ExportedBill::supports_payment(const Split& split, std::int64_t assumed) const {
+  const std::int64_t paid = split.paid_fen;
+  if (receipt && !receipt->is_assumed)
+    return receipt->paid - denied_by_refunds() <= paid && paid <= receipt->paid;
+  if (split.due_now_fen < 0) return paid <= assumed;
+  // The office assumes that the first version which it got was paid.
+  const std::uint64_t lowest =
+      std::ranges::min(money.versions, {}, &claims::BillVersion::open).open;
+  return split.due_now_fen == 0 || static_cast<std::int64_t>(lowest) - denied_by_refunds() <= paid;
+}
+
 bool ExportedBill::owes_receipt() const {
   if (!receipt || receipt->is_assumed || !task.split ||
       task.split->bill_version != task.office_version ||
@@ -194,6 +228,12 @@ Result<std::optional<ExportedBill>> read_export(const Services& services, const 
                    .is_marked = contracts::home_of_stay(services.state(), stay).has_value()};
   TRY(out.money, read_stay_money(services, stay));
   TRY(out.receipt, export_receipt(services, out, reported->record_list));
+  out.is_amount_known = is_open_amount_known(services, *reported);
+  // A policy may cover the days of the corrected bill.
+  if (out.task.policy == HomePolicy::none && out.task.previewed_version < out.newest.version &&
+      services.clock() < reported->lapses_at) {
+    out.task.policy = HomePolicy::not_asked;
+  }
   out.is_closed =
       contracts::is_erased(services.state(), out.newest.record) ||
       out.task.policy == HomePolicy::none ||

@@ -37,6 +37,9 @@ struct ExportTask {
   TimeMs waits_since{};
   TimeMs failed_at{};
   std::string failure{};
+  std::uint32_t previewed_version = 0;
+  std::uint32_t anyway_version = 0;
+  TimeMs credited_at{};
 
   FIELDS(ExportTask){
       FIELD(home, "chain id"),
@@ -57,6 +60,9 @@ struct ExportTask {
       FIELD(waits_since, "the first attempt since the last success; 0: none"),
       FIELD(failed_at, "the end of the last attempt, if it failed"),
       FIELD(failure, at_most(kReasonBytesMax), "its reason"),
+      FIELD(previewed_version, "of the bill for which the home had no policy"),
+      FIELD(anyway_version, "a clerk lets this one travel with faults; 0: none"),
+      FIELD(credited_at, "when a split last changed the sum of the credits"),
   };
 };
 
@@ -82,6 +88,7 @@ struct ExportedBill {
   claims::StayMoney money{};  ///< as this chain has it: without payouts
   std::optional<ExportReceipt> receipt{};
   bool is_marked = false;
+  bool is_amount_known = true;  ///< of the newest bill; a restore can lose it
   /// Whether nothing travels: for a local claim, no policy, an erasure, or a reversal before the
   /// first export.
   bool is_closed = false;
@@ -89,6 +96,11 @@ struct ExportedBill {
 
   /// The version that the office must get next; 0: none.
   std::uint32_t next_version() const;
+  /// The most that refunds which were stated after the receipt can take off it.
+  std::int64_t denied_by_refunds() const;
+  /// Whether this hospital's records support the payment from which the office has computed.
+  /// `assumed`: what counts as paid here without a receipt.
+  bool supports_payment(const Split& split, std::int64_t assumed) const;
   bool owes_receipt() const;
   bool owes_message() const;
   bool has_unsent_receipt() const { return receipt && receipt->at != task.sent_receipt; }

@@ -62,7 +62,10 @@ Result<void> add_refund(const Services& services, const EncounterId& stay,
   }
   out.versions.back().refund = counter.is_of_other_person ? credited : refund;
   // The office gets what was stated, and applies these rules with the payouts that stand.
-  if (contracts::home_of_stay(services.state(), stay)) out.versions.back().refund = counter.refund;
+  if (contracts::home_of_stay(services.state(), stay)) {
+    out.versions.back().refund = counter.refund;
+    if (counter.refund) return ok();
+  }
   if (has_home_split) return ok();
   // Only an assumed payment moves to the right person's stay, and only if that assumes it too.
   TRY(const claims::PatientAccount account, patient_account(services, stay, *money));

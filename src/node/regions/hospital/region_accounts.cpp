@@ -4,6 +4,7 @@
 #include <functional>
 #include <iterator>
 #include <map>
+#include <set>
 
 #include "contracts/calendar.h"
 #include "core/clock.h"
@@ -113,6 +114,61 @@ Result<void> RegionAccounts::fetch(const ChainId& home, std::uint16_t month,
   return compare_splits(home, stays);
 }
 
+Result<std::map<ChainId, RegionAccounts::CreditedStays>> RegionAccounts::credited_stays() const {
+  std::map<ChainId, CreditedStays> out;
+  TRY(const auto stays, services_.store.keys(kExportTasks, std::nullopt, LocalStore::kAllRows));
+  for (const EncounterId& stay : stays) {
+    TRY(const auto task, find_export(services_, stay));
+    const auto reported = contracts::find_encounter(services_.state(), stay);
+    if (!task || !task->split || !reported) continue;
+    // The clocks of two chains can differ.
+    out[task->home][stay] = {
+        {stay, task->split->number, credited_in(*task->split)},
+        contracts::civil_month(day_of(TimeMs{reported->reported_at.value - kAccountHourMs})),
+        contracts::civil_month(day_of(task->credited_at + kAccountHourMs))};
+  }
+  return out;
+}
+
+/// A missing row can be in another month, so this first fetches those that may be outdated.
+/// `spent`: null if the office is silent.
+Result<std::vector<v1::StayDifference>> RegionAccounts::differences(const ApiCall& call,
+                                                                    const ChainId& home,
+                                                                    std::uint16_t month,
+                                                                    const CreditedStays& stays,
+                                                                    const Stopwatch* spent) {
+  std::set<std::uint32_t> fresh{month};
+  const auto compare = [&]() -> Result<std::vector<CreditedStay>> {
+    TRY(auto kept, services_.store.scan_of(kHomeAccounts, home));
+    std::vector<Account> accounts;
+    accounts.reserve(kept.size());
+    for (auto& one : kept) {
+      Account& account = one.value.account;
+      const TimeMs settled{one.value.at.value - kAccountHourMs};
+      if (account.month < contracts::civil_month(day_of(settled)) && !account.may_lack_stays)
+        fresh.insert(account.month);
+      accounts.push_back(std::move(account));
+    }
+    return differing_stays(stays, accounts, month);
+  };
+  TRY(std::vector<CreditedStay> found, compare());
+  const std::uint32_t present = contracts::civil_month(day_of(services_.clock()));
+  bool may_ask = spent != nullptr;
+  for (const CreditedStay& stay : found) {
+    for (auto one = stay.first_month; may_ask && one <= std::min(stay.last_month, present); ++one) {
+      if (!fresh.insert(one).second) continue;
+      may_ask = spent->ms() <= kAccountsPatienceMs &&
+                fetch(home, static_cast<std::uint16_t>(one), call.member.member.id).has_value();
+    }
+  }
+  if (!found.empty()) {
+    TRY(found, compare());
+  }
+  std::vector<v1::StayDifference> out;
+  std::ranges::transform(found, std::back_inserter(out), &CreditedStay::amounts);
+  return out;
+}
+
 Result<Next> RegionAccounts::fetch_daily(const ChainId& home) {
   const TimeMs now = services_.clock();
   const std::uint32_t present = contracts::civil_month(day_of(now));
@@ -156,6 +212,8 @@ Result<std::vector<RegionAccounts::Entry>> RegionAccounts::at_hospital(const Api
     TRY(const auto kept, services_.store.get(kHomeAccounts, {home, month_key(month)}));
     by_age.emplace(kept ? kept->at : TimeMs{}, home);
   }
+  // Before the accounts, so that these have each credit.
+  TRY(auto credited, credited_stays());
   const Stopwatch spent;
   for (const auto& [age, home] : by_age) {
     v1::RegionAccount& shown = out.emplace_back(Entry{.party = {home, InstitutionId{}}}).shown;
@@ -172,6 +230,8 @@ Result<std::vector<RegionAccounts::Entry>> RegionAccounts::at_hospital(const Api
     if (!kept) continue;
     show_account(std::move(kept->account), kept->at, shown);
     shown.signed_answer = std::move(kept->signed_answer);
+    TRY(shown.differences,
+        differences(call, home, month, credited[home], shown.failure.empty() ? &spent : nullptr));
   }
   std::ranges::sort(out, {}, [](const Entry& one) { return one.shown.party; });
   return out;
@@ -192,7 +252,7 @@ Result<v1::RegionAccountList> RegionAccounts::with_transfers(std::vector<Entry> 
   const auto state_of = [&](const v1::RegionAccount& one) {
     if (!one.sum_fen || (!one.failure.empty() && day_of(one.as_of_ms) < end)) return "unknown";
     const bool is_balanced = one.sum_fen == one.paid_fen.value_or(0);
-    if (is_balanced && one.may_lack_stays) return "unknown";
+    if (is_balanced && (one.may_lack_stays || !one.differences.empty())) return "unknown";
     if (is_balanced && one.paid_fen) return "paid";
     if (today < end) return "open";
     if (is_balanced) return "nothing_due";
@@ -220,6 +280,9 @@ Result<v1::RegionAccountList> RegionAccounts::list(const ApiCall& call,
   TRY(const std::uint16_t month,
       read_month(in.month.value_or(contracts::civil_month_text(present))));
   TRY(std::vector<Entry> all, entries(call, month));
+  const MutexLock lock(mutex_);
+  for (const Entry& one : all)
+    seen_[{call.member.member.id, one.shown.party, month}] = one.shown.sum_fen;
   return with_transfers(std::move(all), month);
 }
 
@@ -242,12 +305,16 @@ Result<v1::RegionAccountList> RegionAccounts::note_transfer(const ApiCall& call,
   const std::pair key(entry.party, month_key(month));
   TRY(const auto before, services_.store.get(kRegionTransfers, key));
   // A transfer that is noted twice has not paid what came in between.
-  if (!before || before->reference != in.reference) {
+  if (!before || before->reference != in.reference || in.amount_fen) {
+    const auto seen = [&] {
+      const MutexLock lock(mutex_);
+      return seen_[{call.member.member.id, entry.shown.party, month}];
+    };
+    TRY(const std::int64_t sum, transferred_sum(in, seen(), *entry.shown.sum_fen));
     TRY(api::log_action(services_, call.member, "region account paid",
                         entry.shown.party + " " + contracts::civil_month_text(month),
                         in.reference));
-    services_.store.put(kRegionTransfers, key,
-                        RegionTransfer{{}, *entry.shown.sum_fen, in.reference});
+    services_.store.put(kRegionTransfers, key, RegionTransfer{{}, sum, in.reference});
   }
   return with_transfers(std::move(all), month);
 }

@@ -4,11 +4,16 @@
 /// Threads: safe for concurrent use.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
+#include "core/clock.h"
+#include "core/mutex.h"
+#include "node/regions/hospital/amount_checks.h"
 #include "node/regions/hospital/exporter.h"
 
 namespace baolian::node {
@@ -32,7 +37,7 @@ struct RegionTransfer {
   std::string reference{};
 
   FIELDS(RegionTransfer){
-      FIELD(sum_fen, "of the account when the transfer was noted"),
+      FIELD(sum_fen, "what was transferred for the month in all"),
       FIELD(reference, at_most(128), "of the bank"),
   };
 };
@@ -61,6 +66,12 @@ class RegionAccounts {
   Result<void> fetch(const ChainId& home, std::uint16_t month,
                      const std::optional<MemberId>& clerk);
   Result<void> compare_splits(const ChainId& home, const std::vector<EncounterId>& stays);
+  using CreditedStays = std::map<EncounterId, CreditedStay>;
+  Result<std::map<ChainId, CreditedStays>> credited_stays() const;
+  Result<std::vector<v1::StayDifference>> differences(const ApiCall& call, const ChainId& home,
+                                                      std::uint16_t month,
+                                                      const CreditedStays& stays,
+                                                      const Stopwatch* spent);
   Result<Next> fetch_daily(const ChainId& home);
   std::uint32_t day_of(TimeMs time) const;
 
@@ -68,6 +79,10 @@ class RegionAccounts {
   const DirectoryInForce& directory_;
   Exporter& exporter_;
   KeyLocks<ChainId> homes_;
+  Mutex mutex_;
+  /// The sum that a member was shown last, by party and month.
+  std::map<std::tuple<MemberId, std::string, std::uint16_t>, std::optional<std::int64_t>> seen_
+      GUARDED_BY(mutex_);
   Controller<ChainId> daily_;
 };
 

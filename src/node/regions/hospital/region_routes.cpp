@@ -43,6 +43,8 @@ Result<Split> send_stay(const RegionRouteParts& parts, const ApiCall& call,
   TRY(api::log_action(services, call.member, "stay send " + task->region, in.stay.hex(),
                       api::logged_form(task->form)));
   task->rejected_version = task->first_version = 0;
+  const auto reported = contracts::find_encounter(services.state(), in.stay);
+  if (reported && in.anyway) task->anyway_version = reported->payload.version;
   parts.exporter.keep(locked, in.stay, *task);
   TRY(parts.exporter.exchange(locked, in.stay, sender));
   TRY(Split split, parts.counter.certified_split(call, in.stay));

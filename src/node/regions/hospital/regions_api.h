@@ -22,12 +22,14 @@ struct SendStay {
     EncounterId stay = {};
     std::string region = {};
     std::string form = {};
+    bool anyway = false;
 
     FIELDS(In){
         INPUT(stay, "id of the stay", .place = Place::path),
         INPUT(region, "its code of six digits", .is_required = true),
         INPUT(form, "number of the form that allows the hospital to send the bill",
               .is_required = true, .max = regions::kFormBytesMax),
+        INPUT(anyway, "sends the bill also if the office's preview has faults"),
     };
   };
   using Out = Split;
@@ -106,6 +108,20 @@ struct ListRegions {
   };
 };
 
+struct StayDifference {
+  EncounterId stay = {};
+  std::string stay_number = {};
+  std::int64_t credited_fen = 0;
+  std::int64_t in_accounts_fen = 0;
+
+  FIELDS(StayDifference){
+      FIELD(stay, "its id"),
+      FIELD(stay_number, kAnyLength, "as in the split"),
+      FIELD(credited_fen, "to the hospital, by the office's last split"),
+      FIELD(in_accounts_fen, "the sum of its rows in all months"),
+  };
+};
+
 struct RegionAccount {
   static constexpr std::string_view kSchema = "RegionAccount";
   std::string party = {};
@@ -120,6 +136,7 @@ struct RegionAccount {
   std::string reference = {};
   std::vector<regions::AccountRow> rows = {};
   std::string signed_answer = {};
+  std::vector<StayDifference> differences = {};
 
   FIELDS(RegionAccount){
       FIELD(party, kAnyLength, "names the other side; empty if the hospital is not known"),
@@ -131,10 +148,11 @@ struct RegionAccount {
       FIELD(may_lack_stays, "the office has rows whose hospital it does not know"),
       FIELD(failure, kAnyLength, "why the office gave no answer now; empty if it did"),
       FIELD(as_of_ms, "time of the sum"),
-      FIELD(paid_fen, "the sum when its transfer was noted"),
+      FIELD(paid_fen, "what the noted transfers have paid in all"),
       FIELD(reference, kAnyLength, "of that transfer"),
       FIELD(rows, kAnyLength, "the decisions behind the sum"),
       FIELD(signed_answer, kAnyLength, "at a hospital: the office's answer, as it came"),
+      FIELD(differences, kAnyLength, "at a hospital: stays for which this sum may be wrong"),
   };
 };
 
@@ -176,7 +194,7 @@ struct NoteRegionTransfer {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/regions/accounts",
-      /// The note is for the present sum. If the sum changes, the account is not paid any more.
+      /// Without `amount_fen`, the present sum must be the one that this member was shown last.
       .summary = "Notes the bank transfer of one such account.",
       .roles = {Role::data_officer, Role::compliance},
       .retry = Retry::runs_again,
@@ -186,11 +204,15 @@ struct NoteRegionTransfer {
     std::string month = {};
     std::string party = {};
     std::string reference = {};
+    std::optional<std::uint64_t> amount_fen = {};
+    bool hospital_pays = false;
 
     FIELDS(In){
         INPUT(month, "such as 2026-03", .is_required = true),
         INPUT(party, "`party` or `name` of the account", .is_required = true),
         INPUT(reference, "of the bank", .is_required = true, .max = 128),
+        INPUT(amount_fen, "what was transferred for this month in all"),
+        INPUT(hospital_pays, "that amount went from the hospital to the office"),
     };
   };
   using Out = RegionAccountList;

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "contracts/adjudication/payout.h"
 #include "crypto/random.h"
 #include "node/claims/discharges/bill_versions.h"
 #include "node/records/access/record_access.h"
+#include "node/regions/hospital/amount_checks.h"
 #include "node/runtime/scheduling/reconciler.h"
 #include "node/runtime/store/receipts.h"
 
@@ -15,10 +15,12 @@ namespace {
 
 Error unfit_answer() { return fail(Errc::busy, "the office's answer does not fit this stay"); }
 
-/// Sums of such amounts cannot overflow.
-bool is_possible_amount(std::int64_t amount) {
-  constexpr std::int64_t kMost = std::int64_t{1} << 52;
-  return -kMost < amount && amount < kMost;
+Error faults_at_home(const std::vector<BillFault>& faults) {
+  std::string text =
+      "its preview has faults. Correct the bill, or send it as it is with 'baolian stay send "
+      "--anyway'.";
+  for (const BillFault& one : faults) text += " " + one.code + ": " + one.text + ".";
+  return fail(Errc::rejected, text);
 }
 
 }  // namespace
@@ -63,18 +65,16 @@ Result<void> StayExchange::check_split(const Answer& answer) const {
   if (answer.bill_version > bill.newest.version) return unfit_answer();
   if (!answer.split) return ok();
   const Split& split = *answer.split;
-  const auto& versions = bill.money.versions;
-  const auto own = std::ranges::find(versions, split.bill_version, &claims::BillVersion::number);
-  // A node that has lost a bill counts its amount as zero.
-  const bool is_other_bill = own != versions.end() && own->open != 0 && split.total != 0 &&
-                             own->open != split.total - split.public_funds;
-  const bool are_possible =
-      split.public_funds <= split.total && split.total <= contracts::kExpenseMax &&
-      is_possible_amount(split.paid_fen) && is_possible_amount(split.due_now_fen) &&
-      std::ranges::all_of(split.payers, is_possible_amount, &SplitPayer::to_hospital_fen);
   if (split.stay != bill.stay || split.bill_version != answer.bill_version || split.region ||
-      split.currency != services.genesis.currency || is_other_bill || !are_possible) {
+      split.currency != services.genesis.currency || !has_possible_amounts(split)) {
     return unfit_answer();
+  }
+  // The counter never shows the split of an earlier version.
+  const claims::BillVersion& own = bill.money.versions.back();
+  if (split.bill_version == own.number &&
+      !fits_bill(split, bill.is_amount_known ? own.open : split.total - split.public_funds)) {
+    return fail(Errc::busy,
+                "the office's amounts for the patient do not fit the bill and the payouts");
   }
   return ok();
 }
@@ -88,6 +88,8 @@ Result<void> StayExchange::ask(const Message& message) {
   if (message.kind != MessageKind::show) task.changed_at = task.answered_at;
   task.office_version = reply.answer.bill_version;
   if (reply.answer.split) {
+    if (!task.split || credited_in(*task.split) != credited_in(*reply.answer.split))
+      task.credited_at = task.answered_at;
     task.split = std::move(reply.answer.split);
     task.signed_answer = std::move(reply.signed_answer);
   }
@@ -144,8 +146,19 @@ Result<void> StayExchange::send_bill(std::uint32_t version) {
     const auto preview =
         ask_home_preview(services, client, task, bill.stay, *payload, sender.clerk);
     if (!preview) return end_if_rejected(preview.error());
-    task.policy = preview->payers.empty() ? HomePolicy::none : HomePolicy::found;
-    if (task.policy == HomePolicy::none) return ok();
+    if (preview->payers.empty()) {
+      task.policy = HomePolicy::none;
+      task.previewed_version = version;
+      return ok();
+    }
+    if (!preview->faults.empty() && task.anyway_version != version)
+      return end_if_rejected(faults_at_home(preview->faults));
+    task.policy = HomePolicy::found;
+  }
+  // Only the office applies refunds of an exported stay, and it cannot without the earlier bill.
+  if (bill.is_marked && task.office_version == 0 && bill.denied_by_refunds() > 0) {
+    services.store.put(kUnrecordedStatements, bill.stay, services.clock());
+    if (bill.receipt) bill.receipt->is_assumed = true;
   }
   Message message = bill_message(version, *payload);
   Result<void> sent = ask(message);

@@ -28,9 +28,7 @@ Result<std::optional<Answer>> DailyLimits::count(const Counted& message, std::ui
   const bool is_bill = message.kind == MessageKind::bill;
   const bool is_question =
       message.kind == MessageKind::cover || message.kind == MessageKind::preview;
-  if (!is_bill && !is_question && message.kind != MessageKind::account) {
-    return std::optional<Answer>();
-  }
+  const bool is_account = message.kind == MessageKind::account;
   const auto key_of = [&](const Salt& whose) {
     const Hash hash = crypto::sha256({whose.view(), as_bytes(is_bill ? "bills" : "questions")});
     return Key{CivilDay{today}, Salt::from(hash.view())};
@@ -39,18 +37,18 @@ Result<std::optional<Answer>> DailyLimits::count(const Counted& message, std::ui
   Changes changes;
   const Key operation{CivilDay{message.block_day}, message.operation};
   TRY(const std::uint64_t repeats, add_one(operation, changes));
-  if (repeats > 0) {
-    if (!is_question) return std::optional<Answer>();
-    return std::optional(refused(Refusal::already_answered, "this question has had its answer"));
-  }
-  if (!is_bill) {
+  // Each answer writes to the staff log, and can record reads on the chain.
+  const bool is_single = is_question || is_account || message.kind == MessageKind::print;
+  if (repeats >= (is_single ? 1 : kAnswersOfExport))
+    return std::optional(refused(Refusal::already_answered, "this message has had its answer"));
+  if (is_question || is_account) {
     TRY(const std::uint64_t of_hospital, add_one(key_of(message.hospital), changes));
     if (of_hospital >= kQuestionsOfHospital) {
       return std::optional(refused(Refusal::daily_limit,
                                    "this hospital has sent the office its 500 questions of today"));
     }
   }
-  if (is_bill || is_question) {
+  if ((is_bill && repeats == 0) || is_question) {
     TRY(const std::uint64_t of_region, add_one(key_of(message.region), changes));
     TRY(const std::uint64_t of_all, add_one(key_of(Salt{}), changes));
     if (!has_share(of_region, of_all, pseudonyms_a_day / 2)) {

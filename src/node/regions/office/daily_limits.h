@@ -16,6 +16,8 @@ namespace baolian::node::regions {
 class DailyLimits {
  public:
   static constexpr std::uint64_t kQuestionsOfHospital = 500;
+  /// For `bill`, `leave` and `show`. Other messages get one answer.
+  static constexpr std::uint64_t kAnswersOfExport = 16;
 
   /// `store` outlives this object.
   explicit DailyLimits(const LocalStore& store) : store_(store) {}
@@ -28,7 +30,7 @@ class DailyLimits {
     Salt operation = {};
     std::uint32_t block_day = 0;
   };
-  /// Counts each operation once, durably. nullopt: the office may answer. A refused message is not
+  /// Counts each answer, durably. nullopt: the office may answer. A refused message is not
   /// counted. Returns: the errors of the store.
   Result<std::optional<Answer>> count(const Counted& message, std::uint32_t today,
                                       std::uint64_t pseudonyms_a_day);

@@ -52,9 +52,12 @@ function whoPays(account: Account, fen: number | null) {
   );
 }
 
-function gapsOf({ failure, sum_fen, as_of_ms, may_lack_stays }: Account) {
+function gapsOf({ failure, sum_fen, as_of_ms, may_lack_stays, differences }: Account) {
   const silence = sum_fen === null ? regionWords.silent : regionWords.outdated(dayTime(as_of_ms));
-  return [...(failure ? [silence] : []), ...(may_lack_stays ? [regionWords.mayLack] : [])];
+  const stays = differences.map((one) =>
+    regionWords.differs(one.stay_number, money(one.credited_fen), money(one.in_accounts_fen)),
+  );
+  return [...(failure ? [silence] : []), ...(may_lack_stays ? [regionWords.mayLack] : []), ...stays];
 }
 
 function saveCsv(account: Account) {
@@ -84,11 +87,10 @@ function NoteTransfer({ account, onChange }: Props) {
     const reference = normalized(typed);
     if (!reference) throw badInput(words.referenceMissing);
     if (reference === account.reference) throw badInput(regionWords.referenceUsed);
-    // The node notes its present sum, which must be the one on the screen.
-    const isSame = (await accountsOf(month)).some((one) => one.party === party && one.sum_fen === sum_fen);
-    if (isSame) await client.post('/v1/regions/accounts', { body: { month, party, reference } });
+    const sum = sum_fen ?? 0;
+    const body = { month, party, reference, amount_fen: Math.abs(sum), hospital_pays: sum < 0 };
+    await client.post('/v1/regions/accounts', { body });
     onChange();
-    if (!isSame) throw badInput(regionWords.sumChanged);
   };
   if (!party || sum_fen === null || rest === 0) return null;
   return (

@@ -24,6 +24,7 @@ export const regionWords = defineWords({
   saveAnswer: ['保存签名答复', 'Save the signed answer'],
   sentTo: (name: string) => [`已发往${name || '参保地'}`, `Sent to ${name || 'another region'}`],
   send: ['发往参保地', 'Send to the home region'],
+  sendAnyway: ['不更正，仍然发送', 'Send anyway'],
   confirmSend: ['发送账单', 'Send the bill'],
   sendEffect: [
     '参保地的保险公司将把赔款转账给患者。发送后不能撤回，本次就诊也不能再在本地理赔。',
@@ -48,7 +49,10 @@ export const regionWords = defineWords({
     `Transfers of ${sum} in all are noted, with reference ${reference}.`,
   ],
   rest: (sentence: string) => [`此后的差额：${sentence}`, `For the change since then: ${sentence}`],
-  sumChanged: ['合计已有变动，本次未登记。请核对新的金额。', 'The sum has changed, so nothing was noted. Check the new amount.'],
+  differs: (stay: string, credited: string, listed: string) => [
+    `就诊 ${stay} 应付医院 ${credited}，对账单却为 ${listed}。如持续不符，请联系结算中心。`,
+    `Stay ${stay} was credited ${credited}, but the accounts have ${listed}. If this lasts, ask the office.`,
+  ],
   referenceUsed: ['该流水号已经登记过。', 'This reference is noted already.'],
 
   directory: ['地区名录', 'Regions'],

@@ -1,0 +1,75 @@
+"""Bills and sums that change between two messages to an office."""
+
+import pathlib
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from support import network
+from support.network import check
+from support.region_scenes import A, B, BILL, BY_TOWN, BY_TOWN_LATER, SMALLER, TO_HOME, TOWN, Patient, World, expect, play
+from support.settlement_files import text
+
+REFUND = 700_000
+PAID = SMALLER + REFUND
+
+
+def changed_sum(w):
+    patient, paid = Patient(w, TOWN), ("--paid", "Ningbo", "BANK-1")
+    patient.settle_and_leave()
+    expect(w.accounts(A)["Ningbo"], sum_fen=BY_TOWN)
+    Patient(w, TOWN).settle_and_leave()
+    for _ in range(2):
+        patient.refused("has changed", "region", "account", "--month", f"{w.days.today:%Y-%m}", *paid)
+    expect(w.accounts(A, None, *paid, "--amount", text(BY_TOWN))["Ningbo"], sum_fen=2 * BY_TOWN, paid_fen=BY_TOWN, state="open")
+    w.accounts(A)
+    expect(w.accounts(A, None, "--paid", "Ningbo", "BANK-2")["Ningbo"], state="paid")
+
+
+def refund_in_silence(w, *first):
+    patient = Patient(w, TOWN)
+    w.proxy.set("cut", first=list(first))
+    expect(patient.settle(), office="waiting")
+    patient.leave(BILL)
+    patient.run("discharge", patient.file(SMALLER), "--anyway", "--refund", text(REFUND))
+    w.proxy.set("pass")
+    patient.until(patient.show, office="answered", complete=True, bill_version=2)
+    return patient
+
+
+def refund_after_lost_answer(w):
+    patient = refund_in_silence(w, "pass", "lose_answer")
+    expect(patient.show(), paid_fen=PAID, due_now_fen=-REFUND - BY_TOWN_LATER, receipt_missing=False)
+
+
+def refund_after_lost_bill(w):
+    patient = refund_in_silence(w, "pass")
+    expect(patient.show(), receipt_missing=True, due_now_fen=0)
+    expect(patient.leave(PAID), receipt_missing=False, due_now_fen=-REFUND)
+
+
+def faults_of_a_later_preview(w):
+    first, second = Patient(w, TOWN), Patient(w, TOWN, hospital=B)
+    first.settle_and_leave()
+    second.number = first.number
+    second.discharge()
+    expect(second.run("stay", "send", second.stay, *TO_HOME), office="rejected")
+    check("invoice_already_reported" in second.open_point()["region"]["note"], "the fault is an open point")
+    check(not w.accounts(B), "the hospital has exported no stay")
+    second.run("stay", "send", second.stay, *TO_HOME, "--anyway")
+    check(w.accounts(B), "--anyway exports it")
+
+
+def corrected_days(w):
+    patient = Patient(w, TOWN)
+    covered, patient.day = patient.day, "2026-01-05"
+    patient.discharge()
+    patient.refused("no policy", "stay", "send", patient.stay, *TO_HOME)
+    patient.day = covered
+    patient.discharge()
+    patient.until(patient.show, office="answered", bill_version=2, by_bank_fen=[BY_TOWN])
+
+
+SCENES = [changed_sum, refund_after_lost_answer, refund_after_lost_bill, faults_of_a_later_preview, corrected_days]
+
+if __name__ == "__main__":
+    network.main(lambda _, options: play(lambda *given: World(*given, insurers=1), SCENES, options), first=0)

@@ -1,0 +1,105 @@
+#include "node/regions/hospital/amount_checks.h"
+
+#include "node/claims/counter/exported_stays.h"
+#include "support/catch.h"
+
+namespace baolian::node::regions {
+namespace {
+
+/// Of a bill with 1,000 open.
+Split office_split(std::uint64_t payout, std::int64_t credit, std::int64_t paid, std::int64_t due) {
+  Split out;
+  out.total = 1500;
+  out.public_funds = 500;
+  SplitPayer& payer = out.payers.emplace_back();
+  payer.state = PayerState::agreed;
+  payer.pays_fen = payout;
+  payer.to_hospital_fen = credit;
+  out.patient_pays_fen = payout < 1000 ? 1000 - payout : 0;
+  out.paid_fen = paid;
+  out.due_now_fen = due;
+  return out;
+}
+
+TEST_CASE("honest splits of an office fit the bill", "[regions]") {
+  CHECK(fits_bill(office_split(300, 300, 0, 700), 1000));
+  CHECK(fits_bill(office_split(300, 0, 1000, 0), 1000));      // paid by bank
+  CHECK(fits_bill(office_split(1200, 1200, 0, -200), 1000));  // a benefit above the bill
+  CHECK(fits_bill(office_split(300, -100, 1000, 0), 1000));   // the insurer must restore a charge
+  Split overpaid = office_split(300, 300, 900, -150);
+  overpaid.patient_gets_back_fen = 200;
+  overpaid.certain_fen = 150;
+  CHECK(!fits_bill(overpaid, 1000));
+  overpaid.payers[0].kept_fen = 50;
+  CHECK(fits_bill(overpaid, 1000));
+  Split wrong_person = office_split(300, -100, 700, -600);
+  wrong_person.total = wrong_person.public_funds = wrong_person.patient_pays_fen = 0;
+  wrong_person.payers[0].state = PayerState::no_answer;
+  wrong_person.patient_gets_back_fen = 700;
+  CHECK(fits_bill(wrong_person, 0));
+}
+
+TEST_CASE("an office cannot choose the patient's amounts", "[regions]") {
+  for (const std::int64_t due : {-5'000'000, 0, 699, 701})
+    CHECK(!fits_bill(office_split(300, 300, 0, due), 1000));
+  for (const auto amount :
+       {&Split::patient_gets_back_fen, &Split::patient_pays_more_fen, &Split::certain_fen}) {
+    Split split = office_split(300, 300, 700, 0);
+    split.*amount = 1;
+    CHECK(!fits_bill(split, 1000));
+  }
+  Split split = office_split(300, 300, 0, 700);
+  CHECK(!fits_bill(split, 0));
+  split.total = split.public_funds = 0;
+  CHECK(fits_bill(split, 1000));
+  CHECK(!fits_bill(split, 2000));
+  split.patient_pays_fen = 1;
+  CHECK(!fits_bill(split, 1000));
+  CHECK(!has_possible_amounts(office_split(UINT64_MAX, 0, 0, 0)));
+}
+
+TEST_CASE("an office cannot invent a receipt", "[regions]") {
+  ExportedBill bill;
+  bill.money.versions = {{1, 1200, 1200}, {2, 1000, 1000, 150}};
+  const auto supports = [&](std::int64_t paid) {
+    return bill.supports_payment(office_split(0, 0, paid, 1000 - paid), 1200);
+  };
+  CHECK(supports(1150));
+  CHECK(!supports(1201));
+  CHECK(!supports(0));
+  bill.receipt = ExportReceipt{.paid = 900, .bill_version = 1};
+  CHECK(supports(850));
+  CHECK(!supports(849));
+  CHECK(!supports(901));
+  bill.receipt->bill_version = 2;
+  CHECK(supports(900));
+  CHECK(!supports(850));
+}
+
+TEST_CASE("a credit that the accounts lack is a difference", "[regions]") {
+  const EncounterId stay{};
+  const std::map<EncounterId, CreditedStay> stays{{stay, {{stay, "ZY-1", 300}, 5, 6}}};
+  const auto account = [&](std::uint16_t month, std::int64_t amount) {
+    return Account{.month = month, .rows = {{.stay = stay, .difference_fen = amount}}};
+  };
+  CHECK(differing_stays(stays, {}, 5).size() == 1);
+  CHECK(differing_stays(stays, {}, 4).empty());
+  CHECK(differing_stays(stays, {}, 7).empty());
+  CHECK(differing_stays(stays, {account(5, 600), account(6, -300)}, 5).empty());
+  CHECK(differing_stays(stays, {account(4, 300)}, 5).size() == 1);
+  CHECK(differing_stays(stays, {account(5, 300), account(9, -100)}, 9)
+            .at(0)
+            .amounts.in_accounts_fen == 200);
+}
+
+TEST_CASE("a transfer pays the sum that was seen or stated", "[regions]") {
+  CHECK(*transferred_sum({}, 300, 300) == 300);
+  CHECK(!transferred_sum({}, 300, 500));
+  CHECK(!transferred_sum({}, std::nullopt, 500));
+  CHECK(*transferred_sum({.amount_fen = 300}, 500, 500) == 300);
+  CHECK(*transferred_sum({.amount_fen = 300, .hospital_pays = true}, std::nullopt, 0) == -300);
+  CHECK(!transferred_sum({.amount_fen = UINT64_MAX}, 1, 1));
+}
+
+}  // namespace
+}  // namespace baolian::node::regions
