@@ -11,7 +11,8 @@ from datetime import date, timedelta
 from support.network import bundles, check
 from support.regions import HOME, OFFICE, Regions
 from support.settlement_files import text
-from support.settlement_network import bill, calendar, person_number, publish_examples
+from support.settlement_network import bill, calendar, publish_examples
+from traffic import made_up_person
 
 A, B = "hospital-a", "hospital-b"
 TOWN, INDEMNITY = "insurer-0", "insurer-1"
@@ -71,7 +72,7 @@ class Patient:
 
     def __init__(self, world, *insurers, hospital=A, product=None):
         self.world, self.hospital, self.day = world, hospital, world.days.today.isoformat()
-        self.person = person_number(next(NUMBERS))
+        self.person = made_up_person(9_200_000 + next(NUMBERS))
         self.number = f"ZY-{next(NUMBERS):06}"
         self.stay, self.has_invoice_code, self.details = "", True, {}
         for insurer in insurers:
@@ -171,9 +172,9 @@ def play(make_world, scenes, options):
                 try:
                     scene(world)
                     print(f"{scene.__name__}: ok, {time.monotonic() - begin:.1f} s", flush=True)
-                except Exception:
+                except Exception as error:
                     failed.append(scene)
-                    print(f"{scene.__name__}: FAILED\n{traceback.format_exc()}", flush=True)
+                    print(f"{scene.__name__}: FAILED in line {traceback.extract_tb(error.__traceback__)[1].lineno}: {error!r}", flush=True)
                     world.mend()
             for region, name in ((world.home, OFFICE), (world.away, A)) if failed else ():
                 print(f"--- {name}\n{region.net.tail(name)}")

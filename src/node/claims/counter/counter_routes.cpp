@@ -181,7 +181,10 @@ contracts::RecordsRead own_bill_reading(const ApiCall& call, const EncounterId& 
   reading.purpose = is_clerk ? contracts::Purpose::hoperat : contracts::Purpose::treat;
   reading.basis = {contracts::BasisKind::care, contracts::id_cast<Hash>(stay)};
   reading.vault = services.vault_member;
-  reading.originator = {services.self, call.member.member.id, contracts::SignedBy::institution};
+  // An office acts as its gateway, which also sends the operation.
+  const bool signs = call.member.member.signing_key == services.gateway_key().public_key();
+  reading.originator = {services.self, call.member.member.id,
+                        signs ? contracts::SignedBy::member : contracts::SignedBy::institution};
   reading.mode = call.member.member.kind == ledger::MemberKind::system
                      ? contracts::ReadMode::automatic
                      : contracts::ReadMode::human;

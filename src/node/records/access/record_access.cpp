@@ -63,6 +63,12 @@ Error destroyed_error(const ledger::Genesis& genesis, TimeMs erased_at, const st
                                    " at the person's request, and " + by + " has destroyed it");
 }
 
+/// The gateway sends the operation, so it has signed an access of its own.
+contracts::SignedBy signer_of_access(const NodeKeys& keys, const contracts::MemberState& member) {
+  const bool is_gateway = member.member.signing_key == keys.member(key_name::kGateway).public_key();
+  return is_gateway ? contracts::SignedBy::member : contracts::SignedBy::institution;
+}
+
 }  // namespace
 
 Result<void> RecordAccess::check_not_destroyed(const RecordRef& record) const {
@@ -104,11 +110,7 @@ Result<ledger::Operation> RecordAccess::question_operation(const contracts::Memb
                           parts_.keys.salt_of("audit-question", id)};
   parts_.store.put(kAuditQuestions, commitment_of(kept), kept);
   contracts::RecordsList asked;
-  // The gateway sends the operation, so it has signed a question of its own.
-  const bool is_gateway =
-      member.member.signing_key == parts_.keys.member(key_name::kGateway).public_key();
-  asked.originator = {parts_.self, member.member.id,
-                      is_gateway ? contracts::SignedBy::member : contracts::SignedBy::institution};
+  asked.originator = {parts_.self, member.member.id, signer_of_access(parts_.keys, member)};
   asked.query = commitment_of(kept);
   return contracts::make_operation(asked, id);
 }
@@ -151,7 +153,7 @@ Result<Height> RecordAccess::record_letter(const contracts::MemberState& member,
     reading.purpose = is_asked ? contracts::Purpose::patrqt : contracts::Purpose::hpaymt;
     reading.basis = {contracts::BasisKind::care, contracts::id_cast<Hash>(claim->encounter)};
     reading.vault = parts_.vault_member;
-    reading.originator = {parts_.self, member.member.id, contracts::SignedBy::institution};
+    reading.originator = {parts_.self, member.member.id, signer_of_access(parts_.keys, member)};
     reading.mode = mode_of(member);
     TRY(outcomes, record(key_name::kGateway,
                          {contracts::make_operation(reading, crypto::random_id<RequestId>())}));
@@ -426,7 +428,7 @@ Result<ClaimView> RecordAccess::view_payouts(const contracts::MemberState& perso
   contracts::RecordsRead reading;
   reading.purpose = contracts::Purpose::hoperat;
   reading.vault = parts_.vault_member;
-  reading.originator = {parts_.self, person.member.id, contracts::SignedBy::institution};
+  reading.originator = {parts_.self, person.member.id, signer_of_access(parts_.keys, person)};
   reading.mode = mode_of(person);
   const bool is_adjuster = person.has(Role::claims_adjuster);
   // Only its claim opens an erased bill, and the account needs all bills.

@@ -49,7 +49,7 @@ Result<OfficeClient::Recorded> OfficeClient::record(const ChainId& home, const M
   if (!gateway) return fail(Errc::busy, "the gateway's key is no member of the chain");
   contracts::RecordsExport content;
   content.employee = {services_.self, clerk.value_or(gateway->member.id),
-                      contracts::SignedBy::institution};
+                      clerk ? contracts::SignedBy::institution : contracts::SignedBy::member};
   content.home = home;
   content.message = request.commitment();
   if (message.stay) {
