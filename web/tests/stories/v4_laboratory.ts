@@ -43,7 +43,6 @@ story('an actuary asks the laboratory, the bureau approves, and the answer opens
   await officer.getByText('deductible <b>').click();
   await press(officer, 'Approve');
   await see(officer, 'repeat another line');
-  assert(await officer.getByRole('button', { name: 'Approve' }).isDisabled());
   await check(officer, 'laboratory-doubt');
   await officer.getByLabel('I have checked this').check();
   await press(officer, 'Approve');

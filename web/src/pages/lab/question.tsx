@@ -21,11 +21,12 @@ function Decision({ lab, of, reload }: { lab: Lab; of: Shown; reload: () => void
   useRefresh(reload, PROGRESS_MS);
   if (!of.may_approve) return null;
   const left = budgetLeft(lab, of.choices.to, of.choices.year);
+  const keys = of.doubts.map(({ key }) => key).filter((key) => accepted[key]);
+  // An officer who has corrected the file approves again without accepting its doubts.
+  const mustAccept = !of.error && keys.length < of.doubts.length;
   const decide = (isApproved: boolean) =>
     write.run(async (client) => {
-      const body = isApproved
-        ? { anyway: of.doubts.map(({ key }) => key).join() || undefined }
-        : { refuse: publicReason(reason) };
+      const body = isApproved ? { anyway: keys.join() || undefined } : { refuse: publicReason(reason) };
       await client.post('/v1/lab/questions/{id}/approval', { path: { id: of.question }, body });
       reload();
     });
@@ -51,11 +52,7 @@ function Decision({ lab, of, reload }: { lab: Lab; of: Shown; reload: () => void
       ))}
       <TextField label={words.whyRefused} hint={words.isPublic} value={reason} onChange={setReason} />
       <div class="row">
-        <WriteButton
-          write={write}
-          disabled={Boolean(reason.trim()) || of.doubts.some(({ key }) => !accepted[key])}
-          onClick={() => decide(true)}
-        >
+        <WriteButton write={write} disabled={Boolean(reason.trim()) || mustAccept} onClick={() => decide(true)}>
           {words.approve}
         </WriteButton>
         <WriteButton write={write} class="" disabled={!reason.trim()} onClick={() => decide(false)}>
