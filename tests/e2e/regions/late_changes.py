@@ -44,7 +44,7 @@ def refund_after_lost_answer(w):
 def refund_after_lost_bill(w):
     patient = refund_in_silence(w, "pass")
     expect(patient.show(), receipt_missing=True, due_now_fen=0)
-    expect(patient.leave(PAID), receipt_missing=False, due_now_fen=-REFUND)
+    expect(patient.run("counter", "leave", patient.stay, "--paid", text(PAID), "--above-bill"), receipt_missing=False, due_now_fen=-REFUND)
 
 
 def faults_of_a_later_preview(w):
@@ -66,7 +66,7 @@ def corrected_days(w):
     patient.refused("no policy", "stay", "send", patient.stay, *TO_HOME)
     patient.day = covered
     patient.discharge()
-    patient.until(patient.show, office="answered", bill_version=2, by_bank_fen=[BY_TOWN])
+    patient.until(lambda: patient.run("counter", "show", patient.number), office="answered", bill_version=2, by_bank_fen=[BY_TOWN])
 
 
 SCENES = [changed_sum, refund_after_lost_answer, refund_after_lost_bill, faults_of_a_later_preview, corrected_days]
