@@ -14,7 +14,7 @@ import tempfile
 from pathlib import Path
 from typing import Iterator
 
-from support import settlement_histories, settlement_nodes, settlement_properties
+from support import settlement_histories, settlement_nodes, settlement_properties, settlement_regions
 from support.settlement_files import ROOT, BadFile, Case, Played, differences, random_histories, read_cases
 
 ENGINE = "baolian_engine_cases"
@@ -58,15 +58,30 @@ def chosen_cases(options: argparse.Namespace, scratch: Path) -> list[Case]:
     for case in cases:
         if case.is_history != (options.protocol_version >= 4):
             raise BadFile(f"{case.name} is no case of protocol version {options.protocol_version}: those of version 4 state `granted` in their totals")
-    if options.orders and options.protocol_version < 4:
-        raise BadFile("--orders needs cases of protocol version 4")
+    if (options.orders or options.region) and options.protocol_version < 4:
+        raise BadFile(f"{'--orders' if options.orders else '--region'} needs cases of protocol version 4")
     return [case.in_order(number + 1) for case in cases for number in range(options.orders)] or cases
+
+
+def for_two_regions(cases: list[Case]) -> list[Case]:
+    out = []
+    for case in cases:
+        if reason := settlement_regions.reason_to_skip(case):
+            print(f"{case.name} skipped: {reason}", flush=True)
+        else:
+            out.append(case)
+    if not out:
+        raise BadFile("no case is left for --region")
+    return out
 
 
 def play(options: argparse.Namespace, scratch: Path) -> int:
     cases = chosen_cases(options, scratch)
     if options.engine:
         outcomes = play_on_engine(cases, find_programs(options.programs, [ENGINE]))
+    elif options.region:
+        cases = for_two_regions(cases)
+        outcomes = settlement_regions.play(cases, find_programs(options.programs, settlement_nodes.PROGRAMS), options)
     else:
         on_nodes = settlement_histories.play if cases[0].is_history else settlement_nodes.play
         outcomes = on_nodes(cases, find_programs(options.programs, settlement_nodes.PROGRAMS), options)
@@ -84,6 +99,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--cases", metavar="FILE", nargs="+", type=Path, default=[], help="case files; their products are in products/ beside them")
     parser.add_argument("--engine", action="store_true", help="play on the engine alone, without nodes")
+    parser.add_argument("--region", action="store_true", help="version 4: the hospitals are on a second network, and settle through an office")
     parser.add_argument("--only", metavar="NAME", nargs="+", default=[], help="names of cases; * stands for any text")
     parser.add_argument("--years", metavar="N", type=int, default=0, help="also play so many random years of the second calculator")
     parser.add_argument("--protocol-version", metavar="N", type=int, choices=(3, 4), help="3 or 4 (default: that of the first case)")
@@ -100,6 +116,8 @@ def main() -> int:
     options = parser.parse_args()
     if not options.cases and not options.seeds and options.years < 1 and options.histories < 1:
         parser.error("name case files with --cases, or a number of --years or --histories")
+    if options.region and (options.engine or options.orders or options.histories or options.seeds):
+        parser.error("--region plays case files on real nodes; leave out --engine, --orders, --histories and --seeds")
     if options.skip_missing and (missing := [str(path) for path in options.cases if not path.exists()]):
         print(f"not run: {', '.join(missing)} not found")
         return SKIPPED

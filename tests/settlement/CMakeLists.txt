@@ -16,8 +16,10 @@ add_test(NAME payouts_receipts COMMAND ${play} --engine --quiet --seeds 3540 686
 add_test(NAME payouts_orders COMMAND ${play} --engine --quiet --histories 400 --orders 3)
 add_test(NAME e2e_payouts_cases COMMAND ${play} --skip-missing --cases ${CMAKE_SOURCE_DIR}/../shared/data/payouts/cases.json
          --only late-1 year-4 receipt-1 cover-4)
+add_test(NAME e2e_payouts_region COMMAND ${play} --region --skip-missing --cases ${CMAKE_SOURCE_DIR}/../shared/data/payouts/cases.json
+         --only late-1 year-4 receipt-1)
 add_test(NAME e2e_payouts_orders COMMAND ${play} --seed 31 --histories 2 --orders 2)
 set_tests_properties(settlement_engine settlement_years e2e_settlement_cases
-                     payouts_cases payouts_histories payouts_receipts payouts_orders e2e_payouts_cases e2e_payouts_orders
+                     payouts_cases payouts_histories payouts_receipts payouts_orders e2e_payouts_cases e2e_payouts_orders e2e_payouts_region
                      PROPERTIES LABELS script TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
-set_tests_properties(e2e_settlement_cases e2e_payouts_cases e2e_payouts_orders PROPERTIES LABELS e2e COST 100)
+set_tests_properties(e2e_settlement_cases e2e_payouts_cases e2e_payouts_orders e2e_payouts_region PROPERTIES LABELS e2e COST 100)

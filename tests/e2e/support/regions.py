@@ -1,6 +1,6 @@
 """Two regions on one machine: a home with an office and insurers, and a region of treatment.
 
-Only the bureaus vote, so any other node can fail. Hospitals reach the office through a Proxy.
+By default only the bureaus vote, so any other node can fail. Hospitals reach the office through a Proxy.
 """
 from __future__ import annotations
 
@@ -41,6 +41,8 @@ class Proxy:
         self.fates: Sequence[str] = ("pass",)
         self.first: list[str] = []
         self.seen: list[str] = []  # the fates of all connections so far
+        self.passed = {"request": 0, "answer": 0}  # bytes
+        self.counting = threading.Lock()
         self.random = random.Random(seed)
         self.open: set[socket.socket] = set()
         self.listener = socket.create_server((LOOPBACK, 0), backlog=256)
@@ -102,6 +104,8 @@ class Proxy:
                 if loses_answer and target is client and sent > self.REQUEST_BYTES:
                     lost += len(data)
                 else:
+                    with self.counting:
+                        self.passed["request" if target is server else "answer"] += len(data)
                     target.sendall(data)
         self.end(client, server)
 
@@ -110,12 +114,13 @@ class Region(City):
     """A City of version 4. `others`: the kinds of its nodes besides `bureau` and the insurers."""
 
     def __init__(self, programs: argparse.Namespace, code: str, name: str, insurers: int, others: dict[str, str],
-                 options: Sequence[str] = (), **more: Any) -> None:
+                 options: Sequence[str] = (), all_vote: bool = False, **more: Any) -> None:
         self.insurers = [f"insurer-{index}" for index in range(insurers)]
         observers = others | dict.fromkeys(self.insurers, "insurer")
         self.nodes = ["bureau", *observers]
         self.net = network.Network(programs, protocol_version=4, options=["--name", name, *options], **more, institutions=[
-            "bureau:bureau:medical_insurance+regulator:vote", *(f"{node}:{node}:{kinds}:observe" for node, kinds in observers.items())])
+            "bureau:bureau:medical_insurance+regulator:vote",
+            *(f"{node}:{node}:{kinds}:{'vote' if all_vote else 'observe'}" for node, kinds in observers.items())])
         self.questions = Questions(programs.load, ANSWER_MS)
         self.patience = 60.0
         self.paused = set()

@@ -133,10 +133,13 @@ class Person:
             claim["identifier"][1]["value"] = f"{self.serial}-{invoice['number']}"
         return out
 
+    def settle_first(self, reporter: str, bundle: Json) -> Json:
+        return self.city.settle(reporter, bundle, anyway=True)
+
     def report(self, step: Json) -> None:
         stay = self.stays[step["stay"]] = Stay(f"ZY-{next(self.site.numbers):06}", self.number, self.nodes[step["by"]])
         if step.get("at_counter"):
-            stay.id = self.city.settle(stay.reporter, self.bundle(step), anyway=True)["stay"]
+            stay.id = self.settle_first(stay.reporter, self.bundle(step))["stay"]
             return
         clerk = f"{stay.reporter}-registrar"
         report, = self.city.ask(clerk, f"/v1/discharges?anyway=1&paid={open_amount(step['invoices'])}", self.bundle(step))["discharges"]
@@ -375,9 +378,8 @@ class Rounds:
         check(before == after, f"at rest, the logs of accesses and claims grew from {before} to {after}")
 
 
-@contextlib.contextmanager
-def network_for(cases: list[Case], programs: argparse.Namespace, version: int, keep: bool = False) -> Iterator[Rounds]:
-    """Histories share the nodes that they never stop. The nodes do not run yet."""
+def place_nodes(cases: list[Case]) -> tuple[int, list[str], list[str], list[dict[str, str]]]:
+    """The number of insurers, the shared hospitals, the other hospitals, and each history's nodes. Histories share the nodes that they never stop."""
     insurers = max(len(insurers_in(case)) for case in cases)
     hospitals = sorted({*HOSPITALS, *(step["by"] for case in cases for step in case.steps if "by" in step)})
     observers: list[str] = []
@@ -392,7 +394,18 @@ def network_for(cases: list[Case], programs: argparse.Namespace, version: int, k
                 nodes[name] = f"insurer-{insurers}"
                 insurers += 1
         places.append(nodes)
-    with calendar(programs, date.fromisoformat(min(one["from"] for case in cases for one in case.policies.values())) - timedelta(1)) as days:
+    return insurers, hospitals, observers, places
+
+
+def day_before_cover(cases: list[Case]) -> date:
+    return date.fromisoformat(min(one["from"] for case in cases for one in case.policies.values())) - timedelta(1)
+
+
+@contextlib.contextmanager
+def network_for(cases: list[Case], programs: argparse.Namespace, version: int, keep: bool = False) -> Iterator[Rounds]:
+    """The nodes do not run yet."""
+    insurers, hospitals, observers, places = place_nodes(cases)
+    with calendar(programs, day_before_cover(cases)) as days:
         city = City(programs, insurers, dict.fromkeys(hospitals, "hospital"), protocol_version=version, observers=observers)
         site = Site(city, {name: name for name in hospitals + observers})
         try:
@@ -408,8 +421,8 @@ def mark_overlaps(city: City) -> None:
         city.ask(f"{insurer}-compliance", "/v1/risk/rules", {"rules": json.dumps(rules)})
 
 
-def play_batch(cases: list[Case], folder: Path, options: argparse.Namespace) -> list[Played]:
-    with network_for(cases, programs_in(folder), options.protocol_version, options.keep) as rounds:
+def play_batch(cases: list[Case], folder: Path, options: argparse.Namespace, network: Callable = network_for) -> list[Played]:
+    with network(cases, programs_in(folder), options.protocol_version, options.keep) as rounds:
         try:
             rounds.city.start()
             rounds.city.patience = options.patience
@@ -422,7 +435,7 @@ def play_batch(cases: list[Case], folder: Path, options: argparse.Namespace) -> 
         return [person.played for person in rounds.persons]
 
 
-def play(cases: list[Case], folder: Path, options: argparse.Namespace) -> Iterator[tuple[Case, Played]]:
+def play(cases: list[Case], folder: Path, options: argparse.Namespace, network: Callable = network_for) -> Iterator[tuple[Case, Played]]:
     batches: list[list[Case]] = []
     for case in cases:
         fitting = [batch for batch in batches if len(batch) < HISTORIES_MAX and sum(len(stopped_in(one)) for one in [*batch, case]) <= OWN_NODES_MAX]
@@ -432,5 +445,5 @@ def play(cases: list[Case], folder: Path, options: argparse.Namespace) -> Iterat
             batches.append([case])
     # Each network has its own clock, which is set in the environment of a process.
     with ProcessPoolExecutor(options.networks) as processes:
-        for batch, results in zip(batches, processes.map(play_batch, batches, itertools.repeat(folder), itertools.repeat(options))):
+        for batch, results in zip(batches, processes.map(play_batch, batches, itertools.repeat(folder), itertools.repeat(options), itertools.repeat(network))):
             yield from zip(batch, results)
