@@ -82,7 +82,7 @@ def insure_locally(w, *patients):
     control = Patient(w)
     control.discharge()
     w.away.enrol(LOCAL, w.local_product, [one.person for one in (*patients, control)], control.day, "2026-12-31")
-    control.until(control.show, pays_fen=[BY_INDEMNITY])
+    control.until(control.show, insurer_name=[LOCAL])
 
 
 def has_local_claim(w, patient):

@@ -42,7 +42,9 @@ class Offices(World):
 
     def evidence(self, hospital, done):
         target = f"/v1/audit/evidence?height={done['height']}&leaf={done['leaf']}&version=4"
-        return json.dumps(self.away.ask(f"{hospital}-compliance", target), ensure_ascii=False)
+        net, calls = self.away.net, self.file([{"method": "GET", "target": target, "body": ""}])
+        ran = net.run(net.programs.load, "--network", net.directory, "--calls", calls, "--profile", net.profile(f"{hospital}-compliance"))
+        return expect(json.loads(ran.stdout)[0], status=200)["body"]
 
     def export(self, hospital, operation):
         net = self.away.net
@@ -73,11 +75,11 @@ class Offices(World):
     def post(self, request):
         return self.send(json.dumps({"genesis": self.away.net.genesis.read_text(encoding="utf-8")} | request))
 
-    def source_record(self, split):
-        """The request that brought the newest bill, as the adjuster gets it."""
+    def source_record(self, split, reader=(f"{OFFICE}-registrar", "record", "read", "--purpose", "HOPERAT")):
+        """The request that brought the newest bill."""
         net, file = self.home.net, self.file(None).with_suffix(".source")
         (record,) = net.cli(ADJUSTER, "claim", "bill", split["payers"][0]["claim"])["bill"]["source_records"]
-        net.cli(ADJUSTER, "record", "request", record, "--purpose", "HPAYMT", "--output", file)
+        net.cli(*reader, record, "--output", file)
         return json.loads(file.read_text(encoding="utf-8"))
 
 
@@ -183,7 +185,9 @@ def invented_bill(w):
                              f"S-1,{OFFICE},{true.person},26000,800,,,,25000\n")
     for patient, number, state in ((true, "S-1", "agreed"), (invented, "S-2", "person_decides")):
         patient.details = {"settlement_number": number}
-        expect(patient.settle(BILL, 100_000, 80_000), state=[state])
+        split = expect(patient.settle(BILL, 100_000, 80_000), state=[state])
+    asked = w.source_record(split, (ADJUSTER, "record", "request", "--purpose", "HPAYMT"))
+    check(json.loads(asked["message"])["stay"] == invented.stay, "the adjuster of an open claim gets its source record")
 
 
 def removed_region(w):

@@ -104,9 +104,9 @@ class Patient:
         return self.run("counter", "settle", self.file(*amounts), *TO_HOME, "--wait-ms", wait_ms)
 
     def discharge(self, *amounts):
-        answer = self.run("discharge", self.file(*amounts), "--anyway")["discharges"][0]
-        self.stay = answer["encounter"]
-        return answer
+        self.run("discharge", self.file(*amounts), "--anyway")
+        if not self.stay:
+            self.run("counter", "show", self.number)
 
     def leave(self, paid):
         return self.run("counter", "leave", self.stay, "--paid", text(paid))
