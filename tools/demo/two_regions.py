@@ -145,7 +145,8 @@ class TwoRegions:
 
     def invite(self) -> None:
         bill = self.folder / "next-patient.json"
-        bill.write_text(json.dumps(bundles.copy_for(1, NEXT_PATIENT, "counter_bill"), ensure_ascii=False), encoding="utf-8")
+        stay = bundles.stay(1, NEXT_PATIENT, [("手术费", 56000, "A"), ("进口耗材", 40000, "C")], funds={"basic-pool": 44000})
+        bill.write_text(json.dumps(stay, ensure_ascii=False), encoding="utf-8")
         print("\nEverything held. Both networks run on. Stop them with: tools/demo.sh --stop")
         if not self.chengdu.has_pages():
             program, profile = self.chengdu.binaries / "baolian", self.chengdu.directory / f"profiles/{CLERK}.json"

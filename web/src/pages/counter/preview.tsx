@@ -17,6 +17,8 @@ export type Settled = PostAnswer<'/v1/counter/settle'>;
 
 /** The page that follows shows later answers as they come. */
 const WAIT_MS = 1000;
+/** That page asks another region less often. */
+const HOME_WAIT_MS = 2000;
 
 export const sendFile = async (client: Client, target: string, body?: Uint8Array) =>
   JSON.parse(await client.send({ method: 'POST', target, body }));
@@ -84,7 +86,7 @@ export function Settle({ content, home, isCorrection, hasFaults: known, write, o
   if (!wasRefused && write.error?.message.includes('bill_has_faults')) setRefused(true);
   const hasFaults = known || wasRefused;
   const settle = async (client: Client) => {
-    const query = { wait_ms: WAIT_MS, refund: refundOf(typed), anyway: hasFaults ? 1 : undefined, ...home };
+    const query = { wait_ms: home ? HOME_WAIT_MS : WAIT_MS, refund: refundOf(typed), anyway: hasFaults ? 1 : undefined, ...home };
     onSettled(await sendFile(client, withQuery('/v1/counter/settle', query), content));
   };
   const label = isCorrection ? settleWords.correct : settleWords.settle;

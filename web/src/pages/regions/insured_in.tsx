@@ -47,6 +47,8 @@ export function InsuredIn({ choice, isReported }: { choice: HomeChoice; isReport
     try {
       choice.confirm();
       setError(undefined);
+      // Enter then does the next step, and does not ask again.
+      (document.activeElement as HTMLElement | null)?.blur();
     } catch (refused) {
       setError(asProblem(refused));
     }

@@ -48,7 +48,7 @@ export const regionWords = defineWords({
     `已登记转账累计 ${sum}，流水号 ${reference}。`,
     `Transfers of ${sum} in all are noted, with reference ${reference}.`,
   ],
-  rest: (sentence: string) => [`此后的差额：${sentence}`, `For the change since then: ${sentence}`],
+  rest: (sentence: string) => [`尚余差额：${sentence}`, `Still open: ${sentence}`],
   differs: (stay: string, credited: string, listed: string) => [
     `就诊 ${stay} 应付医院 ${credited}，对账单却为 ${listed}。如持续不符，请联系结算中心。`,
     `Stay ${stay} was credited ${credited}, but the accounts have ${listed}. If this lasts, ask the office.`,
