@@ -139,7 +139,7 @@ bool has_open_money(const Services& services, const RecordId& bill) {
   if (!exported) return true;
   if (const auto& sent = *exported; sent && (sent->owes_message() || sent->task.split)) {
     return sent->owes_message() || sent->task.office_version != sent->newest.version ||
-           sent->task.split->is_open();
+           sent->task.split->is_open() || sent->missing_credit() > 0;
   }
   const auto account = patient_account(services, *stay, *money);
   const auto is_unconfirmed = is_refund_unconfirmed(services, *stay, *money);

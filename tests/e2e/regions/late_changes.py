@@ -69,7 +69,17 @@ def corrected_days(w):
     patient.until(lambda: patient.run("counter", "show", patient.number), office="answered", bill_version=2, by_bank_fen=[BY_TOWN])
 
 
-SCENES = [changed_sum, refund_after_lost_answer, refund_after_lost_bill, faults_of_a_later_preview, corrected_days]
+def fall_while_insurer_is_silent(w):
+    patient, rest = Patient(w, TOWN), BY_TOWN // 2
+    expect(patient.settle(), to_hospital_fen=[BY_TOWN])
+    w.home.pause(TOWN)
+    patient.run("counter", "settle", patient.file(rest), "--anyway", "--wait-ms", 0)
+    patient.until(patient.show, office="answered", bill_version=2, complete=False, to_hospital_fen=[BY_TOWN], due_now_fen=0)
+    w.home.resume(TOWN)
+
+
+SCENES = [changed_sum, refund_after_lost_answer, refund_after_lost_bill, faults_of_a_later_preview, corrected_days,
+          fall_while_insurer_is_silent]
 
 if __name__ == "__main__":
     network.main(lambda _, options: play(lambda *given: World(*given, insurers=1), SCENES, options), first=0)

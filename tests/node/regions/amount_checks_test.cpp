@@ -15,6 +15,7 @@ Split office_split(std::uint64_t payout, std::int64_t credit, std::int64_t paid,
   payer.state = PayerState::agreed;
   payer.pays_fen = payout;
   payer.to_hospital_fen = credit;
+  payer.by_bank_fen = static_cast<std::int64_t>(payout) - credit;
   out.patient_pays_fen = payout < 1000 ? 1000 - payout : 0;
   out.paid_fen = paid;
   out.due_now_fen = due;
@@ -56,6 +57,40 @@ TEST_CASE("an office cannot choose the patient's amounts", "[regions]") {
   split.patient_pays_fen = 1;
   CHECK(!fits_bill(split, 1000));
   CHECK(!has_possible_amounts(office_split(UINT64_MAX, 0, 0, 0)));
+}
+
+TEST_CASE("a payer's parts and state must fit the split", "[regions]") {
+  for (const std::int64_t credit : {-500, 100'000}) {
+    Split split = office_split(0, credit, 0, 1000 - credit);
+    split.payers[0].by_bank_fen = 0;
+    CHECK(!fits_bill(split, 1000));
+  }
+  Split split = office_split(300, 300, 0, 700);
+  split.complete = true;
+  CHECK(fits_bill(split, 1000));
+  split.payers[0].state = PayerState::no_answer;
+  CHECK(!fits_bill(split, 1000));
+}
+
+TEST_CASE("credits fall after a receipt only by the available money", "[regions]") {
+  for (const bool is_confirmed : {false, true}) {
+    ExportedBill bill;
+    bill.money.versions = {{1, 1500, 1000}};
+    bill.money.is_at_counter = false;
+    bill.take_split(office_split(800, 800, 0, 200), "first");
+    bill.receipt = ExportReceipt{.paid = 200, .bill_version = 1, .at = TimeMs{1}};
+    if (is_confirmed) bill.take_split(office_split(800, 800, 200, 0), "left");
+    bill.take_split(office_split(0, 0, 200, 800), "charged");
+    bill.receipt->at = TimeMs{2};
+    bill.take_split(office_split(0, 0, 200, 800), "again");
+    REQUIRE(bill.missing_credit() == 800);
+    CHECK(bill.task.basis->signed_answer == "first");
+    CHECK(bill.task.basis->is_confirmed == is_confirmed);
+    bill.money.versions.push_back({2, 800, 300});
+    CHECK(bill.missing_credit() == 100);
+    bill.receipt->paid = 300;
+    CHECK(bill.missing_credit() == 0);
+  }
 }
 
 TEST_CASE("an office cannot invent a receipt", "[regions]") {

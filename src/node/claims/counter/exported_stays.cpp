@@ -33,6 +33,10 @@ constexpr contracts::Words kHomePaysByBank{
     "账单未能在窗口即时结算，赔款将转账给患者，不在窗口抵扣",
     "the bill was not settled at the counter. Insurers pay the patient by bank, so the counter "
     "does not deduct their payouts"};
+constexpr contracts::Words kHomeTookCredit{
+    "患者结算后，参保地扣回的赔款超出可扣回金额。差额请勿向患者收取，请与参保地经办机构核对",
+    "after the patient paid, the office took back more than was available. Do not ask the patient "
+    "for the difference; settle it with the office"};
 constexpr contracts::Words kHomeRejected{"参保地拒收本账单：{}",
                                          "the office rejected the bill: {}"};
 
@@ -86,21 +90,43 @@ Result<Split> unanswered_split(const Services& services, const ExportedBill& bil
   return with_region(std::move(out), task, RegionState::waiting, note);
 }
 
+/// What the counter holds back for insurers, as claims::due_under_grants() does.
+std::int64_t claimable_in(const Split& split, bool is_of_other_person) {
+  std::int64_t out = 0;
+  for (const SplitPayer& one : split.payers) {
+    const auto amount = static_cast<std::int64_t>(
+        one.state == PayerState::agreed ? one.kept_fen : one.pays_fen.value_or(0));
+    out += is_of_other_person && !split.at_counter
+               ? std::clamp<std::int64_t>(one.to_hospital_fen, 0, amount)
+               : amount;
+  }
+  return out;
+}
+
 /// The payouts are the office's. Only the hospital knows who is at its counter, and what was paid.
 Result<Split> answered_split(const Services& services, const ExportedBill& bill, const Split& local,
                              Split out) {
   const bool is_paid_by_bank = local.at_counter && !out.at_counter;
   const bool has_newer_receipt = bill.has_unsent_receipt() && !bill.receipt->is_assumed;
   const bool has_own_payment = local.at_counter || has_newer_receipt || bill.owes_receipt();
+  const claims::BillVersion& own = bill.money.versions.back();
+  const auto open =
+      static_cast<std::int64_t>(bill.is_amount_known ? own.open : out.total - out.public_funds);
+  const std::int64_t due_at_office = out.due_now_fen;
+  const std::int64_t claimable = claimable_in(out, own.is_of_other_person);
   if (has_own_payment) {
     out.at_counter = local.at_counter;
     out.paid_fen = local.paid_fen;
     out.paid_is_assumed = local.paid_is_assumed;
     out.receipt_missing = false;
-    const auto open = static_cast<std::int64_t>(local.total == 0 ? out.total - out.public_funds
-                                                                 : bill.money.versions.back().open);
     out.due_now_fen = open - credited_in(out) - out.paid_fen;
     drop_correction(out);
+  }
+  // A refund needs both the office's word and the hospital's own records.
+  if (out.due_now_fen < 0) {
+    const std::int64_t due = open - credited_in(out) - out.paid_fen + claimable;
+    out.due_now_fen = std::min<std::int64_t>(std::max(due, due_at_office), 0);
+    if (out.due_now_fen != due_at_office) drop_correction(out);
   }
   TRY(const bool is_in_doubt, has_unrecorded_statement(services, bill.stay));
   // The node stopped or lost rows, and the office still waits for the patient.
@@ -123,6 +149,19 @@ Result<Split> answered_split(const Services& services, const ExportedBill& bill,
   }
   out.refund_unconfirmed = local.refund_unconfirmed;
   if (!local.number.empty()) out.number = local.number;
+  out.person = local.person;
+  out.admitted = local.admitted;
+  out.discharged = local.discharged;
+  out.reversed = local.reversed;
+  if (const std::int64_t missing = bill.missing_credit(); missing > 0 && bill.task.basis) {
+    out.due_now_fen -= missing;
+    out.patient_pays_fen -= std::min(out.patient_pays_fen, static_cast<std::uint64_t>(missing));
+    out = with_region(without_refund(std::move(out)), bill.task,
+                      bill.owes_message() ? RegionState::waiting : RegionState::answered,
+                      kHomeTookCredit);
+    if (out.region) out.region->signed_answer = bill.task.basis->signed_answer;
+    return out;
+  }
   if (bill.owes_message()) {
     return with_region(without_refund(std::move(out)), bill.task, RegionState::waiting,
                        kHomeIsUnconfirmed);
@@ -192,6 +231,40 @@ bool ExportedBill::supports_payment(const Split& split, std::int64_t assumed) co
   const std::uint64_t lowest =
       std::ranges::min(money.versions, {}, &claims::BillVersion::open).open;
   return split.due_now_fen == 0 || static_cast<std::int64_t>(lowest) - denied_by_refunds() <= paid;
+}
+
+std::int64_t ExportedBill::missing_credit() const {
+  if (!task.basis || !task.split || money.is_at_counter) return 0;
+  const ReceiptBasis& basis = *task.basis;
+  auto lowest = static_cast<std::int64_t>(money.versions.back().open);
+  std::int64_t highest = lowest;
+  for (const claims::BillVersion& one : money.versions) {
+    if (one.number < basis.bill_version) continue;
+    lowest = std::min(lowest, static_cast<std::int64_t>(one.open));
+    highest = std::max(highest, static_cast<std::int64_t>(one.open));
+  }
+  const std::int64_t paid = receipt ? std::max(basis.paid, receipt->paid) : basis.paid;
+  // The reversal for a wrong person undoes every credit, also one above the bill.
+  const std::int64_t freed =
+      lowest == 0 ? basis.credited : std::min(highest - lowest, basis.credited);
+  const auto available = std::max<std::int64_t>({0, freed, paid + basis.credited - lowest});
+  return std::max<std::int64_t>(basis.credited - available - credited_in(*task.split), 0);
+}
+
+void ExportedBill::take_split(Split split, std::string signed_answer) {
+  std::optional<ReceiptBasis>& basis = task.basis;
+  if (money.is_at_counter) {
+    basis.reset();  // here a charge has no bound
+  } else if (receipt && !receipt->is_assumed && task.split &&
+             (!basis || basis->receipt_at != receipt->at) && missing_credit() == 0) {
+    basis = ReceiptBasis{receipt->at, receipt->paid, task.split->bill_version,
+                         credited_in(*task.split), task.signed_answer};
+  }
+  const bool has_receipt =
+      basis && !split.at_counter && !split.paid_is_assumed && split.paid_fen == basis->paid;
+  task.split = std::move(split);
+  task.signed_answer = std::move(signed_answer);
+  if (basis && has_receipt && missing_credit() == 0) basis->is_confirmed = true;
 }
 
 bool ExportedBill::owes_receipt() const {

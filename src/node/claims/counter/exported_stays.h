@@ -15,6 +15,25 @@ constexpr auto enum_names(HomePolicy) {
   return std::to_array<std::string_view>({"not_asked", "found", "none"});
 }
 
+/// The office's split on which a receipt rested.
+struct ReceiptBasis {
+  TimeMs receipt_at{};
+  std::int64_t paid = 0;
+  std::uint32_t bill_version = 0;
+  std::int64_t credited = 0;
+  std::string signed_answer{};
+  bool is_confirmed = false;
+
+  FIELDS(ReceiptBasis){
+      FIELD(receipt_at, "when it was recorded"),
+      FIELD(paid, "by the receipt, minor units"),
+      FIELD(bill_version, "of the split"),
+      FIELD(credited, "to the hospital in the split, minor units"),
+      FIELD(signed_answer, at_most(SplitRegion::kSignedBytesMax), "with the split"),
+      FIELD(is_confirmed, "the office had the receipt while no credit was missing"),
+  };
+};
+
 /// The row stays when nothing is owed, because it has the office's split.
 struct ExportTask {
   static constexpr std::uint32_t kReasonBytesMax = 1024;
@@ -40,6 +59,7 @@ struct ExportTask {
   std::uint32_t previewed_version = 0;
   std::uint32_t anyway_version = 0;
   TimeMs credited_at{};
+  std::optional<ReceiptBasis> basis{};
 
   FIELDS(ExportTask){
       FIELD(home, "chain id"),
@@ -63,6 +83,7 @@ struct ExportTask {
       FIELD(previewed_version, "of the bill for which the home had no policy"),
       FIELD(anyway_version, "a clerk lets this one travel with faults; 0: none"),
       FIELD(credited_at, "when a split last changed the sum of the credits"),
+      FIELD(basis, "of the last receipt, or of an earlier one whose credits are missing"),
   };
 };
 
@@ -101,6 +122,10 @@ struct ExportedBill {
   /// Whether this hospital's records support the payment from which the office has computed.
   /// `assumed`: what counts as paid here without a receipt.
   bool supports_payment(const Split& split, std::int64_t assumed) const;
+  /// By how much the credits have fallen further than money was available since the receipt.
+  std::int64_t missing_credit() const;
+  /// Replaces the task's split, and keeps the one on which the receipt rested.
+  void take_split(Split split, std::string signed_answer);
   bool owes_receipt() const;
   bool owes_message() const;
   bool has_unsent_receipt() const { return receipt && receipt->at != task.sent_receipt; }

@@ -23,7 +23,7 @@ bool is_shown_within(const std::optional<std::uint64_t>& amount, std::int64_t mo
 bool has_possible_amounts(const Split& split) {
   const auto is_possible = [](const SplitPayer& one) {
     return is_possible_amount(one.to_hospital_fen) && is_possible_amount(one.kept_fen) &&
-           is_possible_amount(one.pays_fen.value_or(0));
+           is_possible_amount(one.by_bank_fen) && is_possible_amount(one.pays_fen.value_or(0));
   };
   return split.public_funds <= split.total && split.total <= contracts::kExpenseMax &&
          is_possible_amount(split.paid_fen) && is_possible_amount(split.due_now_fen) &&
@@ -33,6 +33,11 @@ bool has_possible_amounts(const Split& split) {
 bool fits_bill(const Split& split, std::uint64_t open) {
   // A restored office can lack the total. Its other amounts must still fit.
   if (split.total != 0 && split.total - split.public_funds != open) return false;
+  const auto is_consistent = [&](const SplitPayer& one) {
+    return std::cmp_equal(one.to_hospital_fen + one.by_bank_fen, one.pays_fen.value_or(0)) &&
+           (one.state == PayerState::agreed ? one.pays_fen.has_value() : !split.complete);
+  };
+  if (!std::ranges::all_of(split.payers, is_consistent)) return false;
   const std::int64_t due = split.due_now_fen;
   if (!is_shown_within(split.certain_fen, -due) ||
       !is_shown_within(split.patient_pays_more_fen, due) || split.patient_pays_at_most_fen > open) {

@@ -121,9 +121,15 @@ Result<std::map<ChainId, RegionAccounts::CreditedStays>> RegionAccounts::credite
     TRY(const auto task, find_export(services_, stay));
     const auto reported = contracts::find_encounter(services_.state(), stay);
     if (!task || !task->split || !reported) continue;
+    std::int64_t credited = credited_in(*task->split);
+    // Until the office has the receipt, insurers may charge any excess.
+    if (task->basis && task->basis->is_confirmed && credited < task->basis->credited) {
+      TRY(const auto bill, read_export(services_, stay));
+      if (bill) credited += bill->missing_credit();
+    }
     // The clocks of two chains can differ.
     out[task->home][stay] = {
-        {stay, task->split->number, credited_in(*task->split)},
+        {stay, task->split->number, credited},
         contracts::civil_month(day_of(TimeMs{reported->reported_at.value - kAccountHourMs})),
         contracts::civil_month(day_of(task->credited_at + kAccountHourMs))};
   }

@@ -197,7 +197,7 @@ struct NoteRegionTransfer {
       /// Without `amount_fen`, the present sum must be the one that this member was shown last.
       .summary = "Notes the bank transfer of one such account.",
       .roles = {Role::data_officer, Role::compliance},
-      .retry = Retry::runs_again,
+      .retry = Retry::kept_answer,
       .is_known_by_content = true,
   };
   struct In {

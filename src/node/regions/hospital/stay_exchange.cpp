@@ -9,6 +9,7 @@
 #include "node/regions/hospital/amount_checks.h"
 #include "node/runtime/scheduling/reconciler.h"
 #include "node/runtime/store/receipts.h"
+#include "node/runtime/store/stored_bills.h"
 
 namespace baolian::node::regions {
 namespace {
@@ -21,6 +22,15 @@ Error faults_at_home(const std::vector<BillFault>& faults) {
       "--anyway'.";
   for (const BillFault& one : faults) text += " " + one.code + ": " + one.text + ".";
   return fail(Errc::rejected, text);
+}
+
+/// Whether this node has lowered the receipt for a stated refund. It does so until the stay's first
+/// export is in a block.
+Result<bool> has_applied_refund(const Services& services, const EncounterId& stay) {
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported) return false;
+  TRY(const auto totals, services.store.get(kBillTotals, reported->record_list));
+  return totals && totals->never_paid != 0;
 }
 
 }  // namespace
@@ -63,7 +73,13 @@ Result<contracts::ClaimPayload> StayExchange::open_version(std::uint32_t version
 
 Result<void> StayExchange::check_split(const Answer& answer) const {
   if (answer.bill_version > bill.newest.version) return unfit_answer();
-  if (!answer.split) return ok();
+  if (!answer.split) {
+    if (answer.bill_version < bill.newest.version) return ok();
+    // Only a reversal that came first leaves the office without a stay.
+    const auto reported = contracts::find_encounter(services.state(), bill.stay);
+    if (reported && reported->invoices.empty() && !bill.task.split) return ok();
+    return fail(Errc::busy, "the office has the bill, but names no split");
+  }
   const Split& split = *answer.split;
   if (split.stay != bill.stay || split.bill_version != answer.bill_version || split.region ||
       split.currency != services.genesis.currency || !has_possible_amounts(split)) {
@@ -90,8 +106,7 @@ Result<void> StayExchange::ask(const Message& message) {
   if (reply.answer.split) {
     if (!task.split || credited_in(*task.split) != credited_in(*reply.answer.split))
       task.credited_at = task.answered_at;
-    task.split = std::move(reply.answer.split);
-    task.signed_answer = std::move(reply.signed_answer);
+    bill.take_split(*std::move(reply.answer.split), std::move(reply.signed_answer));
   }
   if (message.kind == MessageKind::bill) note = reply.answer.note;
   if (task.office_version < message.bill_version) return unfit_answer();
@@ -161,6 +176,12 @@ Result<void> StayExchange::send_bill(std::uint32_t version) {
     if (bill.receipt) bill.receipt->is_assumed = true;
   }
   Message message = bill_message(version, *payload);
+  TRY(const bool may_count_twice, has_applied_refund(services, bill.stay));
+  if (message.refund_fen && may_count_twice) {
+    message.refund_fen.reset();
+    if (!bill.receipt || bill.receipt->bill_version < version)
+      services.store.put(kUnrecordedStatements, bill.stay, services.clock());
+  }
   Result<void> sent = ask(message);
   if (!sent && sent.error().code == Errc::rejected && message.paid_fen) {
     // A delayed message can have brought the patient to the office's counter. Then `leave` follows.
