@@ -74,7 +74,9 @@ Result<AnswerBills> bills_of(const Question& question, const Counts& counts) {
   const std::size_t rows = cell_count(question, rest[0]);
   const std::size_t bands = counts.size() / rows;
   AnswerBills out{
-      "person,birth,admitted,discharged,diagnosis,total,paid_by_basic,class_c,equal_persons\n"};
+      "person,birth,admitted,discharged,diagnosis,total,paid_by_basic,class_c,equal_persons,lab_"
+      "answer\n"};
+  std::vector<std::string> lines;
   double squares = 0;
   for (std::size_t band = 0, line = 0; band < bands; ++band) {
     const std::string birth = has_age && band != kUnknownAge
@@ -90,15 +92,20 @@ Result<AnswerBills> bills_of(const Question& question, const Counts& counts) {
       const std::string amount = fmt::format("{}.{:02}", fen / 100, fen % 100);
       out.sum_fen = contracts::add_limited(
           out.sum_fen, pricing::scaled(fen, static_cast<std::uint64_t>(persons), 1));
-      out.csv += fmt::format("{0},{1},{2}-07-01,{2}-07-01,,{3},0.00,{4},{5}\n", ++line, birth,
-                             question.year, amount,
-                             rest[0] == Dimension::outside_catalogue ? amount : "0.00", persons);
+      lines.push_back(
+          fmt::format("{0},{1},{2}-07-01,{2}-07-01,,{3},0.00,{4},{5}", ++line, birth, question.year,
+                      amount, rest[0] == Dimension::outside_catalogue ? amount : "0.00", persons));
       out.persons += static_cast<std::uint64_t>(std::exchange(persons, 0));
     }
   }
   out.noise_fen = static_cast<std::uint64_t>(std::sqrt(squares) *
                                              level_of(question.noise).deviation_hundredths / 100);
   out.suits_pricing = out.persons >= kPersonsForPricing && 100 * out.noise_fen <= out.sum_fen;
+  for (const std::string& line : lines) {
+    out.csv += fmt::format("{},{}{}{}\n", line, enum_name(rest[0]),
+                           question.only.empty() ? "" : "/" + question.only,
+                           out.suits_pricing ? "" : "/noisy");
+  }
   return out;
 }
 

@@ -4,12 +4,14 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <deque>
 #include <filesystem>
 #include <map>
 #include <set>
 
 #include "contracts/adjudication/rules.h"
+#include "contracts/calendar.h"
 #include "contracts/claims/payload.h"
 #include "core/file.h"
 #include "core/normalized_text.h"
@@ -18,6 +20,7 @@
 #include "node/insurance/pricing/bill_table.h"
 #include "node/insurance/pricing/growth.h"
 #include "node/lab/cells.h"
+#include "node/lab/stated_totals.h"
 
 namespace baolian::node::lab {
 namespace {
@@ -117,6 +120,9 @@ class PersonCounter {
   }
 
   Result<void> add(const input::SheetRow& row) {
+    totals_.add(sheet_.notes(), row);
+    if (!row.is_data) return ok();
+    if (row.fault.empty()) sheet_.notes().look_at(row.line, row.cells);
     ++out_.file.lines;
     const auto bill = columns_.read(row, options_);
     if (!bill) {
@@ -132,6 +138,7 @@ class PersonCounter {
         refunds_.emplace(std::pair(one.person, one.content), one);
       } else {
         bills_.push_back(one);
+        if (columns_.lacks_class_c(row)) shares_.without_class_c.add(one.total, 0);
       }
     }
     return ok();
@@ -158,6 +165,8 @@ class PersonCounter {
       shares_.left_out.add(one.second.total, one.second.class_c);
     }
     TRY(check_file());
+    shares_.contradicted_total = totals_.contradicted_line();
+    shares_.has_paid_by_basic = out_.file.paid_by_basic_fen > 0;
     out_.doubts = file_doubts(question_, std::move(shares_));
     out_.file.notes = sheet_.notes().summary();
     return std::move(out_);
@@ -194,17 +203,17 @@ class PersonCounter {
   void weigh_left_out(const input::SheetRow& row) {
     const input::TableNotes& notes = sheet_.notes();
     bool is_known = row.fault.empty() && row.cell(notes.width()).empty();
-    std::uint64_t highest = 0;
-    std::uint64_t class_c = 0;
+    double highest = 0;
+    double class_c = 0;
     for (std::size_t i = 0; i < notes.width(); ++i) {
       const std::string_view meaning = notes.meaning(i);
       if (meaning != "total" && meaning != "paid_by_basic" && meaning != "class_c") continue;
-      const auto amount = input::read_amount(row.cell(i), options_.minor_digits);
+      const auto amount = pricing::signed_fen(row.cell(i));
       if (!amount && meaning == "total") is_known = false;
-      if (amount) highest = std::max(highest, *amount);
-      if (amount && meaning == "class_c") class_c = *amount;
+      if (amount) highest = std::max(highest, std::abs(*amount));
+      if (amount && meaning == "class_c") class_c = std::abs(*amount);
     }
-    shares_.left_out.add(highest, class_c);
+    shares_.left_out.add({1, highest, class_c});
     if (!is_known && shares_.first_without_amount == 0) shares_.first_without_amount = row.line;
   }
 
@@ -278,6 +287,7 @@ class PersonCounter {
       if (bill.equal_persons != persons)
         return fail(Errc::bad_argument,
                     fmt::format("line {}: {}", bill.line, pricing::kEqualPersonsDiffer));
+      ++shares_.months[contracts::civil_month(bill.discharged) % 12];
       shares_.counted.add(bill.total, bill.class_c);
       add_to(out_.file.total_fen, bill.total);
       add_to(out_.file.paid_by_basic_fen, bill.paid_by_basic);
@@ -324,6 +334,7 @@ class PersonCounter {
   std::deque<CountedBill> bills_;  ///< a vector would need room for a copy when it grows
   /// By person and content.
   std::multimap<std::pair<std::uint64_t, std::uint64_t>, CountedBill> refunds_;
+  StatedTotals totals_;
   FileShares shares_;
   ExactCounts out_;
 };
@@ -384,7 +395,7 @@ Result<ExactCounts> count_persons(const Question& question, const std::string& p
   TRY(counter.find_columns());
   for (std::size_t rows = 0;; ++rows) {
     if (progress && rows % 4096 == 0) TRY(progress(sheet.percent_read()));
-    TRY(const std::optional<input::SheetRow> row, sheet.next_data());
+    TRY(const std::optional<input::SheetRow> row, sheet.next());
     if (!row) break;
     TRY(counter.add(*row));
   }

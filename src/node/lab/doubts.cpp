@@ -13,6 +13,7 @@ namespace baolian::node::lab {
 namespace {
 
 constexpr std::uint64_t kSmallCellsHundredths = 200;
+constexpr double kLinesToJudgeYear = 300;
 constexpr double kCommonCountyLines = 100;
 constexpr std::size_t kCountiesNamedInDoubt = 12;
 
@@ -52,6 +53,37 @@ Doubts county_doubts(const Question& question, const std::map<std::string, LineS
              county_list(unnamed)});
   }
   return out;
+}
+
+bool needs_class_c(Dimension one) { return is_amount(one) && one != Dimension::open; }
+bool needs_paid_by_basic(Dimension one) {
+  return is_amount(one) && one != Dimension::outside_catalogue;
+}
+
+/// Signs that the export lacks lines or a column's values.
+void doubt_completeness(const Question& question, const FileShares& shares, Doubts& out) {
+  if (const std::size_t line = shares.contradicted_total; line != 0) {
+    out.push_back({"", fmt::format("第 {} 行的合计与各行之和不符，文件可能不完整。", line),
+                   fmt::format("The total in line {} differs from the sum of the lines, so the "
+                               "file may be incomplete.",
+                               line)});
+  }
+  if (shares.counted.class_c == 0 && std::ranges::any_of(question.by, needs_class_c))
+    out.push_back({"", "所有记录的自费金额均为空或 0。", "No line has a class_c above 0."});
+  if (!shares.has_paid_by_basic && std::ranges::any_of(question.by, needs_paid_by_basic))
+    out.push_back({"", "所有记录的医保支付均为 0。", "No line has a paid_by_basic above 0."});
+  if (shares.counted.lines < kLinesToJudgeYear) return;
+  std::vector<std::size_t> months;
+  for (std::size_t i = 0; i < shares.months.size(); ++i) {
+    if (shares.months[i] < shares.counted.lines / 12 / 5) months.push_back(i + 1);
+  }
+  if (months.empty()) return;
+  out.push_back(
+      {"",
+       fmt::format("{} 月没有或仅有少量出院记录，文件可能未涵盖全年。", fmt::join(months, "、")),
+       fmt::format(
+           "The file may lack a part of the year. These months have few or no discharges: {}.",
+           fmt::join(months, ", "))});
 }
 
 }  // namespace
@@ -96,6 +128,9 @@ Doubts file_doubts(const Question& question, FileShares shares) {
   note(shares.repeated, "与其他记录重复，只统计一次", "repeat another line and count only once");
   note(shares.same_stay, "与同一人另一记录的入出院日期相同，将累加统计",
        "have the person and days of another line and are added to it");
+  if (shares.counted.class_c > 0 && std::ranges::any_of(question.by, needs_class_c))
+    note(shares.without_class_c, "自费金额为空，按 0 统计",
+         "have an empty class_c, which counts as 0");
   for (const auto& [dimension, share] : shares.unknown) {
     const bool is_county = dimension == Dimension::county;
     note(share, title_of(dimension).zh + (is_county ? "为空或写法少见" : "为空或无法识别"),
@@ -111,6 +146,7 @@ Doubts file_doubts(const Question& question, FileShares shares) {
                      "money; see line {}.",
                      line)});
   }
+  doubt_completeness(question, shares, out);
   for (Label& one : out) one.key = fmt::format("{:.0f}/{:.0f}", all.lines, all.total);
   return out;
 }

@@ -2,6 +2,7 @@
 /// it never depends on the question's `only`, nor on whether the file has a rare county.
 #pragma once
 
+#include <array>
 #include <map>
 
 #include "node/lab/cells.h"
@@ -30,6 +31,10 @@ struct FileShares {
   std::map<std::string, LineShare> counties{};  ///< likewise, by normalized name
   std::size_t first_left_out = 0;               ///< a line
   std::size_t first_without_amount = 0;
+  std::size_t contradicted_total = 0;
+  LineShare without_class_c{};  ///< also cancelled and repeated lines
+  bool has_paid_by_basic = false;
+  std::array<double, 12> months{};  ///< counted lines
 };
 
 Doubts file_doubts(const Question& question, FileShares shares);

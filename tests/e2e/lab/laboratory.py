@@ -26,9 +26,10 @@ NOISE_MAX = 25  # of `medium`; exceeded once in 10^10 cells
 WAIT_S = 60
 
 
-def table(persons, year=YEAR, equal_persons=""):
+def table(persons, year=YEAR, equal_persons="", months=12):
     return "person,admitted,discharged,diagnosis,total,paid_by_basic,class_c,equal_persons\n" + "".join(
-        f"{NUMBER}{serial:03}X,{year}-03-01,{year}-03-09,C34.9,30000.00,9000.00,{CLASS_C},{equal_persons}\n" for serial in range(persons))
+        f"{NUMBER}{serial:03}X,{year}-{serial % months + 1:02}-01,{year}-{serial % months + 1:02}-09,C34.9,30000.00,9000.00,{CLASS_C},{equal_persons}\n"
+        for serial in range(persons))
 
 
 class Lab:
@@ -67,7 +68,7 @@ class Lab:
 
     def write(self, text):
         self.file.unlink(missing_ok=True)
-        self.file.write_text(text)
+        self.file.write_text(text, encoding="utf-8")
 
     def begin_reading(self, question):
         """The year's file is a pipe, so the node reads until the caller closes it."""
@@ -146,7 +147,7 @@ def chart_and_bills(lab, question, counts):
     product, file = ({"file_base64": base64.b64encode(one.read_bytes()).decode()} for one in (PRODUCT, bills))
     status, report = net.post(ACTUARY, "/v1/products/simulate", {"products": [product], "bills": [file | {"name": bills.name}]})
     check(status == 200 and report["bills"] == report["designs"][0]["persons"] == made["persons"], f"the designer takes a city: {report}")
-    refund = f"{NUMBER}000X,{YEAR}-03-01,{YEAR}-03-09,C34.9,-30000.00,-9000.00,-{CLASS_C},1\n"
+    refund = f"{NUMBER}000X,{YEAR}-01-01,{YEAR}-01-09,C34.9,-30000.00,-9000.00,-{CLASS_C},1\n"
     lab.write(table(2, equal_persons=1000) + refund)
     for command in (("product", "simulate", PRODUCT), ("lab", "try", "--year", YEAR, "--by", "sex", "--bills")):
         check("amounts are negative" in net.cli(ACTUARY, *command, lab.file, fine=(1, 2))["message"], "one refund does not cancel 1,000 bills")
@@ -156,6 +157,41 @@ def chart_and_bills(lab, question, counts):
     check(paid == 200_000 * 88_643, f"each of the equal persons gets 20 % above 6,000.00: {paid}")
     tried = net.cli(ACTUARY, "lab", "try", "--year", YEAR, "--by", "sex", "--bills", lab.file)["file"]
     check((tried["lines"], tried["persons"], tried["class_c_fen"]) == (200, 200_000, 200_000 * 1_043_217), f"the file's sums: {tried}")
+
+
+def incomplete_files(lab):
+    whole = table(360)
+    for text, by, expected in (
+            (whole.replace(CLASS_C, ""), "outside_catalogue", "No line has a class_c"),
+            (whole.replace(CLASS_C, "", 180), "inside_catalogue", "an empty class_c"),
+            (whole.replace(CLASS_C, ""), "open", None),
+            (table(360, months=9), "open", "discharges: 10, 11, 12."),
+            (table(20, months=3), "open", None),
+            (whole + "合计,,,,21600000,,,\n", "open", "total in line 362"),
+            (whole + "合计,,,,10800000,3240000,,\n", "open", None),
+            (whole.replace("equal_persons", "医疗类别").replace(",\n", ",21\n"), "open", None),
+            (whole + f"{NUMBER}000X,{YEAR - 1}-12-01,{YEAR - 1}-12-09,C34.9,-300,-90,-10,\n", "open", None)):
+        lab.write(text)
+        doubts = lab.net.cli(ACTUARY, "lab", "try", "--year", YEAR, "--by", by, "--bills", lab.file)["doubts"]
+        check(len(doubts) == bool(expected) and all(expected in one for one in doubts), f"{expected}: {doubts}")
+
+
+def simulation_warnings(lab):
+    def simulated(file):
+        report = lab.net.cli(ACTUARY, "product", "simulate", PRODUCT, file)
+        return report["bills"], " ".join(one for one in report["notes"] if one.startswith("WARNING"))
+
+    lab.write(table(5) + table(2))
+    bills, said = simulated(lab.file)
+    check(bills == 7 and "another line: 2," in said and "60000.00" in said.replace(",", ""), f"copies count, with a warning: {said}")
+    lab.write(table(200))
+    check(simulated(lab.file) == (200, ""), "equal bills of different persons are no copies")
+    for by in ("open", "outside_catalogue"):
+        made = lab.net.root / f"{by}.csv"
+        lab.text("try", "--year", YEAR, "--by", by, "--only", "C00-C97", "--bills", lab.file, "--output", made)
+        _, said = simulated(made)
+        check(all(one in said for one in (f"sum of {by}", "C00-C97", "too much noise")), f"the file tells its question: {said}")
+        check(("cannot price liability 1 " in said) == (by == "open"), f"only the asked amount can be priced: {said}")
 
 
 def crashes(lab):
@@ -245,6 +281,8 @@ def test(make, options):
     backup = json.loads(net.run(options.cli, "--json", "backup", "--config", lab.home / "node.toml", "--to", net.root / "backups").stdout)["backup"]
     question, counts = first_answer(lab)
     chart_and_bills(lab, question, counts)
+    incomplete_files(lab)
+    simulation_warnings(lab)
     published = crashes(lab)
     check("only 0.25 of the budget" in lab.approve(too_dear, fine=(3,)), "an answer above the budget")
     net.kill("bureau")

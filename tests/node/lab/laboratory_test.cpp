@@ -209,16 +209,20 @@ TEST_CASE("the bills of an answer take negative counts from the rows below") {
   set(5, 0, 49'995);
   const auto bills = bills_of({2024, {Dimension::age, Dimension::outside_catalogue}}, by_age);
   REQUIRE(bills);
-  CHECK_THAT(bills->csv,
-             Catch::EndsWith("class_c,equal_persons\n"
-                             "1,1992-07-01,2024-07-01,2024-07-01,,1250000.00,0.00,1250000.00,1\n"
-                             "2,1992-07-01,2024-07-01,2024-07-01,,10566.04,0.00,10566.04,4\n"
-                             "3,,2024-07-01,2024-07-01,,50.00,0.00,50.00,49995\n"));
+  CHECK_THAT(
+      bills->csv,
+      Catch::EndsWith(
+          "class_c,equal_persons,lab_answer\n"
+          "1,1992-07-01,2024-07-01,2024-07-01,,1250000.00,0.00,1250000.00,1,outside_catalogue/"
+          "noisy\n"
+          "2,1992-07-01,2024-07-01,2024-07-01,,10566.04,0.00,10566.04,4,outside_catalogue/noisy\n"
+          "3,,2024-07-01,2024-07-01,,50.00,0.00,50.00,49995,outside_catalogue/noisy\n"));
   CHECK((bills->persons == 50'000 && !bills->suits_pricing));
   CHECK(bills_of({2024, {Dimension::outside_catalogue, Dimension::age}}, by_amount)->csv ==
         bills->csv);
   const auto few = bills_of({2024, {Dimension::open}}, Counts(82, 1));
-  CHECK_THAT(few->csv, Catch::EndsWith("\n82,,2024-07-01,2024-07-01,,50.00,0.00,0.00,1\n"));
+  CHECK_THAT(few->csv,
+             Catch::EndsWith("\n82,,2024-07-01,2024-07-01,,50.00,0.00,0.00,1,open/noisy\n"));
   CHECK(!few->suits_pricing);
   CHECK(!bills_of({2024, {Dimension::days}}, Counts(34)));
   CHECK(!bills_of({2024, {Dimension::open, Dimension::sex}}, Counts(3 * 82)));

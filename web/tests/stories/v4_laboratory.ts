@@ -21,10 +21,11 @@ const thousands = (counts: number[]) => counts.map((persons) => Math.abs(Math.ro
 
 story('an actuary asks the laboratory, the bureau approves, and the answer opens the designer', async () => {
   const year = (await net.get(ACTUARY, '/v1/lab/questions')).allowed.last_year;
+  const month = (n: number) => `${year}-${String((n % 12) + 1).padStart(2, '0')}`;
   const lines = (age: number, yuan: number, persons: number) =>
     Array.from(
       { length: persons },
-      (_, n) => `P${age}-${n},${year - age}-03-01,${year}-05-04,${year}-05-09,C34.9,${yuan},0,${yuan}\n`,
+      (_, n) => `P${age}-${n},${year - age}-03-01,${month(n)}-04,${month(n)}-09,C34.9,${yuan},0,${yuan}\n`,
     ).join('');
   const heading = 'person,birth,admitted,discharged,diagnosis,total,paid_by_basic,class_c\n';
   writeFileSync(`${net.root}/${year}.csv`, heading + lines(30, 3000, 9000) + lines(68, 21000, 4000) + lines(30, 3000, 1000));
@@ -60,6 +61,7 @@ story('an actuary asks the laboratory, the bureau approves, and the answer opens
 
   await press(page, 'Design a product with it');
   await see(page, 'too large for pricing');
+  await see(page, 'yearly sum of outside_catalogue');
   await see(page, /1(2,9|3,0)\d\d bills, each stands for 1/);
   await page.locator('.result .named-values div', { hasText: /Persons paid(3,9|4,0)\d\d/ }).waitFor();
 });

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -46,6 +47,7 @@ struct Bills {
   std::uint64_t unreadable_count = 0;
   std::vector<UnreadableBill> unreadable;  ///< the first kUnreadableNamed
   std::vector<std::string> notes;          ///< what was used and left out of the tables
+  std::set<std::string> lab_answers{};     ///< the texts of the column lab_answer
 };
 
 /// The bill of a person with this number. A resident number also tells the day of birth.

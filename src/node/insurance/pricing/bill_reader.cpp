@@ -20,6 +20,7 @@ namespace {
 
 constexpr std::size_t kWaitingBytesMax = std::size_t{8} << 20;
 constexpr std::size_t kWaitingBundlesMax = 1024;
+constexpr std::size_t kLabAnswersMax = 16;
 constexpr std::size_t kTableBillsMax = 2'000'000;
 constexpr std::size_t kOtherLinesMax = 1'000;  ///< titles, totals and empty ones
 
@@ -197,12 +198,22 @@ Result<void> BillReader::add_table(const std::string& name, Result<input::Sheet>
   if (!sheet) return take(name, sheet.error());
   BillColumns columns(*sheet);
   if (const auto checked = columns.check(); !checked) return take(name, checked.error());
+  input::TableNotes& notes = sheet->notes();
+  std::optional<std::size_t> lab_answer;
+  for (std::size_t i = 0; i < notes.width(); ++i) {
+    if (notes.title(i) == "LAB_ANSWER" && notes.is_unread(i)) lab_answer = i;
+  }
+  if (lab_answer) notes.use(*lab_answer, "lab_answer");
   while (true) {
     TRY(const std::optional<input::SheetRow> row, fhir::with_place(name, sheet->next_data()));
     if (!row) break;
+    const std::string_view answer = lab_answer ? row->cell(*lab_answer) : "";
+    if (!answer.empty() && answer.size() <= contracts::kIdentifierBytesMax &&
+        out_.lab_answers.size() < kLabAnswersMax)
+      out_.lab_answers.emplace(answer);
     TRY(take(name + ", line " + std::to_string(row->line), columns.read(*row, options_)));
   }
-  for (const std::string& note : parts_of(sheet->notes().summary(), "\n")) {
+  for (const std::string& note : parts_of(notes.summary(), "\n")) {
     if (!note.empty()) out_.notes.emplace_back(name).append(": ").append(note);
   }
   return fhir::with_place(name, columns.check_persons());

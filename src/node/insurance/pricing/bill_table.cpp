@@ -85,6 +85,11 @@ void look_for_other_care(input::TableNotes& notes, const input::SheetRow& row) {
     // A stay can begin in the outpatient department.
     if (input::has_any(title, {"入院", "来源", "科", "机构", "医院", "诊断"})) continue;
     const std::string text = normalized(row.cells[i]);
+    // The national platform's codes for stays.
+    if (input::starts_with_any(title, {"医疗类别", "MED_TYPE"}) &&
+        text.find_first_not_of("0123456789") == text.npos &&
+        (text.starts_with("21") || input::is_any(text, {"22", "28", "52"})))
+      continue;
     const bool is_kind = input::starts_with_any(
         title, {"医疗类", "就诊类", "就医类", "就诊方式", "MED_TYPE", "VISIT_TYPE"});
     const bool is_stay = input::has_any(text, {"住院", "INPATIENT"}) && !text.starts_with("非");
@@ -136,6 +141,13 @@ std::vector<std::size_t> places_of(const ColumnNames& names,
 }
 
 }  // namespace
+
+std::optional<double> signed_fen(std::string_view cell) {
+  const std::optional<std::string> refund = without_minus(cell);
+  const auto fen = input::read_amount(refund ? std::string_view(*refund) : cell, 2);
+  if (!fen) return std::nullopt;
+  return static_cast<double>(*fen) * (refund ? -1 : 1);
+}
 
 BillColumns::BillColumns(input::Sheet& sheet) : notes_(sheet.notes()) {
   const auto heading = sheet.heading() ? sheet.heading()->cells : std::vector<std::string>();

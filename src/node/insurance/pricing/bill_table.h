@@ -18,6 +18,9 @@ inline constexpr const char* kRefundDiffers =
 inline constexpr const char* kEqualPersonsDiffer =
     "equal_persons: all lines of one person must have the same number";
 
+/// Also reads the amount of a refund. For comparisons only: it need not be exact.
+std::optional<double> signed_fen(std::string_view cell);
+
 class BillColumns {
  public:
   /// Ownership: refers to the sheet, and tells it which columns are used.
@@ -33,6 +36,8 @@ class BillColumns {
   Result<Bill> read(const input::SheetRow& row, const fhir::FhirOptions& options);
   /// After the last row. Returns: Errc::bad_argument if the numbers have lost their last digits.
   Result<void> check_persons() const;
+  /// read() takes such a cell as 0.
+  bool lacks_class_c(const input::SheetRow& row) const { return cell(row, class_c).empty(); }
 
  private:
   enum Column : std::uint8_t {

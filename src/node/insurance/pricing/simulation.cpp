@@ -7,6 +7,7 @@
 #include "contracts/adjudication/rules.h"
 #include "contracts/calendar.h"
 #include "node/insurance/pricing/simulated_policies.h"
+#include "node/insurance/pricing/warnings.h"
 
 namespace baolian::node::pricing {
 namespace {
@@ -141,6 +142,7 @@ Report report_of(const Plan& plan, const Bills& read) {
   out.unreadable_count = read.unreadable_count;
   out.unreadable = read.unreadable;
   out.notes = read.notes;
+  for (std::string& one : simulation_warnings(plan, read)) out.notes.push_back(std::move(one));
   out.changed = plan.changed;
   // Not the time from the first bill to the last: one mistyped year would multiply the premium.
   std::set<std::uint32_t> months;

@@ -8,6 +8,7 @@ import { type ListFile, nameOf, plain, productBytes, rounded, tenthPercent } fro
 import { type FileClass, LETTERS, parseRatio } from './design';
 import type { Insured } from './design_classes';
 import { designWords } from './design_words';
+import { isWarning, Warnings } from './simulation_warnings';
 import { billColumnWords, simulationWords as words } from './simulation_words';
 import { TableNotes, TableReview } from './table_review';
 
@@ -96,6 +97,7 @@ function Results({ answer, goal }: { answer: Answer; goal: number }) {
         ))}
         <Bars designs={answer.designs} />
       </div>
+      <Warnings notes={answer.notes} />
       {answer.unreadable_count > 0 && (
         <Notice tone="warn">
           <details>
@@ -115,7 +117,7 @@ function Results({ answer, goal }: { answer: Answer; goal: number }) {
           {a?.is_moved && words.moved(years.join(', '))}
           {a?.payout_ratio_ppm == null && words.forRatio}
         </p>
-        <TableNotes notes={answer.notes} />
+        <TableNotes notes={answer.notes.filter((note) => !isWarning(note))} />
       </div>
     </>
   );

@@ -1,0 +1,32 @@
+// The warnings among the notes of a simulation. The node writes them in English.
+
+import { inLanguage } from '../../core';
+import { Notice } from '../../ui';
+
+const MARK = 'WARNING: ';
+const CHINESE: [RegExp, string][] = [
+  [/^Lines that repeat another line: (\d+), with a total of (.+)\. Each.*/, '有 $1 行与其他行相同，合计 $2，均已计入。如属重复，请删除。'],
+  [/^The lab.* sum of outside_catalogue\.$/, '实验室账单仅含每人全年的目录外费用。'],
+  [/^The lab.* sum of inside_catalogue\.$/, '实验室账单仅含每人全年的目录内自付费用。'],
+  [/^The lab.* sum of open\.$/, '实验室账单仅含每人全年的个人负担总额，不区分目录内外。'],
+  [/^The lab.* noise for pricing\.$/, '实验室账单的噪声过大，不宜用于定价。'],
+  [/^The lab.* the diagnoses (.+)\.$/, '实验室账单仅含主要诊断为 $1 的费用。'],
+  [/^These bills cannot price liability (\d+) \((.+) \| .*/, '这些账单无法测算责任 $1（$2），请勿采用其赔付金额。'],
+];
+
+export const isWarning = (note: string) => note.startsWith(MARK);
+
+function translated(note: string) {
+  const text = note.slice(MARK.length);
+  const rule = CHINESE.find(([pattern]) => pattern.test(text));
+  return inLanguage([rule ? text.replace(rule[0], rule[1]) : text, text.replace(/\(.+ \| /, '(')]);
+}
+
+export const Warnings = ({ notes }: { notes: readonly string[] }) =>
+  notes.some(isWarning) ? (
+    <Notice tone="warn">
+      {notes.filter(isWarning).map((note) => (
+        <p key={note}>{translated(note)}</p>
+      ))}
+    </Notice>
+  ) : null;
