@@ -78,8 +78,37 @@ def fall_while_insurer_is_silent(w):
     w.home.resume(TOWN)
 
 
+def screen_of(patient, *command):
+    return " ".join(patient.world.printed(f"{A}-registrar", "counter", *command).split())
+
+
+def reversal_after_payout_by_bank(w):
+    patient = Patient(w, TOWN)
+    patient.run("counter", "settle", patient.file(), "--anyway")
+    patient.run("stay", "send", patient.stay, *TO_HOME)
+    patient.until(patient.show, complete=True, at_counter=True, by_bank_fen=[BY_TOWN])
+    screen = screen_of(patient, "show", patient.stay)
+    check("now pays 25,000.00" in screen and "--paid 25000.00" in screen and "19,000.00" not in screen, screen)
+    check(not patient.leave(BILL)["region"]["note"], "the right receipt gets no warning")
+    patient.run("counter", "reverse", patient.stay)
+    patient.until(patient.show, complete=True, due_now_fen=BY_TOWN - BILL)
+    check("--paid 6000.00" in screen_of(patient, "show", patient.stay), "the screen names the total")
+    screen = screen_of(patient, "leave", patient.stay, "--paid", "0")
+    check("6,000.00 more than was due" in screen, screen)
+    patient.run(*screen.split("run 'baolian ")[1].split("'")[0].split())
+    patient.until(patient.show, complete=True, paid_fen=BY_TOWN, due_now_fen=0, kept_fen=[0])
+
+
+def other_person_with_form(w):
+    wrong, right = Patient(w, TOWN), Patient(w, TOWN)
+    wrong.settle()
+    right.number = wrong.number
+    expect(right.settle(), office="answered", to_hospital_fen=[BY_TOWN], due_now_fen=BILL - BY_TOWN)
+    expect(wrong.show(), reversed=True, to_hospital_fen=[0])
+
+
 SCENES = [changed_sum, refund_after_lost_answer, refund_after_lost_bill, faults_of_a_later_preview, corrected_days,
-          fall_while_insurer_is_silent]
+          fall_while_insurer_is_silent, reversal_after_payout_by_bank, other_person_with_form]
 
 if __name__ == "__main__":
     network.main(lambda _, options: play(lambda *given: World(*given, insurers=1), SCENES, options), first=0)

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <chrono>
 #include <cstdlib>
 #include <map>
@@ -132,6 +133,19 @@ Result<json> settle_bill(Context& context, const SettleOptions& options) {
                   out.error().context + ")");
 }
 
+/// The options of `counter leave` once exactly the amount due has changed hands.
+std::string receipt_options(const node::Split& split) {
+  if (split.share_is_unknown) return " --paid AMOUNT";
+  const std::int64_t in_all = split.paid_fen + split.due_now_fen;
+  std::string amount = fhir::format_money(static_cast<std::uint64_t>(std::abs(in_all)),
+                                          fhir::currency_minor_digits(split.currency), "");
+  std::erase(amount, ',');
+  const auto open = static_cast<std::int64_t>(split.total - split.public_funds);
+  return fmt::format(" --paid{}{}{}\n--paid is what the patient has then paid in all, less refunds",
+                     in_all < 0 ? "=-" : " ", amount,
+                     in_all > std::max(open, split.paid_fen) ? " --above-bill" : "");
+}
+
 void print_split(const json& answer) {
   const v1::ReportedSplit reported = v1::answer_of<v1::Settle>(answer);
   const node::Split& split = reported.split;
@@ -142,7 +156,7 @@ void print_split(const json& answer) {
   // Another stay may have the same number, or get it before the command is run.
   const std::string stay = split.stay.hex().substr(0, 12);
   const std::int64_t due = split.due_now_fen;
-  const char* const paid = split.is_exported() ? " --paid AMOUNT" : "";
+  const std::string paid = split.is_exported() ? receipt_options(split) : "";
   if (split.region && !split.region->failure.empty())
     fmt::print("the node tries again: {}\n", input::printable(split.region->failure));
   if (split.receipt_missing || split.refund_unconfirmed) {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <map>
 #include <vector>
@@ -46,9 +47,7 @@ class SplitScreen {
                      is_given(payer, "pays_fen") ? amount(signed_at(payer, "pays_fen")) : "-",
                      remarks(payer)});
     }
-    table.add_row({say({"患者自付", "the patient pays"}), "",
-                   is_share_known() ? amount(signed_at(split_, "patient_pays_fen")) : "-",
-                   is_share_known() ? patient_remark() : say({"不详", "not known"})});
+    table.add_row(patient_row());
     const std::string rows = table.text();
     out += rows.substr(rows.find('\n') + 1);  // the columns need no headings
     if (!region_note().empty()) out += region_note() + "\n";
@@ -116,6 +115,45 @@ class SplitScreen {
   std::string region_note() const {
     if (!is_given(split_, "region") || exact_text_at(split_["region"], "note").empty()) return "";
     return text_at(split_["region"], language_ == "zh" ? "note_zh" : "note");
+  }
+
+  /// Whether insurers of another region pay the patient, so that the share is not the cash.
+  bool home_pays_by_bank() const {
+    if (!is_given(split_, "region") || split_["region"]["state"] == "not_sent") return false;
+    for (const json& payer : split_["payers"]) {
+      if (signed_at(payer, "by_bank_fen") > 0) return true;
+    }
+    return deducts_nothing();
+  }
+
+  /// The office counts the patient as having left. At the counter, an answer has no other note.
+  bool deducts_nothing() const {
+    return split_.value("at_counter", false) && !region_note().empty() &&
+           split_["region"]["state"] == "answered";
+  }
+
+  bool row_shows_cash() const {
+    return home_pays_by_bank() && split_.value("at_counter", false) &&
+           signed_at(split_, "due_now_fen") >= 0;
+  }
+
+  std::vector<std::string> patient_row() const {
+    const std::string pays = say({"患者自付", "the patient pays"});
+    if (!is_share_known()) return {pays, "", "-", say({"不详", "not known"})};
+    if (row_shows_cash()) {
+      return {say({"患者现应交", "the patient now pays"}), "",
+              amount(signed_at(split_, "due_now_fen")), deducts_nothing() ? "" : patient_remark()};
+    }
+    const std::int64_t share = signed_at(split_, "patient_pays_fen");
+    if (!home_pays_by_bank()) return {pays, "", amount(share), patient_remark()};
+    std::int64_t rest = signed_at(split_, "total") - signed_at(split_, "public");
+    std::int64_t overpaid = 0;
+    for (const json& payer : split_["payers"]) {
+      rest -= signed_at(payer, "pays_fen");
+      overpaid += signed_at(payer, "kept_fen");
+    }
+    return {say({"患者最终负担", "the patient's share in the end"}), "",
+            amount(std::clamp(rest + overpaid, share, share + overpaid)), patient_remark()};
   }
 
   bool can_rise() const { return is_given(split_, "patient_pays_at_most_fen"); }
@@ -227,7 +265,7 @@ class SplitScreen {
   }
 
   std::string deposit() const {
-    if (!can_rise() || !split_.value("at_counter", false)) return "";
+    if (!can_rise() || !split_.value("at_counter", false) || deducts_nothing()) return "";
     return say(
         {"保险公司尚须重新核定。请等待答复，或先收取押金、核定后退还余额；少付的部分日后须退还保险"
          "公司\n",
@@ -243,7 +281,8 @@ class SplitScreen {
       by_bank += signed_at(payer, "by_bank_fen");
       has_grant = has_grant || is_given(payer, "granted_fen");
     }
-    if (!has_grant || by_bank <= 0 || signed_at(split_, "due_now_fen") <= 0) return "";
+    if (!has_grant || deducts_nothing() || by_bank <= 0 || signed_at(split_, "due_now_fen") <= 0)
+      return "";
     return say({"保险公司转账给患者的 {} 不在窗口抵扣，因此应交医院的总额可能高于自付金额\n",
                 "the counter does not deduct the {} that insurers pay the patient by bank, so it "
                 "can take more than the patient's share\n"},
@@ -286,7 +325,7 @@ class SplitScreen {
   /// While the patient is at the counter, the last row says it.
   std::string cash() const {
     const std::int64_t due = signed_at(split_, "due_now_fen");
-    if (!split_.contains("stay") ||
+    if (!split_.contains("stay") || (row_shows_cash() && signed_at(split_, "paid_fen") == 0) ||
         (split_.value("at_counter", false) && due == signed_at(split_, "patient_pays_fen"))) {
       return "";
     }

@@ -57,6 +57,7 @@ std::string region_account_gaps(const json& answer) {
                              : "; the sum is of " + iso_time(number_at(one, "as_of_ms")));
     }
     for (const json& stay : one["differences"]) {
+      if (!exact_text_at(one, "failure").empty()) break;  // an old copy lacks the newer stays
       const std::string currency = text_at(answer, "currency");
       out += fmt::format(
           "DIFFERENCE: {}: stay {} was credited {}, but the accounts have {}. If this lasts, ask "

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <utility>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "crypto/random.h"
+#include "formats/fhir/money.h"
 #include "node/claims/counter/bill_warnings.h"
 #include "node/claims/counter/kept_previews.h"
 #include "node/claims/counter/looks.h"
@@ -150,13 +152,45 @@ BillFault other_person_note(const EncounterId& stay) {
 constexpr contracts::Words kNewStayNeedsForm{
     "新的就诊不会自动发往参保地；如患者在异地参保，请其重新签署授权书后再发送",
     "the new stay goes to no other region. If this person is insured in one, take a new form and "
-    "run 'baolian stay send'"};
+    "settle the bill again with --region and --form"};
+constexpr contracts::Words kNewStayHasNoPreview{
+    "以下金额不含参保地的赔款；结算时先冲红他人名下的账单，再向参保地查询",
+    "these amounts lack the payouts at home. The settlement asks for them after it has reversed "
+    "the other person's stay"};
 constexpr contracts::Words kSettledHere{
     "患者在本地有保单，本次就诊在本地结算；参保地的保单需凭纸质材料申请理赔",
     "a policy of this region settles the stay, so policies at home need a claim on paper"};
 
 BillFault region_note(const char* code, const contracts::Words& words) {
   return {code, std::string(words.en), std::string(words.zh)};
+}
+
+constexpr contracts::Words kExcessRefund{
+    "警告：按本次登记，医院比应退金额多退了 "
+    "{}，患者可能须将其退还医院或保险公司。如实际并未多退，请将实付总额更正为 {}",
+    "WARNING: this receipt says that the hospital paid back {} more than was due. The patient can "
+    "owe that to the hospital or an insurer. If the receipt is wrong, run 'baolian counter leave "
+    "{} "
+    "--paid={} --above-bill'"};
+
+/// No refusal, because the receipt may be true. `paid`: the new receipt of an exported stay.
+void warn_of_excess_refund(const Split& before, std::int64_t paid, Split& after) {
+  const std::int64_t least = before.paid_fen + std::min<std::int64_t>(before.due_now_fen, 0);
+  if (!before.is_exported() || !after.region || paid >= least || before.receipt_missing ||
+      (before.paid_is_assumed && before.due_now_fen >= 0)) {
+    return;
+  }
+  const auto text = [&](std::int64_t minor) {
+    return (minor < 0 ? "-" : "") + fhir::format_money(static_cast<std::uint64_t>(std::abs(minor)),
+                                                       fhir::currency_minor_digits(after.currency),
+                                                       "");
+  };
+  SplitRegion& region = *after.region;
+  add_to_message(region.note, contracts::filled(kExcessRefund.en,
+                                                {text(least - paid), after.stay.hex().substr(0, 12),
+                                                 text(least)}));
+  add_to_message(region.note_zh,
+                 contracts::filled(kExcessRefund.zh, {text(least - paid), text(least)}));
 }
 
 /// Whether the stay has a claim on this chain, or gets one with this bill.
@@ -392,7 +426,8 @@ Result<Preview> Counter::preview(const ApiCall& call, const v1::PreviewBill::In&
   if (!goes_home) out = previews_.preview(bill, checked, recorded, corrects ? stay : EncounterId{});
   out.faults = checked.faults;
   if (task && !goes_home)
-    out.notes.push_back(region_note("not_sent", is_new_person ? kNewStayNeedsForm : kSettledHere));
+    out.notes.push_back(
+        region_note("not_sent", is_new_person ? kNewStayHasNoPreview : kSettledHere));
   if (examined.reverses_other_person) out.notes.push_back(other_person_note(stay));
   for (BillFault& one : bill_warnings(services, bill)) out.warnings.push_back(std::move(one));
   keep_preview(services, stay, out);
@@ -406,6 +441,7 @@ struct Counter::Settling {
   GateOptions gate{};
   std::optional<HomeRegions::Locked> locked{};
   std::optional<ExportTask> task{};
+  std::optional<ExportTask> new_persons_task{};  ///< its stay has no id before the report
   std::string note{};
 };
 
@@ -417,8 +453,8 @@ Result<bool> Counter::check_at_home(const ApiCall& call, const v1::Settle::In& i
   TRY(const std::vector<ExaminedBill> all, call.node.discharges.examine({discharge}));
   const ExaminedBill& examined = all.front();
   if (examined.reverses_other_person) {
-    TRY(homes_.task_for(in.home, EncounterId{}, person));
-    out.note = kNewStayNeedsForm.en;
+    TRY(out.new_persons_task, homes_.task_for(in.home, EncounterId{}, person));
+    if (!out.new_persons_task) out.note = kNewStayNeedsForm.en;
     return false;
   }
   TRY(out.task, homes_.task_for(in.home, out.stay, person));
@@ -516,6 +552,16 @@ Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle:
     if (!note.empty()) add_to_message(outcome.message, note);
     if (!bill.note.empty()) add_to_message(outcome.message, bill.note);
   }
+  if (bill.new_persons_task && !is_rejected && outcome.encounter != bill.stay) {
+    bill.locked.reset();  // two requests must not wait for each other
+    bill.locked.emplace(homes_.lock(outcome.encounter));
+    TRY(auto task, homes_.task_for(in.home, outcome.encounter, bill.new_persons_task->person));
+    const auto reported = contracts::find_encounter(services.state(), outcome.encounter);
+    if (task && reported && in.anyway) task->anyway_version = reported->payload.version;
+    if (task) homes_.keep(*bill.locked, outcome.encounter, *task);
+    TRY(const std::string note, homes_.exchange(*bill.locked, outcome.encounter, sender));
+    if (!note.empty()) add_to_message(outcome.message, note);
+  }
   return answer_report(call, outcome, end, bill.bill);
 }
 
@@ -611,9 +657,10 @@ Result<Split> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
   }
   const ExportSender sender = clerk_of(call);
   TRY(const auto locked, lock_export(stay));
-  if (locked && !paid) {
-    TRY(const Split before, splits_.read(stay));
-    if (before.is_exported()) {
+  const Result<Split> before = locked ? splits_.read(stay) : Result<Split>(Split{});
+  if (!paid) {
+    if (!before) return before.error();
+    if (before->is_exported()) {
       return refuse(
           ApiCode::receipt_missing,
           "nothing was done. Another region settles this stay, and needs the true receipt. Record "
@@ -637,6 +684,7 @@ Result<Split> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
         recorded.error(), recorded.error().code,
         "the patient has left, but the split cannot be shown: " + cause_of(recorded.error()));
   }
+  if (before && paid) warn_of_excess_refund(*before, *paid, split);
   add_reasons(split, Steady::now() + kReasonsWaitAtLeaving);
   return split;
 }
