@@ -1,6 +1,7 @@
 """Stays in Chengdu of persons who are insured in Ningbo: the counter, corrections, failures and the monthly money."""
 
 import copy
+import csv
 import json
 import pathlib
 import random
@@ -52,8 +53,7 @@ def story(w):
            complete=True, office="answered", number=patient.number)
     expect(patient.settle(*amounts), repeated=True, bill_version=1, due_now_fen=2_320_000)
     screen = w.printed(f"{A}-registrar", "counter", "show", patient.number)
-    print(screen)
-    check("Ningbo" in screen and "23,200.00" in screen, "the screen names region and share")
+    check("Ningbo" in screen and "23,200.00" in screen, screen)
     patient.refused("--paid", "counter", "leave", patient.number)
     expect(patient.leave(2_320_000), at_counter=False, due_now_fen=0, paid_is_assumed=False, complete=True)
     letters = [one["letter"] for one in patient.run("counter", "print", patient.number)["letters"]]
@@ -187,7 +187,7 @@ def invoice_of_another_hospital(w):
     second.refused("reported with another stay", "counter", "settle", second.file(), *TO_HOME)
     expect(second.run("counter", "settle", second.file(), *TO_HOME, "--anyway"), office="rejected", due_now_fen=BILL)
     check("reported with another stay" in second.open_point()["region"]["note"], "the open point has the reason")
-    check(w.waiting(B)[second.stay] == "clerk", "the node does not repeat it")
+    w.away.wait("after one `show`, the node leaves it to the clerk", lambda: w.waiting(B)[second.stay] == "clerk")
 
 
 def reversal_at_home(w):
@@ -201,7 +201,8 @@ def reversal_at_home(w):
     patient.day = w.days.today.isoformat()
     claim = expect(patient.settle_and_leave(SMALLER), granted_fen=[450_000])["payers"][0]["claim"]
     w.home.ask(f"{AT_HOME}-registrar", f"/v1/stays/{stay}/reverse", {})
-    w.home.wait("the second decision", lambda: w.home.claim(TOWN, claim).get("granted_fen") == BY_TOWN_LATER)
+    at_office = w.home.claim(OFFICE, claim)["encounter"]
+    patient.until(lambda: w.home.ask(f"{OFFICE}-registrar", f"/v1/stays/{at_office}"), granted_fen=[BY_TOWN_LATER])
     shows = sum(one["action"] == "region show" for one in w.staff_log())
     w.pass_days(1)
     w.home.wait("the node asks", lambda: sum(one["action"] == "region show" for one in w.staff_log()) > shows)
@@ -253,7 +254,8 @@ def monthly_money(w):
         for hospital, account in owed.items():
             check(w.accounts(hospital, month)["Ningbo"]["rows"] == account["rows"], f"{hospital} has its own rows")
     expect(owed[B], sum_fen=BY_TOWN_LATER - BY_TOWN, state="open")
-    check(f"{patient.number},3000.00,-3000.00" in w.printed(f"{B}-registrar", "region", "account", "--csv"), "the row as CSV")
+    (row,) = csv.DictReader(w.printed(f"{B}-registrar", "region", "account", "--csv").splitlines())
+    expect(row, stay=patient.number, payout="3000.00", difference="-3000.00")
     for day, state in ((25, "due"), (26, "overdue")):
         w.days.go_to(date(2026, 4, day))
         expect(w.accounts(B, "2026-03")["Ningbo"], state=state, sum_fen=BY_TOWN)

@@ -1,5 +1,6 @@
 """What an office takes from strangers and from hospitals that break the rules, and what proves that an office lies."""
 
+import contextlib
 import http.client
 import json
 import pathlib
@@ -206,7 +207,15 @@ def limits_of_the_address(w):
     for body in (b"", b"\xff", b"[]", b"[" * 100_000, b'{"genesis": 1}'):
         expect(w.send(body, source=STRANGER), code="rejected")
     patient = Patient(w, TOWN)
-    check(any(w.send(b"{}", source=STRANGER)["code"] == "busy" for _ in range(400)), "a flood is refused before it is read")
+
+    def is_refused():
+        """Large requests reach the limit also on a slow machine. The office ends a connection whose body it does not read."""
+        with contextlib.suppress(OSError):
+            w.send(b"x" * (12 << 20), source=STRANGER)
+        return w.send(b"{}", source=STRANGER)["code"] == "busy"
+
+    w.home.wait("the address has used up its rate", is_refused)
+    expect(w.send(b"{}"), code="rejected")
     expect(patient.settle(), complete=True, pays_fen=[BY_TOWN])
 
 
