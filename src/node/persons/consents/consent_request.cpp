@@ -128,6 +128,11 @@ Result<std::string> read_one_time_code(const json& object) {
 }
 
 Result<void> StaffAction::log_form(const ShownForm& evidence, bool person_signs) const {
+  if (call.services.config.region_office) {
+    return fail(Errc::not_authorized,
+                "the office of a region sees no persons, so it takes no forms; ask the "
+                "medical-insurance bureau's counter");
+  }
   const std::string& paper = evidence.kept.form.reference;
   std::string kind = person_signs             ? "the person's own key"
                      : !evidence.code.empty() ? "one-time code"
