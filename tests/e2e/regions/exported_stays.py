@@ -236,7 +236,9 @@ def restored_hospital(w):
     patient.until(patient.show, office="answered", to_hospital_fen=[BY_TOWN], paid_fen=BILL - BY_TOWN, due_now_fen=0)
     insure_locally(w, patient)
     patient.discharge(SMALLER)
-    patient.until(patient.show, office="answered", to_hospital_fen=[BY_TOWN_LATER], paid_fen=BILL - BY_TOWN, due_now_fen=-700_000)
+    # The receipt is lost, and the office's word alone must not open the till.
+    patient.until(patient.show, office="answered", to_hospital_fen=[BY_TOWN_LATER], receipt_missing=True, due_now_fen=0)
+    expect(patient.run("counter", "leave", patient.stay, "--paid", "19000.00", "--above-bill"), receipt_missing=False, due_now_fen=-700_000)
     check(not has_local_claim(w, patient), "the mark outlasts the restore")
 
 
