@@ -19,11 +19,15 @@
 #include "formats/fhir/person_number.h"
 #include "node/insurance/pricing/bill_table.h"
 #include "node/insurance/pricing/growth.h"
+#include "node/insurance/pricing/person_forms.h"
 #include "node/lab/cells.h"
 #include "node/lab/stated_totals.h"
 
 namespace baolian::node::lab {
 namespace {
+
+constexpr std::int64_t kLifeDaysMax = 43'830;  // 120 years
+constexpr std::uint32_t kPlausibleStayDays = 730;
 
 /// A later line can cancel any bill, so a person's sums are known only at the end.
 struct CountedBill {
@@ -41,6 +45,7 @@ struct CountedBill {
   std::uint8_t sex = kUnknownSex;
   std::uint8_t county = 0;
   std::uint8_t insurance = kOtherInsurance;
+  pricing::PersonForm form{};
 };
 static_assert(sizeof(CountedBill) == 64 && kCountiesMax <= UINT8_MAX);
 
@@ -78,14 +83,30 @@ std::uint8_t age_cell(std::int32_t birth, std::uint64_t year) {
   return static_cast<std::uint8_t>(row_of(Dimension::age, static_cast<std::uint64_t>(age)));
 }
 
-/// The digits are those of GB/T 2261.1.
-std::uint8_t sex_cell(std::string_view text, const std::string& person,
-                      const fhir::FhirOptions& options) {
-  if (input::is_any(text, {"女", "女性", "F", "FEMALE", "2"})) return 0;
-  if (input::is_any(text, {"男", "男性", "M", "MALE", "1"})) return 1;
+/// Returns: nullopt if the day of birth is implausible, or the number tells another band.
+std::optional<std::uint8_t> checked_age_cell(const pricing::Bill& bill, std::uint64_t year,
+                                             const fhir::FhirOptions& options) {
+  if (!bill.birth) return kUnknownAge;
+  const std::int64_t lived = std::int64_t{bill.discharged_day} - *bill.birth;
+  if (lived < 0 || lived > kLifeDaysMax) return std::nullopt;
+  const std::uint8_t age = age_cell(*bill.birth, year);
+  const auto by_number = pricing::bill_of_person(bill.person, options.person_id_systems).birth;
+  // Databases write day 0, 1970-01-01, for a missing date.
+  if (by_number ? age_cell(*by_number, year) != age : *bill.birth == 0) return std::nullopt;
+  return age;
+}
+
+/// The digits are those of GB/T 2261.1. Returns: nullopt if the text contradicts the number.
+std::optional<std::uint8_t> sex_cell(std::string_view text, const std::string& person,
+                                     const fhir::FhirOptions& options) {
+  std::uint8_t stated = kUnknownSex;
+  if (input::is_any(text, {"女", "女性", "F", "FEMALE", "2"})) stated = 0;
+  if (input::is_any(text, {"男", "男性", "M", "MALE", "1"})) stated = 1;
   const auto number = fhir::read_person_number(person, options.person_id_systems);
-  if (!number || !number->birth) return kUnknownSex;
-  return static_cast<std::uint8_t>((number->number.at(16) - '0') % 2);
+  if (!number || !number->birth || pricing::has_lost_digits(person)) return stated;
+  const auto by_number = static_cast<std::uint8_t>((number->number.at(16) - '0') % 2);
+  if (stated != kUnknownSex && stated != by_number) return std::nullopt;
+  return by_number;
 }
 
 /// The digits are the national platform's `insutype`.
@@ -138,6 +159,7 @@ class PersonCounter {
         refunds_.emplace(std::pair(one.person, one.content), one);
       } else {
         bills_.push_back(one);
+        forms_.add(one.form);
         if (columns_.lacks_class_c(row)) shares_.without_class_c.add(one.total, 0);
       }
     }
@@ -244,16 +266,22 @@ class PersonCounter {
         .line = static_cast<std::uint32_t>(row.line),
         .discharged = stay.discharged_day,
         .days = std::max(1U, stay.discharged_day - stay.admitted_day),
-        .equal_persons = bill.equal_persons};
+        .equal_persons = bill.equal_persons,
+        .form = pricing::person_form(bill.person)};
     for (const Dimension one : needed_) {
       const std::string text = cell(row, one);
       bool is_told = true;
+      bool is_plausible = one != Dimension::days || out.days <= kPlausibleStayDays;
       if (one == Dimension::age) {
         is_told = bill.birth.has_value();
-        if (is_told) out.age = age_cell(*bill.birth, question_.year);
+        const auto age = checked_age_cell(bill, question_.year, options_);
+        out.age = age.value_or(kUnknownAge);
+        is_plausible = age.has_value();
       } else if (one == Dimension::sex) {
-        out.sex = sex_cell(text, bill.person, options_);
-        is_told = out.sex != kUnknownSex;
+        const auto sex = sex_cell(text, bill.person, options_);
+        out.sex = sex.value_or(kUnknownSex);
+        is_plausible = sex.has_value();
+        is_told = !is_plausible || out.sex != kUnknownSex;
       } else if (one == Dimension::county) {
         const auto named = counties_.find(text);
         out.county =
@@ -268,6 +296,7 @@ class PersonCounter {
         is_told = out.diagnosis != kOtherDiagnosis;
       }
       if (is_told) told_.insert(one);
+      if (!is_plausible && !bill.is_refund) shares_.implausible[one].add(out.total, out.class_c);
       if (!is_told && !bill.is_refund) shares_.unknown[one].add(out.total, out.class_c);
     }
     return out;
@@ -289,6 +318,10 @@ class PersonCounter {
                     fmt::format("line {}: {}", bill.line, pricing::kEqualPersonsDiffer));
       ++shares_.months[contracts::civil_month(bill.discharged) % 12];
       shares_.counted.add(bill.total, bill.class_c);
+      if (own.size() > 1 && forms_.is_unusual(bill.form))
+        shares_.merged.add(bill.total, bill.class_c);
+      if (bill.total < 100 * kUsualYuanMin || bill.total > 100 * kUsualYuanMax)
+        ++shares_.unusual_totals;
       add_to(out_.file.total_fen, bill.total);
       add_to(out_.file.paid_by_basic_fen, bill.paid_by_basic);
       add_to(out_.file.class_c_fen, bill.class_c);
@@ -334,6 +367,7 @@ class PersonCounter {
   std::deque<CountedBill> bills_;  ///< a vector would need room for a copy when it grows
   /// By person and content.
   std::multimap<std::pair<std::uint64_t, std::uint64_t>, CountedBill> refunds_;
+  pricing::PersonForms forms_;
   StatedTotals totals_;
   FileShares shares_;
   ExactCounts out_;

@@ -60,7 +60,7 @@ bool needs_paid_by_basic(Dimension one) {
   return is_amount(one) && one != Dimension::outside_catalogue;
 }
 
-/// Signs that the export lacks lines or a column's values.
+/// Signs that the export lacks lines, a column's values or its unit.
 void doubt_completeness(const Question& question, const FileShares& shares, Doubts& out) {
   if (const std::size_t line = shares.contradicted_total; line != 0) {
     out.push_back({"", fmt::format("第 {} 行的合计与各行之和不符，文件可能不完整。", line),
@@ -72,6 +72,14 @@ void doubt_completeness(const Question& question, const FileShares& shares, Doub
     out.push_back({"", "所有记录的自费金额均为空或 0。", "No line has a class_c above 0."});
   if (!shares.has_paid_by_basic && std::ranges::any_of(question.by, needs_paid_by_basic))
     out.push_back({"", "所有记录的医保支付均为 0。", "No line has a paid_by_basic above 0."});
+  if (2 * shares.unusual_totals > shares.counted.lines) {
+    out.push_back(
+        {"",
+         fmt::format("多数记录的总费用低于 {} 元或高于 {} 元，金额单位可能不是元。", kUsualYuanMin,
+                     kUsualYuanMax),
+         fmt::format("Most totals are below {} or above {}, so the amounts may not be in yuan.",
+                     kUsualYuanMin, kUsualYuanMax)});
+  }
   if (shares.counted.lines < kLinesToJudgeYear) return;
   std::vector<std::size_t> months;
   for (std::size_t i = 0; i < shares.months.size(); ++i) {
@@ -136,6 +144,19 @@ Doubts file_doubts(const Question& question, FileShares shares) {
     note(share, title_of(dimension).zh + (is_county ? "为空或写法少见" : "为空或无法识别"),
          fmt::format("have an empty or {} {}", is_county ? "rare" : "unknown",
                      enum_name(dimension)));
+  }
+  note(shares.merged, "共用格式异常的证件号（如“待补录”），将合并为同一人统计",
+       "share a person that may be a placeholder, and count as one patient");
+  for (const auto& [dimension, share] : shares.implausible) {
+    if (dimension == Dimension::days) {
+      note(share, "住院超过两年，入院日期可能有误",
+           "have a stay of over two years, so admitted may be wrong");
+    } else {
+      note(share, title_of(dimension).zh + "不合常理或与身份证号不符，按未知统计",
+           fmt::format("count as of unknown {}, because it is implausible or contradicts the "
+                       "resident number",
+                       enum_name(dimension)));
+    }
   }
   if (percent_above(doubted.lines, all.lines) > 1 || money_of(doubted) > 1)
     out.insert(out.end(), parts.begin(), parts.end());

@@ -12,6 +12,10 @@ namespace baolian::node::lab {
 /// Each has a sentence for the officer. Its key changes with the facts behind it.
 using Doubts = std::vector<Label>;
 
+/// Most stays cost between these amounts.
+inline constexpr std::uint64_t kUsualYuanMin = 50;
+inline constexpr std::uint64_t kUsualYuanMax = 100'000;
+
 /// Some lines of a file. The sums are only compared, so they need not be exact.
 struct LineShare {
   double lines = 0;
@@ -35,6 +39,9 @@ struct FileShares {
   LineShare without_class_c{};  ///< also cancelled and repeated lines
   bool has_paid_by_basic = false;
   std::array<double, 12> months{};  ///< counted lines
+  double unusual_totals = 0;        ///< likewise
+  LineShare merged{};               ///< share a person of an unusual form
+  std::map<Dimension, LineShare> implausible{};
 };
 
 Doubts file_doubts(const Question& question, FileShares shares);

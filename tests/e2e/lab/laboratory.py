@@ -161,11 +161,25 @@ def chart_and_bills(lab, question, counts):
 
 def incomplete_files(lab):
     whole = table(360)
+    unnamed = re.sub(NUMBER + r"00\dX", "待补录", whole)
+
+    def with_column(name, value):
+        return whole.replace("equal_persons", name).replace(",\n", f",{value}\n")
+
     for text, by, expected in (
             (whole.replace(CLASS_C, ""), "outside_catalogue", "No line has a class_c"),
             (whole.replace(CLASS_C, "", 180), "inside_catalogue", "an empty class_c"),
             (whole.replace(CLASS_C, ""), "open", None),
             (table(360, months=9), "open", "discharges: 10, 11, 12."),
+            (unnamed, "open", "placeholder"),
+            (re.sub(NUMBER + r"0(\d)0X", r"9999991980031\g<1>0000", whole), "sex", "unknown sex"),
+            (with_column("birth", "1980-03-12"), "age", None),
+            (with_column("birth", "1970-01-01"), "age", "contradicts"),
+            (with_column("birth", "1900-01-01").replace(NUMBER, "P"), "age", "implausible"),
+            (with_column("sex", "女"), "sex", "contradicts"),
+            (whole.replace(f"{YEAR}-01-01", "1970-01-01"), "days", "over two years"),
+            (whole.replace("30000.00", "3000000"), "open", "not be in yuan"),
+            (whole.replace(f"30000.00,9000.00,{CLASS_C}", "3,0.9,1.04"), "open", "not be in yuan"),
             (table(20, months=3), "open", None),
             (whole + "合计,,,,21600000,,,\n", "open", "total in line 362"),
             (whole + "合计,,,,10800000,3240000,,\n", "open", None),
@@ -181,6 +195,8 @@ def simulation_warnings(lab):
         report = lab.net.cli(ACTUARY, "product", "simulate", PRODUCT, file)
         return report["bills"], " ".join(one for one in report["notes"] if one.startswith("WARNING"))
 
+    lab.write(re.sub(NUMBER + r"00\dX", "待补录", table(50)))
+    check("placeholder: 10." in simulated(lab.file)[1], "a word among numbers merges patients")
     lab.write(table(5) + table(2))
     bills, said = simulated(lab.file)
     check(bills == 7 and "another line: 2," in said and "60000.00" in said.replace(",", ""), f"copies count, with a warning: {said}")

@@ -7,6 +7,7 @@
 
 #include "contracts/adjudication/explain.h"
 #include "contracts/adjudication/rules.h"
+#include "node/insurance/pricing/person_forms.h"
 #include "node/insurance/pricing/texts.h"
 
 namespace baolian::node::pricing {
@@ -39,6 +40,23 @@ void warn_of_equal_lines(const contracts::Product& product, const std::vector<Bi
                   lines, contracts::money_text(product, sum, contracts::Language::en)));
 }
 
+void warn_of_merged_persons(const std::vector<Bill>& bills, std::vector<std::string>& out) {
+  PersonForms forms;
+  for (const Bill& bill : bills) forms.add(person_form(bill.person));
+  std::uint64_t lines = 0;
+  for (std::size_t i = 0; i < bills.size(); ++i) {
+    const std::string& person = bills[i].person;
+    const bool is_shared = (i > 0 && bills[i - 1].person == person) ||
+                           (i + 1 < bills.size() && bills[i + 1].person == person);
+    if (is_shared && bills[i].is_from_table() && forms.is_unusual(person_form(person))) ++lines;
+  }
+  if (lines == 0) return;
+  out.push_back(
+      fmt::format("WARNING: Lines that share a person that may be a placeholder: {}. They share "
+                  "one deductible. Give each patient a number.",
+                  lines));
+}
+
 /// Whether a person's yearly sum of this amount determines the payout.
 bool follows_from_sum(const contracts::Product& product, const contracts::Liability& one,
                       std::string_view amount) {
@@ -57,6 +75,7 @@ bool follows_from_sum(const contracts::Product& product, const contracts::Liabil
 std::vector<std::string> simulation_warnings(const Plan& plan, const Bills& read) {
   std::vector<std::string> out;
   warn_of_equal_lines(plan.designs.front().product, read.bills, out);
+  warn_of_merged_persons(read.bills, out);
   const auto warn = [&](const std::string& text) {
     if (std::ranges::count(out, "WARNING: " + text) == 0) out.push_back("WARNING: " + text);
   };
