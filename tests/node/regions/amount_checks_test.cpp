@@ -127,6 +127,34 @@ TEST_CASE("a credit that the accounts lack is a difference", "[regions]") {
             .amounts.in_accounts_fen == 200);
 }
 
+TEST_CASE("a row without a credit is a difference of its month", "[regions]") {
+  const EncounterId stay{};
+  const Account invented{.month = 4, .sum_fen = -300, .rows = {{.difference_fen = -300}}};
+  const Account later{.month = 5, .rows = {{.difference_fen = 300}}};
+  const std::map<EncounterId, CreditedStay> stays{{stay, {{stay, "ZY-1", 300}, 5, 5}}};
+  CHECK(differing_stays({}, {invented, later}, 4).at(0).amounts.in_accounts_fen == -300);
+  CHECK(differing_stays(stays, {invented, later}, 4).at(0).amounts.credited_fen == 0);
+  CHECK(differing_stays(stays, {invented, later}, 5).empty());
+  CHECK(adds_up(invented));
+  CHECK(!adds_up(later));
+  CHECK(!adds_up({.sum_fen = INT64_MIN, .rows = {{.difference_fen = INT64_MIN}}}));
+}
+
+TEST_CASE("a preview must fit its draft", "[regions]") {
+  Preview preview;
+  preview.total = 1500;
+  preview.public_funds = 500;
+  PreviewPayer& payer = preview.payers.emplace_back();
+  payer.state = PreviewState::agreed;
+  payer.pays_fen = 1200;
+  CHECK(!fits_draft(preview, 1500, 1000));
+  payer.benefit_fen = 200;
+  CHECK(fits_draft(preview, 1500, 1000));
+  CHECK(!fits_draft(preview, 1600, 1100));
+  preview.patient_pays_fen = 1;
+  CHECK(!fits_draft(preview, 1500, 1000));
+}
+
 TEST_CASE("a transfer pays the sum that was seen or stated", "[regions]") {
   CHECK(*transferred_sum({}, 300, 300) == 300);
   CHECK(!transferred_sum({}, 300, 500));

@@ -85,7 +85,8 @@ TEST_CASE("three regions settle ten stays a second beside one that takes all it 
   while (auto place = limits.work({"x", "110000", "a", std::to_string(greedy.size())}, 0)) {
     greedy.push_back(place);
   }
-  CHECK(greedy.size() == OfficeLimits::kWorkingMax / 2);
+  CHECK(greedy.size() == 52);
+  CHECK(limits.work({"x", "110000", "b", "neighbour"}, 0));
   std::vector<HeldPlace> at_work(30);  // three messages for a stay, each for a second
   for (std::uint64_t i = 0; i < 3'000; ++i) {
     const std::string region = std::to_string(510'100 + i % 3);
@@ -127,6 +128,32 @@ TEST_CASE("an office counts the questions of a day, also across a restart", "[re
   for (int i = 0; i < 500; ++i) REQUIRE(refusal(message(MessageKind::account, 3)).empty());
   CHECK(refusal(message(MessageKind::cover, 3)) == "daily_limit");
   CHECK(refusal(message(MessageKind::show, 3)).empty());
+}
+
+TEST_CASE("a hospital leaves bills to the others of its region", "[regions]") {
+  const ledger::test::TemporaryDirectory folder;
+  const auto store = LocalStore::open(folder.path() + "/local", crypto::new_seed());
+  REQUIRE(store);
+  const auto is_taken = [&](std::uint8_t hospital) {
+    DailyLimits::Counted bill{
+        .kind = MessageKind::bill, .operation = crypto::random_id<Salt>(), .block_day = 9};
+    bill.region.bytes[0] = 1;
+    bill.hospital.bytes[1] = hospital;
+    const auto counted = DailyLimits(**store).count(bill, 9, 20);
+    REQUIRE(counted);
+    return !counted->has_value();
+  };
+  for (int i = 0; i < 4; ++i) CHECK(is_taken(1));
+  CHECK(!is_taken(1));
+  CHECK(is_taken(2));
+}
+
+TEST_CASE("an office bounds a stranger's files before it verifies them", "[regions]") {
+  std::string file = "[";
+  for (int i = 0; i < 75'000; ++i) file += "{},";
+  CHECK(check_sent_file(file));
+  CHECK(!check_sent_file(file + file));
+  CHECK(!check_names_export("{}"));
 }
 
 TEST_CASE("a message needs an applied export of itself", "[regions]") {

@@ -131,10 +131,13 @@ Result<void> run_region_account(Context& context, const RegionAccountOptions& op
   if (!options.month.empty()) in.month = options.month;
   TRY(const json answer, options.paid.empty() ? context.call<v1::ListRegionAccounts>(in)
                                               : note_region_transfer(context, options));
+  // A noted transfer has succeeded, and a program finds the gaps in the JSON.
+  bool must_be_complete = options.is_csv;
   show(context, answer, [&](const json& /*with_short_ids*/) {
+    must_be_complete = must_be_complete || options.paid.empty();
     options.is_csv ? print_region_csv(answer) : print_region_accounts(answer);
   });
-  if (options.is_csv && !region_account_gaps(answer).empty()) context.exit = Exit::failed;
+  if (must_be_complete && !region_account_gaps(answer).empty()) context.exit = Exit::failed;
   return ok();
 }
 

@@ -1,6 +1,8 @@
 #include "node/regions/hospital/amount_checks.h"
 
 #include <algorithm>
+#include <cstdlib>
+#include <set>
 #include <utility>
 
 #include "contracts/adjudication/payout.h"
@@ -63,14 +65,55 @@ bool fits_bill(const Split& split, std::uint64_t open) {
          is_shown_within(split.patient_gets_back_fen, back);
 }
 
+bool fits_draft(const Preview& preview, std::uint64_t total, std::uint64_t open) {
+  std::uint64_t share = open;
+  std::uint64_t unpaid = open;  // only fixed benefits can exceed the bill
+  for (const PreviewPayer& one : preview.payers) {
+    const bool has_agreed = one.state == PreviewState::agreed;
+    if (has_agreed != one.pays_fen.has_value() || (preview.complete && !has_agreed)) return false;
+    const std::uint64_t payout = one.pays_fen.value_or(0);
+    const std::uint64_t for_expenses = payout - std::min(payout, one.benefit_fen);
+    if (!is_possible_amount(one.benefit_fen) || for_expenses > unpaid) return false;
+    unpaid -= for_expenses;
+    share -= std::min(share, payout);
+  }
+  return preview.total == total && preview.public_funds == total - std::min(total, open) &&
+         preview.patient_pays_fen == share;
+}
+
+bool adds_up(const Account& account) {
+  std::int64_t sum = 0;
+  std::int64_t turnover = 0;
+  for (const AccountRow& row : account.rows) {
+    if (!is_possible_amount(row.difference_fen) || !is_possible_amount(row.payout_fen))
+      return false;
+    sum += row.difference_fen;
+    turnover += std::abs(row.difference_fen);
+    if (!is_possible_amount(turnover)) return false;
+  }
+  return sum == account.sum_fen;
+}
+
 std::vector<CreditedStay> differing_stays(std::map<EncounterId, CreditedStay> stays,
                                           const std::vector<Account>& accounts,
                                           std::uint16_t month) {
+  std::set<EncounterId> uncredited;
   for (const Account& account : accounts) {
     for (const AccountRow& row : account.rows) {
-      // A row in a month before the stay cannot stand for its credit.
+      if (account.month != month) continue;
+      const auto found = stays.find(row.stay);
+      if (found == stays.end() || month < found->second.first_month) {
+        stays[row.stay] = {{row.stay, row.stay_number}, month, month};
+        uncredited.insert(row.stay);
+      }
+    }
+  }
+  for (const Account& account : accounts) {
+    for (const AccountRow& row : account.rows) {
+      // A row without a credit is a difference of its own month, and offsets nothing in another.
       const auto found = stays.find(row.stay);
       if (found == stays.end() || account.month < found->second.first_month) continue;
+      if (account.month != month && uncredited.contains(row.stay)) continue;
       CreditedStay& stay = found->second;
       std::int64_t& sum = stay.amounts.in_accounts_fen;
       if (__builtin_add_overflow(sum, row.difference_fen, &sum)) sum = INT64_MAX;

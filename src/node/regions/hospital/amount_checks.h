@@ -18,6 +18,12 @@ bool has_possible_amounts(const Split& split);
 /// Requires: has_possible_amounts().
 bool fits_bill(const Split& split, std::uint64_t open);
 
+/// Whether the preview is of a draft with these amounts, and the patient's share follows from it.
+bool fits_draft(const Preview& preview, std::uint64_t total, std::uint64_t open);
+
+/// Whether the rows give the sum, and no sum of some of them can overflow.
+bool adds_up(const Account& account);
+
 /// An exported stay, as its stored split has it.
 struct CreditedStay {
   v1::StayDifference amounts{};
@@ -27,6 +33,7 @@ struct CreditedStay {
 };
 
 /// The stays whose rows in all `accounts` differ from their credits, if `month` can be the cause.
+/// A stay that is unknown, or later than `month`, has no credit for its rows of that month.
 std::vector<CreditedStay> differing_stays(std::map<EncounterId, CreditedStay> stays,
                                           const std::vector<Account>& accounts,
                                           std::uint16_t month);

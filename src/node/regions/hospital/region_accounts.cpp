@@ -35,14 +35,6 @@ void show_account(Account account, TimeMs at, v1::RegionAccount& out) {
   out.rows = std::move(account.rows);
 }
 
-bool adds_up(const Account& account) {
-  std::int64_t sum = 0;
-  for (const AccountRow& row : account.rows) {
-    if (__builtin_add_overflow(sum, row.difference_fen, &sum)) return false;
-  }
-  return sum == account.sum_fen;
-}
-
 }  // namespace
 
 RegionAccounts::RegionAccounts(const Services& services, const DirectoryInForce& directory,

@@ -53,6 +53,15 @@ Result<Split> send_stay(const RegionRouteParts& parts, const ApiCall& call,
   return split;
 }
 
+Result<void> check_letters_current(const Services& services, const EncounterId& stay,
+                                   std::uint32_t office_version) {
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (reported && office_version == reported->payload.version) return ok();
+  return fail(Errc::busy,
+              "the office does not have the newest bill, so its letters are outdated; 'baolian "
+              "counter show STAY' says why");
+}
+
 Result<v1::FetchHomeLetters::Out> fetch_home_letters(const RegionRouteParts& parts,
                                                      const ApiCall& call,
                                                      const v1::FetchHomeLetters::In& in) {
@@ -61,15 +70,15 @@ Result<v1::FetchHomeLetters::Out> fetch_home_letters(const RegionRouteParts& par
   TRY(record_looks(parts.counter, call, {in.stay}));
   const auto home = contracts::home_of_stay(services.state(), in.stay);
   if (!home) return fail(Errc::not_found, "this stay has not been sent to another region");
+  // The office records each letter that it sends as handed over.
+  TRY(const auto task, find_export(services, in.stay));
+  TRY(check_letters_current(services, in.stay, task ? task->office_version : 0));
   TRY(api::log_action(services, call.member, "counter print", in.stay.hex(),
                       api::logged_form(in.form)));
   const Message message{
       .kind = MessageKind::print, .stay = in.stay, .form = in.form, .language = language};
   TRY(OfficeReply reply, parts.exporter.client().send(*home, message, call.member.member.id));
-  const auto reported = contracts::find_encounter(services.state(), in.stay);
-  if (!reported || reply.answer.bill_version != reported->payload.version)
-    return fail(Errc::busy,
-                "the office does not have the newest bill, so its letters are outdated");
+  TRY(check_letters_current(services, in.stay, reply.answer.bill_version));
   return v1::FetchHomeLetters::Out{std::move(reply.answer.letters),
                                    std::move(reply.answer.letters_missing)};
 }

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "contracts/adjudication/rules.h"
 #include "crypto/random.h"
+#include "node/claims/counter/bill_faults.h"
 #include "node/claims/discharges/bill_versions.h"
 #include "node/records/access/record_access.h"
 #include "node/regions/hospital/amount_checks.h"
@@ -46,6 +48,9 @@ Result<Preview> ask_home_preview(const Services& services, OfficeClient& client,
   Preview& out = *reply.answer.preview;
   if (out.currency != services.genesis.currency)
     return fail(Errc::rejected, "that region has another currency");
+  std::uint64_t open = 0;
+  for (const auto& invoice : open_amounts(bill)) open += invoice.balance;
+  if (!fits_draft(out, contracts::billed_total(bill), open)) return unfit_answer();
   out.number = bill.encounter_number;
   return std::move(out);
 }

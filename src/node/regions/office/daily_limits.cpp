@@ -56,6 +56,13 @@ Result<std::optional<Answer>> DailyLimits::count(const Counted& message, std::ui
           refused(Refusal::daily_limit,
                   "this region has used today's share of the office's pseudonyms_a_day"));
     }
+    if (is_bill) {
+      TRY(const std::uint64_t of_hospital, add_one(key_of(message.hospital), changes));
+      if (!hospital_has_share(of_hospital, of_region, of_all, pseudonyms_a_day / 2)) {
+        return std::optional(refused(Refusal::daily_limit,
+                                     "this hospital has used today's share of its region's bills"));
+      }
+    }
   }
   TRY(forget_old(today, changes));
   store_.commit(std::move(changes));

@@ -23,9 +23,6 @@ namespace {
 static_assert(OfficeLimits::kVerifyingMax + OfficeLimits::kWorkingMax < OpenRoute::kThreads,
               "some threads must stay free to refuse");
 
-/// Parsed JSON takes many times its size, and the evidence of one operation is small.
-constexpr std::size_t kSentFileBytesMax = 4 << 20;
-
 /// The directories of all regions name this key, so it must outlast renewals and restores.
 std::unique_ptr<crypto::Signer> answer_key_of(const Services& services) {
   Salt seed = services.keys.keyed_hash("office answer key", services.chain.chain_id().view());
@@ -144,9 +141,8 @@ Result<Office::State::KnownGenesis> Office::State::read_genesis(const std::strin
 
 Result<AdmittedMessage> Office::State::verify(std::string_view body, const Directory& regions) {
   TRY(RequestBody sent, read_request_body(body));
-  if (std::max(sent.genesis_file.size(), sent.request.evidence.size()) > kSentFileBytesMax) {
-    return fail(Errc::limit_exceeded, "the genesis and the evidence may each have 4 MiB");
-  }
+  TRY(check_sent_file(sent.genesis_file));
+  TRY(check_sent_file(sent.request.evidence));
   TRY(const KnownGenesis read, read_genesis(sent.genesis_file));
   const ledger::Genesis& genesis = *read.genesis;
   const Region* const region = regions.find(ledger::chain_id_of(genesis));
@@ -154,6 +150,7 @@ Result<AdmittedMessage> Office::State::verify(std::string_view body, const Direc
     return fail(Errc::wrong_chain, "the directory of the home region lacks this hospital's chain");
   }
   TRY(check_sending_chain(genesis, services.genesis));
+  TRY(check_names_export(sent.request.evidence));
   const ledger::Verification checked = ledger::verify_evidence(
       sent.request.evidence, genesis, crypto::ed25519_verifier(), contracts::fact_reader());
   if (!checked.ok) {

@@ -17,19 +17,22 @@ constexpr std::size_t kKnownAddressesMax = 100'000;
 
 }  // namespace
 
-HeldPlace SharedPlaces::take(const std::string& sender) const {
+HeldPlace SharedPlaces::take(const std::string& sender, const std::string& hospital) const {
   Counts& counts = *counts_;
   const MutexLock lock(counts.mutex);
   const auto found = counts.held.find(sender);
-  const std::uint64_t own = found == counts.held.end() ? 0 : found->second;
-  if (own >= each_max_ || !has_share(own, counts.all, limit_)) return nullptr;
-  ++counts.held[sender];
+  const std::uint64_t own = found == counts.held.end() ? 0 : found->second.size();
+  const std::uint64_t of_hospital =
+      own == 0 || hospital.empty() ? 0 : found->second.count(hospital);
+  if (own >= each_max_ || !hospital_has_share(of_hospital, own, counts.all, limit_)) return nullptr;
+  const auto place = counts.held[sender].insert(hospital);
   ++counts.all;
-  const auto give_back = [shared = counts_, sender](const void*) {
+  const auto give_back = [shared = counts_, sender, place](const void*) {
     Counts& later = *shared;
     const MutexLock again(later.mutex);
     --later.all;
-    if (--later.held[sender] == 0) later.held.erase(sender);
+    later.held[sender].erase(place);
+    if (later.held[sender].empty()) later.held.erase(sender);
   };
   return {&counts, give_back};
 }
@@ -76,7 +79,7 @@ HeldPlace OfficeLimits::work(const Sender& sender, std::uint64_t now_ms) {
   }
   if (region_of_address_.size() >= kKnownAddressesMax) region_of_address_.clear();
   region_of_address_[sender.address] = sender.region;
-  return working_.take(sender.region);
+  return working_.take(sender.region, sender.hospital);
 }
 
 }  // namespace baolian::node::regions

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 
 #include "core/mutex.h"
@@ -20,6 +21,12 @@ constexpr bool has_share(std::uint64_t own, std::uint64_t of_all, std::uint64_t 
   return own + of_all < limit;
 }
 
+/// A hospital's own count half again, so it leaves a fifth of its region's share to the others.
+constexpr bool hospital_has_share(std::uint64_t own, std::uint64_t of_region, std::uint64_t of_all,
+                                  std::uint64_t limit) {
+  return has_share(of_region + own / 2, of_all, limit);
+}
+
 /// Holds a place while it exists. Null: there was none.
 using HeldPlace = std::shared_ptr<const void>;
 
@@ -27,13 +34,14 @@ using HeldPlace = std::shared_ptr<const void>;
 class SharedPlaces {
  public:
   SharedPlaces(std::uint64_t limit, std::uint64_t each_max) : limit_(limit), each_max_(each_max) {}
-  HeldPlace take(const std::string& sender) const;
+  /// `hospital`: within the sender, if that is a region.
+  HeldPlace take(const std::string& sender, const std::string& hospital = {}) const;
 
  private:
   struct Counts {
     Mutex mutex;
     std::uint64_t all GUARDED_BY(mutex) = 0;
-    std::map<std::string, std::uint64_t> held GUARDED_BY(mutex);
+    std::map<std::string, std::multiset<std::string>> held GUARDED_BY(mutex);
   };
   const std::uint64_t limit_;
   const std::uint64_t each_max_;

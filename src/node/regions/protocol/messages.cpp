@@ -189,7 +189,10 @@ Result<Answer> read_response(const net::HttpResponse& response, const Region& ho
     return fail(Errc::bad_signature, "the answer lacks the signature of the office of " +
                                          home.name + "; ask the bureau to check its directory");
   }
-  return read_json_form<Answer>(sent.answer, {.bytes_max = kAnswerBytesMax});
+  // Only the rows of an account need more values, and each of theirs takes over 24 bytes.
+  const std::size_t values_max = 200'000 + sent.answer.size() / 24;
+  return read_json_form<Answer>(sent.answer,
+                                {.bytes_max = kAnswerBytesMax, .values_max = values_max});
 }
 
 }  // namespace baolian::node::regions

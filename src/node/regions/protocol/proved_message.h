@@ -14,6 +14,13 @@ struct ProvedMessage {
   TimeMs at = {};  ///< of its block
 };
 
+/// Bounds a stranger's genesis or evidence without parsing it. Returns: Errc::limit_exceeded.
+Result<void> check_sent_file(std::string_view file);
+
+/// Verifies nothing. It spares the office the costly proofs and facts of other evidence.
+/// Returns: Errc::evidence_invalid unless the file is about an applied export.
+Result<void> check_names_export(std::string_view evidence_file);
+
 /// Requires: `evidence` is that of the request, and it verifies. Returns: Errc::evidence_invalid
 /// unless it proves an applied export of this message; the errors of read_message().
 Result<ProvedMessage> prove_message(const Request& request, const ledger::Evidence& evidence);
