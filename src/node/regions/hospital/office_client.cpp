@@ -116,6 +116,7 @@ void OfficeClient::keep(const RequestKey& key, Recorded recorded) {
   if (kept_.emplace(key, std::move(recorded)).second) kept_bytes_ += size;
 }
 
+// NOLINTNEXTLINE(misc-no-recursion): the second call finds no kept request
 Result<OfficeReply> OfficeClient::send(const ChainId& home, const Message& message,
                                        const std::optional<MemberId>& clerk) {
   const Result<Region> region = directory_.home(home);
