@@ -30,7 +30,8 @@ def refund_in_silence(w, *first):
     w.proxy.set("cut", first=list(first))
     expect(patient.settle(), office="waiting")
     patient.leave(BILL)
-    patient.run("discharge", patient.file(SMALLER), "--anyway", "--refund", text(REFUND))
+    reported = patient.run("discharge", patient.file(SMALLER), "--anyway", "--refund", text(REFUND))
+    check("counts as never paid" in str(reported), f"a partial refund gets a warning: {reported}")
     w.proxy.set("pass")
     patient.until(patient.show, office="answered", complete=True, bill_version=2)
     return patient

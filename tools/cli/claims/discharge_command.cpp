@@ -175,8 +175,8 @@ void add_payment_options(CLI::App& command, DischargeOptions& options) {
                      "for one stay: what the patient has paid in all, less refunds that were\n"
                      "handed out. Without a receipt, a correction refunds nothing");
   command.add_option("--refund", options.refund,
-                     "for one corrected stay: what the hospital pays back; 0.00 if only the\n"
-                     "report was wrong");
+                     "for one corrected stay: what goes back to patient and insurers together;\n"
+                     "0.00 if only the report was wrong");
   command.add_flag("--above-bill", options.above_bill, "confirm a receipt above the bill");
 }
 

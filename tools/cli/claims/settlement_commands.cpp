@@ -311,7 +311,7 @@ void add_bill_options(CLI::App& command, SettleOptions& options) {
 
 void add_report_options(CLI::App& command, SettleOptions& options) {
   command.add_option("--refund", options.refund,
-                     "what the hospital pays back in all; default: by the recorded receipt.\n"
+                     "what goes back to patient and insurers together; default: by the receipt.\n"
                      "0.00 if only the report was wrong and the hospital never took the money.\n"
                      "Not for a stay that insurers settled at the counter: use 'leave --paid'");
   command.add_option("--wait-ms", options.wait_ms, "how long to wait for the insurers")

@@ -10,6 +10,7 @@
 #include "crypto/commitment.h"
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
+#include "formats/fhir/money.h"
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/discharges/other_stays.h"
@@ -86,6 +87,21 @@ void note_correction(const Services& services, const contracts::EncounterState& 
   if (numbers.empty()) return;
   add_to_message(note, "invoices of the earlier bill are missing and now count as reversed: " +
                            numbers + ". If they are valid, send the stay with all its invoices");
+}
+
+/// A clerk can take the refund for the patient's part alone.
+void note_partial_refund(const Services& services, const BillTotals& totals, std::string& note) {
+  if (totals.versions.size() < 2 || services.config.region_office) return;
+  const claims::BillVersion& now = totals.versions.back();
+  const std::uint64_t before = totals.versions[totals.versions.size() - 2].open;
+  const std::uint64_t refund = now.refund.value_or(0);
+  if (refund == 0 || now.is_of_other_person || before <= now.open + refund) return;
+  const std::string rest = fhir::format_money(
+      before - now.open - refund, services.genesis.minor_digits, services.genesis.currency);
+  add_to_message(note, "WARNING: the refund is " + rest +
+                           " below the fall of the bill, so that much counts as never paid. A "
+                           "refund includes the insurers' part. If the patient did pay it, "
+                           "correct the receipt with 'baolian counter leave --paid'");
 }
 
 }  // namespace
@@ -227,6 +243,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   if (out.corrects) out.take_back(*earlier);
   add_report(payload, out.amends.has_value(), out);
   if (amended != nullptr) note_correction(services_, *amended, discharge, out.note);
+  if (out.totals) note_partial_refund(services_, *out.totals, out.note);
 
   Changes changes =
       out.totals ? rows_of_version(services_, discharge, out.stay, *out.totals) : Changes();
