@@ -62,12 +62,16 @@ class Offices(World):
         done = json.loads(ran.stdout)
         return {"message": message, "salt": done["salt"], "evidence": self.evidence(hospital, done)}
 
-    def send(self, body, headers=None, source=LOOPBACK):
+    def begin_request(self, body, headers, source):
         """The office's certificate is its own, and the hospital's node has checked it."""
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
         connection = http.client.HTTPSConnection(LOOPBACK, self.office_port, timeout=30, context=context, source_address=(source, 0))
-        connection.request("POST", "/v1/regions/messages", body, headers or {})
+        connection.request("POST", "/v1/regions/messages", body, headers)
+        return connection
+
+    def send(self, body, headers=None, source=LOOPBACK):
+        connection = self.begin_request(body, headers or {}, source)
         with connection.getresponse() as response:
             answer = json.loads(response.read())
         connection.close()
@@ -209,10 +213,12 @@ def limits_of_the_address(w):
     patient = Patient(w, TOWN)
 
     def is_refused():
-        """Large requests reach the limit also on a slow machine. The office ends a connection whose body it does not read."""
-        with contextlib.suppress(OSError):
-            w.send(b"x" * (12 << 20), source=STRANGER)
-        return w.send(b"{}", source=STRANGER)["code"] == "busy"
+        """The announced size counts, so a slow machine reaches the limit too. A request within the limit waits for its body."""
+        with contextlib.closing(w.begin_request(None, {"Content-Length": str(12 << 20)}, STRANGER)) as connection:
+            connection.sock.settimeout(0.25)
+            with contextlib.suppress(OSError), connection.getresponse() as response:
+                return json.loads(response.read())["code"] == "busy"
+        return False
 
     w.home.wait("the address has used up its rate", is_refused)
     expect(w.send(b"{}"), code="rejected")
