@@ -67,7 +67,9 @@ std::vector<PublishedQuestion> Published::questions() const {
       answers.try_emplace({one.answer->question, one.answers}, PublishedAnswer{file, one.answer});
   }
   std::vector<PublishedQuestion> out;
-  for (const PublishedFile& file : first_versions(kQuestionFile)) {
+  std::vector<PublishedFile> files = first_versions(kQuestionFile);
+  std::ranges::reverse(files);
+  for (const PublishedFile& file : files) {
     PublishedQuestion one{file, parsed(file).question};
     if (const auto found = answers.find({file.id, file.content}); found != answers.end()) {
       one.answered = found->second;
@@ -80,7 +82,6 @@ std::vector<PublishedQuestion> Published::questions() const {
     if (asked && asked->is(ledger::InstitutionKind::medical_insurance))
       out.push_back(std::move(one));
   }
-  std::ranges::reverse(out);
   return out;
 }
 
