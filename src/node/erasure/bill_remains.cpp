@@ -15,6 +15,7 @@
 #include "node/records/access/record_index.h"
 #include "node/runtime/base/decision_file.h"
 #include "node/runtime/base/decision_id.h"
+#include "node/runtime/scheduling/reconciler.h"
 #include "node/runtime/store/compared_bills.h"
 #include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/letter.h"
