@@ -172,7 +172,7 @@ def incomplete_files(lab):
             (whole.replace(CLASS_C, ""), "open", None),
             (table(360, months=9), "open", "discharges: 10, 11, 12."),
             (unnamed, "open", "placeholder"),
-            (re.sub(NUMBER + r"0(\d)0X", r"9999991980031\g<1>0000", whole), "sex", "unknown sex"),
+            (re.sub(NUMBER + r"0(\d)0X", r"9999991980031\g<1>0000", whole).replace("X,", "1,"), "sex", "unknown sex"),
             (with_column("birth", "1980-03-12"), "age", None),
             (with_column("birth", "1970-01-01"), "age", "contradicts"),
             (with_column("birth", "1900-01-01").replace(NUMBER, "P"), "age", "implausible"),

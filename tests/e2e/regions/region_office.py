@@ -220,7 +220,7 @@ def limits_of_the_address(w):
                 return json.loads(response.read())["code"] == "busy"
         return False
 
-    w.home.wait("the address has used up its rate", is_refused)
+    network.wait_for("the address has used up its rate", 60, is_refused, every=0)
     expect(w.send(b"{}"), code="rejected")
     expect(patient.settle(), complete=True, pays_fen=[BY_TOWN])
 
