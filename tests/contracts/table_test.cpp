@@ -189,7 +189,7 @@ TEST_CASE("every receipt and event decodes to itself", "[execute]") {
   std::size_t kinds = 0;
   for (std::uint16_t kind = 0; kind < 1000; ++kind) kinds += event_name(kind).empty() ? 0U : 1U;
   // Those of later protocol versions are not on a chain of version 1.
-  constexpr std::size_t kSince2 = 27;
+  constexpr std::size_t kSince2 = 28;
   CHECK(kinds == 27 + kSince2);
   CHECK(seen.size() == kinds - kSince2);
 }
