@@ -5,7 +5,10 @@ import { Notice } from '../../ui';
 
 const MARK = 'WARNING: ';
 const CHINESE: [RegExp, string][] = [
-  [/^Lines that repeat another line: (\d+), with a total of (.+)\. Each.*/, '有 $1 行与其他行相同，合计 $2，均已计入。如属重复，请删除。'],
+  [
+    /^Lines that repeat another line: (\d+), with a total of (.+)\. Each.*/,
+    '有 $1 行与其他行相同，合计 $2，均已计入。如属重复，请删除。',
+  ],
   [/^Lines that share a person .*: (\d+)\. They.*/, '有 $1 行的证件号疑为占位内容，相同者按同一人计算免赔额。请补全证件号。'],
   [/^The lab.* sum of outside_catalogue\.$/, '实验室账单仅含每人全年的目录外费用。'],
   [/^The lab.* sum of inside_catalogue\.$/, '实验室账单仅含每人全年的目录内自付费用。'],
