@@ -12,7 +12,7 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
-from typing import Iterator
+from typing import Callable, Iterator
 
 from support import settlement_histories, settlement_nodes, settlement_properties, settlement_regions
 from support.settlement_files import ROOT, BadFile, Case, Played, differences, random_histories, read_cases
@@ -83,6 +83,7 @@ def play(options: argparse.Namespace, scratch: Path) -> int:
         cases = for_two_regions(cases)
         outcomes = settlement_regions.play(cases, find_programs(options.programs, settlement_nodes.PROGRAMS), options)
     else:
+        on_nodes: Callable[[list[Case], Path, argparse.Namespace], Iterator[tuple[Case, Played]]]
         on_nodes = settlement_histories.play if cases[0].is_history else settlement_nodes.play
         outcomes = on_nodes(cases, find_programs(options.programs, settlement_nodes.PROGRAMS), options)
     right = 0
