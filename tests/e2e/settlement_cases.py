@@ -12,7 +12,7 @@ import subprocess
 import sys
 import tempfile
 from pathlib import Path
-from typing import Callable, Iterator
+from typing import Iterator
 
 from support import settlement_histories, settlement_nodes, settlement_properties, settlement_regions
 from support.settlement_files import ROOT, BadFile, Case, Played, differences, random_histories, read_cases
@@ -82,10 +82,10 @@ def play(options: argparse.Namespace, scratch: Path) -> int:
     elif options.region:
         cases = for_two_regions(cases)
         outcomes = settlement_regions.play(cases, find_programs(options.programs, settlement_nodes.PROGRAMS), options)
+    elif cases[0].is_history:
+        outcomes = settlement_histories.play(cases, find_programs(options.programs, settlement_nodes.PROGRAMS), options)
     else:
-        on_nodes: Callable[[list[Case], Path, argparse.Namespace], Iterator[tuple[Case, Played]]]
-        on_nodes = settlement_histories.play if cases[0].is_history else settlement_nodes.play
-        outcomes = on_nodes(cases, find_programs(options.programs, settlement_nodes.PROGRAMS), options)
+        outcomes = settlement_nodes.play(cases, find_programs(options.programs, settlement_nodes.PROGRAMS), options)
     right = 0
     for case, played in outcomes:
         found = differences(case, played) + (settlement_properties.faults(case, played) if case.is_history else [])
