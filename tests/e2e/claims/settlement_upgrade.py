@@ -130,6 +130,14 @@ def asks_about_death(person: Person, stay: str) -> bool:
     return any(one["case"] == "possible_death" for one in person.city.ask(f"{person.node('remainder')}-adjuster", target)["cases"])
 
 
+def review_opens_split(person: Person, stay: str) -> None:
+    before = payer_of(person, stay, "remainder")
+    check(person.split(stay)["complete"], "all payers have decided")
+    person.city.net.cli("bureau-officer", "claim", "request-review", before["claim"], "--reference", "R-1")
+    person.city.wait("the review shows at the counter", lambda: payer_of(person, stay, "remainder")["state"] == "person_decides")
+    check(not person.split(stay)["complete"] and payer_of(person, stay, "remainder")["pays_fen"] == before["pays_fen"], "the payout stands, but is not final")
+
+
 def end_on_its_own_day(rounds: Rounds, person: Person) -> None:
     person.end({"policy": "town", "last_day": rounds.days.today.isoformat()})
     day = rounds.days.today + timedelta(days=2)
@@ -149,6 +157,7 @@ def death_at_first_payer(person: Person) -> None:
     person.city.wait("the open and the paid claim are asked about", lambda: asks_about_death(person, "s3") and asks_about_death(person, "s6"))
     check(not asks_about_death(person, "s2"), "the stay before the death is not")
     check(person.city.ask(*target)["paid_fen"] == paid, "the second payer pays no more by itself")
+    review_opens_split(person, "s2")
 
 
 def stay_after_death(rounds: Rounds, person: Person) -> None:

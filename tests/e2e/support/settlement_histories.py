@@ -208,9 +208,7 @@ class Person:
         claims, away = self.claims(), self.city.paused & set(self.nodes.values())
         out = []
         for policy, stay, payer in claims:
-            # While adjusters have a decided claim, the payer's row shows the standing grant, which may be too low, too high or right.
-            in_review = any((one["claim"], one["state"]) == (payer["claim"], "in_review") for one in self.splits[stay]["claims"])
-            state = "person_decides" if in_review and payer["state"] == "agreed" else payer["state"]
+            state = payer["state"]
             if not away & {self.node(policy), self.stays[stay].reporter} and state != "agreed":
                 if state == "person_decides":
                     self.accept_overlap(policy, payer["claim"])

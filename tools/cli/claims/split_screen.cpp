@@ -246,6 +246,10 @@ class SplitScreen {
     if (split_.value("complete", true)) return "";
     if (awaits_office()) return say({"尚未确定", "not final yet"});
     if (!split_.contains("stay")) return say({"可能更少", "or less"});
+    for (const json& payer : split_["payers"]) {
+      if (is_given(payer, "granted_fen") && payer["state"] != "agreed")
+        return say({"尚未确定", "not final yet"});
+    }
     if (split_.value("at_counter", false))
       return say({"等待答复后可能更少", "or less, if you wait"});
     if (number_at(split_, "bill_version") > 1 || split_.value("receipt_missing", false))

@@ -75,6 +75,11 @@ SplitPayer split_payer(const SplitReader& reader, const claims::ClaimOfStay& one
     out.state = PayerState::no_answer;
   }
   if (standing == nullptr) return out;
+  // The standing payout still counts, but adjusters may change it.
+  if (money.replays_years && one.claim.phase == ClaimPhase::in_review)
+    out.state = PayerState::person_decides;
+  if (money.replays_years && one.claim.phase == ClaimPhase::waiting_paper)
+    out.state = PayerState::needs_paper;
   out.pays_fen = standing->payout;
   out.kept_fen = standing->kept;
   out.benefit_fen = standing->benefit;
@@ -191,12 +196,13 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   out.public_funds = out.total - std::min(out.total, bill.open);
   out.complete = true;
   bool is_final = true;
+  bool is_earlier_open = false;
   TRY(const claims::PatientAccount account, patient_account(services, stay, money));
   TRY(const auto times, services.store.get(kStayTimes, reported->record_list));
   add_person_and_days(services, times, out);
   for (const claims::ClaimOfStay& one : claims::payers_of(services.state(), stay)) {
     SplitPayer& payer = out.payers.emplace_back(split_payer(*this, one, money));
-    if (payer.state == PayerState::no_answer && !out.complete &&
+    if (payer.state == PayerState::no_answer && is_earlier_open &&
         one.claim.phase == ClaimPhase::opened) {
       payer.state = PayerState::waits_for_earlier;
     }
@@ -208,6 +214,8 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
       is_final = false;
     }
     out.complete = out.complete && payer.state == PayerState::agreed;
+    const claims::StayPayout* const standing = money.standing(one.id);
+    is_earlier_open = is_earlier_open || standing == nullptr || money.is_open(*standing);
   }
   // The true receipt can make insurers restore money, which changes the share.
   TRY(const bool awaits_receipt, is_debt_in_doubt(services, stay, account));

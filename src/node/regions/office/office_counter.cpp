@@ -304,7 +304,8 @@ Result<Answer> OfficeCounter::print(const ApiCall& call, const AdmittedMessage& 
     visit.member = call.member;
     visit.log = [&] { return log_sent_message(call, sent, payer.claim.hex()); };
     visit.record = [&] { return services_.access.record_letter(call.member, payer.claim); };
-    bool has_more = payer.state == PayerState::agreed || payer.state == PayerState::needs_paper;
+    bool has_more = payer.state == PayerState::agreed || payer.state == PayerState::needs_paper ||
+                    (payer.state == PayerState::person_decides && payer.pays_fen.has_value());
     while (has_more && out.letters.size() < kOfficeLettersMax) {
       visit.request = crypto::random_id<RequestId>();
       const auto letter = letters_.hand_over(visit);
