@@ -145,8 +145,12 @@ def end_on_its_own_day(rounds: Rounds, person: Person) -> None:
     take(rounds, person, bill("report", 6, 1000) | {"from": (day - timedelta(days=1)).isoformat(), "to": day.isoformat()})
     claim = case_of(person, "possible_death", "remainder")["claim"]
     person.city.wait("the program has granted the later stay", lambda: payer_of(person, "s6", "remainder")["state"] == "agreed")
+    orders = (f"{person.node('remainder')}-adjuster", f"/v1/payments?amounts=0&claim={claim}")
+    order, = person.city.wait("the bank order", lambda: person.city.ask(*orders)["payments"])
+    check((order.get("held"), order["attempts"]) == ("possible_death", 0), f"the bank never got the order: {order}")
     adjuster(person, "claim", "close-case", claim, "--case", "possible_death", "--reason", "has left", policy="remainder")
     check(not asks_about_death(person, "s6"), "the adjuster has answered")
+    person.city.wait("the order is sent", lambda: person.city.ask(*orders)["payments"][0]["attempts"])
 
 
 def death_at_first_payer(person: Person) -> None:

@@ -245,20 +245,20 @@ struct JudgedDays {
 };
 
 /// nullopt: the bill is reversed or declined, so its days played no part.
-std::optional<JudgedDays> judged_days(const PolicyYear& year, const PaidClaim& claim) {
+std::optional<JudgedDays> judged_days(const contracts::Decision& decision, CoverBasis basis,
+                                      std::uint32_t cover_from) {
   constexpr std::uint16_t kRuleOfDates = 2;
-  const auto& trace = claim.decision.trace;
+  const auto& trace = decision.trace;
   const auto step = std::ranges::find(trace, kRuleOfDates, &contracts::TraceStep::rule);
   if (step == trace.end()) return std::nullopt;
   const auto day = [&](std::string_view name) { return contracts::traced(*step, name); };
   const std::uint64_t admitted = day("admitted_day").value_or(0);
   const std::uint64_t discharged = day("discharged_day").value_or(0);
-  const CoverBasis basis = year.product.cover_basis;
   return JudgedDays{admitted,
                     basis == CoverBasis::discharge ? discharged : admitted,
                     basis == CoverBasis::admission ? admitted : discharged,
                     day("cover_to_day").value_or(0),
-                    day("unbroken_from_day").value_or(year.policy.from_day),
+                    day("unbroken_from_day").value_or(cover_from),
                     discharged};
 }
 
@@ -287,7 +287,8 @@ bool is_renewed_for(const PolicyYear& year, std::uint64_t discharged) {
 }
 
 void check_cover(const PolicyYear& year, PaidClaim& claim, std::vector<PayoutCase>& out) {
-  const std::optional<JudgedDays> days = judged_days(year, claim);
+  const std::optional<JudgedDays> days =
+      judged_days(claim.decision, year.product.cover_basis, year.policy.from_day);
   if (!days) return;
   const std::uint64_t cover_to = last_covered_day(year.policy);
   const std::uint64_t unbroken_from = unbroken_from_today(year, claim);
@@ -540,36 +541,53 @@ bool has_ruling_after(const Services& services, const ClaimId& claim, TimeMs tim
          });
 }
 
-/// Asks about the standing grants for stays that outlast another insurer's ended policy.
-Result<void> check_death(const PolicyYear& year, const PolicyId& other, PolicyCases& out) {
-  const Services& services = year.services;
-  const auto ended = contracts::find_policy(services.state(), other);
-  if (!ended || ended->life.ended_at == TimeMs{} || !ended->holds_its_days()) return ok();
-  const TimeMs ended_at = ended->life.ended_at;
-  const std::uint32_t last = ended->to_day;
-  const std::uint32_t recorded =
-      contracts::civil_day(ended_at, services.genesis.utc_offset_minutes);
-  if (last > recorded || year.policy.to_day <= last) return ok();
+/// Asks about a standing grant for a stay that outlasts another insurer's ended policy.
+Result<std::optional<PayoutCase>> find_death_case(const Services& services, const ClaimOfStay& own,
+                                                  const std::set<PolicyId>& others) {
   constexpr auto kKind = PayoutCaseKind::possible_death;
-  for (PaidClaim one : year.paid) {
-    std::vector<PayoutCase>& cases = out.of_claims[one.own.id];
-    if (std::ranges::count(cases, kKind, &PayoutCase::kind) > 0) continue;
-    TRY(const KeptDecision kept,
-        find_posted(services.store, services.state(), one.own.id, one.payout.number));
-    TRY(one.decision, decode<contracts::Decision>(kept.file.decision));
-    JudgedDays days = judged_days(year, one).value_or(JudgedDays{.discharged = UINT32_MAX});
+  const ledger::StateReader& state = services.state();
+  for (const PolicyId& other : others) {
+    const auto ended = contracts::find_policy(state, other);
+    if (!ended || ended->life.ended_at == TimeMs{} || !ended->holds_its_days()) continue;
+    const TimeMs ended_at = ended->life.ended_at;
+    const std::uint32_t last = ended->to_day;
+    const std::uint32_t recorded =
+        contracts::civil_day(ended_at, services.genesis.utc_offset_minutes);
+    const auto policy = contracts::find_policy(state, own.claim.policy);
+    const auto payout = contracts::find_payout(state, own.id);
+    if (!policy || !payout || last > recorded || policy->to_day <= last) continue;
+    TRY(const KeptDecision kept, find_posted(services.store, state, own.id, payout->number));
+    TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
+    JudgedDays days = judged_days(decision, CoverBasis::discharge, policy->from_day)
+                          .value_or(JudgedDays{.discharged = UINT32_MAX});
     if (kept.file.settlement && kept.file.settlement->facts.grant) {
       days.admitted = kept.file.settlement->facts.grant->admitted_day;
       days.discharged = kept.file.settlement->facts.grant->order.discharged_day;
     }
-    if (one.paid() == 0 || days.discharged <= last) continue;
+    if (decision.granted() == 0 || days.discharged <= last) continue;
     // Adjusters who decide a claim are told only of an end on a past day.
-    if (last < recorded && has_ruling_after(services, one.own.id, ended_at)) continue;
+    if (last < recorded && has_ruling_after(services, own.id, ended_at)) continue;
     // Persons who leave have an end on its own day too, so one answer serves all later stays.
     const Hash cause = last == recorded && days.admitted > last
-                           ? cause_of(kKind, year.id, other, last)
-                           : cause_of(kKind, one.own.id, other, last);
-    if (!services.store.has(kClosedPayoutCases, cause)) cases.push_back({kKind, cause, one.paid()});
+                           ? cause_of(kKind, own.claim.policy, other, last)
+                           : cause_of(kKind, own.id, other, last);
+    if (!services.store.has(kClosedPayoutCases, cause))
+      return std::optional(PayoutCase{kKind, cause, decision.granted()});
+  }
+  return std::optional<PayoutCase>();
+}
+
+Result<void> check_death(const PolicyYear& year, PolicyCases& out) {
+  TRY(out.linked, policies_at_other_insurers(year.services, year.paid.front().own.claim));
+  for (const PaidClaim& one : year.paid) {
+    std::vector<PayoutCase>& cases = out.of_claims[one.own.id];
+    const auto asks_already = [&](const PayoutCase& open) {
+      return open.kind == PayoutCaseKind::possible_death &&
+             !year.services.store.has(kClosedPayoutCases, open.cause);
+    };
+    if (std::ranges::any_of(cases, asks_already)) continue;
+    TRY(const auto found, find_death_case(year.services, one.own, out.linked));
+    if (found) cases.push_back(*found);
   }
   return ok();
 }
@@ -582,10 +600,7 @@ Result<void> check_payouts(PolicyYear& year, PolicyCases& out) {
   for (const PaidClaim& one : year.paid) {
     TRY(check_duplicate(year, one, out.of_claims[one.own.id]));
   }
-  if (services.rules().replays_years) {
-    TRY(out.linked, policies_at_other_insurers(services, year.paid.front().own.claim));
-    for (const PolicyId& other : out.linked) TRY(check_death(year, other, out));
-  }
+  if (services.rules().replays_years) TRY(check_death(year, out));
   if (is_plain(year)) return ok();
   const auto row =
       contracts::find_product(services.state(), year.policy.product, year.policy.product_version);
@@ -652,6 +667,14 @@ Result<PolicyCases> check_policy(const Services& services, const PublicContents&
   if (services.rules().replays_years) TRY(check_holds(year, out));
   if (total_row(state, id).total == total.total) return out;
   return fail(Errc::busy, "the policy has just got a decision");
+}
+
+Result<bool> has_death_case(const Services& services, const ClaimId& id,
+                            const contracts::ClaimState& claim) {
+  if (!services.rules().replays_years) return false;
+  TRY(const auto others, policies_at_other_insurers(services, claim));
+  TRY(const auto found, find_death_case(services, {id, claim}, others));
+  return found.has_value();
 }
 
 Result<std::vector<PayoutCase>> open_payout_cases(const Services& services, const ClaimId& claim) {

@@ -33,6 +33,11 @@ struct PolicyCases {
 Result<PolicyCases> check_policy(const Services& services, const PublicContents& contents,
                                  const PolicyId& id);
 
+/// Whether the claim's payout has an open case `possible_death`, stored or not: a bank order is
+/// sent before the next check. Returns: the errors of the local store.
+Result<bool> has_death_case(const Services& services, const ClaimId& id,
+                            const contracts::ClaimState& claim);
+
 /// The stored cases of a claim that no adjuster has closed. Returns: as LocalStore::get().
 Result<std::vector<PayoutCase>> open_payout_cases(const Services& services, const ClaimId& claim);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "node/claims/cases/payout_checks.h"
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/payments/payee.h"
 #include "node/claims/years/held_years.h"
@@ -128,6 +129,8 @@ OrderCheck check_order(const Services& services, const PaymentOrder& order) {
   if (!pays_too_much || *pays_too_much) {
     return {pays_too_much ? Hold::overpayment : Hold::unreadable};
   }
+  const Result<bool> may_be_dead = has_death_case(services, order.claim, rows->claim);
+  if (!may_be_dead || *may_be_dead) return {may_be_dead ? Hold::possible_death : Hold::unreadable};
   const Result<OrderCheck> out = check_payee(services, *rows, order);
   return out ? *out : OrderCheck{Hold::unreadable};
 }
@@ -142,6 +145,7 @@ std::string hold_text(Hold hold, const PaymentOrder& order) {
       "held, because this node cannot read payee or payout: see 'baolian node status'",
       "held after a loss of data: see 'baolian payment resume'",
       "held, because a case says that it pays too much: see 'baolian claim cases'",
+      "held, because the insured person may have died: see 'baolian claim cases'",
   });
   static_assert(kTexts.size() == enum_names(Hold{}).size());
   return std::string(kTexts[static_cast<std::size_t>(hold)]) +

@@ -34,14 +34,16 @@ enum class Hold : std::uint8_t {
   bill_corrected,  ///< and not decided again yet
   money_kept,
   payee_dead,
-  payee_changed,  ///< and the order may have been paid to the earlier one
-  unreadable,     ///< this node lacks what it needs for the check
-  paused,         ///< the node has lost rows that may name another payee
-  overpayment,    ///< an open case says that the claim pays too much
+  payee_changed,   ///< and the order may have been paid to the earlier one
+  unreadable,      ///< this node lacks what it needs for the check
+  paused,          ///< the node has lost rows that may name another payee
+  overpayment,     ///< an open case says that the claim pays too much
+  possible_death,  ///< the claim has an open case of this name
 };
 constexpr auto enum_names(Hold) {
   return std::to_array<std::string_view>({"none", "bill_corrected", "money_kept", "payee_dead",
-                                          "payee_changed", "unreadable", "paused", "overpayment"});
+                                          "payee_changed", "unreadable", "paused", "overpayment",
+                                          "possible_death"});
 }
 
 /// PaymentAnswer::reason of an unpaid order that the insurer then paid in another way.

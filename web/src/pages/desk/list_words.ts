@@ -182,6 +182,7 @@ export const holdWords = defineWords({
   payee_changed: ['收款人已变更', 'Another payee was named'],
   paused: ['节点数据恢复后赔付已暂停', 'Payouts are paused after a loss of data'],
   overpayment: ['本案可能多付，请在待办中处理', 'The claim may pay too much; see the case'],
+  possible_death: ['被保险人可能已身故，请在待办中核实', 'The insured person may have died; see the case'],
   unreadable: ['节点无法读取收款人或赔付金额，请联系运维人员', 'The node cannot read payee or payout; tell its operator'],
 });
 
