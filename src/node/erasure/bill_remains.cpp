@@ -19,6 +19,7 @@
 #include "node/runtime/store/compared_bills.h"
 #include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/letter.h"
+#include "node/runtime/store/stored_bills.h"
 #include "node/runtime/tables/bill_risk.h"
 #include "node/runtime/tables/destruction_tables.h"
 
@@ -108,6 +109,17 @@ Result<void> clear_claim_texts(const Services& services, const ClaimId& id,
   return ok();
 }
 
+/// From when on only programs that note their reports can run; nullopt if this node lacks the block.
+std::optional<TimeMs> reports_noted_since(const ledger::Chain& chain) {
+  for (Epoch number; const auto epoch = chain.epoch(number); number = number.next()) {
+    if (!contracts::Rules(epoch->protocol_version).has_erasure) continue;
+    if (number == Epoch{}) return TimeMs{};
+    const auto header = chain.header(epoch->first_height);
+    return header ? std::optional(header->timestamp) : std::nullopt;
+  }
+  return std::nullopt;
+}
+
 /// Adds the files of the stay's reports that the chain has not accepted, and never will.
 Result<void> add_unaccepted_reports(const Services& services, const RecordId& id,
                                     BillSources& out) {
@@ -133,7 +145,12 @@ Result<void> add_unaccepted_reports(const Services& services, const RecordId& id
     out.lists.push_back(list);
     if (!contracts::find_record(services.state(), source)) out.documents.push_back({source, 1});
   }
-  if (!has_first_report) out.may_lack_reports = true;
+  // No report of a stay is older than its admission.
+  TRY(const auto times,
+      services.store.get(kStayTimes, reported ? reported->record_list : Commitment{}));
+  const auto noted_since = reports_noted_since(services.chain);
+  const bool are_all_noted = noted_since && *noted_since <= (times ? times->admitted : TimeMs{});
+  if (!has_first_report || !are_all_noted) out.may_lack_reports = true;
   return ok();
 }
 
@@ -193,7 +210,9 @@ Result<bool> destroy_expired_reports(const Services& services, UnfiledEncounters
       const auto& [bill, source] = key.second;
       if (!contracts::find_record(services.state(), bill)) {
         if (now <= sealed_at + kReportLifeMs && !services.records.is_destroyed({bill, 1})) {
-          if (!person || *person == named) is_complete = false;
+          // Until the request, a clerk may have sent this bill under any number of stay and person.
+          if (sealed_at <= record.marks.erased_at || !person || *person == named)
+            is_complete = false;
           continue;
         }
         if (!contracts::find_record(services.state(), source))

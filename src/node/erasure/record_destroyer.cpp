@@ -12,6 +12,7 @@
 #include "contracts/calendar.h"
 #include "contracts/codes.h"
 #include "contracts/events.h"
+#include "contracts/membership/governance_state.h"
 #include "crypto/hash.h"
 #include "ledger/members.h"
 #include "node/claims/decisions/claim_index.h"
@@ -61,18 +62,30 @@ bool has_open_delivery(const Services& services, const RecordId& id) {
   return is_found;
 }
 
-/// Nodes can share a gateway, and a gateway needs no node, so both count. A node of the genesis may
-/// have kept its disk after it was removed.
+/// Nodes can share a gateway, and a gateway needs no node, so both count. A removed node may have
+/// kept its disk; the state keeps the proposal that added it.
 bool has_one_vault(const Services& services) {
   std::set<PublicKey> nodes;
   for (const contracts::NodeState& one : contracts::stored_nodes(services.state())) {
     if (one.institution == services.self) nodes.insert(one.node.consensus_key);
   }
   const ledger::Members first = ledger::first_members(services.genesis);
-  for (const ledger::Institution& one : first.institutions()) {
-    if (one.id != services.self) continue;
+  const auto add_first_nodes = [&](const ledger::Institution& one) {
+    if (one.id != services.self) return;
     for (const ledger::Node& node : one.nodes) nodes.insert(node.consensus_key);
-  }
+  };
+  std::ranges::for_each(first.institutions(), add_first_nodes);
+  ledger::for_each_row(services.state(), contracts::keys::proposals(),
+                       [&](const ledger::KeyValue& row) {
+                         const auto proposal = decode<contracts::ProposalState>(row.value);
+                         if (!proposal || proposal->outcome != contracts::ProposalOutcome::applied)
+                           return;
+                         std::ranges::for_each(proposal->changes.added, add_first_nodes);
+                         for (const contracts::NodeAddition& one : proposal->changes.nodes_added) {
+                           if (one.institution == services.self)
+                             nodes.insert(one.node.consensus_key);
+                         }
+                       });
   if (nodes.size() > 1) return false;
   std::set<MemberId> gateways;
   ledger::for_each_row(services.state(), as_bytes("member/"), [&](const ledger::KeyValue& row) {
@@ -247,7 +260,7 @@ Result<Next> RecordDestroyer::advance(const RecordId& id) const {
   if (copy->held.empty() || copy->is_stated_destroyed()) return finish();
   if (!are_reports_gone)
     return Next::retry(
-        "an unaccepted report of an erased bill's patient is less than two days old");
+        "an unaccepted report that may repeat an erased bill is less than two days old");
   TRY(check_no_copy_left(*copy, sources));
   return send_receipt(*copy, std::nullopt);
 }

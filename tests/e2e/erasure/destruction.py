@@ -104,8 +104,28 @@ def refused_report(w, refused):
     return left
 
 
+def add_and_remove_node(net, owner):
+    def change(*options):
+        proposal = net.cli("hospital-a-security", "gov", "propose", "--reason", "a spare node", *options)["proposal"]
+        for voter in ("hospital-b", "insurer-a"):
+            net.cli(f"{voter}-security", "gov", "approve", proposal)
+
+    def spare_nodes():
+        return [one["node"] for one in net.cli("hospital-a-security", "gov", "nodes")["nodes"] if one["duty"] == "syncs"]
+
+    home, file = net.data(owner).parent, net.root / "spare.json"
+    before = set(home.rglob("*.next"))
+    net.run(net.programs.cli, "gov", "renew-node", "--config", home / "node.toml", "--file", file)
+    for keys in set(home.rglob("*.next")) - before:
+        keys.unlink()
+    change("--file", file)
+    change("--remove-node", *network.wait_for("the node is added", 30, spare_nodes))
+    network.wait_for("the node is removed", 30, lambda: not spare_nodes())
+
+
 def prepare(w):
     net = w.net
+    add_and_remove_node(net, "hospital-b")
     w.policy = net.enrol([PAID, OPEN, REVIEWED], product=insured_stays.publish(net, "full-indemnity"))[0]
     w.claim, w.bill = w.paid_claim(1, PAID)
     check("4,201.00" in net.cli(ADJUSTER, "letter", "deliver", w.claim)["letter"], "the letter has the bill's figures")
@@ -178,6 +198,9 @@ def days_come(w):
     w.move(8)
     # No command meanwhile: its block would tell the time.
     network.wait_for("kept copies go", 60, lambda: not (w.files("hospital-b", w.shared) or w.files("bureau") or w.files("insurer-a")))
+    officer = "hospital-b-registrar"
+    network.wait_for("a removed node holds the answer", 30, lambda: {"record": w.shared, "doubt": "other_nodes"} in w.net.cli(officer, "audit", "erasure")["held"])
+    w.net.cli(officer, "record", "erase", "--confirm-destruction", "other_nodes", "--record", w.shared)
     w.expect(SHARED, w.shared, {"hospital-b": "destroyed", "hospital-a": "destroyed"})
     w.expect(OPEN, w.sibling, {"hospital-a": "destroyed", "insurer-a": "destroyed"})
 
