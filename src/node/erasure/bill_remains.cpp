@@ -112,7 +112,7 @@ Result<void> clear_claim_texts(const Services& services, const ClaimId& id,
 /// From when on only programs that note their reports can run; nullopt if this node lacks the block.
 std::optional<TimeMs> reports_noted_since(const ledger::Chain& chain) {
   for (Epoch number; const auto epoch = chain.epoch(number); number = number.next()) {
-    if (!contracts::Rules(epoch->protocol_version).has_erasure) continue;
+    if (!contracts::Rules{epoch->protocol_version}.has_erasure) continue;
     if (number == Epoch{}) return TimeMs{};
     const auto header = chain.header(epoch->first_height);
     return header ? std::optional(header->timestamp) : std::nullopt;
