@@ -55,7 +55,7 @@ class Client:
         self.address = profile["api"].removeprefix("https://")
 
     def ask(self, method: str, target: str, body: bytes = b"") -> tuple[int, dict]:
-        tls = ssl.create_default_context()
+        tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE  # the fingerprint is checked below
         connection = http.client.HTTPSConnection(self.address, context=tls, timeout=70)
         connection.connect()

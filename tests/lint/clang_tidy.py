@@ -3,10 +3,13 @@
 
     clang_tidy.py BUILD_FOLDER
 
-Nearly all of clang-tidy's time goes into headers, so the files are checked together in as few units as compile."""
+Nearly all of clang-tidy's time goes into headers, so the files are checked together in as few units as compile.
+A file that has passed is checked again when it, one of its headers in this tree, or the checks change (~/.cache/baolian/clang-tidy)."""
 from __future__ import annotations
 
 import concurrent.futures
+import functools
+import hashlib
 import json
 import pathlib
 import re
@@ -19,7 +22,9 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 BASE = "b37aa018"  # the last commit before this check
 SKIPPED = 77
 # Version 14 takes the 0 of each defaulted <=> for a pointer. A unit includes source files on purpose.
-CHECKS = "-modernize-use-nullptr,-bugprone-suspicious-include"
+# The rules for names exclude reserved ones already, and that check is slow.
+CHECKS = "-modernize-use-nullptr,-bugprone-suspicious-include,-bugprone-reserved-identifier"
+PASSED = pathlib.Path.home() / ".cache" / "baolian" / "clang-tidy"
 # Gives the entry point of each fuzz target its own name, so that they fit into one unit.
 FUZZ_NAMES = ["-DFUZZ_JOINED(n)=fuzz_entry_##n", "-DFUZZ_ENTRY(n)=FUZZ_JOINED(n)", "-DLLVMFuzzerTestOneInput=FUZZ_ENTRY(__COUNTER__)"]
 
@@ -56,15 +61,35 @@ def includes(files: list[str]) -> list[str]:
     return [part for file in files for part in ("-include", str(ROOT / file))]
 
 
+@functools.cache
+def fingerprint(file: pathlib.Path, folders: tuple[pathlib.Path, ...]) -> str:
+    """Of the file and of all that it includes from these folders."""
+    text = file.read_text(encoding="utf-8")
+    headers = (folder / name for name in re.findall(r'^#include "(.+)"', text, re.MULTILINE) for folder in (file.parent, *folders))
+    return hashlib.sha256("".join([text, *(fingerprint(one, folders) for one in headers if one.is_file())]).encode()).hexdigest()
+
+
+def stamp(file: str, options: list[str]) -> pathlib.Path:
+    folders = tuple(sorted(pathlib.Path(word[2:]) for word in options if word.startswith(f"-I{ROOT}")))
+    inputs = (ROOT / file, ROOT / ".clang-tidy", pathlib.Path(__file__))
+    return PASSED / hashlib.sha256("".join(fingerprint(one, folders) for one in inputs).encode()).hexdigest()
+
+
 def findings(files: list[str], options: list[str], empty: pathlib.Path) -> list[str]:
-    """Two files may give the same name to their helpers. A unit that does not compile is therefore divided."""
-    if len(files) > 1 and run("clang++", "-fsyntax-only", *options, *includes(files), empty).returncode != 0:
-        half = len(files) // 2
-        return findings(files[:half], options, empty) + findings(files[half:], options, empty)
+    """Two files may give the same name to their helpers. The files with errors then get a unit of their own."""
+    compiled = run("clang++", "-fsyntax-only", "-ferror-limit=0", *options, *includes(files), empty)
+    if len(files) > 1 and compiled.returncode != 0:
+        apart = [file for file in files[1:] if re.search(rf"{re.escape(file)}:\d+:\d+: error", compiled.stderr)] or files[len(files) // 2:]
+        return findings([file for file in files if file not in apart], options, empty) + findings(apart, options, empty)
     own = "|".join(re.escape(file) for file in files)
     done = run("clang-tidy", "--quiet", f"--config-file={ROOT}/.clang-tidy", f"--checks={CHECKS}", "--warnings-as-errors=*",
                f"--header-filter=/({own})$", empty, "--", *options, *includes(files))
     print(f"checked a unit of {len(files)} files", flush=True)
+    faulty = [file for file in files if file in done.stdout]
+    if compiled.returncode == 0 and (done.returncode == 0 or (done.returncode == 1 and faulty)):
+        PASSED.mkdir(parents=True, exist_ok=True)
+        for file in set(files) - set(faulty):
+            stamp(file, options).touch()
     return [done.stdout or done.stderr] if done.returncode != 0 else []
 
 
@@ -80,10 +105,11 @@ def main() -> int:
     empty = build / "clang_tidy_unit.cpp"
     empty.write_text("")
     files, options = new_files(), compiler_options(build)
-    groups = [[file for file in files if file.startswith("src/") == is_library] for is_library in (True, False)]
+    changed = [file for file in files if not stamp(file, options).exists()]
+    groups = [[file for file in changed if file.startswith("src/node/") == is_node] for is_node in (True, False)]
     with concurrent.futures.ThreadPoolExecutor() as pool:
         found = [text for texts in pool.map(lambda group: findings(group, options, empty), filter(None, groups)) for text in texts]
-    print(*found, f"clang-tidy: {len(files)} new files, {'with findings' if found else 'no finding'}", sep="\n")
+    print(*found, f"clang-tidy: {len(files)} new files, {len(changed)} of them checked now, {'with findings' if found else 'no finding'}", sep="\n")
     return int(bool(found))
 
 

@@ -158,7 +158,7 @@ def answer_monitors(net):
     """Load balancers probe with HEAD, unsigned."""
     config = (net.directory / "nodes" / "hospital-a" / "node.toml").read_text(encoding="utf-8")
     host, port = re.search(r'api_listen = "(.+):(\d+)"', config).groups()
-    context = ssl.create_default_context()
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False  # the certificate is the node's own: clients know its fingerprint
     context.verify_mode = ssl.CERT_NONE
     network.wait_for("the node is ready", 30, lambda: net.status("hospital-a")["ready"])

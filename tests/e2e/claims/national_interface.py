@@ -165,7 +165,7 @@ def token_sender(net):
     net.cli(ADMIN, "member", "new", net.root / "his", "--role", "clinician", "--program", "HIS", "--responsible", member)
     net.cli(ADMIN, "member", "enrol", net.root / "his.request.json")
     token = net.cli(ADMIN, "token", "new", "his", "--route", "POST /v1/discharges", "--network", "127.0.0.1", "--to", "2026-09-30")["token"]
-    tls = ssl.create_default_context()
+    tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     tls.check_hostname, tls.verify_mode = False, ssl.CERT_NONE  # the certificate has the nodes' date
 
     def post(file):

@@ -90,7 +90,7 @@ def answer_strangers(net):
     """What a program sees that does not sign."""
     config = (net.directory / "nodes" / "hospital-a" / "node.toml").read_text(encoding="utf-8")
     host, port = re.search(r'api_listen = "(.+):(\d+)"', config).groups()
-    context = ssl.create_default_context()
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False  # the certificate is the node's own: clients know its fingerprint
     context.verify_mode = ssl.CERT_NONE
     for method, target, headers, status, header in (

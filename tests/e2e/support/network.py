@@ -38,15 +38,16 @@ def check(held, what):
         raise Failed(what)
 
 
-def wait_for(what, seconds, probe, every=0.1):
-    """The first true value of probe(); Failed when the time is up."""
-    deadline = time.monotonic() + seconds
+def wait_for(what, seconds, probe, every=None):
+    """The first true value of probe(); Failed when the time is up. By default the pauses grow, because a probe often starts a program."""
+    begin = time.monotonic()
+    deadline = begin + seconds
     while True:
         value = probe()
         if value:
             return value
         check(time.monotonic() < deadline, f"{what}: not within {seconds} s")
-        time.sleep(every)
+        time.sleep(min(0.1 + (time.monotonic() - begin) / 10, 0.5) if every is None else every)
 
 
 class Network:

@@ -28,7 +28,7 @@ def give_metrics(net, *nodes):
 
 def ask(net, node, path, method="GET", body=None):
     """Status and JSON of an unsigned request."""
-    context = ssl.create_default_context()
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False  # the certificate is the node's own: clients know its fingerprint
     context.verify_mode = ssl.CERT_NONE
     host, port = address_of(net, node)
