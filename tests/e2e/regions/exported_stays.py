@@ -201,14 +201,31 @@ def reversal_at_home(w):
     patient.day = w.days.today.isoformat()
     claim = expect(patient.settle_and_leave(SMALLER), granted_fen=[450_000])["payers"][0]["claim"]
     w.home.ask(f"{AT_HOME}-registrar", f"/v1/stays/{stay}/reverse", {})
+    arrives_within_a_day(w, patient, claim, granted_fen=[BY_TOWN_LATER])
+
+
+def rise_at_home(w):
+    """An earlier stay takes over the deductible. The rise goes by bank, so it changes no sum."""
+    patient = Patient(w, TOWN)
+    earlier = copy.copy(patient)
+    earlier.number += "-H"
+    w.pass_days(1)
+    patient.day = w.days.today.isoformat()
+    claim = expect(patient.settle_and_leave(SMALLER), granted_fen=[BY_TOWN_LATER])["payers"][0]["claim"]
+    w.home.follow(AT_HOME, TOWN)
+    w.home.settle(AT_HOME, earlier.bundle(500_000), wait_ms=20_000)
+    arrives_within_a_day(w, patient, claim, by_bank_fen=[450_000 - BY_TOWN_LATER])
+
+
+def arrives_within_a_day(w, patient, claim, **amounts):
     at_office = w.home.claim(OFFICE, claim)["encounter"]
-    patient.until(lambda: w.home.ask(f"{OFFICE}-registrar", f"/v1/stays/{at_office}"), granted_fen=[BY_TOWN_LATER])
+    patient.until(lambda: w.home.ask(f"{OFFICE}-registrar", f"/v1/stays/{at_office}"), **amounts)
     shows = sum(one["action"] == "region show" for one in w.staff_log())
     w.pass_days(1)
     w.home.wait("the node asks", lambda: sum(one["action"] == "region show" for one in w.staff_log()) > shows)
     w.reconnect()
     w.proxy.set("cut")
-    expect(patient.show(), granted_fen=[BY_TOWN_LATER])
+    expect(patient.show(), **amounts)
     w.reconnect()
 
 
@@ -288,7 +305,7 @@ def erasure(w):
 
 
 SCENES = [story, nothing_to_send, one_region_for_each_stay, silent_at_preview, lost_bill, lost_answer, late_insurer, corrections_in_order,
-          wrong_person, invoice_of_another_hospital, reversal_at_home, losses_and_crashes, restored_hospital, monthly_money, erasure]
+          wrong_person, invoice_of_another_hospital, reversal_at_home, rise_at_home, losses_and_crashes, restored_hospital, monthly_money, erasure]
 
 if __name__ == "__main__":
     network.main(lambda _, options: play(Cities, SCENES, options), first=0)

@@ -160,7 +160,7 @@ class Person:
         clerk, target = f"{stay.reporter}-registrar", f"/v1/stays/{stay.id}/leave"
 
         def receipt(paid: int) -> Json:
-            return self.city.ask(clerk, target, {"paid_fen": max(paid, 0), "paid_out_fen": max(-paid, 0), "above_bill": True})
+            return self.city.ask(clerk, target, {"paid_fen": max(paid, 0), "paid_out_fen": max(-paid, 0), "above_bill": True, "confirm_refund": True})
 
         if "paid" in step:
             receipt(fen(step["paid"]))

@@ -149,7 +149,7 @@ class City:
         return answer["policies"]
 
     def settle(self, reporter: str, bundle: Json, wait_ms: int = 0, refund: int | None = None, anyway: bool = False) -> Json:
-        query = f"wait_ms={wait_ms}&anyway={anyway:d}" + ("" if refund is None else f"&refund={refund}")
+        query = f"wait_ms={wait_ms}&anyway={anyway:d}" + ("" if refund is None else f"&refund={refund}&confirm_refund=1")
         return self.ask(f"{reporter}-registrar", f"/v1/counter/settle?{query}", bundle)
 
     def claim(self, node: str, claim: str) -> Json:

@@ -72,6 +72,33 @@ TEST_CASE("a payer's parts and state must fit the split", "[regions]") {
   CHECK(!fits_bill(split, 1000));
 }
 
+TEST_CASE("a part by bank cannot offset a false credit", "[regions]") {
+  for (const std::int64_t credit : {-500, 0, 300, 900}) {
+    Split split = office_split(300, credit, 0, 1000 - credit);
+    split.at_counter = true;
+    CHECK(has_possible_bank_parts(split, nullptr, true) == (credit == 300));
+    split.at_counter = false;
+    CHECK(has_possible_bank_parts(split, nullptr, true) == (credit <= 300));
+  }
+  Split earlier = office_split(300, 300, 700, 0);
+  CHECK(has_possible_bank_parts(office_split(200, 300, 700, 0), &earlier, false));
+  CHECK(!has_possible_bank_parts(office_split(300, 400, 700, -100), &earlier, false));
+  earlier.payers[0].kept_fen = 100;
+  CHECK(has_possible_bank_parts(office_split(300, 400, 700, -100), &earlier, false));
+  CHECK(!has_possible_bank_parts(office_split(300, 401, 700, -101), &earlier, false));
+}
+
+TEST_CASE("a patient owes at most the unpaid bill and its rise", "[regions]") {
+  ExportedBill bill;
+  bill.money.versions = {{1, 1500, 1000}};
+  CHECK(bill.excess_demand(office_split(300, 0, 0, 1000)) == 0);
+  CHECK(bill.excess_demand(office_split(0, -500, 0, 1500)) == 500);
+  CHECK(bill.excess_demand(office_split(0, -500, 1000, 500)) == 500);
+  bill.money.versions = {{1, 1500, 1000}, {2, 900, 400}, {3, 1500, 1000}};
+  CHECK(bill.excess_demand(office_split(200, -100, 500, 600)) == 0);
+  CHECK(bill.excess_demand(office_split(200, -150, 500, 650)) == 50);
+}
+
 TEST_CASE("credits fall after a receipt only by the available money", "[regions]") {
   for (const bool is_confirmed : {false, true}) {
     ExportedBill bill;

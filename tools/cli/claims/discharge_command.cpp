@@ -30,6 +30,7 @@ struct DischargeOptions {
   std::optional<std::string> paid;
   std::optional<std::string> refund;
   bool above_bill = false;
+  bool confirm_refund = false;
 };
 
 /// A text to report, and the file that it is from; no file for several ones together.
@@ -167,6 +168,7 @@ Result<void> add_payment_statement(const Context& context, const DischargeOption
     add(name, amount);
   }
   if (options.above_bill) add("above_bill", 1);
+  if (options.confirm_refund) add("confirm_refund", 1);
   return ok();
 }
 
@@ -177,6 +179,8 @@ void add_payment_options(CLI::App& command, DischargeOptions& options) {
   command.add_option("--refund", options.refund,
                      "for one corrected stay: what goes back to patient and insurers together;\n"
                      "0.00 if only the report was wrong");
+  command.add_flag("--confirm-refund", options.confirm_refund,
+                   "confirm a partial refund for a stay that another region settles");
   command.add_flag("--above-bill", options.above_bill, "confirm a receipt above the bill");
 }
 

@@ -41,6 +41,7 @@ struct SettleOptions {
   bool anyway = false;
   bool wrong_person = false;
   bool above_bill = false;
+  bool confirm_refund = false;
   bool base_cost_item = false;
 };
 
@@ -119,6 +120,7 @@ void print_previewed_split(const json& answer) {
 
 Result<json> settle_bill(Context& context, const SettleOptions& options) {
   v1::Settle::In in{.wait_ms = options.wait_ms,
+                    .confirm_refund = options.confirm_refund,
                     .anyway = options.anyway,
                     .base_cost_item = options.base_cost_item,
                     .home = options.home};
@@ -198,7 +200,7 @@ void print_splits(const json& answer) {
 }
 
 Result<json> let_leave(Context& context, const SettleOptions& options) {
-  v1::Leave::In in{.above_bill = options.above_bill};
+  v1::Leave::In in{.above_bill = options.above_bill, .confirm_refund = options.confirm_refund};
   if (!options.paid.empty()) {
     const bool is_paid_out = options.paid.starts_with('-');
     TRY((is_paid_out ? in.paid_out_fen : in.paid_fen),
@@ -209,7 +211,9 @@ Result<json> let_leave(Context& context, const SettleOptions& options) {
 }
 
 Result<json> reverse_bill(Context& context, const SettleOptions& options) {
-  v1::Reverse::In in{.wait_ms = options.wait_ms, .wrong_person = options.wrong_person};
+  v1::Reverse::In in{.wait_ms = options.wait_ms,
+                     .wrong_person = options.wrong_person,
+                     .confirm_refund = options.confirm_refund};
   if (!options.refund.empty()) {
     TRY(in.refund_fen, counter_amount(context, options.refund, "--refund"));
   }
@@ -314,6 +318,8 @@ void add_report_options(CLI::App& command, SettleOptions& options) {
                      "what goes back to patient and insurers together; default: by the receipt.\n"
                      "0.00 if only the report was wrong and the hospital never took the money.\n"
                      "Not for a stay that insurers settled at the counter: use 'leave --paid'");
+  command.add_flag("--confirm-refund", options.confirm_refund,
+                   "confirm a partial refund for a stay that another region settles");
   command.add_option("--wait-ms", options.wait_ms, "how long to wait for the insurers")
       ->capture_default_str()
       ->check(CLI::Range(0, 30'000));
@@ -398,6 +404,8 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
           [](const std::string& amount) { return amount.empty() ? "the amount is empty" : ""; });
   leave->add_flag("--above-bill", options->above_bill,
                   "confirm an amount above the bill, such as a deposit");
+  leave->add_flag("--confirm-refund", options->confirm_refund,
+                  "confirm a refund above what is due, for a stay that another region settles");
 
   auto* print =
       group.add_subcommand("print", "The split and the insurers' letters, for the patient");

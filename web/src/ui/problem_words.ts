@@ -239,6 +239,7 @@ const OF_NODE: [codes: RegExp, text: string][] = [
   [/^last_day_wrong$/, '截止日须为今天或以后，且早于原终保日期。只有身故可以追溯终止。'],
   [/^end_not_allowed$/, '保险公司不能单方终止此保单，须经被保险人或见证人员签字。'],
   [/^balances_exist$/, '该保单已有理赔决定或期初累计金额，不能再录入。'],
+  [/^refund_differs$/, '退款金额与应退金额不符，尚未登记。请核对收费记录后修改金额，或勾选确认。'],
   [/^already_voted$/, '本机构已表决，不能更改。'],
   [/^proposal_(closed|expired)$/, '该提案已结束或已过期。如有需要，请重新提案。'],
   [/^no_vote$/, '本机构没有验证节点，不参与表决。'],

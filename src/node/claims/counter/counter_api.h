@@ -202,6 +202,7 @@ struct Settle {
   struct In {
     std::uint64_t wait_ms = kSplitWaitMs;
     std::optional<std::uint64_t> refund = {};
+    bool confirm_refund = false;
     bool anyway = false;
     bool base_cost_item = false;
     RegionInput home = {};
@@ -210,6 +211,7 @@ struct Settle {
         INPUT(wait_ms, "how long to wait for the insurers; default 2000", .place = Place::query,
               .max = kSplitWaitMaxMs),
         INPUT(refund, "what the hospital pays back in all, minor units"),
+        INPUT(confirm_refund, "confirms a partial refund for a stay of another region"),
         INPUT(anyway, "reports the bill in spite of its faults"),
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
         INLINE_INPUTS(home),
@@ -235,6 +237,7 @@ struct Reverse {
     std::uint64_t wait_ms = kSplitWaitMs;
     std::optional<std::uint64_t> refund_fen = {};
     bool wrong_person = false;
+    bool confirm_refund = false;
 
     FIELDS(In){
         INPUT(stay, "id of the stay", .place = Place::path),
@@ -242,6 +245,7 @@ struct Reverse {
               .max = kSplitWaitMaxMs),
         INPUT(refund_fen, "what the hospital pays back in all", .max = contracts::kExpenseMax),
         INPUT(wrong_person, "the bill was reported for the wrong person"),
+        INPUT(confirm_refund, "confirms a partial refund for a stay of another region"),
     };
   };
   using Out = ReportedSplit;
@@ -252,7 +256,7 @@ struct Leave {
       .method = "POST",
       .path = "/v1/stays/*/leave",
       /// The receipt is `paid_fen` less `paid_out_fen`; without both, exactly what is due. The node
-      /// can refuse with `receipt_above_bill` or `receipt_missing`.
+      /// can refuse with `receipt_above_bill`, `receipt_missing` or `refund_differs`.
       .summary = "Lets the patient go, and records what the patient paid or got back.",
       .roles = {Role::data_officer},
       .retry = Retry::kept_answer,
@@ -264,6 +268,7 @@ struct Leave {
     std::optional<std::uint64_t> paid_fen = {};
     std::optional<std::uint64_t> paid_out_fen = {};
     bool above_bill = false;
+    bool confirm_refund = false;
 
     FIELDS(In){
         INPUT(stay, "id of the stay", .place = Place::path),
@@ -272,6 +277,7 @@ struct Leave {
         INPUT(paid_out_fen, "what the hospital has paid out above what it took",
               .max = contracts::kExpenseMax),
         INPUT(above_bill, "confirms a payment above the bill"),
+        INPUT(confirm_refund, "confirms a refund above what is due for a stay of another region"),
     };
   };
   using Out = Split;

@@ -165,32 +165,26 @@ BillFault region_note(const char* code, const contracts::Words& words) {
   return {code, std::string(words.en), std::string(words.zh)};
 }
 
-constexpr contracts::Words kExcessRefund{
-    "警告：按本次登记，医院比应退金额多退了 "
-    "{}，患者可能须将其退还医院或保险公司。如实际并未多退，请将实付总额更正为 {}",
-    "WARNING: this receipt says that the hospital paid back {} more than was due. The patient can "
-    "owe that to the hospital or an insurer. If the receipt is wrong, run 'baolian counter leave "
-    "{} "
-    "--paid={} --above-bill'"};
-
-/// No refusal, because the receipt may be true. `paid`: the new receipt of an exported stay.
-void warn_of_excess_refund(const Split& before, std::int64_t paid, Split& after) {
+/// Only the clerk knows whether such a receipt is true. `paid`: the new receipt.
+Result<void> check_excess_refund(const Split& before, std::int64_t paid) {
   const std::int64_t least = before.paid_fen + std::min<std::int64_t>(before.due_now_fen, 0);
-  if (!before.is_exported() || !after.region || paid >= least || before.receipt_missing ||
+  if (!before.is_exported() || paid >= least || before.receipt_missing ||
       (before.paid_is_assumed && before.due_now_fen >= 0)) {
-    return;
+    return ok();
   }
   const auto text = [&](std::int64_t minor) {
     return (minor < 0 ? "-" : "") + fhir::format_money(static_cast<std::uint64_t>(std::abs(minor)),
-                                                       fhir::currency_minor_digits(after.currency),
+                                                       fhir::currency_minor_digits(before.currency),
                                                        "");
   };
-  SplitRegion& region = *after.region;
-  add_to_message(region.note, contracts::filled(kExcessRefund.en,
-                                                {text(least - paid), after.stay.hex().substr(0, 12),
-                                                 text(least)}));
-  add_to_message(region.note_zh,
-                 contracts::filled(kExcessRefund.zh, {text(least - paid), text(least)}));
+  return refuse(ApiCode::refund_differs,
+                "nothing was done. This receipt says that the hospital paid back " +
+                    text(least - paid) +
+                    " more than was due, which the patient can then owe. After the refund that is "
+                    "due, the patient has paid " +
+                    text(least) +
+                    " in all. Correct the receipt, or confirm it with --confirm-refund "
+                    "(confirm_refund in a request)");
 }
 
 /// Whether the stay has a claim on this chain, or gets one with this bill.
@@ -538,8 +532,9 @@ Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle:
     homes_.keep(*bill.locked, bill.stay, *bill.task);
   }
   TRY(DischargeReport report,
-      call.node.discharges.settle(call.http.body, base_cost_item_of(in.base_cost_item),
-                                  call.node.monitor.expect_blocks(), in.refund, bill.gate));
+      call.node.discharges.settle(
+          call.http.body, base_cost_item_of(in.base_cost_item), call.node.monitor.expect_blocks(),
+          {.refund = in.refund, .is_refund_confirmed = in.confirm_refund}, bill.gate));
   DischargeOutcome& outcome = report.outcomes.front();
   const bool is_rejected = outcome.outcome == "rejected";
   if (bill.locked && bill.task && (is_rejected || outcome.encounter != bill.stay)) {
@@ -575,6 +570,7 @@ Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Revers
   CounterOptions options;
   options.is_of_other_person = in.wrong_person;
   options.refund = in.refund_fen;
+  options.is_refund_confirmed = in.confirm_refund;
   Result<void> ready = call.node.monitor.expect_blocks();
   if (ready && services.submitter.has_unanswered())
     ready = services.submitter.wait_for_unanswered();
@@ -667,6 +663,7 @@ Result<Split> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
           "what the patient has paid in all with --paid (paid_fen in a request)");
     }
   }
+  if (before && paid && !in.confirm_refund) TRY(check_excess_refund(*before, *paid));
   // Also without the network the patient must be able to leave.
   const Result<void> recorded = record_look(call, stay);
   if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
@@ -684,7 +681,6 @@ Result<Split> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
         recorded.error(), recorded.error().code,
         "the patient has left, but the split cannot be shown: " + cause_of(recorded.error()));
   }
-  if (before && paid) warn_of_excess_refund(*before, *paid, split);
   add_reasons(split, Steady::now() + kReasonsWaitAtLeaving);
   return split;
 }

@@ -34,8 +34,8 @@ constexpr contracts::Words kHomePaysByBank{
     "the bill was not settled at the counter. Insurers pay the patient by bank, so the counter "
     "does not deduct their payouts"};
 constexpr contracts::Words kHomeTookCredit{
-    "患者结算后，参保地扣回的赔款超出可扣回金额。差额请勿向患者收取，请与参保地经办机构核对",
-    "after the patient paid, the office took back more than was available. Do not ask the patient "
+    "参保地扣回的赔款超出可扣回金额。差额请勿向患者收取，请与参保地经办机构核对",
+    "the office took back more than was available. Do not ask the patient "
     "for the difference; settle it with the office"};
 constexpr contracts::Words kHomeRejected{"参保地拒收本账单：{}",
                                          "the office rejected the bill: {}"};
@@ -153,13 +153,15 @@ Result<Split> answered_split(const Services& services, const ExportedBill& bill,
   out.admitted = local.admitted;
   out.discharged = local.discharged;
   out.reversed = local.reversed;
-  if (const std::int64_t missing = bill.missing_credit(); missing > 0 && bill.task.basis) {
-    out.due_now_fen -= missing;
+  const std::int64_t missing = bill.missing_credit();
+  if (const std::int64_t excess = std::max(missing, bill.excess_demand(out)); excess > 0) {
+    out.due_now_fen -= excess;
     out.patient_pays_fen -= std::min(out.patient_pays_fen, static_cast<std::uint64_t>(missing));
     out = with_region(without_refund(std::move(out)), bill.task,
                       bill.owes_message() ? RegionState::waiting : RegionState::answered,
                       kHomeTookCredit);
-    if (out.region) out.region->signed_answer = bill.task.basis->signed_answer;
+    if (out.region && missing > 0 && bill.task.basis)
+      out.region->signed_answer = bill.task.basis->signed_answer;
     return out;
   }
   if (bill.owes_message()) {
@@ -249,6 +251,16 @@ std::int64_t ExportedBill::missing_credit() const {
       lowest == 0 ? basis.credited : std::min(highest - lowest, basis.credited);
   const auto available = std::max<std::int64_t>({0, freed, paid + basis.credited - lowest});
   return std::max<std::int64_t>(basis.credited - available - credited_in(*task.split), 0);
+}
+
+std::int64_t ExportedBill::excess_demand(const Split& split) const {
+  const auto open = static_cast<std::int64_t>(is_amount_known ? money.versions.back().open
+                                                              : split.total - split.public_funds);
+  const auto lowest = static_cast<std::int64_t>(
+      std::ranges::min(money.versions, {}, &claims::BillVersion::open).open);
+  // Insurers can have charged only what was paid above the lowest bill.
+  const std::int64_t most = open - std::min({split.paid_fen, lowest, open});
+  return std::max<std::int64_t>(split.due_now_fen - most, 0);
 }
 
 void ExportedBill::take_split(Split split, std::string signed_answer) {

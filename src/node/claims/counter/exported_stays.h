@@ -124,6 +124,8 @@ struct ExportedBill {
   bool supports_payment(const Split& split, std::int64_t assumed) const;
   /// By how much the credits have fallen further than money was available since the receipt.
   std::int64_t missing_credit() const;
+  /// By how much the split asks for more than the unpaid part of the bill and its rise.
+  std::int64_t excess_demand(const Split& split) const;
   /// Replaces the task's split, and keeps the one on which the receipt rested.
   void take_split(Split split, std::string signed_answer);
   bool owes_receipt() const;

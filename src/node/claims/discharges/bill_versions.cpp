@@ -9,6 +9,7 @@
 #include "formats/fhir/money.h"
 #include "node/claims/counter/exported_stays.h"
 #include "node/claims/decisions/stay_ledger.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -59,6 +60,15 @@ Result<void> add_refund(const Services& services, const EncounterId& stay,
                     text(credited) +
                     ". Send the bill without a refund; then record what the patient really paid "
                     "with 'baolian counter leave --paid'");
+  }
+  // A clerk can take the refund for the patient's part alone. A refund of 0 is no such slip.
+  if (task && task->policy != HomePolicy::none && counter.refund > 0U && refund < fall &&
+      !counter.is_refund_confirmed) {
+    return refuse(ApiCode::refund_differs,
+                  "nothing was reported. The refund is " + text(fall - refund) +
+                      " below the fall of the bill, so that much would count as never paid. A "
+                      "refund includes the insurers' part. Leave it out, or confirm it with "
+                      "--confirm-refund (confirm_refund in a request)");
   }
   out.versions.back().refund = counter.is_of_other_person ? credited : refund;
   // The office gets what was stated, and applies these rules with the payouts that stand.

@@ -22,6 +22,7 @@ struct CounterOptions {
   std::optional<std::uint64_t> paid{};
   bool is_above_bill = false;
   TimeMs paid_at{};
+  bool is_refund_confirmed = false;  ///< a partial refund of an exported stay needs this
 };
 
 /// Sets the bill's details that the counter states, and returns its amounts with those of the

@@ -123,7 +123,7 @@ class DischargeReporter {
   /// As report(), for a patient at the counter. A file that the network does not take is kept only
   /// without a refund, and reported later as if the patient had left.
   Result<DischargeReport> settle(std::string_view file, fhir::BaseCostItem base_cost_item,
-                                 const Result<void>& network, std::optional<std::uint64_t> refund,
+                                 const Result<void>& network, CounterOptions counter,
                                  const GateOptions& gate);
 
   /// Reports the version without invoices of a stay whose newest bill is `bill`. Returns: as

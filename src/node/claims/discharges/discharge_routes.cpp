@@ -50,6 +50,9 @@ Result<PaymentStatement> read_payment_statement(const ApiCall& call) {
 
 Result<std::string> report_discharges(const ApiCall& call) {
   TRY(const PaymentStatement statement, read_payment_statement(call));
+  CounterOptions counter = options_of(statement);
+  TRY(const std::uint64_t is_confirmed, api::query_number(call.http, "confirm_refund", 0));
+  counter.is_refund_confirmed = is_confirmed == 1;
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
   GateOptions gate;
   TRY(const std::uint64_t anyway, api::query_number(call.http, "anyway", 0));
@@ -60,8 +63,7 @@ Result<std::string> report_discharges(const ApiCall& call) {
   TRY(const DischargeReport report,
       call.node.discharges.report(
           call.http.body, adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
-          call.node.monitor.expect_blocks(), preferred_wait_ms(call.http), options_of(statement),
-          gate));
+          call.node.monitor.expect_blocks(), preferred_wait_ms(call.http), counter, gate));
   json discharges = json::array();
   for (const auto& outcome : report.outcomes) {
     json claims = json::array();
@@ -135,6 +137,7 @@ std::vector<ApiRoute> discharge_routes() {
                       {"paid", Field::number},
                       {"refund", Field::number},
                       {"above_bill", Field::flag},
+                      {"confirm_refund", Field::flag},
                       {"anyway", Field::flag},
                       {"anyway_for"}},
        .takes_file = true,

@@ -11,6 +11,7 @@
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
 #include "formats/fhir/money.h"
+#include "node/claims/counter/exported_stays.h"
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/discharges/other_stays.h"
@@ -188,6 +189,9 @@ void DischargeReporter::add_report(const contracts::ClaimPayload& bill, bool is_
   ledger::Operation operation = operation_of(confirmed);
   const auto signature = confirm_(operation, settlement, bill.details.settlement_salt);
   if (!signature) {
+    // The home's bureau confirms such a bill, and the office says so if it does not.
+    const auto task = find_export(services_, out.stay.encounter);
+    if (task && task->value_or(ExportTask{}).policy == HomePolicy::found) return;
     out.note = "no bureau has confirmed the public settlement: " + signature.error().context;
     return;
   }

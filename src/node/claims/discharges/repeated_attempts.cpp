@@ -171,6 +171,8 @@ Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
     return out;
   }
   if (source.counter.is_present && source.counter.refund) return out;
+  // A kept file does not record this confirmation.
+  if (source.counter.is_refund_confirmed && source.counter.refund) return out;
   // Only the counter finds these faults, so they would not stop the kept file.
   if (!gate.found.empty()) return out;
   // A kept file does not record the confirmed stay, so that stay would be rejected unnoticed.
@@ -196,9 +198,9 @@ Result<DischargeReport> DischargeReporter::report(
 Result<DischargeReport> DischargeReporter::settle(std::string_view file,
                                                   fhir::BaseCostItem base_cost_item,
                                                   const Result<void>& network,
-                                                  std::optional<std::uint64_t> refund,
-                                                  const GateOptions& gate) {
-  Source source{file, base_cost_item, services_.clock(), false, network, kWaitMs, {true, refund}};
+                                                  CounterOptions counter, const GateOptions& gate) {
+  counter.is_present = true;
+  Source source{file, base_cost_item, services_.clock(), false, network, kWaitMs, counter};
   source.gate = gate;
   return report_or_keep(std::move(source));
 }

@@ -28,6 +28,13 @@ TimeMs month_key(std::uint16_t month) {
   return TimeMs{24 * kAccountHourMs * contracts::first_day_of_month(month)};
 }
 
+bool has_payout_of(const ExportTask& task, const AccountRow& row) {
+  return task.split && row.decided_ms <= task.answered_at &&
+         std::ranges::any_of(task.split->payers, [&](const SplitPayer& one) {
+           return one.claim == row.claim && one.pays_fen == row.payout_fen;
+         });
+}
+
 void show_account(Account account, TimeMs at, v1::RegionAccount& out) {
   out.sum_fen = account.sum_fen;
   out.may_lack_stays = account.may_lack_stays;
@@ -101,6 +108,11 @@ Result<void> RegionAccounts::fetch(const ChainId& home, std::uint16_t month,
   if (before)
     std::ranges::transform(before->account.rows, std::back_inserter(stays), &AccountRow::stay);
   std::ranges::transform(account->rows, std::back_inserter(stays), &AccountRow::stay);
+  for (const AccountRow& row : account->by_bank) {
+    TRY(const auto task, find_export(services_, row.stay));
+    if (task && task->home == home && !has_payout_of(*task, row))
+      TRY(exporter_.ask_again(row.stay));
+  }
   services_.store.put(kHomeAccounts, {home, month_key(month)},
                       HomeAccount{{}, now, *account, reply.signed_answer});
   return compare_splits(home, stays);

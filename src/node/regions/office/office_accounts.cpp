@@ -57,6 +57,21 @@ Result<void> add_office_row(const Services& services, const contracts::DecisionR
   return ok();
 }
 
+/// The number of the claim's newest payout, if that is of this month; otherwise 0.
+std::uint16_t newest_payout_in(const Services& services, const claims::ClaimOfStay& one,
+                               std::uint16_t month) {
+  for (auto number = one.claim.next_decision; number-- > 1;) {
+    const auto decision = contracts::find_decision(services.state(), one.id, number);
+    if (!decision) continue;
+    const auto decided = contracts::civil_month(
+        contracts::civil_day(decision->decided_at, services.genesis.utc_offset_minutes));
+    if (decided < month) break;
+    if (services.openings.amounts(services.state(), one.id, number))
+      return decided == month ? number : std::uint16_t{0};
+  }
+  return 0;
+}
+
 void sort_office_rows(Account& account) {
   std::ranges::sort(account.rows, {}, [](const AccountRow& one) {
     return std::tie(one.decided_ms, one.claim, one.decision);
@@ -119,6 +134,7 @@ Result<Account> account_of(const Services& services, const Hospital& hospital, s
                            const contracts::MemberState& gateway) {
   const ledger::StateReader& state = services.state();
   Account out{.month = month};
+  Account by_bank;
   TRY(out.may_lack_stays, has_lost_hospital(services, month));
   ViewedBills bills;
   TRY(const auto stays,
@@ -126,19 +142,21 @@ Result<Account> account_of(const Services& services, const Hospital& hospital, s
   for (const auto& row : stays) {
     for (const claims::ClaimOfStay& one : claims::claims_of_stay(state, row.value)) {
       const contracts::AccountId account{one.claim.insurer(), services.self, month};
+      const std::uint16_t newest = newest_payout_in(services, one, month);
       for (std::uint16_t number = 1; number < one.claim.next_decision; ++number) {
-        if (!ledger::read_as<contracts::Marker>(
-                state, contracts::keys::account_entry(account, one.id, number))) {
-          continue;
-        }
+        const bool is_entry = ledger::read_as<contracts::Marker>(
+                                  state, contracts::keys::account_entry(account, one.id, number))
+                                  .has_value();
+        if (!is_entry && number != newest) continue;
         TRY(const auto stay, services.store.get(kOfficeStays, row.value));
         if (!stay) return fail(Errc::internal, "a stay of the account is missing");
-        TRY(add_office_row(services, {one.id, number}, *stay, out, bills));
+        TRY(add_office_row(services, {one.id, number}, *stay, is_entry ? out : by_bank, bills));
       }
     }
   }
   TRY(record_office_view(services, gateway, std::move(bills)));
   sort_office_rows(out);
+  out.by_bank = std::move(by_bank.rows);
   return out;
 }
 

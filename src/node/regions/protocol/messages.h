@@ -202,12 +202,14 @@ struct Account {
   std::int64_t sum_fen = 0;
   bool may_lack_stays = false;
   std::vector<AccountRow> rows = {};
+  std::vector<AccountRow> by_bank = {};
 
   FIELDS(Account){
       FIELD(month, "civil month"),
       FIELD(sum_fen, "what the office owes; negative: what the hospital owes"),
       FIELD(may_lack_stays, "after a restore, the office has rows whose hospital it does not know"),
       FIELD(rows, at_most(1'000'000), "in the order of time"),
+      FIELD(by_bank, at_most(1'000'000), "newest payouts of claims, if outside the sum"),
   };
 };
 

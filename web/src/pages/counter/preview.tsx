@@ -7,7 +7,7 @@ import { LargeSum } from '../person/parts';
 import { regionWords } from '../regions/words';
 import { AmountDue, type Bill, fundsOf } from './bill';
 import { CoverButton } from './cover';
-import { RefundField, refundOf } from './refund';
+import { useRefund } from './refund';
 import { settleWords } from './settle_words';
 import { isAgreed, type Preview } from './split';
 import type { Home } from './visit';
@@ -80,19 +80,26 @@ type SettleProps = {
 };
 
 export function Settle({ content, home, isCorrection, hasFaults: known, write, onSettled }: SettleProps) {
-  const [typed, setTyped] = useState('');
+  const { send, field } = useRefund();
   // Without a preview, only the refusal tells that the bureau has other figures.
   const [wasRefused, setRefused] = useState(false);
   if (!wasRefused && write.error?.message.includes('bill_has_faults')) setRefused(true);
   const hasFaults = known || wasRefused;
-  const settle = async (client: Client) => {
-    const query = { wait_ms: home ? HOME_WAIT_MS : WAIT_MS, refund: refundOf(typed), anyway: hasFaults ? 1 : undefined, ...home };
-    onSettled(await sendFile(client, withQuery('/v1/counter/settle', query), content));
-  };
+  const settle = (client: Client) =>
+    send(async (refund, isConfirmed) => {
+      const query = {
+        wait_ms: home ? HOME_WAIT_MS : WAIT_MS,
+        refund,
+        confirm_refund: isConfirmed ? 1 : undefined,
+        anyway: hasFaults ? 1 : undefined,
+        ...home,
+      };
+      onSettled(await sendFile(client, withQuery('/v1/counter/settle', query), content));
+    });
   const label = isCorrection ? settleWords.correct : settleWords.settle;
   return (
     <Form onSubmit={() => write.run(settle)}>
-      {isCorrection && <RefundField value={typed} onChange={setTyped} />}
+      {isCorrection && field}
       {hasFaults && <p class="small soft">{settleWords.anywayAdvice}</p>}
       <WriteButton write={write} class={hasFaults ? '' : 'main'}>
         {hasFaults ? settleWords.settleAnyway : label}

@@ -10,25 +10,39 @@ import type { Split } from './split';
 export const needsReceipt = (split: Split) =>
   split.receipt_missing || split.refund_unconfirmed || (split.share_is_unknown && split.paid_is_assumed);
 
-/** Offers the confirmation only after the node has refused the amount, and only for that amount. */
-export function useAboveBill(code: string | undefined, typed: string | undefined) {
+/** Offers a confirmation only after the node has refused the amount, and only for that amount. */
+export function useConfirmation(isRefused: boolean, typed: string | undefined, label: string) {
   const [confirmed, setConfirmed] = useState<string>();
-  const above_bill = typed !== undefined && confirmed === typed;
-  const question = (code === 'receipt_above_bill' || above_bill) && (
-    <Checkbox label={settleWords.aboveBill} value={above_bill} onChange={(is) => setConfirmed(is ? typed : undefined)} />
+  const isGiven = typed !== undefined && confirmed === typed;
+  const question = (isRefused || isGiven) && (
+    <Checkbox label={label} value={isGiven} onChange={(is) => setConfirmed(is ? typed : undefined)} />
   );
-  return { above_bill, question };
+  return { isGiven, question };
+}
+
+export function useReceiptQuestions(code: string | undefined, typed: string | undefined) {
+  const above = useConfirmation(code === 'receipt_above_bill', typed, settleWords.aboveBill);
+  const refund = useConfirmation(code === 'refund_differs', typed, settleWords.excessRefund);
+  return {
+    answers: { above_bill: above.isGiven, confirm_refund: refund.isGiven },
+    question: (
+      <>
+        {above.question}
+        {refund.question}
+      </>
+    ),
+  };
 }
 
 export function Receipt({ split, onDone }: { split: Split; onDone: () => void }) {
   const isNeeded = needsReceipt(split);
   const [typed, setTyped] = useState(isNeeded ? '' : undefined);
   const write = useWrite();
-  const { above_bill, question } = useAboveBill(write.error?.code, typed);
+  const { answers, question } = useReceiptQuestions(write.error?.code, typed);
   const record = async (client: Client) => {
     const paid_fen = parseAmount(typed ?? '');
     if (paid_fen === null) throw badInput(settleWords.badAmount);
-    await client.post('/v1/stays/{id}/leave', { path: { id: split.stay }, body: { paid_fen, above_bill } });
+    await client.post('/v1/stays/{id}/leave', { path: { id: split.stay }, body: { paid_fen, ...answers } });
     setTyped(undefined);
     onDone();
   };

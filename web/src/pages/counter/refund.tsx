@@ -3,21 +3,36 @@
 import { useState } from 'preact/hooks';
 import { badInput, parseAmount } from '../../core';
 import { Checkbox, TextField } from '../../ui';
+import { useConfirmation } from './receipt';
 import { settleWords } from './settle_words';
 import { FormAction } from './visit';
 
-export function refundOf(typed: string) {
-  const fen = typed.trim() ? parseAmount(typed) : undefined;
-  if (fen === null) throw badInput(settleWords.badAmount);
-  return fen;
+/** The field for a refund. It asks for a confirmation if the node refuses the request in `send`. */
+export function useRefund() {
+  const [typed, setTyped] = useState('');
+  const [refused, setRefused] = useState<string>();
+  const { isGiven, question } = useConfirmation(refused === typed, typed, settleWords.partialRefund);
+  async function send<T>(request: (fen: number | undefined, isConfirmed: boolean) => Promise<T>) {
+    const fen = typed.trim() ? parseAmount(typed) : undefined;
+    if (fen === null) throw badInput(settleWords.badAmount);
+    try {
+      return await request(fen, isGiven);
+    } catch (error) {
+      if (error instanceof Error && error.message.includes('confirm_refund')) setRefused(typed);
+      throw error;
+    }
+  }
+  const field = (
+    <>
+      <TextField label={settleWords.refund} hint={settleWords.refundHint} inputMode="decimal" value={typed} onChange={setTyped} />
+      {question}
+    </>
+  );
+  return { send, field };
 }
 
-export const RefundField = (field: { value: string; onChange: (typed: string) => void }) => (
-  <TextField label={settleWords.refund} hint={settleWords.refundHint} inputMode="decimal" {...field} />
-);
-
 export function Reverse({ id, number, onDone }: { id: string; number: string; onDone: () => void }) {
-  const [typed, setTyped] = useState('');
+  const refund = useRefund();
   const [wrong_person, setWrongPerson] = useState(false);
   return (
     <FormAction
@@ -25,12 +40,14 @@ export function Reverse({ id, number, onDone }: { id: string; number: string; on
       confirm={settleWords.confirmReverse(number)}
       needsNoForm
       act={async (client) => {
-        await client.post('/v1/stays/{id}/reverse', { path: { id }, body: { refund_fen: refundOf(typed), wrong_person } });
+        await refund.send((refund_fen, confirm_refund) =>
+          client.post('/v1/stays/{id}/reverse', { path: { id }, body: { refund_fen, wrong_person, confirm_refund } }),
+        );
         onDone();
       }}
     >
       <p>{settleWords.reverseEffect}</p>
-      <RefundField value={typed} onChange={setTyped} />
+      {refund.field}
       <Checkbox label={settleWords.wrongPerson} value={wrong_person} onChange={setWrongPerson} />
     </FormAction>
   );

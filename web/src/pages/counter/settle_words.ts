@@ -136,6 +136,14 @@ export const settleWords = defineWords({
   paidInAll: ['患者实付总额（已扣除退款）', 'Paid by the patient in all, less refunds'],
   recordReceipt: ['登记实收金额', 'Record the receipt'],
   correctReceipt: ['更正实收金额', 'Correct the receipt'],
+  excessRefund: [
+    '退款多于应退金额，患者可能须退回多退部分；已核对收费记录，确认无误',
+    'More was paid back than was due, and the patient can owe it. I have checked the cash records',
+  ],
+  partialRefund: [
+    '退费（含保险公司部分）少于账单减少额；已核对，差额确实从未收取',
+    "The refund, with the insurers' part, is below the fall of the bill. I have checked that the rest was never paid",
+  ],
   aboveBill: [
     '金额高于账单，已核对无误（如预交金）',
     'The amount is above the bill, and I have checked it (a deposit, for example)',

@@ -26,7 +26,7 @@ import { regionWords } from '../regions/words';
 import { type Bill, BillHead, BillNames, Faults, faultsOf, NoStay, type Step } from './bill';
 import { CoverButton } from './cover';
 import { EnterClasses } from './papers';
-import { needsReceipt, Receipt, useAboveBill } from './receipt';
+import { needsReceipt, Receipt, useReceiptQuestions } from './receipt';
 import { Reverse } from './refund';
 import { settleWords } from './settle_words';
 import { Bar, PayerTable, unbroken } from './shares';
@@ -123,14 +123,14 @@ function TakePayment({ split, onDone }: { split: Split; onDone: () => void }) {
   // No amount is offered while the share can rise.
   const typed = entered ?? (split.at_counter && split.patient_pays_at_most_fen ? '' : undefined);
   const write = useWrite();
-  const { above_bill, question } = useAboveBill(write.error?.code, typed);
+  const { answers, question } = useReceiptQuestions(write.error?.code, typed);
   const isRefund = split.due_now_fen < 0;
   const fen = typed === undefined ? Math.abs(split.due_now_fen) : parseAmount(typed);
   const leave = async (client: Client) => {
     if (fen === null) throw badInput(settleWords.badAmount);
     const paid_fen = split.paid_fen + (isRefund ? -fen : fen);
     if (isRefund && paid_fen < 0 && fen > -split.due_now_fen) throw badInput(settleWords.aboveReceived);
-    const body = paid_fen < 0 ? { paid_out_fen: -paid_fen } : { paid_fen, above_bill };
+    const body = paid_fen < 0 ? { paid_out_fen: -paid_fen, ...answers } : { paid_fen, ...answers };
     // The patient has left also if the node cannot show the split.
     await client.post('/v1/stays/{id}/leave', { path: { id: split.stay }, body }).finally(onDone);
   };
