@@ -21,6 +21,7 @@
 #include "node/insurance/pricing/growth.h"
 #include "node/insurance/pricing/person_forms.h"
 #include "node/lab/cells.h"
+#include "node/lab/mixed_units.h"
 #include "node/lab/stated_totals.h"
 
 namespace baolian::node::lab {
@@ -133,11 +134,11 @@ class PersonCounter {
 
   Result<void> find_columns() {
     TRY(columns_.check());
-    TRY(find_column(Dimension::sex, {"SEX", "GENDER", "性别"}));
+    TRY(find_column(Dimension::sex, {"SEX", "GENDER", "GEND", "性别"}));
     TRY(find_column(Dimension::county,
-                    {"COUNTY", "区县", "县区", "参保区县", "所属区县", "参保地"}));
+                    {"COUNTY", "INSU_ADMDVS", "区县", "县区", "参保区县", "所属区县", "参保地"}));
     return find_column(Dimension::insurance,
-                       {"INSURANCE", "险种", "险种类型", "参保类型", "医保类型"});
+                       {"INSURANCE", "INSUTYPE", "险种", "险种类型", "参保类型", "医保类型"});
   }
 
   Result<void> add(const input::SheetRow& row) {
@@ -159,6 +160,7 @@ class PersonCounter {
         refunds_.emplace(std::pair(one.person, one.content), one);
       } else {
         bills_.push_back(one);
+        units_.add_read(row, one.total);
         forms_.add(one.form);
         if (columns_.lacks_class_c(row)) shares_.without_class_c.add(one.total, 0);
       }
@@ -188,6 +190,7 @@ class PersonCounter {
     }
     TRY(check_file());
     shares_.contradicted_total = totals_.contradicted_line();
+    if (!out_.has_equal_persons) shares_.in_other_unit = units_.suspect_line();
     shares_.has_paid_by_basic = out_.file.paid_by_basic_fen > 0;
     out_.doubts = file_doubts(question_, std::move(shares_));
     out_.file.notes = sheet_.notes().summary();
@@ -318,6 +321,7 @@ class PersonCounter {
                     fmt::format("line {}: {}", bill.line, pricing::kEqualPersonsDiffer));
       ++shares_.months[contracts::civil_month(bill.discharged) % 12];
       shares_.counted.add(bill.total, bill.class_c);
+      units_.add_counted(bill.line, bill.total);
       if (own.size() > 1 && forms_.is_unusual(bill.form))
         shares_.merged.add(bill.total, bill.class_c);
       if (bill.total < 100 * kUsualYuanMin || bill.total > 100 * kUsualYuanMax)
@@ -369,6 +373,7 @@ class PersonCounter {
   std::multimap<std::pair<std::uint64_t, std::uint64_t>, CountedBill> refunds_;
   pricing::PersonForms forms_;
   StatedTotals totals_;
+  MixedUnits units_{sheet_.notes()};
   FileShares shares_;
   ExactCounts out_;
 };

@@ -36,6 +36,7 @@ struct FileShares {
   std::size_t first_left_out = 0;               ///< a line
   std::size_t first_without_amount = 0;
   std::size_t contradicted_total = 0;
+  std::size_t in_other_unit = 0;
   LineShare without_class_c{};  ///< also cancelled and repeated lines
   bool has_paid_by_basic = false;
   std::array<double, 12> months{};  ///< counted lines

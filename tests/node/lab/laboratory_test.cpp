@@ -19,12 +19,14 @@
 namespace baolian::node::lab {
 namespace {
 
-Result<ExactCounts> count_lines(const Question& question, const std::string& lines) {
+constexpr const char* kLabHeading =
+    "person,admitted,discharged,diagnosis,total,paid_by_basic,class_c,birth,性别,区县,险种\n";
+
+Result<ExactCounts> count_lines(const Question& question, const std::string& lines,
+                                const char* heading = kLabHeading) {
   const auto path = std::filesystem::temp_directory_path() /
                     ("baolian-lab-" + crypto::random_id<RequestId>().hex());
-  std::ofstream(path)
-      << "person,admitted,discharged,diagnosis,total,paid_by_basic,class_c,birth,性别,区县,险种\n"
-      << lines;
+  std::ofstream(path) << heading << lines;
   auto out = count_persons(question, path.string());
   std::filesystem::remove(path);
   return out;
@@ -157,6 +159,46 @@ TEST_CASE("over one percent of unknown, repeated or missing lines or money is a 
   CHECK_THAT(doubts_about(question, dear.substr(2)), Contains("20 % of the money, are left out"));
   CHECK_THAT(doubts_about(question, "Q1,2024-03-01,2024-03-02,,much,0,0\n"),
              Contains("unreadable amount"));
+}
+
+TEST_CASE("a minority of lines in another unit is a doubt, and a heavy tail is none") {
+  // The quantiles of a log-logistic distribution: from 1/43 to 43 times the median.
+  const auto is_doubted = [](int from, int every, double factor, const char* county = "A",
+                             int order = 617) {
+    std::string lines;
+    for (int i = 0; i < 1000; ++i) {
+      const double rank = i * order % 1000 + 0.55;
+      const bool is_changed = i >= from && i % every == 0;
+      const double yuan =
+          is_changed ? (1500 + rank) * factor : 10'000 * std::sqrt(rank / (1000.1 - rank));
+      lines += fmt::format("P{0},2024-{1:02}-01,2024-{1:02}-02,J18.9,{2:.2f},0.01,0,,,{3},\n", i,
+                           i % 12 + 1, yuan, is_changed ? county : "A");
+    }
+    const auto exact = count_lines({2024, {Dimension::open}}, lines);
+    REQUIRE(exact);
+    return doubts_text(exact->doubts).find("another unit") != std::string::npos;
+  };
+  CHECK(!is_doubted(1000, 1, 1));
+  CHECK(!is_doubted(1000, 1, 1, "A", 1));  // sorted by amount
+  CHECK(!is_doubted(950, 1, 1, "B"));      // a cheap county
+  CHECK(is_doubted(950, 1, 100));          // appended in fen
+  CHECK(is_doubted(0, 25, 100, "B"));      // scattered
+  CHECK(is_doubted(999, 1, 500));          // one usual bill in fen
+  CHECK(is_doubted(0, 100, 0.0001));
+}
+
+TEST_CASE("the headings of the national interface name the columns") {
+  const auto exact =
+      count_lines({2024, {Dimension::sex, Dimension::insurance, Dimension::county}, "", {"330212"}},
+                  "X,P1,2024-03-01,2024-03-02,J18.9,900,400,100,500,70,2,310,330212\n"
+                  "X,P2,2024-03-01,2024-03-02,J18.9,900,400,100,500,70,2,310,330212\n",
+                  "certno,psn_no,begndate,enddate,diag_code,medfee_sumamt,hifp_pay,maf_pay,"
+                  "fund_pay_sumamt,fulamt_ownpay_amt,gend,insutype,insu_admdvs\n");
+  REQUIRE(exact);
+  CHECK(exact->counts.front() == 2);
+  CHECK(exact->file.total_fen == 180'000);
+  CHECK(exact->file.paid_by_basic_fen == 100'000);
+  CHECK(exact->file.class_c_fen == 14'000);
 }
 
 TEST_CASE("doubts name misspelled counties, but reveal no rare county or diagnosis") {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { errorInChinese } from '../../src/pages/lab/file_errors';
 import { askingAgain, doubtsIn, NO_CHOICES, noteInChinese, wayForAll } from '../../src/ui/table_doubts';
 
 test('each doubt about a table has its ways on, and Chinese words', () => {
@@ -26,4 +27,19 @@ test('questions keep their quotes, and only they have one answer for all', () =>
   assert.equal(wayForAll(`nothing was sent: ${rest}`), undefined);
   assert.match(noteInChinese(doubtsIn(rest)[0]?.text ?? ''), /^工作表 “hidden line 3”：[^a-z]+$/);
   assert.equal(askingAgain({ ...NO_CHOICES, rows: 'C=是,unread=ignore' }).rows, 'C=是');
+});
+
+test("errors about the laboratory's file are Chinese, and keep their places", () => {
+  assert.match(
+    errorInChinese('of 200 lines, 3 are unreadable and 9 are of another year; the limit is 1 %. Begin with line 7: total'),
+    /^文件共 200 行，其中 3 行无法读取，9 行.*第 7 行开始核对。$/,
+  );
+  assert.match(
+    errorInChinese(
+      'the table may mean something else than is read; line 5: a masked number in column A (--rows ignore=5)' +
+        "\nThe node's administrator writes such choices into 2025.choices.json, as in {}.",
+    ),
+    /^第 5 行：A 列 的号码已脱敏[^a-z]*2025.choices.json 中设置。$/,
+  );
+  assert.doesNotMatch(errorInChinese('something new'), /[a-z]/);
 });

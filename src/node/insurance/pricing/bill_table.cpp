@@ -15,20 +15,29 @@ namespace {
 struct ColumnNames {
   const char* name;
   std::vector<std::string_view> others;  ///< normalized; errors show the first
+  /// Of the national interface, without "_". Only the first one found counts.
+  std::vector<std::string_view> national{};
 };
 
 /// In the order of BillColumns::Column.
 const std::vector<ColumnNames>& column_names() {
   static const std::vector<ColumnNames> names = {
-      {"person", {"身份证号", "身份证号码", "证件号码", "公民身份号码", "人员编号", "个人编号"}},
-      {"admitted", {"入院日期", "入院时间"}},
-      {"discharged", {"出院日期", "出院时间"}},
-      {"diagnosis", {"诊断编码", "诊断代码", "主要诊断编码", "出院诊断编码", "疾病编码"}},
-      {"total", {"医疗总费用", "医疗费总额", "总费用", "费用总额", "总金额"}},
+      {"person",
+       {"身份证号", "身份证号码", "证件号码", "公民身份号码", "人员编号", "个人编号"},
+       {"PSNNO", "CERTNO"}},
+      {"admitted", {"入院日期", "入院时间"}, {"ADMTIME", "BEGNDATE", "BEGNTIME"}},
+      {"discharged", {"出院日期", "出院时间"}, {"DSCGTIME", "ENDDATE", "ENDTIME"}},
+      {"diagnosis",
+       {"诊断编码", "诊断代码", "主要诊断编码", "出院诊断编码", "疾病编码"},
+       {"DSCGMAINDIAGCODE", "MAINDIAGCODE", "DIAGCODE"}},
+      {"total", {"医疗总费用", "医疗费总额", "总费用", "费用总额", "总金额"}, {"MEDFEESUMAMT"}},
       {"paid_by_basic",
-       {"医保支付", "医保支付金额", "基金支付总额", "统筹支付", "统筹基金支付", "统筹基金支出"}},
-      {"class_c", {"自费金额", "全自费金额", "自费费用", "丙类费用", "目录外费用"}},
-      {"birth", {"出生日期"}},
+       {"医保支付", "医保支付金额", "基金支付总额", "统筹支付", "统筹基金支付", "统筹基金支出"},
+       {"FUNDPAYSUMAMT", "HIFPPAY"}},
+      {"class_c",
+       {"自费金额", "全自费金额", "自费费用", "丙类费用", "目录外费用"},
+       {"FULAMTOWNPAYAMT"}},
+      {"birth", {"出生日期"}, {"BRDY"}},
       {"class", {"版本", "投保版本"}},
       {"pre_existing", {"既往症", "是否既往症"}},
       {"equal_persons", {}},
@@ -131,11 +140,18 @@ std::vector<std::size_t> places_of(const ColumnNames& names,
   std::string own = normalized(names.name);
   std::erase(own, '_');
   std::vector<std::size_t> out;
+  std::vector<std::string> texts;
   for (std::size_t place = 0; place < heading.size(); ++place) {
-    std::string text = normalized(heading[place]);
+    std::string& text = texts.emplace_back(normalized(heading[place]));
     text.resize(std::min(text.size(), text.find('(')));  // the sheet checks the unit
     std::erase(text, '_');
     if (text == own || std::ranges::count(names.others, text) > 0) out.push_back(place);
+  }
+  for (const std::string_view name : names.national) {
+    if (!out.empty()) break;
+    for (std::size_t place = 0; place < texts.size(); ++place) {
+      if (texts[place] == name) out.push_back(place);
+    }
   }
   return out;
 }
@@ -152,7 +168,8 @@ std::optional<double> signed_fen(std::string_view cell) {
 BillColumns::BillColumns(input::Sheet& sheet) : notes_(sheet.notes()) {
   const auto heading = sheet.heading() ? sheet.heading()->cells : std::vector<std::string>();
   const auto is_all_funds = [&](std::size_t place) {
-    return input::has_any(notes_.title(place), {"PAID_BY_BASIC"}) ||
+    return input::has_any(notes_.title(place),
+                          {"PAID_BY_BASIC", "FUND_PAY_SUMAMT", "FUNDPAYSUMAMT"}) ||
            notes_.title(place).starts_with("基金支付总额");
   };
   const auto is_pool = [&](std::size_t place) { return notes_.title(place).starts_with("统筹"); };

@@ -1,13 +1,14 @@
 // One question: the bureau's decision, the answer, and the product designer with the answer's bills.
 
 import { useState } from 'preact/hooks';
-import { api, dayTime, link, listed, shortId, useLoad, useWrite } from '../../core';
+import { api, dayTime, inLanguage, language, link, listed, shortId, useLoad, useWrite } from '../../core';
 import { Checkbox, Facts, Head, Loaded, Notice, Panel, TextField, WriteButton, WriteState } from '../../ui';
 import { useRefresh } from '../administration/parts';
 import { firstDesign } from '../products/design';
 import { Designer, type Draft } from '../products/designer';
 import { Answer } from './answer';
 import { publicReason } from './ask';
+import { errorInChinese } from './file_errors';
 import { budgetLeft, type Lab, type Question, type Shown, State, textOf, titleOf } from './parts';
 import { noiseWords, words } from './words';
 
@@ -35,7 +36,13 @@ function Decision({ lab, of, reload }: { lab: Lab; of: Shown; reload: () => void
       {of.error && (
         <Notice tone="bad">
           <p class="strong">{words.failed}</p>
-          <p>{of.error}</p>
+          <p>{inLanguage([errorInChinese(of.error), of.error])}</p>
+          {language.value === 'zh' && (
+            <details>
+              <summary>{words.errorDetails}</summary>
+              <p lang="en">{of.error}</p>
+            </details>
+          )}
         </Notice>
       )}
       <p>{words.aboutApproval}</p>
