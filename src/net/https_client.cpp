@@ -227,6 +227,7 @@ class HttpsClient::State {
     parser.body_limit(config_.response_bytes_max);
     if (request.method() == http::verb::head) parser.skip(true);
     beast::get_lowest_layer(*stream_).expires_never();
+    buffer_.reserve(kTlsRecordBytes);
     watch(transfer);
     write_next(transfer);
     read_header(transfer);

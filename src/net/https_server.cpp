@@ -300,6 +300,7 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
   /// error.
   void begin_body() {
     lowest().expires_never();
+    buffer_.reserve(kTlsRecordBytes);
     body_clock_.emplace(limits(core_.config.read_timeout_ms), steady_clock::now());
     watch_body();
     read_body();

@@ -11,6 +11,9 @@
 
 namespace baolian::net {
 
+/// Beast reads only 512 bytes at a time into a buffer that has no spare room.
+inline constexpr std::size_t kTlsRecordBytes = 16'384;
+
 // ALPN. Version 2 sends large frames in pieces (net/frame_queue.h). Nodes of release 0.1 know
 // only version 1.
 inline constexpr std::string_view kMeshProtocol1 = "baolian/1";
