@@ -109,7 +109,7 @@ Result<void> clear_claim_texts(const Services& services, const ClaimId& id,
   return ok();
 }
 
-/// From when on only programs that note their reports can run; nullopt if this node lacks the block.
+/// From when on all programs note their reports; nullopt if this node lacks that block.
 std::optional<TimeMs> reports_noted_since(const ledger::Chain& chain) {
   for (Epoch number; const auto epoch = chain.epoch(number); number = number.next()) {
     if (!contracts::Rules{epoch->protocol_version}.has_erasure) continue;

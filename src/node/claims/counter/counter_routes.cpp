@@ -83,8 +83,9 @@ Steady::time_point end_of_waiting(std::uint64_t wait_ms) {
 void wait_for_payers(const SplitReader& splits, const EncounterId& stay, Steady::time_point end) {
   const Services& services = splits.services;
   const auto is_agreed = [](const SplitPayer& one) { return one.state == PayerState::agreed; };
+  ClaimId awaited;
   const auto have_answered = [&] {
-    if (is_being_decided(services.state(), stay)) return false;
+    if (is_being_decided(services.state(), stay, awaited)) return false;
     // After all have agreed, one may still take back what it kept.
     const auto split = splits.read(stay);
     return !split || split->is_exported() || split->complete || split->receipt_missing ||

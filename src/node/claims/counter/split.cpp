@@ -239,9 +239,14 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   return out;
 }
 
-bool is_being_decided(const ledger::StateReader& state, const EncounterId& stay) {
+bool is_being_decided(const ledger::StateReader& state, const EncounterId& stay, ClaimId& awaited) {
+  const auto last = awaited.is_zero() ? std::nullopt : contracts::find_claim(state, awaited);
+  if (last && !contracts::is_over(last->phase) &&
+      state_of(state, {awaited, *last}) == PayerState::no_answer)
+    return true;
   for (const claims::ClaimOfStay& one : claims::payers_of(state, stay)) {
     const PayerState found = state_of(state, one);
+    awaited = one.id;
     if (found != PayerState::agreed) return found == PayerState::no_answer;
   }
   return false;
