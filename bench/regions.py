@@ -2,14 +2,18 @@
 """Settlement across regions: how long a patient waits, how many stays one office settles, and what each stay costs it.
 
 Two insurers pay each bill of 60 items. The home and the first region of treatment have four validators each, and two more regions have one.
-Times are those of the requests, as the hospital's system sees them. The exit code is 1 if a target is missed."""
+Times are those of the requests, as the hospital's system sees them.
+For the office's rate, the home returns to a copy of its disks and gets the recorded messages again, while the other regions are stopped.
+The exit code is 1 if a target is missed."""
 from __future__ import annotations
 
 import argparse
 import contextlib
 import hashlib
+import json
 import math
 import os
+import shutil
 import statistics
 import sys
 import time
@@ -19,6 +23,7 @@ from datetime import timedelta
 from pathlib import Path
 
 from counter_split import ITEMS
+from office_replay import Recorder
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "tests" / "e2e"))
 from settlement_cases import find_programs  # noqa: E402
@@ -33,6 +38,7 @@ DIRECTORY = 300
 P99_MS = 3000
 STAYS_A_SECOND = 10
 QUESTIONS_MAX = 1400  # of all hospitals; an office answers 500 a day for each
+RECORDED_CLERKS = 12  # enough to keep two processors busy
 FORM = "F-1"
 Desk = tuple[Region, str]  # with the hospital
 
@@ -74,13 +80,32 @@ def processor_ms(region: Region, nodes: list[str]) -> float:
     return sum(int(row[11]) + int(row[12]) for row in rows) * 1000 / os.sysconf("SC_CLK_TCK")
 
 
-def usage(regions: Regions, senders: list[Region]) -> dict[str, float]:
+def usage(regions: Regions) -> dict[str, float]:
     """So far. Each message has a connection of its own, and the bytes include TLS."""
-    home, proxy = regions.home, regions.proxy
-    return {"messages": len(proxy.seen), "kB to the office": proxy.passed["request"] / 1000, "kB from the office": proxy.passed["answer"] / 1000,
-            "processor ms of the office": processor_ms(home, [OFFICE]),
-            "processor ms of the home's other nodes": processor_ms(home, [node for node in home.nodes if node != OFFICE]),
-            "processor ms of the regions of treatment": sum(processor_ms(one, one.nodes) for one in senders)}
+    proxy = regions.proxy
+    return {"messages": len(proxy.seen), "kB to the office": proxy.passed["request"] / 1000, "kB from the office": proxy.passed["answer"] / 1000}
+
+
+def replay(home: Region, recorder: Recorder, visits: list[list[bytes]], clerks: int) -> float:
+    """Stays a second."""
+    def visit(requests: list[bytes]) -> None:
+        for body in requests:
+            status, signed = recorder.post(body)
+            check(status == 200, f"the office refuses a message: {signed!r}")
+            answer = json.loads(json.loads(signed)["answer"])
+            check(not answer["refusal"], f"the office refuses a message: {answer}")
+        split = answer["split"]
+        check(split["complete"] and not split["at_counter"] and int(split["due_now_fen"]) == 0, f"the stay is not settled: {split}")
+
+    groups = {"the office": [OFFICE], "the home's other nodes": [node for node in home.nodes if node != OFFICE]}
+    before, begin = {name: processor_ms(home, nodes) for name, nodes in groups.items()}, time.monotonic()
+    with ThreadPoolExecutor(clerks) as threads:
+        list(threads.map(visit, visits))
+    rate = len(visits) / (time.monotonic() - begin)
+    print(f"  {rate:.1f} stays a second\nfor each stay")
+    for name, nodes in groups.items():
+        print(f"  processor ms of {name}: {(processor_ms(home, nodes) - before[name]) / len(visits):.1f}")
+    return rate
 
 
 def office_disk(home: Region) -> Counter[str]:
@@ -98,9 +123,10 @@ def office_disk(home: Region) -> Counter[str]:
     return sizes
 
 
-def prepare(regions: Regions, senders: list[Region], persons: list[str]) -> None:
+def prepare(regions: Regions, senders: list[Region], persons: list[str], recorder: Recorder) -> None:
     home = regions.home
     regions.start()
+    regions.proxy.port, home.entry["office"]["fingerprint"] = recorder.server_port, recorder.fingerprint
     for one in senders[1:]:
         one.start()
     entries = [one.entry for one in (home, *senders)]
@@ -119,7 +145,8 @@ def measure(regions: Regions, senders: list[Region], options: argparse.Namespace
     of_first, of_each = [(senders[0], name) for name in HOSPITALS], [(one, HOSPITALS[0]) for one in senders]
     warm_up = of_first + of_each[1:]
     persons = [made_up_person(number) for number in range(len(warm_up) + options.settlements + options.stays)]
-    prepare(regions, senders, persons)
+    home, recorder = regions.home, Recorder(regions.office_port, regions.home.net.root)
+    prepare(regions, senders, persons, recorder)
     disk_before = office_disk(regions.home)
     regions.proxy.delay_s = options.delay / 1000
     settle_all(warm_up, persons[:len(warm_up)], 1, options.whole_visit)
@@ -128,12 +155,24 @@ def measure(regions: Regions, senders: list[Region], options: argparse.Namespace
     print(f"{clerks} clerks in one region, {options.delay} ms in each direction, {DIRECTORY} regions in the directory", flush=True)
     p99 = print_times(settle_all(of_first, persons[len(warm_up):-options.stays], clerks, options.whole_visit))
 
-    print(f"{options.clerks} clerks in {len(senders)} regions", flush=True)
-    before, begin = usage(regions, senders), time.monotonic()
-    print_times(settle_all(of_each, persons[-options.stays:], options.clerks, options.whole_visit))
-    rate = options.stays / (time.monotonic() - begin)
-    print(f"  {rate:.1f} stays a second\nfor each stay")
-    for what, value in usage(regions, senders).items():
+    home.net.stop()
+    copy = shutil.copytree(home.net.directory, home.net.root / "copy")
+    home.start()
+    clerks = min(options.clerks, RECORDED_CLERKS)
+    print(f"{clerks} clerks in {len(senders)} regions, all nodes on this machine", flush=True)
+    before, begin = usage(regions), time.monotonic()
+    print_times(settle_all(of_each, persons[-options.stays:], clerks, options.whole_visit))
+    print(f"  {options.stays / (time.monotonic() - begin):.1f} stays a second")
+
+    for one in (*senders, home):
+        one.net.stop()
+    home.net.directory.rename(home.net.root / "recorded")
+    copy.rename(home.net.directory)
+    home.start()
+    visits = recorder.by_patient(persons[-options.stays:])
+    print(f"the same messages from {options.clerks} clerks, only the home's nodes on this machine", flush=True)
+    rate = replay(home, recorder, visits, options.clerks)
+    for what, value in usage(regions).items():
         print(f"  {what}: {(value - before[what]) / options.stays:.1f}")
     status = Path(f"/proc/{regions.home.net.processes[OFFICE].pid}/status").read_text()
     grown = {folder: size / 1000 / len(persons) for folder, size in (office_disk(regions.home) - disk_before).most_common()}
@@ -149,6 +188,7 @@ def main() -> int:
     parser.add_argument("--stays", type=int, default=240, metavar="N", help="for the office's rate and costs (default: %(default)s)")
     parser.add_argument("--clerks", type=int, default=24, metavar="N", help="who settle these stays at once (default: %(default)s)")
     parser.add_argument("--delay", type=int, default=40, metavar="MS", help="between hospital and office, in each direction (default: %(default)s)")
+    parser.add_argument("--one-validator", action="store_true", help="in each region, which leaves the office more of this machine")
     parser.add_argument("--whole-visit", action="store_true", help="each stay also asks for the cover and fetches the letters")
     parser.add_argument("--programs", type=Path, metavar="DIR", help="default: build/release/bin, then the other folders of build/")
     options = parser.parse_args()
@@ -159,7 +199,7 @@ def main() -> int:
     try:
         programs = programs_in(find_programs(options.programs, PROGRAMS))
         with contextlib.ExitStack() as stack:
-            regions = stack.enter_context(contextlib.closing(Regions(programs, 2, dict.fromkeys(HOSPITALS, "hospital"), all_vote=True)))
+            regions = stack.enter_context(contextlib.closing(Regions(programs, 2, dict.fromkeys(HOSPITALS, "hospital"), all_vote=not options.one_validator)))
             others = [stack.enter_context(contextlib.closing(Region(programs, code, name, 0, {HOSPITALS[0]: "hospital"})))
                       for code, name in (("420100", "Wuhan"), ("610100", "Xi'an"))]
             missed = measure(regions, [regions.away, *others], options)
