@@ -142,7 +142,7 @@ def end_on_its_own_day(rounds: Rounds, person: Person) -> None:
     person.end({"policy": "town", "last_day": rounds.days.today.isoformat()})
     day = rounds.days.today + timedelta(days=2)
     rounds.days.go_to(day)
-    take(rounds, person, bill("report", 6, 1000) | {"from": (day - timedelta(days=1)).isoformat(), "to": day.isoformat()})
+    take(rounds, person, bill("report", 6, 90000) | {"from": (day - timedelta(days=1)).isoformat(), "to": day.isoformat()})
     claim = case_of(person, "possible_death", "remainder")["claim"]
     person.city.wait("the program has granted the later stay", lambda: payer_of(person, "s6", "remainder")["state"] == "agreed")
     orders = (f"{person.node('remainder')}-adjuster", f"/v1/payments?amounts=0&claim={claim}")

@@ -106,7 +106,8 @@ def refused_report(w, refused):
 
 def add_and_remove_node(net, owner):
     def change(*options):
-        proposal = net.cli("hospital-a-security", "gov", "propose", "--reason", "a spare node", *options)["proposal"]
+        net.cli("hospital-a-security", "gov", "propose", "--reason", "a spare node", *options)
+        proposal, = (one["proposal"] for one in net.cli("hospital-a-security", "gov", "list")["proposals"] if one["outcome"] == "open")
         for voter in ("hospital-b", "insurer-a"):
             net.cli(f"{voter}-security", "gov", "approve", proposal)
 

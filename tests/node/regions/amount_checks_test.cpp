@@ -72,20 +72,10 @@ TEST_CASE("a payer's parts and state must fit the split", "[regions]") {
   CHECK(!fits_bill(split, 1000));
 }
 
-TEST_CASE("a part by bank cannot offset a false credit", "[regions]") {
-  for (const std::int64_t credit : {-500, 0, 300, 900}) {
-    Split split = office_split(300, credit, 0, 1000 - credit);
-    split.at_counter = true;
-    CHECK(has_possible_bank_parts(split, nullptr, true) == (credit == 300));
-    split.at_counter = false;
-    CHECK(has_possible_bank_parts(split, nullptr, true) == (credit <= 300));
+TEST_CASE("a credit above the payout shows as a negative part by bank", "[regions]") {
+  for (const std::int64_t credit : {0, 300, 301}) {
+    CHECK(has_negative_bank_part(office_split(300, credit, 0, 1000 - credit)) == (credit > 300));
   }
-  Split earlier = office_split(300, 300, 700, 0);
-  CHECK(has_possible_bank_parts(office_split(200, 300, 700, 0), &earlier, false));
-  CHECK(!has_possible_bank_parts(office_split(300, 400, 700, -100), &earlier, false));
-  earlier.payers[0].kept_fen = 100;
-  CHECK(has_possible_bank_parts(office_split(300, 400, 700, -100), &earlier, false));
-  CHECK(!has_possible_bank_parts(office_split(300, 401, 700, -101), &earlier, false));
 }
 
 TEST_CASE("a patient owes at most the unpaid bill and its rise", "[regions]") {

@@ -568,9 +568,10 @@ Result<std::optional<PayoutCase>> find_death_case(const Services& services, cons
     // Adjusters who decide a claim are told only of an end on a past day.
     if (last < recorded && has_ruling_after(services, own.id, ended_at)) continue;
     // Persons who leave have an end on its own day too, so one answer serves all later stays.
+    // A claim's answer holds for each earlier day, or a rival could hold its order again and again.
     const Hash cause = last == recorded && days.admitted > last
                            ? cause_of(kKind, own.claim.policy, other, last)
-                           : cause_of(kKind, own.id, other, last);
+                           : cause_of(kKind, own.id, other);
     if (!services.store.has(kClosedPayoutCases, cause))
       return std::optional(PayoutCase{kKind, cause, decision.granted()});
   }

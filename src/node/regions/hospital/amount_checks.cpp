@@ -65,19 +65,9 @@ bool fits_bill(const Split& split, std::uint64_t open) {
          is_shown_within(split.patient_gets_back_fen, back);
 }
 
-bool has_possible_bank_parts(const Split& split, const Split* earlier, bool has_never_left) {
-  std::set<ClaimId> seen;
-  const SplitPayer none;
-  return std::ranges::all_of(split.payers, [&](const SplitPayer& one) {
-    if (has_never_left) return split.at_counter ? one.by_bank_fen == 0 : one.by_bank_fen >= 0;
-    if (one.by_bank_fen >= 0 || earlier == nullptr) return true;
-    const auto found = std::ranges::find(earlier->payers, one.claim, &SplitPayer::claim);
-    const SplitPayer& before =
-        found != earlier->payers.end() && seen.insert(one.claim).second ? *found : none;
-    // The person has returned an overpayment. One that no split has shown explains no new credit.
-    return one.to_hospital_fen <= before.to_hospital_fen ||
-           one.by_bank_fen >= before.by_bank_fen - static_cast<std::int64_t>(before.kept_fen);
-  });
+bool has_negative_bank_part(const Split& split) {
+  return std::ranges::any_of(split.payers,
+                             [](const SplitPayer& one) { return one.by_bank_fen < 0; });
 }
 
 bool fits_draft(const Preview& preview, std::uint64_t total, std::uint64_t open) {

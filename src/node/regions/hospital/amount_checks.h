@@ -18,9 +18,8 @@ bool has_possible_amounts(const Split& split);
 /// Requires: has_possible_amounts().
 bool fits_bill(const Split& split, std::uint64_t open);
 
-/// Whether the payers' parts by bank can be true. `earlier`: the last signed split, or null.
-/// `has_never_left`: by the hospital's records. Requires: has_possible_amounts().
-bool has_possible_bank_parts(const Split& split, const Split* earlier, bool has_never_left);
+/// Only a patient who has left can have returned money to an insurer.
+bool has_negative_bank_part(const Split& split);
 
 /// Whether the preview is of a draft with these amounts, and the patient's share follows from it.
 bool fits_draft(const Preview& preview, std::uint64_t total, std::uint64_t open);

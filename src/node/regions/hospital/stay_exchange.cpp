@@ -11,7 +11,6 @@
 #include "node/regions/hospital/amount_checks.h"
 #include "node/runtime/scheduling/reconciler.h"
 #include "node/runtime/store/receipts.h"
-#include "node/runtime/store/store_history.h"
 #include "node/runtime/store/stored_bills.h"
 
 namespace baolian::node::regions {
@@ -91,10 +90,7 @@ Result<void> StayExchange::check_split(const Answer& answer) const {
       split.currency != services.genesis.currency || !has_possible_amounts(split)) {
     return unfit_answer();
   }
-  TRY(const TimeMs lost_at, last_loss(services.store));
-  const ExportTask& task = bill.task;
-  const Split* const earlier = task.split && lost_at < task.answered_at ? &*task.split : nullptr;
-  if (!has_possible_bank_parts(split, earlier, bill.money.is_at_counter && !bill.receipt))
+  if (bill.money.is_at_counter && !bill.receipt && has_negative_bank_part(split))
     return fail(Errc::busy, "the office names a payment by bank that does not fit this stay");
   // The counter never shows the split of an earlier version.
   const claims::BillVersion& own = bill.money.versions.back();
