@@ -32,6 +32,7 @@ def refund_in_silence(w, *first):
     patient.leave(BILL)
     corrected = (patient.file(SMALLER), "--anyway", "--refund", text(REFUND))
     patient.refused("--confirm-refund", "discharge", *corrected)
+    patient.refused("--confirm-refund", "discharge", *corrected[:-1], "0.00")
     patient.run("discharge", *corrected, "--confirm-refund")
     w.proxy.set("pass")
     patient.until(patient.show, office="answered", complete=True, bill_version=2)

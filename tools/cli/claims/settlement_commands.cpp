@@ -319,7 +319,7 @@ void add_report_options(CLI::App& command, SettleOptions& options) {
                      "0.00 if only the report was wrong and the hospital never took the money.\n"
                      "Not for a stay that insurers settled at the counter: use 'leave --paid'");
   command.add_flag("--confirm-refund", options.confirm_refund,
-                   "confirm a partial refund for a stay that another region settles");
+                   "confirm a refund that lowers the recorded receipt");
   command.add_option("--wait-ms", options.wait_ms, "how long to wait for the insurers")
       ->capture_default_str()
       ->check(CLI::Range(0, 30'000));

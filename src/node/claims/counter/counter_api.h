@@ -211,7 +211,7 @@ struct Settle {
         INPUT(wait_ms, "how long to wait for the insurers; default 2000", .place = Place::query,
               .max = kSplitWaitMaxMs),
         INPUT(refund, "what the hospital pays back in all, minor units"),
-        INPUT(confirm_refund, "confirms a partial refund for a stay of another region"),
+        INPUT(confirm_refund, "confirms a refund that lowers the recorded receipt"),
         INPUT(anyway, "reports the bill in spite of its faults"),
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
         INLINE_INPUTS(home),
@@ -245,7 +245,7 @@ struct Reverse {
               .max = kSplitWaitMaxMs),
         INPUT(refund_fen, "what the hospital pays back in all", .max = contracts::kExpenseMax),
         INPUT(wrong_person, "the bill was reported for the wrong person"),
-        INPUT(confirm_refund, "confirms a partial refund for a stay of another region"),
+        INPUT(confirm_refund, "confirms a refund that lowers the recorded receipt"),
     };
   };
   using Out = ReportedSplit;

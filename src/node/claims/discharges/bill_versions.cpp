@@ -61,9 +61,15 @@ Result<void> add_refund(const Services& services, const EncounterId& stay,
                     ". Send the bill without a refund; then record what the patient really paid "
                     "with 'baolian counter leave --paid'");
   }
-  // A clerk can take the refund for the patient's part alone. A refund of 0 is no such slip.
-  if (task && task->policy != HomePolicy::none && counter.refund > 0U && refund < fall &&
-      !counter.is_refund_confirmed) {
+  // A clerk can take the refund for the patient's part alone, or for what was handed out so far.
+  TRY(const claims::PatientAccount account, patient_account(services, stay, *money));
+  const std::int64_t paid = account.paid;
+  const std::uint64_t denied = std::min(
+      fall - refund - std::min(fall - refund, not_negative(due - paid)), not_negative(paid));
+  const bool is_exported = task && task->policy != HomePolicy::none;
+  const bool denies_receipt = money->replays_years && !account.is_assumed && denied > 0;
+  if (counter.refund && !counter.is_refund_confirmed &&
+      (is_exported ? refund < fall : denies_receipt)) {
     return refuse(ApiCode::refund_differs,
                   "nothing was reported. The refund is " + text(fall - refund) +
                       " below the fall of the bill, so that much would count as never paid. A "
@@ -78,11 +84,8 @@ Result<void> add_refund(const Services& services, const EncounterId& stay,
   }
   if (has_home_split) return ok();
   // Only an assumed payment moves to the right person's stay, and only if that assumes it too.
-  TRY(const claims::PatientAccount account, patient_account(services, stay, *money));
   if (!counter.refund && (counter.is_present || !account.is_assumed)) return ok();
-  const std::int64_t paid = account.paid;
-  const std::uint64_t denied = fall - refund - std::min(fall - refund, not_negative(due - paid));
-  out.never_paid += static_cast<std::int64_t>(std::min(denied, not_negative(paid)));
+  out.never_paid += static_cast<std::int64_t>(denied);
   return ok();
 }
 

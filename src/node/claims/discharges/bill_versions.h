@@ -22,7 +22,7 @@ struct CounterOptions {
   std::optional<std::uint64_t> paid{};
   bool is_above_bill = false;
   TimeMs paid_at{};
-  bool is_refund_confirmed = false;  ///< a partial refund of an exported stay needs this
+  bool is_refund_confirmed = false;  ///< the refund may lower the receipt
 };
 
 /// Sets the bill's details that the counter states, and returns its amounts with those of the

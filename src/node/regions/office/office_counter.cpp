@@ -106,6 +106,7 @@ CounterOptions relayed_options(const AdmittedMessage& sent, const OfficeStay& st
   constexpr std::uint64_t kClerkWaitsMs = 60'000;
   out.is_present = message.is_waiting && (has_earlier || now <= sent.at + kClerkWaitsMs);
   if (has_earlier) out.refund = message.refund_fen;
+  out.is_refund_confirmed = true;  // the hospital's node has asked
   out.is_of_other_person = message.is_wrong_person;
   if (message.paid_fen && sent.height > stay.receipt_height) {
     out.paid = static_cast<std::uint64_t>(*message.paid_fen);
