@@ -74,8 +74,10 @@ def nodes(programs: argparse.Namespace, bills: Path) -> bool:
             return net.questions.ask(net.profile(profile), f"/v1/lab/questions/{question}")[0]
 
         wait_for("the bureau has the question", 30, lambda: shown(OFFICER))
+        sums = run(programs.cli, "lab", "try", *QUESTION, "--bills", bills)[0]["file"]  # generated bills have no accounts
+        totals = [f"--{name.replace('_', '-')}={sums[name + '_fen'] // 100}" for name in ("total", "paid_by_basic", "class_c")]
         begin = time.monotonic()
-        net.cli(OFFICER, "lab", "approve", question)
+        net.cli(OFFICER, "lab", "approve", question, *totals)
         wait_for("the answer", 600, lambda: shown(ACTUARY)["table"] or shown(OFFICER)["error"], every=0.25)
         seconds = time.monotonic() - begin
         check(not shown(OFFICER)["error"], shown(OFFICER)["error"])

@@ -174,6 +174,7 @@ Result<std::string> Answerer::draw(const CatalogId& id, const LabApproval& appro
     return fail(Errc::bad_argument,
                 "the year's file must not use equal_persons: the noise hides only a person who "
                 "counts once");
+  TRY(compare_control_totals(approval.totals, *question, exact->file, exact->doubts));
   if (Doubts doubts = with_keys(id, exact->doubts); !are_accepted(doubts, approval.anyway)) {
     const MutexLock lock(mutex_);
     progress_[id].doubts = std::move(doubts);

@@ -4,6 +4,7 @@
 #include <functional>
 #include <map>
 
+#include "node/lab/control_totals.h"
 #include "node/lab/doubts.h"
 #include "node/lab/published.h"
 #include "node/runtime/scheduling/controller.h"
@@ -16,12 +17,14 @@ struct LabApproval {
   std::string question{};
   std::string refused{};
   std::string anyway{};
+  lab::ControlTotals totals{};
   std::string answer{};
 
   FIELDS(LabApproval){
       FIELD(question, at_most(lab::kLabFileBytesMax), "the text of its file"),
       FIELD(refused, at_most(lab::kPublicReasonBytesMax), "the reason, if the officer refuses"),
       FIELD(anyway, at_most(kAnywayBytesMax), "the keys of the doubts that the officer accepts"),
+      FIELD(totals, "from the bureau's accounts"),
       FIELD(answer, at_most(lab::kLabFileBytesMax),
             "the text of its file, once the noise is drawn"),
   };

@@ -21,7 +21,6 @@
 #include "node/insurance/pricing/growth.h"
 #include "node/insurance/pricing/person_forms.h"
 #include "node/lab/cells.h"
-#include "node/lab/mixed_units.h"
 #include "node/lab/stated_totals.h"
 
 namespace baolian::node::lab {
@@ -160,7 +159,6 @@ class PersonCounter {
         refunds_.emplace(std::pair(one.person, one.content), one);
       } else {
         bills_.push_back(one);
-        units_.add_read(row, one.total);
         forms_.add(one.form);
         if (columns_.lacks_class_c(row)) shares_.without_class_c.add(one.total, 0);
       }
@@ -190,7 +188,6 @@ class PersonCounter {
     }
     TRY(check_file());
     shares_.contradicted_total = totals_.contradicted_line();
-    if (!out_.has_equal_persons) shares_.in_other_unit = units_.suspect_line();
     shares_.has_paid_by_basic = out_.file.paid_by_basic_fen > 0;
     out_.doubts = file_doubts(question_, std::move(shares_));
     out_.file.notes = sheet_.notes().summary();
@@ -321,7 +318,6 @@ class PersonCounter {
                     fmt::format("line {}: {}", bill.line, pricing::kEqualPersonsDiffer));
       ++shares_.months[contracts::civil_month(bill.discharged) % 12];
       shares_.counted.add(bill.total, bill.class_c);
-      units_.add_counted(bill.line, bill.total);
       if (own.size() > 1 && forms_.is_unusual(bill.form))
         shares_.merged.add(bill.total, bill.class_c);
       if (bill.total < 100 * kUsualYuanMin || bill.total > 100 * kUsualYuanMax)
@@ -373,7 +369,6 @@ class PersonCounter {
   std::multimap<std::pair<std::uint64_t, std::uint64_t>, CountedBill> refunds_;
   pricing::PersonForms forms_;
   StatedTotals totals_;
-  MixedUnits units_{sheet_.notes()};
   FileShares shares_;
   ExactCounts out_;
 };

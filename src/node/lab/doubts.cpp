@@ -55,11 +55,6 @@ Doubts county_doubts(const Question& question, const std::map<std::string, LineS
   return out;
 }
 
-bool needs_class_c(Dimension one) { return is_amount(one) && one != Dimension::open; }
-bool needs_paid_by_basic(Dimension one) {
-  return is_amount(one) && one != Dimension::outside_catalogue;
-}
-
 /// Signs that the export lacks lines, a column's values or its unit.
 void doubt_completeness(const Question& question, const FileShares& shares, Doubts& out) {
   if (const std::size_t line = shares.contradicted_total; line != 0) {
@@ -79,17 +74,6 @@ void doubt_completeness(const Question& question, const FileShares& shares, Doub
                      kUsualYuanMax),
          fmt::format("Most totals are below {} or above {}, so the amounts may not be in yuan.",
                      kUsualYuanMin, kUsualYuanMax)});
-  }
-  if (const std::size_t line = shares.in_other_unit; line != 0) {
-    out.push_back(
-        {"",
-         fmt::format("部分记录（如第 {} 行）的金额与其余记录相差悬殊，单位可能是分或万元。"
-                     "请将 lab try 给出的合计与财务账核对。",
-                     line),
-         fmt::format(
-             "Some amounts are far from the others and may have another unit, such as fen or "
-             "10,000 yuan; see line {}. Compare the sums of 'lab try' with the accounts.",
-             line)});
   }
   if (shares.counted.lines < kLinesToJudgeYear) return;
   std::vector<std::size_t> months;

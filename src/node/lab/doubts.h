@@ -36,7 +36,6 @@ struct FileShares {
   std::size_t first_left_out = 0;               ///< a line
   std::size_t first_without_amount = 0;
   std::size_t contradicted_total = 0;
-  std::size_t in_other_unit = 0;
   LineShare without_class_c{};  ///< also cancelled and repeated lines
   bool has_paid_by_basic = false;
   std::array<double, 12> months{};  ///< counted lines
@@ -44,6 +43,11 @@ struct FileShares {
   LineShare merged{};               ///< share a person of an unusual form
   std::map<Dimension, LineShare> implausible{};
 };
+
+constexpr bool needs_class_c(Dimension one) { return is_amount(one) && one != Dimension::open; }
+constexpr bool needs_paid_by_basic(Dimension one) {
+  return is_amount(one) && one != Dimension::outside_catalogue;
+}
 
 Doubts file_doubts(const Question& question, FileShares shares);
 

@@ -215,10 +215,16 @@ struct ApproveLabQuestion {
     std::string question = {};
     std::optional<std::string> refuse = {};
     std::string anyway = {};
+    std::string total = {};
+    std::string paid_by_basic = {};
+    std::string class_c = {};
     FIELDS(In){
         INPUT(question, "its id, or the first digits", .place = Place::path),
         INPUT(refuse, "the reason; all members can read it"),
         INPUT(anyway, "the keys of the doubts that the officer accepts, with commas", .max = 256),
+        INPUT(total, "control total: the year's sum in the accounts, in yuan", .max = 64),
+        INPUT(paid_by_basic, "control total: the year's sum in the accounts, in yuan", .max = 64),
+        INPUT(class_c, "control total: the year's sum in the accounts, in yuan", .max = 64),
     };
   };
   struct Out {

@@ -214,6 +214,8 @@ struct LabRoutes {
     if (one.answered) return fail(Errc::rejected, "this question is answered or refused already");
     if (has_ended(call.services, one))
       return fail(Errc::rejected, "this question ended after 30 days; it must be asked again");
+    const ControlTotals totals{in.total, in.paid_by_basic, in.class_c};
+    TRY(check_control_totals(totals));
     if (in.refuse) {
       if (normalized(*in.refuse).empty()) return api::bad_body("'refuse' needs a reason");
       TRY(check_public_reason("refuse", *in.refuse));
@@ -223,7 +225,8 @@ struct LabRoutes {
     const char* const approval = in.anyway.empty() ? "lab approve" : "lab approve --anyway";
     TRY(call.services.access.record_question(
         call.member, in.refuse ? "lab approve --refuse" : approval, id.hex()));
-    TRY(answerer.approve(id, {{}, file_of(*one.choices).text, in.refuse.value_or(""), in.anyway}));
+    TRY(answerer.approve(
+        id, {{}, file_of(*one.choices).text, in.refuse.value_or(""), in.anyway, totals}));
     return v1::ApproveLabQuestion::Out{id, *one.choices};
   }
 };

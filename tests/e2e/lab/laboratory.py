@@ -56,7 +56,10 @@ class Lab:
         self.wait(OFFICER, question, "open")
         return question
 
-    def approve(self, question, *more, by=OFFICER, fine=(0,)):
+    def approve(self, question, *more, by=OFFICER, fine=(0,), persons=200):
+        """States the control totals of table(persons)."""
+        if persons:
+            more += ("--total", f"{30000 * persons:,}", "--class-c", f"{float(CLASS_C) * persons:.2f}")
         return self.net.cli(by, "lab", "approve", question[:8], *more, fine=fine).get("message")
 
     def spent(self, profile=OFFICER):
@@ -70,7 +73,7 @@ class Lab:
         self.file.unlink(missing_ok=True)
         self.file.write_text(text, encoding="utf-8")
 
-    def begin_reading(self, question):
+    def begin_reading(self, question, persons):
         """The year's file is a pipe, so the node reads until the caller closes it."""
         def opened():
             try:
@@ -80,7 +83,7 @@ class Lab:
 
         self.file.unlink()
         os.mkfifo(self.file)
-        self.approve(question)
+        self.approve(question, persons=persons)
         self.wait(OFFICER, question, "reading")
         return wait_for("the node opens the file", WAIT_S, opened)
 
@@ -107,6 +110,9 @@ def first_answer(lab):
     lab.write(table(200, equal_persons=1000))
     lab.approve(question)
     check("equal_persons" in lab.wait(OFFICER, question, "open")["error"], "nobody counts several times")
+    lab.write(table(192))
+    lab.approve(question)
+    check("below its control total" in lab.wait(OFFICER, question, "open")["error"] and lab.spent() == 0, "the file lacks lines")
     status, _ = lab.net.post(OFFICER, f"/v1/lab/questions/{question}/approval", {"rows": f"A={NUMBER}001X"})
     check(status == 400, f"an approval chooses no lines: {status}")
     lab.write(table(200).replace("total", "gross"))
@@ -122,7 +128,7 @@ def first_answer(lab):
         check("repeat another line" in doubt["en"] and lab.get("bureau-compliance", f"/{question}")["doubts"] == [], f"only for the officer: {doubt}")
         key = doubt["key"]
     check(f"--anyway {key}" in lab.text("show", question, by=OFFICER), "the command shows the way on")
-    check("by outside_catalogue, noise fine" in lab.text("approve", question, "--anyway", key, by=OFFICER), "the officer sees the choices")
+    check("by outside_catalogue, noise fine" in lab.text("approve", question, "--anyway", key, "--class-c", "2,086,434", by=OFFICER), "the officer sees the choices")
     counts = lab.wait(ACTUARY, question, "answered")["table"]["counts"]
     noise = [count - 200 * (row == ROW) for row, count in enumerate(counts)]
     check(len(noise) == 82 and 0 < max(map(abs, noise)) <= NOISE_MAX, f"counts with noise: {counts}")
@@ -186,7 +192,8 @@ def incomplete_files(lab):
             (whole.replace("equal_persons", "医疗类别").replace(",\n", ",21\n"), "open", None),
             (whole + f"{NUMBER}000X,{YEAR - 1}-12-01,{YEAR - 1}-12-09,C34.9,-300,-90,-10,\n", "open", None)):
         lab.write(text)
-        doubts = lab.net.cli(ACTUARY, "lab", "try", "--year", YEAR, "--by", by, "--bills", lab.file)["doubts"]
+        *doubts, last = lab.net.cli(ACTUARY, "lab", "try", "--year", YEAR, "--by", by, "--bills", lab.file)["doubts"]
+        check("Nobody has compared" in last, last)
         check(len(doubts) == bool(expected) and all(expected in one for one in doubts), f"{expected}: {doubts}")
 
 
@@ -213,7 +220,7 @@ def simulation_warnings(lab):
 def crashes(lab):
     net = lab.net
     question = lab.ask("outside_catalogue")
-    with lab.begin_reading(question):
+    with lab.begin_reading(question, CROWD):
         check(lab.spent() == 200, "reading spends nothing")
         net.kill("bureau")
     lab.write(table(CROWD))
@@ -223,7 +230,7 @@ def crashes(lab):
     again = lab.ask("outside_catalogue", "--again")
     contents = set(lab.home.glob("data/contents/*"))
     validators = [net.processes[name] for name in network.NODES[:4]]
-    pipe = lab.begin_reading(again)
+    pipe = lab.begin_reading(again, 500)
     try:
         for one in validators:
             one.send_signal(signal.SIGSTOP)
@@ -264,7 +271,7 @@ def restore(lab, backup):
 def last_of_the_budget(lab):
     """Each of two approvals fits, but not both."""
     first, second = (lab.ask(by, "--noise", "coarse") for by in ("sex", "days"))
-    with lab.begin_reading(first) as pipe:
+    with lab.begin_reading(first, 1) as pipe:
         lab.approve(second)
         pipe.write(table(1))
     lab.wait(OFFICER, first, "answered")
@@ -278,12 +285,16 @@ def small_cells(lab):
     lab.file.with_name(f"{year}.csv").write_text(table(5, year))
     first = lab.ask("age,sex", "--noise", "fine", year=year)
     check("nothing was sent" in lab.text("ask", "--year", year, "--by", "sex,age", "--noise", "fine"), "the order makes no new question")
-    lab.approve(first)
+    lab.approve(first, persons=5)
     second = lab.ask("sex", "--only", "C50", year=year)
     lab.wait(OFFICER, first, "answered")
     refusal = lab.approve(second, "--anyway", "yes", fine=(3,))
     check("would cost 3 together" in refusal, refusal)
-    lab.approve(second, "--anyway", re.search(r"--anyway (\w+)", refusal)[1])
+    key = re.search(r"--anyway (\w+)", refusal)[1]
+    lab.approve(second, "--anyway", key, persons=None)
+    _, doubt = lab.wait(OFFICER, second, "open")["doubts"]
+    check("Nobody has compared" in doubt["en"], f"without control totals: {doubt}")
+    lab.approve(second, "--anyway", f"{key},{doubt['key']}", persons=None)
     lab.wait(OFFICER, second, "answered")
 
 

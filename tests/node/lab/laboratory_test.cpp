@@ -13,6 +13,7 @@
 #include "node/hospital_node.h"
 #include "node/lab/answer_chart.h"
 #include "node/lab/answerer.h"
+#include "node/lab/control_totals.h"
 #include "node/lab/counting.h"
 #include "support/catch.h"
 
@@ -161,30 +162,37 @@ TEST_CASE("over one percent of unknown, repeated or missing lines or money is a 
              Contains("unreadable amount"));
 }
 
-TEST_CASE("a minority of lines in another unit is a doubt, and a heavy tail is none") {
-  // The quantiles of a log-logistic distribution: from 1/43 to 43 times the median.
-  const auto is_doubted = [](int from, int every, double factor, const char* county = "A",
-                             int order = 617) {
+TEST_CASE("control totals stop a file that differs from the accounts") {
+  using Catch::Contains;
+  const auto verdict = [](const ControlTotals& totals, const char* from_july = "6000,2000",
+                          int last_day = 28) {
     std::string lines;
-    for (int i = 0; i < 1000; ++i) {
-      const double rank = i * order % 1000 + 0.55;
-      const bool is_changed = i >= from && i % every == 0;
-      const double yuan =
-          is_changed ? (1500 + rank) * factor : 10'000 * std::sqrt(rank / (1000.1 - rank));
-      lines += fmt::format("P{0},2024-{1:02}-01,2024-{1:02}-02,J18.9,{2:.2f},0.01,0,,,{3},\n", i,
-                           i % 12 + 1, yuan, is_changed ? county : "A");
+    for (int month = 1; month <= 12; ++month) {
+      for (int day = 1; day <= (month == 12 ? last_day : 28); ++day)
+        lines += fmt::format("P{0}-{1},2024-{0:02}-01,2024-{0:02}-{1:02},J18.9,10000,{2},,,,\n",
+                             month, day, month < 7 ? "6000,2000" : from_july);
     }
-    const auto exact = count_lines({2024, {Dimension::open}}, lines);
+    // The question selects no line, so only the whole file's sums can agree.
+    const Question question{2024, {Dimension::outside_catalogue}, "C00-C97"};
+    const auto exact = count_lines(question, lines);
     REQUIRE(exact);
-    return doubts_text(exact->doubts).find("another unit") != std::string::npos;
+    Doubts doubts;
+    const auto compared = compare_control_totals(totals, question, exact->file, doubts);
+    if (!compared) return std::string(compared.error().context);
+    return doubts.empty() ? std::string() : doubts.front().en;
   };
-  CHECK(!is_doubted(1000, 1, 1));
-  CHECK(!is_doubted(1000, 1, 1, "A", 1));  // sorted by amount
-  CHECK(!is_doubted(950, 1, 1, "B"));      // a cheap county
-  CHECK(is_doubted(950, 1, 100));          // appended in fen
-  CHECK(is_doubted(0, 25, 100, "B"));      // scattered
-  CHECK(is_doubted(999, 1, 500));          // one usual bill in fen
-  CHECK(is_doubted(0, 100, 0.0001));
+  const ControlTotals accounts{.class_c = "672,000.00"};
+  CHECK(verdict(accounts).empty());
+  CHECK(verdict({"3360000元", "¥2016000", "675000"}).empty());
+  CHECK_THAT(verdict({.class_c = "676000"}), Contains("below"));
+  CHECK_THAT(verdict(accounts, "6000,0"), Contains("below"));
+  CHECK_THAT(verdict(accounts, "6000,0.2"), Contains("below"));
+  CHECK_THAT(verdict(accounts, "2000,6000"), Contains("above"));
+  CHECK_THAT(verdict(accounts, "6000,2000", 14), Contains("below"));
+  CHECK_THAT(verdict({}), Contains("Nobody has compared"));
+  CHECK_THAT(verdict({.total = "3360000"}), Contains("totals: class_c."));
+  CHECK(!check_control_totals({.total = "much"}));
+  CHECK(check_control_totals({.total = "250,000,000,000.00"}));
 }
 
 TEST_CASE("the headings of the national interface name the columns") {

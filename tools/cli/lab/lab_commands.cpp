@@ -11,6 +11,7 @@
 #include "cli/runtime/table_options.h"
 #include "core/normalized_text.h"
 #include "formats/input/table.h"
+#include "node/lab/control_totals.h"
 #include "node/lab/counting.h"
 #include "node/lab/lab_api.h"
 #include "node/runtime/api/api_json.h"
@@ -32,6 +33,7 @@ struct LabOptions {
   std::optional<std::uint64_t> listed_year;
   std::optional<std::string> refuse;
   std::string anyway;
+  lab::ControlTotals totals;
   std::string bills;
   input::TableChoices table;
   bool csv = false;
@@ -134,15 +136,17 @@ void print_lab_table(const LabOptions& options, const lab::AnswerTable& table) {
 
 Result<void> run_lab_try(Context& context, const LabOptions& options) {
   TRY(const lab::Question question, lab_question_of(options));
+  TRY(lab::check_control_totals(options.totals));
   ProgressLine progress;
-  const auto exact = lab::count_persons(question, options.bills, options.table,
-                                        [&](unsigned percent) -> Result<void> {
-                                          progress.show("% read", percent, 0);
-                                          return ok();
-                                        });
+  auto exact = lab::count_persons(question, options.bills, options.table,
+                                  [&](unsigned percent) -> Result<void> {
+                                    progress.show("% read", percent, 0);
+                                    return ok();
+                                  });
   progress.clear();
   if (!exact) return exact.error();
   const lab::FileSums& file = exact->file;
+  TRY(lab::compare_control_totals(options.totals, question, file, exact->doubts));
   const lab::AnswerTable table =
       lab::table_of(question, lab::with_noise(exact->counts, question.noise));
   json answer = {{"choices", node::api::answer_json(question)},
@@ -265,7 +269,9 @@ Result<void> run_lab_bills(Context& context, const LabOptions& options) {
 Result<void> run_lab_approve(Context& context, const LabOptions& options) {
   if (options.refuse) TRY(lab::check_public_reason("refuse", *options.refuse));
   show(context,
-       context.call<v1::ApproveLabQuestion>({options.question, options.refuse, options.anyway}),
+       context.call<v1::ApproveLabQuestion>({options.question, options.refuse, options.anyway,
+                                             options.totals.total, options.totals.paid_by_basic,
+                                             options.totals.class_c}),
        [&](const json& shown) {
          const lab::Question asked = v1::answer_of<v1::ApproveLabQuestion>(shown).choices;
          fmt::print("{}; cost {}\n", lab_choices_text(asked),
@@ -289,6 +295,13 @@ void add_lab_choices(CLI::App& command, LabOptions& options) {
   command.add_option("--counties", options.choices.counties, "for --by county: names, with commas")
       ->delimiter(',');
   command.add_option("--noise", options.noise, "fine costs 2, medium 1 (default), coarse 0.25");
+}
+
+void add_control_totals(CLI::App& command, lab::ControlTotals& totals) {
+  const std::string help = "control total: the year's sum in the accounts, in yuan";
+  command.add_option("--total", totals.total, help);
+  command.add_option("--paid-by-basic", totals.paid_by_basic, help);
+  command.add_option("--class-c", totals.class_c, help);
 }
 
 void add_lab_outputs(CLI::App& command, LabOptions& options) {
@@ -322,6 +335,7 @@ void add_lab_commands(CLI::App& app, Context& context) {
   add_lab_choices(*trial, *options);
   trial->add_option("--bills", options->bills, "a table as for 'product simulate'")->required();
   add_table_options(*trial, options->table, lab::column_meanings());
+  add_control_totals(*trial, options->totals);
   add_lab_outputs(*trial, *options);
   trial->add_option("--output", options->output, "writes bills as 'lab bills' does (CSV)");
 
@@ -342,8 +356,8 @@ void add_lab_commands(CLI::App& app, Context& context) {
                         "Example:\n  baolian lab show 7c1e90ab --chart answer.svg");
   CLI::App* approve =
       add("approve", "Let the bureau's node answer a question", run_lab_approve,
-          "An answer is final. Check the year's file with 'lab try' first.\n\nExample:\n"
-          "  baolian lab approve 7c1e90ab");
+          "An answer is final. Take the control totals from the accounts.\n\nExample:\n"
+          "  baolian lab approve 7c1e90ab --class-c 812,345,678.90");
   CLI::App* bills = add("bills", "Turn an answer into bills for 'product simulate'", run_lab_bills,
                         "Takes an answer by one amount, with or without age.\n\nExample:\n"
                         "  baolian lab bills 7c1e90ab --output city.csv");
@@ -354,6 +368,7 @@ void add_lab_commands(CLI::App& app, Context& context) {
   approve->add_option_function<std::string>(
       "--refuse", [options](const std::string& reason) { options->refuse = reason; },
       "refuse it with this public reason");
+  add_control_totals(*approve, options->totals);
   approve->add_option("--anyway", options->anyway,
                       "accepts doubts: their keys, as 'lab show' prints them");
   bills->add_option("--output", options->output, "the file to write (CSV)")->required();

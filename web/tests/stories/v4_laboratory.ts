@@ -42,6 +42,7 @@ story('an actuary asks the laboratory, the bureau approves, and the answer opens
 
   const officer = await signIn('bureau-officer', '#/lab');
   await officer.getByText('deductible <b>').click();
+  for (const column of ['total', 'class_c']) await officer.getByLabel(`Sum of ${column}`).fill('111,000,000');
   await press(officer, 'Approve');
   await see(officer, 'repeat another line');
   await check(officer, 'laboratory-doubt');

@@ -13,10 +13,16 @@ import { budgetLeft, type Lab, type Question, type Shown, State, textOf, titleOf
 import { noiseWords, words } from './words';
 
 const PROGRESS_MS = 1500;
+const CONTROL_TOTALS = [
+  ['total', 'sumOfTotal'],
+  ['paid_by_basic', 'sumOfBasic'],
+  ['class_c', 'sumOfClassC'],
+] as const;
 
 /** It stays mounted while the node reads, so that the officer's confirmations outlast a failed reading. */
 function Decision({ lab, of, reload }: { lab: Lab; of: Shown; reload: () => void }) {
   const [accepted, setAccepted] = useState<Record<string, boolean>>({});
+  const [totals, setTotals] = useState<Record<string, string | undefined>>({});
   const [reason, setReason] = useState('');
   const write = useWrite();
   useRefresh(reload, PROGRESS_MS);
@@ -27,7 +33,7 @@ function Decision({ lab, of, reload }: { lab: Lab; of: Shown; reload: () => void
   const mustAccept = !of.error && keys.length < of.doubts.length;
   const decide = (isApproved: boolean) =>
     write.run(async (client) => {
-      const body = isApproved ? { anyway: keys.join() || undefined } : { refuse: publicReason(reason) };
+      const body = isApproved ? { ...totals, anyway: keys.join() || undefined } : { refuse: publicReason(reason) };
       await client.post('/v1/lab/questions/{id}/approval', { path: { id: of.question }, body });
       reload();
     });
@@ -47,6 +53,15 @@ function Decision({ lab, of, reload }: { lab: Lab; of: Shown; reload: () => void
       )}
       <p>{words.aboutApproval}</p>
       <Notice tone={of.cost_hundredths > left ? 'warn' : 'accent'}>{words.costs(of.cost_hundredths, left)}</Notice>
+      <p>{words.aboutControlTotals}</p>
+      {CONTROL_TOTALS.map(([column, label]) => (
+        <TextField
+          key={column}
+          label={words[label]}
+          value={totals[column] ?? ''}
+          onChange={(text) => setTotals((old) => ({ ...old, [column]: text || undefined }))}
+        />
+      ))}
       {of.doubts.map((doubt) => (
         <Notice key={doubt.key} tone="warn">
           <p>{textOf(doubt)}</p>

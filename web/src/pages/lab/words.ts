@@ -52,6 +52,13 @@ export const words = defineWords({
   sendAgain: ['仍然提交', 'Ask anyway'],
 
   decision: ['审批', 'Your decision'],
+  aboutControlTotals: [
+    '请按财务账填写全年合计，不要从结算文件中取数。两者不符时，节点不予答复。',
+    "Take the year's control totals from the accounts, not from the file. The node publishes nothing if they differ.",
+  ],
+  sumOfTotal: ['总费用合计（元）', 'Sum of total (yuan)'],
+  sumOfBasic: ['医保支付合计（元）', 'Sum of paid_by_basic (yuan)'],
+  sumOfClassC: ['自费金额合计（元）', 'Sum of class_c (yuan)'],
   aboutApproval: [
     '答复向所有机构公开，发布后无法撤回。请先确认该年度的结算文件完整无误。',
     "All institutions can read the answer, and nobody can take it back. Check first that the year's file is complete.",
