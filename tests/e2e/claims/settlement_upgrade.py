@@ -5,6 +5,7 @@ import argparse
 import json
 import sys
 import tempfile
+from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
 
@@ -161,6 +162,11 @@ def death_at_first_payer(person: Person) -> None:
     person.city.wait("the open and the paid claim are asked about", lambda: asks_about_death(person, "s3") and asks_about_death(person, "s6"))
     check(not asks_about_death(person, "s2"), "the stay before the death is not")
     check(person.city.ask(*target)["paid_fen"] == paid, "the second payer pays no more by itself")
+    claim = payer_of(person, "s3", "remainder")["claim"]
+    options = (target[0], f"/v1/claims/{claim}/options", {})
+    person.city.wait("the options name the doubt", lambda: any(one["code"] == "possible_death" for one in person.city.ask(*options)["doubts"]))
+    refused = person.city.net.cli(target[0], "claim", "review", claim, "--reason", "ok", fine=None)
+    check("may have died" in refused.get("message", ""), f"signing needs a confirmation: {refused}")
     review_opens_split(person, "s2")
 
 
@@ -170,6 +176,12 @@ def stay_after_death(rounds: Rounds, person: Person) -> None:
     payer, = person.city.wait("the claim is filed", lambda: person.split("s4")["payers"])
     target = (f"{person.node('remainder')}-adjuster", f"/v1/cases?claim={payer['claim']}")
     person.city.wait("the only payer asks about the death", lambda: any(one["case"] == "possible_death" for one in person.city.ask(*target)["cases"]))
+    step = bill("report", 5, 700, on=rounds.days.today.isoformat())
+    complete_step(step, person.case.policies, {}, True)
+    person.stays["s5"] = replace(person.stays["s4"], number="ZY-LATE")
+    bundle = person.bundle(step)
+    report, = person.city.ask(f"{person.stays.pop('s5').reporter}-registrar", "/v1/discharges", bundle)["discharges"]
+    check(report["outcome"] == "rejected" and "possible_death" in [one["code"] for one in report["faults"]], f"the clerk must confirm: {report}")
 
 
 def upgrade(rounds: Rounds) -> None:

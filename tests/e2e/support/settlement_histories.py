@@ -198,10 +198,11 @@ class Person:
         options = self.city.try_to_ask(adjuster, f"/v1/claims/{claim}/options", {})[0]
         if options and self.city.claim(self.node(policy), claim).get("state") == "in_review":
             doubts = {one["code"] for one in options["doubts"]}
+            anyway = ["--anyway"] if "possible_death" in doubts else []
             if any(step["do"] == "end" and step["last_day"] < self.today.isoformat() for step in self.case.steps[:self.done]):
-                doubts.discard("policy_under_review")  # such an end looks like a death to other insurers
+                doubts -= {"policy_under_review", "possible_death"}  # such an end looks like a death to other insurers
             check(doubts <= {"probable_duplicate", "stays_overlap"}, f"{policy} asks an adjuster: {sorted(doubts)}")
-            self.city.net.cli(adjuster, "claim", "review", claim, "--reason", "both stays are real", "--pay-nothing", fine=None)
+            self.city.net.cli(adjuster, "claim", "review", claim, "--reason", "both stays are real", "--pay-nothing", *anyway, fine=None)
 
     def unfinished(self) -> list[str]:
         """What the nodes visibly still owe. On a busy machine, a quiet chain alone does not show that they are done."""
@@ -218,7 +219,7 @@ class Person:
             return out
         right, found = self.case.grants(self.done), {f"{policy} {stay}": granted(payer) for policy, stay, payer in claims}
         return [f"granted {key} {text(found.get(key, 0))}, right: {text(right.get(key, 0))}" for key in right | found
-                if right.get(key, 0) != found.get(key, 0)] + [f"the split of {name} is not final" for name, one in self.splits.items() if not one["complete"]]
+                if right.get(key, 0) != found.get(key, 0)] + [f"the split of {name} is not final" for name, one in self.splits.items() if not is_at_rest(one)]
 
     def wait(self) -> None:
         try:
@@ -277,6 +278,12 @@ class Person:
         for policy, stay, payer in claims[::self.audit_step]:
             audit = self.city.net.cli(f"{self.node(policy)}-compliance", "audit", "payout", payer["claim"], "--open", fine=None)
             check(audit.get("holds"), f"the audit of {policy} {stay} fails: {failed_checks(audit) or audit}")
+
+
+def is_at_rest(split: Json) -> bool:
+    """A suspected death keeps the split open until the patient leaves."""
+    reasons = [one.get("reason") or "" for one in split["payers"]]
+    return split["complete"] or {"may have died" in one for one in reasons if one.startswith("not final")} == {True}
 
 
 def granted(payer: Json) -> int:

@@ -86,7 +86,7 @@ class Traveller(Person):
         super().report(step)
         if not step.get("at_counter"):
             stay = self.stays[step["stay"]]
-            self.city.ask(f"{stay.reporter}-registrar", f"/v1/stays/{stay.id}/send", {"region": HOME, "form": FORM})
+            self.city.ask(f"{stay.reporter}-registrar", f"/v1/stays/{stay.id}/send", {"region": HOME, "form": FORM, "anyway": any(one["do"] == "end" for one in self.case.steps)})
 
     def split(self, name: str) -> Json:
         """With the claims of the home chain, which show whether an adjuster must act."""

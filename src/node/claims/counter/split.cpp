@@ -11,6 +11,7 @@
 #include "node/claims/counter/waiting_reasons.h"
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/reported_stays.h"
+#include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/runtime/store/stored_bills.h"
@@ -102,6 +103,25 @@ bool falls_again(const ledger::StateReader& state, const claims::ClaimOfStay& on
   return payer.state == PayerState::agreed && payer.kept_fen > 0 &&
          account.terms_of(one.id).available > 0 && contracts::is_decided(one.claim.phase) &&
          (account.money.replays_years || may_program_read(state, one.claim));
+}
+
+/// Whether another payer has recorded a death before the discharge since this one decided.
+bool decided_before_death_record(const Services& services, const claims::ClaimOfStay& one,
+                                 const StayTimes& times, const SplitPayer& payer) {
+  if (payer.state != PayerState::agreed || payer.granted_fen.value_or(0) == 0) return false;
+  const ledger::StateReader& state = services.state();
+  const auto own = contracts::find_policy(state, one.claim.policy);
+  const auto payout = contracts::find_payout(state, one.id);
+  const auto decision =
+      payout ? contracts::find_decision(state, one.id, payout->number) : std::nullopt;
+  if (!own || !decision) return false;
+  const std::uint32_t day = std::min(
+      own->to_day, contracts::civil_day(times.discharged, services.genesis.utc_offset_minutes));
+  return std::ranges::any_of(claims::payers_of(state, one.claim.encounter), [&](const auto& other) {
+    const auto ended = contracts::find_policy(state, other.claim.policy);
+    return ended && ended->life.ended_at >= decision->decided_at &&
+           suggests_death_before(services, other.claim.policy, day);
+  });
 }
 
 /// Tells two policies of one product apart, and says why one of them pays nothing.
@@ -211,6 +231,11 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
     if (falls_again(services.state(), one, account, payer)) {
       payer.reason = "not final, the insurer is about to take back kept money";
       payer.reason_zh = "尚非最终金额，保险公司即将收回多付部分";
+      is_final = false;
+    }
+    if (money.is_at_counter && times && decided_before_death_record(services, one, *times, payer)) {
+      payer.reason = "not final, the insured person may have died; ask this insurer";
+      payer.reason_zh = "尚非最终金额，被保险人可能已身故，请向该保险公司核实";
       is_final = false;
     }
     out.complete = out.complete && payer.state == PayerState::agreed;

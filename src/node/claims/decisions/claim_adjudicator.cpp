@@ -12,6 +12,7 @@
 #include "crypto/pedersen.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
+#include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/standing_decisions.h"
 #include "node/claims/decisions/term_facts.h"
 #include "node/claims/years/held_years.h"
@@ -648,6 +649,8 @@ Result<void> ClaimAdjudicator::open_sums(CaseLook& look, const contracts::Member
   TRY(add_history(drafted));
   look.file = drafted.file;
   look.earlier_ruling = earlier_ruling(drafted, adjuster);
+  TRY(look.may_have_died,
+      may_have_died_before(services_, look.file.id, look.file.payload.discharged_day));
   look.against_bureau = drafted.against_bureau;
   look.is_at_counter = drafted.is_at_counter;
   look.is_hospital_silent = drafted.is_hospital_silent;

@@ -77,6 +77,7 @@ struct CaseLook {
   std::optional<Error> obstacle;                    ///< why a claim in review has no verdicts
   bool is_at_counter = false;
   bool is_hospital_silent = false;
+  bool may_have_died = false;
   std::optional<HistoryRuling> against_bureau{};
   std::optional<EarlierRuling> earlier_ruling{};
   Comparison comparison{};  ///< with the person's other bills; only while the claim is in review
@@ -308,8 +309,8 @@ class ClaimAdjudicator {
   // review_decisions.cpp
   Result<Comparison> compare_bill(const CaseFile& file, bool for_program);
   Result<bool> has_bill_doubt(const Draft& draft, const contracts::DecisionInput& input);
-  Result<Proposal> with_duplicates(Proposal proposal, const CaseFile& file,
-                                   const std::optional<contracts::Ruling>& ruling);
+  Result<Proposal> with_doubts(Proposal proposal, const CaseFile& file,
+                               const std::optional<contracts::Ruling>& ruling);
   Result<OperationOutcome> finish(const ClaimId& id, const Hash& name);
   Result<OperationOutcome> try_to_post(const Hash& name);
   Result<OperationOutcome> post_applied(const contracts::ClaimsDecide& content,

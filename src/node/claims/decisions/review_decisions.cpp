@@ -12,6 +12,7 @@
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/term_facts.h"
+#include "node/claims/years/held_years.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -228,9 +229,12 @@ Result<bool> ClaimAdjudicator::has_bill_doubt(const Draft& draft,
 }
 
 /// An adjuster who signs for another reason must not pay a duplicate unawares.
-Result<Proposal> ClaimAdjudicator::with_duplicates(Proposal proposal, const CaseFile& file,
-                                                   const std::optional<contracts::Ruling>& ruling) {
+Result<Proposal> ClaimAdjudicator::with_doubts(Proposal proposal, const CaseFile& file,
+                                               const std::optional<contracts::Ruling>& ruling) {
   if (!ruling || ruling->verdict != contracts::ReviewDecision::accept) return proposal;
+  TRY(const bool may_have_died,
+      may_have_died_before(services_, file.id, file.payload.discharged_day));
+  if (may_have_died) proposal.doubts.push_back(death_doubt());
   TRY(const Comparison comparison, compare_bill(file, /*for_program=*/false));
   if (comparison.similar.empty()) return proposal;
   std::ranges::move(duplicate_doubts(comparison), std::back_inserter(proposal.doubts));
@@ -332,7 +336,7 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
         {"diagnosis_not_chosen", "赔付金额取决于有歧义的诊断，请先认定诊断",
          "the payout depends on an ambiguous diagnosis, and no candidate is chosen"});
   }
-  return with_duplicates(std::move(out), drafted.file, ruled);
+  return with_doubts(std::move(out), drafted.file, ruled);
 }
 
 Result<Proposal> ClaimAdjudicator::proposed(const ClaimId& id, const Hash& content_hash,
@@ -349,8 +353,8 @@ Result<Proposal> ClaimAdjudicator::proposed(const ClaimId& id, const Hash& conte
   TRY(CaseFile file, open_case(services_, contents_, id, &adjuster, look));
   TRY(check_decider(services_, file.claim, adjuster.member.signing_key));
   TRY(const contracts::Decision decision, decode<contracts::Decision>(kept.file.decision));
-  return with_duplicates(shown_proposal(content_hash, *found, file, kept, decision), file,
-                         kept.file.ruling);
+  return with_doubts(shown_proposal(content_hash, *found, file, kept, decision), file,
+                     kept.file.ruling);
 }
 
 Result<Approval> ClaimAdjudicator::approve(const ClaimId& id, const Hash& content_hash,

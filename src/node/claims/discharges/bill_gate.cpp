@@ -8,8 +8,10 @@
 #include "crypto/hash.h"
 #include "node/claims/discharges/bill_versions.h"
 #include "node/claims/discharges/call_history.h"
+#include "node/claims/discharges/claim_filer.h"
 #include "node/claims/discharges/other_stays.h"
 #include "node/runtime/store/bill_checks.h"
+#include "vault/subject_keys.h"
 
 namespace baolian::node {
 namespace {
@@ -248,6 +250,20 @@ std::string faults_message(const std::vector<BillFault>& faults) {
   return text;
 }
 
+std::optional<BillFault> death_fault(const Services& services,
+                                     const contracts::ClaimPayload& bill) {
+  if (!services.rules().replays_years || bill.invoices.empty()) return std::nullopt;
+  UnfiledEncounter stay;
+  stay.person = vault::normalize_person_id(bill.person.value);
+  stay.admitted_day = bill.admitted_day;
+  stay.discharged_day = bill.discharged_day;
+  if (!is_covered_after_death(services, stay)) return std::nullopt;
+  return BillFault{"possible_death",
+                   "by an insurer's record, this person may have died before the discharge; check "
+                   "the patient's identity and the days of the stay",
+                   "据保险公司登记，该被保险人可能在出院日前已身故；请核实患者身份和就诊日期"};
+}
+
 void index_charges(const Services& services, const contracts::ClaimPayload& bill,
                    const Hash& version, Changes& changes) {
   changes.put(kSuperseded, charges_name(services, version, charges_hash(bill)), Mark());
@@ -288,6 +304,8 @@ Result<BillGate::Findings> BillGate::check(const Locked&, const fhir::Discharge&
                                            const StaysOfFile& file) const {
   if (!services_.rules().has_settlement) return Findings{};
   TRY(Findings out, compare_with_other_stays(services_, reported_, discharge, place, file));
+  if (auto fault = place.earlier ? std::nullopt : death_fault(services_, discharge.payload))
+    out.faults.push_back(*std::move(fault));
   if (!out.faults.empty()) {
     // A bill that is rejected in any case gets that answer, which does not offer `anyway`.
     const contracts::ClaimPayload& bill = discharge.payload;

@@ -36,6 +36,9 @@ inline constexpr const char* kBillHasFaults = api_code_name(ApiCode::bill_has_fa
 /// The message of that rejection. It quotes the bill, so it is only for the client that sent it.
 std::string faults_message(const std::vector<BillFault>& faults);
 
+/// For a stay's first report. Only the reporter can link the person's policies at all insurers.
+std::optional<BillFault> death_fault(const Services& services, const contracts::ClaimPayload& bill);
+
 /// Keeps the invoices and items of this version, by which the gate knows it when it comes again.
 void index_charges(const Services& services, const contracts::ClaimPayload& bill,
                    const Hash& version, Changes& changes);

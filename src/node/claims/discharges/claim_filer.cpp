@@ -13,6 +13,7 @@
 #include "contracts/policies/life.h"
 #include "contracts/policies/policies.h"
 #include "crypto/random.h"
+#include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/service_counters.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/attested_consents.h"
@@ -272,6 +273,32 @@ std::vector<CoveringPolicy> covering_policies(const Services& services,
     }
   }
   return out;
+}
+
+bool is_covered_after_death(const Services& services, const UnfiledEncounter& stay) {
+  std::map<InstitutionId, std::pair<std::uint32_t, PolicyId>> last_of_insurer;
+  std::uint32_t covered_to = 0;
+  for (const SubjectId& subject : person_of_stay(services, stay).lasting()) {
+    if (subject.audience.is_zero()) continue;
+    const auto rows = services.state().scan(keys::subject_policies(subject),
+                                            keys::subject_policies_from(subject, 0),
+                                            contracts::kPoliciesScannedMax);
+    for (const ledger::KeyValue& row : rows) {
+      const auto id = keys::last_id<PolicyId>(row.key);
+      const auto policy = contracts::find_policy(services.state(), id);
+      if (!policy || !policy->holds_its_days()) continue;
+      auto& last = last_of_insurer[subject.audience];
+      if (policy->to_day > last.first || (policy->to_day == last.first &&
+                                          suggests_death_before(services, id, stay.discharged_day)))
+        last = {policy->to_day, id};
+      if (policy->from_day <= stay.discharged_day && policy->to_day >= stay.admitted_day)
+        covered_to = std::max(covered_to, policy->to_day);
+    }
+  }
+  return std::ranges::any_of(last_of_insurer, [&](const auto& one) {
+    return suggests_death_before(services, one.second.second,
+                                 std::min(covered_to, stay.discharged_day));
+  });
 }
 
 std::vector<PolicyId> pending_policies(const Services& services, const UnfiledEncounter& stay) {

@@ -56,6 +56,9 @@ std::vector<CoveringPolicy> covering_policies(const Services& services,
                                               const UnfiledEncounter& stay);
 /// Those that would cover a day of the stay if their premium were paid.
 std::vector<PolicyId> pending_policies(const Services& services, const UnfiledEncounter& stay);
+/// Whether one insurer's last policy suggests a death before the discharge, while another policy
+/// covers the stay beyond that day.
+bool is_covered_after_death(const Services& services, const UnfiledEncounter& stay);
 
 class ClaimFiler {
  public:

@@ -77,6 +77,12 @@ std::vector<BillDoubt> dropped_entries(const contracts::DecisionInput& input,
 
 }  // namespace
 
+BillDoubt death_doubt() {
+  return {"possible_death", "其他赔付方已追溯终止保障，被保险人可能在出院日前已身故",
+          "the insured person may have died before the discharge: another payer has ended its "
+          "cover on a past day"};
+}
+
 std::vector<BillDoubt> ruling_doubts(const contracts::DecisionInput& input,
                                      const std::optional<EarlierRuling>& earlier) {
   using contracts::ReviewDecision;

@@ -21,6 +21,7 @@ struct BillDoubt {
   std::string text_en;
 };
 
+BillDoubt death_doubt();
 std::vector<BillDoubt> duplicate_doubts(const Comparison& comparison);
 
 /// Empty unless counting the self-pay parts of the bill as class C changes what the ruling of

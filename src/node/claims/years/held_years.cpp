@@ -212,16 +212,20 @@ Result<void> check_outside_money(const std::vector<YearHold>& holds,
       "or undo the settlement, then run 'baolian policy recompute' with both amounts 0");
 }
 
+bool suggests_death_before(const Services& services, const PolicyId& id, std::uint32_t day) {
+  const auto policy = contracts::find_policy(services.state(), id);
+  if (!policy || policy->life.ended_at == TimeMs{} || !policy->holds_its_days()) return false;
+  const std::uint32_t recorded =
+      contracts::civil_day(policy->life.ended_at, services.genesis.utc_offset_minutes);
+  return policy->to_day < std::min(day, recorded);
+}
+
 Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
                                   std::uint32_t day) {
   const auto own = contracts::find_claim(services.state(), claim);
   if (!own || !services.rules().replays_years) return false;
   const auto ends_before = [&](const PolicyId& id) {
-    const auto policy = contracts::find_policy(services.state(), id);
-    if (!policy || policy->life.ended_at == TimeMs{} || !policy->holds_its_days()) return false;
-    const std::uint32_t recorded =
-        contracts::civil_day(policy->life.ended_at, services.genesis.utc_offset_minutes);
-    return policy->to_day < std::min(day, recorded);
+    return suggests_death_before(services, id, day);
   };
   // An earlier payer can also be another policy of this insurer.
   for (const auto& other : claims::payers_of(services.state(), own->encounter)) {

@@ -61,6 +61,9 @@ Result<void> check_outside_money(const std::vector<YearHold>& holds,
 Result<std::set<PolicyId>> policies_at_other_insurers(const Services& services,
                                                       const contracts::ClaimState& own);
 
+/// Whether the cover was ended afterwards, on a day before this one.
+bool suggests_death_before(const Services& services, const PolicyId& id, std::uint32_t day);
+
 /// Whether another payer's cover was ended afterwards, on a day before this one. Only a death
 /// does that, and the person's other insurers are not told of it.
 Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,

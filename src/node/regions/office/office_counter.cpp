@@ -7,6 +7,7 @@
 #include "contracts/calendar.h"
 #include "crypto/random.h"
 #include "node/claims/counter/kept_previews.h"
+#include "node/claims/discharges/bill_gate.h"
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/reported_numbers.h"
 #include "node/claims/discharges/stay_persons.h"
@@ -192,6 +193,8 @@ Result<Answer> OfficeCounter::preview(const ApiCall& call, const AdmittedMessage
     checked.faults.push_back({"invoice_already_reported", kInvoiceOfOther,
                               "该账单的票据已随其他就诊上报；请核对票据代码和号码"});
   }
+  if (auto fault = corrects ? std::nullopt : death_fault(services_, bill))
+    checked.faults.push_back(*std::move(fault));
   Preview out = previews_.preview(bill, checked, recorded, corrected);
   keep_preview(services_, previewed_as(services_, sent.hospital, bill.encounter_number), out);
   return Answer{.preview = std::move(out)};

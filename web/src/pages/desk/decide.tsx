@@ -123,7 +123,7 @@ export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }
       throw badInput(words.sumChanged);
     }
     const doubts = proposal.doubts
-      .filter((one) => ['earlier_ruling', 'refusal_after_payer'].includes(one.code))
+      .filter((one) => ['earlier_ruling', 'refusal_after_payer', 'possible_death'].includes(one.code))
       .map((one) => inLanguage([`${one.text_zh}。`, `${one.text_en}. `]))
       .join('');
     if (doubts && doubts !== shownDoubts.current) {
@@ -196,9 +196,15 @@ export function SignedProposal({
   const write = useWrite();
   const work = proposalWork(proposal);
   const maySign = look.verdicts.length > 0;
+  const isWarned = useRef(false);
   const sign = async (client: Client) => {
     const body = { content_hash: proposal.content_hash, access: trial.access.current };
     const prepared = await api.post('/v1/claims/{id}/proposal', { path: { id: look.claim }, body });
+    const death = prepared.doubts.find((one) => one.code === 'possible_death');
+    if (death && !isWarned.current) {
+      isWarned.current = true;
+      throw badInput(words.signInSpiteOf(inLanguage([`${death.text_zh}。`, `${death.text_en}. `])));
+    }
     onSigned({ outcome: await signDecision(client, look.claim, prepared, proposal), payout: proposal });
   };
   return (
