@@ -1,5 +1,6 @@
 #include "node/erasure/bill_remains.h"
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -187,44 +188,54 @@ Result<BillSources> read_bill_sources(const Services& services, const UnfiledEnc
   return out;
 }
 
-Result<bool> destroy_expired_reports(const Services& services, UnfiledEncounters& stays,
-                                     const RecordId& id, const contracts::RecordState& record) {
-  if (record.custodian != services.self || record.record_class != contracts::RecordClass::bill)
-    return true;
+Result<YoungReports> destroy_expired_reports(const Services& services, UnfiledEncounters& stays) {
   constexpr std::size_t kReportsAtOnce = 1000;
   // Only the call that sealed a report signs it: a file that is sent again is sealed again.
   constexpr std::uint64_t kReportLifeMs = 2 * kLapseDayMs;
   // The time is read first, so that the state is not older than it.
   const TimeMs now = deletion_time(services.chain, services.clock());
-  TRY(const auto stay, services.store.get(kStaysOfRecords, id));
-  const ClaimantIndex claimants(services.store);
-  const auto person = stay ? claimants.get(*stay) : claimants.get(id);
-  bool is_complete = true;
-  for (std::optional<UncheckedReport> after; !services.reconciler.stopping().load();) {
+  YoungReports out;
+  for (std::optional<std::pair<TimeMs, Commitment>> after;
+       !services.reconciler.stopping().load();) {
     TRY(const auto page, services.store.scan(kUncheckedReports, after, kReportsAtOnce));
-    if (page.empty()) return is_complete;
+    if (page.empty()) return out;
     after = page.back().key;
     Changes checked;
-    for (const auto& [key, named] : page) {
-      const auto& [sealed_at, list] = key.first;
-      const auto& [bill, source] = key.second;
-      if (!contracts::find_record(services.state(), bill)) {
-        if (now <= sealed_at + kReportLifeMs && !services.records.is_destroyed({bill, 1})) {
-          // Until the request, a clerk may have sent this bill under any number of stay and person.
-          if (sealed_at <= record.marks.erased_at || !person || *person == named)
-            is_complete = false;
+    for (const auto& [key, report] : page) {
+      const auto& [sealed_at, list] = key;
+      const auto accepted = record_facts(services.state(), report.bill);
+      if (!accepted || accepted->version.commitment != report.commitment) {
+        if (now <= sealed_at + kReportLifeMs &&
+            !services.records.is_destroyed({report.source, 1})) {
+          out.oldest = std::min(out.oldest, sealed_at);
+          out.persons.insert(report.person);
           continue;
         }
-        if (!contracts::find_record(services.state(), source))
-          TRY(services.records.destroy({source, 1}));
-        TRY(services.records.destroy({bill, 1}));
+        if (!contracts::find_record(services.state(), report.source))
+          TRY(services.records.destroy({report.source, 1}));
+        // A correction gets its file only when the chain has accepted it.
+        if (report.bill.version == 1 && !accepted) TRY(services.records.destroy(report.bill));
+        checked.erase(kUnplacedBills, {report.bill.record, report.commitment});
         if (const auto waiting = stays.waiting(list)) stays.forget(*waiting);
       }
       checked.erase(kUncheckedReports, key);
     }
     if (checked.size() > 0) services.store.commit(std::move(checked));
   }
-  return false;
+  return fail(Errc::busy, "the node stops");
+}
+
+Result<bool> destroy_repeated_reports(const Services& services, UnfiledEncounters& stays,
+                                      const RecordId& id, const contracts::RecordState& record) {
+  if (record.custodian != services.self || record.record_class != contracts::RecordClass::bill)
+    return true;
+  TRY(const YoungReports left, destroy_expired_reports(services, stays));
+  TRY(const auto stay, services.store.get(kStaysOfRecords, id));
+  const ClaimantIndex claimants(services.store);
+  const auto person = stay ? claimants.get(*stay) : claimants.get(id);
+  // Until the erasure, a clerk may have sent this bill under any number of stay and person.
+  return left.persons.empty() ||
+         (record.marks.erased_at < left.oldest && person && !left.persons.contains(*person));
 }
 
 Result<void> clear_bill_rows(const Services& services, const RecordId& id, TimeMs erased_at,

@@ -1,6 +1,8 @@
 /// What a node has of a bill besides its sealed versions.
 #pragma once
 
+#include <set>
+#include <string>
 #include <vector>
 
 #include "node/runtime/base/services.h"
@@ -22,11 +24,19 @@ struct BillSources {
 Result<BillSources> read_bill_sources(const Services& services, const UnfiledEncounters& stays,
                                       const RecordId& id, const contracts::RecordState& record);
 
-/// Destroys the files of all first reports that the chain can accept no more: any of them may be
-/// the own bill `id` under a wrong number. Does nothing for other records. Requires: the newest
-/// blocks and a confirmed clock. Returns: false while a report of the bill's person may arrive.
-Result<bool> destroy_expired_reports(const Services& services, UnfiledEncounters& stays,
-                                     const RecordId& id, const contracts::RecordState& record);
+/// Those that the chain lacks, but may still accept.
+struct YoungReports {
+  TimeMs oldest{UINT64_MAX};
+  std::set<std::string> persons{};
+};
+
+/// Destroys the files of all reports and corrections that the chain can accept no more. No erasure
+/// could tell whose they are. Requires: the newest blocks and a confirmed clock.
+Result<YoungReports> destroy_expired_reports(const Services& services, UnfiledEncounters& stays);
+
+/// The same, if `id` is an own bill. Returns: false while a young report may repeat that bill.
+Result<bool> destroy_repeated_reports(const Services& services, UnfiledEncounters& stays,
+                                      const RecordId& id, const contracts::RecordState& record);
 
 /// Adds the changes that remove the bill's items and diagnoses from the local store. Letters and
 /// explanations get a short text in their place: their rows prove the handover and the amounts.

@@ -152,7 +152,19 @@ RecordDestroyer::RecordDestroyer(const Services& services, const Parts& parts)
           services.reconciler,
           {.name = "destruction", .concurrency = 2, .rescan_ms = kLapseDayMs, .page_pause_ms = 100},
           std::bind_front(&RecordDestroyer::scan, this),
-          std::bind_front(&RecordDestroyer::reconcile, this)) {}
+          std::bind_front(&RecordDestroyer::reconcile, this)),
+      reports_(services.reconciler, {.name = "refused_reports", .has_low_priority = true},
+               [this] { return clear_reports(); }) {}
+
+Result<Next> RecordDestroyer::clear_reports() const {
+  constexpr std::uint64_t kClearEveryMs = 600'000;
+  constexpr std::uint64_t kUntilReadyMs = 5'000;
+  if (!services_.rules().has_erasure) return Next::within(kClearEveryMs);
+  if (!parts_.monitor.has_caught_up() || !is_clock_confirmed(parts_.monitor.facts()))
+    return Next::within(kUntilReadyMs);
+  TRY(destroy_expired_reports(services_, parts_.stays));
+  return Next::within(kClearEveryMs);
+}
 
 void RecordDestroyer::on_event(const ledger::Event& event) const {
   if (!services_.rules().has_erasure) return;
@@ -237,7 +249,7 @@ Result<Next> RecordDestroyer::advance(const RecordId& id) const {
   TRY(std::optional<Next> later, postpone(*copy));
   if (later) return *later;
   TRY(const bool are_reports_gone,
-      destroy_expired_reports(services_, parts_.stays, id, copy->record));
+      destroy_repeated_reports(services_, parts_.stays, id, copy->record));
   TRY(const BillSources sources, read_bill_sources(services_, parts_.stays, id, copy->record));
   // Blocks have passed meanwhile. They may have brought a review, an order or a new copy.
   copy = find_copy(id);

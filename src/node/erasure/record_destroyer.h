@@ -43,6 +43,7 @@ class RecordDestroyer {
   Result<KeyPage<RecordId>> scan(const std::optional<RecordId>& after) const;
   Result<Next> reconcile(const RecordId& id) const;
   Result<Next> advance(const RecordId& id) const;
+  Result<Next> clear_reports() const;
   std::optional<Copy> find_copy(const RecordId& id) const;
   /// What follows instead of the destruction; nullopt if that is due.
   Result<std::optional<Next>> postpone(const Copy& copy) const;
@@ -55,6 +56,7 @@ class RecordDestroyer {
   const Services& services_;
   const Parts parts_;
   Controller<RecordId> records_;
+  Task reports_;
 };
 
 }  // namespace baolian::node

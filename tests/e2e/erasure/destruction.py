@@ -12,7 +12,7 @@ from support import shifted_clock
 from support.network import check
 
 PAID, OPEN, REVIEWED, SHARED, LOST = (f"99999919880615{number:04}" for number in range(1, 6))
-UNFILED = "999999198001010011"
+UNFILED, STAYING = "999999198001010011", "999999198806150098"
 ADJUSTER, OFFICER = "insurer-a-adjuster", "bureau-officer"
 DAY_S = 86400
 
@@ -90,17 +90,17 @@ def secret_files(folder, record=""):
     return {file.name for file in folder.glob(f"{record}*") if file.suffix != ".erased"}
 
 
-def refused_report(w, refused):
+def refused_report(w, refused, person=UNFILED, files=4):
     """The files that a stay leaves when it comes with the invoice of stay 1."""
-    stays = [network.bundles.stay(number, UNFILED, [("drug", 90.0, "A")]) for number in (1, refused)]
+    stays = [network.bundles.stay(number, person, [("drug", 90.0, "A")]) for number in (1, refused)]
     taken, own = (network.bundles.resources(stay, "Claim")[0] for stay in stays)
     own["identifier"] = taken["identifier"]
     file = w.net.root / "refused.json"
     file.write_text(json.dumps(stays[1]))
     before = w.files("hospital-a")
-    answer = w.net.cli("hospital-a-registrar", "discharge", file, fine=(3,))
+    answer = w.net.cli("hospital-a-registrar", "discharge", file, "--anyway", fine=(3,))
     left = w.files("hospital-a") - before
-    check(len(left) == 4, f"a bill and its source, with their keys: {left}, {answer}")
+    check(len(left) == files, f"a bill and its source, with their keys: {left}, {answer}")
     return left
 
 
@@ -137,6 +137,10 @@ def prepare(w):
         corrected = insured_stays.report(net, 2, UNFILED, [("drug", amount, "A")])
     net.cli("hospital-a-registrar", "counter", "leave", corrected["encounter"], "--paid", "120.00")  # a debt would hold the erasure
     w.unfiled = next(w.vault("hospital-a").glob("*.2.sealed")).name.split(".")[0]
+    before = w.files("hospital-a")
+    insured_stays.report(net, 8, STAYING, [("drug", 70.0, "A")])
+    staying = w.files("hospital-a") - before
+    w.unaccepted |= refused_report(w, 8, STAYING, files=2)  # a correction of a stay that nobody erases
     w.open_claim, w.open_bill = w.paid_claim(3, OPEN)
     w.sibling = w.paid_claim(4, OPEN)[1]
     net.cli(OFFICER, "claim", "request-review", w.open_claim, "--reference", "R-1")
@@ -146,7 +150,7 @@ def prepare(w):
             "--purpose", "TREAT", "--class", "document")
     net.cli("hospital-a-doctor", "record", "request", w.shared, "--purpose", "TREAT")
     w.lost = w.document("hospital-a", LOST)
-    w.not_erased = w.files("hospital-a", w.document("hospital-a", "999999198806150099"))
+    w.not_erased = staying | w.files("hospital-a", w.document("hospital-a", "999999198806150099"))
     net.cli("bureau-security", "member", "new", net.root / "second", "--role", "gateway", "--program", "second node",
             "--responsible", json.loads(net.profile(OFFICER).read_text())["member"])
     net.cli("bureau-security", "member", "enrol", net.root / "second.request.json")
@@ -255,9 +259,18 @@ def wrong_clock(w):
     check(w.files("hospital-b", w.reviewed_bill), "a wrong clock destroyed a bill")
 
 
+def report_after_last_erasure(w):
+    late = refused_report(w, 10)
+    w.move(3)
+    w.document("hospital-b", STAYING)  # a block of the new day
+    w.move(1)
+    network.wait_for("a refused report goes without an erasure", 30, lambda: not late & w.files("hospital-a"))
+
+
 def test(make, _):
     w = World(make)
-    for step in (prepare, erase, nothing_opens, claims_come_first, days_come, officer_answers_for_other_nodes, restores, wrong_clock):
+    for step in (prepare, erase, nothing_opens, claims_come_first, days_come, officer_answers_for_other_nodes, restores,
+                 report_after_last_erasure, wrong_clock):
         step(w)
         print(f"{step.__name__}: ok", flush=True)
     w.net.stop()

@@ -146,12 +146,12 @@ Result<void> DischargeReporter::seal(fhir::Discharge& discharge,
   // Before the files: if the chain refuses the report, only these rows lead an erasure to them.
   Changes notes;
   notes.put(kSealedReports, {out.stay.encounter, {bundle.record, report.record_list}}, bill);
-  if (amended == nullptr) {
+  if (amended == nullptr || services_.rules().has_settlement) {
     // A transaction's life counts from the newest block if this node's clock is behind.
     const TimeMs now =
         std::max(services_.clock(), deletion_time(services_.chain, TimeMs{UINT64_MAX}));
-    notes.put(kUncheckedReports, {{now, report.record_list}, {bill.record, bundle.record}},
-              out.stay.person);
+    notes.put(kUncheckedReports, {now, report.record_list},
+              UncheckedReport{{}, bill, sealed->commitment, bundle.record, out.stay.person});
   }
   services_.store.commit(std::move(notes));
   TRY(services_.records.put(sealed_bundle));

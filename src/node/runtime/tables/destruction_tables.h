@@ -20,10 +20,24 @@ inline constexpr Table<RecordId, Mark> kFinishedDestructions{123, "finished_dest
 inline constexpr Table<std::pair<EncounterId, std::pair<RecordId, Commitment>>,
                        contracts::RecordRef>
     kSealedReports{127, "sealed_reports"};
-/// The person of each first report that the chain may lack, by time of sealing, record list, bill
-/// and source document.
-using UncheckedReport = std::pair<std::pair<TimeMs, Commitment>, std::pair<RecordId, RecordId>>;
-inline constexpr Table<UncheckedReport, std::string> kUncheckedReports{139, "unchecked_reports"};
+/// A report or correction that the chain may lack.
+struct UncheckedReport {
+  Version<1> version;
+  contracts::RecordRef bill;
+  Commitment commitment;
+  RecordId source;
+  std::string person;
+
+  FIELDS(UncheckedReport){
+      FIELD(bill, "record and version"),
+      FIELD(commitment, "to the sealed bill"),
+      FIELD(source, "the document as it came"),
+      FIELD(person, at_most(1024), "ID number"),
+  };
+};
+/// By time of sealing and record list.
+inline constexpr Table<std::pair<TimeMs, Commitment>, UncheckedReport> kUncheckedReports{
+    152, "unchecked_reports"};
 /// The doubt that a data officer must decide now, and those that one has decided.
 inline constexpr Table<RecordId, std::string> kHeldDestructions{128, "held_destructions"};
 inline constexpr Table<std::pair<RecordId, Hash>, Mark> kDecidedDoubts{129, "decided_doubts"};
