@@ -178,7 +178,8 @@ struct SplitReader {
 };
 
 /// Whether programs are still at work on the stay. A payer that waits for papers or a person holds
-/// up all after it. Each waiting clerk asks after each block, so `awaited` remembers the claim to look at first.
+/// up all after it.
+/// Each waiting clerk asks after each block, so `awaited` keeps the claim to look at first.
 bool is_being_decided(const ledger::StateReader& state, const EncounterId& stay, ClaimId& awaited);
 
 }  // namespace baolian::node
