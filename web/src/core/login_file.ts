@@ -33,4 +33,5 @@ export const keepLogin = (login: LoginFile) => remember('logins', [login, ...oth
 export function removeLogin(login: LoginFile) {
   remember('logins', otherLogins(login));
   remember('filters', null);
+  remember(`design.${login.member}`, null);
 }

@@ -17,6 +17,8 @@ export type Page = {
   component: ComponentType<PageProps>;
   /** Without a group the page has no entry in the menu. */
   group?: (typeof GROUPS)[number];
+  /** A clerk's menu has these pages, and the others under "More". */
+  isDaily?: boolean;
   /** The member needs one of these roles, and the institution one of these kinds. Default: any. */
   roles?: string[];
   kinds?: string[];

@@ -1,6 +1,6 @@
 import { Fragment } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
-import { config, count, countsChanged, GROUPS, hasRole, isKind, link, type Page, useLoad, useReloadOn } from '../core';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { config, count, countsChanged, GROUPS, hasRole, isKind, link, type Page, session, useLoad, useReloadOn } from '../core';
 import * as areas from '../pages';
 import { groupWords, words } from './words';
 
@@ -8,9 +8,12 @@ export const allPages = Object.values<Page[]>(areas).flat();
 export const isForMember = ({ roles, kinds, protocol = 0 }: Page) =>
   (!roles || hasRole(...roles)) && (!kinds || isKind(...kinds)) && config.protocol_version >= protocol;
 const pagesOf = (group: Page['group']) => allPages.filter((page) => page.group === group && isForMember(page));
+const isClerk = () => isKind('hospital', 'pharmacy') && session.value?.roles.every((role) => role === 'data_officer');
+const dailyPages = () => (isClerk() ? pagesOf('work').filter((page) => page.isDaily) : []);
 
 /** The first entry of the menu. A demonstration begins with the network. */
-export const firstPage = (isDemonstration: boolean) => (isDemonstration ? pagesOf('network') : GROUPS.flatMap(pagesOf))[0];
+export const firstPage = (isDemonstration: boolean) =>
+  (isDemonstration ? pagesOf('network') : [...dailyPages(), ...GROUPS.flatMap(pagesOf)])[0];
 
 function Count({ ask }: { ask: () => Promise<number | string> }) {
   const { data, reload } = useLoad(ask, []);
@@ -21,6 +24,9 @@ function Count({ ask }: { ask: () => Promise<number | string> }) {
 
 export function Menu({ current }: { current?: Page }) {
   const menu = useRef<HTMLElement>(null);
+  const daily = dailyPages();
+  const [chosen, choose] = useState<boolean>();
+  const showsAll = daily.length === 0 || (chosen ?? Boolean(current?.group && !current.isDaily));
   // On a phone the menu scrolls sideways. Turning the phone, the language and the counts all move its entries.
   useEffect(() => {
     const nav = menu.current;
@@ -33,24 +39,34 @@ export function Menu({ current }: { current?: Page }) {
     for (const part of [nav, ...nav.children]) observer.observe(part);
     return () => observer.disconnect();
   }, [current]);
+  const entryOf = (page: Page) => (
+    <a key={page.path} href={link(page.path)} aria-current={page === current ? 'page' : undefined}>
+      {page.title()}
+      {page.count && <Count ask={page.count} />}
+    </a>
+  );
   return (
     <nav ref={menu} class="tasks" aria-label={words.menu}>
-      {GROUPS.filter((group) => group === 'evidence' || pagesOf(group).length).map((group) => (
-        <Fragment key={group}>
-          {group !== 'work' && <p>{groupWords[group]}</p>}
-          {pagesOf(group).map((page) => (
-            <a key={page.path} href={link(page.path)} aria-current={page === current ? 'page' : undefined}>
-              {page.title()}
-              {page.count && <Count ask={page.count} />}
-            </a>
-          ))}
-          {group === 'evidence' && (
-            <a href="/verify" target="_blank" rel="noopener">
-              {words.verify}
-            </a>
-          )}
-        </Fragment>
-      ))}
+      {daily.map(entryOf)}
+      {daily.length > 0 && (
+        <button type="button" class="button plain small" aria-expanded={showsAll} onClick={() => choose(!showsAll)}>
+          {showsAll ? words.less : words.more}
+        </button>
+      )}
+      {showsAll &&
+        GROUPS.filter((group) => group === 'evidence' || pagesOf(group).length).map((group) => (
+          <Fragment key={group}>
+            {group !== 'work' && <p>{groupWords[group]}</p>}
+            {pagesOf(group)
+              .filter((page) => !daily.includes(page))
+              .map(entryOf)}
+            {group === 'evidence' && (
+              <a href="/verify" target="_blank" rel="noopener">
+                {words.verify}
+              </a>
+            )}
+          </Fragment>
+        ))}
     </nav>
   );
 }

@@ -10,6 +10,8 @@ export const groupWords = defineWords({
 
 export const words = defineWords({
   menu: ['菜单', 'Menu'],
+  more: ['更多', 'More'],
+  less: ['收起', 'Less'],
   skip: ['跳到正文', 'Skip to the content'],
   lock: ['锁定', 'Lock'],
   verify: ['验证证据', 'Verify evidence'],

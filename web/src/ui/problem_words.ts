@@ -175,6 +175,7 @@ export const CAUSES: [part: string, zh: string, en?: string][] = [
   ['the file is empty', '文件是空的。请重新导出。'],
   ['the file is damaged', '文件已损坏。请重新导出。'],
   ['the file is no FHIR Bundle', '这不是 FHIR Bundle 文件。如按资源类型分别导出，请一次选中全部文件。'],
+  ['neither JSON nor XML', '文件不是 JSON 或 XML 格式。请选择医院系统导出的出院文件。'],
   ['the file is no JSON', '这不是 FHIR 出院文件，也不是医保接口交易报文。请确认是否选错了文件。'],
   ['no 2304 (settlement)', '报文中没有这次住院的正式结算（2304）。请结算后导出全部报文。'],
   ['the file has several Bundles', '一个文件里有多个 Bundle。请分别导出。'],

@@ -58,6 +58,13 @@ story('a person registers a phone, sees an access, revokes the consent, and the 
   await counter.getByLabel('Institution').selectOption(await net.institution('hospital-b'));
   await counter.getByLabel('Number of the signed form').fill('2026-0115');
   await check(counter, 'counter-consent');
+  await counter.evaluate('window.print = () => {}');
+  await press(counter, 'Print the form to sign');
+  assert.match(
+    (await counter.locator('#printout').textContent()) ?? '',
+    new RegExp(`${person}Recipient.+May read.*2026-0115.*Person's signature`),
+  );
+  await counter.evaluate(() => dispatchEvent(new Event('afterprint')));
   await press(counter, 'Record the consent');
   await see(counter, 'in effect');
   const phone = await registerPhone(counter);

@@ -52,6 +52,7 @@ story('office and hospital have the same account, and the hospital notes the tra
   await row(office, /锦江第一医院/).click();
   await see(office, /We pay 锦江第一医院 CNY.55,200.00/);
   const page = await visit('chengdu/hospital-a');
+  await press(page, /^More$/);
   await menu(page, 'Monthly accounts');
   await row(page, /Ningbo/).click();
   await see(page, /Ningbo pays us CNY.55,200.00/);

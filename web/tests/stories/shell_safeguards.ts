@@ -70,6 +70,11 @@ story('without a network each screen says what is wrong, and goes on afterwards'
   for (const profile of [ADJUSTER, 'hospital-a-registrar', 'bureau-compliance', 'hospital-b-security']) {
     await signIn(profile, '', page);
     await see(page, 'up to date');
+    if (profile === 'hospital-a-registrar') {
+      assert.equal(await page.locator('nav.tasks a').count(), 4);
+      await press(page, /^More$/);
+      await page.getByRole('link', { name: 'Unproven keys' }).waitFor();
+    }
     await page.context().setOffline(true);
     for (const hash of await page
       .locator('nav a[href^="#"]')

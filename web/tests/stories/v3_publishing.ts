@@ -48,12 +48,17 @@ story('an actuary compares two designs over past bills and publishes one', async
   await see(page, '70.4%');
   await see(page, 'payouts change by +32,000.00, and 10 more persons');
   await check(page, 'design');
+  assert.match(readFileSync(await saveBy(page, 'Export the results'), 'utf8'), /Payouts,672000.00,704000.00.*67.2%,70.4%/s);
 
   await page.getByLabel('Pre-existing diseases have other ratios').check();
   await fill(page, 'Codes of these diseases', 'c00-c97，N18');
   await fill(page, 'Pre-existing: Ratio of tier 2', '50');
   await see(page, 'from before your last change');
   await see(page, 'B: Pre-existing');
+  await menu(page, 'Policies');
+  await page.getByLabel('Employer or school').waitFor();
+  await menu(page, 'Products');
+  await press(page, 'Continue the draft');
   await press(page, 'Publish design B as a new product');
   await see(page, 'C00–C97, N18');
   const { groups, classes } = JSON.parse(readFileSync(await saveBy(page, 'Save the file'), 'utf8'));

@@ -27,6 +27,17 @@ async function selectBill(page: Page, number: number, person: string, items: Jso
   await page.locator('input[type=file]').setInputFiles({ name: 'stay.json', mimeType: '', buffer });
 }
 
+/** A bill for the time of that stay, with other numbers. */
+async function selectCopy(page: Page, number: number, person: string, items: Json[]) {
+  const bundleOf = (n: number) => net.call('support.insured_stays.settled_bundle', n, person, items, FUNDS);
+  const stayIn = (bundle: Json) => bundle.entry.find((one: Json) => one.resource.resourceType === 'Encounter').resource;
+  const copy = await bundleOf(number + 80);
+  stayIn(copy).period = stayIn(await bundleOf(number)).period;
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: 'copy.json', mimeType: '', buffer: Buffer.from(JSON.stringify(copy)) });
+}
+
 async function revokeAtSecondInsurer(person: string, clerk: string) {
   const { consents } = await net.cli('bureau-officer', 'consent', 'list', '--person', person);
   const insurer = await net.institution('insurer-b');
@@ -80,11 +91,14 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
   await enterOn(page, /Let go: CNY 16,200.00 paid/);
   const printed = await printout(page);
   assert.match(printed, /18,800.00.*7,000.00.*10,000.00.*16,200.00/s);
+  assert.match(printed, /Reference[0-9a-f]{16}.*Printed by.*Cashier's signature.*Seal/s);
   assert.equal(await page.locator('#printout .person-letter').count(), 3);
   const { letters } = (await net.post(CLERK, '/v1/letters/query', { person: { value: person } }))[1];
   assert.ok(letters.every((one: Json) => one.letter !== 'waits'));
 
   await page.keyboard.press('/');
+  await selectCopy(page, 311, person, items);
+  await see(page, 'May be paid twice');
   await selectBill(page, 311, person, items, FUNDS);
   await enterOn(page, /Correct the bill/);
   await heading(page, /The patient gets CNY.600.00 back/);

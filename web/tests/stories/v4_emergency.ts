@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, net, press, see, signIn, story } from '../harness';
+import { check, net, press, saveBy, see, signIn, story } from '../harness';
 
 story('a doctor opens the records of an unconscious patient, and the bureau counts it', async () => {
   const person = net.newPerson();
@@ -34,4 +34,27 @@ story('a doctor opens the records of an unconscious patient, and the bureau coun
   await see(page, 'No record was found');
 
   await see(await signIn('bureau-auditor', '#/emergencies'), '2 in all');
+});
+
+story("a doctor reads an own record, and another hospital's doctor needs a consent", async () => {
+  const person = { value: net.newPerson() };
+  const caughtUp = async () =>
+    net.get('hospital-b-doctor', `/v1/status?min_height=${(await net.get('hospital-a-doctor', '/v1/status')).height}`);
+  await net.post('hospital-a-doctor', '/v1/records', { person, class: 'clinical_summary', content_base64: btoa('referred') });
+  const own = await signIn('hospital-a-doctor', '#/records');
+  await own.getByLabel('ID number').fill(person.value);
+  await press(own, 'Find records');
+  assert.equal(readFileSync(await saveBy(own, 'Save'), 'utf8'), 'referred');
+  await check(own, 'records');
+
+  const other = await signIn('hospital-b-doctor', '#/records');
+  await other.getByLabel('Record id').fill(await own.locator('td.mono').innerText());
+  await caughtUp();
+  await press(other, 'Request the record');
+  await see(other, 'The access was refused');
+  const terms = { grantee: await net.institution('hospital-b'), purposes: ['TREAT'], classes: ['clinical_summary'] };
+  const to = new Date(Date.now() + 300 * 86_400_000).toISOString().slice(0, 10);
+  await net.post('hospital-a-registrar', '/v1/consents', { person, ...terms, to, attest: true, form: '2026-0131' });
+  await caughtUp();
+  assert.equal(readFileSync(await saveBy(other, 'Request the record'), 'utf8'), 'referred');
 });

@@ -15,6 +15,7 @@ export type Step = { name: string; note?: string; state?: 'done' | 'open' };
 const WAITING = ['items_total_mismatch', 'invoice_without_total', 'payment_parts_mismatch'];
 /** The faults of a preview that the check of a file names too. */
 const NAMED = [...WAITING, 'class_unknown', 'payment_split_missing'];
+const PAID_TWICE = ['second_stay', 'invoice_of_other_person', 'number_of_other_person', 'given_to_other_person'];
 const WITH_AMOUNT = ['items_total_mismatch', 'payment_parts_mismatch', 'base_cost_item_added'];
 
 export const fundsOf = (bill: Bill) => bill.basic_pool_fen + bill.serious_illness_fen + bill.aid_fen;
@@ -45,8 +46,10 @@ export const Lines = ({ of }: { of: Line[] }) => (
   </tbody>
 );
 
+type Finding = { where: string; what: string; waits: boolean; fen?: number; paysTwice?: boolean };
+
 /** `found`: by a preview, which also knows the products. */
-export function faultsOf(bill: Bill, isDecided = false, found: Fault[] = []) {
+export function faultsOf(bill: Bill, isDecided = false, found: Fault[] = []): Finding[] {
   const ofItems = bill.items_without_class.map(({ item, name, amount_fen }) => ({
     where: words.item(item + 1, name),
     what: `${words.hasNoClass}\n${isDecided ? words.classNotNeeded : words.classMayBeAsked}`,
@@ -65,17 +68,23 @@ export function faultsOf(bill: Bill, isDecided = false, found: Fault[] = []) {
   const ofSplit = bill.has_payment_split ? [] : [{ where: words.funds, what: words.hasNoSplit, waits: true, fen: undefined }];
   const further = found
     .filter(({ code }) => !NAMED.includes(code))
-    .map((one) => ({ where: words.bill, what: inLanguage([one.text_zh, one.text]), waits: true, fen: undefined }));
+    .map((one) => ({
+      where: words.bill,
+      what: inLanguage([one.text_zh, one.text]),
+      waits: true,
+      paysTwice: PAID_TWICE.includes(one.code),
+    }));
   return [...ofSplit, ...ofBill, ...ofItems, ...further];
 }
 
 export function Faults({ bill, isDecided, found }: { bill: Bill; isDecided?: boolean; found?: Fault[] }) {
   const delay = isDecided ? { state: words.cleared } : { state: words.mayWait, tone: 'warn' };
-  const faults = faultsOf(bill, isDecided, found).map(({ where, what, waits, fen }) => ({
+  const faults = faultsOf(bill, isDecided, found).map(({ where, what, waits, fen, paysTwice }) => ({
     name: where,
     why: what,
     sum: fen === undefined ? '' : amount(fen),
     ...(waits ? delay : { state: words.onlyNote, tone: 'soft' }),
+    ...(paysTwice && { state: words.mayPayTwice, tone: 'bad' }),
   }));
   return (
     <Panel title={words.billCheck} aside={words.checkSummary(bill.items, faults.length)} padded={faults.length === 0}>

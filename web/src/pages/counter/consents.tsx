@@ -38,6 +38,7 @@ import {
 } from '../../ui';
 import { type Consent, canRevoke, consentText, periodText, revocationEffect, StillHolds, scopeText } from '../person/parts';
 import { classWords, consentStateWords, words as personWords, requestWords } from '../person/words';
+import { ConsentForm, documentWords } from './documents';
 import { sendForPerson } from './requests';
 import { settleWords } from './settle_words';
 import { FormAction, type ForPerson, formNumber, hasWrongCheckDigit } from './visit';
@@ -63,6 +64,8 @@ const useTerms = (insurer = '') =>
     ...(insurer && usualTerms(true)),
   });
 
+const useMembers = () => useLoad(() => api.get('/v1/audit/members', { query: { limit: 1 } }), []);
+
 function checked(terms: Terms) {
   if (!terms.grantee || terms.classes.length === 0) throw badInput(words.termsMissing);
   return { ...terms, guardian: normalized(terms.guardian) || undefined };
@@ -77,7 +80,7 @@ function TermsFields({
   onChange: (terms: Terms) => void;
   hasScope?: boolean;
 }) {
-  const network = useLoad(() => api.get('/v1/audit/members', { query: { limit: 1 } }), []);
+  const network = useMembers();
   const grantees =
     network.data?.institutions.filter(({ kinds }) => kinds.some((kind) => ['insurer', 'hospital', 'pharmacy'].includes(kind))) ??
     [];
@@ -141,6 +144,7 @@ export function NewConsent({ person, insurer, given, onGiven }: NewConsentProps)
   const write = useWrite();
   const isToSelf = terms.grantee === config.institution;
   const isForClaims = terms.purposes.includes('HPAYMT') && isKind('hospital', 'pharmacy');
+  const encounter = (isForClaims && normalized(stay)) || undefined;
   const [confirmed, setConfirmed] = useState('');
   const equal = given.find(
     ({ state, policy, grantee, purposes, classes }) =>
@@ -151,7 +155,7 @@ export function NewConsent({ person, insurer, given, onGiven }: NewConsentProps)
       terms.classes.every((one) => classes.includes(one)),
   );
   const give = async (client: Client) => {
-    const body = { person, ...checked(terms), attest: true, encounter: (isForClaims && normalized(stay)) || undefined };
+    const body = { person, ...checked(terms), attest: true, encounter };
     // A stay that has not ended is not known yet, so a second click records the consent.
     if (body.encounter && body.encounter !== confirmed) {
       const numbers = (await api.post('/v1/stays/query', { body: { person } })).stays.map(({ number }) => number);
@@ -162,6 +166,17 @@ export function NewConsent({ person, insurer, given, onGiven }: NewConsentProps)
     const shown = isToSelf ? { code: normalized(evidence) } : { form: formNumber(evidence) };
     onGiven((await client.post('/v1/consents', { body: { ...body, ...shown } })).reason);
   };
+  const network = useMembers();
+  const granteeName = network.data?.institutions.find((one) => one.institution === terms.grantee)?.name ?? '';
+  const printForm = () =>
+    printOnly(
+      <ConsentForm
+        person={person.value}
+        terms={{ ...checked(terms), granteeName }}
+        stay={encounter}
+        form={normalized(evidence)}
+      />,
+    );
   return (
     <Form onSubmit={() => write.run(give)}>
       <TermsFields terms={terms} onChange={setTerms} />
@@ -180,6 +195,16 @@ export function NewConsent({ person, insurer, given, onGiven }: NewConsentProps)
       <WriteButton write={write} onClick={() => write.run(give)}>
         {words.recordConsent}
       </WriteButton>
+      {!isToSelf && (
+        <button
+          type="button"
+          class="button"
+          disabled={!granteeName || !terms.to || terms.classes.length === 0}
+          onClick={printForm}
+        >
+          {documentWords.printForm}
+        </button>
+      )}
     </Form>
   );
 }

@@ -99,6 +99,10 @@ function SelectFiles({ label, class: look = '', onFiles }: OnFiles & { label: st
   );
 }
 
+/** Other reasons and remarks stay as the node wrote them, because they can be about money. */
+const remarkOf = (message: string) =>
+  message.replace(/no bureau has confirmed the public settlement: [^;:]*: it confirms no settlements/, settleWords.unconfirmed);
+
 function Refusal({ of, code, message }: { of: string; code: string; message: string }) {
   const text =
     code in refusalWords
@@ -339,7 +343,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
         id={settled.stay}
         bill={only}
         preview={preview.data}
-        remark={settled.repeated ? reportWords.repeated : settled.message}
+        remark={settled.repeated ? reportWords.repeated : settled.message && remarkOf(settled.message)}
       />
     );
   if (write.state === 'done')

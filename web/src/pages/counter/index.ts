@@ -7,7 +7,12 @@ import { Stays, staysTitle } from './stays';
 import { taskWords, words } from './words';
 import './counter.css';
 
-const forClerks: Partial<Page> = { group: 'work', roles: ['clinician', 'data_officer'], kinds: ['hospital', 'pharmacy'] };
+const forClerks: Partial<Page> = {
+  group: 'work',
+  isDaily: true,
+  roles: ['clinician', 'data_officer'],
+  kinds: ['hospital', 'pharmacy'],
+};
 
 export const counterPages: Page[] = [
   {

@@ -6,12 +6,9 @@ import {
   api,
   badInput,
   type Client,
-  config,
-  dayTime,
   language,
   listed,
   money,
-  now,
   parseAmount,
   randomHex,
   useFeed,
@@ -23,8 +20,9 @@ import { LargeSum, LetterText } from '../person/parts';
 import { HomeNotice, homeLetters, isExported, officeDelay, regionNote } from '../regions/exported';
 import { maySend, SendStay } from '../regions/insured_in';
 import { regionWords } from '../regions/words';
-import { type Bill, BillHead, BillNames, Faults, faultsOf, NoStay, type Step } from './bill';
+import { type Bill, BillHead, Faults, faultsOf, NoStay, type Step } from './bill';
 import { CoverButton } from './cover';
+import { SettlementFoot, SettlementHeading } from './documents';
 import { EnterClasses } from './papers';
 import { needsReceipt, Receipt, useReceiptQuestions } from './receipt';
 import { Reverse } from './refund';
@@ -178,15 +176,10 @@ function Printout({ split, bill, letters, gaps }: Props & { letters: string[]; g
     <div class="counter">
       <div class="sheet stack">
         <div>
-          <h1>{settleWords.slip}</h1>
-          <p class="soft">
-            {config.institution_name} · {dayTime(now())} · {settleWords.version(split.bill_version)}
-          </p>
-          <BillNames bill={bill} />
+          <SettlementHeading split={split} bill={bill} />
           {split.region && <p class="strong">{regionWords.home(split.region.name)}</p>}
           {regionNote(split) && <p class="counter-sentence">{regionNote(split)}</p>}
         </div>
-        <Bar {...sharesOf(split)} />
         <PayerTable bill={bill} {...sharesOf(split)} />
         <Sums split={split} />
         {split.due_now_fen !== 0 && !needsReceipt(split) && <b>{`${dueTitle(split)} ${money(Math.abs(split.due_now_fen))}`}</b>}
@@ -194,6 +187,7 @@ function Printout({ split, bill, letters, gaps }: Props & { letters: string[]; g
         {gaps.map((gap) => (
           <p>{gap}</p>
         ))}
+        <SettlementFoot />
       </div>
       {letters.map((text) => (
         <div class="sheet">

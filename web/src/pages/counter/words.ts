@@ -213,6 +213,7 @@ export const words = defineWords({
   classNotNeeded: ['理赔已核定，不必再补填', 'The claims are decided, so it need not be added'],
   hasNoSplit: ['未注明医保等基金支付了多少', 'the bill does not say what they paid'],
   mayWait: ['可能要补材料', 'Can delay claims'],
+  mayPayTwice: ['可能重复赔付', 'May be paid twice'],
   cleared: ['无需处理', 'Nothing to do'],
   riskWarnings: ['风控提示', 'Warnings'],
   warningsNote: [

@@ -2,8 +2,22 @@
 
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
-import { api, daysUntil, dayTime, go, now, type Pages, type PostAnswer, recall, remember, usePages, wordFor } from '../../core';
+import {
+  api,
+  daysUntil,
+  dayTime,
+  go,
+  now,
+  type Pages,
+  type PostAnswer,
+  recall,
+  remember,
+  useLoad,
+  usePages,
+  wordFor,
+} from '../../core';
 import { type Column, claimStateWords, Head, Id, Notice, Panel, SearchField, Table } from '../../ui';
+import { allProducts, nameOf } from '../products/data';
 import { listWords } from './list_words';
 import type { Claim } from './model';
 
@@ -34,6 +48,11 @@ const STATE_TONES: Record<string, string> = {
 type Action = (claim: Claim) => ComponentChildren;
 
 export function ClaimTable({ claims, empty, action }: { claims: Pages<Claim>; empty: string; action?: Action }) {
+  const products = useLoad(allProducts, []);
+  const productOf = (row: Claim) => {
+    const name = products.data?.find((one) => one.product === row.product)?.versions[0]?.name;
+    return name ? nameOf(name) : <Id of={row.product} />;
+  };
   const columns: Column<Claim>[] = [
     { title: listWords.claim, cell: (row) => <Id of={row.claim} /> },
     {
@@ -41,6 +60,7 @@ export function ClaimTable({ claims, empty, action }: { claims: Pages<Claim>; em
       cell: (row) => <span class={`chip ${STATE_TONES[row.state] ?? ''}`}>{wordFor(claimStateWords, row.state)}</span>,
     },
     { title: listWords.hospital, cell: (row) => row.reporter_name },
+    { title: listWords.product, cell: productOf },
     { title: listWords.policy, cell: (row) => <Id of={row.policy} /> },
     { title: listWords.filed, cell: (row) => dayTime(row.filed_ms) },
     { title: listWords.deadline, cell: (row) => row.due !== 'none' && <Deadline ms={row.due_ms} /> },

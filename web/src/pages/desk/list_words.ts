@@ -31,6 +31,7 @@ export const listWords = defineWords({
     "No claim was found. Type a person's whole number, a stay number, a payout, or the first 8 digits of a policy or claim.",
   ],
   claim: ['理赔号', 'Claim'],
+  product: ['产品', 'Product'],
   policy: ['保单号', 'Policy'],
   state: ['状态', 'State'],
   hospital: ['医院', 'Hospital'],

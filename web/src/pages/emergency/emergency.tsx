@@ -10,14 +10,14 @@ type Stated = { person: { value: string }; emergency: string };
 type Found = PostAnswer<'/v1/records/find'>;
 type Listed = Found['records'][number];
 
-function Gaps({ found }: { found: Found }) {
+export function Gaps({ found, limit }: { found: Found; limit: string }) {
   const gaps = [
     found.lacks_evaluators && words.lacksEvaluators,
     found.lacks_old_key && words.lacksOldKey,
     found.corrected > 0 && words.corrected(found.corrected),
     found.erased > 0 && words.erased(found.erased),
     found.at_others > 0 && words.atOthers(found.at_others),
-    words.noHistory,
+    limit,
   ];
   return (
     <Notice tone={found.lacks_evaluators || found.lacks_old_key ? 'bad' : 'warn'}>
@@ -85,7 +85,7 @@ function Records({ stated }: { stated: Stated }) {
       <Loaded of={search}>
         {(found) => (
           <>
-            <Gaps found={found} />
+            <Gaps found={found} limit={words.noHistory} />
             <Panel title={words.recordsOf(stated.person.value)}>
               <Table
                 rows={found.records}

@@ -2,9 +2,20 @@ import type { Page } from '../../core';
 import { AUDIT_ROLES } from '../audit/parts';
 import { EmergencyCounts } from './counts';
 import { Emergency } from './emergency';
-import { words } from './words';
+import { PatientRecords } from './records';
+import { recordWords, words } from './words';
 
 export const emergencyPages: Page[] = [
+  {
+    path: 'records',
+    guide: 'guides/emergency',
+    title: () => recordWords.title,
+    component: PatientRecords,
+    group: 'work',
+    roles: ['clinician'],
+    kinds: ['hospital'],
+    protocol: 4,
+  },
   {
     path: 'emergency',
     guide: 'guides/emergency',

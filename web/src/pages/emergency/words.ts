@@ -88,3 +88,27 @@ export const kindWords = defineWords({
   document: ['病历文书', 'Document'],
   image: ['影像', 'Image'],
 });
+
+export const recordWords = defineWords({
+  title: ['病历调阅', 'Patient records'],
+  recorded: ['查询和调阅均有记录。', 'Each search and each access is recorded.'],
+  own: ['本院资料', 'Records of this hospital'],
+  onlyOwn: [
+    '本清单仅含本院已登记的资料，不是完整病史。',
+    'This is no full medical history. It has only what this hospital registered.',
+  ],
+  seeSource: ['见账单原始单据', 'See the source of the bill'],
+  ofOthers: ['凭患者授权调阅外院资料', "Another hospital's record, with the patient's consent"],
+  id: ['资料编号', 'Record id'],
+  aboutId: [
+    '由保管资料的医院提供。打开文件后，请核对患者身份。',
+    'The hospital that keeps the record gives it to you. Check in the file that it is about your patient.',
+  ],
+  badId: ['资料编号共 64 位，请完整粘贴。', 'A record id has 64 characters. Paste all of them.'],
+  request: ['申请调阅', 'Request the record'],
+  refused: (why: string) => [`调阅被拒绝：${why}。`, `The access was refused: ${why}.`],
+  notArrived: [
+    '资料未能取得。请重试，或电话联系保管医院。',
+    'The record did not arrive. Try again, or telephone the hospital that keeps it.',
+  ],
+});

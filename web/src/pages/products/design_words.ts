@@ -4,6 +4,16 @@ export const designWords = defineWords({
   design: (letter: string) => [`方案 ${letter}`, `Design ${letter}`],
   copy: ['复制为方案 B', 'Copy as design B'],
   keepOnly: (letter: string) => [`只保留方案 ${letter}`, `Keep only design ${letter}`],
+  kept: (name: string, time: string) => [
+    `本浏览器保留了您的草稿 ${name}（${time}）。修改其他方案会覆盖此草稿。`,
+    `This browser keeps your draft ${name} of ${time}. Changing another design replaces it.`,
+  ],
+  resume: ['继续编辑草稿', 'Continue the draft'],
+  discard: ['删除草稿', 'Discard'],
+  notKept: [
+    '本浏览器无法保留草稿。离开前请下载条款文件。',
+    'This browser cannot keep the draft. Save the file before you leave.',
+  ],
   tierEnd: (n: number) => [`第 ${n} 档上限`, `End of tier ${n}`],
   tierRatio: (n: number) => [`第 ${n} 档赔付比例`, `Ratio of tier ${n}`],
   addTier: ['增加一档', 'Add a tier'],

@@ -1,6 +1,6 @@
 // One or two designs of a product: the form, the curves, the simulation, and publishing.
 
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { download, readBase64, readTextFile, useLoad } from '../../core';
 import { common, ErrorNote, FileButton, Head, Loaded, Loading, Notice, Panel, Tabs } from '../../ui';
 import { causeOf } from '../../ui/problem_words';
@@ -12,6 +12,7 @@ import { ClassesForm, classesOf, type Insured } from './design_classes';
 import { BenefitForm, FrameForm, LimitsForm } from './design_form';
 import { GroupForm } from './design_tiers';
 import { designWords } from './design_words';
+import { type Edits, keepDesign } from './kept_design';
 import { Publish } from './publish';
 import { Simulation } from './simulation';
 import { Trial } from './terms';
@@ -19,7 +20,7 @@ import { words } from './words';
 
 const TYPING_MS = 250;
 
-export type Draft = { file: File; follows?: string; bills?: File };
+export type Draft = { file: File; follows?: string; bills?: File; edits?: Edits };
 type OnFile = { onFile: (file: File | null) => void };
 
 /** The node's answers to the files. While somebody types, and while a file is null, the answers before stay. */
@@ -69,10 +70,16 @@ function DesignTabs({ designs, at, onChange }: { designs: Design[]; at: number; 
 type Opened = { original: Design; lists: ListFile[] };
 
 function Designs({ original, lists, draft, onFile }: Opened & OnFile & { draft: Draft }) {
-  const [[designs, at], setDesigns] = useState<[Design[], number]>([[original], 0]);
+  const [[designs, at], setDesigns] = useState<[Design[], number]>([draft.edits?.designs ?? [original], draft.edits?.at ?? 0]);
   const [liabilityId, setLiability] = useState(1);
   const [classId, setClass] = useState(-1);
-  const [insured, setInsured] = useState<Insured>({});
+  const [insured, setInsured] = useState<Insured>(draft.edits?.insured ?? {});
+  const [isKept, setKept] = useState(true);
+  useLayoutEffect(() => {
+    // A look at another product must not replace the draft.
+    const isChanged = designs.length > 1 || designs[0] !== original || Object.keys(insured).length > 0;
+    if (isChanged) setKept(keepDesign(draft, original, { designs, at, insured }));
+  }, [designs, at, insured]);
   const design = designs[at] as Design;
   const liability = design.liabilities[liabilityId - 1] as FileLiability;
   const chosenClass = classesOf(design).find(({ id }) => id === classId) ?? (classesOf(design)[0] as FileClass);
@@ -98,6 +105,7 @@ function Designs({ original, lists, draft, onFile }: Opened & OnFile & { draft: 
         </p>
         <FileButtons onFile={onFile} save={file ? save : undefined} />
       </Head>
+      {!isKept && <Notice tone="warn">{designWords.notKept}</Notice>}
       <div class="sides designer">
         <div class="side">
           <Panel>

@@ -17,6 +17,7 @@ import { Empty, Facts, FileButton, Head, Id, Loaded, Panel, SearchField, Table, 
 import { allProducts, isOwn, mayWrite, nameOf, percent, type Terms } from './data';
 import { firstDesign } from './design';
 import { Designer, type Draft } from './designer';
+import { KeptDesign } from './kept_design';
 import { PublishList } from './publish';
 import { SharedProduct } from './shared_product';
 import { sharingWords } from './sharing_words';
@@ -110,7 +111,7 @@ function Published({ id, version, onFile }: OnFile & { id: string; version?: num
   );
 }
 
-function ProductList({ onFile }: OnFile) {
+function ProductList({ onFile, onDraft }: OnFile & { onDraft: (draft: Draft) => void }) {
   const products = useLoad(allProducts, []);
   const [search, setSearch] = useState('');
   const data = products.data
@@ -129,6 +130,7 @@ function ProductList({ onFile }: OnFile) {
           {words.designNew}
         </button>
       </Head>
+      <KeptDesign onOpen={onDraft} />
       <Panel>
         <Table
           rows={{ ...products, data }}
@@ -164,6 +166,10 @@ export function Products({ route }: PageProps) {
   const [id] = route.parts;
   const version = Number(route.query.get('version')) || undefined;
   const onFile = (file: File | null) => setDraft(file && { file, follows: id });
-  const onChain = id ? <Published id={id} version={version} onFile={onFile} /> : <ProductList onFile={onFile} />;
+  const onChain = id ? (
+    <Published id={id} version={version} onFile={onFile} />
+  ) : (
+    <ProductList onFile={onFile} onDraft={setDraft} />
+  );
   return <div class="products stack">{draft ? <Designer draft={draft} onFile={onFile} /> : onChain}</div>;
 }

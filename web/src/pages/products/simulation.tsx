@@ -1,14 +1,26 @@
 // What the designs would have paid for past bills. The node computes it and stores nothing.
 
 import { useState } from 'preact/hooks';
-import { api, count, currency, normalized, type PostAnswer, readBase64, signed, useLoad } from '../../core';
+import {
+  amount,
+  api,
+  count,
+  csvText,
+  currency,
+  download,
+  normalized,
+  type PostAnswer,
+  readBase64,
+  signed,
+  useLoad,
+} from '../../core';
 import { Facts, FileButton, Form, givenChoices, Loaded, NO_CHOICES, Notice, Panel, Tabs, TextField } from '../../ui';
 import { markOf } from './curve';
 import { type ListFile, nameOf, plain, productBytes, rounded, tenthPercent } from './data';
 import { type FileClass, LETTERS, parseRatio } from './design';
 import type { Insured } from './design_classes';
 import { designWords } from './design_words';
-import { isWarning, Warnings } from './simulation_warnings';
+import { isWarning, translated, Warnings } from './simulation_warnings';
 import { billColumnWords, simulationWords as words } from './simulation_words';
 import { TableNotes, TableReview } from './table_review';
 
@@ -84,6 +96,36 @@ function Bars({ designs }: { designs: Result[] }) {
       </div>
     </div>
   );
+}
+
+/** One column for each design. What limits the figures goes with them. */
+function resultTable({ designs, ...answer }: Answer) {
+  const line = (name: string, cell: (one: Result, at: number) => string | number) => [name, ...designs.map(cell)];
+  const sum = (fen: number) => amount(fen).replaceAll(',', '');
+  const splits = (['bySize', 'byAge', 'byLiability'] as const).flatMap((split) => {
+    const rowsOf = (one: Result) => SPLITS[split](one) as { name: string; persons_paid: number }[];
+    return [...new Set(designs.flatMap(rowsOf).map((row) => row.name))].map((name) =>
+      line(
+        `${words.personsPaid} · ${words[split]} · ${name}`,
+        (one) => rowsOf(one).find((row) => row.name === name)?.persons_paid ?? 0,
+      ),
+    );
+  });
+  return [
+    line('', (_, at) => designWords.design(LETTERS[at] ?? '')),
+    line(words.payouts, (one) => sum(one.paid_fen)),
+    line(words.ifDeclined, (one) => sum(one.paid_if_declined_fen)),
+    line(words.payoutRatio, (one) => (one.payout_ratio_ppm == null ? '' : tenthPercent(one.payout_ratio_ppm))),
+    line(words.personsPaid, (one) => one.persons_paid),
+    line(words.adjusterBills, (one) => one.adjuster_bills),
+    line(words.waitingBills, (one) => one.waiting_bills),
+    line(words.uninsuredBills, (one) => one.uninsured_bills),
+    ...splits,
+    line(`${words.growth} (%)`, () => answer.growth_ppm / 10_000),
+    [words.basis(answer.bills, answer.weight_ppm / 1e6, currency())],
+    ...(answer.unreadable_count ? [[words.unreadable(answer.unreadable_count)]] : []),
+    ...answer.notes.map((note) => [isWarning(note) ? translated(note) : note]),
+  ];
 }
 
 function Results({ answer, goal }: { answer: Answer; goal: number }) {
@@ -177,6 +219,15 @@ export function Simulation({ files, lists, insured, classes, firstBills }: Props
         <button type="submit" class={bills ? 'button main' : 'button'} disabled={!bills || !isReady || load.loading}>
           {load.loading ? words.running : words.simulate}
         </button>
+        {load.data && !isOutdated && (
+          <button
+            type="button"
+            class="button"
+            onClick={() => load.data && download('simulation.csv', csvText(resultTable(load.data)), 'text/csv')}
+          >
+            {words.exportResults}
+          </button>
+        )}
       </Form>
       {isOutdated && load.data && <Notice tone="warn">{words.outdated}</Notice>}
       <Loaded of={load}>{(answer) => <Results answer={answer} goal={Number(parseRatio(typed.goal))} />}</Loaded>

@@ -20,7 +20,7 @@ const CHINESE: [RegExp, string][] = [
 
 export const isWarning = (note: string) => note.startsWith(MARK);
 
-function translated(note: string) {
+export function translated(note: string) {
   const text = note.slice(MARK.length);
   const rule = CHINESE.find(([pattern]) => pattern.test(text));
   return inLanguage([rule ? text.replace(rule[0], rule[1]) : text, text.replace(/\(.+ \| /, '(')]);

@@ -9,6 +9,7 @@ export const simulationWords = defineWords({
   badPercent: ['请输入百分数，例如 8%', 'Type a percentage such as 8%'],
   selectBills: ['选择历史账单', 'Select past bills'],
   simulate: ['测算', 'Simulate'],
+  exportResults: ['导出测算结果', 'Export the results'],
   running: ['正在测算…', 'Simulating…'],
   aboutBills: [
     '每行一张账单的 CSV 或 Excel 表格、FHIR 文件或医保接口交易报文，不超过 10 万张、16 MB。测算与正式理赔使用同一套规则；不保存，不上链。',

@@ -1,0 +1,120 @@
+// What the counter prints for a patient to sign or to keep.
+
+import { config, dayRange, dayTime, defineWords, now, session } from '../../core';
+import { scopeText } from '../person/parts';
+import { words as personWords } from '../person/words';
+import type { Bill } from './bill';
+import { settleWords } from './settle_words';
+import type { Split } from './split';
+import { masked } from './visit';
+import { words } from './words';
+
+export const documentWords = defineWords({
+  name: ['姓名', 'Name'],
+  days: ['就诊日期', 'Days of treatment'],
+  billVersion: ['账单版本', 'Version of the bill'],
+  printedAt: ['打印时间', 'Printed'],
+  printedBy: ['打印人', 'Printed by'],
+  cashier: ['收费员签字', "Cashier's signature"],
+  patient: ['患者或家属签字', 'Signature of patient or relative'],
+  seal: ['单位盖章', 'Seal of the institution'],
+  reference: ['结算编号', 'Reference'],
+  noInvoice: [
+    '本单不是收费票据。如有疑问，请持本单和身份证件到本机构窗口查询。',
+    'This sheet is not an invoice. If you have a question, bring it and your identity card to our counter.',
+  ],
+  printForm: ['打印授权书供签字', 'Print the form to sign'],
+  consent: ['个人医疗信息使用授权书', 'Consent to the use of medical data'],
+  grantee: ['被授权机构', 'Recipient'],
+  onlyStay: ['仅限住院号', 'Only for the stay'],
+  declaration: [
+    '本人知悉医疗信息属于敏感个人信息，同意上述机构在所列范围、用途和期限内调阅本人的资料。',
+    'I know that medical data is sensitive. I agree that the recipient reads my data within the scope, purpose and period above.',
+  ],
+  rights: [
+    '本人可随时到窗口或通过已登记的手机查询调阅记录、撤回授权。撤回不影响此前已进行的调阅。',
+    'At a counter or on my registered phone, I can see the accesses and revoke this consent at any time. Revoking does not undo earlier accesses.',
+  ],
+  person: ['授权人签字', "Person's signature"],
+  guardian: ['监护人签字', "Guardian's signature"],
+  witness: ['经办人签字', "Clerk's signature"],
+  date: ['日期', 'Date'],
+});
+
+/** An empty value is filled in by hand. A row with `undefined` is left out. */
+type Row = [name: string, value: string | undefined];
+
+const Heading = ({ title, rows }: { title: string; rows: Row[] }) => (
+  <div class="counter-heading">
+    <p class="strong">{config.institution_name}</p>
+    <h1>{title}</h1>
+    <dl>
+      {[...rows, [documentWords.printedAt, dayTime(now())], [documentWords.printedBy, session.value?.name]]
+        .filter(([, value]) => value !== undefined)
+        .map(([name, value]) => (
+          <div>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+    </dl>
+  </div>
+);
+
+const Signatures = ({ of }: { of: string[] }) => (
+  <div class="counter-signatures">
+    {[...of, documentWords.date, documentWords.seal].map((name) => (
+      <p>{name}</p>
+    ))}
+  </div>
+);
+
+export const SettlementHeading = ({ split, bill }: { split: Split; bill: Bill }) => (
+  <Heading
+    title={settleWords.slip}
+    rows={[
+      [documentWords.name, ''],
+      [words.personNumber, masked(bill.person)],
+      [words.stayNumber, bill.number],
+      [documentWords.days, bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged)],
+      [documentWords.reference, split.stay.slice(0, 16)],
+      [documentWords.billVersion, settleWords.version(split.bill_version)],
+    ]}
+  />
+);
+
+export const SettlementFoot = () => (
+  <>
+    <Signatures of={[documentWords.cashier, documentWords.patient]} />
+    <p class="small">{documentWords.noInvoice}</p>
+  </>
+);
+
+type ConsentFormProps = {
+  person: string;
+  terms: { granteeName: string; purposes: string[]; classes: string[]; to: string; guardian?: string };
+  stay?: string;
+  form: string;
+};
+
+export const ConsentForm = ({ person, terms, stay, form }: ConsentFormProps) => (
+  <div class="sheet stack">
+    <Heading
+      title={documentWords.consent}
+      rows={[
+        [documentWords.name, ''],
+        [words.personNumber, person],
+        [words.guardian, terms.guardian],
+        [documentWords.grantee, terms.granteeName],
+        [words.scope, scopeText(terms)],
+        [documentWords.onlyStay, stay],
+        [words.lastDay, terms.to],
+        [words.form, form],
+      ]}
+    />
+    <p>{documentWords.declaration}</p>
+    {terms.purposes.includes('HPAYMT') && <p>{personWords.insurerLearns}</p>}
+    <p>{documentWords.rights}</p>
+    <Signatures of={[terms.guardian ? documentWords.guardian : documentWords.person, documentWords.witness]} />
+  </div>
+);

@@ -1,0 +1,42 @@
+// The design that a member changed last. Past bills are personal data, so the browser does not keep them.
+
+import { useState } from 'preact/hooks';
+import { dayTime, now, recall, remember, session } from '../../core';
+import { Notice } from '../../ui';
+import type { Design } from './design';
+import type { Insured } from './design_classes';
+import { designWords } from './design_words';
+import type { Draft } from './designer';
+
+export type Edits = { designs: Design[]; at: number; insured: Insured };
+type Kept = { name: string; follows?: string; original: Design; edits: Edits; changedMs: number };
+
+const place = () => `design.${session.value?.member}`;
+
+/** Returns false if the browser allows no storage. */
+export const keepDesign = ({ file, follows }: Draft, original: Design, edits: Edits) =>
+  remember(place(), { name: file.name, follows, original, edits, changedMs: now() });
+
+export function KeptDesign({ onOpen }: { onOpen: (draft: Draft) => void }) {
+  const [kept, setKept] = useState(() => recall<Kept | null>(place(), null));
+  if (!kept) return null;
+  const { name, follows, original, edits, changedMs } = kept;
+  const open = () => onOpen({ file: new File([JSON.stringify(original)], name), follows, edits });
+  const discard = () => {
+    remember(place(), null);
+    setKept(null);
+  };
+  return (
+    <Notice>
+      <div class="row">
+        <span class="grow">{designWords.kept(name, dayTime(changedMs))}</span>
+        <button type="button" class="button small main" onClick={open}>
+          {designWords.resume}
+        </button>
+        <button type="button" class="button small" onClick={discard}>
+          {designWords.discard}
+        </button>
+      </div>
+    </Notice>
+  );
+}
