@@ -10,6 +10,7 @@ from support.network import bundles, check
 from support.phone import Phone
 
 PERSON, OTHER, UNINSURED = "999999198504040046", "999999198806150011", "999999198001010011"
+REVOKER = "999999199203030031"
 REGISTRAR, OFFICER = "hospital-a-registrar", "bureau-officer"
 ITEMS = [("surgery", 3000.0, "A"), ("disposables", 28000.1, "C")]
 
@@ -151,6 +152,48 @@ def key_in_a_file(net):
     check("NOT INCLUDED" in shown, f"and says who knows of further accesses: {shown}")
 
 
+def revoke_all(phone):
+    for one in phone.rows("consents"):
+        if one["state"] == "effective":
+            phone.write(phone.ask(f"consents/{one['consent']}/revoke", {})["to_sign"])
+
+
+def new_consent(net, policy):
+    """A stay between a revocation and a new consent gets its claim. No other phone can give that consent."""
+    phone, stranger = (Phone(net, REGISTRAR).admit(one).register() for one in (REVOKER, UNINSURED))
+    (own,) = phone.rows("policies")
+    check(own["policy"] == policy and own["has_consent"] and own["liabilities"] and "offer" not in own, f"the own policy: {own}")
+    check(stranger.rows("policies") == [], "no policy of another person")
+    give = f"policies/{policy}/consent"
+    refused(phone.send(f"/v1/my/{give}", {}), 409 if net.protocol_version >= 3 else 403)
+    if net.protocol_version < 3:
+        return
+    revoke_all(phone)
+    check(not phone.rows("policies")[0]["has_consent"] and not report(net, 4, REVOKER, ITEMS)["claims"], "the stay waits")
+    refused(stranger.send(f"/v1/my/{give}", {}), 404)
+    prepared = phone.ask(give, {})["to_sign"]
+    refused(stranger.send("/v1/my/operations", stranger.signed(prepared)), 404)
+    refused(phone.send("/v1/my/operations", stranger.signed(prepared)), 403)
+    phone.write(prepared)
+    check(phone.rows("policies")[0]["has_consent"], "the new consent serves the policy")
+    network.wait_for("the stay has its claim", 60,
+                     lambda: net.cli(REGISTRAR, "stay", "list", "--number", "ZY-DEMO-00004")["stays"][0]["waits_for"] == "nothing")
+    check(len(phone.rows("claims")) == 1, "the phone shows that claim")
+    revoke_all(phone)
+    refused(phone.send("/v1/my/operations", phone.signed(prepared)), 400)
+    unseen = phone.ask(give, {})["to_sign"]
+    (added,) = net.enrol([REVOKER])
+    check(len(phone.rows("policies")) == 2, "the insurer has added a policy")
+    refused(phone.send("/v1/my/operations", phone.signed(unseen)), 400)
+
+    key = ["--person-key", net.root / "revoker.key", "--key-passphrase-file", net.root / "words"]
+    net.cli(REGISTRAR, "consent", "new-key", *key[1:])
+    net.cli(REGISTRAR, "consent", "register-key", "--person", REVOKER, "--form", "10", *key)
+    given = net.cli(REGISTRAR, "my", "consent", policy[:12], *key)
+    check(set(given["policies"]) == {policy, added}, f"the command names all policies: {given}")
+    check([one["has_consent"] for one in net.cli(REGISTRAR, "my", "policies", *key)["policies"]] == [True, True], "both are served")
+
+
 def cut_off(net):
     phone = Phone(net, REGISTRAR).admit(OTHER).register()
     net.kill("hospital-b", "insurer-a", "insurer-b", "bureau")
@@ -161,12 +204,13 @@ def cut_off(net):
 def test(make, _options):
     net = make()
     net.start()
-    net.enrol([PERSON, OTHER], product=insured_stays.publish(net, "tyynb-demo-2026"))
+    policies = net.enrol([PERSON, OTHER, REVOKER], product=insured_stays.publish(net, "tyynb-demo-2026"))
     phone, other = registration(net), Phone(net, REGISTRAR).admit(OTHER).register()
     claim = claim_in(net, ("paid", "closed"), 1, ITEMS)
     own_data_only(phone, other, claim, counter(net, claim))
     removal(net, (reversals if net.protocol_version >= 3 else corrections)(net, phone, other, claim), other)
     key_in_a_file(net)
+    new_consent(net, policies[2])
     cut_off(net)
 
 

@@ -214,9 +214,10 @@ def person_routes(world):
         "POST /v1/phones/query": Line("/v1/phones/query", person, (REGISTRAR,)),
         "POST /v1/phones/remove": Line("/v1/phones/remove", {**person, "form": "2"}, (REGISTRAR,)),
         # No member can call these: tests/e2e/interfaces/phones.py.
-        **{f"GET /v1/my/{path}": None for path in ("status", "accesses", "consents", "claims", "reminders")},
+        **{f"GET /v1/my/{path}": None for path in ("status", "accesses", "consents", "claims", "reminders", "policies")},
         **{f"POST /v1/my/{path}": None
            for path in ("keys", "operations", "consents/*/revoke", "claims/*/letter", "claims/*/review", "claims/*/withdraw")},
+        "POST /v1/my/policies/*/consent": None,
         "GET /v1/person-keys": Line("/v1/person-keys", profiles=(OFFICER,)),
         "POST /v1/person-keys/take-over": Line("/v1/person-keys/take-over", {"member": "0" * 64}, (OFFICER,), may_fail=True),
         "POST /v1/person-keys/*/remove": Line(f"/v1/person-keys/{'0' * 64}/remove", {}, (OFFICER,), may_fail=True),

@@ -10,8 +10,10 @@
 #include "cli/persons/person_key.h"
 #include "cli/records/reported_rows.h"
 #include "cli/runtime/short_ids.h"
+#include "crypto/random.h"
 #include "formats/input/table.h"
 #include "node/claims/counter/counter_api.h"
+#include "node/interfaces/phone/my_policies_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -58,7 +60,8 @@ std::function<void(const json&)> counter_table(const char* list, std::vector<std
       for (const std::string& name : columns) {
         const bool is_time = name.ends_with("_ms") && row.contains(name);
         const bool is_id =
-            (name == "claim" || name == "consent" || name == "encounter") && row.contains(name);
+            (name == "claim" || name == "consent" || name == "encounter" || name == "policy") &&
+            row.contains(name);
         cells.push_back(is_time ? iso_time(number_at(row, name.c_str()))
                         : is_id ? short_id(row[name])
                                 : text_at(row, name.c_str()));
@@ -245,6 +248,40 @@ void add_phone_commands(CLI::App& group, Context& context) {
   remove->add_option("--form", options->form, "number of the signed form")->required();
 }
 
+void print_my_policies(json answer) {
+  for (json& one : answer["policies"]) {
+    one["consented"] = one.value("consent_per_stay", false) ? "needed for each stay"
+                       : one.value("has_consent", false)    ? "yes"
+                                                            : "no";
+  }
+  counter_table("policies", {"policy", "insurer_name", "product_name", "class_name", "from", "to",
+                             "state", "consented"})(answer);
+}
+
+Result<json> give_my_consent(ApiClient& client, const Profile& profile,
+                             const CounterOptions& given) {
+  TRY(const json rows, client.call<v1::MyPolicies>({}));
+  for (const json& policy : rows["policies"]) {
+    const std::string id = exact_text_at(policy, "policy");
+    if (given.id.size() < 8 || !id.starts_with(given.id)) continue;
+    TRY(json prepared, client.call<v1::PrepareMyConsent>(id, {}));
+    prepared["request_id"] = crypto::random_id<RequestId>().hex();
+    const json offer = policy.value("offer", json::object());
+    TRY(const PersonKey key, PersonKey::load(given.key.file, given.key.passphrase_file));
+    TRY(json out, key.sign_and_send(client, profile, offer, prepared));
+    out.update(offer);
+    out["grantee_name"] = exact_text_at(policy, "insurer_name");
+    return out;
+  }
+  return fail(Errc::not_found, "you have no such policy; see baolian my policies");
+}
+
+void print_my_consent(const json& answer) {
+  fmt::print("{} may read your bills and records for claims until {}\n",
+             text_at(answer, "grantee_name"), iso_time(number_at(answer, "to_ms")));
+  for (const json& id : answer["policies"]) fmt::print("serves policy {}\n", short_id(id));
+}
+
 void add_my_command(CLI::App& group, Context& context, const std::string& name, const char* what,
                     const std::function<void(const json&)>& print) {
   const bool is_letter = name == "letter";
@@ -254,6 +291,7 @@ void add_my_command(CLI::App& group, Context& context, const std::string& name, 
     profile.keystore_file = given.key.file;
     profile.passphrase_file = given.key.passphrase_file;
     TRY(ApiClient client, ApiClient::connect(profile, in.timeout_ms));
+    if (name == "consent") return give_my_consent(client, profile, given);
     TRY(const json rows, client.request_json("GET", "/v1/my/" + (is_letter ? "claims" : name)));
     if (!is_letter) return rows;
     for (const json& claim : rows["claims"]) {
@@ -268,11 +306,12 @@ void add_my_command(CLI::App& group, Context& context, const std::string& name, 
   command->footer(
       "The profile only names the node at whose counter the key was registered.\n\nExample:\n  "
       "baolian my " +
-      name + (is_letter ? " 41d07c2e" : "") +
+      name + (is_letter || name == "consent" ? " 41d07c2e" : "") +
       " --person-key my.key --key-passphrase-file words.txt");
   auto* options = add_action<CounterOptions>(*command, context, ask, print);
   options->key.add_to(*command, "--person-key");
   command->get_option("--person-key")->required();
+  if (name == "consent") command->add_option("policy", options->id, "policy id")->required();
   if (!is_letter) return;
   command->add_option("claim", options->id, "claim id")->required();
   command->add_option("--language", options->language, "zh or en");
@@ -298,6 +337,9 @@ void add_counter_commands(CLI::App& app, Context& context) {
       fmt::print("NOT INCLUDED: claims of other hospitals; ask at the counter of the bureau\n");
     }
   });
+  add_my_command(my, context, "policies", "My policies at all insurers", print_my_policies);
+  add_my_command(my, context, "consent",
+                 "Let a policy's insurer read my bills and records for claims", print_my_consent);
   add_my_command(my, context, "reminders", "What ends or waits",
                  counter_table("reminders", {"what", "institution_name", "due_ms"}));
   add_my_command(my, context, "letter", "The letter about one of my claims",

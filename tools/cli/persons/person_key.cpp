@@ -37,7 +37,10 @@ bool is_what_was_asked(const ledger::Operation& operation, const json& asked,
                        const PublicKey& own_key) {
   if (auto give = contracts::content_of<contracts::ConsentGive>(operation)) {
     const contracts::ConsentTerms& terms = give->terms;
-    return terms.grantee.hex() == asked.value("grantee", "") &&
+    const bool is_as_offered =
+        !asked.contains("to_ms") ||
+        (asked["to_ms"] == terms.to.value && asked.value("consent", "") == terms.id.hex());
+    return is_as_offered && terms.grantee.hex() == asked.value("grantee", "") &&
            same_names(terms.purposes, asked["purposes"]) &&
            same_names(terms.classes, asked["classes"]) &&
            static_cast<int>(terms.level_ceiling) == asked.value("level_max", 0);
@@ -89,7 +92,9 @@ Result<json> send_cosigned(ApiClient& client, const Profile& profile, const json
                {"content", wanted["content"]},
                {"cosignatures", wanted["cosignatures"]}};
   body["cosignatures"].push_back(to_hex(encode(cosignature)));
-  return client.request_json("POST", "/v1/operations", body);
+  // Only the routes of a person name an audience.
+  return client.request_json(
+      "POST", wanted.contains("audience") ? "/v1/my/operations" : "/v1/operations", body);
 }
 
 }  // namespace

@@ -1,9 +1,16 @@
 // What the phone of an insured person signs. It has one key for each audience.
 
 import { decode } from '../../../tests/verifier/codec.mjs';
-import { ClaimsRequestReview, ClaimsWithdraw, ConsentRegisterKey, ConsentRevoke } from '../../../tests/verifier/operations.mjs';
+import {
+  ClaimsRequestReview,
+  ClaimsWithdraw,
+  ConsentGive,
+  ConsentRegisterKey,
+  ConsentRevoke,
+} from '../../../tests/verifier/operations.mjs';
 import { fromHex, type Key, mustAgree, type Operation } from './key';
 
+const GIVE_CONSENT = 101;
 const REGISTER_KEY = 104;
 const REQUESTS = {
   revoke: { kind: 103, type: ConsentRevoke, about: 'consent' },
@@ -24,6 +31,28 @@ export function keyRegistration(key: Key, { operation, notAfterMs }: Prepared) {
   const own = keyFor(key, content.subject.audience);
   mustAgree(content.key === own.publicKey, 'key');
   return own.cosign(operation, 'person', notAfterMs);
+}
+
+export type ShownConsent = {
+  consent: string;
+  grantee: string;
+  purposes: string[];
+  classes: string[];
+  level_max: number;
+  to_ms: number;
+};
+
+/** The node derives the id from the policies that the consent will serve. */
+export function personConsent(key: Key, { operation, shown, notAfterMs }: Prepared & { shown: ShownConsent }) {
+  mustAgree(operation.kind === GIVE_CONSENT, 'kind');
+  const { terms } = decode(ConsentGive, fromHex(operation.content));
+  mustAgree(terms.id === shown.consent && terms.giver === 'self', 'consent');
+  mustAgree(terms.grantee === shown.grantee && terms.subject.audience === shown.grantee, 'grantee');
+  mustAgree(terms.purposes.join() === shown.purposes.join(), 'purposes');
+  mustAgree(terms.classes.join() === shown.classes.join(), 'classes');
+  mustAgree(Number(terms.level_ceiling) === shown.level_max, 'level');
+  mustAgree(terms.to === BigInt(shown.to_ms), 'to');
+  return key.cosign(operation, 'person', notAfterMs);
 }
 
 type Selected = { operation: Operation; request: keyof typeof REQUESTS; id: string };

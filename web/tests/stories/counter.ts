@@ -42,6 +42,18 @@ async function registerPhone(counter: Page): Promise<Page> {
   return phone;
 }
 
+async function consentAgain(phone: Page, person: string) {
+  // The consent of an enrolment has the id of its policy.
+  const [policy] = await net.enrol([person]);
+  await net.cli(CLERK, 'consent', 'revoke', String(policy), '--form', '2026-0119');
+  await phone.getByRole('link', { name: 'My insurance' }).click();
+  await press(phone, /^Consent$/);
+  await see(phone, 'It serves these policies');
+  await check(phone, 'phone-policies');
+  await press(phone, 'Yes, I consent');
+  await see(phone, 'You have consented to claims');
+}
+
 story('a person registers a phone, sees an access, revokes the consent, and the next access is refused', async () => {
   const person = net.newPerson();
   writeFileSync(`${net.root}/summary.txt`, '出院小结');
@@ -90,6 +102,8 @@ story('a person registers a phone, sees an access, revokes the consent, and the 
   await see(phone, '1 was refused');
   await see(phone, 'You revoked your consent today');
   await check(phone, 'phone');
+  await consentAgain(phone, person);
+  await phone.getByRole('link', { name: 'Accesses' }).click();
 
   await phone.reload();
   await enter(phone, 'Passphrase', '八个字以上的口令啊');

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import sodium from 'libsodium-wrappers-sumo';
+import { encode } from '../../../tests/verifier/codec.mjs';
+import { ConsentGive } from '../../../tests/verifier/operations.mjs';
 import { Key } from '../../src/worker/key';
-import { audienceKeys, keyRegistration, personRequest } from '../../src/worker/person';
+import { audienceKeys, keyRegistration, personConsent, personRequest } from '../../src/worker/person';
 
 await sodium.ready;
 
@@ -20,6 +22,40 @@ test('a phone signs only the request that its person selected', () => {
   assert.ok(review(407, id).startsWith(`04${own}`));
   assert.throws(() => review(407, other), REFUSED);
   assert.throws(() => review(406, id), REFUSED);
+});
+
+test('a phone signs only the consent on its screen', () => {
+  const scope = { grantee: audience, purposes: ['HPAYMT'], classes: ['bill'] };
+  const shown = { ...scope, consent: id, level_max: 3, to_ms: 9 };
+  const terms = {
+    ...scope,
+    id,
+    subject: { audience, value: id },
+    giver: 'self',
+    level_ceiling: '3',
+    from: 0n,
+    to: 9n,
+    text_version: 1,
+    evidence: id,
+    encounter: null,
+    automatic: 'allowed',
+    exceptions: [],
+  };
+  const sign = (change: object) => {
+    const content = Buffer.from(encode(ConsentGive, { version: 1, terms: { ...terms, ...change } })).toString('hex');
+    return personConsent(key, { operation: { kind: 101, content, audience: '00' }, shown, notAfterMs: 1 });
+  };
+  assert.ok(sign({}).startsWith(`04${key.publicKey}`));
+  for (const change of [
+    { id: other },
+    { grantee: other },
+    { purposes: ['HRESCH'] },
+    { classes: ['bill', 'image'] },
+    { level_ceiling: '4' },
+    { to: 10n },
+  ]) {
+    assert.throws(() => sign(change), REFUSED);
+  }
 });
 
 test('a phone registers only its own key of that audience', () => {

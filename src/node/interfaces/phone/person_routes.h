@@ -15,6 +15,11 @@ class LetterCounter;
 std::vector<ApiRoute> phone_routes(Phones& phones);
 /// What a person reads.
 std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters);
+std::vector<ApiRoute> my_policy_routes(Phones& phones);
+/// Stores the form of a consent, if it is exactly the one that a policy of the owner lacks now.
+/// Returns: Errc::not_found for another person's; Errc::bad_argument.
+Result<void> accept_own_consent(const Services& services, const PhoneOwner& owner,
+                                const contracts::ConsentTerms& terms);
 
 using OwnerHandler = std::function<Result<std::string>(const ApiCall&, const PhoneOwner&)>;
 enum class PhoneStage : std::uint8_t { admitted, registered };

@@ -203,6 +203,9 @@ Result<void> check_owner_may_send(const Services& services, const PhoneOwner& ow
     return api::bad_body("'cosignatures' must hold those that were prepared and the person's own");
   }
   if (!owner.admission) {
+    if (const auto give = contracts::content_of<contracts::ConsentGive>(operation)) {
+      return accept_own_consent(services, owner, give->terms);
+    }
     TRY(subject_of_request(services, owner, operation));
     return ok();
   }
@@ -215,7 +218,7 @@ Result<void> check_owner_may_send(const Services& services, const PhoneOwner& ow
 Result<void> log_request(const Phones& phones, const PhoneOwner& owner, const ApiCall& call,
                          const ledger::Operation& operation) {
   if (owner.admission) return ok();
-  TRY(const PersonRequest request, request_in(operation, call.services.state()));
+  TRY(const PersonRequest request, act_in(call.services, operation));
   return phones.log_use(owner, "my " + std::string(enum_name(request.act)), request.about.hex());
 }
 
@@ -350,7 +353,7 @@ std::vector<ApiRoute> phone_routes(Phones& phones) {
        .answer = "removed:int height:int",
        .handler = std::bind_front(remove_phone, std::ref(phones))},
   };
-  return joined({at_counter, signing_routes(phones)});
+  return joined({at_counter, signing_routes(phones), my_policy_routes(phones)});
 }
 
 ApiHandler for_owner(Phones& phones, OwnerHandler handler, PhoneStage at_least) {

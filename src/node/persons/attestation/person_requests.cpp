@@ -73,7 +73,9 @@ Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Ope
     return key && key->key == signature.key ? key : std::nullopt;
   };
   auto key = key_for(act.subject.audience);
-  if (!key && !is_consent) key = key_for(kCare);
+  // A phone has no keys for insurers. It consents only at the node that registered it.
+  const bool is_own_phone = from == services_.self && has_evidence_of(signature.key);
+  if (!key && (!is_consent || is_own_phone)) key = key_for(kCare);
   if (!key || !person.has(act.subject)) return unknown;
   if (!key_counts_for(act, key->attested_by)) {
     return refuse(Errc::not_authorized, contracts::Code::attestor_is_grantee,

@@ -149,7 +149,6 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
       {canReview(claim) && (
         <RequestButton
           request="review"
-          class="main"
           id={id}
           question={words.reviewQuestion}
           about={stayOf(claim)}

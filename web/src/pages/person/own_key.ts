@@ -1,6 +1,7 @@
 // The key of this phone, and the writes that it signs.
 
 import { api, type Client, createClient, KeyWorker, notAfter, type PostAnswer, randomHex, sender } from '../../core';
+import type { ShownConsent } from '../../worker/person';
 
 export const ownKey = new KeyWorker('person');
 export const my = createClient(sender(ownKey));
@@ -18,6 +19,11 @@ const send = (client: Client, { kind, content, cosignatures }: PostAnswer<typeof
 export async function sendRequest(client: Client, request: Request, id: string) {
   const { to_sign: operation } = await my.post(PATHS[request], { path: { id } });
   await send(client, operation, await ownKey.sign('personRequest', { operation, request, id, notAfterMs: notAfter() }));
+}
+
+export async function sendConsent(client: Client, id: string, shown: ShownConsent) {
+  const { to_sign: operation } = await my.post('/v1/my/policies/{id}/consent', { path: { id } });
+  await send(client, operation, await ownKey.sign('personConsent', { operation, shown, notAfterMs: notAfter() }));
 }
 
 export async function registerKeys(client: Client) {

@@ -1,4 +1,4 @@
-// The page of an insured person: from a new phone to the four tabs.
+// The page of an insured person: from a new phone to the tabs.
 
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
@@ -9,13 +9,14 @@ import { Claims } from './claims';
 import { Consents } from './consents';
 import { useCurrent } from './current';
 import { my, ownKey, registerPatientOf } from './own_key';
+import { Policies } from './policies';
 import { ConfirmPerson, NotRegistered, Unlock } from './registration';
 import { Reminders } from './reminders';
 import { tabWords, titleWords, words } from './words';
 
 /** An access appears within five seconds, and most of the 60 requests of a minute remain for the lists. */
 const POLL_MS = 2500;
-const TABS = ['accesses', 'claims', 'consents', 'reminders'] as const;
+const TABS = ['accesses', 'claims', 'policies', 'consents', 'reminders'] as const;
 
 type ScreenProps = { title?: string; back?: string; tabs?: ComponentChildren; children: ComponentChildren };
 
@@ -64,6 +65,7 @@ function OwnData({ route, revision, person, onLock, children }: OwnDataProps) {
       {children}
       {tab === 'accesses' && <Accesses revision={revision} person={person} />}
       {tab === 'claims' && <Claims revision={revision} id={claim} />}
+      {tab === 'policies' && <Policies revision={revision} />}
       {tab === 'consents' && <Consents revision={revision} />}
       {tab === 'reminders' && <Reminders of={reminders} />}
       <p class="row soft small">

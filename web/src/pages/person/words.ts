@@ -187,6 +187,27 @@ export const words = defineWords({
     'The insurer stops and pays nothing. A new claim needs a consent for this stay, given at its hospital.',
   ],
 
+  aboutPolicies: ['您名下的保单', 'Your policies'],
+  noPolicies: ['未查到您名下的保单。', 'No policy of yours was found.'],
+  coverDays: (from: string, to: string) => [`${from} 至 ${to}`, `${from} to ${to}`],
+  liability: (name: string, limit: string) => [`${name}：年度限额 ${limit}`, `${name}: up to ${limit} a year`],
+  deductible: (sum: string) => [`，免赔额 ${sum}`, `, deductible ${sum}`],
+  hasConsent: ['已授权理赔。', 'You have consented to claims.'],
+  noConsent: ['没有有效授权，出院后不会自动报案。', 'Without your consent, hospitals file no claim.'],
+  consentPerStay: [
+    '本产品每次住院须单独授权，请到就医医院的窗口办理。',
+    "This product needs a consent for each stay. Give it at the hospital's counter.",
+  ],
+  consent: ['授权', 'Consent'],
+  signConsent: ['确认授权', 'Yes, I consent'],
+  consentQuestion: (name: string) => [`向${name}授权？`, `Give a consent to ${name}?`],
+  consentText: (name: string, scope: string, last: string) => [
+    `本人同意${name}的工作人员和程序调阅本人的${scope}。此前尚未报案的住院也包括在内。授权有效期至 ${last}，可随时撤回。`,
+    `Staff and programs of ${name} may read this data of mine: ${scope}. This includes earlier stays that wait for a claim. The consent lasts until ${last}, and I can revoke it at any time.`,
+  ],
+  servedPolicies: ['适用保单', 'It serves these policies'],
+  allowsDebit: ['授权后，待缴保费可从医保个人账户扣缴。', 'The unpaid premium can then be debited from the personal account.'],
+
   whoMaySee: ['谁可以看您的资料', 'Who may see your data'],
   noConsents: ['还没有签过授权书。需要时可在窗口办理。', 'No consent was given yet. It can be given at a counter.'],
   scope: (what: string, why: string) => [`${what}，用于${why}`, `${what.charAt(0).toUpperCase()}${what.slice(1)}, for ${why}`],
@@ -223,6 +244,7 @@ export const titleWords = defineWords({
   accesses: ['谁看过我的资料', 'Who saw my data'],
   claims: ['我的理赔', 'My claims'],
   claim: ['我的理赔', 'My claim'],
+  policies: ['我的保险', 'My insurance'],
   consents: ['我的授权', 'My consents'],
   reminders: ['我的提醒', 'My reminders'],
 });
@@ -230,6 +252,7 @@ export const titleWords = defineWords({
 export const tabWords = defineWords({
   accesses: ['调阅记录', 'Accesses'],
   claims: ['理赔', 'Claims'],
+  policies: ['我的保险', 'My insurance'],
   consents: ['我的授权', 'Consents'],
   reminders: ['提醒', 'Reminders'],
 });
