@@ -122,6 +122,7 @@ def administrators(net):
     [proposal] = net.cli(SECURITY, "gov", "list")["proposals"]
     told = get(net, SECURITY, f"/v1/governance/{proposal['proposal']}")
     check("被暂停" in told["changes"][0]["zh"] and "auditor" in told["warnings"][-1]["en"] and not told["has_voted"], f"in words: {told}")
+    check(net.post(SECURITY, "/v1/governance/check", {"content": "01"})[0] == 400, "a proposal that is cut off")
     gateway = next(one["member"] for one in net.cli(SECURITY, "member", "list")["members"] if one["program"])
     check(not get(net, SECURITY, f"/v1/members/{gateway}/suspension")["objection"]["may_confirm"], "the node needs its programs")
     net.cli(SECURITY, "member", "name", OFFICER, "承保一岗")

@@ -287,6 +287,7 @@ def administration_routes(world):
         "POST /v1/tokens/*/end": Line(f"/v1/tokens/{'0' * 32}/end", {}, security, may_fail=True),
         "GET /v1/backups": Line("/v1/backups", profiles=security),
         "GET /v1/governance/*": Line(f"/v1/governance/{'0' * 64}", may_fail=True),
+        "POST /v1/governance/check": Line("/v1/governance/check", {"content": "01" + "00" * 46}, security),
         "GET /v1/members/*/suspension": Line(f"/v1/members/{member}/suspension", profiles=security),
         "POST /v1/members/*/name": Line(f"/v1/members/{member}/name", {"name": "desk 1"}, security),
     }

@@ -73,6 +73,8 @@ def lose_peers(net):
     network.check(any("no quorum" in text for text in net.status("hospital-a")["warnings"]), "the status warns")
     shown = net.run(net.programs.cli, "--profile", net.profile("hospital-a-compliance"), "node", "status").stdout
     network.check("warning: no quorum: 2 of 4" in shown, f"people see it, too: {shown}")
+    rows = shown.partition(" other nodes answer\n")[2].splitlines()[1:3]
+    network.check(len(rows) == 2 and rows == sorted(rows) and " yes " not in "".join(rows), f"the missing ones come first, by name: {shown}")
     found = view.doctor(net, "hospital-a")[1]["quorum"]
     network.check("After the loss of too many validators" in found["what_to_do"], f"the doctor names the section: {found}")
     samples = view.metrics(net, "hospital-a")[1]

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 
 #include "cli/consortium/governance_words.h"
 #include "cli/consortium/proposal_options.h"
@@ -12,6 +13,7 @@
 #include "contracts/membership/membership.h"
 #include "formats/input/table.h"
 #include "ledger/json.h"
+#include "node/consortium/administration/attention.h"
 #include "node/consortium/administration/objections.h"
 
 namespace baolian::cli {
@@ -82,16 +84,30 @@ Result<void> show_proposal(Context& context, const std::string& text) {
   return ok();
 }
 
+bool is_connected_row(const json& row) { return row.value("connected", false); }
+bool is_active_row(const json& row) { return exact_text_at(row, "standing") == "active"; }
+
 void print_nodes(const json& answer) {
+  const json nodes = node::ranked_rows(answer, "nodes", "institution_name", [](const json& row) {
+    if (is_connected_row(row)) return 2;
+    return exact_text_at(row, "duty") == "observes" ? 1 : 0;
+  });
+  const json all = node::ranked_rows(answer, "institutions", "name", [](const json& row) {
+    if (is_active_row(row)) return 1;
+    return exact_text_at(row, "standing") == "removed" ? 2 : 0;
+  });
+  fmt::print("{} of {} nodes are connected; {} of {} institutions are active\n\n",
+             std::count_if(nodes.begin(), nodes.end(), is_connected_row), nodes.size(),
+             std::count_if(all.begin(), all.end(), is_active_row), all.size());
   input::Table table({{"node"}, {"institution"}, {"address"}, {"duty"}, {"connected"}});
-  for (const json& one : answer.value("nodes", json::array())) {
+  for (const json& one : nodes) {
     table.add_row({exact_text_at(one, "node").substr(2, 12), text_at(one, "institution_name"),
                    text_at(one, "address"), text_at(one, "duty"),
                    one.value("connected", false) ? "yes" : "no"});
   }
   fmt::print("{}\n", table.text());
   input::Table institutions({{"institution"}, {"name"}, {"standing"}, {"region"}});
-  for (const json& one : answer.value("institutions", json::array())) {
+  for (const json& one : all) {
     institutions.add_row({short_id(one["institution"]), text_at(one, "name"),
                           text_at(one, "standing"), text_at(one, "region")});
   }

@@ -6,6 +6,7 @@
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
 #include "formats/input/table.h"
+#include "node/consortium/administration/attention.h"
 
 namespace baolian::cli {
 namespace {
@@ -52,10 +53,13 @@ std::string peer_vote(const nlohmann::json& peer) {
 }
 
 void print_peers(const nlohmann::json& status) {
+  const nlohmann::json peers = node::ranked_peers(status);
+  fmt::print("{} of {} other nodes answer\n",
+             std::count_if(peers.begin(), peers.end(), node::peer_answers), peers.size());
   input::Table table({{"peer"}, {"connected"}, {"votes"}, {"height"}, {"clock"}, {"version"}});
-  for (const auto& peer : status.value("peers", nlohmann::json::array())) {
+  for (const auto& peer : peers) {
     const bool is_connected = peer.value("connected", false);
-    const bool answers = peer.value("answers", is_connected);
+    const bool answers = node::peer_answers(peer);
     table.add_row({text_at(peer, "name"),
                    answers        ? "yes"
                    : is_connected ? "silent"

@@ -1,3 +1,4 @@
+import type { NewMember } from '../worker/new_member';
 import type * as signers from '../worker/signers';
 import type { Task } from '../worker/worker';
 import { config } from './config';
@@ -28,6 +29,12 @@ export class KeyWorker {
   create(passphrase: string): Promise<{ publicKey: string; keystore: string }> {
     this.#start();
     return this.#ask({ task: 'create', node: thisNode(), passphrase, entry: this.entry });
+  }
+
+  /** Makes the keys of an employee, who opens them after the enrolment. */
+  newMember(roles: string[], passphrase: string): Promise<NewMember> {
+    this.#start();
+    return this.#ask<NewMember>({ task: 'newMember', node: thisNode(), roles, passphrase }).finally(() => this.close());
   }
 
   sign<S extends keyof Signers>(signer: S, input: Parameters<Signers[S]>[1]): Promise<Awaited<ReturnType<Signers[S]>>> {

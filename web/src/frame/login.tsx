@@ -3,6 +3,7 @@ import { asProblem, config, link, lockReason, readTextFile, signIn } from '../co
 import { checkIsForThisNode, keepLogin, keptLogins, type LoginFile, parseLoginFile, removeLogin } from '../core/login_file';
 import { describeProblem, ErrorNote, FileButton, Form, Notice, rolesText, Select, TextField } from '../ui';
 import { allPages, isForMember } from './menu';
+import { NewAccount } from './new_account';
 import { words } from './words';
 
 type Attempt = { busy: boolean; attempt: (task: () => Promise<void>) => void };
@@ -101,6 +102,7 @@ export function Login() {
         </div>
         {error?.code === 'idle' ? <Notice>{describeProblem(error).text}</Notice> : <ErrorNote error={error} />}
         <FileLogin busy={busy} attempt={attempt} />
+        <NewAccount />
       </div>
       <p class="small soft">{words.staysHere(config.lock_minutes)}</p>
       <div class="row small">

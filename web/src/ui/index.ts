@@ -1,5 +1,6 @@
 export * from './brand';
 export * from './fields';
+export * from './first_rows';
 export * from './layout';
 export * from './list';
 export * from './print';

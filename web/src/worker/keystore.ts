@@ -44,10 +44,10 @@ export function openKeystore(file: Uint8Array, passphrase: string): Entry[] {
 }
 
 /** With a cost that a phone can bear. */
-export function sealKeystore(entry: Entry, passphrase: string): Uint8Array {
+export function sealKeystore(entries: Entry | Entry[], passphrase: string): Uint8Array {
   const header = Uint8Array.of(1, INTERACTIVE, ...sodium.randombytes_buf(HEADER_BYTES - SALT_AT));
   const key = deriveKey(header, passphrase);
-  const plain = encode(Entries, [entry]);
+  const plain = encode(Entries, [entries].flat());
   return Buffer.concat([
     header,
     sodium.crypto_aead_xchacha20poly1305_ietf_encrypt(plain, header, null, header.subarray(NONCE_AT), key),

@@ -5,14 +5,16 @@ import { codeName } from '../../../tests/verifier/codes.mjs';
 import { parseJson } from '../../../tests/verifier/json.mjs';
 import { Member, Transaction, TransactionBody } from '../../../tests/verifier/schemas.mjs';
 import { fromHex, type Key, mustAgree, sha256, toHex } from './key';
+import { type Draft, proposalContent } from './proposal';
 
 const { bool, bytes, decode, encode, enumeration, fixed, list, struct, u8, u16, u32, u64, version } = codec;
 
-const KINDS = { approve: 11, reject: 12, enrol: 13, suspend: 14, rotate: 15, withdraw: 16 };
+const KINDS = { propose: 10, approve: 11, reject: 12, enrol: 13, suspend: 14, rotate: 15, withdraw: 16 };
 const VERSION = Buffer.from([1]);
 
-/** `file`: the text of a request of `baolian member new` or `member new-keys`. */
+/** `file`: the text of a request of `baolian member new` or `member new-keys`. `shown`: the content that the screen explains. */
 export type Act =
+  | { act: 'propose'; draft: Draft; shown: string }
   | { act: 'approve' | 'reject' | 'withdraw' | 'suspend'; id: string }
   | { act: 'enrol'; id: string; file: string; roles: string[] }
   | { act: 'rotate'; id: string; file: string; stolen: boolean };
@@ -47,6 +49,10 @@ export function readMemberRequest(_: Key, file: string): MemberRequest | null {
 }
 
 function fieldsOf(key: Key, selected: Act): Uint8Array[] {
+  if (selected.act === 'propose') {
+    mustAgree(proposalContent(key, selected.draft) === selected.shown, 'proposal');
+    return [fromHex(selected.shown).subarray(VERSION.length)];
+  }
   mustAgree(/^[0-9a-f]{64}$/.test(selected.id), 'id');
   if (!('file' in selected)) return [fromHex(selected.id)];
   const request = readMemberRequest(key, selected.file);

@@ -17,6 +17,7 @@ export * from './person';
 
 // Products and policies
 export * from './policy_changes';
+export * from './proposal';
 // Requests
 export * from './request';
 export * from './shared_product';

@@ -4,9 +4,11 @@ import sodium from 'libsodium-wrappers-sumo';
 import { asProblem, Problem } from '../core/problem';
 import { fromHex, Key, type NodeIdentity, toHex } from './key';
 import { openKeystore, sealKeystore } from './keystore';
+import { newMember } from './new_member';
 import * as signers from './signers';
 
 export type Task =
+  | { task: 'newMember'; node: NodeIdentity; roles: string[]; passphrase: string }
   | { task: 'open'; node: NodeIdentity; keystore: string; passphrase: string; entry: string }
   | { task: 'create'; node: NodeIdentity; passphrase: string; entry: string }
   | { task: 'sign'; signer: keyof typeof signers; input: unknown };
@@ -14,6 +16,7 @@ export type Task =
 let key: Key | undefined;
 
 function perform(task: Task): unknown {
+  if (task.task === 'newMember') return newMember(task.node, task.roles, task.passphrase);
   if (task.task === 'sign') {
     if (!key) throw new Problem('locked');
     return { ...signers }[task.signer](key, task.input as never);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, expectError, type Json, net, press, saveBy, see, setting, signIn, story } from '../harness';
+import { check, expectError, type Json, net, newPage, press, saveBy, see, setting, signIn, story, submitLogin } from '../harness';
 
 const SECURITY = 'hospital-a-security';
 
@@ -26,19 +26,53 @@ story('an administrator sees that a backup is missing, and then that it was made
     JSON.parse(readFileSync(await saveBy(page, 'Save a report for support'), 'utf8')).contradictions,
     contradictions,
   );
+
+  const peers = Array.from({ length: 76 }, (_, n) => ({
+    ...report.status.peers[0],
+    name: `第${76 - n}医院`,
+    address: `hospital-${n}:7100`,
+    validator: false,
+    answers: n >= 66,
+    needed_as: n === 6 ? 'partner' : null,
+  }));
+  await page.route(/\/v1\/status/, (route) => route.fulfill({ json: { ...report.status, peers } }));
+  await see(page, '10 of 76 answer · 1 needs attention');
+  const names = page.locator('td[data-label=Institution]');
+  assert.deepEqual([await names.count(), ...(await names.allTextContents()).slice(0, 2)], [10, '第70医院', '第11医院']);
+  await press(page, 'Show all 76');
+  await see(page, '第40医院');
 });
 
-story('administrators read a proposal with its warning, vote and withdraw', async () => {
-  await net.cli(
-    'insurer-a-security',
-    'gov',
-    'propose',
-    '--suspend',
-    await net.institution('hospital-b'),
-    '--reason',
-    '密钥泄露应急演练',
+story('administrators propose, read the warning, vote and withdraw', async () => {
+  const page = await signIn('insurer-a-security', '#/votes');
+  await press(page, 'New proposal');
+  const form = page.getByRole('dialog');
+  const joins = ['--kind', 'insurer', '--host', '127.0.0.1', '--joins', `${setting.directory}/genesis.json`, '--test-keystores'];
+  const { card } = await net.cli(
+    SECURITY,
+    'keys',
+    'new',
+    `${net.root}/third`,
+    '--short-name',
+    'third',
+    '--name',
+    'Third',
+    ...joins,
   );
-  const page = await signIn(SECURITY, '#/votes');
+  await form.locator('input[type=file]').setInputFiles(card);
+  await form.getByLabel('Reason').fill('密钥泄露应急演练');
+  await press(page, 'Review');
+  await see(page, 'Third joins');
+  await see(page, 'Compare the fingerprint');
+  await press(page, /^Back$/);
+  await form.getByLabel('What changes').selectOption('suspended');
+  await form.getByLabel('Institution', { exact: true }).selectOption(await net.institution('hospital-b'));
+  await press(page, 'Review');
+  await see(page, 'Its auditor cannot answer');
+  await check(page, 'proposal');
+  await press(page, 'Sign: propose');
+  await see(page, 'The proposal is on the chain');
+  await signIn(SECURITY, '#/votes', page);
   await see(page, 'Its auditor cannot answer');
   await check(page, 'votes');
   // The node gets the vote, but its answer is lost. The page must send the same transaction again.
@@ -93,6 +127,30 @@ story('an administrator enrols a member, replaces its keys and suspends it', asy
     await page.keyboard.press('Escape');
   }
   assert.ok((await onChain()).valid_to_ms < Date.now() + 60_000);
+});
+
+story('a new employee gets an account without a command', async () => {
+  const page = await newPage();
+  await page.goto(net.url(SECURITY));
+  await press(page, 'New employee');
+  await page.getByLabel('Your name').fill('李薇');
+  await page.getByLabel('clinician').check();
+  await page.getByLabel('Choose a passphrase').fill('a long passphrase');
+  await page.getByLabel('The same again').fill('another passphrase');
+  await press(page, 'Make the request');
+  await see(page, 'The two passphrases differ');
+  await check(page, 'new-employee');
+  await page.getByLabel('The same again').fill('a long passphrase');
+  await press(page, 'Make the request');
+  const login = await saveBy(page, 'Save the login file');
+  const request = await saveBy(page, 'Save the request');
+  await press(page, 'Close');
+  const office = await signIn(SECURITY, '#/members');
+  await office.getByLabel('Open a request file').setInputFiles(request);
+  await press(office, 'Sign: enrol');
+  await see(office, 'The member can sign in now');
+  await submitLogin(page, login, 'a long passphrase');
+  await page.locator('nav.tasks').waitFor();
 });
 
 story('an administrator issues a token for a system and ends it', async () => {

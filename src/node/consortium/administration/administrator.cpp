@@ -9,6 +9,8 @@
 #include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
+#include "node/runtime/api/typed_route.h"
+#include "node/runtime/founding/institution_card.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -49,6 +51,29 @@ struct ProposalInWords {
       FIELD(warnings, at_most(1000), "effects that are easily overlooked"),
       FIELD(objection, "against this institution's approval"),
       FIELD(has_voted, "this institution"),
+  };
+};
+
+struct CheckNewProposal {
+  static constexpr v1::Route kRoute{
+      .method = "POST",
+      .path = "/v1/governance/check",
+      .summary = "A proposal in words, with warnings, before it is signed.",
+      .roles = {Role::security_admin},
+      .retry = Retry::runs_again};
+  struct In {
+    std::string content = {};
+    std::optional<std::string> card = {};
+    FIELDS(In){
+        INPUT(content, "an encoded MembershipPropose, hexadecimal", .is_required = true),
+        INPUT(card, "the text of the card of the institution that it adds"),
+    };
+  };
+  struct Out {
+    ProposalInWords told{};
+    std::string fingerprint{};
+    FIELDS(Out){INLINE_FIELDS(told), FIELD(fingerprint, v1::kAnyLength,
+                                           "of the card, to compare by telephone; or empty")};
   };
 };
 
@@ -103,23 +128,51 @@ Result<ListedBackups> list_backups(const ApiCall& call) {
   return out;
 }
 
+Result<ProposalInWords> explain_changes(const std::vector<ApiRoute>& governance,
+                                        const ApiCall& call,
+                                        const contracts::GovernanceChanges& changes,
+                                        const contracts::PseudonymChange& pseudonyms) {
+  GovernanceView view;
+  TRY(view.answer, own_answer(governance, "/v1/governance", call));
+  std::vector<Words> sentences = words_of(changes, view);
+  for (const Words& one : words_of(pseudonyms, view)) sentences.push_back(one);
+  return ProposalInWords{std::move(sentences), strength_of(changes, view).text(),
+                         side_effects(changes, view),
+                         objection_to_vote(call.services.self, changes, view)};
+}
+
 Result<ProposalInWords> explain_proposal(const std::vector<ApiRoute>& governance,
                                          const ApiCall& call) {
   TRY(const ProposalId id, api::id_from<ProposalId>(call.path[2], "the proposal"));
   const auto proposal = ledger::read_as<contracts::ProposalState>(call.services.state(),
                                                                   contracts::keys::proposal(id));
   if (!proposal) return fail(Errc::not_found, "no such proposal");
-  GovernanceView view;
-  TRY(view.answer, own_answer(governance, "/v1/governance", call));
   const InstitutionId& self = call.services.self;
-  const auto& changes = proposal->changes;
   const auto votes = std::ranges::count(proposal->approvals, self) +
                      std::ranges::count(proposal->rejections, self);
-  std::vector<Words> sentences = words_of(changes, view);
-  for (const Words& one : words_of(proposal->pseudonyms, view)) sentences.push_back(one);
-  return ProposalInWords{std::move(sentences), strength_of(changes, view).text(),
-                         side_effects(changes, view), objection_to_vote(self, changes, view),
-                         votes > 0};
+  TRY(ProposalInWords out,
+      explain_changes(governance, call, proposal->changes, proposal->pseudonyms));
+  out.has_voted = votes > 0;
+  return out;
+}
+
+Result<CheckNewProposal::Out> check_new_proposal(const std::vector<ApiRoute>& governance,
+                                                 const ApiCall& call,
+                                                 const CheckNewProposal::In& in) {
+  TRY(const Bytes content, v1::bytes_of_hex(in.content, "content"));
+  const auto proposal = decode<contracts::MembershipPropose>(content);
+  if (!proposal) return api::bad_body("'content' is no encoded MembershipPropose");
+  CheckNewProposal::Out out;
+  if (in.card) {
+    const auto card = read_card(*in.card);
+    if (!card) return api::bad_body("'card': " + card.error().context);
+    if (proposal->changes.added != std::vector{card->institution}) {
+      return api::bad_body("'content' does not add the institution of 'card'");
+    }
+    out.fingerprint = spoken_fingerprint(card_hash(*card));
+  }
+  TRY(out.told, explain_changes(governance, call, proposal->changes, proposal->pseudonyms));
+  return out;
 }
 
 Result<MemberId> member_in_path(const ApiCall& call) {
@@ -178,6 +231,7 @@ std::vector<ApiRoute> administrator_routes(const std::vector<ApiRoute>& governan
        .retry = Retry::runs_again,
        .answer = api::members_of<ProposalInWords>(),
        .handler = api::answer(std::bind_front(explain_proposal, governance))},
+      v1::route<CheckNewProposal>(std::bind_front(check_new_proposal, governance)),
       {.method = "GET",
        .path = "/v1/members/*/suspension",
        /// `objection` is null, or says why the member should stay and whether the administrator may

@@ -6,6 +6,7 @@
 
 #include "core/clock.h"
 #include "node/consortium/administration/answer_members.h"
+#include "node/consortium/administration/attention.h"
 #include "node/runtime/base/version.h"
 
 namespace baolian::node {
@@ -16,6 +17,13 @@ using nlohmann::json;
 constexpr std::int64_t kComputerClockMaxMs = 1'000;  // between this computer and the node
 constexpr std::uint64_t kMsADay = 86'400'000;
 constexpr std::uint64_t kCertificateDays = 30;
+constexpr std::size_t kNamedPeersMax = 5;
+
+Words unnamed_peers(std::size_t count) {
+  if (count <= kNamedPeersMax) return {};
+  return words("; and {} more, which baolian node status lists", "；其余 {} 个见节点列表",
+               count - kNamedPeersMax);
+}
 
 /// The reasons of GET /readyz in Chinese.
 struct ChineseReason {
@@ -109,9 +117,9 @@ Finding examine_peers(const json& status) {
   std::size_t count = 0;
   std::size_t not_needed = 0;
   bool all_answer = true;
-  const json peers = status.value("peers", json::array());
+  const json peers = ranked_peers(status);
   for (const json& peer : peers) {
-    const bool answers = peer.value("answers", peer.value("connected", false));
+    const bool answers = peer_answers(peer);
     const std::string why = exact_text_at(
         peer, answers || exact_text_at(peer, "problem").empty() ? "no_vote_because" : "problem");
     if (answers && why.empty()) continue;
@@ -122,6 +130,7 @@ Finding examine_peers(const json& status) {
     }
     ++count;
     all_answer = all_answer && answers;
+    if (count > kNamedPeersMax) continue;
     missing +=
         fmt::format("{}{} ({}{}{})", missing.empty() ? "" : "; ", text_at(peer, "name"),
                     text_at(peer, "address"), why.empty() ? "" : ": ", input::printable(why));
@@ -139,7 +148,7 @@ Finding examine_peers(const json& status) {
   const Words found =
       words("{} of {} do not answer, or do not vote: {}",
             "{1} 个节点中有 {0} 个无应答或未参与共识：{2}", count, peers.size(), missing) +
-      others;
+      unnamed_peers(count) + others;
   if (all_answer) {
     return {"peers", found,
             Words{"the connections work; tell those institutions the reason",
@@ -271,9 +280,11 @@ Finding examine_versions(const json& status) {
                   "请安装相同版本，并重启节点"}};
   }
   std::string others;
-  for (const json& peer : status.value("peers", json::array())) {
+  std::size_t count = 0;
+  for (const json& peer : ranked_peers(status)) {
     const std::string version = exact_text_at(peer, "version");
     if (version.empty() || version == node) continue;
+    if (++count > kNamedPeersMax) continue;
     others +=
         (others.empty() ? "" : ", ") + text_at(peer, "name") + ": " + input::printable(version);
   }
@@ -281,7 +292,8 @@ Finding examine_versions(const json& status) {
   return {"versions",
           untranslated(node) +
               (others.empty() ? Words{}
-                              : Words{"; others run ", "；其他节点："} + untranslated(others)),
+                              : Words{"; others run ", "；其他节点："} + untranslated(others)) +
+              unnamed_peers(count),
           {}};
 }
 

@@ -13,7 +13,8 @@ import {
   usePages,
   wordFor,
 } from '../../core';
-import { Head, Loaded, Notice, Panel, Table } from '../../ui';
+import { ranked } from '../../core/order';
+import { FirstRows, Head, Loaded, Notice, Panel, Table } from '../../ui';
 import { said, useRefresh } from './parts';
 import { subjectWords, words } from './words';
 
@@ -63,11 +64,12 @@ const Findings = ({ findings }: { findings: Finding[] }) => (
 
 type Peer = GetAnswer<'/v1/status'>['peers'][number];
 
-const isMissed = (peer: Peer) => !peer.answers && peer.needed_as !== null;
+const isMissed = (peer: Peer) => (!peer.answers || Boolean(peer.no_vote_because)) && peer.needed_as !== null;
+const urgency = (peer: Peer) => (isMissed(peer) ? Number(!peer.validator) : 2 + Number(peer.answers));
 
-const Peers = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
+const PeerTable = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
   <Table
-    rows={[...peers].sort((a, b) => Number(isMissed(b)) - Number(isMissed(a)))}
+    rows={peers}
     rowKey={(peer) => peer.address}
     empty={words.noPeers}
     columns={[
@@ -76,8 +78,8 @@ const Peers = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
       {
         title: words.state,
         cell: (peer) => (
-          <span class={`chip ${peer.answers ? 'ok' : isMissed(peer) ? 'bad' : ''}`}>
-            {peer.answers ? words.answers : words.silent}
+          <span class={`chip ${isMissed(peer) ? 'bad' : peer.answers ? 'ok' : ''}`}>
+            {peer.answers ? (isMissed(peer) ? words.notVoting : words.answers) : words.silent}
           </span>
         ),
       },
@@ -85,6 +87,17 @@ const Peers = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
     ]}
   />
 );
+
+function Peers({ peers }: { peers: Peer[] }) {
+  const missed = peers.filter(isMissed).length;
+  return (
+    <Panel title={subjectWords.peers} aside={words.peerCounts(peers.length, peers.filter((peer) => peer.answers).length, missed)}>
+      <FirstRows of={ranked(peers, (peer) => peer.name, urgency)} atLeast={missed}>
+        {(rows) => <PeerTable peers={rows} />}
+      </FirstRows>
+    </Panel>
+  );
+}
 
 const BackgroundWork = ({ controllers }: Pick<GetAnswer<'/v1/status'>, 'controllers'>) => (
   <Table
@@ -125,9 +138,7 @@ export function NodeState() {
                 <Findings findings={[...contradictions.map(contradicted), ...findings]} />
               </Panel>
               <div class="stack">
-                <Panel title={subjectWords.peers}>
-                  <Peers peers={status.peers} />
-                </Panel>
+                <Peers peers={status.peers} />
                 <Panel title={words.backups}>
                   <Table
                     rows={backups}

@@ -32,3 +32,11 @@ export function ObjectionNote({ of, ...box }: { of: Objection; value: boolean; o
     </Notice>
   );
 }
+
+export const Changes = ({ told }: { told: { changes: Sentence[] } }) => (
+  <ul class="changes">
+    {told.changes.map((change) => (
+      <li>{said(change)}</li>
+    ))}
+  </ul>
+);

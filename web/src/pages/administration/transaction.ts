@@ -3,7 +3,7 @@
 import { useMemo } from 'preact/hooks';
 import { badInput, createClient, memberKey, notAfter, now, Problem, problemOf, type Send, useWrite } from '../../core';
 import type { Act } from '../../worker/membership';
-import { refusalWords } from './words';
+import { proposeWords, refusalWords } from './words';
 
 const TARGET = '/v1/transactions';
 const TIMEOUT_MS = 30_000;
@@ -40,7 +40,7 @@ function transactionSender(): Send {
     if (code === 'expiry_too_far') code = await deliver(await sign(SHORT_LIFE_MS));
     if (code === 'applied') return code;
     sent.delete(selected.request_id);
-    const text = refusalWords[code];
+    const text = selected.act === 'propose' && code === 'change_invalid' ? proposeWords.invalid : refusalWords[code];
     throw text ? badInput(text) : new Problem(code, `the chain refused it: ${code}`, '', 409);
   };
 }

@@ -15,9 +15,10 @@ import {
   wordFor,
 } from '../../core';
 import { Dialog, Empty, Head, Id, LinkList, Loaded, Notice, Panel, SearchField, WriteButton, WriteState } from '../../ui';
-import { forbids, ObjectionNote, said, useRefresh } from './parts';
+import { Changes, forbids, ObjectionNote, said, useRefresh } from './parts';
+import { NewProposal } from './propose';
 import { useSigning } from './transaction';
-import { outcomeWords, signVoteWords, voteWords, words } from './words';
+import { outcomeWords, proposeWords, signVoteWords, voteWords, words } from './words';
 
 type Governance = GetAnswer<'/v1/governance'>;
 type Proposal = Governance['proposals'][number];
@@ -45,14 +46,6 @@ export async function countOpenVotes() {
 
 const OutcomeChip = ({ of }: { of: Proposal }) => (
   <span class={`chip ${isOpen(of) ? 'accent' : of.outcome === 'applied' ? 'ok' : ''}`}>{wordFor(outcomeWords, of.outcome)}</span>
-);
-
-const Changes = ({ told }: { told: InWords }) => (
-  <ul class="changes">
-    {told.changes.map((change) => (
-      <li>{said(change)}</li>
-    ))}
-  </ul>
 );
 
 function Voters({ proposal, network }: { proposal: Proposal; network: Governance }) {
@@ -190,6 +183,7 @@ function OneProposal({ proposal, network, reload }: { proposal: Proposal; networ
 export function Votes({ route }: PageProps) {
   const governance = useLoad(readGovernance, []);
   const [search, setSearch] = useState('');
+  const [step, setStep] = useState<'writing' | 'proposed' | null>(null);
   useReloadOn(['proposal.'], governance.reload);
   useRefresh(governance.reload, GOVERNANCE_MS);
   const proposals = (governance.data?.proposals ?? [])
@@ -199,11 +193,24 @@ export function Votes({ route }: PageProps) {
   const shownId = useRef<string>();
   const shown = proposals.find((one) => one.proposal === (route.parts[0] ?? shownId.current)) ?? proposals[0];
   shownId.current = shown?.proposal;
+  const onProposed = () => {
+    setStep('proposed');
+    governance.reload();
+  };
   return (
     <div class="administration stack">
       <Head title={words.votes}>
         <SearchField label={words.searchProposals} onSearch={setSearch} />
+        {hasRole('security_admin') && (
+          <button type="button" class="button main" onClick={() => setStep('writing')}>
+            {proposeWords.title}
+          </button>
+        )}
       </Head>
+      {step === 'proposed' && <Notice tone="ok">{proposeWords.done}</Notice>}
+      {step === 'writing' && governance.data && (
+        <NewProposal network={governance.data} onClose={() => setStep(null)} onDone={onProposed} />
+      )}
       <Loaded of={governance}>
         {(network) =>
           shown ? (

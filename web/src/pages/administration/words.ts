@@ -36,6 +36,11 @@ export const words = defineWords({
   answers: ['在线', 'answers'],
   silent: ['无应答', 'no answer'],
   block: ['区块', 'Block'],
+  notVoting: ['未参与共识', 'does not vote'],
+  peerCounts: (all: number, answering: number, missed: number) => [
+    `共 ${all} 个，在线 ${answering} 个，需处理 ${missed} 个`,
+    `${answering} of ${all} answer · ${plural(missed, 'needs', 'need')} attention`,
+  ],
   noPeers: ['网络中只有本节点。其他机构经表决后加入。', 'This is the only node. Others join by a vote.'],
   backups: ['备份记录', 'Backups'],
   backgroundWork: ['后台任务', 'Background work'],
@@ -55,10 +60,7 @@ export const words = defineWords({
   votes: ['表决', 'Votes'],
   proposal: ['提案', 'Proposal'],
   searchProposals: ['理由、机构或提案编号', 'Reason, institution or id'],
-  noProposals: [
-    '暂无提案。有机构用 baolian gov propose 发起提案后，会自动显示。',
-    'There is no proposal. Those made with baolian gov propose appear by themselves.',
-  ],
+  noProposals: ['暂无提案。有机构发起提案后，会自动显示。', 'There is no proposal. New ones appear by themselves.'],
   older: (n: number) => [`另有 ${n} 项较早的提案未列出。`, `Not shown: ${plural(n, 'older proposal')}.`],
   proposedBy: (who: string, why: string) => [`由${who}提出。理由：${why}`, `Proposed by ${who}. Reason: ${why}`],
   whoVoted: ['表决情况', 'Who voted'],
@@ -96,8 +98,8 @@ export const words = defineWords({
   save: ['保存', 'Save'],
   openRequest: ['打开申请文件', 'Open a request file'],
   aboutRequests: [
-    '点击成员可改名或停用。申请文件由本人生成：新成员用 baolian member new，更换密钥用 baolian member new-keys。',
-    'Open a member to name or suspend it. Members make their own request files: baolian member new, or baolian member new-keys.',
+    '点击成员可改名或停用。申请文件由本人生成：新成员在登录页点击“申请账号”，更换密钥用 baolian member new-keys。',
+    'Open a member to name or suspend it. Members make their own request files: with "New employee" on the sign-in page, or baolian member new-keys.',
   ],
   noRequest: (name: string) => [
     `${name} 不是申请文件，或已损坏。请选择 .request.json 文件或更换密钥的申请。`,
@@ -116,8 +118,8 @@ export const words = defineWords({
   newKeysOf: (name: string) => [`更换密钥：${name}`, `New keys: ${name}`],
   keyBegins: ['公钥开头', 'Key begins with'],
   compareKey: [
-    '请当面或电话与申请人核对其文件中的 signing_key。',
-    "Compare it with signing_key in the member's own file, in person or by telephone.",
+    '请当面或电话与申请人核对其屏幕上的公钥开头（即申请文件中的 signing_key）。',
+    "Compare it with the member's screen, or signing_key in the member's own file, in person or by telephone.",
   ],
   stolen: ['旧密钥被盗，立即失效（否则十分钟后失效）', 'The old key was stolen: end it at once, not in ten minutes'],
   signEnrol: ['签字：按以上角色登记', 'Sign: enrol with these roles'],
@@ -135,6 +137,51 @@ export const words = defineWords({
   ],
   suspended: ['该成员已停用。', 'The member is suspended.'],
   named: ['名称已保存。', 'The name is saved.'],
+});
+
+export const changeWords = defineWords({
+  add: ['接纳新机构', 'Admit an institution'],
+  rename: ['机构更名', 'Rename an institution'],
+  suspended: ['暂停机构', 'Suspend an institution'],
+  active: ['恢复机构', 'Reinstate an institution'],
+  leaving: ['机构退出（办结现有理赔）', 'Let an institution leave'],
+  removed: ['移除机构', 'Remove an institution'],
+  move: ['变更节点地址', 'Move a node'],
+  validator: ['改为验证节点', 'Make a node a validator'],
+  observer: ['改为观察节点', 'Make a node an observer'],
+  removeNode: ['移除节点', 'Remove a node'],
+  parameter: ['调整参数', 'Set a parameter'],
+  version: ['启用下一版协议', 'Begin the next protocol version'],
+});
+
+export const proposeWords = defineWords({
+  title: ['发起提案', 'New proposal'],
+  kind: ['变更事项', 'What changes'],
+  card: ['选择机构名片文件', "Select the institution's card"],
+  parameterName: ['参数及当前值', 'Parameter and its present value'],
+  rename: ['新名称', 'New name'],
+  move: ['新地址（主机:端口）', 'New address (host:port)'],
+  parameter: ['新值（整数）', 'New value (a whole number)'],
+  reason: ['理由', 'Reason'],
+  isPublic: ['所有机构均可查看，请勿填写个人信息。', 'All institutions can read it. Write nothing about persons.'],
+  incomplete: ['请先选择变更对象。', 'First select what the change applies to.'],
+  longReason: ['理由过长，最多 66 个汉字。', 'The reason is too long: at most 200 bytes.'],
+  badValue: [
+    '填写有误：参数须为非负整数，名称最多 42 个汉字。',
+    'This value does not fit. A parameter is a whole number, and a name has at most 128 bytes.',
+  ],
+  noCard: ['这不是机构名片，请选择 .card.json 文件。', 'This is no card of an institution. Select NAME.card.json.'],
+  invalid: [
+    '此变更不符合链上规则，请检查取值及对象的当前状态。',
+    'The chain does not allow this change. Check the value and the present state.',
+  ],
+  review: ['预览提案', 'Review'],
+  fingerprint: ['名片指纹', 'Fingerprint'],
+  compare: ['签字前请与该机构电话核对指纹。', 'Compare the fingerprint with that institution by telephone before you sign.'],
+  isVote: ['本机构如有表决权，发起提案即视为赞成。', 'If your institution has a vote, proposing counts as its approval.'],
+  sign: ['签字：发起此提案', 'Sign: propose this change'],
+  back: ['返回修改', 'Back'],
+  done: ['提案已提交。', 'The proposal is on the chain.'],
 });
 
 export const tokenWords = defineWords({
@@ -218,6 +265,10 @@ export const signVoteWords = defineWords({
 
 /** The answer to a transaction has only the receipt's code, no message. */
 export const refusalWords: Record<string, string> = defineWords({
+  no_vote: ['本机构没有表决权。', 'Your institution has no vote.'],
+  institution_exists: ['该机构已在网络中。', 'This institution is in the network already.'],
+  not_leaving: ['须先表决退出或暂停，才能移除该机构。', 'An institution must leave or be suspended before it is removed.'],
+  too_many_proposals: ['未结提案过多，请先撤回一项。', 'Too many proposals are open. Withdraw one first.'],
   already_voted: ['本机构已表决，不能更改。', 'Your institution has voted already. A vote is final.'],
   proposal_closed: ['该提案已有结果，无需再表决。', 'The proposal is decided or withdrawn already.'],
   proposal_expired: ['该提案已过期，须重新发起。', 'The proposal has expired. It must be proposed again.'],

@@ -83,6 +83,7 @@ export const memberWords = defineWords({
 });
 
 export const standingWords = defineWords({
+  leaving: ['正在退出', 'now leaving'],
   suspended: ['现已暂停', 'now suspended'],
   removed: ['现已退出', 'now removed'],
 });

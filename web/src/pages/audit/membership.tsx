@@ -15,7 +15,8 @@ import {
   usePages,
   wordFor,
 } from '../../core';
-import { Head, Id, institutionKindWords, Loaded, rolesText, SearchField, Table, TextField } from '../../ui';
+import { ranked } from '../../core/order';
+import { FirstRows, Head, Id, institutionKindWords, Loaded, rolesText, SearchField, Table, TextField } from '../../ui';
 import { accessWords } from './access_words';
 import { Gaps } from './gaps';
 import { memberWords, standingWords } from './list_words';
@@ -80,6 +81,28 @@ function OneInstitution(props: Parameters<typeof Members>[0]) {
   );
 }
 
+function Institutions({ all, period, typed }: { all: Institution[]; period: Period; typed: string }) {
+  const counts = Object.entries({ ...institutionKindWords, ...standingWords })
+    .map(([name, text]) => ({ text, n: all.filter((one) => [one.standing, ...one.kinds].some((has) => has === name)).length }))
+    .filter(({ n }) => n > 0);
+  const comesFirst = (one: Institution) => (typed ? fits(typed, one.name) : !['active', 'removed'].includes(one.standing));
+  const rank = (one: Institution) => (comesFirst(one) ? 0 : one.institution === config.institution ? 1 : 2);
+  return (
+    <>
+      <div class="row">
+        {counts.map(({ text, n }) => (
+          <span class="chip">
+            {text} <b>{n}</b>
+          </span>
+        ))}
+      </div>
+      <FirstRows of={ranked(all, (one) => one.name, rank)} atLeast={typed ? all.length : all.filter(comesFirst).length}>
+        {(rows) => rows.map((one) => <OneInstitution key={one.institution + typed} of={one} period={period} typed={typed} />)}
+      </FirstRows>
+    </>
+  );
+}
+
 export function Membership() {
   const [date, setDate] = useState(today());
   const [asked, setAsked] = useState({ from: date, to: date });
@@ -104,9 +127,7 @@ export function Membership() {
         {(answer) => (
           <>
             <Gaps answer={answer} />
-            {answer.institutions.map((one) => (
-              <OneInstitution key={one.institution + typed} of={one} period={answer.period} typed={typed} />
-            ))}
+            <Institutions all={answer.institutions} period={answer.period} typed={typed} />
           </>
         )}
       </Loaded>

@@ -1,0 +1,150 @@
+import { useState } from 'preact/hooks';
+import { api, badInput, type GetAnswer, memberKey, readTextFile, shortId, useWrite } from '../../core';
+import { ranked } from '../../core/order';
+import { Dialog, Facts, FileButton, Form, Notice, Select, TextField, WriteButton, WriteState } from '../../ui';
+import type { Change } from '../../worker/proposal';
+import { Changes, forbids, ObjectionNote, said } from './parts';
+import { useSigning } from './transaction';
+import { changeWords, proposeWords, words } from './words';
+
+type Network = GetAnswer<'/v1/governance'>;
+type Kind = keyof typeof changeWords;
+type Entered = { kind: Kind; target: string; value: string; card?: File };
+type Checked = Awaited<ReturnType<typeof check>>;
+
+const REASON_BYTES_MAX = 200;
+
+function targetsOf(kind: Kind, network: Network): [label: string, options: [string, string][]] | null {
+  if (kind === 'add' || kind === 'version') return null;
+  if (kind === 'parameter')
+    return [
+      proposeWords.parameterName,
+      network.parameters.filter((one) => one.name).map((one) => [String(one.id), `${one.name} = ${one.value}`]),
+    ];
+  if (['move', 'validator', 'observer', 'removeNode'].includes(kind))
+    return [
+      words.node,
+      network.nodes.map((one) => [one.node, `${one.institution_name} · ${one.address} · ${shortId(one.node.slice(2))}`]),
+    ];
+  return [
+    words.institution,
+    network.institutions
+      .filter((one) => one.standing !== 'removed' && one.standing !== kind)
+      .map((one) => [one.institution, `${one.name} · ${shortId(one.institution)}`]),
+  ];
+}
+
+async function changeOf({ kind, target, value, card }: Entered, network: Network): Promise<Change> {
+  if (kind === 'version') return { protocol_version: network.protocol_version + 1 };
+  if (kind === 'add' && card) return { card: await readTextFile(card, 1) };
+  if (kind === 'parameter' && target) return { parameters: [{ id: Number(target), value: value.trim() }] };
+  const node = network.nodes.find((one) => one.node === target);
+  if (node && kind === 'removeNode') return { nodes_removed: [target] };
+  if (node && kind === 'move')
+    return { nodes_changed: [{ node: target, address: value.trim(), votes: ['votes', 'syncs'].includes(node.duty) }] };
+  if (node) return { nodes_changed: [{ node: target, address: node.address, votes: kind === 'validator' }] };
+  const institution = network.institutions.find((one) => one.institution === target);
+  if (!institution) throw badInput(proposeWords.incomplete);
+  if (kind === 'rename')
+    return { changed: [{ id: target, name: value.trim(), kinds: institution.kinds, region: institution.region }] };
+  return { standings: [{ id: target, standing: kind }] };
+}
+
+/** The node explains the same bytes that the worker signs later. */
+async function check(reason: string, change: Change) {
+  if (new TextEncoder().encode(reason).length > REASON_BYTES_MAX) throw badInput(proposeWords.longReason);
+  const draft = { reason, change };
+  const card = 'card' in change ? change.card : undefined;
+  const content = await memberKey.sign('proposalContent', draft);
+  if (!content) throw badInput(card === undefined ? proposeWords.badValue : proposeWords.noCard);
+  return { draft, content, told: await api.post('/v1/governance/check', { body: { content, card } }) };
+}
+
+function Review({ draft, content, told, onBack, onDone }: Checked & { onBack: () => void; onDone: () => void }) {
+  const [isConfirmed, setConfirmed] = useState(false);
+  const { write, sign } = useSigning();
+  // Another administrator may have voted, or a validator may have failed, in the meantime.
+  const checkAgain = async () => {
+    const { objection } = (await check(draft.reason, draft.change)).told;
+    if (objection && forbids(objection, isConfirmed)) throw badInput(said(objection.why));
+  };
+  return (
+    <>
+      <Changes told={told} />
+      <Facts
+        rows={[
+          [proposeWords.reason, draft.reason],
+          [proposeWords.fingerprint, told.fingerprint && <span class="mono">{told.fingerprint}</span>],
+        ]}
+      />
+      {told.fingerprint && <p>{proposeWords.compare}</p>}
+      <p>{said(told.tolerates)}</p>
+      {told.warnings.map((warning) => (
+        <Notice tone="warn">{said(warning)}</Notice>
+      ))}
+      <ObjectionNote of={told.objection} value={isConfirmed} onChange={setConfirmed} />
+      <p class="soft">{proposeWords.isVote}</p>
+      <div class="row">
+        <WriteButton
+          write={write}
+          disabled={forbids(told.objection, isConfirmed)}
+          onClick={() => sign({ act: 'propose', draft, shown: content }, onDone, checkAgain)}
+        >
+          {proposeWords.sign}
+        </WriteButton>
+        <button type="button" class="button" disabled={write.busy} onClick={onBack}>
+          {proposeWords.back}
+        </button>
+      </div>
+      <WriteState write={write} />
+    </>
+  );
+}
+
+export function NewProposal({ network, onClose, onDone }: { network: Network; onClose: () => void; onDone: () => void }) {
+  const [entered, setEntered] = useState<Entered>({ kind: 'add', target: '', value: '' });
+  const [reason, setReason] = useState('');
+  const [checked, setChecked] = useState<Checked | null>(null);
+  const write = useWrite();
+  const { kind } = entered;
+  const targets = targetsOf(kind, network);
+  const review = () => write.run(async () => setChecked(await check(reason.trim(), await changeOf(entered, network))));
+  return (
+    <Dialog title={proposeWords.title} onClose={onClose}>
+      {checked ? (
+        <Review {...checked} onBack={() => setChecked(null)} onDone={onDone} />
+      ) : (
+        <Form onSubmit={review}>
+          <Select
+            label={proposeWords.kind}
+            value={kind}
+            options={Object.entries(changeWords) as [Kind, string][]}
+            onChange={(chosen) => setEntered({ kind: chosen, target: '', value: '' })}
+          />
+          {kind === 'add' && (
+            <FileButton label={entered.card?.name ?? proposeWords.card} onFile={(card) => setEntered({ ...entered, card })} />
+          )}
+          {targets && (
+            <Select<string>
+              label={targets[0]}
+              value={entered.target}
+              options={[['', '–'], ...ranked(targets[1], ([, text]) => text)]}
+              onChange={(target) => setEntered({ ...entered, target })}
+            />
+          )}
+          {(kind === 'rename' || kind === 'move' || kind === 'parameter') && (
+            <TextField
+              label={proposeWords[kind]}
+              required
+              value={entered.value}
+              onChange={(value) => setEntered({ ...entered, value })}
+            />
+          )}
+          <TextField label={proposeWords.reason} hint={proposeWords.isPublic} required value={reason} onChange={setReason} />
+          <WriteButton write={write}>{proposeWords.review}</WriteButton>
+          <WriteState write={write} />
+        </Form>
+      )}
+    </Dialog>
+  );
+}
