@@ -8,6 +8,7 @@
 #include "cli/claims/desk_commands.h"
 #include "cli/consortium/administration_commands.h"
 #include "cli/erasure/erasure_commands.h"
+#include "cli/explorer/chain_commands.h"
 #include "cli/interfaces/feed_commands.h"
 #include "cli/interfaces/interface_commands.h"
 #include "cli/interfaces/token_commands.h"
@@ -52,6 +53,7 @@ void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
   baolian::cli::add_desk_commands(app, context);
   baolian::cli::add_catalog_commands(app, context);
   baolian::cli::add_lab_commands(app, context);
+  baolian::cli::add_chain_commands(app, context);
   baolian::cli::add_search_commands(app, context);
   baolian::cli::add_port_commands(app, context);
   CLI::App& risk = *baolian::cli::add_group(app, "risk", "Rules that flag bills and accesses");

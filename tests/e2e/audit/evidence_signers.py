@@ -153,6 +153,34 @@ def other_files_stay(net, record):
         net.cli(AUDITOR, "audit", "record", record, "--prove", notes)
 
 
+def explorer_shows_what_evidence_shows(net, claim, record):
+    def search(text, profile=AUDITOR):
+        found = net.cli(profile, "chain", "search", text)
+        while found["next_from"] is not None and not found["operations"]:
+            found = net.cli(profile, "chain", "search", text, "--from", found["next_from"])
+        return found
+
+    step = next(one for one in search(claim)["operations"] if one["kind"] == "claims.decide")
+    height, leaf = step["height"], step["leaf"]
+    block = net.cli(AUDITOR, "chain", "block", height)
+    check(step["sender_name"] == "Harbour Life" and step in block["operations"] and block["withheld"] == 0, f"{step} in {block}")
+    voters = {one.split(":")[1] for one in INSTITUTIONS if one.endswith(":vote")}
+    check(len(block["signers"]) >= 3 and set(block["signers"]) <= voters, f"signers: {block}")
+    check(net.cli(AUDITOR, "chain", "blocks", "--from", height)["blocks"][1]["hash"] == block["parent_hash"], "the newest first")
+    check(search(block["hash"])["block"] == height and step in search(step["transaction"])["operations"], "search by hash")
+    check(search(record)["operations"][0]["kind"] == "records.register", "a record begins with its registration")
+    said = net.cli(AUDITOR, "chain", "operation", height, leaf)
+    check(said["facts"] and "Harbour Life" in str(said["summary"]) and not said["title"]["zh"].isascii(), f"in words: {said}")
+    other = "insurer-b-compliance"
+    theirs = net.cli(other, "chain", "block", height)
+    check(theirs["withheld"] > 0 and step not in theirs["operations"], f"another insurer: {theirs}")
+    check(not search(claim, other)["operations"] and step not in search(step["transaction"], other)["operations"], "nor by search")
+    for code, profile, *command in (("not_authorized", other, "operation", height, leaf), ("not_found", AUDITOR, "block", 10**9),
+                                    ("bad_argument", AUDITOR, "search", "xyz")):
+        refused = net.cli(profile, "chain", *command, fine=None)
+        check(refused.get("code") == code, f"{command}: {refused}")
+
+
 def test(make, _):
     net = make(institutions=INSTITUTIONS, protocol_version=3)
     net.start()
@@ -163,6 +191,7 @@ def test(make, _):
     amounts_are_proved(net, claims[0])
     program_is_no_employee(net, claims[1])
     other_files_stay(net, record)
+    explorer_shows_what_evidence_shows(net, claims[0], record)
     golden = insured_stays.ROOT / "tests/golden/v4/network"
     for file in sorted(set(golden.glob("*.json")) - {golden / "genesis.json"}):
         net.run(net.programs.cli, "verify", file, "--genesis", golden / "genesis.json")

@@ -120,6 +120,9 @@ def test(make, options):
     stop(net, hospital)  # its newest blocks are also in memory
     net.start(hospital)
     refused(net, auditor, "feed", "--after", 1)
+    pruned = net.cli(auditor, "chain", "block", reading["height"])
+    network.check(pruned["hash"] and pruned["operation_count"] is None, f"only the header is left: {pruned}")
+    network.check(net.cli(auditor, "chain", "search", reading["record"])["lacks_blocks"], "the search says what it lacks")
     oldest = net.cli(auditor, "feed", "--after", 0, "--limit", 1)["next"]
     network.check(int(oldest.split(".")[0]) > SPAN, f"the feed begins at the oldest block here: {oldest}")
     network.check(net.cli(auditor, "overview")["complete"], "the overview counts the blocks that are here")

@@ -362,6 +362,10 @@ def routes(world):
                                              may_fail=True),
         "POST /v1/claims/*/review": Line(f"/v1/claims/{settled}/review", {"form": "2026-0119"}, (OFFICER,)),
         "GET /v1/payments": Line("/v1/payments", profiles=overseen, shows=facts("amount")),
+        "GET /v1/chain/blocks": Line("/v1/chain/blocks", profiles=(COMPLIANCE,)),
+        "GET /v1/chain/block": Line("/v1/chain/block", profiles=(COMPLIANCE,)),
+        "GET /v1/chain/search": Line(f"/v1/chain/search?text={settled}", profiles=(COMPLIANCE,)),
+        "GET /v1/chain/operation": None,  # the words of evidence; shown by tests/e2e/audit/evidence_signers.py
         "GET /v1/audit/log": Line(f"/v1/audit/log?kind=reads_by_institution&id={insurer}", profiles=(COMPLIANCE,)),
         "GET /v1/audit/evidence": Line(f"/v1/audit/evidence?kind=reads_by_institution&id={insurer}", profiles=(COMPLIANCE,)),
         # Called by decide() and withdraw(), which need a signature and a claim of their own.

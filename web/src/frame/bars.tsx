@@ -13,7 +13,7 @@ import {
   useStore,
   wordFor,
 } from '../core';
-import { Brand, canWrite, GuideLink, LanguageSwitch, readinessWords, rolesText } from '../ui';
+import { Brand, canWrite, GuideLink, Height, LanguageSwitch, readinessWords, rolesText } from '../ui';
 import { words } from './words';
 
 /** Says what is wrong and what still works. */
@@ -41,7 +41,7 @@ function BlockState() {
   if (height === undefined) return null;
   return (
     <span class={`state small optional ${isReady ? 'soft' : 'warn'}`}>
-      {words.block(count(height))} · {isReady ? words.upToDate : words.notReady}
+      <Height of={height}>{words.block(count(height))}</Height> · {isReady ? words.upToDate : words.notReady}
     </span>
   );
 }

@@ -12,6 +12,7 @@ export { counterPages } from './counter';
 export { deskPages } from './desk';
 export { emergencyPages } from './emergency';
 export { erasurePages } from './erasure';
+export { networkPages } from './explorer';
 export { flagPages } from './flags';
 export { labPages } from './lab';
 export { livePages } from './live';

@@ -1,4 +1,5 @@
 export * from './brand';
+export * from './chain_links';
 export * from './fields';
 export * from './first_rows';
 export * from './layout';

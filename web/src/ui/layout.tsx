@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
-import { shortId } from '../core';
 import { Notice } from './states';
 import { common } from './words';
 import './dialog.css';
@@ -44,12 +43,6 @@ export const Facts = ({ rows }: { rows: (readonly [name: string, value: Componen
         </div>
       ))}
   </dl>
-);
-
-export const Id = ({ of }: { of: string }) => (
-  <span class="mono" title={of}>
-    {shortId(of)}
-  </span>
 );
 
 /**

@@ -271,3 +271,23 @@ story('the browser compares a checkpoint, and does not take the word of the node
   await give(page, saved);
   await see(page, 'Rewritten: the chain is shorter');
 });
+
+story('an auditor follows a claim through the chain explorer and takes evidence', async () => {
+  const [{ claim, person }, page] = await Promise.all([history(), signIn(AUDITOR, '#/chain')]);
+  await see(page, 'Newest blocks');
+  await page.getByLabel('Height, hash or id').fill(person);
+  await ask(page);
+  await see(page, 'all 64 digits');
+  assert.ok(!page.url().includes(person));
+  await page.getByLabel('Height, hash or id').fill(claim);
+  await ask(page);
+  const [{ height, leaf }] = (await net.cli(AUDITOR, 'chain', 'search', claim)).operations;
+  await page.locator(`.explorer a[href="#/chain/${height}"]`).first().click();
+  await see(page, 'Signed by ');
+  await check(page, 'explorer-block');
+  await page.locator(`a[href="#/chain/${height}/${leaf}"]`).click();
+  await see(page, 'All facts on the chain');
+  await check(page, 'explorer-operation');
+  const file = unzipSync(readFileSync(await saveBy(page, 'Save the evidence')))['1-operation.json'];
+  assert.ok(new TextDecoder().decode(file).includes(claim));
+});

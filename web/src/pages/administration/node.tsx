@@ -14,7 +14,7 @@ import {
   wordFor,
 } from '../../core';
 import { ranked } from '../../core/order';
-import { FirstRows, Head, Loaded, Notice, Panel, Table } from '../../ui';
+import { FirstRows, Head, Height, Loaded, Notice, Panel, Table } from '../../ui';
 import { said, useRefresh } from './parts';
 import { subjectWords, words } from './words';
 
@@ -83,7 +83,7 @@ const PeerTable = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
           </span>
         ),
       },
-      { title: words.block, class: 'num', cell: ({ height }) => (height == null ? '–' : count(height)) },
+      { title: words.block, class: 'num', cell: ({ height }) => <Height of={height} /> },
     ]}
   />
 );

@@ -1,8 +1,8 @@
 // The history of a claim. A regulator can open its decisions, and the bill that came under an order.
 
 import { useState } from 'preact/hooks';
-import { api, type Client, count, dayTime, go, hasRole, isKind, link, shortId, useLoad, useWrite, wordFor } from '../../core';
-import { claimStateWords, Head, Loaded, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
+import { api, type Client, dayTime, go, hasRole, isKind, link, shortId, useLoad, useWrite, wordFor } from '../../core';
+import { claimStateWords, Head, Height, Loaded, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { chainWord } from './access_words';
 import { ClaimPicker } from './claim_search';
 import { claimWords } from './claim_words';
@@ -95,7 +95,7 @@ function History({ claim, timeline }: Awaited<ReturnType<typeof loadHistory>>) {
                   </>
                 ),
               },
-              { title: words.block, class: 'num', cell: (row) => count(row.height) },
+              { title: words.block, class: 'num', cell: (row) => <Height of={row.height} /> },
             ]}
           />
         </Panel>

@@ -1,8 +1,8 @@
 // The lists that the chain keeps about an institution.
 
 import { useState } from 'preact/hooks';
-import { api, config, count, dayTime, type GetAnswer, hasRole, useLoad, usePages, wordFor } from '../../core';
-import { common, Dialog, ErrorNote, Facts, Head, Id, Loaded, Panel, Select, Table } from '../../ui';
+import { api, config, dayTime, type GetAnswer, hasRole, useLoad, usePages, wordFor } from '../../core';
+import { common, Dialog, ErrorNote, Facts, Head, Height, Id, Loaded, Panel, Select, Table } from '../../ui';
 import { AccessAnswer } from './access_answer';
 import { chainWord } from './access_words';
 import { useClaimFilter } from './claim_search';
@@ -120,7 +120,7 @@ function Steps({ asked }: { asked: Asked }) {
               timeColumn(),
               { title: words.institution, cell: (row) => row.institution_name },
               { title: words.step, cell: (row) => chainWord('operation', row.operation) },
-              { title: words.block, class: 'num', cell: (row) => count(row.height) },
+              { title: words.block, class: 'num', cell: (row) => <Height of={row.height} /> },
               { title: kind === 'claims_of_insurer' ? words.claim : '', cell: detail },
             ]}
           />

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { api, dayTime, hasRole, listed, shortId, useLoad } from '../../core';
-import { Dialog, Facts, Loaded } from '../../ui';
+import { Dialog, Facts, Height, Loaded } from '../../ui';
 import { type Basis, basisText } from './access_words';
 import { explained } from './parts';
 import { consentWords, words } from './words';
@@ -21,7 +21,7 @@ function KeptForm({ id }: { id: string }) {
             [words.number, person],
             [consentWords.clerk, clerk && shortId(clerk)],
             [consentWords.lists, listed(lists.map((one) => `${dayTime(one.taken_ms)} ${shortId(one.taken_by)}`))],
-            [consentWords.recordedIn, height],
+            [consentWords.recordedIn, height && <Height of={height} />],
           ]}
         />
       )}

@@ -26,7 +26,7 @@ export const KeyChanges = ({ rows = [] }: { rows?: KeyChange[] }) =>
           timeColumn(),
           { title: words.who, cell: (row) => `${row.institution_name} ${row.member_name ?? row.member?.slice(0, 8) ?? ''}` },
           { title: words.what, cell: (row) => words[row.change] },
-          { title: words.key, cell: (row) => (row.key ? <Id of={row.key} /> : '–') },
+          { title: words.key, cell: (row) => (row.key ? <Id of={row.key} plain /> : '–') },
         ]}
       />
     </Panel>

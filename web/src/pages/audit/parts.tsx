@@ -20,11 +20,11 @@ import {
   today,
   useLoad,
 } from '../../core';
-import { type Column, Form, Id, Select, TextField } from '../../ui';
+import { AUDIT_ROLES, type Column, Form, Height, Id, Select, TextField } from '../../ui';
 import { accessWords } from './access_words';
 import { periodWords, words } from './words';
 
-export const AUDIT_ROLES = ['auditor', 'compliance', 'data_officer', 'audit_admin', 'lawful_access'];
+export { AUDIT_ROLES };
 export const isAuthority = () => isKind('medical_insurance', 'regulator');
 
 /** Both days are included. An empty one leaves the period open. */
@@ -125,7 +125,9 @@ export const Card = ({ title, children }: { title: string; children: ComponentCh
 export function Recorded({ height }: { height?: number }) {
   return height ? (
     <Card title={words.recorded}>
-      <p class="soft">{words.recordedAt(height)}</p>
+      <p class="soft">
+        <Height of={height}>{words.recordedAt(height)}</Height>
+      </p>
     </Card>
   ) : null;
 }

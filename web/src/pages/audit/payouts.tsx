@@ -1,8 +1,8 @@
 // What an insurer settled in a period. Its own staff sees the amounts, so the page asks only after a click.
 
 import { useState } from 'preact/hooks';
-import { amount, api, config, count, hasSettlement, isKind, money, useLoad } from '../../core';
-import { ErrorNote, Head, Loaded, Panel, Select, Table } from '../../ui';
+import { amount, api, config, hasSettlement, isKind, money, useLoad } from '../../core';
+import { ErrorNote, Head, Height, Loaded, Panel, Select, Table } from '../../ui';
 import { gapWords } from './access_words';
 import { useClaimFilter } from './claim_search';
 import { TakeEvidence } from './evidence';
@@ -75,7 +75,7 @@ function Settled({ answer }: { answer: Awaited<ReturnType<typeof askNode>> }) {
               { title: words.claim, cell: (row) => <ClaimLink id={row.claim} /> },
               { title: words.hospital, cell: (row) => row.reporter_name },
               { title: payoutWords.decision, class: 'num', cell: (row) => row.decision },
-              { title: words.block, class: 'num', cell: (row) => count(row.height) },
+              { title: words.block, class: 'num', cell: (row) => <Height of={row.height} /> },
               {
                 title: payoutWords.amount,
                 class: 'num',

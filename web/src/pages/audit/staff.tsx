@@ -41,7 +41,7 @@ type Entry = Answer['entries'][number];
 
 function subjectOf({ action, about }: Entry) {
   if (!/^[0-9a-f]{64,66}$/.test(about)) return about;
-  return /claim|letter/.test(action) ? <ClaimLink id={about} /> : <Id of={about} />;
+  return /claim|letter/.test(action) ? <ClaimLink id={about} /> : <Id of={about} plain />;
 }
 
 function proofOf({ evidence }: Entry) {

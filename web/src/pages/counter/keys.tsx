@@ -26,7 +26,7 @@ export function UnprovenKeys() {
           rowKey={(row) => row.key + row.audience}
           empty={words.noUnproven}
           columns={[
-            { title: words.key, cell: (row) => <Id of={row.key} /> },
+            { title: words.key, cell: (row) => <Id of={row.key} plain /> },
             { title: words.registeredAt, cell: (row) => dayTime(row.registered_ms) },
             { title: words.vouchedBy, cell: (row) => row.attested_by_name },
             { title: words.keyFor, cell: (row) => (row.audience === 'care' ? words.forCare : row.audience_name) },

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { api, config, dayTime, type Load, language, type PostAnswer, useLoad, wordFor } from '../../core';
-import { claimStateWords, common, Loaded, Notice, Panel, printOnly, Select, Table } from '../../ui';
+import { claimStateWords, common, Height, Loaded, Notice, Panel, printOnly, Select, Table } from '../../ui';
 import { canReview, canWithdraw, LetterText, reviewEffect } from '../person/parts';
 import { words as personWords } from '../person/words';
 import { TakePaper } from './papers';
@@ -97,7 +97,11 @@ export function Letters({ of }: { of: Load<Found> }) {
   const letter = result?.letter;
   return (
     <>
-      {result && <Notice tone="ok">{letter ? words.handedOver(letter.height, letter.more) : words.done}</Notice>}
+      {result && (
+        <Notice tone="ok">
+          {letter ? <Height of={letter.height}>{words.handedOver(letter.height, letter.more)}</Height> : words.done}
+        </Notice>
+      )}
       <Panel
         title={words.claims}
         aside={

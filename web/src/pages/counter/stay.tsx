@@ -20,7 +20,7 @@ import {
   useReloadOn,
   wordFor,
 } from '../../core';
-import { claimStateWords, Loaded, Notice, Panel, PrintButton } from '../../ui';
+import { claimStateWords, Height, Loaded, Notice, Panel, PrintButton } from '../../ui';
 import { useCurrent } from '../person/current';
 import { progressWords } from '../person/words';
 import { regionWords } from '../regions/words';
@@ -166,7 +166,9 @@ function Result({ stay, remark }: { stay: Payers; remark?: string }) {
           <button type="button" class="button main" onClick={() => serve(bill.person)}>
             {words.serve}
           </button>
-          <p class="small soft">{words.recordedIn(stay.access_height)}</p>
+          <p class="small soft">
+            <Height of={stay.access_height}>{words.recordedIn(stay.access_height)}</Height>
+          </p>
         </Panel>
       </div>
     </>

@@ -3,7 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { amount, count, currency, dayRange, listed, money, wordFor } from '../../core';
-import { Panel } from '../../ui';
+import { Height, Panel } from '../../ui';
 import { Button } from './claim_list';
 import { bearerWords, classWords, words } from './claim_words';
 import { correctionWords, kindWords } from './correction_words';
@@ -188,7 +188,9 @@ export function Shares({ look, payout }: Props) {
       ) : (
         <p class="soft">{words.selectFirst}</p>
       )}
-      <p class="small soft">{words.accessNote(count(look.access_height))}</p>
+      <p class="small soft">
+        <Height of={look.access_height}>{words.accessNote(count(look.access_height))}</Height>
+      </p>
     </Panel>
   );
 }

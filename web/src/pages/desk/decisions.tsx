@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { amount, api, count, dayTime, hasSettlement, inLanguage, money, signed, useLoad, wordFor } from '../../core';
-import { Facts, Loaded, Notice, Panel } from '../../ui';
+import { Facts, Height, Loaded, Notice, Panel } from '../../ui';
 import { ClaimFlags } from '../flags/claim_flags';
 import { Button } from './claim_list';
 import { choiceWords, words } from './claim_words';
@@ -145,7 +145,9 @@ export function Explanations({ id }: { id: string }) {
               <p class="desk-letter">{inLanguage([one.explanation_zh ?? '', one.explanation_en ?? ''])}</p>
             </Panel>
           ))}
-          <p class="small soft">{access_height ? listWords.accessAt(count(access_height)) : words.noDecision}</p>
+          <p class="small soft">
+            {access_height ? <Height of={access_height}>{listWords.accessAt(count(access_height))}</Height> : words.noDecision}
+          </p>
         </>
       )}
     </Loaded>

@@ -23,7 +23,20 @@ import {
   useWrite,
   wordFor,
 } from '../../core';
-import { type Column, common, Id, Loaded, Notice, Panel, PrintButton, Select, Table, WriteButton, WriteState } from '../../ui';
+import {
+  type Column,
+  common,
+  Height,
+  Id,
+  Loaded,
+  Notice,
+  Panel,
+  PrintButton,
+  Select,
+  Table,
+  WriteButton,
+  WriteState,
+} from '../../ui';
 import { Button, ListPage, openClaim, useFilters, useFound } from './claim_list';
 import { holdWords, listWords, paymentWords } from './list_words';
 import { allRows, type Claim } from './model';
@@ -208,7 +221,7 @@ function MonthWithAmounts({ month, state }: { month: string; state: string }) {
         <>
           <div class="row">
             <h2 class="desk-sum">{listWords.total(shown.length, money(sumOf(shown)))}</h2>
-            <span class="soft small grow">{height > 0 && listWords.accessAt(count(height))}</span>
+            <span class="soft small grow">{height > 0 && <Height of={height}>{listWords.accessAt(count(height))}</Height>}</span>
             {!compares && <Button onClick={() => setCompares(true)}>{listWords.compare}</Button>}
             <WriteButton write={saving} class="" onClick={() => saving.run(() => saveCsv(month, shown))}>
               {listWords.saveCsv}

@@ -11,7 +11,7 @@ import {
   useStore,
   wordFor,
 } from '../../core';
-import { Empty, Head, Loaded, Panel, rolesText } from '../../ui';
+import { Empty, Head, Height, Loaded, Panel, rolesText } from '../../ui';
 import { basisWords } from '../../verify/basis_words';
 import { chainWord } from '../audit/access_words';
 import { Stays } from './stays';
@@ -80,7 +80,9 @@ function Nodes({ status }: { status: GetAnswer<'/v1/status'> }) {
       <div>
         <h2>{words.institutions(new Set(nodes.map((node) => node.name)).size)}</h2>
         <p class="small soft">{trust}</p>
-        <p class="small soft">{words.certified(status.certified_height)}</p>
+        <p class="small soft">
+          <Height of={status.certified_height}>{words.certified(status.certified_height)}</Height>
+        </p>
       </div>
       <ul>
         {nodes.map((node) => (

@@ -14,7 +14,7 @@ import {
   useWrite,
   wordFor,
 } from '../../core';
-import { Facts, Form, Head, Id, Loaded, Notice, Panel, SearchField, TextField, WriteButton, WriteState } from '../../ui';
+import { Facts, Form, Head, Height, Id, Loaded, Notice, Panel, SearchField, TextField, WriteButton, WriteState } from '../../ui';
 import { FoundClaims } from '../desk/claim_list';
 import { correctionWords } from '../desk/correction_words';
 import { listWords } from '../desk/list_words';
@@ -70,7 +70,11 @@ function Sums({ policy }: { policy: Policy }) {
                 ...(sums.accumulators ?? []).map(({ id, amount_fen }) => [titleOf(id), money(amount_fen)] as const),
               ]}
             />
-            {sums.access_height != null && <p class="small soft">{words.recordedIn(sums.access_height)}</p>}
+            {sums.access_height != null && (
+              <p class="small soft">
+                <Height of={sums.access_height}>{words.recordedIn(sums.access_height)}</Height>
+              </p>
+            )}
           </>
         )
       }
@@ -150,7 +154,10 @@ export function Policies() {
   const height = found.data?.access_height;
   return (
     <div class="products stack">
-      <Head title={words.policies} note={found.data && (height ? words.recordedIn(height) : words.recordedHere)}>
+      <Head
+        title={words.policies}
+        note={found.data && (height ? <Height of={height}>{words.recordedIn(height)}</Height> : words.recordedHere)}
+      >
         <SearchField label={listWords.search} onSearch={(value) => setPerson({ value })} />
       </Head>
       {!person.value && <PolicyList />}

@@ -41,7 +41,7 @@ const RegionTable = ({ regions }: { regions: Region[] }) => (
           </>
         ),
       },
-      { title: words.chain, cell: (row) => <Id of={row.chain_id} /> },
+      { title: words.chain, cell: (row) => <Id of={row.chain_id} plain /> },
       { title: words.office, cell: (row) => row.office?.address ?? words.noOffice },
     ]}
   />
