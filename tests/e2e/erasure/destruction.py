@@ -12,7 +12,7 @@ from support import shifted_clock
 from support.network import check
 
 PAID, OPEN, REVIEWED, SHARED, LOST = (f"99999919880615{number:04}" for number in range(1, 6))
-UNFILED, STAYING = "999999198001010011", "999999198806150098"
+UNFILED, STAYING = "999999198001010011", "999999196709120030"
 ADJUSTER, OFFICER = "insurer-a-adjuster", "bureau-officer"
 DAY_S = 86400
 
