@@ -1,4 +1,4 @@
-"""Gives the network a last month. Public figures show only days and months that are over, so a new network has empty charts."""
+"""Gives the network a past of three months. Public figures show only days and months that are over, so a new network has empty charts."""
 from __future__ import annotations
 
 import datetime
@@ -17,8 +17,8 @@ from traffic import made_up_person
 
 LIBRARY = "libbaolian-shifted-clock.so"
 PRODUCT = "0000" + "5a" * 30  # the console's page of figures opens with the lowest id
-ENROLLED = [180, 120, 90]  # on each day; a row of the figures needs 10 persons
-PAYOUTS = 10  # a month with fewer is not published
+ENROLLED = [180, 120, 90]  # in each month; a row of the figures needs 10 persons
+PAYOUTS = [10, 11, 13]  # a month with fewer than 10 is not published
 
 
 class Clock:
@@ -48,7 +48,10 @@ class Past:
         """Sets the clock back: call it before the network is made."""
         self.story = story
         self.network = story.network
-        self.day = bundles.today().replace(day=1) - datetime.timedelta(days=len(ENROLLED) + 2)
+        self.days = [bundles.today()]
+        for _ in ENROLLED:
+            self.days.insert(0, self.days[0].replace(day=1) - datetime.timedelta(days=5))
+        self.day = self.days[0]
         self.clock = Clock(self.network.binaries)
         self.clock.go_to(self.day)
         self.network.environment = self.clock.environment()
@@ -90,10 +93,10 @@ class Past:
         self.network.ask(OFFICER, "policy", "enrol", "--product", product, "--person", heart_patient.PERSON,
                          "--from", self.after(0), "--to", self.after(364))
 
-    def pay(self, persons: list[str]) -> None:
+    def pay(self, persons: list[str], first_stay: int) -> None:
         claims = []
         for index, person in enumerate(persons):
-            bill = json.dumps(bundles.stay(500 + index, person, [("自费药品", 8000.0 + 1300 * index, "C")]))
+            bill = json.dumps(bundles.stay(first_stay + index, person, [("自费药品", 8000.0 + 1300 * index, "C")]))
             file = self.write("stay.json", bill.replace(bundles.today().isoformat(), self.after(0)))
             clerk = f"hospital-{'ab'[index % 2]}-registrar"
             claims += [(clerk, one["claim"]) for one in self.network.ask(clerk, "discharge", file)["discharges"][0]["claims"]]
@@ -110,10 +113,10 @@ class Past:
         self.insure_heart_patient()
         for index, count in enumerate(ENROLLED):
             if index:
-                self.day += datetime.timedelta(days=1)
+                self.day = self.days[index]
                 self.move(self.day)
             persons = self.enrol(range(1000 * index, 1000 * index + count))
-        self.pay(persons[:PAYOUTS])
+            self.pay(persons[:PAYOUTS[index]], 500 + sum(PAYOUTS[:index]))
         self.move(None)
         self.network.environment = None
-        self.story.detail(f"last month: {sum(ENROLLED)} persons were insured, and {PAYOUTS} claims paid")
+        self.story.detail(f"in the last three months, {sum(ENROLLED)} persons were insured, and {sum(PAYOUTS)} claims paid")

@@ -483,12 +483,12 @@ def main():
         return keep_discharging(network)
     story = Story(network, arguments.verbose)
     try:
-        last_month = past.Past(story)
+        earlier_months = past.Past(story)
         consoles = network.init(arguments.console_port, arguments.base_port, has_usual_ports=not arguments.once)
         kind = {"pbft": "PBFT", "raft": "Raft"}[arguments.consensus]
-        print(f"Starting 2 hospitals and 2 insurers (four {kind} validators) and the bureau, with made-up data of last month ...", flush=True)
+        print(f"Starting 2 hospitals and 2 insurers (four {kind} validators) and the bureau, with made-up data of three months ...", flush=True)
         network.start()
-        last_month.play()
+        earlier_months.play()
         if network.has_pages():
             print(f"Watch it in a browser: {consoles['bureau']}", flush=True)
         story.play()
