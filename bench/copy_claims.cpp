@@ -17,6 +17,7 @@
 #include "node/runtime/base/genesis_file.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/tables/dashboard_tables.h"
 
 namespace {
 
@@ -151,6 +152,7 @@ Result<void> copy_claims(const std::string& config_file, std::uint64_t count) {
   // The node builds its indexes at the next start, as after an upgrade.
   TRY(const auto marks, local->keys(node::kIndexedUpTo, std::nullopt, 10));
   for (const Height version : marks) local->erase(node::kIndexedUpTo, version);
+  local->erase(node::dashboard::kPosition, Height{});
   return ok();
 }
 

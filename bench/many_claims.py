@@ -54,6 +54,17 @@ def start(net: network.Network, what: str) -> None:
     print(f"{what}: the list of claims answers after {seconds:.2f} s, {peak_mib(net)} MiB", flush=True)
 
 
+def measure_dashboard(net: network.Network) -> None:
+    def ask() -> dict:
+        return net.questions.ask(net.profile(ADJUSTER), "/v1/dashboard")[0] or {}
+
+    begin = time.monotonic()
+    network.wait_for("the dashboard", 3600, lambda: ask().get("complete"), every=1)
+    print(f"the dashboard is complete {time.monotonic() - begin:.0f} s later, with {ask()['total']['claims']} claims")
+    times = [1000 * seconds_until(net, "/v1/dashboard") for _ in range(9)]
+    print(f"/v1/dashboard: median {statistics.median(times):.0f} ms, slowest {max(times):.0f} ms", flush=True)
+
+
 def measure(net: network.Network) -> None:
     for _ in range(3):
         net.stop()
@@ -75,6 +86,7 @@ def bench(make: Callable[..., network.Network], programs: argparse.Namespace) ->
     copier = pathlib.Path(programs.node).with_name("baolian_copy_claims")
     subprocess.run([copier, net.directory / "nodes" / INSURER / "node.toml", str(CLAIMS)], check=True)
     start(net, "start that builds the indexes")
+    measure_dashboard(net)
     measure(net)
 
 

@@ -48,6 +48,7 @@
 #include "node/insurance/products/pre_existing_query.h"
 #include "node/insurance/products/statistics.h"
 #include "node/insurance/products/statistics_agent.h"
+#include "node/interfaces/dashboard/totals.h"
 #include "node/interfaces/phone/person_routes.h"
 #include "node/interfaces/systems/fhir_routes.h"
 #include "node/interfaces/systems/port_programs.h"
@@ -239,6 +240,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
                              std::bind_front(&Monitor::has_caught_up, &monitor)};
   GovernanceAgent governance{services};
   AccountAgent accounts{services};
+  dashboard::Totals totals{services};
   DeadlineSweeper deadlines{services};
   StatisticsAgent statistics{services, [this] { return dispatcher.handled(); },
                              std::bind_front(&Monitor::set_problem, &monitor, "figures")};
@@ -598,6 +600,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  emergency_count_routes(),
                  insured_routes(),
                  statistics_routes(),
+                 dashboard::dashboard_routes(all.totals),
                  policy_list_routes(),
                  policy_import_routes(),
                  list_check_routes(),

@@ -7,6 +7,7 @@
 #include "cli/claims/counter_commands.h"
 #include "cli/claims/desk_commands.h"
 #include "cli/consortium/administration_commands.h"
+#include "cli/dashboard/dashboard_command.h"
 #include "cli/erasure/erasure_commands.h"
 #include "cli/explorer/chain_commands.h"
 #include "cli/interfaces/feed_commands.h"
@@ -38,6 +39,7 @@ void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
   baolian::cli::add_token_commands(app, context);
   baolian::cli::add_node_commands(app, context);
   baolian::cli::add_feed_commands(app, context);
+  baolian::cli::add_dashboard_command(app, context);
   baolian::cli::add_backup_commands(app, context);
   baolian::cli::add_emergency_commands(app, context);
   baolian::cli::add_consent_commands(app, context);

@@ -9,6 +9,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from claims import accounts
 from support import network
 from consortium import release
+from support.dashboard import counted
 from support.network import check
 
 CLERK = "hospital-a-registrar"
@@ -38,7 +39,16 @@ def correct_old_stay(net, known):
     accounts.expect(net, CLERK, "insurer-b", f"{network.bundles.today():%Y-%m}", sum_fen=-45_000, state="open")
 
 
+def count_old_claims(net, known):
+    """The older program kept no totals, so the dashboard begins with the state."""
+    year = int(known["month"][:4])
+    total = counted(net, "insurer-b-adjuster", f"?from={year - 1}-01&to={year + 1}-12")["total"]
+    claims = [one for one in net.cli("insurer-b-adjuster", "claim", "list")["claims"] if one["state"] not in ("withdrawn", "void")]
+    check(total["claims"] == len(claims) > 0 and total["automatic"] is not None, f"{len(claims)} claims: {total}")
+
+
 def go_on(net, known):
+    count_old_claims(net, known)
     correct_old_stay(net, known)
     paid = accounts.settle(net, accounts.bill_of(100, known["insured"], 8000.0))
     check(paid == 700_000, f"an opening balance of 3,000.00 counts against the limit of 10,000.00: {paid}")

@@ -9,6 +9,7 @@ from datetime import date
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import insured_stays
 from support import network
+from support.dashboard import counted, figures
 from support.network import bundles, check
 from support.settlement_network import bill, calendar, person_number
 
@@ -211,6 +212,24 @@ def months_of_payouts(scene):
     check(all(text in shown for text in ("11,445.09", "245.6 %", "in the sum of 2026-03", "2,833.52")), f"for people: {shown}")
 
 
+def months_of_dashboard(scene):
+    scene.net.equal_roots()
+    months = counted(scene.net, "bureau-compliance", f"?from=2026-01&insurer={scene.net.institution('insurer-a')}")["months"]
+    found = [figures(one, "name insured claims automatic at_counter") for one in months]
+    check(found == [("2026-01", 53, 11, 10, 10), ("2026-02", 53, 1, 1, 1), ("2026-03", 53, 9, 9, 9), ("2026-04", 53, 0, 0, 0)], f"months: {found}")
+    found = [figures(one["payouts"], "published_fen in_later_sum with_earlier_months") for one in months[:3]]
+    check(found == [(944509, False, False), (None, True, False), (200000, False, True)], f"published sums: {found}")
+    total = counted(scene.net, "bureau-compliance", "?from=2026-01")["total"]
+    check(figures(total, "stays claims") == (21, 22), f"a stay with two claims counts once: {total}")
+
+    def agrees_with_alarms():
+        alarms = scene.ask("bureau-compliance", "/v1/audit/overdue")["deadlines"]
+        late = {one["claim"] for one in alarms if one["claim"] and one["debtor"] and one["open"]}
+        return late and counted(scene.net, "bureau-compliance", "?from=2026-01")["total"]["overdue"] == len(late)
+
+    network.wait_for("the claim with the void decision is overdue", 60, agrees_with_alarms, every=0.5)
+
+
 def amounts_from_regulator(scene):
     """The regulator signs in the hospital's place, and the insurer never sends the hospital the amounts."""
     net = scene.net
@@ -240,6 +259,7 @@ def test(make, options):
         publish_shared(scene)
         days_of_persons(scene)
         months_of_payouts(scene)
+        months_of_dashboard(scene)
         amounts_from_regulator(scene)
         net.equal_roots()
     print("the figures of a shared product add up")

@@ -1,7 +1,8 @@
-"""The feed and the overview: who gets which events, waiting, clients that are stopped, and counts."""
+"""The feed, the overview and the dashboard: who gets which events, waiting, clients that are stopped, and counts."""
 
 import collections
 import concurrent.futures
+import csv
 import json
 import os
 import pathlib
@@ -15,6 +16,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import insured_stays
 from support import network
 import traffic
+from support.dashboard import counted, figures
 from support.network import bundles, check
 
 STOPS = 1000
@@ -93,6 +95,39 @@ def check_overview(net, events):
           "an insurer counts its own claims")
 
 
+def check_dashboard(net, events):
+    """Traffic.discharge() says where its first six stays go. The figures: insured, stays, claims, automatic, paid, refused."""
+    names = {net.institution(node): node for node in network.NODES}
+    city = {"total": (5, 6, 5, 4, 4, 1), "hospital-a": (None, 3, 2, 2, 2, 0), "hospital-b": (None, 3, 3, 2, 2, 1),
+            "insurer-a": (3, 3, 3, 2, 2, 0), "insurer-b": (2, 2, 2, 2, 2, 0)}
+    one_paid, one_of_two = (None, 1, 1, 1, 1, None), (None, 2, 2, 1, 1, None)
+    insurer = {"total": city["insurer-a"], "insurer-a": city["insurer-a"], "hospital-a": one_paid, "hospital-b": one_of_two}
+    hospital = {"total": city["hospital-b"], "hospital-b": city["hospital-b"], "insurer-a": one_of_two, "insurer-b": one_paid}
+    for node, query, wanted in (("insurer-a", "", insurer), ("bureau", f"?insurer={net.institution('insurer-a')}", insurer),
+                                ("hospital-b", "", hospital), ("bureau", "", city)):
+        answer = counted(net, f"{node}-system", query)
+        found = {names.get(row["institution"], "total"): figures(row) for row in [answer["total"], *answer["hospitals"], *answer["insurers"]]}
+        check(found == wanted, f"the dashboard of {node}{query}: {found}")
+    filed = {one["claim"]: one["time_ms"] for one in events if one["type"] == "claim.filed"}
+    mean = sum(one["time_ms"] - filed[one["claim"]] for one in events if one["type"] == "claim.paid") // 4
+    check(figures(answer["total"], "mean_payment_ms overdue") == (mean, 0), f"the mean is {mean}: {answer['total']}")
+
+
+def check_dashboard_command(net):
+    def text(*options):
+        return net.run(net.programs.cli, "--profile", net.profile("bureau-system"), "dashboard", *options).stdout
+
+    check(all(part in text() for part in ("80.0%", "not published yet")), "the table for people")
+    total = next(csv.DictReader(text("--csv", "--insurer", "insurer-b").splitlines()))
+    check(figures(total, "claims published payouts_note") == ("2", "", "payouts not published yet"), f"no 0 in the CSV: {total}")
+    for node, query, words in (("insurer-a", f"insurer={net.institution('insurer-b')}", "only a bureau"),
+                               ("hospital-a", f"hospital={net.institution('hospital-b')}", "only a bureau"),
+                               ("bureau", f"insurer={net.institution('hospital-a')}", "no insurer"), ("bureau", "from=2026-13", "'from'"),
+                               ("bureau", "from=2020-02&to=2020-01", "after"), ("bureau", "from=2020-01&to=2023-01", "36 months")):
+        _, error = net.questions.ask(net.profile(f"{node}-system"), f"/v1/dashboard?{query}")
+        check(error and words in error, f"{node}, {query}: {error}")
+
+
 def check_waiting(net, pool):
     began = time.monotonic()
     quiet = get(net, "/v1/feed?wait_ms=300&kinds=consent")
@@ -157,6 +192,8 @@ def test(make, _):
         check(sum(map(len, clients)) > STOPS / 2 and all(got == ids[:len(got)] for got in clients), "stopped clients miss no event")
         check_events(net, events, reports)
         check_overview(net, events)
+        check_dashboard(net, events)
+        check_dashboard_command(net)
         check_waiting(net, pool)
     check_refusals(net)
     with follow(net, events[-2]["id"]) as client:
@@ -166,7 +203,10 @@ def test(make, _):
             net.start("bureau")
             network.wait_for("the same events after a crash", 30, lambda: events_of(net)[:len(events)] == events)
             check_overview(net, events)
+            check_dashboard(net, events)
             check_other_types(net)
+            total = counted(net, "bureau-system")["total"]
+            check(figures(total, "stays claims") == (7, 5), f"a corrected stay counts once, a withdrawn claim not at all: {total}")
             check("id" in json.loads(client.stdout.readline()), "a client follows the feed through a restart")
         finally:
             client.kill()

@@ -311,6 +311,7 @@ def routes(world):
         "GET /v1/status": Line("/v1/status"),
         "GET /v1/me": Line("/v1/me"),
         "GET /v1/feed": Line("/v1/feed?after=0"),
+        "GET /v1/dashboard": Line("/v1/dashboard"),
         "GET /v1/overview": Line("/v1/overview"),
         "GET /v1/headers/*": Line("/v1/headers/1"),
         "GET /v1/checkpoint": Line("/v1/checkpoint"),

@@ -163,9 +163,13 @@ void print_statistics(const json& answer) {
     fmt::print("participation {} of {} inhabitants\n", rate_at(answer, "participation"),
                number_at(answer, "population"));
   }
-  fmt::print("premium       {}\npaid          {} in the opened months\npayout ratio  {}\n",
-             money_at(answer, "premium_fen", currency), money_at(answer, "paid_fen", currency),
-             rate_at(answer, "payout_ratio"));
+  bool is_published = false;
+  for (const auto& month : answer["months"]) is_published |= month["amount_fen"].is_number();
+  fmt::print("premium       {}\npaid          {}\npayout ratio  {}\n",
+             money_at(answer, "premium_fen", currency),
+             is_published ? money_at(answer, "paid_fen", currency) + " in the opened months"
+                          : "not published yet",
+             is_published ? rate_at(answer, "payout_ratio") : "-");
   if (!answer["persons_not_reported_since"].is_null()) {
     print_filled(answer, "counties and ages are not reported since {persons_not_reported_since}\n");
   }

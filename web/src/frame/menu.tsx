@@ -4,16 +4,16 @@ import { config, count, countsChanged, GROUPS, hasRole, isKind, link, type Page,
 import * as areas from '../pages';
 import { groupWords, words } from './words';
 
-export const allPages = Object.values<Page[]>(areas).flat();
+export const allPages = [...new Set([areas.cityPages, ...Object.values<Page[]>(areas)].flat())];
 export const isForMember = ({ roles, kinds, protocol = 0 }: Page) =>
   (!roles || hasRole(...roles)) && (!kinds || isKind(...kinds)) && config.protocol_version >= protocol;
 const pagesOf = (group: Page['group']) => allPages.filter((page) => page.group === group && isForMember(page));
 const isClerk = () => isKind('hospital', 'pharmacy') && session.value?.roles.every((role) => role === 'data_officer');
 const dailyPages = () => (isClerk() ? pagesOf('work').filter((page) => page.isDaily) : []);
 
-/** The first entry of the menu. A demonstration begins with the network. */
+/** The first entry of the menu. A demonstration begins with the city's dashboard, or else with the network. */
 export const firstPage = (isDemonstration: boolean) =>
-  (isDemonstration ? pagesOf('network') : [...dailyPages(), ...GROUPS.flatMap(pagesOf)])[0];
+  areas.cityPages.find(isForMember) ?? (isDemonstration ? pagesOf('network') : [...dailyPages(), ...GROUPS.flatMap(pagesOf)])[0];
 
 function Count({ ask }: { ask: () => Promise<number | string> }) {
   const { data, reload } = useLoad(ask, []);

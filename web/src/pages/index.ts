@@ -8,6 +8,7 @@ export { administrationPages } from './administration';
 export { auditPages } from './audit';
 // Counter and the insured person's phone
 export { counterPages } from './counter';
+export { cityPages, ownDashboardPages } from './dashboard';
 // Claims desk
 export { deskPages } from './desk';
 export { emergencyPages } from './emergency';

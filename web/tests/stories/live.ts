@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { check, net, newPage, see, signIn, story, waitFor } from '../harness';
+import { check, net, newPage, saveBy, see, signIn, story, waitFor } from '../harness';
 
 const discharge = (count: number) => net.call('support.live_stays.discharge', count);
 const payouts = async (page: Page) => Number(await page.locator('.live-count').last().innerText());
@@ -13,7 +14,7 @@ async function seeAs(page: Page, who: string, text: string | RegExp) {
 
 story('a newcomer sees a discharge become a payout, and looks at it from four sides', async () => {
   const page = await newPage({ demo: true });
-  await page.goto(net.url('bureau'));
+  await page.goto(`${net.url('bureau')}/#/live`);
   await see(page, '5 institutions, one chain');
   await discharge(5);
   await see(page, /^refused$/);
@@ -49,4 +50,19 @@ story('an insurer sees only its own claims live', async () => {
   await see(page, 'as seen by');
   assert.deepEqual(await page.locator('.live-views a').allInnerTexts(), ['an adjuster']);
   assert.doesNotMatch(await page.locator('.live-stays').innerText(), /东海人寿保险|no claim/);
+  assert.equal(await page.locator('.live-count').first().innerText(), '–');
+});
+
+story("the bureau begins with the city's dashboard, and narrows it to one insurer", async () => {
+  await discharge(2);
+  const page = await signIn('bureau-compliance');
+  const figure = (name: string) => page.locator(`[data-figure=${name}] .dashboard-figure`).innerText();
+  await waitFor('the claims are counted', async () => Number(await figure('claims')) > 0);
+  await waitFor('the payouts say that they are not published', async () => (await figure('payouts')) === 'not published yet');
+  await check(page, 'dashboard');
+  await page.getByRole('link', { name: '四明健康保险' }).click();
+  await page.locator('.head').getByText('四明健康保险').waitFor();
+  const saved = readFileSync(await saveBy(page, 'Save as CSV'), 'utf8');
+  assert.match(saved, /^insurer,四明健康保险/m);
+  assert.doesNotMatch(saved, /东海人寿保险/);
 });

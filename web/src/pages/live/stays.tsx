@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import { count, DAY_MS, type GetAnswer, timeOfDay, wordFor } from '../../core';
+import { count, DAY_MS, type GetAnswer, isKind, timeOfDay, wordFor } from '../../core';
 import { Empty } from '../../ui';
 import { type Row, rowsOf } from './rows';
 import { Views } from './views';
@@ -18,6 +18,8 @@ export function duration(ms: number): string {
 }
 
 function Counts({ overview }: { overview: Overview }) {
+  // An insurer learns of a stay only by its claim.
+  const knowsStays = isKind('hospital', 'pharmacy', 'medical_insurance', 'regulator');
   return (
     <div class="live-counts">
       <p class="soft small">
@@ -29,7 +31,7 @@ function Counts({ overview }: { overview: Overview }) {
           return (
             <div key={step}>
               <dt class="soft small">{stepWords[step]}</dt>
-              <dd class="live-count">{count(overview[step].count)}</dd>
+              <dd class="live-count">{step === 'stays' && !knowsStays ? '–' : count(overview[step].count)}</dd>
               {step !== 'stays' && median !== null && <dd class="soft small">{duration(median)}</dd>}
             </div>
           );

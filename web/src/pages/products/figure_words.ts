@@ -20,7 +20,8 @@ export const figureWords = defineWords({
   month: ['月份', 'Month'],
   claims: ['赔付件数', 'Payouts'],
   paid: ['赔付合计', 'Sum'],
-  notOpened: ['尚未公布', 'not opened yet'],
+  notOpened: ['尚未公布', 'not published yet'],
+  onlyPublished: ['赔付和赔付率不含尚未公布的月份。', 'Payout and ratio lack the months that are not published yet.'],
   openedWith: (month: string) => [`并入 ${month}`, `with ${month}`],
   noPayouts: ['尚无赔付。', 'Nothing was paid yet.'],
   notReported: (day: string) => [

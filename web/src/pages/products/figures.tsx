@@ -125,6 +125,7 @@ function OfProduct(all: Statistics) {
       <p class="figure">{text}</p>
     </div>
   );
+  const isPublished = all.months.some((row) => row.amount_fen != null);
   const classes = all.classes.map(({ name, id, version, persons }) => ({
     name: name ? nameOf(name) : String(id),
     note: termWords.versionNumber(version),
@@ -135,9 +136,10 @@ function OfProduct(all: Statistics) {
       <div class="panel totals">
         {figure(termWords.persons, count(all.persons))}
         {figure(termWords.premiumIn(currency()), all.premium_fen == null ? '–' : rounded(all.premium_fen))}
-        {figure(termWords.payoutIn(currency()), rounded(all.paid_fen))}
-        {figure(words.payoutRatio, all.payout_ratio == null ? '–' : tenthPercent(all.payout_ratio))}
+        {figure(termWords.payoutIn(currency()), isPublished ? rounded(all.paid_fen) : words.notOpened)}
+        {figure(words.payoutRatio, !isPublished || all.payout_ratio == null ? '–' : tenthPercent(all.payout_ratio))}
       </div>
+      {isPublished && all.months.some((row) => !row.opened_with) && <p class="small soft">{words.onlyPublished}</p>}
       {all.persons_not_reported_since && <Notice tone="warn">{words.notReported(all.persons_not_reported_since)}</Notice>}
       {all.payouts_not_opened_since && (
         <Notice tone={all.payouts_wait ? 'accent' : 'warn'}>

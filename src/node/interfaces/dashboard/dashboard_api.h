@@ -1,0 +1,116 @@
+/// The dashboard's request (docs/spec/dashboard.md).
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/runtime/api/typed_route.h"
+
+namespace baolian::node::v1 {
+
+struct DashboardPayouts {
+  std::optional<std::uint64_t> published_fen{};
+  bool has_unpublished = false;
+  bool in_later_sum = false;
+  bool with_earlier_months = false;
+
+  FIELDS(DashboardPayouts){
+      FIELD(published_fen, "null if no sum is published"),
+      FIELD(has_unpublished, "the sum of further payouts is not published"),
+      FIELD(in_later_sum, "further payouts were published with a later month"),
+      FIELD(with_earlier_months, "the sum includes payouts of earlier months"),
+  };
+};
+
+/// A figure is null if the node does not know it, or if it does not exist for the row.
+struct DashboardRow {
+  static constexpr std::string_view kSchema = "DashboardRow";
+  std::string name{};
+  std::optional<InstitutionId> institution{};
+  std::optional<std::uint64_t> insured{};
+  std::optional<std::uint64_t> stays{};
+  std::optional<std::uint64_t> claims{};
+  std::optional<std::uint64_t> automatic{};
+  std::optional<std::uint64_t> at_counter{};
+  std::optional<std::uint64_t> paid{};
+  std::optional<std::uint64_t> mean_payment_ms{};
+  std::optional<std::uint64_t> overdue{};
+  std::optional<std::uint64_t> refused{};
+  std::optional<DashboardPayouts> payouts{};
+  std::vector<std::uint64_t> claims_by_month{};
+
+  FIELDS(DashboardRow){
+      FIELD(name, kAnyLength, "of the month or institution"),
+      FIELD(institution, "null for a month and the total"),
+      FIELD(insured, "policies in force on the last day, at the latest today"),
+      FIELD(stays, "reported; for an insurer, those with a claim there"),
+      FIELD(claims, "filed, and neither withdrawn nor void"),
+      FIELD(automatic, "of them, decided without a person"),
+      FIELD(at_counter, "of them, settled at the counter"),
+      FIELD(paid, "of them, with a payment"),
+      FIELD(mean_payment_ms, "from filing to the first payment"),
+      FIELD(overdue, "claims for which an institution is late now"),
+      FIELD(refused, "accesses, by the institution that asked"),
+      FIELD(payouts, "null for a hospital"),
+      FIELD(claims_by_month, kAnyLength, "for each month of the row; empty if not known"),
+  };
+};
+
+struct Dashboard {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/dashboard",
+      .summary = "Insured persons, stays, claims and payouts by month, hospital and insurer.",
+      .roles = kAnyMember,
+      .retry = Retry::runs_again,
+      .allows_token = true};
+  struct In {
+    std::optional<std::string> from = {};
+    std::optional<std::string> to = {};
+    std::optional<InstitutionId> hospital = {};
+    std::optional<InstitutionId> insurer = {};
+
+    FIELDS(In){
+        INPUT(from, "the first month, such as 2027-01; default: up to 12 months"),
+        INPUT(to, "the last month; default: the present one"),
+        INPUT(hospital, "only this hospital or pharmacy"),
+        INPUT(insurer, "only this insurer"),
+    };
+  };
+  struct Out {
+    std::string from;
+    std::string to;
+    std::string currency;
+    std::optional<std::string> hospital_name;
+    std::optional<std::string> insurer_name;
+    bool complete = false;
+    bool counting = false;
+    std::optional<TimeMs> counted_until_ms;
+    std::optional<TimeMs> insured_until_ms;
+    std::optional<std::string> unread_until;
+    DashboardRow total;
+    std::vector<DashboardRow> months;
+    std::vector<DashboardRow> hospitals;
+    std::vector<DashboardRow> insurers;
+
+    FIELDS(Out){
+        FIELD(from, kAnyLength, "the first month"),
+        FIELD(to, kAnyLength, "the last month"),
+        FIELD(currency, kAnyLength, "of the payouts"),
+        FIELD(hospital_name, kAnyLength, "null for all hospitals"),
+        FIELD(insurer_name, kAnyLength, "null for all insurers"),
+        FIELD(complete, "if false, one of the next four members says why"),
+        FIELD(counting, "the node counts all stays or policies, and their figures are null"),
+        FIELD(counted_until_ms, "later blocks are not counted yet"),
+        FIELD(insured_until_ms, "later changes of policies are not counted yet"),
+        FIELD(unread_until, kAnyLength, "up to this month, `automatic` and `refused` lack blocks"),
+        FIELD(total, "of the period"),
+        FIELD(months, kAnyLength, "ascending"),
+        FIELD(hospitals, kAnyLength, "those with overdue claims first, then by name"),
+        FIELD(insurers, kAnyLength, "likewise"),
+    };
+  };
+};
+
+}  // namespace baolian::node::v1

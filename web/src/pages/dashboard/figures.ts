@@ -1,0 +1,101 @@
+// The figures of a row, as numbers and as texts. What the node does not know never becomes 0.
+
+import { count, csvText, dayTime, type GetAnswer, listed, money, plainAmount } from '../../core';
+import { duration } from '../live/stays';
+import { words } from './words';
+
+export type Answer = GetAnswer<'/v1/dashboard'>;
+export type Row = Answer['total'];
+
+const FIGURES = [
+  'insured',
+  'stays',
+  'claims',
+  'automatic',
+  'at_counter',
+  'mean_payment_ms',
+  'payouts',
+  'overdue',
+  'refused',
+] as const;
+export type Figure = (typeof FIGURES)[number];
+
+/** Those that exist for rows of one hospital, of one insurer, of both or of neither. */
+export const figuresFor = (oneHospital: boolean, oneInsurer: boolean): Figure[] =>
+  FIGURES.filter((one) => !oneHospital || !(one === 'insured' || one === 'payouts' || (one === 'refused' && oneInsurer)));
+
+const isShare = (figure: Figure) => figure === 'automatic' || figure === 'at_counter';
+
+export function numberOf(row: Row, figure: Figure): number | null {
+  if (figure === 'payouts') return row.payouts?.published_fen ?? null;
+  const value = row[figure];
+  if (value === null || !isShare(figure)) return value;
+  // Rounded down, so that 100% means all.
+  return row.claims ? Math.floor((1000 * value) / row.claims) / 10 : null;
+}
+
+export function textOf(row: Row, figure: Figure): string {
+  const value = numberOf(row, figure);
+  if (figure === 'payouts') {
+    if (value !== null) return money(value);
+    if (row.payouts?.has_unpublished) return words.notPublished;
+    return row.payouts?.in_later_sum ? words.later : words.nonePublished;
+  }
+  if (value === null) return (figure === 'mean_payment_ms' ? row.paid : row[figure]) === null ? words.unknown : '–';
+  if (figure === 'mean_payment_ms') return duration(value);
+  return isShare(figure) ? `${value.toFixed(1)}%` : count(value);
+}
+
+export function payoutNote({ payouts }: Row): string {
+  if (payouts?.published_fen == null) return '';
+  const notes = [
+    payouts.has_unpublished ? words.partly : '',
+    payouts.in_later_sum ? words.partlyLater : '',
+    payouts.with_earlier_months ? words.withEarlier : '',
+  ];
+  return listed(notes.filter(Boolean));
+}
+
+export function noteOf(row: Row, figure: Figure): string {
+  if (figure === 'payouts') return payoutNote(row);
+  if (figure === 'insured') return words.perPolicy;
+  if (!isShare(figure) && figure !== 'mean_payment_ms') return '';
+  const part = isShare(figure) ? row[figure] : row.paid;
+  return part !== null && row.claims ? words.ofClaims(part, row.claims) : '';
+}
+
+export const gapsOf = (all: Answer) =>
+  [
+    all.counting ? words.counting : '',
+    all.counted_until_ms === null ? '' : words.countedUntil(dayTime(all.counted_until_ms)),
+    all.insured_until_ms === null ? '' : words.insuredUntil(dayTime(all.insured_until_ms)),
+    all.unread_until === null ? '' : words.unread(all.unread_until),
+  ].filter(Boolean);
+
+/** The columns of `baolian dashboard --csv`. */
+export function csvOf(all: Answer): string {
+  const counts = [
+    'insured',
+    'stays',
+    'claims',
+    'automatic',
+    'at_counter',
+    'paid',
+    'mean_payment_ms',
+    'overdue',
+    'refused',
+  ] as const;
+  const lines = (by: string, rows: Row[]) =>
+    rows.map((row) => {
+      const fen = numberOf(row, 'payouts');
+      const payouts = fen === null ? ['', row.payouts ? textOf(row, 'payouts') : ''] : [plainAmount(fen), payoutNote(row)];
+      return [by, row.name, ...counts.map((one) => row[one] ?? ''), ...payouts, gapsOf(all).join(' ')];
+    });
+  return csvText([
+    ['by', 'name', ...counts, 'published', 'payouts_note', 'incomplete'],
+    ...lines('total', [all.total]),
+    ...lines('month', all.months),
+    ...lines('insurer', all.insurers),
+    ...lines('hospital', all.hospitals),
+  ]);
+}
