@@ -10,7 +10,7 @@ namespace baolian::node {
 namespace {
 
 constexpr auto kCardTimeout = std::chrono::seconds(5);
-constexpr std::size_t kCardBytesMax = 64 * 1024 * 1024;
+constexpr std::size_t kNetworkCardBytesMax = 64 * 1024 * 1024;
 
 /// All rows of one height; nothing if a block was executed in between.
 std::optional<std::vector<ProvedNode>> prove_nodes(const ledger::Chain& chain, Height& at) {
@@ -58,7 +58,8 @@ std::string network_card_to_json(const NetworkCard& card) {
 
 Result<contracts::NodesAt> read_network_card(std::string_view text,
                                              const ledger::Genesis& genesis) {
-  TRY(const ledger::Json parsed, ledger::parse_json_text(text, {.bytes_max = kCardBytesMax}));
+  TRY(const ledger::Json parsed,
+      ledger::parse_json_text(text, {.bytes_max = kNetworkCardBytesMax}));
   TRY(const NetworkCard card, ledger::from_json_form<NetworkCard>(parsed));
   const ChainId chain = ledger::chain_id_of(genesis);
   if (card.chain_id != chain) {
