@@ -2,6 +2,7 @@
 // recorded (audit/list_rights.h).
 #include <algorithm>
 #include <chrono>
+#include <functional>
 
 #include "contracts/consent/consent.h"
 #include "node/interfaces/explorer/explorer.h"
@@ -125,11 +126,12 @@ struct ChainSearch {
     }
     if (const auto policy = contracts::find_policy(state, id_cast<PolicyId>(id))) {
       // The enrolment has the pseudonym, from which the id of the policy is derived.
-      return at_time(policy->enrolled_at, policy->subject.value.view(), "policies.enrol");
+      TRY(at_time(policy->enrolled_at, policy->subject.value.view(), "policies.enrol"));
     }
     if (const auto stay = contracts::find_encounter(state, id_cast<EncounterId>(id))) {
       return at_time(stay->reported_at, id.view(), "claims.report");
     }
+    // Also for a policy: the consent of its enrolment has the same id.
     if (const auto consent = contracts::find_consent(state, id_cast<ConsentId>(id))) {
       for (const TimeMs time : {consent->given_at, consent->attested_at, consent->revoked_at}) {
         TRY(at_time(time, id.view(), "consent."));

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <memory>
 
 #include "contracts/facts.h"
 #include "ledger/evidence/evidence.h"

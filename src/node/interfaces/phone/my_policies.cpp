@@ -1,5 +1,6 @@
 /// A person's own policies, and the consent that one of them lacks.
 #include <algorithm>
+#include <functional>
 #include <map>
 
 #include "contracts/calendar.h"
