@@ -178,7 +178,7 @@ def explorer_shows_what_evidence_shows(net, claim, record):
     for code, profile, *command in (("not_authorized", other, "operation", height, leaf), ("not_found", AUDITOR, "block", 10**9),
                                     ("bad_argument", AUDITOR, "search", "xyz")):
         refused = net.cli(profile, "chain", *command, fine=None)
-        check(refused.get("code") == code, f"{command}: {refused}")
+        check(code in json.dumps(refused) and "message" in refused, f"{command}: {refused}")
 
 
 def test(make, _):

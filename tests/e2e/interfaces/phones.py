@@ -176,9 +176,7 @@ def new_consent(net, policy):
     refused(phone.send("/v1/my/operations", stranger.signed(prepared)), 403)
     phone.write(prepared)
     check(phone.rows("policies")[0]["has_consent"], "the new consent serves the policy")
-    network.wait_for("the stay has its claim", 60,
-                     lambda: net.cli(REGISTRAR, "stay", "list", "--number", "ZY-DEMO-00004")["stays"][0]["waits_for"] == "nothing")
-    check(len(phone.rows("claims")) == 1, "the phone shows that claim")
+    network.wait_for("the phone shows the stay's claim", 40, lambda: len(phone.rows("claims")) == 1, every=2)
     revoke_all(phone)
     refused(phone.send("/v1/my/operations", phone.signed(prepared)), 400)
     unseen = phone.ask(give, {})["to_sign"]

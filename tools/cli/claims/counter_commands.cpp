@@ -21,6 +21,7 @@ namespace {
 using nlohmann::json;
 
 struct CounterOptions {
+  bool allow_debit = false;
   std::string id;
   std::string person;
   std::string person_file;
@@ -267,6 +268,11 @@ Result<json> give_my_consent(ApiClient& client, const Profile& profile,
     TRY(json prepared, client.call<v1::PrepareMyConsent>(id, {}));
     prepared["request_id"] = crypto::random_id<RequestId>().hex();
     const json offer = policy.value("offer", json::object());
+    if (offer.value("allows_debit", false) && !given.allow_debit) {
+      return fail(Errc::bad_argument,
+                  "nothing was signed. This consent also lets the insurer debit a premium from a "
+                  "personal account; confirm that with --allow-debit");
+    }
     TRY(const PersonKey key, PersonKey::load(given.key.file, given.key.passphrase_file));
     TRY(json out, key.sign_and_send(client, profile, offer, prepared));
     out.update(offer);
@@ -311,7 +317,11 @@ void add_my_command(CLI::App& group, Context& context, const std::string& name, 
   auto* options = add_action<CounterOptions>(*command, context, ask, print);
   options->key.add_to(*command, "--person-key");
   command->get_option("--person-key")->required();
-  if (name == "consent") command->add_option("policy", options->id, "policy id")->required();
+  if (name == "consent") {
+    command->add_option("policy", options->id, "policy id")->required();
+    command->add_flag("--allow-debit", options->allow_debit,
+                      "also let the insurer debit an unpaid premium");
+  }
   if (!is_letter) return;
   command->add_option("claim", options->id, "claim id")->required();
   command->add_option("--language", options->language, "zh or en");
