@@ -180,7 +180,8 @@ def new_consent(net, policy):
     revoke_all(phone)
     refused(phone.send("/v1/my/operations", phone.signed(prepared)), 400)
     unseen = phone.ask(give, {})["to_sign"]
-    (added,) = net.enrol([REVOKER])
+    product = net.cli("insurer-a-adjuster", "product", "register", *network.bundles.cover())["product"]
+    (added,) = net.cli("insurer-a-registrar", "policy", "enrol", "--product", product, *network.bundles.cover(), "--person", REVOKER)["policies"]
     check(len(phone.rows("policies")) == 2, "the insurer has added a policy")
     refused(phone.send("/v1/my/operations", phone.signed(unseen)), 400)
 
