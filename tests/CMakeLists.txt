@@ -1,13 +1,16 @@
 # One Catch2 program a folder; the main function and the precompiled Catch2 come from tests/support.
-add_library(baolian_test_support STATIC support/main.cpp support/catch.cpp)
+add_library(baolian_test_support STATIC support/main.cpp support/catch.cpp support/source_folder.cpp)
 target_include_directories(baolian_test_support PUBLIC ${CMAKE_SOURCE_DIR}/tests)
 target_link_libraries(baolian_test_support PUBLIC Catch2::Catch2 baolian::core PRIVATE baolian_options)
-target_precompile_headers(baolian_test_support PRIVATE support/catch.h)  # baolian_test reuses it
+if(BAOLIAN_PRECOMPILE)
+  target_precompile_headers(baolian_test_support PRIVATE support/catch.h)  # baolian_test reuses it
+endif()
 target_compile_options(baolian_test_support PRIVATE -O0)  # as the tests: a precompiled header needs equal options
 # main.cpp includes Catch2 itself, with CATCH_CONFIG_MAIN set first.
-set_source_files_properties(support/main.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
-target_compile_definitions(baolian_test_support PUBLIC
-  BAOLIAN_SOURCE_DIR="${CMAKE_SOURCE_DIR}" BAOLIAN_BINARY_DIR="${CMAKE_BINARY_DIR}")
+set_source_files_properties(support/main.cpp support/source_folder.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+set_source_files_properties(support/source_folder.cpp PROPERTIES COMPILE_DEFINITIONS BAOLIAN_SOURCE_PATH="${CMAKE_SOURCE_DIR}")
+file(RELATIVE_PATH build_folder ${CMAKE_SOURCE_DIR} ${CMAKE_BINARY_DIR})
+target_compile_definitions(baolian_test_support PUBLIC BAOLIAN_SOURCE_DIR="." BAOLIAN_BINARY_DIR="./${build_folder}")
 
 add_subdirectory(core)
 add_subdirectory(crypto)
