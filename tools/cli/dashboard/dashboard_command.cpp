@@ -75,13 +75,13 @@ void print_dashboard_rows(const char* title, const std::vector<DashboardRow>& ro
   fmt::print(kDashboardLine, "insured", "stays", "claims", "automatic", "counter", "to payment",
              "overdue", "refused", "published " + currency, title);
   for (const DashboardRow& row : rows) {
-    const DashboardFigure fen = row.payouts ? row.payouts->published_fen : std::nullopt;
+    const bool has_sum = row.payouts && row.payouts->published_fen;
     const std::string note = dashboard_payout_note(row);
     fmt::print(kDashboardLine, dashboard_count(row.insured), dashboard_count(row.stays),
                dashboard_count(row.claims), dashboard_share(row.automatic, row.claims),
                dashboard_share(row.at_counter, row.claims), dashboard_duration(row.mean_payment_ms),
                dashboard_count(row.overdue), dashboard_count(row.refused),
-               fen ? money(*fen, currency) : "-",
+               has_sum ? money(*row.payouts->published_fen, currency) : "-",
                note.empty() ? row.name : fmt::format("{} ({})", row.name, note));
   }
 }
@@ -111,8 +111,9 @@ void print_dashboard_csv(const Dashboard::Out& all) {
           row.mean_payment_ms, row.overdue, row.refused}) {
       fmt::print(",{}", dashboard_count(one, ""));
     }
-    const DashboardFigure fen = row.payouts ? row.payouts->published_fen : std::nullopt;
-    fmt::print(",{},{},{}\r\n", fen ? csv_amount(*fen, all.currency) : "",
+    const bool has_sum = row.payouts && row.payouts->published_fen;
+    fmt::print(",{},{},{}\r\n",
+               has_sum ? csv_amount(*row.payouts->published_fen, all.currency) : "",
                csv_text(dashboard_payout_note(row)), gaps);
   };
   print("total", all.total);
