@@ -39,6 +39,7 @@ P99_MS = 3000
 STAYS_A_SECOND = 10
 QUESTIONS_MAX = 1400  # of all hospitals; an office answers 500 a day for each
 RECORDED_CLERKS = 12  # enough to keep two processors busy
+CLERK_WAITS_S = 55  # after a minute, an office lets the insurers pay by bank
 FORM = "F-1"
 Desk = tuple[Region, str]  # with the hospital
 
@@ -169,6 +170,7 @@ def measure(regions: Regions, senders: list[Region], options: argparse.Namespace
     home.net.directory.rename(home.net.root / "recorded")
     copy.rename(home.net.directory)
     home.start()
+    check(time.monotonic() - begin < CLERK_WAITS_S, "the office would take these patients for gone; lower --stays")
     visits = recorder.by_patient(persons[-options.stays:])
     print(f"the same messages from {options.clerks} clerks, only the home's nodes on this machine", flush=True)
     rate = replay(home, recorder, visits, options.clerks)
@@ -185,7 +187,7 @@ def measure(regions: Regions, senders: list[Region], options: argparse.Namespace
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--settlements", type=int, default=100, metavar="N", help="for the time at the counter (default: %(default)s)")
-    parser.add_argument("--stays", type=int, default=240, metavar="N", help="for the office's rate and costs (default: %(default)s)")
+    parser.add_argument("--stays", type=int, default=120, metavar="N", help="for the office's rate and costs (default: %(default)s)")
     parser.add_argument("--clerks", type=int, default=24, metavar="N", help="who settle these stays at once (default: %(default)s)")
     parser.add_argument("--delay", type=int, default=40, metavar="MS", help="between hospital and office, in each direction (default: %(default)s)")
     parser.add_argument("--one-validator", action="store_true", help="in each region, which leaves the office more of this machine")
