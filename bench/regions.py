@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Settlement across regions: how long a patient waits, how many stays one office settles, and what each stay costs it.
 
-Two insurers pay each bill of 60 items. The home and the first region of treatment have four validators each, and two more regions have one.
+By default, two insurers pay each bill of 60 items. The home and the first region of treatment have four validators each, and two more regions have one.
 Times are those of the requests, as the hospital's system sees them.
 For the office's rate, the home returns to a copy of its disks and gets the recorded messages again, while the other regions are stopped.
 The exit code is 1 if a target is missed."""
@@ -44,30 +44,30 @@ FORM = "F-1"
 Desk = tuple[Region, str]  # with the hospital
 
 
-def settle(desk: Desk, person: str, whole_visit: bool) -> float:
+def settle(desk: Desk, person: str, options: argparse.Namespace) -> float:
     """Milliseconds to the complete split."""
     region, clerk = desk[0], f"{desk[1]}-registrar"
     today = bundles.today().isoformat()
     bundle = bill(f"ZY-{person[-8:]}", person, {"from": today, "to": today, "invoices": [{"number": "1", "public": "30000.00", "items": ITEMS}]})
-    if whole_visit:
+    if options.whole_visit:
         region.ask(clerk, "/v1/counter/cover", {"person": {"value": person}, "region": HOME, "form": FORM})
     begin = time.monotonic()
     split = region.ask(clerk, f"/v1/counter/settle?wait_ms=30000&region={HOME}&form={FORM}", bundle)
     waited = 1000 * (time.monotonic() - begin)
-    check(split["complete"] and [one["to_hospital_fen"] > 0 for one in split["payers"]] == [True, True],
-          f"not both insurers pay at the counter: {split['region']['failure'] or split['payers']}")
+    check(split["complete"] and [one["to_hospital_fen"] > 0 for one in split["payers"]] == [True] * options.insurers,
+          f"not all insurers pay at the counter: {split['region']['failure'] or split['payers']}")
     left = region.ask(clerk, f"/v1/stays/{split['stay']}/leave", {"paid_fen": split["due_now_fen"]})
     check(left["region"]["state"] == "answered" and left["due_now_fen"] == 0, f"the office lacks the receipt: {left['region']['failure']}")
-    if whole_visit:
+    if options.whole_visit:
         printed = region.ask(clerk, f"/v1/stays/{split['stay']}/letters", {"form": FORM})
-        check(len(printed["letters"]) == 2, f"letters are missing: {printed['letters_missing']}")
+        check(len(printed["letters"]) == options.insurers, f"letters are missing: {printed['letters_missing']}")
     return waited
 
 
-def settle_all(desks: list[Desk], persons: list[str], clerks: int, whole_visit: bool) -> list[float]:
+def settle_all(desks: list[Desk], persons: list[str], clerks: int, options: argparse.Namespace) -> list[float]:
     """The hospitals take turns. A clerk begins the next stay as soon as a patient has left."""
     with ThreadPoolExecutor(clerks) as threads:
-        return list(threads.map(lambda index: settle(desks[index % len(desks)], persons[index], whole_visit), range(len(persons))))
+        return list(threads.map(lambda index: settle(desks[index % len(desks)], persons[index], options), range(len(persons))))
 
 
 def print_times(times: list[float]) -> float:
@@ -135,7 +135,7 @@ def prepare(regions: Regions, senders: list[Region], persons: list[str], recorde
                 for number in range(DIRECTORY - len(entries))]
     for one in (home, *senders):
         one.publish_directory(*entries)
-    for insurer, product in publish_examples(home, ["town", "copay"]).items():
+    for insurer, product in publish_examples(home, ["town", "copay"][:len(home.insurers)]).items():
         for first in range(0, len(persons), 1000):
             home.enrol(insurer, product, persons[first:first + 1000], bundles.today().isoformat(), (bundles.today() + timedelta(364)).isoformat())
         home.follow(OFFICE, insurer)
@@ -150,11 +150,11 @@ def measure(regions: Regions, senders: list[Region], options: argparse.Namespace
     prepare(regions, senders, persons, recorder)
     disk_before = office_disk(regions.home)
     regions.proxy.delay_s = options.delay / 1000
-    settle_all(warm_up, persons[:len(warm_up)], 1, options.whole_visit)
+    settle_all(warm_up, persons[:len(warm_up)], 1, options)
 
     clerks = min(options.clerks, len(of_first))
     print(f"{clerks} clerks in one region, {options.delay} ms in each direction, {DIRECTORY} regions in the directory", flush=True)
-    p99 = print_times(settle_all(of_first, persons[len(warm_up):-options.stays], clerks, options.whole_visit))
+    p99 = print_times(settle_all(of_first, persons[len(warm_up):-options.stays], clerks, options))
 
     home.net.stop()
     copy = shutil.copytree(home.net.directory, home.net.root / "copy")
@@ -162,7 +162,7 @@ def measure(regions: Regions, senders: list[Region], options: argparse.Namespace
     clerks = min(options.clerks, RECORDED_CLERKS)
     print(f"{clerks} clerks in {len(senders)} regions, all nodes on this machine", flush=True)
     before, begin = usage(regions), time.monotonic()
-    print_times(settle_all(of_each, persons[-options.stays:], clerks, options.whole_visit))
+    print_times(settle_all(of_each, persons[-options.stays:], clerks, options))
     print(f"  {options.stays / (time.monotonic() - begin):.1f} stays a second")
 
     for one in (*senders, home):
@@ -190,6 +190,7 @@ def main() -> int:
     parser.add_argument("--stays", type=int, default=120, metavar="N", help="for the office's rate and costs (default: %(default)s)")
     parser.add_argument("--clerks", type=int, default=24, metavar="N", help="who settle these stays at once (default: %(default)s)")
     parser.add_argument("--delay", type=int, default=40, metavar="MS", help="between hospital and office, in each direction (default: %(default)s)")
+    parser.add_argument("--insurers", type=int, default=2, choices=(1, 2), help="of each patient (default: %(default)s)")
     parser.add_argument("--one-validator", action="store_true", help="in each region, which leaves the office more of this machine")
     parser.add_argument("--whole-visit", action="store_true", help="each stay also asks for the cover and fetches the letters")
     parser.add_argument("--programs", type=Path, metavar="DIR", help="default: build/release/bin, then the other folders of build/")
@@ -201,7 +202,8 @@ def main() -> int:
     try:
         programs = programs_in(find_programs(options.programs, PROGRAMS))
         with contextlib.ExitStack() as stack:
-            regions = stack.enter_context(contextlib.closing(Regions(programs, 2, dict.fromkeys(HOSPITALS, "hospital"), all_vote=not options.one_validator)))
+            regions = stack.enter_context(contextlib.closing(
+                Regions(programs, options.insurers, dict.fromkeys(HOSPITALS, "hospital"), all_vote=not options.one_validator)))
             others = [stack.enter_context(contextlib.closing(Region(programs, code, name, 0, {HOSPITALS[0]: "hospital"})))
                       for code, name in (("420100", "Wuhan"), ("610100", "Xi'an"))]
             missed = measure(regions, [regions.away, *others], options)
