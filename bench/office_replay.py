@@ -5,6 +5,7 @@ import hashlib
 import http.client
 import http.server
 import json
+import select
 import ssl
 import subprocess
 import threading
@@ -22,6 +23,7 @@ class Recorder(http.server.ThreadingHTTPServer):
         super().__init__((LOOPBACK, 0), Relay)
         self.office_port = office_port
         self.requests: list[bytes] = []
+        self.thread = threading.local()
         key, certificate = folder / "recorder.key", folder / "recorder.pem"
         subprocess.run(["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=recorder",
                         "-keyout", str(key), "-out", str(certificate)], check=True, capture_output=True)
@@ -34,14 +36,15 @@ class Recorder(http.server.ThreadingHTTPServer):
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
     def post(self, body: bytes) -> tuple[int, bytes]:
-        """On a connection of its own, like a hospital's node."""
-        connection = http.client.HTTPSConnection(LOOPBACK, self.office_port, timeout=60, context=self.client)
-        try:
-            connection.request("POST", "/v1/regions/messages", body)
-            response = connection.getresponse()
-            return response.status, response.read()
-        finally:
-            connection.close()
+        """Each thread keeps its connection, as a hospital's node does."""
+        if not hasattr(self.thread, "connection"):
+            self.thread.connection = http.client.HTTPSConnection(LOOPBACK, self.office_port, timeout=60, context=self.client)
+        connection = self.thread.connection
+        if connection.sock and select.select([connection.sock], [], [], 0)[0]:
+            connection.close()  # the office has ended it
+        connection.request("POST", "/v1/regions/messages", body)
+        response = connection.getresponse()
+        return response.status, response.read()
 
     def by_patient(self, persons: list[str]) -> list[list[bytes]]:
         """The requests of each person's visit, in their order."""
@@ -60,6 +63,8 @@ class Recorder(http.server.ThreadingHTTPServer):
 
 class Relay(http.server.BaseHTTPRequestHandler):
     server: Recorder
+    protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True
 
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"]))

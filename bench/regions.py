@@ -82,7 +82,7 @@ def processor_ms(region: Region, nodes: list[str]) -> float:
 
 
 def usage(regions: Regions) -> dict[str, float]:
-    """So far. Each message has a connection of its own, and the bytes include TLS."""
+    """So far. The bytes include TLS."""
     proxy = regions.proxy
     return {"messages": len(proxy.seen), "kB to the office": proxy.passed["request"] / 1000, "kB from the office": proxy.passed["answer"] / 1000}
 

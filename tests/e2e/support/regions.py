@@ -25,22 +25,23 @@ LOOPBACK = "127.0.0.1"
 
 
 class Proxy:
-    """Passes TCP connections to a port of this machine. Each new connection gets one of `fates`, at random:
+    """Passes TCP connections to a port of this machine. Each message gets one of `fates`, at random:
 
     pass          everything arrives
-    cut           it ends at once
-    silent        it stays open, and nothing arrives
+    cut           its connection ends at once
+    silent        the connection stays open, and nothing arrives
     lose_answer   the request arrives, and the connection ends in place of the answer
     """
 
     REQUEST_BYTES = 2000  # more than a TLS handshake, less than any message
+    ALERT_BYTES = 50  # with which TLS ends a connection
 
     def __init__(self, port: int, seed: int = 1) -> None:
         self.port = port
         self.delay_s = 0.0  # in each direction
         self.fates: Sequence[str] = ("pass",)
         self.first: list[str] = []
-        self.seen: list[str] = []  # the fates of all connections so far
+        self.seen: list[str] = []  # the fates of all messages so far
         self.passed = {"request": 0, "answer": 0}  # bytes
         self.counting = threading.Lock()
         self.random = random.Random(seed)
@@ -64,13 +65,17 @@ class Proxy:
             with contextlib.suppress(OSError):
                 one.shutdown(socket.SHUT_RDWR)
 
+    def next_fate(self) -> str:
+        fate = self.first.pop(0) if self.first else self.random.choice(self.fates)
+        self.seen.append(fate)
+        return fate
+
     def accept(self) -> None:
         with contextlib.suppress(OSError):
             while True:
                 client = self.listener.accept()[0]
                 self.open.add(client)
-                self.seen.append(self.first.pop(0) if self.first else self.random.choice(self.fates))
-                threading.Thread(target=self.serve, args=(client, self.seen[-1]), daemon=True).start()
+                threading.Thread(target=self.serve, args=(client, self.next_fate()), daemon=True).start()
 
     def serve(self, client: socket.socket, fate: str) -> None:
         with client, contextlib.suppress(OSError):
@@ -78,10 +83,10 @@ class Proxy:
                 pass
             if fate in ("pass", "lose_answer"):
                 with socket.create_connection((LOOPBACK, self.port)) as server:
-                    self.join(client, server, fate == "lose_answer")
+                    self.join(client, server, fate)
         self.open.discard(client)
 
-    def join(self, client: socket.socket, server: socket.socket, loses_answer: bool) -> None:
+    def join(self, client: socket.socket, server: socket.socket, fate: str) -> None:
         pieces: queue.SimpleQueue = queue.SimpleQueue()
 
         def read(source: socket.socket, target: socket.socket) -> None:
@@ -94,16 +99,22 @@ class Proxy:
         for ends in ((client, server), (server, client)):
             threading.Thread(target=read, args=ends, daemon=True).start()
         sent = lost = 0
+        is_answered = False
         with contextlib.suppress(OSError):
             while lost < 700:  # the server's session tickets come before the answer
                 due, target, data = pieces.get()
                 if not data:
                     break
                 time.sleep(max(0, due - time.monotonic()))
+                if is_answered and target is server and len(data) > self.ALERT_BYTES:
+                    fate, is_answered = self.next_fate(), False
                 sent += len(data) if target is server else 0
-                if loses_answer and target is client and sent > self.REQUEST_BYTES:
+                is_answered |= target is client and sent > self.REQUEST_BYTES
+                if fate == "cut":
+                    break
+                if fate == "lose_answer" and is_answered:
                     lost += len(data)
-                else:
+                elif fate != "silent":
                     with self.counting:
                         self.passed["request" if target is server else "answer"] += len(data)
                     target.sendall(data)

@@ -21,6 +21,7 @@ constexpr std::uint32_t kNodePatienceMs = 10'000;
 /// What the office needs besides its wait for the insurers.
 constexpr std::uint32_t kOfficeWorkMs = 3'000;
 constexpr std::uint64_t kEvidenceReuseMs = kEvidenceLifeMs - 3'600'000;
+constexpr std::size_t kIdleConnectionsMax = 16;
 constexpr std::size_t kKeptRequestBytesMax = 32 << 20;
 /// Fixed, because an office can run an older program than the hospital.
 constexpr std::uint16_t kExportEvidenceVersion = 4;
@@ -36,7 +37,9 @@ Error not_sent(const Error& cause) {
 std::uint32_t patience_for(const Message& message, bool has_clerk) {
   const bool is_urgent =
       has_clerk && message.kind != MessageKind::print && message.kind != MessageKind::account;
-  return std::max(is_urgent ? kClerkPatienceMs : kNodePatienceMs, message.wait_ms + kOfficeWorkMs);
+  // In whole seconds, so that messages can share a connection.
+  const std::uint32_t wait_ms = (message.wait_ms + 999) / 1000 * 1000;
+  return std::max(is_urgent ? kClerkPatienceMs : kNodePatienceMs, wait_ms + kOfficeWorkMs);
 }
 
 }  // namespace
@@ -76,21 +79,40 @@ Result<OfficeClient::Recorded> OfficeClient::record(const ChainId& home, const M
   return Recorded{std::move(request), outcome.block_time};
 }
 
+OfficeClient::Connection OfficeClient::take_connection(const net::HttpsClientConfig& config) {
+  // Short, because a firewall may forget an idle connection without telling either end.
+  const auto oldest = std::chrono::steady_clock::now() - std::chrono::seconds(15);
+  const MutexLock hold(mutex_);
+  std::erase_if(idle_, [&](const Connection& one) { return one.idle_since < oldest; });
+  const auto found = std::ranges::find_if(idle_, [&](const Connection& one) {
+    return one.config.host == config.host && one.config.port == config.port &&
+           one.config.certificate_fingerprint == config.certificate_fingerprint &&
+           one.config.request_timeout_ms == config.request_timeout_ms;
+  });
+  if (found == idle_.end()) return {config, net::HttpsClient(config)};
+  Connection out = std::move(*found);
+  idle_.erase(found);
+  return out;
+}
+
 Result<OfficeReply> OfficeClient::post(const Region& home, const Request& request,
-                                       std::uint32_t timeout_ms) const {
+                                       std::uint32_t timeout_ms) {
   const OfficeAddress office = home.office.value_or(OfficeAddress{});
   TRY(const HostPort address, parse_host_port(office.address));
-  net::HttpsClient client({.host = address.host,
-                           .port = address.port,
-                           .certificate_fingerprint = office.fingerprint,
-                           .connect_timeout_ms = kClerkPatienceMs,
-                           .request_timeout_ms = timeout_ms,
-                           .response_bytes_max = kAnswerBytesMax});
+  Connection connection = take_connection({.host = address.host,
+                                           .port = address.port,
+                                           .certificate_fingerprint = office.fingerprint,
+                                           .connect_timeout_ms = kClerkPatienceMs,
+                                           .request_timeout_ms = timeout_ms,
+                                           .response_bytes_max = kAnswerBytesMax});
   TRY(net::HttpResponse response,
-      client.request("POST", kMessagesPath,
-                     request_body(request, ledger::genesis_to_json(services_.genesis)),
-                     {{"Content-Type", "application/json"}}));
+      connection.client.request("POST", kMessagesPath,
+                                request_body(request, ledger::genesis_to_json(services_.genesis)),
+                                {{"Content-Type", "application/json"}}));
   TRY(Answer answer, read_response(response, home, request.commitment()));
+  connection.idle_since = std::chrono::steady_clock::now();
+  const MutexLock hold(mutex_);
+  if (idle_.size() < kIdleConnectionsMax) idle_.push_back(std::move(connection));
   return OfficeReply{std::move(answer), std::move(response.body)};
 }
 

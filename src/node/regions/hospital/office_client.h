@@ -4,12 +4,15 @@
 /// Threads: safe for concurrent use, but one message of a stay at a time.
 #pragma once
 
+#include <chrono>
 #include <map>
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core/mutex.h"
+#include "net/https_client.h"
 #include "node/regions/protocol/messages.h"
 #include "node/runtime/base/services.h"
 
@@ -42,10 +45,16 @@ class OfficeClient {
     TimeMs at{};
   };
 
+  struct Connection {
+    net::HttpsClientConfig config;
+    net::HttpsClient client;
+    std::chrono::steady_clock::time_point idle_since{};
+  };
+
   Result<Recorded> record(const ChainId& home, const Message& message, Request request,
                           const std::optional<MemberId>& clerk) const;
-  Result<OfficeReply> post(const Region& home, const Request& request,
-                           std::uint32_t timeout_ms) const;
+  Result<OfficeReply> post(const Region& home, const Request& request, std::uint32_t timeout_ms);
+  Connection take_connection(const net::HttpsClientConfig& config);
   std::optional<Recorded> take_kept(const RequestKey& key, const Request& request);
   void keep(const RequestKey& key, Recorded recorded);
 
@@ -56,6 +65,8 @@ class OfficeClient {
   /// Requests that may be repeated. A lost one only costs another operation.
   std::map<RequestKey, Recorded> kept_ GUARDED_BY(mutex_);
   std::size_t kept_bytes_ GUARDED_BY(mutex_) = 0;
+  /// A new connection costs the patient two round trips, and the office a key exchange.
+  std::vector<Connection> idle_ GUARDED_BY(mutex_);
 };
 
 }  // namespace baolian::node::regions
