@@ -96,7 +96,7 @@ class Past:
     def pay(self, persons: list[str], first_stay: int) -> None:
         claims = []
         for index, person in enumerate(persons):
-            bill = json.dumps(bundles.stay(first_stay + index, person, [("自费药品", 8000.0 + 1300 * index, "C")]))
+            bill = json.dumps(bundles.stay(first_stay + index, person, [("自费药品", 8000.0 + 1300 * (index % 10), "C")]))
             file = self.write("stay.json", bill.replace(bundles.today().isoformat(), self.after(0)))
             clerk = f"hospital-{'ab'[index % 2]}-registrar"
             claims += [(clerk, one["claim"]) for one in self.network.ask(clerk, "discharge", file)["discharges"][0]["claims"]]

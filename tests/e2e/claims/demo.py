@@ -70,8 +70,8 @@ def check_running(options, place, output, console_port):
     def figures():
         return ask("bureau-auditor", "product", "statistics", past.PRODUCT)
 
-    # 10, 11 and 13 bills that rise from 8,000.00 in steps of 1,300.00, of which the product pays 20 % above 6,000.00.
-    network.wait_for("the earlier months' payouts", 60, lambda: figures()["paid_fen"] == 5988000, every=0.5)
+    # 34 bills of 8,000.00 to 19,700.00, of which the product pays 20 % above 6,000.00.
+    network.wait_for("the earlier months' payouts", 60, lambda: figures()["paid_fen"] == 4948000, every=0.5)
     network.wait_for("their charts", 60, lambda: all(len(figures()[chart]) >= 3 for chart in ("counties", "age_bands", "days")), every=0.5)
     person = re.search(r"\d{18}", output.splitlines()[-1])
     network.check(person and len(ask("hospital-a-registrar", "counter", "cover", "--person", person[0])["policies"]) == 3, "the ID number to try")

@@ -304,8 +304,22 @@ def erasure(w):
     lapsed.refused("on paper", "stay", "send", lapsed.stay, *TO_HOME)
 
 
+def death_at_the_counter(w):
+    patient, last_day = Patient(w, TOWN, INDEMNITY), w.days.today.isoformat()
+    w.pass_days(1)
+    patient.day = w.days.today.isoformat()
+    policy = expect(patient.settle(), complete=True)["payers"][1]["policy"]
+    net, registrar, file = w.home.net, f"{INDEMNITY}-registrar", w.home.net.root / "death.json"
+    net.cli(registrar, "policy", "end", policy, "--reason", "death", "--last-day", last_day, "--form", "F-1", "--output", file)
+    net.cli("bureau-officer", "policy", "approve", file)
+    net.cli(registrar, "policy", "send", file)
+    split = patient.until(patient.show, pays_fen=[BY_TOWN, 0], complete=False)
+    check("may have died" in split["payers"][0]["reason"], f"the other payout is not final: {split}")
+
+
 SCENES = [story, nothing_to_send, one_region_for_each_stay, silent_at_preview, lost_bill, lost_answer, late_insurer, corrections_in_order,
-          wrong_person, invoice_of_another_hospital, reversal_at_home, rise_at_home, losses_and_crashes, restored_hospital, monthly_money, erasure]
+          wrong_person, invoice_of_another_hospital, reversal_at_home, rise_at_home, losses_and_crashes, restored_hospital, monthly_money, erasure,
+          death_at_the_counter]
 
 if __name__ == "__main__":
     network.main(lambda _, options: play(Cities, SCENES, options), first=0)
