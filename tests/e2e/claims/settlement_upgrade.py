@@ -163,7 +163,7 @@ def death_at_first_payer(person: Person) -> None:
     check(not asks_about_death(person, "s2"), "the stay before the death is not")
     check(person.city.ask(*target)["paid_fen"] == paid, "the second payer pays no more by itself")
     claim = payer_of(person, "s3", "remainder")["claim"]
-    options = (target[0], f"/v1/claims/{claim}/options", {})
+    options: tuple[str, str, Json] = (target[0], f"/v1/claims/{claim}/options", {})
     person.city.wait("the options name the doubt", lambda: any(one["code"] == "possible_death" for one in person.city.ask(*options)["doubts"]))
     refused = person.city.net.cli(target[0], "claim", "review", claim, "--reason", "ok", fine=None)
     check("may have died" in refused.get("message", ""), f"signing needs a confirmation: {refused}")

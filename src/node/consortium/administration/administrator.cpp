@@ -5,11 +5,11 @@
 #include "formats/input/table.h"
 #include "node/consortium/administration/backup_list.h"
 #include "node/consortium/administration/objections.h"
+#include "node/consortium/administration/proposals_api.h"
 #include "node/consortium/administration/routes.h"
 #include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
-#include "node/runtime/api/typed_route.h"
 #include "node/runtime/founding/institution_card.h"
 #include "node/runtime/store/tables.h"
 
@@ -35,45 +35,6 @@ struct ListedBackups {
       FIELD(backups, at_most(api::kPageMax), "the newest first"),
       FIELD(next, "for `after`; null at the end"),
       FIELD(lacks_key_parts, "this evaluator has key parts that the newest backup lacks"),
-  };
-};
-
-struct ProposalInWords {
-  std::vector<Words> changes;
-  Words tolerates;
-  std::vector<Words> warnings;
-  std::optional<Objection> objection;
-  bool has_voted = false;
-
-  FIELDS(ProposalInWords){
-      FIELD(changes, at_most(1000), "a sentence for each"),
-      FIELD(tolerates, "validators and failures, now and afterwards"),
-      FIELD(warnings, at_most(1000), "effects that are easily overlooked"),
-      FIELD(objection, "against this institution's approval"),
-      FIELD(has_voted, "this institution"),
-  };
-};
-
-struct CheckNewProposal {
-  static constexpr v1::Route kRoute{
-      .method = "POST",
-      .path = "/v1/governance/check",
-      .summary = "A proposal in words, with warnings, before it is signed.",
-      .roles = {Role::security_admin},
-      .retry = Retry::runs_again};
-  struct In {
-    std::string content = {};
-    std::optional<std::string> card = {};
-    FIELDS(In){
-        INPUT(content, "an encoded MembershipPropose, hexadecimal", .is_required = true),
-        INPUT(card, "the text of the card of the institution that it adds"),
-    };
-  };
-  struct Out {
-    ProposalInWords told{};
-    std::string fingerprint{};
-    FIELDS(Out){INLINE_FIELDS(told), FIELD(fingerprint, v1::kAnyLength,
-                                           "of the card, to compare by telephone; or empty")};
   };
 };
 
