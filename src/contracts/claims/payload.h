@@ -152,13 +152,15 @@ enum class ProblemCode : std::uint16_t {
   catalogue_class_unreadable = 12,
   base_cost_item_added = 13,
   item_date_incomplete = 14,  ///< only in version 2 of the payload
+  possible_death = 15,        ///< set by the reporting node, since protocol version 4
 };
 constexpr auto enum_names(ProblemCode) {
   return std::to_array<std::string_view>(
       {"", "items_total_mismatch", "invoice_without_total", "no_invoice", "payment_parts_mismatch",
        "self_pay_exceeds_amount", "discharged_before_admitted", "time_without_hours",
        "diagnosis_without_code", "quantity_unreadable", "other_encounters_named", "currency_absent",
-       "catalogue_class_unreadable", "base_cost_item_added", "item_date_incomplete"});
+       "catalogue_class_unreadable", "base_cost_item_added", "item_date_incomplete",
+       "possible_death"});
 }
 
 struct Problem {

@@ -304,17 +304,37 @@ def erasure(w):
     lapsed.refused("on paper", "stay", "send", lapsed.stay, *TO_HOME)
 
 
-def death_at_the_counter(w):
-    patient, last_day = Patient(w, TOWN, INDEMNITY), w.days.today.isoformat()
-    w.pass_days(1)
-    patient.day = w.days.today.isoformat()
-    policy = expect(patient.settle(), complete=True)["payers"][1]["policy"]
-    net, registrar, file = w.home.net, f"{INDEMNITY}-registrar", w.home.net.root / "death.json"
+def record_death(w, policy, last_day):
+    net, registrar, file = w.home.net, f"{INDEMNITY}-registrar", w.home.net.root / f"death-{policy[:8]}.json"
     net.cli(registrar, "policy", "end", policy, "--reason", "death", "--last-day", last_day, "--form", "F-1", "--output", file)
     net.cli("bureau-officer", "policy", "approve", file)
     net.cli(registrar, "policy", "send", file)
+
+
+def first_stay_after_death(w, patient):
+    """The two insurers have never had a claim on one stay."""
+    patient.day = w.days.today.isoformat()
+    patient.run("counter", "settle", patient.file(), *TO_HOME, "--anyway", "--wait-ms", 20_000)
+    payer, = patient.until(patient.show, pays_fen=[None], complete=False)["payers"]
+    options = (f"{TOWN}-adjuster", f"/v1/claims/{payer['claim']}/options", {})
+    w.home.wait("the claim waits for adjusters", lambda: w.home.claim(TOWN, payer["claim"]).get("state") == "in_review")
+    check("possible_death" in [one["code"] for one in w.home.ask(*options)["doubts"]], "the adjuster learns of the death")
+
+
+def death_at_the_counter(w):
+    patient, other, last_day = Patient(w, TOWN, INDEMNITY), Patient(w, TOWN), w.days.today.isoformat()
+    ended, = w.home.enrol(INDEMNITY, w.products[INDEMNITY], [other.person], last_day, "2026-12-31")
+    w.pass_days(1)
+    patient.day = w.days.today.isoformat()
+    record_death(w, expect(patient.settle(), complete=True)["payers"][1]["policy"], last_day)
     split = patient.until(patient.show, pays_fen=[BY_TOWN, 0], complete=False)
     check("may have died" in split["payers"][0]["reason"], f"the other payout is not final: {split}")
+    leave = ("counter", "leave", patient.stay, "--paid", text(BILL - BY_TOWN))
+    patient.refused("payout_in_doubt", *leave)
+    expect(patient.run(*leave, "--anyway"), at_counter=False, complete=False)
+    record_death(w, ended, last_day)
+    w.home.follow(OFFICE, INDEMNITY)
+    first_stay_after_death(w, other)
 
 
 SCENES = [story, nothing_to_send, one_region_for_each_stay, silent_at_preview, lost_bill, lost_answer, late_insurer, corrections_in_order,

@@ -160,7 +160,8 @@ class Person:
         clerk, target = f"{stay.reporter}-registrar", f"/v1/stays/{stay.id}/leave"
 
         def receipt(paid: int) -> Json:
-            return self.city.ask(clerk, target, {"paid_fen": max(paid, 0), "paid_out_fen": max(-paid, 0), "above_bill": True, "confirm_refund": True})
+            return self.city.ask(clerk, target, {"paid_fen": max(paid, 0), "paid_out_fen": max(-paid, 0), "above_bill": True, "confirm_refund": True,
+                                                 "anyway": True})
 
         if "paid" in step:
             receipt(fen(step["paid"]))
@@ -281,7 +282,7 @@ class Person:
 
 
 def is_at_rest(split: Json) -> bool:
-    """A suspected death keeps the split open until the patient leaves."""
+    """A suspected death keeps the split open until that payer decides again."""
     reasons = [one.get("reason") or "" for one in split["payers"]]
     return split["complete"] or {"may have died" in one for one in reasons if one.startswith("not final")} == {True}
 

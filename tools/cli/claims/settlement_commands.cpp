@@ -200,7 +200,9 @@ void print_splits(const json& answer) {
 }
 
 Result<json> let_leave(Context& context, const SettleOptions& options) {
-  v1::Leave::In in{.above_bill = options.above_bill, .confirm_refund = options.confirm_refund};
+  v1::Leave::In in{.above_bill = options.above_bill,
+                   .confirm_refund = options.confirm_refund,
+                   .anyway = options.anyway};
   if (!options.paid.empty()) {
     const bool is_paid_out = options.paid.starts_with('-');
     TRY((is_paid_out ? in.paid_out_fen : in.paid_fen),
@@ -406,6 +408,8 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
                   "confirm an amount above the bill, such as a deposit");
   leave->add_flag("--confirm-refund", options->confirm_refund,
                   "confirm a refund above what is due, for a stay that another region settles");
+  leave->add_flag("--anyway", options->anyway,
+                  "let the patient go although the insured person may have died");
 
   auto* print =
       group.add_subcommand("print", "The split and the insurers' letters, for the patient");

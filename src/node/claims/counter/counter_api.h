@@ -256,7 +256,7 @@ struct Leave {
       .method = "POST",
       .path = "/v1/stays/*/leave",
       /// The receipt is `paid_fen` less `paid_out_fen`; without both, exactly what is due. The node
-      /// can refuse with `receipt_above_bill`, `receipt_missing` or `refund_differs`.
+      /// can refuse with `receipt_above_bill`, `receipt_missing`, `refund_differs` or `payout_in_doubt`.
       .summary = "Lets the patient go, and records what the patient paid or got back.",
       .roles = {Role::data_officer},
       .retry = Retry::kept_answer,
@@ -269,6 +269,7 @@ struct Leave {
     std::optional<std::uint64_t> paid_out_fen = {};
     bool above_bill = false;
     bool confirm_refund = false;
+    bool anyway = false;
 
     FIELDS(In){
         INPUT(stay, "id of the stay", .place = Place::path),
@@ -278,6 +279,7 @@ struct Leave {
               .max = contracts::kExpenseMax),
         INPUT(above_bill, "confirms a payment above the bill"),
         INPUT(confirm_refund, "confirms a refund above what is due for a stay of another region"),
+        INPUT(anyway, "lets the patient go although the insured person may have died"),
     };
   };
   using Out = Split;

@@ -188,6 +188,20 @@ Result<void> check_excess_refund(const Split& before, std::int64_t paid) {
                     "(confirm_refund in a request)");
 }
 
+/// After the patient has left, an insurer can no longer take such a payout back at the counter.
+Result<void> check_possible_death(const Split& before) {
+  const auto payer = std::ranges::find_if(
+      before.payers, [](const SplitPayer& one) { return one.reason == kMayHaveDied.en; });
+  if (!before.at_counter || payer == before.payers.end()) return ok();
+  return refuse(
+      ApiCode::payout_in_doubt,
+      "nothing was done. By another insurer's record, the insured person may have died "
+      "before the discharge, so the payout of " +
+          payer->insurer_name +
+          " can fall. Check the patient's identity and ask that insurer. To let the patient "
+          "go all the same, use --anyway (anyway in a request)");
+}
+
 /// Whether the stay has a claim on this chain, or gets one with this bill.
 bool is_filed_here(const Services& services, const EncounterId& stay, const CheckedBill& checked) {
   if (contracts::home_of_stay(services.state(), stay)) return false;
@@ -654,8 +668,10 @@ Result<Split> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
   }
   const ExportSender sender = clerk_of(call);
   TRY(const auto locked, lock_export(stay));
-  const Result<Split> before = locked ? splits_.read(stay) : Result<Split>(Split{});
-  if (!paid) {
+  const Result<Split> before =
+      locked || call.services.rules().replays_years ? splits_.read(stay) : Result<Split>(Split{});
+  if (before && !in.anyway) TRY(check_possible_death(*before));
+  if (locked && !paid) {
     if (!before) return before.error();
     if (before->is_exported()) {
       return refuse(

@@ -233,9 +233,9 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
       payer.reason_zh = "尚非最终金额，保险公司即将收回多付部分";
       is_final = false;
     }
-    if (money.is_at_counter && times && decided_before_death_record(services, one, *times, payer)) {
-      payer.reason = "not final, the insured person may have died; ask this insurer";
-      payer.reason_zh = "尚非最终金额，被保险人可能已身故，请向该保险公司核实";
+    if (times && decided_before_death_record(services, one, *times, payer)) {
+      payer.reason = kMayHaveDied.en;
+      payer.reason_zh = kMayHaveDied.zh;
       is_final = false;
     }
     out.complete = out.complete && payer.state == PayerState::agreed;

@@ -259,7 +259,7 @@ Result<bool> rises_after_death(const Services& services, const CaseFile& file,
   if (decision.outcome != Outcome::payable ||
       decision.granted() <= (standing ? standing->granted() : 0))
     return false;
-  return may_have_died_before(services, file.id, file.payload.discharged_day);
+  return may_have_died_before(services, file.id, file.payload);
 }
 
 }  // namespace
@@ -649,8 +649,7 @@ Result<void> ClaimAdjudicator::open_sums(CaseLook& look, const contracts::Member
   TRY(add_history(drafted));
   look.file = drafted.file;
   look.earlier_ruling = earlier_ruling(drafted, adjuster);
-  TRY(look.may_have_died,
-      may_have_died_before(services_, look.file.id, look.file.payload.discharged_day));
+  TRY(look.may_have_died, may_have_died_before(services_, look.file.id, look.file.payload));
   look.against_bureau = drafted.against_bureau;
   look.is_at_counter = drafted.is_at_counter;
   look.is_hospital_silent = drafted.is_hospital_silent;

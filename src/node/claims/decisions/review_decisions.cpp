@@ -232,8 +232,7 @@ Result<bool> ClaimAdjudicator::has_bill_doubt(const Draft& draft,
 Result<Proposal> ClaimAdjudicator::with_doubts(Proposal proposal, const CaseFile& file,
                                                const std::optional<contracts::Ruling>& ruling) {
   if (!ruling || ruling->verdict != contracts::ReviewDecision::accept) return proposal;
-  TRY(const bool may_have_died,
-      may_have_died_before(services_, file.id, file.payload.discharged_day));
+  TRY(const bool may_have_died, may_have_died_before(services_, file.id, file.payload));
   if (may_have_died) proposal.doubts.push_back(death_doubt());
   TRY(const Comparison comparison, compare_bill(file, /*for_program=*/false));
   if (comparison.similar.empty()) return proposal;

@@ -13,9 +13,11 @@
 #include "formats/fhir/money.h"
 #include "node/claims/counter/exported_stays.h"
 #include "node/claims/decisions/stay_ledger.h"
+#include "node/claims/discharges/bill_gate.h"
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/discharges/other_stays.h"
 #include "node/claims/discharges/stated_receipts.h"
+#include "node/claims/years/held_years.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/base/refusal.h"
@@ -208,6 +210,9 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   const std::optional<EarlierReport>& earlier = place.earlier;
   Prepared out;
   out.hashes = hashes;
+  // Only this node can link the person's policies at insurers that have never shared a stay.
+  if (death_fault(services_, payload) && !warns_of_death(payload))
+    payload.problems.push_back({contracts::ProblemCode::possible_death, 1});
   out.problems = claims::problem_texts(payload);
   out.stay = stay_without_records(contracts::encounter_id(services_.self, place.tag), payload);
   const bool is_correction = earlier && takes_corrections(services_, *earlier);

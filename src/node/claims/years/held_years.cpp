@@ -236,4 +236,15 @@ Result<bool> may_have_died_before(const Services& services, const ClaimId& claim
   return std::ranges::any_of(others, ends_before);
 }
 
+bool warns_of_death(const contracts::ClaimPayload& bill) {
+  return std::ranges::count(bill.problems, contracts::ProblemCode::possible_death,
+                            &contracts::Problem::code) > 0;
+}
+
+Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
+                                  const contracts::ClaimPayload& bill) {
+  if (services.rules().replays_years && warns_of_death(bill)) return true;
+  return may_have_died_before(services, claim, bill.discharged_day);
+}
+
 }  // namespace baolian::node

@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "contracts/claims/payload.h"
 #include "crypto/hash.h"
 #include "node/claims/years/policy_years.h"
 #include "node/runtime/store/payout_cases.h"
@@ -68,5 +69,12 @@ bool suggests_death_before(const Services& services, const PolicyId& id, std::ui
 /// does that, and the person's other insurers are not told of it.
 Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
                                   std::uint32_t day);
+
+/// Whether the hospital's node has found such an end at any insurer of the person.
+bool warns_of_death(const contracts::ClaimPayload& bill);
+
+/// Before the bill's discharge, by either source.
+Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
+                                  const contracts::ClaimPayload& bill);
 
 }  // namespace baolian::node

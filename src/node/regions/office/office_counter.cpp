@@ -283,7 +283,8 @@ Result<Answer> OfficeCounter::leave(const ApiCall& call, const AdmittedMessage& 
     return show(call, stay);
   }
   const std::int64_t paid = message.paid_fen.value_or(0);
-  v1::Leave::In in{.stay = stay.id, .above_bill = message.is_above_bill};
+  // The patient has left already.
+  v1::Leave::In in{.stay = stay.id, .above_bill = message.is_above_bill, .anyway = true};
   (paid < 0 ? in.paid_out_fen : in.paid_fen) = static_cast<std::uint64_t>(std::abs(paid));
   // A `leave` that fails may have written the receipt. From here on only its repeat is taken.
   stay.receipt_height = Height{sent.height.value - 1};

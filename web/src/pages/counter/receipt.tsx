@@ -23,12 +23,14 @@ export function useConfirmation(isRefused: boolean, typed: string | undefined, l
 export function useReceiptQuestions(code: string | undefined, typed: string | undefined) {
   const above = useConfirmation(code === 'receipt_above_bill', typed, settleWords.aboveBill);
   const refund = useConfirmation(code === 'refund_differs', typed, settleWords.excessRefund);
+  const death = useConfirmation(code === 'payout_in_doubt', '', settleWords.leaveAnyway);
   return {
-    answers: { above_bill: above.isGiven, confirm_refund: refund.isGiven },
+    answers: { above_bill: above.isGiven, confirm_refund: refund.isGiven, anyway: death.isGiven },
     question: (
       <>
         {above.question}
         {refund.question}
+        {death.question}
       </>
     ),
   };

@@ -137,6 +137,7 @@ export const settleWords = defineWords({
   paidInAll: ['患者实付总额（已扣除退款）', 'Paid by the patient in all, less refunds'],
   recordReceipt: ['登记实收金额', 'Record the receipt'],
   correctReceipt: ['更正实收金额', 'Correct the receipt'],
+  leaveAnyway: ['已核实患者身份，仍按此金额结算', 'I have checked who the patient is; settle with these amounts'],
   excessRefund: [
     '退款多于应退金额，患者可能须退回多退部分；已核对收费记录，确认无误',
     'More was paid back than was due, and the patient can owe it. I have checked the cash records',

@@ -383,5 +383,6 @@ export const problemWords = defineWords({
   currency_absent: ['金额未注明币种', 'amounts have no currency'],
   catalogue_class_unreadable: ['医保类别无法识别', 'a class cannot be read'],
   base_cost_item_added: ['差额已补记为基础费用', 'the difference was added as base cost'],
+  possible_death: ['被保险人可能在出院日前已身故', 'the person may have died before the discharge'],
   item_date_incomplete: ['项目日期不完整', 'the date of an item has no day'],
 });
