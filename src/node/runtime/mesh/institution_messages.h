@@ -16,6 +16,16 @@
 
 namespace baolian::node {
 
+/// Further first bytes, from 0x40 to 0xBF. Released nodes would give them to their replica, so the
+/// mesh wraps these messages in a LongMessagePart that those nodes ignore.
+enum WrappedMessageKind : std::uint8_t {
+  kPersonListRequest = 0x40,
+  kPersonListReply = 0x41,
+  kPersonAnswerRequest = 0x42,
+  kPersonAnswerReply = 0x43,
+};
+constexpr bool is_wrapped_kind(std::uint8_t kind) { return kind >= 0x40 && kind <= 0xBF; }
+
 /// A part of a canonical vault::Delivery, which can be larger than a frame.
 struct DeliveryPart {
   static constexpr std::uint32_t kPartBytesMax = 1024 * 1024;
@@ -39,6 +49,8 @@ struct DeliveryPart {
 struct LongMessagePart {
   static constexpr std::uint32_t kPartBytesMax = 1024 * 1024;
   static constexpr std::uint16_t kPartsMax = 8;
+  /// The index of a whole wrapped message. With 0, a node would drop the pieces that it collects.
+  static constexpr std::uint16_t kWhole = 0xFFFF;
   Version<kLongMessagePart> version;
   std::uint64_t number = 0;  ///< of the message, on this connection
   std::uint16_t index = 0;

@@ -83,12 +83,14 @@ bool is_for_replica(BytesView message) {
 /// in their order.
 bool is_bulk(BytesView message) {
   return message.size() > kBulkBytes &&
-         (message.front() >= kDeliveryPart || message.front() == kChunkPart);
+         (message.front() >= kDeliveryPart || message.front() == kChunkPart ||
+          is_wrapped_kind(message.front()));
 }
 
 /// The message as one frame, or in pieces if it is larger than one.
 std::vector<net::Frame> frames_of(Bytes message, std::uint64_t number) {
-  if (message.size() <= net::kFrameBytesMax) {
+  const bool is_wrapped = !message.empty() && is_wrapped_kind(message.front());
+  if (!is_wrapped && message.size() <= net::kFrameBytesMax) {
     return {std::make_shared<const Bytes>(std::move(message))};
   }
   constexpr std::size_t kSize = LongMessagePart::kPartBytesMax;
@@ -96,6 +98,11 @@ std::vector<net::Frame> frames_of(Bytes message, std::uint64_t number) {
   LongMessagePart piece;
   piece.number = number;
   piece.count = static_cast<std::uint16_t>((message.size() + kSize - 1) / kSize);
+  if (is_wrapped && piece.count == 1) {
+    piece.index = LongMessagePart::kWhole;
+    piece.bytes = std::move(message);
+    return {std::make_shared<const Bytes>(encode(piece))};
+  }
   for (; piece.index < piece.count; ++piece.index) {
     const BytesView rest = BytesView(message).subspan(piece.index * kSize);
     piece.bytes = to_bytes(rest.first(std::min(rest.size(), kSize)));
@@ -366,6 +373,13 @@ void MeshTransport::send_to_institution(const InstitutionId& institution, Bytes 
 /// Pieces in another order, or of a message that began before the connection, are dropped. The
 /// sender repeats what is not answered.
 void MeshTransport::add_piece(ReplicaId peer, const LongMessagePart& piece) {
+  if (piece.index == LongMessagePart::kWhole) {
+    const auto senders = known();
+    if (!piece.bytes.empty() && is_wrapped_kind(piece.bytes.front()) && peer < senders->size()) {
+      on_message_((*senders)[peer].institution, piece.bytes);
+    }
+    return;
+  }
   LongMessage& message = links_[peer].message;
   if (piece.index == 0) message = {piece.number, 0, {}};
   const bool is_next = piece.number == message.number && piece.index == message.pieces &&
