@@ -263,6 +263,7 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   TRY(read_period(stay, options, discharge));
   TRY(payload.person,
       read_person(*patient, options.person_id_systems, format_civil_day(payload.admitted_day)));
+  discharge.patient_name = read_patient_name(*patient);
   TRY(payload.department, department_of(encounter));
 
   StayContext context{bundle,

@@ -73,7 +73,14 @@ struct Discharge {
   std::vector<std::string> calls = {};
   /// The most that these calls left to the patient at any time, with settlements since cancelled.
   std::uint64_t highest_receipt = 0;
+  std::string patient_name = {};  ///< as shown_name() gives it; empty if the file has none
 };
+
+inline constexpr std::uint32_t kPatientNameBytesMax = 192;
+
+/// A name for screens and letters: one line, without characters that control a terminal or the
+/// direction of text. One above kPatientNameBytesMax ends with "…". Requires: UTF-8.
+std::string shown_name(std::string_view written);
 
 /// A stay that cannot be reported.
 struct SkippedStay {

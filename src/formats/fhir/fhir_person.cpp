@@ -1,8 +1,10 @@
 #include "formats/fhir/fhir_person.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/normalized_text.h"
+#include "formats/fhir/fhir.h"
 #include "formats/fhir/person_number.h"
 #include "vault/subject_keys.h"
 
@@ -69,7 +71,67 @@ Result<std::string> usable_number(const std::string& value, const std::string& s
   return read.error();
 }
 
+std::string name_part(const JsonNode* node) {
+  return node != nullptr && node->kind == JsonNode::Kind::text ? shown_name(node->text) : "";
+}
+
+std::string whole_name(const JsonNode& name) {
+  if (std::string text = name_part(name.find("text")); !text.empty()) return text;
+  const std::string family = name_part(name.find("family"));
+  const bool is_chinese = family >= "\u3400";
+  std::string given;
+  for (const JsonNode& one : name.items_of("given"))
+    given += name_part(&one) + (is_chinese ? "" : " ");
+  return shown_name(is_chinese ? family + given : given + family);
+}
+
+/// Spaces, control characters and marks of direction. UTF-8 sorts as its code points do.
+bool is_gap_in_name(std::string_view character) {
+  const auto in = [&](std::string_view prefix, unsigned first, unsigned last) {
+    const auto end = static_cast<unsigned char>(character.back());
+    return character.starts_with(prefix) && first <= end && end <= last;
+  };
+  return character <= " " || (character >= "\x7F" && character <= "\u00A0") ||
+         in("\xE2\x80", 0x80, 0x8F) || in("\xE2\x80", 0xA8, 0xAF) || in("\xE2\x81", 0x9F, 0xAF) ||
+         character == "\u3000" || character == "\uFEFF";
+}
+
 }  // namespace
+
+std::string shown_name(std::string_view written) {
+  constexpr std::string_view kCut = "…";
+  std::string out;
+  std::size_t with_room = 0;  // for kCut
+  bool has_gap = false;
+  while (!written.empty()) {
+    std::size_t size = 1;
+    while (size < written.size() && (static_cast<unsigned char>(written[size]) & 0xC0U) == 0x80U)
+      ++size;
+    const std::string_view character = written.substr(0, size);
+    written.remove_prefix(size);
+    if (is_gap_in_name(character)) {
+      has_gap = !out.empty();
+      continue;
+    }
+    if (std::exchange(has_gap, false)) out += ' ';
+    out += character;
+    if (out.size() > kPatientNameBytesMax) return out.substr(0, with_room).append(kCut);
+    if (out.size() + kCut.size() <= kPatientNameBytesMax) with_room = out.size();
+  }
+  return out;
+}
+
+std::string read_patient_name(const BundleEntry& patient) {
+  std::string usual;
+  for (const JsonNode& one : patient.resource->items_of("name")) {
+    if (member_in(one.find("period"), "end") != nullptr) continue;
+    const std::string use = text_in(&one, "use");
+    std::string name = whole_name(one);
+    if (use == "OFFICIAL" && !name.empty()) return name;
+    if (usual.empty() && (use.empty() || use == "USUAL")) usual = std::move(name);
+  }
+  return usual;
+}
 
 Result<const BundleEntry*> patient_of(const Bundle& bundle, const BundleEntry& encounter) {
   TRY(const JsonNode* subject,

@@ -35,4 +35,7 @@ Result<void> check_patient(const Bundle& bundle, const BundleEntry& claim,
 Result<PersonId> read_person(const BundleEntry& patient, const std::vector<std::string>& systems,
                              std::string_view day);
 
+/// The official name, else the first usual one. No bill is refused for its name: it is then empty.
+std::string read_patient_name(const BundleEntry& patient);
+
 }  // namespace baolian::fhir

@@ -250,6 +250,7 @@ Result<std::string> diagnosis_member(const NationalStay& stay) {
 
 Result<std::string> patient_json(const NationalStay& stay) {
   std::string number;
+  std::string name;
   for (const NationalInvoice& invoice : stay.invoices) {
     const auto refuse = [&](const std::string& what) {
       return fail_at(Errc::fhir_no_person, invoice.call->place(), what);
@@ -264,10 +265,13 @@ Result<std::string> patient_json(const NationalStay& stay) {
       return refuse("certno differs from that of an earlier 2304; a stay is of one person");
     }
     number = read->number;
+    const std::string written = field_of(invoice.settlement, "psn_name");
+    if (!written.empty() && (name.empty() || !invoice.is_cancelled)) name = written;
   }
   return fmt::format(
-      R"({{"resourceType":"Patient","id":"patient","identifier":[{{"system":"{}","value":{}}}]}})",
-      kResidentNumbers, json_quoted(number));
+      R"({{"resourceType":"Patient","id":"patient","identifier":[{{"system":"{}","value":{}}}]{}}})",
+      kResidentNumbers, json_quoted(number),
+      name.empty() ? "" : R"(,"name":[{"text":)" + json_quoted(name) + "}]");
 }
 
 /// `last`: the last valid invoice, else the last one.
