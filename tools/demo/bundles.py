@@ -7,6 +7,7 @@ import datetime
 import json
 import pathlib
 import re
+import zlib
 
 EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / "examples"
 DISCHARGES = EXAMPLES / "discharges"
@@ -103,13 +104,21 @@ def item_of(prototype, sequence, name, amount, catalogue_class, code=None):
     return out
 
 
+def made_up_name(person: str) -> str:
+    """The same for each bill of a person. The given names mean "example", "invented" and the like."""
+    families, given = "赵钱孙李周吴郑王冯陈褚卫蒋沈韩杨朱秦尤许何吕施张", ("示例", "样例", "虚构", "演示", "假设")
+    rest, family = divmod(zlib.crc32(person.encode()), len(families))
+    return families[family] + given[rest % len(given)]
+
+
 def copy_for(number: int, person: str, example: str = "published_case") -> dict:
     """An example as a stay of `person`. `number` makes encounter, time and invoice its own."""
     bundle = read(example)
     for patient in resources(bundle, "Patient"):
         for identifier in patient["identifier"]:
-            if identifier.get("system") == CHINESE_ID:
+            if identifier.get("system") == CHINESE_ID and identifier["value"] != person:
                 identifier["value"] = person
+                patient["name"] = [{"use": "official", "text": made_up_name(person)}]
     for encounter in resources(bundle, "Encounter"):
         encounter["identifier"][0]["value"] = f"ZY-DEMO-{number:05}"
         encounter["period"] = period_of(number)

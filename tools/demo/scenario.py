@@ -86,6 +86,8 @@ class Network:
             shutil.rmtree(self.directory)
         made = self.run(["network", "init", str(self.directory), "--test-keystores", "--consensus", self.consensus,
                          "--protocol-version", "4", "--console-demo", *options])
+        for number, config in enumerate(sorted(self.directory.glob("nodes/insurer*/node.toml")), 1):
+            config.write_text(config.read_text(encoding="utf-8") + f'service_telephone = "400-000-{number:04}"\n', encoding="utf-8")
         return {name: node["console"] for name, node in zip(self.nodes, json.loads(made.stdout)["nodes"])}
 
     def has_pages(self) -> bool:

@@ -11,6 +11,7 @@
 #include "node/claims/discharges/bill_versions.h"
 #include "node/claims/discharges/unfiled_encounters.h"
 #include "node/persons/correspondence/claimant_index.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/records/access/corrected_reports.h"
 #include "node/records/access/record_access.h"
 #include "node/records/access/record_index.h"
@@ -215,6 +216,7 @@ Result<YoungReports> destroy_expired_reports(const Services& services, UnfiledEn
           TRY(services.records.destroy({report.source, 1}));
         // A correction gets its file only when the chain has accepted it.
         if (report.bill.version == 1 && !accepted) TRY(services.records.destroy(report.bill));
+        TRY(forget_patient_name(services, report.bill.record, report.commitment, checked));
         checked.erase(kUnplacedBills, {report.bill.record, report.commitment});
         if (const auto waiting = stays.waiting(list)) stays.forget(*waiting);
       }

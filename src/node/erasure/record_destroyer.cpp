@@ -20,6 +20,7 @@
 #include "node/erasure/bill_remains.h"
 #include "node/erasure/erasable_records.h"
 #include "node/erasure/retention.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/records/access/record_index.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/store/deletion_time.h"
@@ -244,6 +245,8 @@ Result<Next> RecordDestroyer::advance(const RecordId& id) const {
     TRY(forget_doubts(services_, id));
     return Next::done();
   };
+  // No duty to retain covers these rows, and a name can have come without its bill.
+  if (contracts::is_erased(services_.state(), id)) TRY(forget_patient_names(services_, id));
   auto copy = find_copy(id);
   if (!copy) return finish();
   TRY(std::optional<Next> later, postpone(*copy));

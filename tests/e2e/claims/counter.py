@@ -4,6 +4,7 @@ confirmation, repeated requests, and an insurer that is away. On a chain of vers
 import datetime
 import json
 import pathlib
+import re
 import secrets
 import sys
 import time
@@ -109,6 +110,25 @@ def looks(net, person):
     return sum(row["purpose"] == "HOPERAT" and row["read_by"] == "person" for row in rows)
 
 
+def stays_named(net, name):
+    return [one["id"] for one in net.cli(CLERK, "stay", "list", "--name", name)["stays"]]
+
+
+def names_and_codes(net, printed, outdated_code):
+    name, claim = bundles.made_up_name(WANG), printed["payers"][0]["claim"]
+    check(stays_named(net, " ".join(name)) == [printed["stay"]] and not stays_named(net, name[:2]), "the whole name finds the stay")
+    check(net.cli("insurer-a-adjuster", "claim", "options", claim)["patient_name"] == printed["patient_name"] == name, "both see the name")
+    check(net.cli(CLERK, "stay", "list", "--code", printed["sheet_code"].upper())["code_holds"], "the sheet verifies")
+    old = net.cli(CLERK, "stay", "list", "--code", outdated_code, fine=(1,))
+    check(not old["code_holds"] and len(old["stays"]) == 1, f"a sheet from before the refund does not: {old}")
+    letter = [one["letter"] for one in printed["letters"] if one["claim"] == claim][-1]
+    shows(letter, f"To: {name} (", f"Claim number: {claim[:12]}\n", "Outcome: we pay, but less", "Telephone: 400-000-0001")
+    code = re.findall(r"Verification code: (\S+)", letter)[0]
+    for text, wanted in ((code, [claim]), (code[:-1] + ("1" if code[-1] == "0" else "0"), [])):
+        found = net.post("insurer-a-adjuster", "/v1/claims/search", {"text": text})[1]["claims"]
+        check([one["claim"] for one in found] == wanted, f"{text}: {found}")
+
+
 def stay_with_three_insurers(net, city, copay, full):
     for one in (full, city):
         net.enrol([WANG], product=one)
@@ -122,7 +142,7 @@ def stay_with_three_insurers(net, city, copay, full):
     consent(net, WANG, "insurer-b")
     check(states(net, WANG) == ["ready"] * 3, "the signed form counts")
     shows(screen(net, "preview", draft_of(file)), "bill 96,000.00 public funds 44,000.00 open 52,000.00", "City 18,800.00 agreed",
-          "Co-payments 7,000.00 agreed", "Full 10,000.00 agreed", "the patient pays 16,200.00")
+          "Co-payments 7,000.00 agreed", "Full 10,000.00 agreed", "the patient pays 16,200.00", f"name: {bundles.made_up_name(WANG)}")
     shows(json.dumps(settle(net, draft_of(file), fine=(1, 2))), "lies in the future")
     check(not is_reported(net, 1), "a preview reports nothing")
 
@@ -143,6 +163,7 @@ def stay_with_three_insurers(net, city, copay, full):
     shows(screen(net, "show", split["stay"][:8]), "16,400.00 agreed; 2,400.00 less than before",
           "the patient gets back 600.00, of which 600.00 is certain", "the hospital now pays back 600.00")
     shows(screen(net, "show"), "the hospital owes the patient 600.00")
+    outdated_code = counter(net, "show", split["stay"])["sheet_code"]
     check(counter(net, "leave", "ZY-DEMO-00001")["paid_fen"] == 1560000, "the refund is recorded")
     check(counter(net, "show")["stays"] == [], "nothing is open")
 
@@ -154,6 +175,7 @@ def stay_with_three_insurers(net, city, copay, full):
     shows(screen(net, "print", "ZY-DEMO-00001"), "患者自付 15,600.00", "16,400.00 元")
     named = net.cli("bureau-auditor", "audit", "person", "--number", WANG, "--prove", net.root / "named.json", "--show-number")
     check(named["number_in_evidence"], f"{named}")
+    names_and_codes(net, printed, outdated_code)
 
 
 def faults(net, city):
@@ -323,6 +345,9 @@ def one_number_for_two(net, full):
     counter(net, "reverse", first, "--wrong-person", "--wait-ms", 30000)
     check([one["id"] for one in net.post(CLERK, "/v1/stays/query", {"number": "S8"})[1]["stays"]] == [second], "a wrong person's is left out")
     check(net.cli(CLERK, "stay", "payers", "S8")["id"] == second, "so the number means the other one")
+    names = [bundles.made_up_name(one) for one in persons]
+    check([counter(net, "show", one)["patient_name"] for one in (first, second)] == names, "each stay keeps its own name")
+    check(first not in stays_named(net, names[0]) and second in stays_named(net, names[1]), "a wrong person's stay is not found")
     check(len(net.cli(CLERK, "stay", "list", "--number", "S8")["stays"]) == 2, "the list has both")
     shows(json.dumps(counter(net, "leave", "S8", fine=(1, 2))), "(reversed)")
 
@@ -502,6 +527,7 @@ def test(make_network, options):
         return version_2(net)
     table = net.root / "settlements.csv"
     net.configure("bureau", settlement_program=json.dumps([sys.executable, str(bundles.EXAMPLES / "ports" / "settlement.py"), str(table)]))
+    net.configure("insurer-a", service_telephone='"400-000-0001"')
     net.start()
     city, full = net.publish(CITY), net.publish(FULL)
     copay = net.publish(product("Co-payments", 20, "inside_catalogue", tiers=(("2000.00", "0.7"),)), "insurer-b")

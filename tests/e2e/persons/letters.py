@@ -103,7 +103,7 @@ def check_withheld(net):
     network.check("counters" in refused["message"], f"another hospital got the letter: {refused}")
     network.check("claims.explained" not in steps(net, claim), "a refused counter counts as an explanation")
     given = net.cli(HOSPITAL, "letter", "deliver", claim, "--reference", "领取单-0001")
-    for words in (f"住院：{TODAY} 至 {TODAY}", "本次赔付 0.00 元", "复核", "没有截止日期", claim,
+    for words in (f"住院：{TODAY} 至 {TODAY}", "本次赔付 0.00 元", "复核", "没有截止日期", f"理赔编号：{claim[:12]}\n", "结论：本次不予赔付",
                   "您还未达到年免赔额 6,000.00 元，已累计 3,799.72 元"):
         network.check(words in given["letter"], f"the letter lacks {words}: {given['letter']}")
     network.check(steps(net, claim).count("claims.explained") == 1, "the receipt is not on the chain")

@@ -19,7 +19,7 @@ EVALUATORS = ("bureau", "hospital-a", "insurer-b")
 LIMIT = 40
 NUMBERS = (f"99999919750312{number:04}" for number in itertools.count(1))
 SHARED, AT_A, AT_B, HEALTHY = itertools.islice(NUMBERS, 4)
-PLANTED = ["某种特殊耗材", "某种罕见疾病", "Q87.418", "7654.32", "某项调查事由", "ZY-DEMO-", "99999919750312", "陈示例", "示例医生甲"]
+PLANTED = ["某种特殊耗材", "某种罕见疾病", "Q87.418", "7654.32", "某项调查事由", "ZY-DEMO-", "99999919750312", bundles.made_up_name(AT_A), "示例医生甲"]
 
 
 def serve_patients(net):

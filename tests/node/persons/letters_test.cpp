@@ -134,7 +134,7 @@ TEST_CASE("letter: it says which claim, the decision, and how to have people loo
   INFO(zh);
   CHECK(contains(zh, "示例保险公司理赔决定通知书\n"));
   CHECK(contains(zh, "日期：2026-03-02\n"));
-  CHECK(contains(zh, "理赔编号：" + numbered<ClaimId>(1).hex() + "\n"));
+  CHECK(contains(zh, "理赔编号：" + numbered<ClaimId>(1).hex().substr(0, 12) + "\n"));
   CHECK(contains(zh, "本次赔付 0.00 元。\n"));
   CHECK(contains(zh, "到就医医院的服务窗口或示例医保局的服务窗口，要求由工作人员复核"));
   CHECK(contains(zh, "没有截止日期"));
@@ -160,6 +160,19 @@ TEST_CASE("letter: a question for papers names the day and the counters that tak
                  "请在 2026-05-01 之前把材料交到示例保险公司的服务网点、就医医院的服务窗口或"
                  "示例医保局的服务窗口。"));
   CHECK_FALSE(contains(zh, "复核"));
+}
+
+TEST_CASE("letter: its conclusion says whether the decision pays", "[letter]") {
+  contracts::Decision decision;
+  const auto text = [&] {
+    LetterFacts decided = facts();
+    decided.conclusion = conclusion_of(decision);
+    return letter_text(decided, "产品：甲\n结论：审核完毕\n其余\n", Language::zh);
+  };
+  decision.outcome = contracts::Outcome::payable;
+  CHECK(contains(text(), "\n结论：本次不予赔付\n其余\n"));
+  decision.payable = 100;
+  CHECK(contains(text(), "\n结论：予以赔付\n"));
 }
 
 TEST_CASE("letter: without a counter that speaks for persons no review is offered", "[letter]") {

@@ -27,6 +27,8 @@ struct CounterOptions {
   std::string person_file;
   std::string form;
   std::string after;
+  std::string name;
+  std::string code;
   std::string language = "zh";
   bool waiting = false;
   KeyOptions key;
@@ -114,6 +116,12 @@ void print_my_accesses(json answer) {
 }
 
 Result<json> ask_for_stays(Context& context, const CounterOptions& options) {
+  if (!options.name.empty()) return context.call<v1::FindStays>({.name = options.name});
+  if (!options.code.empty()) {
+    TRY(json out, context.call<v1::FindStays>({.code = options.code}));
+    if (!out.value("code_holds", false)) context.exit = Exit::failed;
+    return out;
+  }
   if (!options.id.empty()) return context.call<v1::FindStays>({.number = options.id, .all = true});
   if (!options.person.empty() || !options.person_file.empty()) {
     TRY(const std::string number, read_one_person(context, options.person, options.person_file));
@@ -125,7 +133,18 @@ Result<json> ask_for_stays(Context& context, const CounterOptions& options) {
   return context.call<v1::ListStays>(in);
 }
 
+void print_sheet_check(const json& answer) {
+  if (answer["stays"].empty()) return fmt::print("NOT VERIFIED: no stay here has this code\n");
+  fmt::print(
+      "{}\n",
+      answer.value("code_holds", false)
+          ? "the code is valid; the sheet must show this:"
+          : "NOT VERIFIED: the code is wrong, or the settlement has changed since. It is now:");
+  for (const json& stay : answer["stays"]) fmt::print("{}", split_text(stay));
+}
+
 void print_stay_list(json answer) {
+  if (answer.contains("code_holds")) return print_sheet_check(answer);
   for (json& row : answer["stays"]) {
     if (row.contains("sent_to")) row["outcome"] = "sent to " + text_at(row, "sent_to");
     if (row.value("erased", false)) row["outcome"] = text_at(row, "outcome") + ", bill erased";
@@ -144,6 +163,7 @@ void print_stay_payers(const json& answer) {
   };
   const json& bill = answer["bill"];
   print_filled(bill, "stay {number}, {admitted} to {discharged}\n");
+  if (!exact_text_at(bill, "patient_name").empty()) print_filled(bill, "name: {patient_name}\n");
   input::Table table({{"payer"}, {"state"}, {"amount"}});
   table.add_row({"basic insurance", "", amount(bill, "basic_pool_fen")});
   table.add_row({"serious illness", "", amount(bill, "serious_illness_fen")});
@@ -201,6 +221,11 @@ void add_stay_commands(CLI::App& group, Context& context) {
   list->add_flag("--waiting", options->waiting, "only those for which a claim can still be filed")
       ->excludes(number)
       ->excludes("--person", "--person-file");
+  list->add_option("--name", options->name,
+                   "the patient's whole name; each hit is a recorded access")
+      ->excludes("--person", "--person-file", "--number", "--waiting");
+  list->add_option("--code", options->code, "verify a settlement sheet by its code")
+      ->excludes("--person", "--person-file", "--number", "--waiting", "--name");
   list->add_option("--after", options->after, "where the page before ended");
   auto* payers = group.add_subcommand("payers", "Who bears the bill of a stay");
   payers->footer(

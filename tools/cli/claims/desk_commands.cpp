@@ -127,6 +127,8 @@ void print_candidates(const json& diagnosis, const BillMoney& unit) {
 
 void print_claim_options(const json& answer, const BillMoney& unit) {
   print_filled(answer, "claim {claim}: {state}; recorded at height {access_height:d}\n");
+  if (!exact_text_at(answer, "patient_name").empty())
+    print_filled(answer, "name: {patient_name}\n");
   if (answer.contains("obstacle")) print_filled(answer["obstacle"], "{message}\n");
   print_claim_flags(answer, unit);
   for (const json& doubt : answer["doubts"]) print_filled(doubt, "- {text_en}\n");

@@ -191,9 +191,9 @@ void print_splits(const json& answer) {
   if (answer.value("erased", false)) fmt::print("The bill was erased. Its amounts stay.\n");
   if (!answer.contains("stays")) return print_split(answer);
   if (answer["stays"].empty()) return fmt::print("no stay has an open point\n");
-  input::Table table({{"stay"}, {"id"}, {"open"}});
+  input::Table table({{"stay"}, {"id"}, {"name"}, {"open"}});
   for (const json& split : answer["stays"]) {
-    table.add_row({text_at(split, "number"), text_at(split, "id"),
+    table.add_row({text_at(split, "number"), text_at(split, "id"), text_at(split, "patient_name"),
                    open_points(split) + (split.value("erased", false) ? " (bill erased)" : "")});
   }
   fmt::print("{}", table.text());
@@ -239,6 +239,8 @@ Result<json> fetch_letter(Context& context, const SettleOptions& options, const 
 Result<json> gather_printout(Context& context, const SettleOptions& options) {
   constexpr std::size_t kLettersMax = 256;
   TRY(json out, read_split(context, options.stay, StayUse::hand_over));
+  TRY(const Profile profile, context.profile());
+  out["institution_name"] = profile.institution_name;
   context.request_id.clear();  // each letter is a request of its own
   json letters = json::array();
   json missing = json::array();
@@ -277,7 +279,15 @@ Result<json> gather_printout(Context& context, const SettleOptions& options) {
 }
 
 void print_printout(const json& answer) {
-  fmt::print("{}", split_text(answer, exact_text_at(answer, "language")));
+  const std::string language = exact_text_at(answer, "language");
+  const bool is_zh = language == "zh";
+  print_filled(answer,
+               is_zh ? "{institution_name} 结算单\n" : "{institution_name}: settlement sheet\n");
+  fmt::print("{}", split_text(answer, language));
+  if (answer.contains("sheet_code"))
+    print_filled(answer, is_zh ? "核验码：{sheet_code}\n" : "verification code: {sheet_code}\n");
+  fmt::print("\n{}\n\n", is_zh ? "收费员：__________  患者或家属：__________  （单位盖章）"
+                               : "cashier: __________  patient or relative: __________  (seal)");
   for (const json& letter : answer["letters"]) {
     fmt::print("\n{:-<72}\n", "");
     print_printable(exact_text_at(letter, "letter"));

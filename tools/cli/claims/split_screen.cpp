@@ -35,7 +35,7 @@ class SplitScreen {
   std::string text() const {
     const std::int64_t total = signed_at(split_, "total");
     const std::int64_t funds = signed_at(split_, "public");
-    std::string out = heading() + "\n" + person_and_days();
+    std::string out = heading() + "\n" + name_line() + person_and_days();
     out += is_total_known()
                ? say({"费用总额 {}    医保基金支付 {}    医保结算后余额 {}\n",
                       "bill {}    public funds {}    open {}\n"},
@@ -179,6 +179,11 @@ class SplitScreen {
     if (is_given(split_, "region"))
       out += say({"，参保地：{}", ", insured in {}"}, {text_at(split_["region"], "name")});
     return out;
+  }
+
+  std::string name_line() const {
+    if (exact_text_at(split_, "patient_name").empty()) return "";
+    return say({"姓名：{}\n", "name: {}\n"}, {text_at(split_, "patient_name")});
   }
 
   std::string person_and_days() const {

@@ -91,7 +91,9 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
   await enterOn(page, /Let go: CNY 16,200.00 paid/);
   const printed = await printout(page);
   assert.match(printed, /18,800.00.*7,000.00.*10,000.00.*16,200.00/s);
-  assert.match(printed, /Reference[0-9a-f]{16}.*Printed by.*Cashier's signature.*Seal/s);
+  assert.match(printed, /Printed by.*Cashier's signature.*Seal/s);
+  const [, name = '?', code = '?'] = /Name(\p{sc=Han}{3}).*?Verification code([0-9a-f-]{21})/su.exec(printed) ?? [];
+  assert.ok(printed.includes(`To: ${name} (`));
   assert.equal(await page.locator('#printout .person-letter').count(), 3);
   const { letters } = (await net.post(CLERK, '/v1/letters/query', { person: { value: person } }))[1];
   assert.ok(letters.every((one: Json) => one.letter !== 'waits'));
@@ -104,6 +106,15 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
   await heading(page, /The patient gets CNY.600.00 back/);
   await row(page, /−2,400.00 by the correction.*16,400.00/).waitFor();
   await menu(page, 'Stays');
+  const search = async (text: string) => {
+    await page.getByLabel('Stay, person').fill(text);
+    await page.keyboard.press('Enter');
+  };
+  await search(name);
+  await row(page, new RegExp(`00311 ${name}`)).waitFor();
+  await search(code);
+  await see(page, 'the settlement has changed since');
+  await search('');
   await press(page, 'Open points');
   await row(page, /00311.*−600.00/).click();
   await enterOn(page, /Record: CNY 600.00 paid back/);

@@ -269,7 +269,8 @@ Result<std::string> patient_json(const NationalStay& stay) {
     if (!written.empty() && (name.empty() || !invoice.is_cancelled)) name = written;
   }
   return fmt::format(
-      R"({{"resourceType":"Patient","id":"patient","identifier":[{{"system":"{}","value":{}}}]{}}})",
+      R"({{"resourceType":"Patient","id":"patient",)"
+      R"("identifier":[{{"system":"{}","value":{}}}]{}}})",
       kResidentNumbers, json_quoted(number),
       name.empty() ? "" : R"(,"name":[{"text":)" + json_quoted(name) + "}]");
 }

@@ -17,13 +17,25 @@ struct ReportedSplit {
   bool corrected = false;
   std::string message = {};
   std::vector<BillFault> warnings = {};
+  std::optional<std::string> patient_name = {};
 
   FIELDS(ReportedSplit){
       INLINE_FIELDS(split),
+      OMITTED_FIELD(patient_name, "as on the bill; not after a reversal, whose answer is stored"),
       FIELD(repeated, "the same was reported before"),
       FIELD(corrected, "it replaced an earlier bill"),
       FIELD(message, kAnyLength, "a note for the clerk; may be empty"),
       FIELD(warnings, kAnyLength, "of the risk rules, whose ids are the codes"),
+  };
+};
+
+struct NamedPreview {
+  Preview preview = {};
+  std::string patient_name = {};
+
+  FIELDS(NamedPreview){
+      INLINE_FIELDS(preview),
+      FIELD(patient_name, kAnyLength, "as on the bill; may be empty"),
   };
 };
 
@@ -55,6 +67,8 @@ struct Stay {
   std::vector<StayClaim> claims = {};
   bool erased = false;
   std::optional<std::string> sent_to = {};
+  std::optional<std::string> patient_name = {};
+  std::optional<std::string> sheet_code = {};
 
   FIELDS(Stay){
       INLINE_FIELDS(split),
@@ -70,6 +84,8 @@ struct Stay {
       FIELD(claims, kAnyLength, "of the stay"),
       FIELD(erased, "its bill was erased; the amounts stay"),
       OMITTED_FIELD(sent_to, "name of the region that settles it; its claims are on that chain"),
+      OMITTED_FIELD(patient_name, "as on the bill, if the access is recorded; may be empty"),
+      OMITTED_FIELD(sheet_code, "with a split: the verification code of its settlement sheet"),
   };
 };
 
@@ -103,6 +119,7 @@ struct BillSummary {
   std::uint64_t items = 0;
   std::vector<UnclassifiedItem> items_without_class = {};
   std::vector<std::string> problems = {};
+  std::string patient_name = {};
 
   FIELDS(BillSummary){
       FIELD(number, kAnyLength, "of the stay, as written"),
@@ -120,6 +137,7 @@ struct BillSummary {
       FIELD(items, "their number"),
       FIELD(items_without_class, kAnyLength, "those without a class of the catalogue"),
       FIELD(problems, kAnyLength, "of the bill, in words"),
+      FIELD(patient_name, kAnyLength, "as on the bill; may be empty"),
   };
 };
 
@@ -184,7 +202,7 @@ struct PreviewBill {
         INLINE_INPUTS(home),
     };
   };
-  using Out = Preview;
+  using Out = NamedPreview;
 };
 
 struct Settle {
@@ -256,7 +274,8 @@ struct Leave {
       .method = "POST",
       .path = "/v1/stays/*/leave",
       /// The receipt is `paid_fen` less `paid_out_fen`; without both, exactly what is due. The node
-      /// can refuse with `receipt_above_bill`, `receipt_missing`, `refund_differs` or `payout_in_doubt`.
+      /// can refuse with `receipt_above_bill`, `receipt_missing`, `refund_differs` or
+      /// `payout_in_doubt`.
       .summary = "Lets the patient go, and records what the patient paid or got back.",
       .roles = {Role::data_officer},
       .retry = Retry::kept_answer,
@@ -321,8 +340,9 @@ struct FindStays {
       .method = "POST",
       .path = "/v1/stays/query",
       /// Several stays can have one `number`. Those that named the wrong patient are left out if
-      /// there is another stay, unless `all` is true.
-      .summary = "The stays of a person, or those with a number.",
+      /// there is another stay, unless `all` is true. Each stay found by `name` or `code`
+      /// is a recorded access.
+      .summary = "Finds stays by person, name, number or the code of a settlement sheet.",
       .roles = {Role::clinician, Role::data_officer},
       .retry = Retry::runs_again,
   };
@@ -330,20 +350,26 @@ struct FindStays {
     std::optional<PersonInput> person = {};
     std::optional<std::string> number = {};
     bool all = false;
+    std::optional<std::string> name = {};
+    std::optional<std::string> code = {};
 
     FIELDS(In){
         INPUT(person, "the patient; or give `number`"),
         INPUT(number, "of a stay"),
         INPUT(all, "also stays that were reported for a wrong person"),
+        INPUT(name, "the patient's whole name, as on the bill"),
+        INPUT(code, "the verification code of a settlement sheet; for a data officer"),
     };
   };
   struct Out {
     std::vector<Stay> stays = {};
     std::nullptr_t next = {};
+    std::optional<bool> code_holds = {};
 
     FIELDS(Out){
         FIELD(stays, kAnyLength, "the newest first"),
         FIELD(next, "there is only one page"),
+        OMITTED_FIELD(code_holds, "with `code`: it is that of the split as it stands now"),
     };
   };
 };

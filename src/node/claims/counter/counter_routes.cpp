@@ -20,6 +20,7 @@
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/tag_scope.h"
 #include "node/persons/consents/consent_request.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_answer.h"
@@ -264,6 +265,11 @@ Result<RecordReading> read_own_bill(const ApiCall& call, const EncounterId& stay
   return read;
 }
 
+std::string name_of_split(const Services& services, const Split& split) {
+  const auto reported = contracts::find_encounter(services.state(), split.stay);
+  return reported ? name_on_bill(services, {reported->payload.record, split.bill_version}) : "";
+}
+
 Result<void> record_looks(Counter& counter, const ApiCall& call,
                           const std::vector<EncounterId>& stays) {
   const Services& services = call.services;
@@ -406,7 +412,8 @@ Result<Cover> Counter::cover(const ApiCall& call, const v1::AskCover::In& in) co
   return out;
 }
 
-Result<Preview> Counter::preview(const ApiCall& call, const v1::PreviewBill::In& in) const {
+Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
+                                          const v1::PreviewBill::In& in) const {
   const Services& services = call.services;
   TRY(check_preview_rules(call));
   const fhir::BaseCostItem base_cost_item = base_cost_item_of(in.base_cost_item);
@@ -440,7 +447,7 @@ Result<Preview> Counter::preview(const ApiCall& call, const v1::PreviewBill::In&
   if (examined.reverses_other_person) out.notes.push_back(other_person_note(stay));
   for (BillFault& one : bill_warnings(services, bill)) out.warnings.push_back(std::move(one));
   keep_preview(services, stay, out);
-  return out;
+  return v1::NamedPreview{std::move(out), draft.patient_name};
 }
 
 struct Counter::Settling {
@@ -572,7 +579,9 @@ Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle:
     TRY(const std::string note, homes_.exchange(*bill.locked, outcome.encounter, sender));
     if (!note.empty()) add_to_message(outcome.message, note);
   }
-  return answer_report(call, outcome, end, bill.bill);
+  TRY(v1::ReportedSplit out, answer_report(call, outcome, end, bill.bill));
+  out.patient_name = name_of_split(services, out.split);
+  return out;
 }
 
 Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Reverse::In& in) {

@@ -5,6 +5,7 @@
 #include <map>
 #include <mutex>
 #include <optional>
+#include <string>
 
 #include "node/claims/counter/counter_api.h"
 #include "node/claims/counter/home_regions.h"
@@ -24,6 +25,9 @@ struct GateOptions;
 /// Records that a member of the hospital reads the newest bill of one of its stays.
 Result<RecordReading> read_own_bill(const ApiCall& call, const EncounterId& stay,
                                     const contracts::EncounterState& reported);
+
+/// The name on the split's version of the bill. Requires: the look is recorded.
+std::string name_of_split(const Services& services, const Split& split);
 
 /// Threads: safe for concurrent use.
 class Counter {
@@ -56,7 +60,7 @@ class Counter {
   Result<Split> leave(const ApiCall& call, const v1::Leave::In& in);
 
  private:
-  Result<Preview> preview(const ApiCall& call, const v1::PreviewBill::In& in) const;
+  Result<v1::NamedPreview> preview(const ApiCall& call, const v1::PreviewBill::In& in) const;
   Result<v1::ReportedSplit> settle(const ApiCall& call, const v1::Settle::In& in);
   Result<v1::ReportedSplit> reverse(const ApiCall& call, const v1::Reverse::In& in);
   struct Settling;

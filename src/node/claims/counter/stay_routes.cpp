@@ -1,21 +1,25 @@
 // What a hospital's counter asks about stays: before the report, and what came of it.
 #include <algorithm>
+#include <array>
 
 #include "claims/claim_rows.h"
 #include "claims/self_pay.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
+#include "crypto/hash.h"
 #include "crypto/random.h"
 #include "node/claims/counter/bill_warnings.h"
 #include "node/claims/counter/counter_routes.h"
 #include "node/claims/counter/exported_stays.h"
 #include "node/claims/counter/looks.h"
 #include "node/claims/decisions/claim_index.h"
+#include "node/claims/desk/search_ids.h"
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/reported_numbers.h"
 #include "node/claims/discharges/tag_scope.h"
 #include "node/persons/correspondence/letter_figures.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/records/access/record_index.h"
@@ -79,6 +83,28 @@ v1::Stay stay_row(const StayParts& parts, const Services& services, const Earlie
           .sent_to = task ? std::optional(task->region_name) : std::nullopt};
 }
 
+constexpr std::size_t kStayDigitsOfCode = 12;
+
+/// The beginning of the stay's id, and a keyed hash of the amounts that its sheet shows.
+std::string sheet_code_of(const Services& services, const Split& split) {
+  std::string facts = split.stay.hex();
+  const auto add = [&](auto... numbers) { ((facts += ' ' + std::to_string(numbers)), ...); };
+  add(split.bill_version, split.total, split.public_funds, split.patient_pays_fen, split.paid_fen,
+      split.due_now_fen);
+  for (const SplitPayer& one : split.payers) add(one.pays_fen.value_or(0), one.by_bank_fen);
+  const Hash hash = crypto::sha256(as_bytes(facts));
+  const Salt check =
+      services.keys.salt_of("sheet", RequestId::from(hash.view().first(RequestId::kSize)));
+  return facts.substr(0, kStayDigitsOfCode) + '-' + check.hex().substr(0, 8);
+}
+
+/// Requires: the look is recorded before the row leaves the node.
+void add_split(const Services& services, Split split, v1::Stay& row) {
+  row.patient_name = name_of_split(services, split);
+  row.sheet_code = sheet_code_of(services, split);
+  row.split = std::move(split);
+}
+
 Result<v1::ListStays::Out> list_waiting_stays(const StayParts& parts, const ApiCall& call,
                                               const v1::ListStays::In& in) {
   const auto limit = std::min<std::size_t>(in.limit, api::kPageMax);
@@ -107,7 +133,7 @@ Result<v1::ListStays::Out> list_open_stays(const StayParts& parts, const ApiCall
     if (!report) return fail(Errc::internal, "a stay with a split is not on the chain");
     row = stay_row(parts, call.services, *report);
     shown.push_back(split.stay);
-    row.split = std::move(split);
+    add_split(call.services, std::move(split), row);
   }
   TRY(record_looks(parts.counter, call, shown));
   return out;
@@ -152,12 +178,61 @@ Result<v1::ListStays::Out> list_stays(const StayParts& parts, const ApiCall& cal
                             begin > first ? std::optional(std::to_string(begin)) : std::nullopt};
 }
 
+/// The log has the question without the name, and an access to each bill that was found.
+Result<v1::FindStays::Out> find_by_name(const StayParts& parts, const ApiCall& call,
+                                        const std::string& typed) {
+  const Services& services = call.services;
+  const std::string name = fhir::shown_name(typed);
+  if (name.empty()) return api::bad_body("'name' is empty");
+  TRY(services.access.record_question(call.member, "stay list", "a name"));
+  TRY(const auto found, stays_with_name(services, name));
+  v1::FindStays::Out out;
+  std::vector<EncounterId> shown;
+  for (const EncounterId& id : found) {
+    const auto report = parts.reported.report_of(id);
+    if (!report) continue;
+    const contracts::RecordRef bill{report->state.payload.record, report->state.payload.version};
+    if (is_of_wrong_person(services, report->state) ||
+        ClaimantIndex(services.store).is_of_other_person(id, bill.record))
+      continue;
+    shown.push_back(id);
+    out.stays.push_back(stay_row(parts, services, *report));
+    out.stays.back().patient_name = name_on_bill(services, bill);
+  }
+  TRY(record_looks(parts.counter, call, shown));
+  std::ranges::sort(out.stays, std::greater(), &v1::Stay::reported_ms);
+  return out;
+}
+
+Result<v1::FindStays::Out> find_by_sheet(const StayParts& parts, const ApiCall& call,
+                                         const std::string& typed) {
+  const Services& services = call.services;
+  TRY(Roles{Role::data_officer}.require(call.member));
+  const auto code = document_code(typed);
+  if (!code) return api::bad_body("'code' must look like 5f0c19a2b7d4-83e1c06a");
+  v1::FindStays::Out out{.code_holds = false};
+  if (!services.rules().has_settlement) return out;
+  for (const Hash& id : ids_beginning_with(services, IdKind::encounter, code->id)) {
+    const auto report = parts.reported.report_of(contracts::id_cast<EncounterId>(id));
+    if (!report || report->state.reporter != services.self) continue;
+    TRY(Split split, parts.counter.show(call, report->encounter));
+    v1::Stay& row = out.stays.emplace_back(stay_row(parts, services, *report));
+    add_split(services, std::move(split), row);
+    if (row.sheet_code == code->id + '-' + code->check) out.code_holds = true;
+  }
+  return out;
+}
+
 Result<v1::FindStays::Out> find_stays(const StayParts& parts, const ApiCall& call,
                                       const v1::FindStays::In& in) {
   const Services& services = call.services;
-  if (in.person.has_value() == in.number.has_value()) {
-    return api::bad_body("name either 'person' or the 'number' of a stay");
+  const std::array given{in.person.has_value(), in.number.has_value(), in.name.has_value(),
+                         in.code.has_value()};
+  if (std::ranges::count(given, true) != 1) {
+    return api::bad_body("name either 'person' or the 'number' of a stay, or a 'name' or 'code'");
   }
+  if (in.name) return find_by_name(parts, call, *in.name);
+  if (in.code) return find_by_sheet(parts, call, *in.code);
   std::vector<EncounterId> found;
   if (in.person) {
     TRY(const std::string person, v1::number_of(services, *in.person));
@@ -220,9 +295,10 @@ Result<v1::Stay> show_stay(const StayParts& parts, const ApiCall& call,
   TRY(const EarlierReport report, stay_in_path(parts, call, in.stay));
   v1::Stay out = stay_row(parts, call.services, report);
   if (in.amounts && call.services.rules().has_settlement && call.member.has(Role::data_officer)) {
-    TRY(out.split, parts.counter.show(call, report.encounter));
-    out.number = out.split->number;
-    out.reversed = out.split->reversed;
+    TRY(Split split, parts.counter.show(call, report.encounter));
+    out.number = split.number;
+    out.reversed = split.reversed;
+    add_split(call.services, std::move(split), out);
   }
   return out;
 }
@@ -282,6 +358,8 @@ Result<v1::ShowPayers::Out> show_payers(const StayParts& parts, const ApiCall& c
     TRY(out.stay.split, parts.counter.show(call, asked.encounter));
   }
   out.bill = bill_summary(bill);
+  out.bill.patient_name =
+      name_on_bill(services, {asked.state.payload.record, asked.state.payload.version});
   out.currency = services.genesis.currency;
   out.corrected_too_late = is_corrected_too_late(services.state(), asked.encounter);
   out.access_height = read.outcome.height;
@@ -303,6 +381,7 @@ Result<std::string> check_discharges(const ApiCall& call) {
     const fhir::Discharge& one = file.discharges[i];
     const std::optional<EarlierReport>& earlier = examined[i].place.earlier;
     json bill = api::answer_json(bill_summary(one.payload));
+    bill["patient_name"] = one.patient_name;
     bill["faults"] = api::answer_json(examined[i].faults);
     bill["warnings"] = api::answer_json(bill_warnings(call.services, one.payload));
     bill["report"] = !earlier                               ? "new"

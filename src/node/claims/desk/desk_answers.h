@@ -212,9 +212,11 @@ struct ClaimOptions {
   std::optional<std::string> policy_note = {};
   nlohmann::json correction = nullptr;
   std::vector<ClaimFlag> flags = {};
+  std::string patient_name = {};
 
   FIELDS(ClaimOptions){
       FIELD(claim, "its id"),
+      FIELD(patient_name, kAnyLength, "on this version of the bill; empty if not known"),
       SHAPED_FIELD(state, "ClaimState", "where it stands"),
       FIELD(access_height, "the block that records the access"),
       FIELD(review_requested, "the person asked for a review"),

@@ -18,6 +18,7 @@
 #include "node/claims/risk/flag_sentences.h"
 #include "node/persons/correspondence/corrected_cases.h"
 #include "node/persons/correspondence/letter_text.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
@@ -63,6 +64,9 @@ void add_letter_preview(const Services& services, const CaseFile& file,
   facts.claim = file.id;
   facts.person = file.payload.person.value;
   facts.insurer = institution_name(services.state(), services.self);
+  facts.name = name_on_bill(services, file.claim.payload, facts.person);
+  facts.telephone = services.config.service_telephone;
+  facts.conclusion = conclusion_of(decision);
   facts.day = day_after(0);
   if (decision.outcome == contracts::Outcome::needs_paper) {
     facts.paper_day =
@@ -373,6 +377,7 @@ Result<v1::ClaimOptions> show_options(const PendingDecisions& pending, const Api
   const bool goes_on = access != 0 && out.access_height.value == access;
   TRY(out.similar_bills, desk::similar_bills_json(call, look.comparison, !goes_on));
   add_staff_facts(services, file, out);
+  out.patient_name = name_on_bill(services, file.claim.payload, file.payload.person.value);
   const contracts::ClaimPayload bill = supplemented_bill(file);
   TRY(out.flags, flags_of_claim(services, id, file.claim, call.member, &bill));
   TRY(out.proposals, signed_proposals(services, pending, file));

@@ -75,10 +75,35 @@ std::uint64_t typed_amount(std::string text, const std::string& currency) {
   return amount ? *amount : 0;
 }
 
+/// The claim on which the chain has the decision that a letter's code names.
+std::optional<ClaimId> claim_of_letter(const Services& services, const std::string& text) {
+  const auto code = document_code(text);
+  if (!code) return std::nullopt;
+  for (const Hash& found : ids_beginning_with(services, IdKind::claim, code->id)) {
+    const auto id = id_cast<ClaimId>(found);
+    const auto claim = contracts::find_claim(services.state(), id);
+    for (std::uint16_t number = 1; claim && number < claim->next_decision; ++number) {
+      const auto one = contracts::find_decision(services.state(), id, number);
+      if (one && one->decision.hex().starts_with(code->check)) return id;
+    }
+    // Only the blocks have requests for papers.
+    const auto posted = decisions_of(services.chain, id);
+    const auto is_named = [&](const PostedDecision& one) {
+      return one.content.decision.hex().starts_with(code->check);
+    };
+    if (posted && std::ranges::any_of(*posted, is_named)) return id;
+  }
+  return std::nullopt;
+}
+
 SearchTerms readings_of_text(const ApiCall& call, const std::string& text) {
   const Services& services = call.services;
   SearchTerms out;
   out.is_one_text = true;
+  if (const auto claim = claim_of_letter(services, text)) {
+    out.claim = claim->hex();
+    return out;
+  }
   if (const auto digits = id_digits(text)) {
     out.claim = out.policy = *digits;
     // A search for an id needs no entry, and so no quorum.
@@ -123,7 +148,10 @@ Result<Height> record_search(const ApiCall& call, const SearchTerms& terms) {
     const Roles& roles = is_insurer ? kInsurerPayoutRoles : kReporterPayoutRoles;
     TRY(roles.require(call.member));
   }
+  const bool may_be_name = terms.is_one_text && !terms.stay.empty() &&
+                           terms.stay.find_first_of("0123456789") == std::string::npos;
   const std::string about = !terms.person.empty() ? terms.person
+                            : may_be_name         ? "a text"
                             : !terms.stay.empty() ? terms.stay
                                                   : "a payout";
   return call.services.access.record_question(call.member, "claim search", about);

@@ -8,6 +8,7 @@
 #include "claims/claim_rows.h"
 #include "contracts/claims/claims.h"
 #include "contracts/consent/consent.h"
+#include "core/normalized_text.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/api/api_answer.h"
@@ -95,6 +96,15 @@ std::optional<std::string> id_digits(std::string_view text) {
     out += static_cast<char>(std::tolower(letter));
   }
   return out;
+}
+
+std::optional<DocumentCode> document_code(std::string_view typed) {
+  const std::string text = normalized(typed);
+  if (text.size() != 21 || text[12] != '-') return std::nullopt;
+  const auto id = id_digits(text.substr(0, 12));
+  const auto check = id_digits(text.substr(13));
+  if (!id || !check) return std::nullopt;
+  return DocumentCode{*id, *check};
 }
 
 std::vector<Hash> ids_beginning_with(const Services& services, IdKind kind,

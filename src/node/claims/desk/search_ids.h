@@ -29,6 +29,13 @@ constexpr auto enum_names(IdKind) {
 /// The text in lower case; nullopt unless it is 8 to 64 hexadecimal digits.
 std::optional<std::string> id_digits(std::string_view text);
 
+/// The verification code of a letter or settlement sheet, in lower case.
+struct DocumentCode {
+  std::string id;     ///< 12 digits of the claim or stay
+  std::string check;  ///< 8 digits
+};
+std::optional<DocumentCode> document_code(std::string_view typed);
+
 /// The ids that begin so and concern this institution, ascending. Requires: a result of
 /// id_digits().
 std::vector<Hash> ids_beginning_with(const Services& services, IdKind kind,

@@ -18,6 +18,7 @@
 #include "node/claims/discharges/other_stays.h"
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/claims/years/held_years.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/base/refusal.h"
@@ -155,6 +156,8 @@ Result<void> DischargeReporter::seal(fhir::Discharge& discharge,
     notes.put(kUncheckedReports, {now, report.record_list},
               UncheckedReport{{}, bill, sealed->commitment, bundle.record, out.stay.person});
   }
+  keep_patient_name(services_, out.stay.encounter, bill, sealed->commitment,
+                    {{}, out.stay.person, discharge.patient_name}, notes);
   services_.store.commit(std::move(notes));
   TRY(services_.records.put(sealed_bundle));
   if (amended == nullptr) return services_.records.put(*sealed);

@@ -13,6 +13,7 @@
 #include "node/persons/correspondence/corrected_cases.h"
 #include "node/persons/correspondence/letter_figures.h"
 #include "node/persons/correspondence/letter_text.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/scheduling/program_run.h"
@@ -133,8 +134,13 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
   facts.review_ms =
       contracts::parameter(services_.epoch(), contracts::ParameterId::second_review_ms);
   facts.counters = service_counters(services_, claim.reporter, services_.self);
+  const std::uint32_t version = decision ? decision->payload_version : claim.payload.version;
+  facts.name = name_on_bill(services_, {claim.payload.record, version}, facts.person);
+  facts.telephone = services_.config.service_telephone;
+  facts.decision = source.decision;
+  TRY(const auto decided, decode<contracts::Decision>(kept.file.decision));
+  facts.conclusion = conclusion_of(decided);
   if (decision && decision->settled && kept.file.settlement) {
-    TRY(const auto decided, decode<contracts::Decision>(kept.file.decision));
     if (decided.engine >= 5) facts.time = ledger::exact_chain_time(source.asked_at, zone);
     facts.money = way_of_money(decided, decision->settled->payee, kept.file.settlement->facts,
                                decision->payload_version);

@@ -51,7 +51,41 @@ Words money_words(MoneyWay way) {
       "an amount is still open, take this letter to its counter and collect or pay it there."};
 }
 
+Words conclusion_words(Conclusion conclusion) {
+  if (conclusion == Conclusion::pays) return {"予以赔付", "we pay, as stated below"};
+  if (conclusion == Conclusion::pays_less)
+    return {"予以赔付，赔款比此前减少", "we pay, but less than before"};
+  if (conclusion == Conclusion::pays_no_more)
+    return {"本次不追加赔付", "this decision adds no payment"};
+  if (conclusion == Conclusion::set_off)
+    return {"应赔金额全部抵扣此前多付的赔款，本次不再付款",
+            "all that is granted is set off against an earlier overpayment"};
+  return {"本次不予赔付", "this decision pays nothing"};
+}
+
+/// The engine's text only says that the claim is decided.
+std::string with_conclusion(std::string text, Conclusion conclusion, Language language) {
+  const std::string_view label = language == Language::zh ? "\n结论：" : "\nOutcome: ";
+  const std::size_t at = text.find(label);
+  if (conclusion == Conclusion::open || at == std::string::npos) return text;
+  const std::size_t begin = at + label.size();
+  text.replace(begin, text.find('\n', begin) - begin,
+               filled_in(language, conclusion_words(conclusion), {}));
+  return text;
+}
+
 }  // namespace
+
+Conclusion conclusion_of(const contracts::Decision& decision) {
+  if (decision.outcome != contracts::Outcome::payable) return Conclusion::open;
+  if (decision.payable == 0)
+    return decision.engine >= 5 && decision.set_off() > 0 ? Conclusion::set_off
+                                                          : Conclusion::pays_nothing;
+  const std::uint64_t before = decision.replacement ? decision.replacement->paid_before : 0;
+  if (decision.payable > before) return Conclusion::pays;
+  return decision.payable == before || decision.granted() == 0 ? Conclusion::pays_no_more
+                                                               : Conclusion::pays_less;
+}
 
 MoneyWay way_of_money(const contracts::Decision& decision, contracts::PayeeKind payee,
                       const contracts::SettlementFacts& facts, std::uint32_t bill_version) {
@@ -81,9 +115,15 @@ std::string letter_text(const LetterFacts& facts, std::string_view explanation, 
   line(facts.paper_day ? Words{"{} 补充材料通知书", "{}: papers that your claim needs"}
                        : Words{"{} 理赔决定通知书", "{}: decision on your claim"},
        {facts.insurer});
-  line({"致：{}", "To: {}"}, {masked_recipient(facts.person)});
+  const std::string person = masked_recipient(facts.person);
+  if (facts.name.empty()) {
+    line({"致：{}", "To: {}"}, {person});
+  } else {
+    line({"致：{}（证件号码 {}）", "To: {} (ID number {})"}, {facts.name, person});
+  }
+  const std::string number = facts.claim.hex().substr(0, 12);
   line({"日期：{}", "Date: {}"}, {facts.time.value_or(contracts::civil_date_text(facts.day))});
-  line({"理赔编号：{}", "Claim number: {}"}, {facts.claim.hex()});
+  line({"理赔编号：{}", "Claim number: {}"}, {number});
   if (facts.earlier_decisions > 0) {
     line({"这是本次理赔的第 {} 份决定；与此前的通知不一致之处，以本通知为准。",
           "This is decision {} on this claim. Where it differs from earlier letters, it replaces "
@@ -91,7 +131,7 @@ std::string letter_text(const LetterFacts& facts, std::string_view explanation, 
          {std::to_string(facts.earlier_decisions + 1)});
   }
   out += '\n';
-  out += explanation;
+  out += with_conclusion(std::string(explanation), facts.conclusion, language);
   out += '\n';
   if (facts.money && facts.money != MoneyWay::none) line(money_words(*facts.money), {});
   if (facts.paper_day) {
@@ -112,6 +152,12 @@ std::string letter_text(const LetterFacts& facts, std::string_view explanation, 
          {});
   }
   line({"如有疑问，请联系{}。", "If you have questions, ask {}."}, {facts.insurer});
+  if (!facts.telephone.empty()) line({"服务电话：{}", "Telephone: {}"}, {facts.telephone});
+  if (facts.decision) {
+    line({"核验码：{}（可向保险公司查询核验）",
+          "Verification code: {} (the insurer looks it up for you)"},
+         {number + '-' + facts.decision->hex().substr(0, 8)});
+  }
   return out;
 }
 

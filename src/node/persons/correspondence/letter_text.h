@@ -18,6 +18,10 @@ enum class MoneyWay : std::uint8_t { none, bank, counter, hospital };
 MoneyWay way_of_money(const contracts::Decision& decision, contracts::PayeeKind payee,
                       const contracts::SettlementFacts& facts, std::uint32_t bill_version);
 
+/// Whether a decision pays.
+enum class Conclusion : std::uint8_t { open, pays, pays_less, pays_no_more, set_off, pays_nothing };
+Conclusion conclusion_of(const contracts::Decision& decision);
+
 struct LetterFacts {
   ClaimId claim;
   std::string person;                      ///< person id; the letter shows only its last characters
@@ -29,6 +33,10 @@ struct LetterFacts {
   ServiceCounters counters;
   std::optional<MoneyWay> money;      ///< nullopt: no other decision can replace this one
   std::optional<std::string> time{};  ///< in place of `day`, to order the letters of one day
+  std::string name{};                 ///< of the person; may be empty
+  std::string telephone{};            ///< of the insurer; may be empty
+  Conclusion conclusion = Conclusion::open;
+  std::optional<Commitment> decision{};  ///< as on the chain; nullopt in a preview
 };
 
 /// The numbers below `number` whose decisions are final. The others were questions.

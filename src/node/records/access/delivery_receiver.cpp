@@ -8,6 +8,7 @@
 
 #include "contracts/operations.h"
 #include "core/clock.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/runtime/base/disk_space.h"
 #include "node/runtime/mesh/institution_messages.h"
 #include "node/runtime/mesh/peers.h"
@@ -36,6 +37,10 @@ DeliveryReceiver::DeliveryReceiver(const Services& services, vault::ReleaseGate&
             [this] { return reconcile(); }) {
   services.peers.listen<DeliveryPart>(any_institution,
                                       std::bind_front(&DeliveryReceiver::on_part, this));
+  services.peers.listen<NameOfBill>(
+      any_institution, [&services](const InstitutionId& from, const NameOfBill& message) {
+        receive_patient_name(services, from, message);
+      });
 }
 
 /// Whether this institution expects a delivery under this grant from this sender: the custodian, or

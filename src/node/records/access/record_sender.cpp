@@ -6,6 +6,7 @@
 
 #include "contracts/consent/consent.h"
 #include "contracts/operations.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/corrected_reports.h"
 #include "node/records/access/record_index.h"
@@ -154,9 +155,12 @@ void RecordSender::on_released(const contracts::Released& event, Height height,
   if (!view) return;  // ended since
   released_[event.grant] = {height, leaf};
   const auto load = [this, grant = event.grant] { return delivery_of(grant); };
-  deliveries_.add(event.grant,
-                  {view->grant.reader, load, [](const DeliveryPart& part) { return encode(part); }},
-                  steady_ms());
+  // The name goes ahead of each attempt, so it is there when the insurer writes its letter.
+  const auto message_of = [this, grant = view->grant](const DeliveryPart& part) {
+    if (part.index == 0) send_patient_name(services_, grant);
+    return encode(part);
+  };
+  deliveries_.add(event.grant, {view->grant.reader, load, message_of}, steady_ms());
   resending_.wake_at(services_.clock() + kDeliveryStepMs);
 }
 

@@ -57,6 +57,14 @@ Setter address(std::string& out, bool may_be_empty = false) {
   return text_setter(take, "must be host:port, for example 127.0.0.1:7100");
 }
 
+Setter telephone(std::string& out) {
+  const auto take = [&out](const std::string& value) {
+    out = value;
+    return value.size() <= 40 && value.find_first_not_of("0123456789+-() ") == std::string::npos;
+  };
+  return text_setter(take, "must be a telephone number of at most 40 digits, spaces and + - ( )");
+}
+
 Setter loopback_address(std::string& out) {
   const auto take = [&out](const std::string& value) {
     out = value;
@@ -263,6 +271,7 @@ std::map<std::string, Setter, std::less<>> setters_of(Config& config,
       {"payment_program_limit", span(config.payment_program_limit_ms)},
       {"payment_inquiry_program", command(config.payment_inquiry_program)},
       {"refund_assumed_receipts", number(config.refund_assumed_receipts, 0, 1)},
+      {"service_telephone", telephone(config.service_telephone)},
       {"letter_program", command(config.letter_program)},
       {"settlement_program", command(config.settlement_program)},
       {"history_program", command(config.history_program)},

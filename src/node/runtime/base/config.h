@@ -42,6 +42,7 @@ struct Config {
   std::uint64_t request_ids_kept_ms = 30ULL * 24 * 3600 * 1000;
   std::string network_card;
   std::map<PublicKey, std::string> peer_addresses;
+  std::string service_telephone;
   std::vector<std::string> letter_program;
   std::uint64_t letter_program_limit_ms = 60'000;
   std::vector<std::string> settlement_program;

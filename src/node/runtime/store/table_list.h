@@ -24,6 +24,7 @@
 #include "node/runtime/tables/export_tables.h"
 #include "node/runtime/tables/flag_tables.h"
 #include "node/runtime/tables/lab_tables.h"
+#include "node/runtime/tables/name_tables.h"
 #include "node/runtime/tables/office_tables.h"
 #include "node/runtime/tables/staff_checks.h"
 
@@ -136,6 +137,8 @@ inline constexpr std::array kTables = {
     info_of(kOpeningTotals, "", true),
     info_of(kBillTotals, "", true),
     info_of(kBillNotes, "", true),
+    info_of(kPatientNames, "", false),
+    info_of(kStaysOfNames, "", false),
     info_of(kStaysOfInvoices, "", true),
     info_of(kSuperseded, "", true),
     info_of(kCallHistories, "", true),

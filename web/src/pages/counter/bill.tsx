@@ -113,6 +113,12 @@ export const Warnings = ({ of }: { of: Fault[] }) =>
 
 export const BillNames = ({ bill }: { bill: Bill }) => (
   <p class="soft">
+    {bill.patient_name && (
+      <>
+        <b>{bill.patient_name}</b>
+        {' · '}
+      </>
+    )}
     {masked(bill.person)} ·{' '}
     <span class="nowrap">
       {words.stayNumber} <span class="mono">{bill.number}</span>

@@ -1,7 +1,7 @@
 // What the counter prints for a patient to sign or to keep.
 
 import { config, dayRange, dayTime, defineWords, now, session } from '../../core';
-import { scopeText } from '../person/parts';
+import { LetterText, scopeText } from '../person/parts';
 import { words as personWords } from '../person/words';
 import type { Bill } from './bill';
 import { settleWords } from './settle_words';
@@ -18,10 +18,20 @@ export const documentWords = defineWords({
   cashier: ['收费员签字', "Cashier's signature"],
   patient: ['患者或家属签字', 'Signature of patient or relative'],
   seal: ['单位盖章', 'Seal of the institution'],
-  reference: ['结算编号', 'Reference'],
+  code: ['核验码', 'Verification code'],
+  codeHolds: [
+    '核验码有效。请打开该记录，核对结算单上的姓名和金额。',
+    'The code is valid. Open the stay and compare name and amounts with the sheet.',
+  ],
+  codeFails: [
+    '核验未通过：核验码有误，或打印后结算已有变动。请以系统记录为准。',
+    'Not verified: the code is wrong, or the settlement has changed since. Open the stay for its amounts.',
+  ],
+  issuedBy: ['出具单位', 'Handed out by'],
+  recipient: ['签收人', 'Received by'],
   noInvoice: [
-    '本单不是收费票据。如有疑问，请持本单和身份证件到本机构窗口查询。',
-    'This sheet is not an invoice. If you have a question, bring it and your identity card to our counter.',
+    '本单不是收费票据。如有疑问，请持本单和身份证件到本机构窗口，凭核验码查询核验。',
+    'This sheet is not an invoice. If you have a question, bring it and your identity card to our counter, which verifies it by its code.',
   ],
   printForm: ['打印授权书供签字', 'Print the form to sign'],
   consent: ['个人医疗信息使用授权书', 'Consent to the use of medical data'],
@@ -73,11 +83,11 @@ export const SettlementHeading = ({ split, bill }: { split: Split; bill: Bill })
   <Heading
     title={settleWords.slip}
     rows={[
-      [documentWords.name, ''],
+      [documentWords.name, bill.patient_name],
       [words.personNumber, masked(bill.person)],
       [words.stayNumber, bill.number],
       [documentWords.days, bill.admitted === bill.discharged ? bill.admitted : dayRange(bill.admitted, bill.discharged)],
-      [documentWords.reference, split.stay.slice(0, 16)],
+      [documentWords.code, split.sheet_code],
       [documentWords.billVersion, settleWords.version(split.bill_version)],
     ]}
   />
@@ -89,6 +99,23 @@ export const SettlementFoot = () => (
     <p class="small">{documentWords.noInvoice}</p>
   </>
 );
+
+/** The insurer's text stays as it is, because the receipt commits to it. Its first line is the title. */
+export function LetterSheet({ text }: { text: string }) {
+  const end = text.indexOf('\n') + 1;
+  return (
+    <div class="sheet">
+      <div class="counter-heading">
+        <h1>{text.slice(0, end)}</h1>
+      </div>
+      <LetterText text={text.slice(end)} />
+      <p class="small">
+        {documentWords.issuedBy} {config.institution_name} · {documentWords.printedBy} {session.value?.name} · {dayTime(now())}
+      </p>
+      <Signatures of={[documentWords.witness, documentWords.recipient]} />
+    </div>
+  );
+}
 
 type ConsentFormProps = {
   person: string;

@@ -3,6 +3,7 @@ import { api, config, dayTime, type Load, language, type PostAnswer, useLoad, wo
 import { claimStateWords, common, Height, Loaded, Notice, Panel, printOnly, Select, Table } from '../../ui';
 import { canReview, canWithdraw, LetterText, reviewEffect } from '../person/parts';
 import { words as personWords } from '../person/words';
+import { LetterSheet } from './documents';
 import { TakePaper } from './papers';
 import { sendForPerson } from './requests';
 import { FormAction } from './visit';
@@ -132,7 +133,7 @@ export function Letters({ of }: { of: Load<Found> }) {
           title={words.letter}
           padded
           aside={
-            <button type="button" class="button small main" onClick={() => printOnly(<LetterText text={letter.letter} />)}>
+            <button type="button" class="button small main" onClick={() => printOnly(<LetterSheet text={letter.letter} />)}>
               {common.print}
             </button>
           }

@@ -16,13 +16,13 @@ import {
   useWrite,
 } from '../../core';
 import { Form, Loaded, Notice, Panel, printOnly, TextField, WriteButton, WriteState } from '../../ui';
-import { LargeSum, LetterText } from '../person/parts';
+import { LargeSum } from '../person/parts';
 import { HomeNotice, homeLetters, isExported, officeDelay, regionNote } from '../regions/exported';
 import { maySend, SendStay } from '../regions/insured_in';
 import { regionWords } from '../regions/words';
 import { type Bill, BillHead, Faults, faultsOf, NoStay, type Step } from './bill';
 import { CoverButton } from './cover';
-import { SettlementFoot, SettlementHeading } from './documents';
+import { LetterSheet, SettlementFoot, SettlementHeading } from './documents';
 import { EnterClasses } from './papers';
 import { needsReceipt, Receipt, useReceiptQuestions } from './receipt';
 import { Reverse } from './refund';
@@ -190,9 +190,7 @@ function Printout({ split, bill, letters, gaps }: Props & { letters: string[]; g
         <SettlementFoot />
       </div>
       {letters.map((text) => (
-        <div class="sheet">
-          <LetterText text={text} />
-        </div>
+        <LetterSheet text={text} />
       ))}
     </div>
   );
@@ -311,7 +309,8 @@ export function Settlement({ id, bill: sent, preview, remark }: { id: string; bi
     const split = (await api.get('/v1/stays/{id}', { path })) as Split;
     const bill = bills.get(split.bill_version) ?? first ?? (await read());
     bills.set(split.bill_version, bill);
-    return { split: withPreview(split, preview), bill };
+    // A file that repeats the bill can spell the name otherwise.
+    return { split: withPreview(split, preview), bill: { ...bill, patient_name: split.patient_name ?? '' } };
   }, [id]);
   const asksOffice = load.data && isExported(load.data.split);
   useFeed((events) => !asksOffice && events.some(({ stay }) => stay === load.data?.split.stay) && load.reload());

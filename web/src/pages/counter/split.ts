@@ -5,7 +5,7 @@ import { payerAdvice, payerWords, settleWords } from './settle_words';
 import type { Share } from './shares';
 import { words } from './words';
 
-export type Split = PostAnswer<'/v1/stays/{id}/leave'>;
+export type Split = PostAnswer<'/v1/stays/{id}/leave'> & { patient_name?: string; sheet_code?: string };
 export type Preview = PostAnswer<'/v1/counter/preview'>;
 type Payer = Preview['payers'][number] | Split['payers'][number];
 

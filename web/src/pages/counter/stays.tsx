@@ -15,9 +15,10 @@ import {
   useReloadOn,
   wordFor,
 } from '../../core';
-import { claimStateWords, common, Head, Panel, SearchField, Table, Tabs } from '../../ui';
+import { claimStateWords, common, Head, Notice, Panel, SearchField, Table, Tabs } from '../../ui';
 import { officeDelay, regionNote } from '../regions/exported';
 import { regionWords } from '../regions/words';
+import { documentWords } from './documents';
 import { RejectedStays } from './rejected_stays';
 import { payerWords, settleWords } from './settle_words';
 import { isAgreed } from './split';
@@ -25,7 +26,13 @@ import { maySettle, StayOnce, waitText, withdrawnFrom } from './stay';
 import type { ForPerson } from './visit';
 import { outcomeWords, words } from './words';
 
-type Row = GetAnswer<'/v1/stays/{id}'>;
+type Row = GetAnswer<'/v1/stays/{id}'> & { codeHolds?: boolean };
+
+const stayCell = (row: Row) => (
+  <>
+    <b class="mono">{row.number || shortId(row.id)}</b> {row.patient_name}
+  </>
+);
 
 const TONES: Record<string, string> = { filed: 'ok', invited: 'warn', rejected: 'bad' };
 export const Outcome = ({ of }: { of: string }) => <span class={`chip ${TONES[of] ?? ''}`}>{wordFor(outcomeWords, of)}</span>;
@@ -44,7 +51,7 @@ function StayTable({ rows, empty }: { rows: Load<Row[]>; empty: string }) {
         empty={empty}
         onOpen={(row) => go(`stays/${row.id}`)}
         columns={[
-          { title: words.stayNumber, cell: (row) => <b class="mono">{row.number || shortId(row.id)}</b> },
+          { title: words.stayNumber, cell: stayCell },
           { title: words.reported, cell: (row) => dayTime(row.reported_ms) },
           { title: words.result, cell: resultOf },
           {
@@ -94,7 +101,7 @@ function OpenStays({ rows }: { rows: Load<Row[]> }) {
         empty={settleWords.noOpen}
         onOpen={(row) => go(`stays/${row.id}`)}
         columns={[
-          { title: words.stayNumber, cell: (row) => <b class="mono">{row.number || shortId(row.id)}</b> },
+          { title: words.stayNumber, cell: stayCell },
           { title: words.reported, cell: (row) => dayTime(row.reported_ms) },
           { title: settleWords.openPoints, cell: openPoints },
           { title: settleWords.dueNow, class: 'num strong', cell: dueCell },
@@ -113,13 +120,21 @@ export function StaysOf({ person }: ForPerson) {
   );
 }
 
-/** The text may be a stay's number, a person's number, or whatever finds a claim. */
+/** The text may be a stay's number, a person's number or name, a sheet's code, or whatever finds a claim. */
 async function search(text: string): Promise<Row[]> {
   const unlessUnfit = (error: { status: number }) => ([400, 404].includes(error.status) ? null : Promise.reject(error));
-  for (const body of [{ number: text, all: true }, { person: { value: text } }]) {
+  const plain = text.normalize('NFKC').replace(/\s/g, '');
+  if (maySettle() && /^[0-9a-f]{12}-[0-9a-f]{8}$/i.test(plain)) {
+    const { stays, code_holds } = await api.post('/v1/stays/query', { body: { code: plain } });
+    if (stays.length) return stays.map((one) => ({ ...one, codeHolds: code_holds }));
+  }
+  // The other searches log their text, which a name must not be.
+  const isName = !/\d|^[a-f]{8,}$/i.test(plain);
+  for (const body of [{ number: text, all: true }, isName ? { name: text } : { person: { value: text } }]) {
     const found = await api.post('/v1/stays/query', { body }).catch(unlessUnfit);
     if (found?.stays.length) return found.stays;
   }
+  if (isName) return [];
   const found = await api.post('/v1/claims/search', { body: { text } }).catch(unlessUnfit);
   // A claim keeps its person when the stay is corrected to another one, so it must not lead to that stay.
   if (found?.searched_by.includes('person')) return [];
@@ -143,12 +158,16 @@ function List() {
   );
   // Searches and the list of open points are recorded.
   useReloadOn(['stay.', 'claim.'], () => text || state === 'open' || rows.reload());
+  const codeHolds = (rows.data?.[0] as Row | undefined)?.codeHolds;
   return (
     <>
       <Head title={staysTitle()} note={words.openingIsRecorded}>
         <SearchField label={words.searchStays} value={text} onSearch={setText} />
       </Head>
       <RejectedStays />
+      {codeHolds !== undefined && (
+        <Notice tone={codeHolds ? 'ok' : 'bad'}>{codeHolds ? documentWords.codeHolds : documentWords.codeFails}</Notice>
+      )}
       {!text && (
         <Tabs
           value={state}

@@ -149,7 +149,7 @@ export const words = defineWords({
   result: ['上报结果', 'Result'],
   waitsFor: ['未报案原因', 'Waits for'],
   waiting: ['待报案', 'Waiting'],
-  searchStays: ['住院号、证件号码、保单、理赔号或赔付金额', 'Stay, person, policy, claim or payout'],
+  searchStays: ['姓名、住院号、证件号码、理赔号或核验码', 'Stay, person, name, claim or code'],
   openingIsRecorded: ['点开查看金额，会记一次调阅。', 'Opening a stay shows amounts and is recorded.'],
   noStays: ['暂无记录。出院上报后自动显示。', 'There is no such stay. Reported ones appear by themselves.'],
   rejectedStays: ['未能上报的住院', 'Stays that were not reported'],

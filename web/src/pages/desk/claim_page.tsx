@@ -61,7 +61,12 @@ function Heading({ claim, timeline, letterWaits, look, signed }: Facts & { look?
       </h1>
       <Dotted
         class="soft"
-        of={[look && nameOf(look.product), claim.reporter_name, id, look && `${words.insured} ${look.bill.person}`]}
+        of={[
+          look && nameOf(look.product),
+          claim.reporter_name,
+          id,
+          look && [words.insured, look.patient_name, look.bill.person].filter(Boolean).join(' '),
+        ]}
       />
       <Steps claim={claim} timeline={timeline} decisions={look && payouts} paysNothing={paysNothing} />
     </div>

@@ -17,6 +17,7 @@ import {
   useWrite,
 } from '../../core';
 import { Dialog, Id, Loaded, Notice, Panel, printOnly, Select, Table, Tabs, TextField, WriteButton, WriteState } from '../../ui';
+import { LetterSheet } from '../counter/documents';
 import { Button, Deadline, ListPage, openClaim, useFound } from './claim_list';
 import { listWords } from './list_words';
 import { allRows } from './model';
@@ -52,7 +53,7 @@ function printLetters(letters: Printable[]) {
         </section>
       )}
       {letters.map((one) => (
-        <p class="sheet desk-letter">{one.letter}</p>
+        <LetterSheet text={one.letter} />
       ))}
     </>,
   );
