@@ -4,6 +4,7 @@ import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from interfaces import city_portal
 from support import insured_stays
 from support import network
 from support.network import bundles, check
@@ -68,6 +69,9 @@ def counter(net, claim):
 
 def own_data_only(phone, other, claim, payable):
     check("paid" in [one["what"] for one in phone.rows("reminders")], "a reminder of the payout")
+    before = phone.rows("claims")[0]
+    check(phone.ask("claims?amounts=1")["claims"][0]["payable_fen"] == payable and "payable_fen" not in before, "the amount, if asked for")
+    check(phone.rows("claims")[0]["letter"] == before["letter"], "the list hands over no letter")
     letter = phone.ask(f"claims/{claim}/letter", {"language": "en"})
     rest = sum(line["amount_fen"] for line in letter["lines"])
     check(0 < payable == letter["payable_fen"] == 3100010 - rest and f"{payable / 100:,.2f}" in letter["letter"], f"{letter}")
@@ -210,6 +214,8 @@ def test(make, _options):
     removal(net, (reversals if net.protocol_version >= 3 else corrections)(net, phone, other, claim), other)
     key_in_a_file(net)
     new_consent(net, policies[2])
+    if net.protocol_version >= 3:
+        city_portal.test(net)
     cut_off(net)
 
 

@@ -14,10 +14,12 @@ import sys
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import evaluators
 from consortium import join
+from interfaces.city_portal import aged
 from support import network
 from support import operator_view
 from support.log_senders import EXAMPLES, HEADING, OFFICER, new_token, person, post, report, send, systems, write, yesterday
 from support.network import check, wait_for
+from support.phone import Phone
 
 AUDITOR = "bureau-compliance"
 NUMBERS = dict(line.split(",") for line in (EXAMPLES / "patients.csv").read_text().splitlines())
@@ -280,7 +282,9 @@ def check_counter(net):
 
 
 def check_share_of_limit(net):
-    """With a limit of 40, one hospital's counter gets 10 of the bureau's questions to the evaluators."""
+    """With a limit of 40, one hospital's counter gets 10 of the bureau's questions to the evaluators, and the portal 20."""
+    portal = "bureau-officer"
+    net.configure("bureau", phone_portal=json.dumps([json.loads(net.profile(portal).read_text())["member"], "https://portal.example/"]))
     net.start()
     send(net, HEADING + "".join(f"{n},{yesterday(9)},D1,{person(n)},R\n" for n in range(11)), "--now")
     net.equal_roots()
@@ -288,6 +292,9 @@ def check_share_of_limit(net):
     check(served == [True] * 10 + [False, False], f"the share ends, also for a repeated question: {served}")
     check(len(ask(net, AUDITOR, person(10))["reported"]) == 1, "the bureau's own auditor is still served")
     check("reported_elsewhere" in str(ask(net, "hospital-b-registrar", person(10))["left_out"]), "which does not show at the counter")
+    answers = [net.post(portal, "/v1/phones", {"person": {"value": aged(30, n)}, "key": Phone(net, portal).key(), "form": "1"}) for n in range(100, 121)]
+    check([status for status, _ in answers] == [200] * 20 + [503] and answers[-1][1]["code"] == "busy", f"the portal's half: {answers}")
+    check(not ask(net, AUDITOR, person(41))["reported"], "the auditor is served after that")
 
 
 def test(make, options):

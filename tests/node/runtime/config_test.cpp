@@ -55,6 +55,12 @@ TEST_CASE("the options of laboratory and office are read exactly", "[config]") {
 TEST_CASE("a bureau may name a program that looks up settlements", "[config]") {
   CHECK(parse(kLeast + "premium_program = ['/bin/sh', 'debit']")->premium_program.size() == 2);
   require_refused(kLeast + "premium_program = ['sh']", "premium_program");
+  const std::string portal = kLeast + "phone_portal = ['" + std::string(64, 'a') + "', '";
+  CHECK(parse(portal + "https://a.example/b']")->phone_portal_address == "https://a.example/b");
+  for (const char* wrong :
+       {"http://a.example:80/", "a.example", "https://", "https://a.example/#b"}) {
+    require_refused(portal + wrong + "']", "phone_portal");
+  }
   CHECK(parse(kLeast)->settlement_program.empty());
   CHECK(parse(kLeast + "settlement_program = ['/bin/sh', 'find']")->settlement_program ==
         std::vector<std::string>{"/bin/sh", "find"});

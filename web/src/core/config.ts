@@ -16,6 +16,7 @@ export type Config = {
   version: string;
   protocol_version: number;
   lock_minutes: number;
+  phone_portal?: string;
   demo?: { logins: DemoLogin[]; nodes: { name: string; institution: string; url: string }[] };
 };
 

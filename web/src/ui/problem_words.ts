@@ -116,6 +116,7 @@ export const CAUSES: [part: string, zh: string, en?: string][] = [
   ['the number is masked', '证件号码含有星号，须提供完整号码。'],
   ["this text is no person's number", '这不是有效的证件号码。'],
 
+  ['the portal has used its half of', '门户今日的办理额度已用完。请明天再试，或到窗口办理。'],
   ['this code was used before; the person', '该授权码已使用过。请被保险人重新领取。'],
   ['this code was used for something else', '该授权码已用于其他业务。请被保险人重新领取。'],
   ['this code is past its last day', '该授权码已过期。请被保险人重新领取。'],

@@ -134,6 +134,10 @@ std::string ConsoleSite::config_json(bool is_demonstration) const {
                    {"version", version_number()},
                    {"protocol_version", services_.rules().version},
                    {"lock_minutes", services_.config.console_lock_minutes}};
+  const std::string& portal = services_.config.phone_portal_address;
+  if (!portal.empty() && own && own->is(ledger::InstitutionKind::medical_insurance)) {
+    out["phone_portal"] = portal;
+  }
   if (is_demonstration) out["demo"] = api::json::parse(demonstration_);
   return out.dump();
 }

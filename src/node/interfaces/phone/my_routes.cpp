@@ -2,6 +2,7 @@
 #include <set>
 
 #include "contracts/claims/claims.h"
+#include "core/clock.h"
 #include "node/audit/key_rows.h"
 #include "node/audit/person_accesses.h"
 #include "node/claims/desk/letter_routes.h"
@@ -177,7 +178,25 @@ json steps_of_claim(const Services& services, const ClaimId& id) {
   return out;
 }
 
-Result<std::string> my_claims(const ApiCall& call, const PhoneOwner& owner) {
+/// The sum of the claim's newest letter, which does not count as handed over by this.
+void add_own_payout(LetterCounter& letters, const ClaimId& id, const contracts::ClaimState& claim,
+                    json& row) {
+  const bool is_decided = claim.phase == ClaimPhase::decided || claim.phase == ClaimPhase::paid ||
+                          claim.phase == ClaimPhase::closed;
+  if (!is_decided || row["decisions"].empty()) return;
+  const auto number = row["decisions"].back().get<std::uint16_t>();
+  const auto figures =
+      letters.figures(claim.insurer(), {{}, id, number, contracts::Language::zh, std::nullopt});
+  if (figures) row["payable_fen"] = figures->money ? figures->money->paid : figures->payable;
+}
+
+Result<std::string> my_claims(const Phones& phones, LetterCounter& letters, const ApiCall& call,
+                              const PhoneOwner& owner) {
+  constexpr int kAmountsWithinMs = 5'000;
+  const Stopwatch watch;
+  TRY(const std::uint64_t amounts, api::query_number(call.http, "amounts", 0));
+  const bool with_amounts = amounts != 0;
+  if (with_amounts) TRY(phones.log_use(owner, "my letter", "amounts"));
   const Services& services = call.services;
   TRY(const auto claims, claims_of_owner(services, owner));
   json rows = json::array();
@@ -193,6 +212,8 @@ Result<std::string> my_claims(const ApiCall& call, const PhoneOwner& owner) {
     if (is_in_doubt) {
       row.erase("reporter_name");
       row.erase("filed_ms");
+    } else if (with_amounts && watch.ms() < kAmountsWithinMs) {
+      add_own_payout(letters, id, claim, row);
     }
     rows.push_back(std::move(row));
   }
@@ -299,6 +320,10 @@ ApiHandler for_recorded_look(Phones& phones, const OwnerHandler& list) {
       });
 }
 
+constexpr const char* kMyClaimsShape =
+    "claims:[{claim insurer_name state letter due_ms:int|null reviews:int reporter_name? "
+    "filed_ms?:int in_doubt:bool letter_here:bool decisions:[int] payable_fen?:int "
+    "steps:[{time_ms:int operation}]}] all_hospitals:bool";
 constexpr const char* kMyLetterShape =
     "claim decision:int letter more:int height:int billed_fen?:int payable_fen?:int "
     "granted_fen?:int set_off_fen?:int kept_fen?:int "
@@ -343,15 +368,15 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
       {.method = "GET",
        .path = "/v1/my/claims",
        /// `all_hospitals` is false at a hospital.
+       /// `amounts=1` asks the insurers for `payable_fen`, for up to 5 s.
        .summary = "The own claims.",
        .roles = kPerson,
        .retry = Retry::runs_again,
+       .parameters = {{"amounts", Field::flag}},
        .records_access = true,
-       .answer =
-           "claims:[{claim insurer_name state letter due_ms:int|null reviews:int reporter_name? "
-           "filed_ms?:int in_doubt:bool letter_here:bool decisions:[int] "
-           "steps:[{time_ms:int operation}]}] all_hospitals:bool",
-       .handler = for_recorded_look(phones, my_claims)},
+       .answer = kMyClaimsShape,
+       .handler = for_recorded_look(
+           phones, std::bind_front(my_claims, std::cref(phones), std::ref(letters)))},
       {.method = "POST",
        .path = "/v1/my/claims/*/letter",
        /// The letter then counts as handed over. `lines` lead from `billed_fen` to `granted_fen`,

@@ -89,6 +89,7 @@ Result<std::unique_ptr<Attestor>> Attestor::open(const Services& services,
   TRY(vault::SealedDirectory evidence,
       vault::SealedDirectory::open(data + "/key-evidence", "key-evidence", key));
   out->key_evidence_ = std::make_unique<KeyEvidence>(services, std::move(evidence));
+  out->key_notices_ = std::make_unique<KeyNotices>(services, notices);
   const auto text = [&services] {
     return notice_text(NoticeKind::enrolled, institution_name(services.state(), services.self),
                        notice_places(service_counters(services, {}, {})));
@@ -226,7 +227,10 @@ Result<void> Attestor::check_operation(const InstitutionId& from,
   if (is_new && !codes.empty()) services_.store.put(kKeyCodeIssuers, *own->key, issuer);
   if (from == services_.self && is_new)
     services_.store.put(kSubjectsOfKeys, *own->key, own->subject);
-  return key_evidence_->keep(from, *own->key, own->evidence, cosignature_end(services_));
+  TRY(key_evidence_->keep(from, *own->key, own->evidence, cosignature_end(services_)));
+  if (is_new)
+    key_notices_->expect(*own, forms.forms.front().kept.form.person, cosignature_end(services_));
+  return ok();
 }
 
 bool Attestor::has_evidence_of(const PublicKey& key) const {

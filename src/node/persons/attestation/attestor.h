@@ -13,6 +13,7 @@
 #include "node/persons/attestation/authorization_codes.h"
 #include "node/persons/attestation/enrolled_persons.h"
 #include "node/persons/attestation/key_evidence.h"
+#include "node/persons/attestation/key_notices.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/mesh/institution_messages.h"
 #include "node/runtime/mesh/peers.h"
@@ -124,6 +125,7 @@ class Attestor {
   std::optional<AuthorizationCodes> codes_;
   std::unique_ptr<AgreedLists> lists_;
   std::unique_ptr<KeyEvidence> key_evidence_;
+  std::unique_ptr<KeyNotices> key_notices_;
   std::unique_ptr<EnrolledPersons> enrolled_;
   std::mutex mutex_;  // guards `signatures_`
   std::map<InstitutionId, std::pair<std::uint32_t, std::uint32_t>> signatures_;  ///< day, count

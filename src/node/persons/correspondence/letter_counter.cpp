@@ -26,6 +26,19 @@ Result<std::vector<ClaimId>> claims_with_letters(const Services& services,
   });
 }
 
+Result<void> check_not_corrected_away(const Services& services,
+                                      const contracts::ClaimState& claim) {
+  const auto stay = contracts::find_encounter(services.state(), claim.encounter);
+  const auto totals =
+      stay ? or_throw(services.store.get(kBillTotals, stay->record_list)) : std::nullopt;
+  if ((totals && totals->versions.back().is_of_other_person) ||
+      ClaimantIndex(services.store).is_of_other_person(claim.encounter, claim.payload.record)) {
+    return fail(Errc::request_conflict,
+                "this stay was corrected to another person, so its letter is not handed over");
+  }
+  return ok();
+}
+
 }  // namespace
 
 Result<std::vector<ClaimId>> claims_of_person(const Services& services, const LetterOutbox& letters,
@@ -63,14 +76,7 @@ Result<LetterAnswer> LetterCounter::hand_over(const LetterVisit& visit) {
   if (!claim) return fail(Errc::not_found, "the chain knows no such claim");
   if (claim->insurer() == services_.self) return hand_over_own(visit);
   TRY(check_insurer_stays(services_.state(), claim->insurer()));
-  const auto stay = contracts::find_encounter(services_.state(), claim->encounter);
-  const auto totals =
-      stay ? or_throw(services_.store.get(kBillTotals, stay->record_list)) : std::nullopt;
-  if ((totals && totals->versions.back().is_of_other_person) ||
-      ClaimantIndex(services_.store).is_of_other_person(claim->encounter, claim->payload.record)) {
-    return fail(Errc::request_conflict,
-                "this stay was corrected to another person, so its letter is not handed over");
-  }
+  TRY(check_not_corrected_away(services_, *claim));
   if (!contracts::may_act(contracts::standing_of(services_.state(), services_.self))) {
     return refuse(Errc::rejected, contracts::Code::sender_institution_suspended,
                   "this institution is suspended, so no insurer answers it");
@@ -114,6 +120,9 @@ Result<LetterAnswer> LetterCounter::ask(const InstitutionId& insurer,
 
 Result<LetterFigures> LetterCounter::figures(const InstitutionId& insurer,
                                              const LetterQuestion& letter) {
+  if (const auto claim = contracts::find_claim(services_.state(), letter.claim)) {
+    TRY(check_not_corrected_away(services_, *claim));
+  }
   TRY(const crypto::Secret opened, exchange(insurer, encode(FiguresQuestion{{}, letter})));
   return decode<LetterFigures>(opened.view());
 }

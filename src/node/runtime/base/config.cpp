@@ -199,6 +199,34 @@ Setter syslog_listener(Config& out, const std::string& directory) {
   };
 }
 
+/// A phone sends its key there, so only a trial on one machine may do without TLS.
+bool is_portal_address(const std::string& url) {
+  const bool has_tls = url.starts_with("https://");
+  if (!has_tls && !url.starts_with("http://")) return false;
+  if (url.find_first_of("?#@\\ \t\r\n") != std::string::npos) return false;
+  const std::size_t begin = url.find('/') + 2;
+  const std::string host = url.substr(begin, url.find('/', begin) - begin);
+  if (has_tls) return !host.empty();
+  const auto parts = parse_host_port(host);
+  return parts && net::is_loopback_address(parts->host);
+}
+
+Setter portal_of_phones(Config& out) {
+  return [&out](std::string_view key, const toml::node& node) -> Result<void> {
+    const toml::array* const list = node.as_array();
+    if (list == nullptr || list->size() != 2) {
+      return bad(
+          key, R"(must be a member and an address, as in ["5be0...", "https://portal.example/"])");
+    }
+    const auto member = MemberId::from_hex_text((*list)[0].value_or(std::string()));
+    if (!member) return bad(key, "must begin with the 64 hexadecimal digits of a member id");
+    out.phone_portal_member = *member;
+    out.phone_portal_address = (*list)[1].value_or(std::string());
+    if (is_portal_address(out.phone_portal_address)) return ok();
+    return bad(key, "needs an address with https:// or http://127.0.0.1:PORT, without ?, # or @");
+  };
+}
+
 Setter log_programs(std::map<std::string, std::string>& out) {
   return [&out](std::string_view key, const toml::node& node) -> Result<void> {
     const Error wrong = bad(key, R"(must name each system once, as in ["his=/usr/bin/read-log"])");
@@ -244,6 +272,7 @@ std::map<std::string, Setter, std::less<>> setters_of(Config& config,
       {"console_directory", path(config.console_directory, directory)},
       {"console_demo", path(config.console_demo, directory)},
       {"console_lock_minutes", number(config.console_lock_minutes, 1, 480)},
+      {"phone_portal", portal_of_phones(config)},
       {"log_level", level(config.log_level)},
       {"log_json", number(config.log_json, 0, 1)},
       {"store_flush_ms", number(config.store_flush_ms, 10, 60'000)},

@@ -64,6 +64,8 @@ struct Config {
   std::string lab_folder;
   std::uint32_t lab_budget_hundredths = 1'000;
   bool region_office = false;
+  MemberId phone_portal_member;
+  std::string phone_portal_address;  ///< empty: no portal
   std::string console_listen;
   std::string console_directory;
   std::string console_demo;

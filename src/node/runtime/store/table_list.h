@@ -26,6 +26,7 @@
 #include "node/runtime/tables/lab_tables.h"
 #include "node/runtime/tables/name_tables.h"
 #include "node/runtime/tables/office_tables.h"
+#include "node/runtime/tables/phone_tables.h"
 #include "node/runtime/tables/staff_checks.h"
 
 namespace baolian::node {
@@ -120,6 +121,7 @@ inline constexpr std::array kTables = {
     info_of(kStoreGaps, "", true),
     info_of(kListsOfPseudonyms, "", true),
     info_of(kSubjectsOfKeys, "", true),
+    info_of(kPortalQuestions, "", false),
     info_of(kKeySuccessors, "", false),
     info_of(kKeyCodeIssuers, "", true),
     info_of(kPersonSignatures, "", true),

@@ -7,6 +7,7 @@ import {
   type GetAnswer,
   language,
   link,
+  money,
   type PostAnswer,
   shortId,
   timeOfDay,
@@ -146,19 +147,9 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
       {!isHeld && <Loaded of={load}>{(found) => <Computation letter={found} />}</Loaded>}
       {Boolean(letter?.more) && <Notice>{words.unreadLetter}</Notice>}
       <Steps claim={claim} isPaid={isPaid} />
-      {canReview(claim) && (
-        <RequestButton
-          request="review"
-          id={id}
-          question={words.reviewQuestion}
-          about={stayOf(claim)}
-          effect={reviewEffect()}
-          onDone={onChange}
-        />
-      )}
       {letter && (
         <details class="my-letter" open={!letter.payable_fen || Boolean(letter.kept_fen) || isOwed || claim.reviews > 0}>
-          <summary class="button">{words.letter}</summary>
+          <summary class="button main">{words.letter}</summary>
           <div class="my-card">
             <LetterText text={letter.letter} />
             <button
@@ -170,6 +161,16 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
             </button>
           </div>
         </details>
+      )}
+      {canReview(claim) && (
+        <RequestButton
+          request="review"
+          id={id}
+          question={words.reviewQuestion}
+          about={stayOf(claim)}
+          effect={reviewEffect()}
+          onDone={onChange}
+        />
       )}
       {canWithdraw(claim) && (
         <RequestButton
@@ -185,9 +186,28 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
   );
 }
 
+const stageOf = ({ claim, decisions, steps }: Claim) => `${claim} ${decisions} ${steps.length}`;
+
+/** The list does not wait for the insurers. They record each question, so only a change of a claim repeats it. */
+function usePayouts(claims: Claim[]) {
+  const stages = claims.filter(canReview).map(stageOf).join();
+  const { data } = useLoad(stages ? () => my.get('/v1/my/claims', { query: { amounts: 1 } }) : null, [stages]);
+  return (claim: Claim) => {
+    const fen = data?.claims.find((one) => stageOf(one) === stageOf(claim))?.payable_fen;
+    return (
+      fen !== undefined && (
+        <p class="strong">
+          {words.payout} {money(fen)}
+        </p>
+      )
+    );
+  };
+}
+
 export function Claims({ revision, id }: { revision: number; id?: string }) {
   const load = useCurrent(() => my.get('/v1/my/claims'), revision);
   const open = load.data?.claims.find(({ claim }) => claim === id);
+  const payoutOf = usePayouts(open ? [] : (load.data?.claims ?? []));
   if (open) return <OneClaim key={id} claim={open} onChange={load.reload} />;
   return (
     <>
@@ -205,6 +225,7 @@ export function Claims({ revision, id }: { revision: number; id?: string }) {
                     <b>{one.insurer_name}</b>
                     <span class={`strong ${toneOf(one)}`}>{wordFor(claimStateWords, one.state)} ›</span>
                   </div>
+                  {payoutOf(one)}
                   <p class="soft small">{stayOf(one) || words.inDoubt}</p>
                 </a>
               ))}

@@ -10,6 +10,7 @@ import { Consents } from './consents';
 import { useCurrent } from './current';
 import { my, ownKey, registerPatientOf } from './own_key';
 import { Policies } from './policies';
+import { portalState } from './portal';
 import { ConfirmPerson, NotRegistered, Unlock } from './registration';
 import { Reminders } from './reminders';
 import { tabWords, titleWords, words } from './words';
@@ -102,7 +103,7 @@ function Unlocked({ route, publicKey, onLock }: PageProps & { publicKey: string;
           found ? (
             <ConfirmPerson person={found.person} onDone={status.reload} onForgotten={onLock} />
           ) : (
-            <NotRegistered publicKey={publicKey} onForgotten={onLock} />
+            <NotRegistered state={portalState(route)} publicKey={publicKey} onForgotten={onLock} />
           )
         }
       </Loaded>
@@ -125,7 +126,7 @@ export function Phone({ route }: PageProps) {
       {demonstration.loading || demonstration.error ? (
         <Loaded of={demonstration}>{() => null}</Loaded>
       ) : (
-        <Unlock onOpen={setPublicKey} />
+        <Unlock isFromPortal={Boolean(portalState(route))} onOpen={setPublicKey} />
       )}
     </Screen>
   );

@@ -5,6 +5,7 @@ import { PolicyState } from '../products/policy_list';
 import { useCurrent } from './current';
 import { my, sendConsent } from './own_key';
 import { scopeText } from './parts';
+import { PortalLink } from './portal';
 import { words } from './words';
 
 type Policy = GetAnswer<'/v1/my/policies'>['policies'][number];
@@ -93,6 +94,7 @@ export function Policies({ revision }: { revision: number }) {
           )
         }
       </Loaded>
+      <PortalLink />
       {asked && <ConsentDialog {...asked} onClose={close} />}
     </>
   );

@@ -3,6 +3,7 @@ import { badInput, config, recall, remember, useWrite } from '../../core';
 import { Dialog, Form, Notice, TextField, WriteButton, WriteState } from '../../ui';
 import { my, ownKey, registerKeys } from './own_key';
 import { QrCode } from './parts';
+import { PortalLink, ReturnToPortal } from './portal';
 import { words } from './words';
 
 const PASSPHRASE_MIN = 8;
@@ -33,7 +34,7 @@ function StartAgain({ onForgotten }: { onForgotten: () => void }) {
   );
 }
 
-export function Unlock({ onOpen }: { onOpen: (publicKey: string) => void }) {
+export function Unlock({ isFromPortal, onOpen }: { isFromPortal: boolean; onOpen: (publicKey: string) => void }) {
   const [passphrase, setPassphrase] = useState('');
   const [repeated, setRepeated] = useState('');
   const work = useWrite(my);
@@ -51,7 +52,7 @@ export function Unlock({ onOpen }: { onOpen: (publicKey: string) => void }) {
   return (
     <Form onSubmit={() => work.run(open)}>
       <h1>{stored ? words.enterPassphrase : words.welcome}</h1>
-      {!stored && <p class="soft">{words.howToBegin(config.institution_name)}</p>}
+      {!stored && <p class="soft">{isFromPortal ? words.howToBeginAtPortal : words.howToBegin(config.institution_name)}</p>}
       <TextField type="password" label={words.passphrase} value={passphrase} onChange={setPassphrase} focus />
       {!stored && <TextField type="password" label={words.repeat} value={repeated} onChange={setRepeated} />}
       <WriteState write={work} />
@@ -63,7 +64,8 @@ export function Unlock({ onOpen }: { onOpen: (publicKey: string) => void }) {
   );
 }
 
-export function NotRegistered({ publicKey, onForgotten }: { publicKey: string; onForgotten: () => void }) {
+export function NotRegistered({ publicKey, state, onForgotten }: { publicKey: string; state: string; onForgotten: () => void }) {
+  if (state && !kept()?.wasRegistered) return <ReturnToPortal publicKey={publicKey} state={state} />;
   return (
     <>
       {kept()?.wasRegistered ? (
@@ -79,6 +81,7 @@ export function NotRegistered({ publicKey, onForgotten }: { publicKey: string; o
             <QrCode text={publicKey} label={words.code} />
             <code class="mono soft">{publicKey.replace(/.{6}/g, '$& ')}</code>
           </div>
+          <PortalLink label={words.registerAtPortal} />
         </>
       )}
       <StartAgain onForgotten={onForgotten} />

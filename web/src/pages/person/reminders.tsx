@@ -1,5 +1,6 @@
 import { day, type GetAnswer, type Load, link, wordFor } from '../../core';
 import { Empty, Loaded } from '../../ui';
+import { PortalLink } from './portal';
 import { reminderWords, words } from './words';
 
 export function Reminders({ of }: { of: Load<GetAnswer<'/v1/my/reminders'>> }) {
@@ -16,6 +17,7 @@ export function Reminders({ of }: { of: Load<GetAnswer<'/v1/my/reminders'>> }) {
                 <li>
                   <div class="my-line">
                     <b>{wordFor(reminderWords, what)}</b>
+                    {what === 'cover_ends' && <PortalLink class="small" />}
                     {(claim || consent) && (
                       <a data-row class="button small" href={link(claim ? `my/claims/${claim}` : 'my/consents')}>
                         {words.show}

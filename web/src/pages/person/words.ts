@@ -10,6 +10,13 @@ export const words = defineWords({
     `先设一个至少 8 位的密码，再带身份证到${place}的窗口登记。密钥只保存在这部手机上。`,
     `Choose a passphrase of at least 8 characters. Then take your identity card to a counter of ${place}. The key never leaves this phone.`,
   ],
+  howToBeginAtPortal: [
+    '请设置至少 8 位的密码。门户核验身份后，再输入一次密码并确认证件号码即可。密钥只保存在这部手机上。',
+    'Choose a passphrase of at least 8 characters. After the portal has checked your login, enter it once more and confirm your ID number. The key never leaves this phone.',
+  ],
+  toPortal: ['正在前往门户核验身份…', 'The portal is checking your login…'],
+  registerAtPortal: ['也可通过门户在线登记', 'Or register at the portal'],
+  insureOrRenew: ['投保或续保', 'Insure or renew'],
   enterPassphrase: ['请输入密码', 'Enter your passphrase'],
   passphrase: ['密码', 'Passphrase'],
   repeat: ['再输一遍', 'Type it again'],
