@@ -614,6 +614,8 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  access_report_routes(all.reports),
                  staff_check_routes(all.staff_checker),
                  kept_line_routes(all.reports.logs()),
+                 employee_access_routes(all.reports.logs()),
+                 act_routes(),
                  stay_routes(*all.reported, *all.stays, *all.filings, *all.counter),
                  all.counter->routes(),
                  phone_routes(*all.phones),

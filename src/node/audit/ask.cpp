@@ -174,6 +174,15 @@ Result<ClaimId> find_claim_id(const ledger::StateReader& state, const std::strin
   return find_id<ClaimId>(state, contracts::keys::claims(), text, "the claim");
 }
 
+Result<ConsentId> find_consent_id(const ledger::StateReader& state, const std::string& text) {
+  auto given = find_id<ConsentId>(state, to_bytes("consent/"), text, "the id");
+  // The consent of an enrolment has the id of its policy.
+  auto enrolled = find_id<ConsentId>(state, to_bytes("policy/"), text, "the id");
+  if (!given && given.error().code == Errc::not_found) return enrolled;
+  if (!given || (!enrolled && enrolled.error().code == Errc::not_found)) return given;
+  return api::bad_body("the id is not the only one: give more digits");
+}
+
 Result<RecordId> find_record_id(const ledger::StateReader& state, const std::string& text) {
   return find_id<RecordId>(state, to_bytes("record/"), text, "the record");
 }

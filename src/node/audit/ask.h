@@ -66,9 +66,10 @@ ledger::LogId log_of(ledger::LogKind kind, const auto& id) {
 /// The log's identity in a response; `--prove` requests evidence of this log.
 json log_json(const ledger::Chain& chain, const ledger::LogId& log);
 
-/// Both accept a complete id or at least its first 8 digits. Returns: Errc::not_found;
+/// All accept a complete id or at least its first 8 digits. Returns: Errc::not_found;
 /// Errc::bad_argument if several ids begin with them.
 Result<ClaimId> find_claim_id(const ledger::StateReader& state, const std::string& text);
+Result<ConsentId> find_consent_id(const ledger::StateReader& state, const std::string& text);
 Result<RecordId> find_record_id(const ledger::StateReader& state, const std::string& text);
 
 /// The lists of the accesses that were denied to each of them.

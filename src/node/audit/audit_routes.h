@@ -29,6 +29,8 @@ std::vector<ApiRoute> explorer_routes();
 std::vector<ApiRoute> counter_time_routes();
 std::vector<ApiRoute> bill_order_routes(DeliveryReceiver& reading);
 std::vector<ApiRoute> staff_log_routes();
+std::vector<ApiRoute> employee_access_routes(const KeptLogs& logs);
+std::vector<ApiRoute> act_routes();
 std::vector<ApiRoute> kept_line_routes(KeptLogs& logs);
 
 /// Adds this authority's own staff who read letters or decisions to the answer about a person or a

@@ -24,22 +24,6 @@ bool is_report_of_bill(const ledger::OperationRow& row) {
          row.kind == static_cast<std::uint16_t>(contracts::ClaimsAmend::kKind);
 }
 
-/// The first height whose block time is not before `time`.
-Height height_at(const ledger::Chain& chain, TimeMs time) {
-  std::uint64_t low = chain.base().value + 1;
-  std::uint64_t high = chain.height().value + 1;
-  while (low < high) {
-    const std::uint64_t middle = low + (high - low) / 2;
-    const auto header = chain.header(Height{middle});
-    if (header && header->timestamp < time) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
-  }
-  return Height{low};
-}
-
 /// A report or correction that names the invoice.
 struct InvoiceSubmission {
   InstitutionId reporter;

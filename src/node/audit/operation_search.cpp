@@ -47,4 +47,19 @@ std::vector<ledger::LogEntry> find_operations(
   return out;
 }
 
+Height height_at(const ledger::Chain& chain, TimeMs time) {
+  std::uint64_t low = chain.base().value + 1;
+  std::uint64_t high = chain.height().value + 1;
+  while (low < high) {
+    const std::uint64_t middle = low + (high - low) / 2;
+    const auto header = chain.header(Height{middle});
+    if (header && header->timestamp < time) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
+  }
+  return Height{low};
+}
+
 }  // namespace baolian::node

@@ -13,4 +13,7 @@ std::vector<ledger::LogEntry> find_operations(
     const ledger::Chain& chain, Height first, Height last,
     const std::function<bool(const ledger::OperationRow&)>& fits);
 
+/// The first height whose block time is not before `time`.
+Height height_at(const ledger::Chain& chain, TimeMs time);
+
 }  // namespace baolian::node

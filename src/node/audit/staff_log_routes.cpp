@@ -6,6 +6,7 @@
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
+#include "node/audit/employees/employees.h"
 #include "node/audit/person_accesses.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
@@ -93,19 +94,6 @@ Result<void> add_staff(const Services& services, const IsAsked& is_asked,
   return ok();
 }
 
-/// Says in `left_out` when entries of this period were lost.
-Result<void> add_lost(const Services& services, const audit::Window& window, json& left_out) {
-  TRY(const auto gaps, services.access.staff_log().gaps(window.from, window.to));
-  for (const StaffLog::Gap& gap : gaps) {
-    left_out.push_back({{"what", "staff_entries_lost"},
-                        {"institution", services.self.hex()},
-                        {"institution_name", institution_name(services.state(), services.self)},
-                        {"from_ms", gap.from.value},
-                        {"to_ms", gap.to.value}});
-  }
-  return ok();
-}
-
 /// The chain has no names. An institution knows those of its own members.
 void name_own_readers(const Services& services, json& accesses) {
   for (json& row : accesses) {
@@ -126,15 +114,74 @@ void name_homes(const ApiParts& node, json& accesses) {
   }
 }
 
+struct StaffFilter {
+  std::optional<MemberId> member;
+  std::string action;
+  std::string about;
+  bool only_refused = false;
+
+  bool operator()(const StaffEntry& entry) const {
+    return (!member || entry.member == *member) && entry.action.starts_with(action) &&
+           entry.about.starts_with(about) &&
+           (!only_refused || entry.evidence.starts_with(StaffEntry::kRefused));
+  }
+};
+
+Result<StaffFilter> read_staff_filter(const ApiCall& call) {
+  const auto& query = call.http.query;
+  StaffFilter out;
+  if (query.contains("employee")) {
+    TRY(const v1::Employee who,
+        audit::find_employee(call.services, query.at("employee"), call.services.self));
+    if (!who.member) return fail(Errc::not_found, "no member has this name or id");
+    out.member = who.member;
+  }
+  if (query.contains("action")) out.action = query.at("action");
+  if (query.contains("about")) out.about = query.at("about");
+  if (out.about.find_first_not_of("0123456789abcdef") != std::string::npos) {
+    return api::bad_body("'about' is an id or its first digits, in lower case");
+  }
+  TRY(const std::uint64_t refused, api::query_number(call.http, "refused", 0));
+  out.only_refused = refused != 0;
+  return out;
+}
+
 /// The list has persons' numbers, so each look at it is recorded like a question about a person.
 Result<std::string> list_entries(const ApiCall& call) {
   const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
   TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
   TRY(const std::size_t limit, api::query_limit(call.http));
+  TRY(const StaffFilter filter, read_staff_filter(call));
   TRY(const Height recorded, services.access.record_question(call.member, "audit staff", "staff"));
   TRY(const StaffLog::Page page,
-      services.access.staff_log().read(after, window.from, window.to, limit));
+      services.access.staff_log().read(after, window.from, window.to, limit, filter));
+  TRY(json entries, audit::staff_entries_json(services, page));
+  json out = {{"entries", std::move(entries)},
+              {"next", page.next == 0 ? json(nullptr) : json(page.next)},
+              {"access_height", recorded.value}};
+  audit::add_window(out, window);
+  out["left_out"] = json::array();
+  TRY(audit::add_lost_entries(services, window, out["left_out"]));
+  return out.dump();
+}
+
+}  // namespace
+
+Result<void> audit::add_lost_entries(const Services& services, const audit::Window& window,
+                                     json& left_out) {
+  TRY(const auto gaps, services.access.staff_log().gaps(window.from, window.to));
+  for (const StaffLog::Gap& gap : gaps) {
+    left_out.push_back({{"what", "staff_entries_lost"},
+                        {"institution", services.self.hex()},
+                        {"institution_name", institution_name(services.state(), services.self)},
+                        {"from_ms", gap.from.value},
+                        {"to_ms", gap.to.value}});
+  }
+  return ok();
+}
+
+Result<json> audit::staff_entries_json(const Services& services, const StaffLog::Page& page) {
   json entries = json::array();
   for (const StaffEntry& entry : page.entries) {
     json one = {{"time_ms", entry.at.value},
@@ -147,21 +194,13 @@ Result<std::string> list_entries(const ApiCall& call) {
     if (!entry.commitment.is_zero()) one["commitment"] = entry.commitment.hex();
     entries.push_back(std::move(one));
   }
-  json out = {{"entries", std::move(entries)},
-              {"next", page.next == 0 ? json(nullptr) : json(page.next)},
-              {"access_height", recorded.value}};
-  audit::add_window(out, window);
-  out["left_out"] = json::array();
-  TRY(add_lost(services, window, out["left_out"]));
-  return out.dump();
+  return entries;
 }
-
-}  // namespace
 
 Result<void> add_own_staff(const Services& services, const IsAsked& is_asked,
                            const audit::Window& window, json& answer) {
   TRY(add_staff(services, is_asked, window, answer));
-  return add_lost(services, window, answer["left_out"]);
+  return audit::add_lost_entries(services, window, answer["left_out"]);
 }
 
 ApiHandler with_staff(ApiHandler ask) {
@@ -185,15 +224,21 @@ std::vector<ApiRoute> staff_log_routes() {
       {.method = "GET",
        .path = "/v1/audit/staff",
        /// `action` is the command. `evidence` is `REFUSED` with a code for a refused request.
-       /// `left_out` has periods whose entries were lost.
+       /// `left_out` has periods whose entries were lost. The parameters `action` and `about`
+       /// select by the beginning.
        .summary = "The staff log of this institution.",
        .roles = kAuditRoles,
        .retry = Retry::runs_again,
-       .parameters =
-           api::window_fields() + Fields{{"limit", Field::count}, {"after", Field::number}},
+       .parameters = api::window_fields() + Fields{{"limit", Field::count},
+                                                   {"after", Field::number},
+                                                   {"employee"},
+                                                   {"action"},
+                                                   {"about"},
+                                                   {"refused", Field::flag}},
        .records_access = true,
-       .answer = "...Period entries:[{time_ms:int member member_name? action about evidence "
-                 "commitment?}] next:int|null access_height:int left_out:[LeftOut]",
+       .answer =
+           "...Period entries:[StaffEntry={time_ms:int member member_name? action about evidence "
+           "commitment?}] next:int|null access_height:int left_out:[LeftOut]",
        .handler = list_entries},
   };
 }

@@ -133,6 +133,49 @@ def program_is_no_employee(net, claim):
     shows(operation(net, "program-old", done, "--evidence-version", 3), "person or program that sent the request")
 
 
+def accesses_of_an_employee(net, record):
+    doctor = "hospital-a-later"
+    member, keys = member_of(net, doctor), net.root / "doctor.keys.json"
+    new_keys = [net.programs.cli, "--profile", net.profile(doctor), "member", "new-keys"]
+    net.run(*new_keys, "--request", keys)
+    net.cli("hospital-a-security", "member", "rotate-key", keys)
+    net.run(*new_keys, "--finish")
+    net.cli(doctor, "record", "read", record)
+    net.cli("hospital-b-doctor", "record", "read", record, "--request", "--purpose", "TREAT", fine=(3,))
+    answer = net.cli(AUDITOR, "audit", "employee", member, "--prove", net.root / "employee.json")
+    check([(row["record"], row["outcome"]) for row in answer["accesses"]] == [(record, "read")] * 2, f"both keys, not the clerk: {answer}")
+    shows("".join(verified(net, file) for file in answer["evidence"]), f"clinician {member}")
+    shows(screen(net, "audit", "employee", member_of(net, "hospital-b-doctor")), "1 access refused", "NOT INCLUDED: the staff log")
+    check(not net.cli(AUDITOR, "audit", "employee", member, "--to", "2020-01-01")["accesses"], "a period")
+    rows = net.cli("insurer-a-compliance", "audit", "employee", member_of(net, "insurer-a-auditor-2"))["accesses"]
+    check([row["read_by"] for row in rows] == ["program"] * 2, f"the bills that the program opened for the auditor: {rows}")
+    for code, profile, *question in (("not_found", "insurer-a-compliance", "employee", member), ("not_found", AUDITOR, "employee", "nobody"),
+                                     ("not_authorized", "insurer-a-compliance", "employee", member, "--institution", "hospital-a"),
+                                     ("not_authorized", AUDITOR, "attested", member), ("not_found", CLERK, "staff", "--employee", "0" * 8)):
+        refused = net.cli(profile, "audit", *question, fine=None)
+        check(refused.get("code") == code, f"{question}: {refused}")
+
+
+def consents_of_an_employee(net):
+    clerk = member_of(net, CLERK)
+    answer = net.cli(CLERK, "audit", "attested", clerk, "--prove", net.root / "attested.json")
+    act, = answer["acts"]
+    check(act["grantee_name"] == "Second Hospital" and act["revoked_ms"] and act["employees"][0]["by"] == "form", act)
+    shows(verified(net, answer["evidence"][0]), "given by: the person [stated by First Hospital, unchecked]")
+    check(not net.cli(CLERK, "audit", "attested", member_of(net, "hospital-a-doctor"))["acts"], "the doctor attested nothing")
+    consent = act["about"][:8]
+    answer = net.cli(AUDITOR, "audit", "who-acted", consent, "--prove", net.root / "acted.json")
+    found = [(one["operation"], [who["member"][:12] for who in one["employees"]]) for one in answer["acts"]]
+    check(found == [("consent.give", []), ("consent.revoke", [clerk])], f"the bureau knows what the chain names: {answer}")
+    shows(verified(net, answer["evidence"][-1]), f"data officer ({clerk})")
+    shows(screen(net, "audit", "who-acted", consent), "not known here", clerk[:8])
+    net.cli("insurer-b-compliance", "audit", "who-acted", consent, fine=(3,))
+    for wanted, *filters in ((["form F-1", "form F-2"], "--about", consent), (["form F-2"], "--employee", clerk, "--action", "consent rev"),
+                             ([], "--about", consent, "--refused"), ([], "--about", consent, "--employee", member_of(net, "hospital-a-doctor"))):
+        entries = net.cli(CLERK, "audit", "staff", *filters)["entries"]
+        check([one["evidence"] for one in entries] == wanted, f"{filters}: {entries}")
+
+
 def amounts_are_proved(net, claim):
     text = proved(net, "court", "claim", claim, "--show-amounts")
     check("4,200.00" in text and "Not proved: amounts" not in text and "Amounts are sealed" not in text, text)
@@ -188,6 +231,8 @@ def test(make, _):
     record = registration_is_not_checked(net)
     claims = adjuster_decides(net)
     program_reads_for_an_auditor(net, claims)
+    accesses_of_an_employee(net, record)
+    consents_of_an_employee(net)
     amounts_are_proved(net, claims[0])
     program_is_no_employee(net, claims[1])
     other_files_stay(net, record)

@@ -222,6 +222,9 @@ def lists_work(desk):
     officer = json.loads(desk.net.profile("bureau-officer").read_text())["member"]
     vouched = desk.net.cli("bureau-officer", "consent", "form", before["policies"][0])["agreed_lists"]
     network.check([one["taken_by"] for one in vouched] == [officer], f"who vouched for this consent: {vouched}")
+    acts = desk.net.cli("bureau-auditor", "audit", "attested", officer)["acts"]
+    ways = {act["about"]: act["employees"][0]["by"] for act in acts}
+    network.check([ways.get(one) for one in before["policies"]] == ["list"] * 2 and "code" in ways.values(), f"by the officer: {acts}")
     staff = desk.net.cli("bureau-auditor", "audit", "staff")["entries"]
     network.check("consent agreed" in [one["action"] for one in staff], f"the auditor sees who took the list in: {staff}")
     desk.filed(persons[0], "the bureau's list")

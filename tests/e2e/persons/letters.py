@@ -178,6 +178,10 @@ def check_counters(net, below, above):
     text = notice(net, "hospital-a", "filed", 4)[0]
     network.check("到就医医院的服务窗口或" in text and "撤回授权" in text, f"where a person can say no: {text}")
     net.cli(HOSPITAL, "claim", "withdraw", left, "--reference", "W-1")
+    act, = net.cli(HOSPITAL, "audit", "who-acted", left, "--prove", net.root / "withdrawal.json")["acts"]
+    clerk = json.loads(net.profile(HOSPITAL).read_text())["member"]
+    network.check((act["operation"], act["employees"][0]["member"]) == ("claims.withdraw", clerk), f"who withdrew it: {act}")
+    net.verify(net.root / "withdrawal.json")
     wait(net, left, "withdrawn")
     consent = net.cli(HOSPITAL, "consent", "list", "--person", LEFT)["consents"][0]["consent"]
     net.cli(HOSPITAL, "consent", "revoke", consent, "--form", "R-0")

@@ -132,6 +132,24 @@ def check_evidence(net):
     check(for_people(net, OFFICER, "audit", "reports").count("reporting") == 4, "the systems of both hospitals")
 
 
+def check_employees(net):
+    """A member with two logins, and a reader who is no member and whose second login is listed after its report."""
+    def of_his(profile, *who):
+        return [row for row in brief(net.cli(profile, "audit", "employee", *who)) if row[0] == "his"]
+
+    doctor = json.loads(net.profile("hospital-a-doctor").read_text())["member"]
+    check(sorted(of_his(AUDITOR, doctor)) == [("his", "listed", 1), ("his", "opened", 2)], "both logins")
+    code = net.cli(OFFICER, "audit", "employee", "何示例")["employee"]["code"]
+    check(of_his(AUDITOR, code[:8], "--institution", "hospital-a") == [("his", "copied", 1)], "by the code in a person's list")
+    send(net, example("his.csv") + f"7007,{yesterday(15)},hesl,{person(9900)},浏览,,BA-01\n", "--now")
+    net.cli(OFFICER, "access", "staff", write(net, "second.csv", "member,name,department,login\n,何示例,病案室,0952 hesl\n"))
+    check(of_his(OFFICER, "何示例") == [("his", "copied", 1), ("his", "opened", 1)], "the hospital knows the second login")
+    answer = net.cli(AUDITOR, "audit", "reports", "--prove", net.root / "systems.json")
+    check(len(answer["lists"]) == len(answer["systems"]), f"the newest report of each system: {answer}")
+    for file in answer["evidence"]:
+        net.verify(file)
+
+
 def check_export(net, count):
     lines = [f"{n},{yesterday(n * 24 / count)},D{n % 7},{person(n // 100)},R\n" for n in range(count)]
     gone = count // 3
@@ -305,6 +323,7 @@ def test(make, options):
     check_syslog(net)
     check_program(net)
     check_evidence(net)
+    check_employees(net)
     check_export(net, options.lines)
     check_corrected_number(net)
     check_changed_lines(net)

@@ -490,6 +490,12 @@ void add_denials(CLI::App& group, Context& context) {
 
 }  // namespace
 
+void print_access_list(const json& answer, const char* none) {
+  print_accesses(answer, none);
+  print_reported(answer);
+  print_left_out(answer);
+}
+
 void add_access_commands(CLI::App& audit_group, Context& context) {
   add_person(audit_group, context);
   add_record(audit_group, context);

@@ -156,6 +156,7 @@ void add_audit_commands(CLI::App& app, Context& context) {
   add_invoice_command(*group, context);
   add_pseudonyms_command(*group, context);
   add_staff_command(*group, context);
+  add_employee_commands(*group, context);
   add_checkpoint_command(*group, context);
   add_regulator_commands(*group, context);
   add_log_command(*group, context, "reads", "reads_of_record", "--record",

@@ -68,6 +68,10 @@ void print_lost(const nlohmann::json& answer);
 /// What the node could not read, and where a long list goes on.
 void print_gaps(const nlohmann::json& answer);
 
+/// The rows "accesses" and "reported", and their gaps. `none` is what an empty list means.
+void print_access_list(const nlohmann::json& answer, const char* none);
+std::string staff_table(const nlohmann::json& entries);
+
 /// A number from --number, or from a file or standard input, so that it need not stand in the
 /// process list.
 struct NumberOptions {
@@ -86,6 +90,7 @@ void add_list_commands(CLI::App& audit_group, Context& context);       // audit_
 void add_invoice_command(CLI::App& audit_group, Context& context);     // audit_invoice.cpp
 void add_pseudonyms_command(CLI::App& audit_group, Context& context);  // audit_pseudonyms.cpp
 void add_staff_command(CLI::App& audit_group, Context& context);       // audit_staff.cpp
+void add_employee_commands(CLI::App& audit_group, Context& context);   // audit_employee.cpp
 void add_checkpoint_command(CLI::App& audit_group, Context& context);  // audit_checkpoint.cpp
 void add_regulator_commands(CLI::App& audit_group, Context& context);  // audit_claim.cpp
 

@@ -246,8 +246,12 @@ Result<json> ask_original(const Context& context, const LogOptions& options) {
   return context.post(options.target("/original"), {{"report", options.report}});
 }
 
-Result<json> ask_systems(const Context& context, const LogOptions&) {
-  return context.get("/v1/audit/reports");
+Result<json> ask_systems(const Context& context, const LogOptions& options) {
+  if (options.period.prove.empty()) return context.get("/v1/audit/reports");
+  TRY(ApiClient client, context.connect());
+  TRY(json answer, client.request_json("GET", "/v1/audit/reports?evidence=1"));
+  TRY(write_evidence(client, answer, options.period.prove));
+  return answer;
 }
 
 void print_log_notes(const json& answer) {
@@ -372,10 +376,26 @@ void print_systems(const json& answer) {
   }
   fmt::print("{}{}", table.text(), warnings);
   fmt::print("lines that a log without numbers has lost are not known, so they are not counted\n");
+  fmt::print("ONLY STATED by each institution; 'baolian access check' there compares an export\n");
+  if (answer.contains("lists") && answer["lists"].size() < answer["systems"].size())
+    fmt::print("NOT IN THE EVIDENCE: systems without a report in this node's blocks\n");
   if (!answer.contains("stays")) return;
   print_filled(answer["stays"],
                "claimed stays that began from {from} to {to}: {claimed:d}; without an access on "
                "their first day: {without_access:d}\n");
+}
+
+void add_systems_command(CLI::App& audit_group, Context& context) {
+  auto* command = audit_group.add_subcommand(
+      "reports", "The systems that report accesses, and what their logs lack");
+  command->footer("Example:\n  baolian audit reports");
+  const auto print = [&context](const json& answer) {
+    print_systems(answer);
+    print_evidence(context, answer);
+  };
+  command->add_option("--prove",
+                      add_action<LogOptions>(*command, context, ask_systems, print)->period.prove,
+                      "write evidence of each system's newest report");
 }
 
 /// A command with LogOptions.
@@ -492,9 +512,7 @@ void add_access_log_commands(CLI::App& app, Context& context) {
   add("end", "Report that a system is no longer used", " --system his", ask_system_end,
       print_system)
       .with_system();
-  group = app.get_subcommand("audit");
-  add("reports", "The systems that report accesses, and what their logs lack", "", ask_systems,
-      print_systems);
+  add_systems_command(*app.get_subcommand("audit"), context);
 }
 
 }  // namespace baolian::cli

@@ -185,6 +185,24 @@ async function readLists(page: Page, claim: string) {
   await check(page, 'audit-staff');
 }
 
+story('an auditor follows an employee, and finds who attested a consent', async () => {
+  const { record, consent } = await history();
+  const page = await signIn(AUDITOR, `#/audit?record=${record}`);
+  await page.locator('a.audit-employee').first().click();
+  await see(page, 'What did this employee access');
+  await ask(page);
+  await see(page, 'the consent was revoked');
+  await see(page, 'Ask the employer');
+  await check(page, 'audit-employee');
+  await page.evaluate((id) => location.assign(`#/audit?acted=${id}`), consent);
+  await see(page, '2 operations for the person');
+  await page.locator('a.audit-employee').first().click();
+  await page.getByLabel('List').selectOption('attested');
+  await ask(page);
+  await see(page, consent.slice(0, 8));
+  await check(page, 'audit-attested');
+});
+
 story('an auditor asks about institutions, invoices, payouts, members, staff and deadlines', async () => {
   const [{ person, claim, record }, page] = await Promise.all([history(), signIn(OFFICER, '#/audit?about=institution')]);
   await page.getByLabel('List').selectOption('denials_by_institution');

@@ -1,5 +1,6 @@
 // Requests that bring logs and lists to the node, and the state of each system.
 #include "contracts/calendar.h"
+#include "contracts/operations.h"
 #include "contracts/parameters.h"
 #include "formats/access_log/log_time.h"
 #include "node/persons/consents/consent_request.h"
@@ -158,10 +159,39 @@ Result<json> stays_without_access(const KeptLogs& logs, const Services& services
               {"without_access", without}};
 }
 
+/// The newest report of each system, which says what its log lacks. The state does not say where
+/// it is, so the search goes back in growing steps.
+json newest_reports(const Services& services) {
+  json out = json::array();
+  const TimeMs now = services.chain.header(services.chain.height())->timestamp + 1;
+  for (const auto& source : contracts::stored_access_sources(services.state())) {
+    bool is_found = false;
+    const auto take = [&](const ledger::LogEntry& entry, const ledger::Operation& operation) {
+      const auto report = contracts::content_of<contracts::RecordsReport>(operation);
+      is_found = report && report->system == source.system && report->number == source.last_number;
+      if (is_found)
+        out.push_back(
+            {{"kind", "report"}, {"height", entry.height.value}, {"leaf", entry.operation}});
+      return is_found;
+    };
+    const ledger::LogId log{ledger::LogKind::reads_by_institution,
+                            contracts::id_cast<Hash>(source.institution)};
+    TimeMs to{UINT64_MAX};
+    for (std::uint64_t back = access_log::kMinuteMs; !is_found && to != TimeMs{}; back *= 2) {
+      const TimeMs from{now.value - std::min(now.value, back)};
+      find_entry(services.chain, log, contracts::RecordsReport::kKind, take, from, to);
+      to = from;
+    }
+  }
+  return out;
+}
+
 Result<std::string> list_systems(AccessReports& reports, const ApiCall& call) {
   const Services& services = call.services;
   const std::int16_t zone = services.genesis.utc_offset_minutes;
   json out = {{"systems", json::array()}};
+  TRY(const std::uint64_t for_evidence, api::query_number(call.http, "evidence", 0));
+  if (for_evidence != 0) out["lists"] = newest_reports(services);
   std::set<std::string> own;
   for (const SystemView& view : reports.logs().systems()) {
     out["systems"].push_back(own_system_json(reports, services, view));
@@ -283,16 +313,19 @@ std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
       {.method = "GET",
        .path = "/v1/audit/reports",
        /// `complete_from_ms` is the first day with a row, or 0. Own systems also have `at_node`.
-       /// `stays` counts the stays with a claim, and those without an access.
+       /// `stays` counts the stays with a claim, and those without an access. With `evidence`,
+       /// `lists` has the newest report of each system, if this node has its block.
        .summary = "The systems that report accesses.",
        .roles = kAuditRoles,
        .retry = Retry::runs_again,
+       .parameters = {{"evidence", Field::flag}},
        .answer = "systems:[ReportingSystem={institution institution_name system "
                  "state:'reporting'|'overdue'|'ended' reports:int complete_from_ms:int "
                  "complete_until_ms:int due_ms:int|null "
                  "missing:int unassigned:int at_node?:{complete_until_ms:int missing:int|null "
                  "unassigned:int queued:int waiting:int issuers:[text] warnings:[text]}}] "
-                 "stays?:{from to claimed:int without_access:int}",
+                 "stays?:{from to claimed:int without_access:int} "
+                 "lists?:[{kind height:int leaf:int}]",
        .handler = std::bind_front(list_systems, std::ref(reports))},
   };
   return joined({file_routes(reports.logs()), others});

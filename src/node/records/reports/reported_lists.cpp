@@ -47,6 +47,20 @@ json reader_json(const Services& services, const FoundRow& found) {
   return out;
 }
 
+json with_reported_access(const Services& services, const FoundRow& found, json row) {
+  row["time_ms"] = found.time.value;
+  row["before_ms"] = found.end(services.genesis.utc_offset_minutes).value;
+  row["read_by"] = found.row.mode == contracts::ReadMode::human ? "person" : "program";
+  row["kind"] = enum_name(found.row.kind);
+  row["count"] = found.row.count;
+  row["pseudonym"] = found.row.person.hex();
+  row["system"] = found.place.system;
+  row["report"] = found.place.number;
+  row["height"] = found.place.height.value;
+  row["leaf"] = found.place.leaf;
+  return row;
+}
+
 /// Those on the chain, and this node's own whose first report still waits.
 Result<std::vector<contracts::AccessSourceState>> known_sources(const Services& services) {
   auto out = contracts::stored_access_sources(services.state());
@@ -62,6 +76,10 @@ Result<std::vector<contracts::AccessSourceState>> known_sources(const Services& 
 }
 
 }  // namespace
+
+json reported_row_json(const Services& services, const FoundRow& found) {
+  return with_reported_access(services, found, reader_json(services, found));
+}
 
 json system_json(const Services& services, const contracts::AccessSourceState& source) {
   const bool has_deadline = source.due != TimeMs{};
@@ -162,17 +180,7 @@ void ReportedLists::add_to(json& answer, const List& list, bool with_listed) con
     }
     json& reader = readers[{found.place.reporter, found.row.reader}];
     if (reader.is_null()) reader = reader_json(services_, found);
-    json& row = rows.emplace_back(reader);
-    row["time_ms"] = found.time.value;
-    row["before_ms"] = found.end(services_.genesis.utc_offset_minutes).value;
-    row["read_by"] = found.row.mode == contracts::ReadMode::human ? "person" : "program";
-    row["kind"] = enum_name(found.row.kind);
-    row["count"] = found.row.count;
-    row["pseudonym"] = found.row.person.hex();
-    row["system"] = found.place.system;
-    row["report"] = found.place.number;
-    row["height"] = found.place.height.value;
-    row["leaf"] = found.place.leaf;
+    rows.push_back(with_reported_access(services_, found, reader));
   }
   answer["reported"] = std::move(rows);
   answer["reported_listed"] = listed;

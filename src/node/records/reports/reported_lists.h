@@ -17,6 +17,7 @@ inline constexpr const char* kReportedMembers =
     " reported?:[ReportedRow] reported_listed?:int reported_more_from_ms?:int "
     "systems?:[ReportingSystem]";
 
+nlohmann::json reported_row_json(const Services& services, const FoundRow& found);
 nlohmann::json system_json(const Services& services, const contracts::AccessSourceState& source);
 
 /// Whether the leaf records this question of a counter of `from`.

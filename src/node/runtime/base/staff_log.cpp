@@ -104,7 +104,8 @@ std::uint64_t StaffLog::next_number() const {
 }
 
 Result<StaffLog::Page> StaffLog::read(std::uint64_t begin, TimeMs from, TimeMs to,
-                                      std::size_t limit) const {
+                                      std::size_t limit,
+                                      const std::function<bool(const StaffEntry&)>& fits) const {
   Page out;
   const std::uint64_t end = next_number();
   while (begin < end) {
@@ -113,7 +114,7 @@ Result<StaffLog::Page> StaffLog::read(std::uint64_t begin, TimeMs from, TimeMs t
     for (begin = std::max(begin, first); begin < first + part.entries.size() && begin < end;
          ++begin) {
       const StaffEntry& entry = part.entries[begin - first];
-      if (entry.at < from || to <= entry.at) continue;
+      if (entry.at < from || to <= entry.at || (fits && !fits(entry))) continue;
       if (out.entries.size() == limit) {
         out.next = begin;
         return out;

@@ -5,6 +5,7 @@
 ///              is written again with each entry until it is full.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -67,7 +68,8 @@ class StaffLog {
   };
   /// Entries with from <= at < to, in the order in which they were added, beginning with entry
   /// number `begin`. Returns: Errc::io_failed, Errc::cannot_open.
-  Result<Page> read(std::uint64_t begin, TimeMs from, TimeMs to, std::size_t limit) const;
+  Result<Page> read(std::uint64_t begin, TimeMs from, TimeMs to, std::size_t limit,
+                    const std::function<bool(const StaffEntry&)>& fits = {}) const;
   /// The number that the next entry gets.
   std::uint64_t next_number() const;
 

@@ -21,6 +21,7 @@ import {
   WriteButton,
   WriteState,
 } from '../../ui';
+import { TakeEvidence } from './evidence';
 import { timeColumn } from './parts';
 import {
   logColumnWords,
@@ -236,6 +237,23 @@ function SystemDialog({
 const figure = (n?: number | null) => (typeof n === 'number' ? count(n) : '–');
 const TONES = { reporting: 'ok', overdue: 'bad', ended: 'soft' };
 
+/** The node must search for the reports, so it does that only on request. */
+function ReportEvidence() {
+  const [isAsked, setAsked] = useState(false);
+  const load = useLoad(isAsked ? () => api.get('/v1/audit/reports', { query: { evidence: 1 } }) : null, [isAsked]);
+  return isAsked ? (
+    <Loaded of={load}>
+      {({ lists = [], systems }) => <TakeEvidence answer={{ lists }} says={words.provesReports(lists.length, systems.length)} />}
+    </Loaded>
+  ) : (
+    <p>
+      <button type="button" class="button" onClick={() => setAsked(true)}>
+        {words.evidence}
+      </button>
+    </p>
+  );
+}
+
 export function AccessLogs() {
   const list = useLoad(() => api.get('/v1/audit/reports'), []);
   const [opened, setOpened] = useState<string>();
@@ -290,6 +308,7 @@ export function AccessLogs() {
             <Panel>
               <Table rows={systems} rowKey={(row) => row.institution + row.system} columns={columns} empty={words.none} />
             </Panel>
+            {systems.length > 0 && <ReportEvidence />}
             {stays && <p class="soft">{words.stays(stays.from, stays.claimed, stays.without_access)}</p>}
           </>
         )}

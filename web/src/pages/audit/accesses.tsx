@@ -17,7 +17,7 @@ import {
 } from './access_words';
 import { ConsentDialog } from './consent_dialog';
 import { isAfterConsent, isRefused } from './findings';
-import { RecordLink, timeColumn } from './parts';
+import { EmployeeLink, RecordLink, timeColumn } from './parts';
 import { kindWords, type Reported, reportWords } from './report_words';
 
 export { accessSummary } from './findings';
@@ -34,7 +34,9 @@ function Reader({ access, withMember }: { access: Access; withMember?: boolean }
     <>
       {access.reader_name}{' '}
       <span class="soft audit-reader" title={member ?? undefined}>
-        {role}{' '}
+        <EmployeeLink id={role && member} employer={access.reader}>
+          {role}
+        </EmployeeLink>{' '}
         {member && (
           <span class={role && !access.member_name ? 'small only-print' : 'small'}>
             {access.member_name ?? <Id of={member} />}
@@ -55,7 +57,9 @@ function ReportedReader({ row, withMember }: { row: Reported; withMember?: boole
     <>
       {row.reader_name}{' '}
       <span class="soft audit-reader">
-        {row.read_by === 'program' ? accessWords.program : person}{' '}
+        <EmployeeLink id={withMember ? (row.member ?? row.code) : null} employer={row.reader}>
+          {row.read_by === 'program' ? accessWords.program : person}
+        </EmployeeLink>{' '}
         {withMember && <span class="small">{row.member_name ?? row.code?.slice(0, 8)}</span>}
       </span>
     </>

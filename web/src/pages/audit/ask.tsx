@@ -1,8 +1,10 @@
-// The page with the five questions.
+// The page with the questions.
 
 import { go, hasRole, isKind, type PageProps } from '../../core';
 import { Tabs } from '../../ui';
+import { AskActed } from './ask_acted';
 import { AskClaim } from './ask_claim';
+import { AskEmployee } from './ask_employee';
 import { AskInstitution } from './ask_institution';
 import { AskInvoice } from './ask_invoice';
 import { AskPerson, usePersonQuestion } from './ask_person';
@@ -17,8 +19,8 @@ export function Ask({ route: { query } }: PageProps) {
   const question = usePersonQuestion();
   const knowsPersons = isAuthority() || (isKind('hospital') && hasRole('data_officer'));
   const topics: Topic[] = knowsPersons
-    ? ['person', 'record', 'institution', 'claim', 'invoice']
-    : ['institution', 'record', 'claim'];
+    ? ['person', 'record', 'institution', 'claim', 'invoice', 'employee', 'acted']
+    : ['institution', 'record', 'claim', 'employee', 'acted'];
   const topic = topics.find((one) => query.has(one) || query.get('about') === one) ?? (knowsPersons ? 'person' : 'institution');
   const tabs = (
     <Tabs value={topic} onChange={(about) => go('audit', { about })} options={topics.map((one) => [one, topicWords[one]])} />
@@ -31,6 +33,8 @@ export function Ask({ route: { query } }: PageProps) {
       {topic === 'institution' && <AskInstitution tabs={tabs} />}
       {topic === 'claim' && <AskClaim key={id} tabs={tabs} id={id} />}
       {topic === 'invoice' && <AskInvoice tabs={tabs} />}
+      {topic === 'employee' && <AskEmployee key={id} tabs={tabs} id={id} employer={query.get('employer') ?? undefined} />}
+      {topic === 'acted' && <AskActed key={id} tabs={tabs} id={id} />}
     </div>
   );
 }

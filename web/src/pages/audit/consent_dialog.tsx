@@ -1,11 +1,11 @@
 // Who vouched for a consent, and the form behind it.
 
 import { useState } from 'preact/hooks';
-import { api, dayTime, hasRole, listed, shortId, useLoad } from '../../core';
+import { api, dayTime, hasRole, link, listed, shortId, useLoad } from '../../core';
 import { Dialog, Facts, Height, Loaded } from '../../ui';
 import { type Basis, basisText } from './access_words';
 import { explained } from './parts';
-import { consentWords, words } from './words';
+import { consentWords, topicWords, words } from './words';
 
 function KeptForm({ id }: { id: string }) {
   const load = useLoad(
@@ -41,6 +41,9 @@ export function ConsentDialog({ consent, onClose }: { consent: Basis; onClose: (
           [consentWords.revoked, consent.ended_ms && dayTime(consent.ended_ms)],
         ]}
       />
+      <p>
+        <a href={link('audit', { acted: consent.basis_id })}>{topicWords.acted}</a>
+      </p>
       {showsForm && <KeptForm id={consent.basis_id} />}
       {!showsForm && hasRole('data_officer', 'compliance') && (
         <button type="button" class="button" onClick={() => setShowsForm(true)}>

@@ -4,11 +4,14 @@ import { useMemo } from 'preact/hooks';
 import { answeredUpTo, dayTime, listed } from '../../core';
 import { Notice } from '../../ui';
 import { gapWords, type PersonAnswer } from './access_words';
+import { employeeGapWords, employeeWords } from './employee_words';
 import { reportWords } from './report_words';
 
 type LeftOut = Partial<Omit<PersonAnswer['left_out'][number], 'what'>> & { what: string };
 export type Gapped = Partial<Pick<PersonAnswer, 'accesses' | 'missing' | 'unreadable' | 'more_from_ms' | 'consents_left_out'>> & {
   left_out?: LeftOut[];
+  unattributed?: number;
+  lacksPages?: boolean;
   first_index_here?: number;
   reported_more_from_ms?: number;
 };
@@ -32,6 +35,12 @@ function leftOutTexts(all: LeftOut[]): string[] {
       case 'reported_elsewhere':
       case 'reported_in_older_blocks':
         return reportWords[what];
+      case 'older_blocks':
+      case 'unlinked_logins':
+      case 'no_member':
+      case 'staff_log_elsewhere':
+      case 'acts_of_others':
+        return employeeGapWords[what];
       case 'staff_entries_lost':
         return gapWords.lost(from ? dayTime(from) : '', dayTime(to ?? 0));
       default:
@@ -46,6 +55,8 @@ export function gapTexts(answer: Gapped): string[] {
   return [
     ...new Set(leftOutTexts(answer.left_out ?? [])),
     unnamed.size && gapWords.unnamed(listed([...unnamed])),
+    answer.unattributed && employeeWords.unattributed(answer.unattributed),
+    answer.lacksPages && gapWords.tooLong,
     missing && gapWords.missing(missing),
     answer.unreadable && gapWords.unreadable(answer.unreadable),
     answer.consents_left_out && gapWords.consents(answer.consents_left_out),

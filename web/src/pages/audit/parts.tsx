@@ -99,6 +99,16 @@ export const RecordLink = ({ id }: { id: string }) => (
   </a>
 );
 
+export function EmployeeLink({ id, employer, children }: { id?: string | null; employer?: string; children: ComponentChildren }) {
+  const mayAsk = hasRole(...AUDIT_ROLES) && (!employer || employer === config.institution || isAuthority());
+  if (!id || !mayAsk) return <>{children}</>;
+  return (
+    <a class="audit-employee" href={link('audit', employer ? { employee: id, employer } : { employee: id })}>
+      {children}
+    </a>
+  );
+}
+
 export function ClaimLink({ id }: { id?: string | null }) {
   if (!id) return null;
   return (

@@ -67,6 +67,11 @@ export const reportWords = defineWords({
     `${from} 以来已报案的住院 ${claimed} 次，其中 ${without} 次在入院当日没有调阅记录。`,
     `${plural(claimed, 'claimed stay')} since ${from}; ${without} without an access on the first day.`,
   ],
+  evidence: ['获取证据', 'Evidence'],
+  provesReports: (n: number, all: number) => [
+    `证据含 ${all} 个系统中 ${n} 个的最近一次上报，其中的数字为各机构自述。`,
+    `The evidence has the newest report of ${n} of ${all} systems. Its figures are only stated.`,
+  ],
   connect: ['接入系统', 'Connect a system'],
   patients: ['上传患者对照表', 'Send list of patients'],
   logins: ['上传员工账号表', 'Send list of staff'],

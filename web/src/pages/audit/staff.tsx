@@ -2,8 +2,9 @@
 
 import { useState } from 'preact/hooks';
 import { api, fits, useLoad, wordFor } from '../../core';
-import { Head, Id, Loaded, Panel, SearchField, Table } from '../../ui';
+import { Checkbox, common, Head, Id, Loaded, Panel, SearchField, Select, Table, TextField } from '../../ui';
 import { chainWord, gapWords } from './access_words';
+import { employeeWords } from './employee_words';
 import { Gaps } from './gaps';
 import { actionWords, staffWords } from './list_words';
 import {
@@ -12,6 +13,7 @@ import {
   ClaimLink,
   DayFields,
   type Days,
+  explained,
   Filtered,
   periodOf,
   periodText,
@@ -23,13 +25,25 @@ import {
 } from './parts';
 import { words } from './words';
 
-async function askNode(days: Days) {
-  const { first, pages, isCut } = await readPages((after?: number) =>
-    api.get('/v1/audit/staff', { query: { after, ...periodOf(days) } }),
+export const ofEmployee = <T,>(answer: Promise<T>) =>
+  answer.catch(explained('bad_argument', employeeWords.several)).catch(explained('not_found', employeeWords.unknown));
+
+type Asked = { days: Days; employee: string; action: string; refused: boolean };
+
+async function askNode({ days, employee, action, refused }: Asked) {
+  const query = {
+    ...periodOf(days),
+    employee: employee.trim() || undefined,
+    action: action || undefined,
+    refused: refused ? (1 as const) : undefined,
+  };
+  const { first, pages, isCut } = await ofEmployee(
+    readPages((after?: number) => api.get('/v1/audit/staff', { query: { after, ...query } })),
   );
   return {
     ...first,
     isCut,
+    filter: { employee, action, refused },
     entries: pages
       .flatMap((page) => page.entries)
       .map((entry, place) => ({ ...entry, place }))
@@ -55,45 +69,63 @@ function proofOf({ evidence }: Entry) {
   );
 }
 
+export const StaffTable = ({ rows, empty }: { rows: Entry[]; empty: string }) => (
+  <Panel>
+    <Table<Entry>
+      rows={rows}
+      rowKey={(row) => row.place}
+      empty={empty}
+      columns={[
+        timeColumn(),
+        { title: words.member, cell: (row) => row.member_name ?? (/^0+$/.test(row.member) ? '–' : <Id of={row.member} />) },
+        { title: staffWords.action, cell: (row) => wordFor(actionWords, row.action) },
+        { title: words.about, class: 'audit-long', cell: subjectOf },
+        { title: staffWords.evidence, class: 'audit-long', cell: proofOf },
+      ]}
+    />
+  </Panel>
+);
+
 function Entries({ answer }: { answer: Answer }) {
   const [typed, setTyped] = useState('');
+  const { employee, action, refused } = answer.filter;
+  const note = [employee, action && wordFor(actionWords, action), refused && employeeWords.onlyRefused, periodText(answer)];
   const rows = answer.entries.filter((one) =>
     fits(typed, one.member, one.member_name, one.about, one.evidence, wordFor(actionWords, one.action)),
   );
   return (
     <>
-      <Head title={words.entries(staffWords.title, answer.entries.length, answer.isCut)} note={periodText(answer)} />
+      <Head
+        title={words.entries(staffWords.title, answer.entries.length, answer.isCut)}
+        note={note.filter(Boolean).join(' · ')}
+      />
       <Beside side={<Recorded height={answer.access_height} />}>
         <Gaps answer={answer} also={[answer.isCut && gapWords.tooLong]} />
         <SearchField label={staffWords.search} onSearch={setTyped} />
         <Filtered by={typed} />
-        <Panel>
-          <Table<Entry>
-            rows={rows}
-            rowKey={(row) => row.place}
-            empty={typed ? words.noMatch : words.noEntry}
-            columns={[
-              timeColumn(),
-              { title: words.member, cell: (row) => row.member_name ?? (/^0+$/.test(row.member) ? '–' : <Id of={row.member} />) },
-              { title: staffWords.action, cell: (row) => wordFor(actionWords, row.action) },
-              { title: words.about, class: 'audit-long', cell: subjectOf },
-              { title: staffWords.evidence, class: 'audit-long', cell: proofOf },
-            ]}
-          />
-        </Panel>
+        <StaffTable rows={rows} empty={typed ? words.noMatch : words.noEntry} />
       </Beside>
     </>
   );
 }
 
 export function StaffLog() {
-  const [days, setDays] = useState(usualDays().thisMonth);
-  const [asked, setAsked] = useState<Days>();
+  const [form, setForm] = useState<Asked>({ days: usualDays().thisMonth, employee: '', action: '', refused: false });
+  const actions: [string, string][] = [['', common.all], ...Object.entries(actionWords)];
+  const [asked, setAsked] = useState<Asked>();
   const load = useLoad(asked ? () => askNode(asked) : null, [asked]);
   return (
     <div class="stack">
-      <Question onAsk={() => load.loading || setAsked({ ...days })}>
-        <DayFields value={days} onChange={setDays} />
+      <Question onAsk={() => load.loading || setAsked({ ...form })}>
+        <DayFields value={form.days} onChange={(days) => setForm({ ...form, days })} />
+        <TextField label={employeeWords.employee} value={form.employee} onChange={(employee) => setForm({ ...form, employee })} />
+        <Select
+          label={staffWords.action}
+          options={actions}
+          value={form.action}
+          onChange={(action) => setForm({ ...form, action })}
+        />
+        <Checkbox label={employeeWords.onlyRefused} value={form.refused} onChange={(refused) => setForm({ ...form, refused })} />
         <AskButton />
       </Question>
       {!load.data && <Head title={staffWords.question} note={words.willBeRecorded} />}

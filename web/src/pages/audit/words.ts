@@ -8,6 +8,8 @@ export const topicWords = defineWords({
   institution: ['按机构', 'Institution'],
   claim: ['按理赔', 'Claim'],
   invoice: ['按票据', 'Invoice'],
+  employee: ['按工作人员', 'Employee'],
+  acted: ['查经办人', 'Who acted'],
 });
 
 export const listWords = defineWords({

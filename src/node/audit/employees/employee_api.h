@@ -1,0 +1,186 @@
+/// The auditor's requests about employees.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/runtime/api/typed_route.h"
+
+namespace baolian::node::v1 {
+
+struct EmployeeInput {
+  std::string employee = {};
+  std::optional<InstitutionId> institution = {};
+  std::uint64_t from_ms = 0;
+  std::optional<std::uint64_t> to_ms = {};
+  std::uint64_t after = 0;
+
+  FIELDS(EmployeeInput){
+      INPUT(employee, "8 or more digits of a member id or reader code; of own staff also the name",
+            .is_required = true, .max = 256),
+      INPUT(institution, "the employer; needed for a reader code that no list of staff here has"),
+      INPUT(from_ms, "start of the period"),
+      INPUT(to_ms, "its end, not included"),
+      INPUT(after, "`next` of the previous page"),
+  };
+};
+
+struct Employee {
+  static constexpr std::string_view kSchema = "Employee";
+  InstitutionId institution{};
+  std::string institution_name{};
+  std::optional<MemberId> member{};
+  std::string code{};
+  std::optional<std::string> member_name{};
+
+  FIELDS(Employee){
+      FIELD(institution, "the employer"),
+      FIELD(institution_name, kAnyLength, "its name"),
+      FIELD(member, "null: the employee has only logins in the employer's own systems"),
+      FIELD(code, kAnyLength, "of the reader in reported accesses, or its first digits"),
+      OMITTED_FIELD(member_name, "only of own staff"),
+  };
+};
+
+struct EmployeePage {
+  Employee employee{};
+  TimeMs from_ms{};
+  std::optional<std::uint64_t> to_ms{};
+  nlohmann::json left_out = nlohmann::json::array();
+  std::uint64_t unattributed = 0;
+  Height access_height{};
+  std::optional<std::uint64_t> next{};
+
+  FIELDS(EmployeePage){
+      FIELD(employee, "whom the answer is about"),
+      FIELD(from_ms, "as asked"),
+      FIELD(to_ms, "as asked"),
+      SHAPED_FIELD(left_out, "[LeftOut]", "what the answer lacks; the same on each page"),
+      FIELD(unattributed, "the employer's rows of this page whose employee is not known"),
+      FIELD(access_height, "block that records the question; 0: the staff log does"),
+      FIELD(next, "continue with this `after`, also if the page is empty"),
+  };
+};
+
+struct EmployeeAccesses {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/audit/employee",
+      /// The bureau and the regulator may ask about the staff of every institution.
+      .summary = "All accesses by one employee.",
+      .roles = kAuditRoles,
+      .retry = Retry::runs_again,
+      .records_access = true,
+  };
+  using In = EmployeeInput;
+  struct Out {
+    EmployeePage page{};
+    nlohmann::json accesses = nlohmann::json::array();
+    nlohmann::json reported = nlohmann::json::array();
+    nlohmann::json systems = nlohmann::json::array();
+    nlohmann::json entries = nlohmann::json::array();
+    nlohmann::json lists = nlohmann::json::array();
+
+    FIELDS(Out){
+        INLINE_FIELDS(page),
+        SHAPED_FIELD(accesses, "[Access]", "also refused ones, and a program's for the employee"),
+        SHAPED_FIELD(reported, "[ReportedRow]", "in the employer's own systems"),
+        SHAPED_FIELD(systems, "[ReportingSystem]", "of the employer"),
+        SHAPED_FIELD(entries, "[StaffEntry]", "of the staff log; only of own staff"),
+        SHAPED_FIELD(lists, "[ChainList]", "the employer's complete lists, for evidence"),
+    };
+  };
+};
+
+enum class Involvement : std::uint8_t { form = 1, code = 2, list = 3, signature = 4, named = 5 };
+constexpr auto enum_names(Involvement) {
+  return std::array<std::string_view, 6>{"", "form", "code", "list", "signature", "named"};
+}
+
+struct ActingEmployee {
+  MemberId member{};
+  Involvement by{Involvement::form};
+  std::optional<std::string> member_name{};
+
+  FIELDS(ActingEmployee){
+      FIELD(member, "the employee"),
+      FIELD(by, "`signature` and `named` are on the chain; this node states the others"),
+      OMITTED_FIELD(member_name, "only of own staff"),
+  };
+};
+
+/// An operation in the name of a person.
+struct ActForPerson {
+  static constexpr std::string_view kSchema = "ActForPerson";
+  TimeMs time_ms{};
+  Height height{};
+  std::uint32_t leaf = 0;
+  std::string operation{};
+  std::string institution_name{};
+  bool signed_by_person = false;
+  Hash about{};
+  std::vector<ActingEmployee> employees{};
+  std::optional<std::string> grantee_name{};
+  std::optional<std::string> attested_by_name{};
+  std::optional<TimeMs> revoked_ms{};
+
+  FIELDS(ActForPerson){
+      FIELD(time_ms, "of its block"),
+      FIELD(height, "for evidence"),
+      FIELD(leaf, "for evidence"),
+      FIELD(operation, kAnyLength, "such as consent.give"),
+      FIELD(institution_name, kAnyLength, "of the sender"),
+      FIELD(signed_by_person, "with the key that is registered for the person"),
+      FIELD(about, "the consent or claim"),
+      FIELD(employees, kAnyLength, "whom the chain names, and those of this institution"),
+      OMITTED_FIELD(grantee_name, "of a consent"),
+      OMITTED_FIELD(attested_by_name, "if the consent took effect by this operation"),
+      OMITTED_FIELD(revoked_ms, "of such a consent"),
+  };
+};
+
+struct AttestedByEmployee {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/audit/attested",
+      /// Only for own staff. The period is that in which the consents took effect.
+      .summary = "All consents that one employee attested.",
+      .roles = kAuditRoles,
+      .retry = Retry::runs_again,
+      .records_access = true,
+  };
+  using In = EmployeeInput;
+  struct Out {
+    EmployeePage page{};
+    std::vector<ActForPerson> acts{};
+
+    FIELDS(Out){INLINE_FIELDS(page), FIELD(acts, kAnyLength, "one for each consent")};
+  };
+};
+
+struct WhoActed {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/audit/who-acted/*",
+      .summary = "Who attested or revoked a consent, or withdrew a claim.",
+      .roles = kAuditRoles,
+      .retry = Retry::runs_again,
+  };
+  struct In {
+    std::string id = {};
+
+    FIELDS(In){INPUT(id, "of the consent or claim, or its first 8 digits", .place = Place::path)};
+  };
+  struct Out {
+    std::vector<ActForPerson> acts{};
+    nlohmann::json left_out = nlohmann::json::array();
+
+    FIELDS(Out){
+        FIELD(acts, kAnyLength, "in the order of time"),
+        SHAPED_FIELD(left_out, "[LeftOut]", "what the answer lacks"),
+    };
+  };
+};
+
+}  // namespace baolian::node::v1
