@@ -10,6 +10,7 @@
 #include "core/clock.h"
 #include "core/file.h"
 #include "node/audit/audit_routes.h"
+#include "node/audit/person/inquiry_desk.h"
 #include "node/claims/access/emergency_access.h"
 #include "node/claims/accounts/account_agent.h"
 #include "node/claims/accounts/account_routes.h"
@@ -232,6 +233,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::optional<PremiumService> premiums;
   std::optional<ErasureTasks> erasures;
   std::unique_ptr<AuditRoutes> audit;
+  InquiryDesk inquiries{services, index};
   AccessReports reports{services, monitor};
   StaffChecker staff_checker{services, reports.logs()};
   std::optional<AccessNotices> access_notices;

@@ -18,6 +18,7 @@
 #include "ledger/transaction.h"
 #include "net/hello.h"
 #include "node/audit/escrow_messages.h"
+#include "node/audit/person/inquiry_messages.h"
 #include "node/claims/accounts/account_messages.h"
 #include "node/claims/counter/counter_messages.h"
 #include "node/claims/decisions/claim_messages.h"
@@ -66,7 +67,9 @@ using NodeMessages = TypeTable<
     node::PreviewRequest, node::PreviewReply, node::PreviewQuestion, node::PreviewAnswer,
     node::ReasonsRequest, node::ReasonsReply, node::ReasonsQuestion, node::ReasonsAnswer,
     node::SettlementRequest, node::SettlementReply, node::SettlementQuestion,
-    node::SettlementAnswer, node::PreExistingRequest, node::PreExistingReply, node::HistoryAnswer>;
+    node::SettlementAnswer, node::PreExistingRequest, node::PreExistingReply, node::HistoryAnswer,
+    node::PersonListRequest, node::PersonListReply, node::PersonAnswerRequest,
+    node::PersonAnswerReply>;
 
 using LedgerObjects =
     TypeTable<ledger::Transaction, ledger::Header, ledger::Genesis, ledger::Evidence,

@@ -3,6 +3,7 @@
 // Verifies one evidence file with nothing but a genesis file that you trust. Exit: 0 it holds, 5 it does not verify, 2 wrong usage.
 
 import { readFileSync } from 'node:fs';
+import { isAnswer, verifyAnswer } from './answer.mjs';
 import { canonicalFile } from './codec.mjs';
 import { readEvidence, verifyEvidence } from './evidence.mjs';
 import { checkOpened, readOpened } from './opened.mjs';
@@ -38,9 +39,11 @@ function verifyValues(file, genesis) {
 }
 
 function verifyFile(file, genesis) {
+  const content = withoutMark(file).toString('utf8');
+  if (isAnswer(content)) return verifyAnswer(content, genesis);
   let opened = null;
   try {
-    opened = readOpened(withoutMark(file).toString('utf8'));
+    opened = readOpened(content);
   } catch {
     // Not a file of that format: the verifier of evidence says what is wrong.
   }

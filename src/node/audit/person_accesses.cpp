@@ -15,6 +15,7 @@
 #include "node/records/access/search_words.h"
 #include "node/runtime/store/stored_bills.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/tables/person_groups.h"
 
 namespace baolian::node {
 namespace {
@@ -200,7 +201,70 @@ class PersonRecords {
   std::set<RecordId> own_corrections_;
 };
 
+/// Whether the hospital has found that the record is another person's, or is unsure.
+Result<bool> is_misfiled(const Services& services, const RecordId& id, const std::string& number) {
+  TRY(const auto later, ClaimantIndex(services.store).later_persons(id));
+  if (!later.empty()) return later != std::set{number};
+  TRY(const auto of, services.store.get(kStaysOfRecords, id));
+  if (!of || !is_reversed_stay(services.state(), *of)) return false;
+  const auto stay = audited_stay(services, *of);
+  return !stay || stay->names_wrong_person;
+}
+
 }  // namespace
+
+Result<StatedBills> stated_bills(const Services& services, const RecordsOfVisits& person,
+                                 const std::string& number) {
+  PersonRecords records(services, person);
+  TRY(records.find());
+  StatedBills out;
+  if (records.bills.size() + records.in_doubt.size() > StatedBills::kRecordsMax) return out;
+  out.is_whole = !records.left_out.contains(services.self);
+  out.in_doubt = {records.in_doubt.begin(), records.in_doubt.end()};
+  for (const RecordId& id : records.bills) {
+    TRY(const bool is_wrong, is_misfiled(services, id, number));
+    (is_wrong && !records.inherited.contains(id) ? out.misfiled : out.own).push_back(id);
+  }
+  return out;
+}
+
+Result<std::set<std::string>> persons_with_stated_bills(const Services& services,
+                                                        std::uint16_t group) {
+  const ClaimantIndex claimants(services.store);
+  std::set<std::string> out;
+  const auto add = [&](const Result<std::string>& found) {
+    const std::string number = found ? vault::normalize_person_id(*found) : "";
+    if (found && group_of_person(number) == group) out.insert(number);
+  };
+  TRY(const auto corrected, claimants.corrected());
+  for (const auto& [record, persons] : corrected) {
+    add(claimants.find(record));
+    for (const std::string& person : persons) add(person);
+  }
+  std::vector<AuditedStay> reversed;
+  TRY(const auto unassigned, services.store.scan_of(kUnassignedRecords, services.self));
+  for (const auto& row : unassigned) {
+    const auto id = stay_of_bill(services, row.key.second);
+    if (!id) continue;
+    add(claimants.find(*id));
+    const auto stay = audited_stay(services, *id);
+    if (!stay || !is_reversed_stay(services.state(), *id)) continue;
+    reversed.push_back(*stay);
+    TRY(const std::vector<Hash> namesakes, stays_with_number(services, stay->number));
+    for (const Hash& one : namesakes) add(claimants.find(one));
+  }
+  TRY(const auto stays, services.store.scan_of(kStaysOfGroups, key_of_group(services.keys, group)));
+  for (const auto& row : stays) {
+    const auto stay = contracts::find_encounter(services.state(), row.value);
+    if (!stay) continue;
+    const auto bill = contracts::find_record(services.state(), stay->payload.record);
+    const auto kept = audited_stay(services, row.value);
+    const bool is_similar =
+        kept && std::ranges::count(reversed, kept->days, &AuditedStay::days) > 0;
+    if (is_similar || (bill && !bill->subject)) add(claimants.find(row.value));
+  }
+  return out;
+}
 
 audit::json reversed_bills_row(const Services& services) {
   return audit::left_out_row(services, "reversed_bills", services.self);
@@ -223,10 +287,21 @@ Result<bool> has_record(const Services& services, const RecordsOfVisits& person)
 }
 
 Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVisits& person,
-                                     const audit::Window& window) {
+                                     const audit::Window& window, const Inquiry& inquiry) {
   PersonRecords records(services, person);
   TRY(records.find());
+  for (const auto& [id, reply] : inquiry.answers) {
+    if (reply.bills.is_whole) records.left_out.erase(id);
+    records.bills.insert(reply.bills.own.begin(), reply.bills.own.end());
+    records.bills.insert(reply.bills.misfiled.begin(), reply.bills.misfiled.end());
+  }
   PersonAccesses out;
+  for (const RecordId& id : records.bills) {
+    const auto bill = contracts::find_record(services.state(), id);
+    if (!bill || bill->record_class != contracts::RecordClass::bill) continue;
+    if (!bill->subject) ++out.bills_without_claim;
+    if (bill->subject && !inquiry.asked.empty()) records.has_claim = true;
+  }
   out.left_out = {records.left_out.begin(), records.left_out.end()};
   out.inherited = records.inherited;
   out.in_doubt = records.in_doubt;
@@ -255,7 +330,7 @@ Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVi
     }
     // The lists of refusals are about all persons.
     const bool is_of_person = records.bills.contains(record);
-    if (is_of_person) ++out.unproved;
+    if (is_of_person) out.unproved.push_back(place_of(row));
     return !is_of_person;
   });
   for (const ErasureEntry& one : out.accesses.erasures) {

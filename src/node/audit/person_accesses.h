@@ -3,8 +3,8 @@
 /// The chain connects a bill with a pseudonym when its first claim is filed. Accesses before that
 /// are only in the list of the record, so the lists about the person lack them. They also lack all
 /// accesses to a bill that led to no claim. Only the institution that reported such a bill knows
-/// whose it is: its node adds these accesses, and all others name that institution. The same holds
-/// for a report that was corrected, if the chain does not show to whom. Refusals are
+/// whose it is: its node adds these accesses, and tells an authority. Others name that institution.
+/// The same holds for a corrected report, if the chain does not show to whom. Refusals are
 /// found in the lists of all institutions, which name the record.
 #pragma once
 
@@ -13,6 +13,7 @@
 
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
+#include "node/audit/person/inquiry.h"
 #include "node/records/access/record_index.h"
 
 namespace baolian::node {
@@ -27,14 +28,23 @@ struct PersonAccesses {
   /// Bills that this hospital reversed and that may be the person's. Their accesses are left out.
   std::set<RecordId> in_doubt;
   bool has_claim = false;
-  std::size_t unproved = 0;  ///< refusals that are only in lists about many persons
+  std::size_t bills_without_claim = 0;
+  /// Height and leaf of refusals that are only in lists about many persons.
+  std::vector<std::pair<Height, std::uint32_t>> unproved;
 };
 
 /// Both functions require ClaimIndex::wait_for_records(). Returns: errors of the local store.
 Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVisits& person,
-                                     const audit::Window& window);
+                                     const audit::Window& window, const Inquiry& inquiry = {});
 /// Whether the chain or this institution connects a record with the person.
 Result<bool> has_record(const Services& services, const RecordsOfVisits& person);
+/// What this institution tells an authority. Without a person: what holds for all persons who are
+/// not among persons_with_stated_bills().
+Result<StatedBills> stated_bills(const Services& services, const RecordsOfVisits& person,
+                                 const std::string& number);
+/// The numbers in a group about whose bills this institution may know more than the chain.
+Result<std::set<std::string>> persons_with_stated_bills(const Services& services,
+                                                        std::uint16_t group);
 /// The row of `left_out` for PersonAccesses::in_doubt, without the ids.
 audit::json reversed_bills_row(const Services& services);
 /// Says in `left_out` if this node cannot derive the pseudonyms of some years.

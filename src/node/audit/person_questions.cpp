@@ -13,6 +13,7 @@
 #include "node/audit/invoice_search.h"
 #include "node/audit/key_rows.h"
 #include "node/audit/legal_bases.h"
+#include "node/audit/person/answer_signer.h"
 #include "node/audit/person_accesses.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/discharges/tag_scope.h"
@@ -103,6 +104,7 @@ struct PersonQuestion {
   Window window;
   json answer;
   ReportedLists::List reported;
+  Inquiry inquiry;
 };
 
 /// Finds the person's pseudonyms, and returns whether this node knows anything about them. Without
@@ -142,6 +144,11 @@ Result<void> check_reported(const ApiCall& call, const std::string& number,
     TRY(const auto ever, call.node.reported->find(number, {}, question.block_time, &question));
     if (ever.may_have_rows()) return ok();
   }
+  if (audit::is_authority(call.services)) {
+    return fail(Errc::not_found,
+                "the chain connects no policy, consent, record or access with this number, and no "
+                "active institution has a bill for it; check it");
+  }
   return fail(Errc::not_found,
               "the chain connects no policy, consent, record or access with this number; check it. "
               "Bills that led to no claim are known only to the hospital that reported them: ask "
@@ -177,13 +184,21 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
   // The search for reported rows waits for other nodes, so it runs beside the search for visits.
   Result<bool> found = false;
   Result<ReportedLists::List> reported = ReportedLists::List();
-  in_parallel(2, [&, from = out.window.from](std::size_t search) {
-    if (search == 0) found = find_person(services, number, out);
-    if (search == 1) reported = call.node.reported->find(number, from, to, &recorded.outcome);
-  });
+  Result<Inquiry> inquiry = Inquiry();
+  in_parallel(audit::is_authority(services) ? 3 : 2,
+              [&, from = out.window.from](std::size_t search) {
+                if (search == 0) found = find_person(services, number, out);
+                if (search == 1)
+                  reported = call.node.reported->find(number, from, to, &recorded.outcome);
+                if (search == 2)
+                  inquiry = ask_all_institutions(services, number, &recorded.outcome, {from, to});
+              });
+  TRY(out.inquiry, std::move(inquiry));
   TRY(const bool knows, std::move(found));
   TRY(out.reported, std::move(reported));
-  if (!knows && !out.reported.may_have_rows()) TRY(check_reported(call, number, recorded.outcome));
+  if (!knows && !out.reported.may_have_rows() && !out.inquiry.may_know_person(services)) {
+    TRY(check_reported(call, number, recorded.outcome));
+  }
   for (const Subjects* some : {&out.subjects, &out.records.visits}) {
     for (const SubjectId& subject : *some) {
       rights.note_question(call.member.member.id, contracts::subject_log_id(subject));
@@ -216,13 +231,18 @@ void add_coverage(const Services& services, const ListRights& rights, const Pers
   }
   answer["lists_elsewhere"] = elsewhere;
   answer["left_out"] = left_out_json(services, found, asked.window);
-  answer["not_in_evidence"] = found.unproved;
+  answer["not_in_evidence"] = found.unproved.size();
+  asked.inquiry.add_to(answer, services);
+  answer["bills_without_claim"] = found.bills_without_claim;
+  for (const auto& [height, leaf] : found.unproved) {
+    answer["other_refusals"].push_back({{"height", height.value}, {"leaf", leaf}});
+  }
   add_gaps(answer, found.accesses);
 }
 
 Result<std::string> list_person_accesses(ListRights& rights, const ApiCall& call) {
   TRY(PersonQuestion asked, ask_about_person(rights, call, "person"));
-  TRY(const auto found, find_accesses(call.services, asked.records, asked.window));
+  TRY(const auto found, find_accesses(call.services, asked.records, asked.window, asked.inquiry));
   asked.answer["accesses"] = accesses_json(call.services.state(), found.accesses);
   asked.answer["erasures"] = erasure_entries_json(call.services.state(), found.accesses);
   add_coverage(call.services, rights, found, asked);
@@ -235,7 +255,8 @@ Result<std::string> list_person_accesses(ListRights& rights, const ApiCall& call
 Result<std::string> list_after_revocation(ListRights& rights, const ApiCall& call) {
   const Services& services = call.services;
   TRY(PersonQuestion asked, ask_about_person(rights, call, "after-revocation"));
-  TRY(const PersonAccesses found, find_accesses(services, asked.records, asked.window));
+  TRY(const PersonAccesses found,
+      find_accesses(services, asked.records, asked.window, asked.inquiry));
   json revocations = json::array();
   json expired = json::array();
   add_coverage(services, rights, found, asked);
@@ -356,7 +377,8 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
                  "bases:[LegalBasis={basis_id kind:'consent'|'claim' institution institution_name "
                  "from_ms:int to_ms:int|null ended_ms?:int attested_by_name?}]" +
                  std::string(kReportedMembers),
-       .handler = with_staff(std::bind_front(list_person_accesses, std::ref(rights)))},
+       .handler =
+           with_signed_answer(with_staff(std::bind_front(list_person_accesses, std::ref(rights))))},
       {.method = "POST",
        .path = "/v1/audit/after-revocation",
        .summary = "Accesses after a consent of a person ended.",
@@ -369,7 +391,7 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
            "same_consent:bool}] reported?:[ReportedRow]}] expired:[EndedConsent] "
            "consents_left_out?:int" +
            std::string(kReportedMembers),
-       .handler = std::bind_front(list_after_revocation, std::ref(rights))},
+       .handler = with_signed_answer(std::bind_front(list_after_revocation, std::ref(rights)))},
       {.method = "POST",
        .path = "/v1/audit/invoice",
        .summary = "Who reported an invoice, and who tried to.",

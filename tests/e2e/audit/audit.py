@@ -160,7 +160,7 @@ def ask_about_person(net, ask, record):
                       f"{profile} may not ask about a person")
     ask.ask(AUDITOR, "person", "--number", "999999199001010010", fine=(1,))
     empty = ask.text(AUDITOR, "person", "--number", PERSON, "--to", "2020-01-01")
-    network.check("none found" in empty and "to 2020-01-01 (+08:00)" in empty, f"an empty answer names its period: {empty}")
+    network.check(re.search("none found|no access", empty) and "to 2020-01-01 (+08:00)" in empty, f"an empty answer names its period: {empty}")
     old_form = ask.ask(AUDITOR, "person", "--number", PERSON[:6] + PERSON[8:17])
     network.check(len(old_form["accesses"]) >= len(answer["accesses"]), f"the number's form until 1999: {old_form}")
     at = answer["recorded"]
@@ -173,7 +173,7 @@ def ask_about_person(net, ask, record):
 
 
 def ask_about_bill(net, ask, bill):
-    """Only the hospital knows whose a bill without a claim is. The others say so, on the screen and in the evidence."""
+    """Only the hospital knows whose a bill without a claim is. The bureau asks it."""
     at_hospital = ask.proved("hospital-a-registrar", "person", "--number", UNINSURED)
     network.check([row["record"] for row in at_hospital["accesses"]] == [bill, bill], f"both accesses: {at_hospital}")
     network.check(len({row["member"] for row in at_hospital["accesses"]}) == 2, "of two members")
@@ -181,17 +181,19 @@ def ask_about_bill(net, ask, bill):
     kinds = [one["kind"] for one in at_hospital["lists"]]
     network.check("reads_of_record" in kinds, f"the evidence has the list of the bill: {kinds}")
 
-    unknown = ask.ask(AUDITOR, "person", "--number", UNINSURED, fine=(1,))["message"]
-    network.check("known only to the hospital" in unknown, f"the bureau does not say that nothing happened: {unknown}")
-    left_out = ask.proved(AUDITOR, "person", "--number", PERSON)["left_out"]
-    network.check([one["institution"] for one in left_out] == [net.institution("hospital-a")], f"whom to ask: {left_out}")
     other = net.cli("hospital-b-registrar", "discharge", bundle(net, 9, UNINSURED))["discharges"][0]["record"]
     net.cli("hospital-a-doctor", "record", "request", other, fine=(0, 3))
-    left_out = ask.ask(AUDITOR, "person", "--number", PERSON)["left_out"]
-    network.check({one["institution"] for one in left_out} == {net.institution("hospital-a"), net.institution("hospital-b")},
-                  f"also a refused access has a hospital that knows more: {left_out}")
+    whole = ask.proved(AUDITOR, "person", "--number", UNINSURED, "--single-file")
+    network.check([row["record"] for row in whole["accesses"]] == [bill, bill, other] and whole["left_out"] == [],
+                  f"the bureau asks both hospitals: {whole}")
+    asked = [(row["institution"], row["topic"]) for row in whole["questions"]]
+    network.check(asked == [(net.institution("hospital-a"), "audit")], f"who asked before: {asked}")
+    denials = ask.proved(AUDITOR, "denials", "--number", UNINSURED, "--single-file")["accesses"]
+    network.check([row["record"] for row in denials] == [other], f"also for refusals: {denials}")
+    left_out = ask.ask("hospital-a-registrar", "person", "--number", PERSON)["left_out"]
+    network.check(net.institution("hospital-b") in [one["institution"] for one in left_out], f"a counter asks no hospital: {left_out}")
     shown = ask.text(AUDITOR, "person", "--number", PERSON, "--prove", net.root / "left-out.json")
-    network.check("NOT INCLUDED" in shown, f"people are told: {shown}")
+    network.check("no claim was filed" not in shown and "institutions answered" in shown, f"no hospital is left to ask: {shown}")
     file = net.root / "left-out-reads_of_subject.json"
     shown = net.run(net.programs.cli, "verify", file, "--genesis", net.genesis, "--language", "en").stdout
     network.check(completeness(net) in shown, f"and readers of the evidence: {shown}")
@@ -201,6 +203,36 @@ def ask_about_bill(net, ask, bill):
     at_hospital = ask.proved("hospital-a-registrar", "person", "--number", RIGHT)
     network.check([row["record"] for row in at_hospital["accesses"]] == [bill, bill],
                   f"the accesses to the first bill are about this person: {at_hospital}")
+    network.check([row["record"] for row in ask.ask(AUDITOR, "person", "--number", RIGHT)["accesses"]] == [bill, bill], "also at the bureau")
+
+
+def one_file(net, ask):
+    """Both verifiers refuse the file after any change. It names a hospital that did not answer."""
+    net.cli(ADJUSTER, "consent", "list", "--person", PERSON)
+    net.equal_roots()
+    net.kill("hospital-b")
+    answer = ask.proved(AUDITOR, "person", "--number", PERSON, "--single-file", "--show-number")
+    net.start("hospital-b")
+    silent = [one["institution"] for one in answer["left_out"] if one["what"] == "no_answer"]
+    network.check(silent == [net.institution("hospital-b")], f"who did not answer: {answer['left_out']}")
+    asked = [row["institution"] for row in answer["questions"] if row["topic"] == "consents"]
+    network.check(asked == [net.institution("insurer-a")], f"one row, though chain and staff log have it: {answer['questions']}")
+    (file,) = answer["evidence"]
+    shown = net.run(net.programs.cli, "verify", file, "--genesis", net.genesis, "--language", "en").stdout
+    network.check(all(text in shown for text in (PERSON, "Visits on the chain", "did not answer", "asked for the consents")), shown)
+    whole = json.loads(pathlib.Path(file).read_text(encoding="utf-8"))
+    parts, signed = whole["parts"], whole["statement"]
+    changed = net.root / "changed-answer.json"
+    for change in ({}, {"parts": parts[:-1]}, {"parts": [parts[0], parts[2], *parts[2:]]},
+                   {"parts": [part.replace("TREAT", "HRESCH") for part in parts]},
+                   {"parts": parts[:1], "statement": signed | {"parts": signed["parts"][:1], "visits": 0}},
+                   {"statement": signed | {"rows": signed["rows"][1:]}}, {"statement": signed | {"gaps": []}},
+                   {"person": whole["person"] | {"number": OTHER}}):
+        changed.write_text(json.dumps(whole | change))
+        fine = (INVALID if change else 0,)
+        net.run(net.programs.cli, "verify", changed, "--genesis", net.genesis, fine=fine)
+        if NODE:
+            net.run(NODE, ROOT / "tests" / "verifier" / "verify.mjs", changed, net.genesis, fine=fine)
 
 
 def ask_about_institution(net):
@@ -458,6 +490,7 @@ def test(make, _):
     ask_about_invoice(net, ask, paid_file, late_file)
     ask_about_claim(net, ask, paid)
     orders_for_a_shared_bill(net, ask, product)
+    one_file(net, ask)
     net.equal_roots()
     ask_while_cut_off(net, ask, record)
     rewrite_history(net, ask, old)

@@ -334,8 +334,8 @@ def copies_of_wrong_person(scene: Scene) -> None:
         for how, record in itertools.product(("read", "request"), records.values()):
             answer = access(how, record, version=1)
             check(answer.get("code") == "consent_unknown" and "content_base64" not in answer, f"{how} after the correction: {answer.keys()}")
-    left_out = net.cli("bureau-auditor", "audit", "person", "--number", right.person)["left_out"]
-    check(net.institution(HOSPITAL) in json.dumps(left_out), f"the right person's list names the hospital: {left_out}")
+    listed = net.cli("bureau-auditor", "audit", "person", "--number", right.person)["accesses"]
+    check({one["record"] for one in listed} == audited(right)[0], f"the bureau's list has what the hospital's has: {listed}")
     check(net.cli(CLERK, "stay", "payers", wrong.claims[TOWN][:8])["id"] == wrong.stay, "a stay by the first digits of its claim")
     why = city.try_to_ask("hospital-b-registrar", f"/v1/consents/{consent}/form")[1]
     check("Ask bureau" in str(why), f"the keeper of a form is named: {why}")

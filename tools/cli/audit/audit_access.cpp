@@ -12,6 +12,7 @@
 #include "cli/runtime/institutions.h"
 #include "cli/runtime/output.h"
 #include "formats/input/table.h"
+#include "ledger/evidence/evidence_file.h"
 
 namespace baolian::cli {
 namespace {
@@ -112,6 +113,13 @@ void print_left_out(const json& answer) {
     }
     return names;
   };
+  for (const auto& [what, text] :
+       {std::pair{"no_answer", "bills and questions of those who did not answer"},
+        std::pair{"questions_lost", "questions that these institutions no longer know"},
+        std::pair{"questions_cut", "further questions; ask for shorter periods"}}) {
+    const std::string names = names_of(what);
+    if (!names.empty()) fmt::print("NOT INCLUDED: {}: {}\n", text, names);
+  }
   if (const std::string names = names_of("bills_without_claim"); !names.empty()) {
     fmt::print(
         "NOT INCLUDED: accesses to bills for which no claim was filed, or that were corrected. "
@@ -250,6 +258,7 @@ struct PersonOptions {
   std::string reason;
   bool shows_number = false;
   bool shows_listed = false;
+  bool is_single_file = false;
 
   void add_to(CLI::App& command) {
     person.add_to(command, "number of the person");
@@ -259,6 +268,10 @@ struct PersonOptions {
         .add_flag("--show-number", shows_number,
                   "with --prove: the evidence names the person's number, on the signed word of the "
                   "bureau")
+        ->needs(command.get_option("--prove"));
+    command
+        .add_flag("--single-file", is_single_file,
+                  "with --prove, at a bureau or regulator: no copies of the lists beside the file")
         ->needs(command.get_option("--prove"));
   }
 };
@@ -272,6 +285,32 @@ bool has_statement(const json& answer) {
     }
   }
   return false;
+}
+
+/// `file`: the authority's signed statement; null if the node made none.
+Result<void> prove_person(ApiClient& client, const PersonOptions& options, const json& file,
+                          json& answer) {
+  const std::string& path = options.query.prove;
+  const std::size_t lists = answer.value("lists", json::array()).size();
+  answer["evidence"] = json::array();
+  if (file.is_null() || client.evidence_version() != 0) {
+    if (options.is_single_file) {
+      return fail(Errc::bad_argument,
+                  "--single-file needs an updated node of a bureau or regulator, and no "
+                  "--evidence-version");
+    }
+    if (lists == 0) return ok();
+    if (options.shows_number) answer["number_in_evidence"] = has_statement(answer);
+    return write_evidence(client, answer, path);
+  }
+  TRY(write_answer_file(client, file, path));
+  answer["evidence_file"] = path;
+  answer["evidence_version"] = ledger::kEvidenceVersionMax;
+  if (options.shows_number) answer["number_in_evidence"] = true;
+  // Scripts for released programs expect a file for each list.
+  if (lists > 1 && !options.is_single_file) return write_evidence(client, answer, path);
+  if (lists > 0 || options.is_single_file) answer["evidence"].push_back(path);
+  return ok();
 }
 
 /// `only` names the one kind of list that is to be proved; null: every list of the answer.
@@ -290,6 +329,7 @@ Result<json> ask_about_person(Context& context, const PersonOptions& options, co
   if (only != nullptr) {
     answer.erase("reported");
     answer.erase("keys");
+    answer.erase("questions");
     answer.erase("erasures");
   }
   add_reports_to_prove(answer);
@@ -299,12 +339,10 @@ Result<json> ask_about_person(Context& context, const PersonOptions& options, co
                                [&](const json& list) { return text_at(list, "kind") != only; }),
                 lists.end());
   }
-  if (!options.query.prove.empty() && answer.value("lists", json::array()).empty()) {
-    answer["evidence"] = json::array();
-    return answer;
-  }
-  TRY(write_evidence(client, answer, options.query.prove));
-  if (options.shows_number) answer["number_in_evidence"] = has_statement(answer);
+  const json file = answer.value(only == nullptr ? "signed" : "signed_denials", json());
+  answer.erase("signed");
+  answer.erase("signed_denials");
+  if (!options.query.prove.empty()) TRY(prove_person(client, options, file, answer));
   return answer;
 }
 
@@ -314,7 +352,8 @@ void add_person(CLI::App& group, Context& context) {
       "For auditors and officers of the bureau or regulator, and for a hospital's data officer "
       "when\n"
       "the person asks at the counter. The question is recorded before it is answered; other\n"
-      "members learn that you asked, not about whom.\n\n"
+      "members learn that you asked, not about whom. A bureau or regulator asks all institutions;\n"
+      "only nodes that have something to add get the number.\n\n"
       "Examples:\n"
       "  baolian audit person --number 999999198001010011\n"
       "  baolian audit person --number-file - --from 2026-11-01 --to 2026-11-30 --prove "
@@ -328,6 +367,9 @@ void add_person(CLI::App& group, Context& context) {
     show(context, ask_about_person(context, *options, "/v1/audit/person"), [&](const json& answer) {
       print_accesses(answer, "no access to data about this person");
       print_reported(answer);
+      print_who_asked(answer);
+      if (!answer.contains("questions"))
+        fmt::print("the bureau's list also has who asked about the person\n");
       print_left_out(answer);
       print_recorded(answer);
       print_evidence(context, answer);

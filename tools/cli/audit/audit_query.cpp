@@ -7,8 +7,10 @@
 #include <functional>
 #include <iostream>
 
+#include "cli/records/reported_rows.h"
 #include "cli/runtime/output.h"
 #include "core/bytes.h"
+#include "formats/input/table.h"
 #include "ledger/evidence/evidence_file.h"
 
 namespace baolian::cli {
@@ -73,7 +75,8 @@ Result<void> check_replaceable(const std::string& path) {
   std::error_code error;
   if (!std::filesystem::is_regular_file(path, error)) return ok();
   const auto text = read_text_file(path, ledger::kEvidenceBytesMax);
-  if (text && (text->empty() || has_member(*text, R"("format": "baolian-evidence")") ||
+  if (text && (text->empty() || has_member(*text, R"("format": "baolian-signed-answer")") ||
+               has_member(*text, R"("format": "baolian-evidence")") ||
                has_member(*text, R"("format": "baolian-opened-claim")"))) {
     return ok();
   }
@@ -219,13 +222,54 @@ Result<void> write_evidence(ApiClient& client, json& answer, const std::string& 
   return ok();
 }
 
+Result<void> write_answer_file(ApiClient& client, json file, const std::string& path) {
+  TRY(check_replaceable(path));
+  const json parts = file["statement"]["parts"];
+  for (const json& part : parts) {
+    TRY(std::string evidence, fetch_evidence(client, exact_text_at(part, "query")));
+    file["parts"].push_back(std::move(evidence));
+  }
+  const std::string text = file.dump(1) + "\n";
+  if (text.size() > ledger::kEvidenceBytesMax) {
+    return fail(Errc::limit_exceeded, "the evidence is too large for one file: shorten the period");
+  }
+  return write_text_file(path, text, Readers::owner);
+}
+
+void print_who_asked(const json& answer) {
+  const json questions = answer.value("questions", json::array());
+  input::Table table(
+      {{"time (" + zone_text() + ")"}, {"who asked"}, {"member"}, {"role"}, {"question"}});
+  for (const json& row : questions) {
+    table.add_row({table_time(number_at(row, "time_ms")), text_at(row, "institution_name"),
+                   named_member(row, "member"), listed(row["roles"], "-"), text_at(row, "topic")});
+  }
+  if (!questions.empty()) fmt::print("\n{}", table.text());
+  if (!answer.contains("institutions")) return;
+  fmt::print("{} of {} institutions answered; they state {} about this person\n",
+             number_at(answer["institutions"], "answered"),
+             number_at(answer["institutions"], "asked"),
+             counted(questions.size(), "question", "questions"));
+}
+
 void print_evidence(const Context& context, const json& answer) {
   const auto files = answer.find("evidence");
   if (files == answer.end()) return;
-  if (files->empty()) return fmt::print("\nNO EVIDENCE written: the chain has no list to prove\n");
+  const bool is_one_file = answer.contains("evidence_file");
+  if (files->empty() && !is_one_file)
+    return fmt::print("\nNO EVIDENCE written: the chain has no list to prove\n");
   const auto profile = context.profile();
   const std::string genesis = profile ? profile->genesis_file : "GENESIS";
   fmt::print("\nevidence written; anybody with the genesis file can check it, offline:\n");
+  if (is_one_file) {
+    fmt::print("  baolian verify {} --genesis {}\n", text_at(answer, "evidence_file"), genesis);
+    if (files->size() > 1) {
+      fmt::print(
+          "Hand over only this file. {} lists are also beside it; --single-file omits them\n",
+          files->size());
+    }
+    return;
+  }
   for (const json& file : *files) {
     fmt::print("  baolian verify {} --genesis {}\n", file.get<std::string>(), genesis);
   }

@@ -59,6 +59,10 @@ Result<void> write_evidence_file(const std::string& path, std::string_view text,
 /// `file`, several go to one file each beside it. An entry with "height" and "leaf" is an operation
 /// instead of a list. Their names stand in the answer's "evidence". No `file`: nothing is done.
 Result<void> write_evidence(ApiClient& client, nlohmann::json& answer, const std::string& file);
+/// Completes a signed statement with its parts, and writes it (docs/spec/person-answer.md).
+Result<void> write_answer_file(ApiClient& client, nlohmann::json file, const std::string& path);
+/// Who asked about a person, and how many institutions answered.
+void print_who_asked(const nlohmann::json& answer);
 /// Which files were written, and how to check them.
 void print_evidence(const Context& context, const nlohmann::json& answer);
 /// That the question was recorded, and where.

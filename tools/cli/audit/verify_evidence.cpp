@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 #include <cstdlib>
+#include <deque>
 #include <filesystem>
 #include <sstream>
 
@@ -18,6 +19,7 @@
 #include "ledger/evidence/evidence.h"
 #include "ledger/evidence/evidence_report.h"
 #include "ledger/genesis_json.h"
+#include "node/audit/person/answer_file.h"
 #include "node/runtime/base/json_file.h"
 
 namespace baolian::cli {
@@ -403,11 +405,90 @@ Result<void> make_room_for_page(const VerifyOptions& options) {
   return ok();
 }
 
+/// Each signed line is marked, so that none looks like a line of this program.
+std::vector<std::string> statement_lines(const node::VerifiedAnswer& answer, bool is_english) {
+  const node::AnswerStatement& statement = answer.file.statement;
+  std::vector<std::string> out = {
+      is_english ? answer.authority + " signed this statement. The chain proves the parts below it."
+                 : "以下内容由" + answer.authority + "签名声明，其后各部分由链证明。"};
+  if (answer.file.person) {
+    out.push_back((is_english ? "| The person with the number " : "| 证件号码：") +
+                  answer.file.person->number);
+  }
+  out.push_back(is_english
+                    ? fmt::format("| Visits on the chain: {}. This file has the lists of each.",
+                                  statement.visits)
+                    : fmt::format("| 链上就诊 {} 次，每次的清单均在本文件中。", statement.visits));
+  const auto add = [&](const std::vector<node::AnswerLine>& lines, const char* en, const char* zh) {
+    for (const node::AnswerLine& line : lines)
+      out.push_back(is_english ? en + line.en : zh + line.zh);
+  };
+  add(statement.summary, "| ", "| ");
+  add(statement.gaps, "| NOT INCLUDED: ", "| 未列入：");
+  add(statement.rows, "| Stated: ", "| 机构自述：");
+  return out;
+}
+
+/// The members of a single list's result, with the lines of all parts after the question.
+json answer_file_json(const node::VerifiedAnswer& answer, const ledger::Genesis& genesis,
+                      ledger::Language language) {
+  if (!answer.whole.ok) return to_json(Checked{answer.whole}, genesis, language);
+  const std::size_t first = answer.parts.size() > 1 ? 1 : 0;
+  json out = to_json(Checked{answer.parts[first]}, genesis, language);
+  for (std::size_t i = first + 1; i < answer.parts.size(); ++i) {
+    const json part = to_json(Checked{answer.parts[i]}, genesis, language);
+    for (const char* name : {"steps", "summary", "limits", "rows", "facts"}) {
+      for (const json& one : part[name]) out[name].push_back(one);
+    }
+  }
+  out["signed_by"] = answer.authority;
+  out["visits"] = answer.file.statement.visits;
+  out["gaps"] = answer.file.statement.gaps.size();
+  out["statement"] = statement_lines(answer, language == ledger::Language::en);
+  return out;
+}
+
+Result<void> show_answer_file(const node::VerifiedAnswer& answer, const std::string& file,
+                              const ledger::Genesis& genesis, const VerifyOptions& options,
+                              Context& context) {
+  const ledger::Language language = language_of(options.language);
+  if (context.json) fmt::print("{}\n", answer_file_json(answer, genesis, language).dump(1));
+  if (!answer.whole.ok) {
+    context.exit = Exit::invalid;
+    if (!context.json) print_failure(answer.whole, language);
+    return ok();
+  }
+  const bool is_english = language == ledger::Language::en;
+  const std::vector<std::string> lines = statement_lines(answer, is_english);
+  std::deque<ledger::EvidenceReport> reports;
+  std::vector<const ledger::EvidenceReport*> parts;
+  parts.reserve(answer.parts.size());
+  for (const auto& part : answer.parts)
+    parts.push_back(&reports.emplace_back(part.shown, genesis, language));
+  if (!options.output.empty()) {
+    const PageOptions page{language, options.facts,
+                           std::filesystem::path(options.file).filename().string(),
+                           crypto::sha256(as_bytes(file)).hex(), lines};
+    TRY(write_text_file(options.output, evidence_page(parts, page), Readers::owner));
+  }
+  if (context.json) return ok();
+  for (const std::string& line : lines) fmt::print("{}\n", input::printable(line));
+  for (std::size_t i = 0; i < reports.size(); ++i) {
+    fmt::print("\n== {} {}/{} ==\n", is_english ? "Part" : "部分", i + 1, reports.size());
+    print_report(reports[i], options, language, /*is_resaved=*/false);
+  }
+  return ok();
+}
+
 Result<void> verify(const VerifyOptions& options, Context& context) {
   TRY(make_room_for_page(options));
   TRY(const ledger::Genesis genesis, load_genesis(options.genesis));
   TRY(const std::string file, read_text_file(options.file, kEvidenceFileMax));
   const auto in_utf8 = node::json_file_text(file);
+  if (in_utf8 && node::is_answer_file(*in_utf8)) {
+    return show_answer_file(node::verify_answer(*in_utf8, genesis), file, genesis, options,
+                            context);
+  }
   TRY(const std::optional<OpenedClaim> claim, read_opened_claim(in_utf8 ? *in_utf8 : file));
   const ledger::Language language = language_of(options.language);
   const auto of_source = in_utf8 ? evidence_of_source(*in_utf8) : std::nullopt;

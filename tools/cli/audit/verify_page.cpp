@@ -65,20 +65,30 @@ bool is_evidence_page(std::string_view text) {
 }
 
 std::string evidence_page(const ledger::EvidenceReport& report, const PageOptions& options) {
+  return evidence_page(std::vector{&report}, options);
+}
+
+std::string evidence_page(const std::vector<const ledger::EvidenceReport*>& reports,
+                          const PageOptions& options) {
   const bool is_english = options.language == ledger::Language::en;
   const auto pick = [&](const char* en, const char* zh) { return is_english ? en : zh; };
   std::string out = fmt::format(
       "<!DOCTYPE html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n<title>{}</title>\n"
       "<style>{}</style>\n</head>\n<body>\n<h1>{}</h1>\n",
       enum_name(options.language), escaped(options.file_name), kStyle, pick(kTitleEn, kTitleZh));
-  out += elements("p", options.opened) + elements("p", report.summary()) + table(report);
-  if (options.with_facts) {
-    for (const auto& facts : report.facts()) {
-      out += "<ul>\n" + elements("li", facts) + "</ul>\n";
+  out += elements("p", options.opened);
+  for (const ledger::EvidenceReport* report : reports) {
+    if (reports.size() > 1) out += "<hr>\n";
+    out += elements("p", report->summary()) + table(*report);
+    if (options.with_facts) {
+      for (const auto& facts : report->facts()) {
+        out += "<ul>\n" + elements("li", facts) + "</ul>\n";
+      }
     }
+    out +=
+        fmt::format("<h2>{}</h2>\n<ul>\n", pick("What this does not prove", "本证据不证明的内容"));
+    out += elements("li", report->limits()) + "</ul>\n" + elements("p", report->certificate());
   }
-  out += fmt::format("<h2>{}</h2>\n<ul>\n", pick("What this does not prove", "本证据不证明的内容"));
-  out += elements("li", report.limits()) + "</ul>\n" + elements("p", report.certificate());
   if (!options.added.empty()) {
     out += fmt::format("<h2>{}</h2>\n", heading_of_added(options.language)) +
            elements("p", options.added);

@@ -25,5 +25,8 @@ bool is_evidence_page(std::string_view text);
 
 /// One HTML file without scripts or outside parts: every row, and every fact if wanted.
 std::string evidence_page(const ledger::EvidenceReport& report, const PageOptions& options);
+/// The same for a file with several parts.
+std::string evidence_page(const std::vector<const ledger::EvidenceReport*>& reports,
+                          const PageOptions& options);
 
 }  // namespace baolian::cli

@@ -4,6 +4,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "cli/audit/audit_query.h"
 #include "cli/claims/settlement_commands.h"
 #include "cli/claims/split_screen.h"
 #include "cli/persons/person_file.h"
@@ -46,6 +47,7 @@ struct CounterOptions {
 };
 
 std::string gap_words(std::string what) {
+  if (what == "no_answer") return "bills and questions of an institution that did not answer";
   if (what == "reported_elsewhere") return "accesses in other hospitals' own systems";
   std::ranges::replace(what, '_', ' ');
   return what;
@@ -113,6 +115,7 @@ void print_my_accesses(json answer) {
   print_reporters(answer);
   if (number_at(answer, "reported_listed") > 0)
     print_filled(answer, "times in the results of a search: {reported_listed:d}\n");
+  print_who_asked(answer);
 }
 
 Result<json> ask_for_stays(Context& context, const CounterOptions& options) {

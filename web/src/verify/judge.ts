@@ -1,6 +1,7 @@
 // Verifies one file, with the verdicts and sentences of `baolian verify`.
 import type { GivenFile } from './files';
 import {
+  type AnswerFile,
   canonicalFile,
   checkOpened,
   makeFacts,
@@ -14,6 +15,7 @@ import {
   sha256,
   type Texts,
   type Verification,
+  verifyAnswer,
   verifyEvidence,
 } from './verifier.mjs';
 import { words } from './words';
@@ -93,4 +95,23 @@ export function judge(file: GivenFile, genesis: GivenFile): Judgement {
   } catch (error) {
     return unreadable(file.text, (error as Error).message);
   }
+}
+
+export interface Stated {
+  file: AnswerFile;
+  authority: string;
+  parts: Verified[];
+}
+
+/** A file with several parts holds or fails as a whole. `result` is that of its recorded question. */
+export function judgeAnswer(file: GivenFile, genesis: GivenFile): { result: Judgement; stated?: Stated } {
+  const answer = verifyAnswer(file.text, Buffer.from(genesis.text));
+  const [question, ...parts] = answer.parts;
+  if (answer.ok && question) {
+    const stated = { file: answer.file, authority: answer.authority, parts: parts.map((one) => told(one, file, false)) };
+    return { result: told(question, file, false), stated };
+  }
+  if (question && !question.ok && question.state.chainId) return { result: refusal(question) };
+  const failed = answer.checks.at(-1);
+  return { result: { verdict: failed?.internal ? 'unchecked' : 'changed', detail: failed?.problem ?? '' } };
 }

@@ -23,7 +23,7 @@ interface Props {
 }
 
 /** Control characters in a stated text could hide or reverse the words around them. */
-const printable = (text: string) => text.replace(/[^\P{Cc}\n]|[\p{Cf}\u2028\u2029]/gu, '?');
+export const printable = (text: string) => text.replace(/[^\P{Cc}\n]|[\p{Cf}\u2028\u2029]/gu, '?');
 
 /** A line of the summary, "Period: from …", as its label and its text. */
 function labelled(line = ''): [string, string] {

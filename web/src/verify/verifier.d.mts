@@ -110,3 +110,12 @@ export function homesOfSigners(state: State): { known: number; institutions: num
 export function lookedUp(row: string, otherwise: string, texts: number): Texts;
 export function fill(texts: number, template: number, language: Language, values: Record<string, string>): string;
 export function quotedUnlessPlain(text: string): string;
+export interface AnswerFile {
+  statement: { visits: number; summary: Texts[]; rows: Texts[]; gaps: Texts[] };
+  person: { number: string } | null;
+}
+export function isAnswer(text: string): boolean;
+export function verifyAnswer(
+  text: string,
+  genesis: Uint8Array,
+): Pick<Verification, 'checks'> & { parts: Verification[] } & ({ ok: false } | { ok: true; file: AnswerFile; authority: string });

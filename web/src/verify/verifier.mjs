@@ -1,4 +1,5 @@
 // What the pages use of the second verifier. verifier.d.mts has the types.
+export { isAnswer, verifyAnswer } from '../../../tests/verifier/answer.mjs';
 export {
   chainIdOf,
   checkCertificate,

@@ -1,10 +1,11 @@
 // Takes files and shows their reports. The offline page and the console both use it.
 import { useEffect, useState } from 'preact/hooks';
 import { type GivenFile, isGenesis, readGiven, TooLarge } from './files';
-import { type Judgement, judge } from './judge';
+import { type Judgement, judge, judgeAnswer, type Stated } from './judge';
 import { ready } from './node_crypto';
 import { Report } from './report';
-import { type Language, readGenesis, type Texts } from './verifier.mjs';
+import { Statement } from './statement';
+import { isAnswer, type Language, readGenesis, type Texts } from './verifier.mjs';
 import { advice, words } from './words';
 
 export interface Chosen {
@@ -12,7 +13,7 @@ export interface Chosen {
   genesis?: GivenFile;
   problem?: Texts;
 }
-type Results = { name: string; result: Judgement }[];
+type Results = { name: string; result: Judgement; stated?: Stated }[];
 
 /** New files replace those of their kind. After a problem no earlier "Verified" stays on the page. */
 async function choose(files: File[]): Promise<Partial<Chosen>> {
@@ -44,7 +45,7 @@ async function judgeAll(evidence: GivenFile[], genesis: GivenFile): Promise<Resu
   const results: Results = [];
   for (const file of evidence) {
     await new Promise((resolve) => setTimeout(resolve)); // lets the browser draw between large files
-    results.push({ name: file.name, result: judge(file, genesis) });
+    results.push({ name: file.name, ...(isAnswer(file.text) ? judgeAnswer(file, genesis) : { result: judge(file, genesis) }) });
   }
   return results.sort((a, b) => Number(a.result.verdict === 'holds') - Number(b.result.verdict === 'holds'));
 }
@@ -85,9 +86,16 @@ function Reports({ results, language }: { results: Results; language: Language }
           {(bad > 0 ? words.someFail(bad, results.length) : words.allHold(good.length))[language]}
         </p>
       )}
-      {results.map((one) => (
-        <Report key={one.name} {...one} language={language} />
-      ))}
+      {results.flatMap(({ name, result, stated }) =>
+        stated
+          ? [
+              <Statement key={name} name={name} stated={stated} language={language} />,
+              ...[...stated.parts, result].map((part, at) => (
+                <Report key={`${name} ${at}`} name={`${name} (${at + 1})`} result={part} language={language} />
+              )),
+            ]
+          : [<Report key={name} name={name} result={result} language={language} />],
+      )}
       {good[0] && (
         <section class="panel proof-trust">
           <div>

@@ -69,19 +69,25 @@ story('an auditor answers who accessed data about a person, and a recipient veri
   await see(page, `${accesses.length - 2} accesses, 2 refused. No `);
   await see(page, `consent ${consent.slice(0, 8)} · revoked on`);
   await see(page, /^consent revoked on \d\d-\d\d \d\d:\d\d$/);
-  assert.equal(await page.locator('tbody tr').count(), accesses.length);
+  assert.equal(await page.locator('tbody').first().locator('tr').count(), accesses.length);
+  await see(page, /(\d) of \1 institutions answered/);
+  await see(page, 'Who asked about this person');
   await page.getByLabel('Name the person').check();
   await check(page, 'audit');
 
   const { recipient, folder } = await handOver(page);
-  await see(recipient, 'All 2 files are verified.');
+  await see(recipient, 'Visits on the chain: 1.');
   await see(recipient, `The person with the number ${person}`);
-  for (const name of ['1-reads_of_subject.json', '2-denials_of_subject.json']) {
+  const whole = readJson(`${folder}/person.json`);
+  for (const at of [1, 2]) {
+    const name = `person.json (${at})`;
+    writeFileSync(`${folder}/${name}`, whole.parts[at]);
     await reportOf(recipient, name).locator('.proof-full').dispatchEvent('click');
     await assertSaysAsCommand(reportOf(recipient, name), `${folder}/${name}`, net.genesis, 'en');
   }
-  await recipient.locator('input').setInputFiles(`${folder}/1-reads_of_subject.json`);
-  await recipient.getByText('All 2 files').waitFor({ state: 'detached' });
+  await give(recipient, { ...whole, parts: whole.parts.slice(0, -1) });
+  await recipient.locator('[data-verdict=changed]').waitFor();
+  await recipient.locator('input').setInputFiles(`${folder}/person.json`);
   await see(recipient, /^Verified$/);
   await see(recipient, 'own record, ');
   await see(recipient, 'accesses to bills without a claim');

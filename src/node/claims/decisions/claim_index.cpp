@@ -13,7 +13,7 @@ namespace baolian::node {
 namespace {
 
 /// Raise it when index_keys() or record_index.cpp changes. Each node then reads all claims once.
-constexpr Height kIndexVersion{6};
+constexpr Height kIndexVersion{7};
 constexpr auto kLagMax = std::chrono::seconds(2);
 
 void add_letter_keys(const claims::ClaimRows& rows, std::set<Bytes>& out) {

@@ -95,15 +95,40 @@ bool is_repetition(const json& earlier, const json& later) {
          !earlier.contains("for_unnamed_person") && !later.contains("for_unnamed_person");
 }
 
+/// Without members, ids of records, and the person's own looks.
+void add_inquiry_for_owner(const Services& services, const Inquiry& inquiry, json& out) {
+  if (inquiry.asked.empty()) return;
+  inquiry.add_to(out, services);
+  for (json& row : out["left_out"]) row.erase("records");
+  json questions = json::array();
+  for (json& row : out["questions"]) {
+    row.erase("member");
+    row.erase("member_name");
+    if (row["topic"] != "own") questions.push_back(std::move(row));
+  }
+  out["questions"] = std::move(questions);
+}
+
+/// Of a record that the chain does not connect with the person, its hospital's word counts.
+Whose whose_stated(const Services& services, const PhoneOwner& owner, const Inquiry& inquiry,
+                   const RecordId& id) {
+  if (inquiry.states(&StatedBills::misfiled, id)) return Whose::other;
+  const bool is_added =
+      std::ranges::count(owner.records.records, id) == 0 && inquiry.states(&StatedBills::own, id);
+  return is_added ? Whose::own : whose_record(services, owner, id);
+}
+
 Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const PhoneOwner& owner) {
   const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
   TRY(const auto reported, phones.reported(*call.node.reported, owner, window.from, window.to));
-  TRY(PersonAccesses found, find_accesses(services, owner.records, window));
+  TRY(const Inquiry inquiry,
+      phones.ask_all(owner, window, call.node.monitor.expect_blocks().has_value()));
+  TRY(PersonAccesses found, find_accesses(services, owner.records, window, inquiry));
   std::set<InstitutionId> corrected;
   const auto is_foreign = [&](const RecordId& id) {
     if (found.inherited.contains(id)) return false;
-    const Whose whose = whose_record(services, owner, id);
+    const Whose whose = whose_stated(services, owner, inquiry, id);
     const auto record = contracts::find_record(services.state(), id);
     if (whose != Whose::own && record) corrected.insert(record->custodian);
     return whose != Whose::own;
@@ -114,6 +139,7 @@ Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const Phone
   json out = {{"accesses", accesses_json(services.state(), found.accesses)},
               {"left_out", json::array()}};
   add_gaps(out, found.accesses);
+  add_inquiry_for_owner(services, inquiry, out);
   audit::add_unrecorded_denials(services.chain, window, out["left_out"]);
   add_lost_keys(services, out["left_out"]);
   for (const InstitutionId& id : corrected) {
@@ -353,6 +379,7 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .answer =
            "accesses:[{time_ms:int height:int|null leaf:int outcome reader_name roles:[text] "
            "read_by:'person'|'program' purpose basis class code? letter_for_name? repeated:int}] "
+           "questions?:[AskedQuestion] institutions?:{asked:int answered:int} "
            "erasures:[ErasureEntry] keys:[KeyChange] left_out:[{what "
            "institution_name?:text|null *:any}] unreadable:int missing:int more_from_ms:int|null" +
            std::string(kReportedMembers),

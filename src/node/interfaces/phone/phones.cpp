@@ -156,6 +156,21 @@ Result<void> Phones::record_look(const PhoneOwner& owner) {
   return ok();
 }
 
+Result<Inquiry> Phones::ask_all(const PhoneOwner& owner, audit::Window window, bool has_blocks) {
+  // Phones must leave threads, and room in the queues of other nodes, for auditors.
+  constexpr std::size_t kInquiriesMax = 8;
+  if (!serves_all_claims(services_)) return Inquiry();
+  const auto leave = [](std::atomic<std::size_t>* count) { --*count; };
+  const bool has_room = ++inquiries_ <= kInquiriesMax;
+  const std::unique_ptr<std::atomic<std::size_t>, decltype(leave)> counted(&inquiries_, leave);
+  // Without a recorded question the person still gets what the chain has.
+  Result<Look> look = Look();
+  if (has_room && has_blocks) look = look_of(owner, /*needs_newest_reports=*/false);
+  const OperationOutcome* const question = look && look->entry ? &*look->entry : nullptr;
+  if (question != nullptr) window.to = std::min(window.to, question->block_time + kLookMs + 60'000);
+  return ask_all_institutions(services_, owner.number, question, window);
+}
+
 Result<ReportedLists::List> Phones::reported(ReportedLists& lists, const PhoneOwner& owner,
                                              TimeMs from, TimeMs to) {
   if (serves_all_claims(services_)) return lists.find(owner.number, from, to, nullptr);

@@ -9,12 +9,14 @@
 /// Persistence: none. After a restart, the clerk scans a phone again that had not finished.
 #pragma once
 
+#include <atomic>
 #include <deque>
 #include <map>
 #include <mutex>
 #include <optional>
 #include <string>
 
+#include "node/audit/person/inquiry.h"
 #include "node/persons/attestation/shown_persons.h"
 #include "node/records/access/record_index.h"
 #include "node/records/reports/reported_lists.h"
@@ -75,6 +77,8 @@ class Phones {
   /// Records the look. The bureau answers that entry with the rows of other hospitals.
   Result<ReportedLists::List> reported(ReportedLists& lists, const PhoneOwner& owner, TimeMs from,
                                        TimeMs to);
+  /// At the bureau: records the look, and asks all institutions.
+  Result<Inquiry> ask_all(const PhoneOwner& owner, audit::Window window, bool has_blocks);
   /// Adds to the staff log what was done with the key.
   Result<void> log_use(const PhoneOwner& owner, std::string action, std::string about) const;
 
@@ -90,8 +94,9 @@ class Phones {
 
   const Services& services_;
   const Attestor& attestor_;
-  std::mutex portal_mutex_;   // from reading the portal's count until it is stored
-  mutable std::mutex mutex_;  // guards the members below
+  std::mutex portal_mutex_;                // from reading the portal's count until it is stored
+  std::atomic<std::size_t> inquiries_{0};  ///< that run now
+  mutable std::mutex mutex_;               // guards the members below
   std::map<PublicKey, PhoneOwner> admitted_;
   std::map<PublicKey, Look> looks_;
   std::deque<std::pair<TimeMs, PublicKey>> requests_;  ///< of the last minute

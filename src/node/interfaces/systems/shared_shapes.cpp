@@ -71,9 +71,17 @@ constexpr const char* kSharedObjects[] = {
     // add_gaps() and its callers
     "Coverage={...Period lists:[ChainList] left_out:[LeftOut] unreadable:int missing:int "
     "more_from_ms:int|null}",
+    // Inquiry::add_to()
+    "AskedQuestion={time_ms:int institution institution_name member? member_name? roles:[text] "
+    "topic height:int|null leaf:int}",
+    // with_signed_answer()
+    "AnswerFile={format signature person:{number salt}|null parts:[text] statement:{version:int "
+    "person visits:int parts:[{query proves}] summary:[{en zh}] rows:[{en zh}] gaps:[{en zh}]}}",
     // ask_about_person(), add_coverage()
     "PersonQuestion={...Coverage question recorded:Recorded statement?:{id canonical} "
-    "statements?:[{id canonical}] lists_elsewhere:[text] not_in_evidence:int}",
+    "statements?:[{id canonical}] lists_elsewhere:[text] not_in_evidence:int "
+    "bills_without_claim?:int other_refusals?:[{height:int leaf:int}] questions?:[AskedQuestion] "
+    "institutions?:{asked:int answered:int} signed?:AnswerFile signed_denials?:AnswerFile}",
     // log_page_json()
     "LogEntry={index:int time_ms:int height:int leaf:int operation outcome institution_name "
     "claim?:text|null}",

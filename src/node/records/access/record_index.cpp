@@ -11,6 +11,7 @@
 #include "node/runtime/store/compared_bills.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/destruction_tables.h"
+#include "node/runtime/tables/person_groups.h"
 
 namespace baolian::node {
 namespace {
@@ -76,6 +77,11 @@ void add_days(const EncounterId& id, const EncounterState& stay, Changes& change
   for (const DayTag& tag : stay.day_tags) changes.put(kStaysOfDays, {start_of(tag), id}, {});
 }
 
+void add_stay_to_group(const Services& services, const EncounterId& id, Changes& changes) {
+  const auto number = ClaimantIndex(services.store).get(id);
+  if (number) changes.put(kStaysOfGroups, key_in_group(services.keys, *number, id.view()), id);
+}
+
 /// Commits at once, because the person of a bill is found by its stay.
 void add_own_stay(const Services& services, const EncounterId& id) {
   const auto stay = contracts::find_encounter(services.state(), id);
@@ -84,6 +90,7 @@ void add_own_stay(const Services& services, const EncounterId& id) {
   changes.put(kStaysOfRecords, stay->payload.record, id);
   services.store.commit_later(std::exchange(changes, {}));
   add_record(services, stay->payload.record, changes);
+  add_stay_to_group(services, id, changes);
   services.store.commit_later(std::move(changes));
 }
 
@@ -118,7 +125,9 @@ void build_record_index(const Services& services) {
     const auto id = keys::last_id<EncounterId>(row.key);
     add_amended_stay(services, id, *stay, changes);
     if (needs_days) add_days(id, *stay, changes);
-    if (stay->reporter == services.self) changes.put(kStaysOfRecords, stay->payload.record, id);
+    if (stay->reporter != services.self) return;
+    changes.put(kStaysOfRecords, stay->payload.record, id);
+    add_stay_to_group(services, id, changes);
   });
   read("record/", [&](const ledger::KeyValue& row) {
     const auto record = decode<RecordState>(row.value);

@@ -10,7 +10,6 @@
 namespace baolian::node {
 namespace {
 
-constexpr std::string_view kLost = "entries lost";  ///< an action; `about` is since when, ms
 constexpr std::size_t kPage = 1'000;
 
 TimeMs time_in(std::string_view text) {
@@ -120,6 +119,7 @@ Result<StaffLog::Page> StaffLog::read(std::uint64_t begin, TimeMs from, TimeMs t
         return out;
       }
       out.entries.push_back(entry);
+      out.numbers.push_back(begin);
     }
     begin = std::max(begin, first + kEntriesOfFile);
   }

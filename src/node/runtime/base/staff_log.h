@@ -42,6 +42,8 @@ struct StaffEntry {
 class StaffLog {
  public:
   static constexpr std::size_t kEntriesOfFile = 256;
+  /// An action; `about` is since when, ms.
+  static constexpr std::string_view kLost = "entries lost";
 
   /// Returns: Errc::io_failed, Errc::cannot_open for a damaged newest file.
   static Result<std::unique_ptr<StaffLog>> open(const std::string& directory,
@@ -64,7 +66,8 @@ class StaffLog {
 
   struct Page {
     std::vector<StaffEntry> entries;
-    std::uint64_t next = 0;  ///< continue here; 0: there are no more entries
+    std::uint64_t next = 0;                ///< continue here; 0: there are no more entries
+    std::vector<std::uint64_t> numbers{};  ///< of the entries
   };
   /// Entries with from <= at < to, in the order in which they were added, beginning with entry
   /// number `begin`. Returns: Errc::io_failed, Errc::cannot_open.

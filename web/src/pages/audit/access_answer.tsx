@@ -22,12 +22,14 @@ import { type KeyChange, KeyChanges } from './key_changes';
 import { Beside, Card, Filtered, periodText, Recorded } from './parts';
 import { kindWords, reportWords } from './report_words';
 import { reportsOf, useReported, type WithReported } from './reported';
+import { answeredText, WhoAsked, type WithQuestions } from './who_asked';
 import { words } from './words';
 
 const ROWS_AT_A_GLANCE = 10;
 
 type Answer = Provable &
   Gapped &
+  WithQuestions &
   WithReported & { accesses: Access[]; erasures?: Erasure[]; bases?: Basis[]; keys?: KeyChange[]; recorded?: { height: number } };
 
 const searchedTexts = (row: Access) => [
@@ -89,7 +91,7 @@ export function AccessAnswer({ title, about, answer }: { title: string; about: s
   );
   return (
     <>
-      <Head title={title} note={`${about} · ${periodText(answer)}`} />
+      <Head title={title} note={[about, periodText(answer), answeredText(answer)].filter(Boolean).join(' · ')} />
       <Beside side={side}>
         <Gaps answer={answer} />
         {bases && <Chart accesses={accesses} bases={bases} />}
@@ -103,6 +105,7 @@ export function AccessAnswer({ title, about, answer }: { title: string; about: s
           )}
         </Panel>
         {note}
+        <WhoAsked rows={answer.questions} />
         <KeyChanges rows={answer.keys} />
       </Beside>
     </>

@@ -65,6 +65,18 @@ const outcomeWords = defineWords({
 
 export const gapWords = defineWords({
   title: ['以下内容未列入', 'Not included'],
+  no_answer: (names: string) => [
+    `以下机构未答复，其未立案账单和查询记录不详，请稍后重新查询：${names}。`,
+    `Bills and questions of those who did not answer: ${names}. Ask again later.`,
+  ],
+  questions_lost: (names: string) => [
+    `以下机构已无法查明的部分查询记录：${names}。`,
+    `Questions that these institutions no longer know: ${names}.`,
+  ],
+  questions_cut: (names: string) => [
+    `以下机构的查询记录过多，请缩短期间：${names}。`,
+    `Further questions of ${names}. Ask for shorter periods.`,
+  ],
   bills_without_claim: (names: string) => [
     `对未立案或已更正账单的调阅。只有上报机构知道这类账单属于谁，请向其查询：${names}。`,
     `Accesses to bills for which no claim was filed, or that were corrected. Only the institution that reported such a bill knows whose it is. Ask ${names}.`,

@@ -47,13 +47,15 @@ export function TakeEvidence({ answer, says = words.provesList, open }: Props) {
     setReveals(false);
   }, [JSON.stringify([answer.lists, answer.from_ms, answer.to_ms])]);
   if (!hasRole(...AUDIT_ROLES)) return null;
-  if (answer.lists.length === 0)
+  if (answer.lists.length === 0 && !answer.signed)
     return (
       <Card title={words.takeEvidence}>
         <p class="soft">{words.nothingToProve}</p>
       </Card>
     );
-  const lacks = notInEvidence(answer);
+  const lacks = notInEvidence(
+    answer.signed ? { lists: [], accesses: answer.accesses?.filter((one) => one.height !== null) } : answer,
+  );
   const getFiles = () => fetchEvidence(answer, reveals, reveals ? open : undefined);
   const save = async () => {
     const notes = [...gapTexts(answer), ...lacks].map(words.notInEvidence);
@@ -71,7 +73,7 @@ export function TakeEvidence({ answer, says = words.provesList, open }: Props) {
           {words.notInEvidence(text)}
         </p>
       ))}
-      {(answer.statement || open) && (
+      {(answer.statement || answer.signed?.person || open) && (
         <Checkbox label={open ? words.withAmounts : words.namePerson} value={reveals} onChange={setReveals} />
       )}
       <button type="button" class="button main" aria-busy={saving.busy} onClick={() => saving.run(save)}>
@@ -80,7 +82,7 @@ export function TakeEvidence({ answer, says = words.provesList, open }: Props) {
       <button type="button" class="button" onClick={() => setChecking(true)}>
         {words.asRecipient}
       </button>
-      <WriteState write={saving} done={words.saved(answer.lists.length)} />
+      <WriteState write={saving} done={words.saved(answer.signed ? 1 : answer.lists.length)} />
       {isChecking && <AsRecipient getFiles={getFiles} onClose={() => setChecking(false)} />}
     </Card>
   );

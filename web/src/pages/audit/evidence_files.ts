@@ -10,7 +10,10 @@ export type Files = Record<string, Uint8Array>;
 /** A list, or an operation in the place of a list. */
 type Proved = { kind: string; id: string } | { kind: string; height: number; leaf: number };
 export type Provable = Partial<
-  Pick<PersonAnswer, 'from_ms' | 'to_ms' | 'statement' | 'statements' | 'accesses' | 'not_in_evidence' | 'lists_elsewhere'>
+  Pick<
+    PersonAnswer,
+    'from_ms' | 'to_ms' | 'statement' | 'statements' | 'signed' | 'accesses' | 'not_in_evidence' | 'lists_elsewhere'
+  >
 > & { lists: Proved[] };
 
 const INSTRUCTIONS = `\uFEFF如何验证
@@ -44,6 +47,14 @@ function fetchOne(list: Proved, { from_ms, to_ms, statements }: Provable, namesP
 }
 
 export async function fetchEvidence(answer: Provable, namesPerson: boolean, wrap = (text: string) => text): Promise<Files> {
+  const { signed } = answer;
+  if (signed) {
+    const parts: string[] = [];
+    for (const { query } of signed.statement.parts) {
+      parts.push(await api.send({ method: 'GET', target: `/v1/audit/evidence?version=${VERSION}&${query}` }));
+    }
+    return { 'person.json': utf8(JSON.stringify({ ...signed, person: namesPerson ? signed.person : null, parts }, null, 1)) };
+  }
   const files: Files = {};
   for (const [place, list] of answer.lists.entries()) {
     files[`${place + 1}-${list.kind}.json`] = utf8(wrap(await fetchOne(list, answer, namesPerson)));

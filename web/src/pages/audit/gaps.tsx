@@ -21,6 +21,9 @@ function leftOutTexts(all: LeftOut[]): string[] {
     standing === 'suspended' || standing === 'removed' ? gapWords.mute(text ?? '') : (text ?? '');
   return all.map(({ what, from_ms: from, to_ms: to, records }) => {
     switch (what) {
+      case 'no_answer':
+      case 'questions_lost':
+      case 'questions_cut':
       case 'bills_without_claim':
       case 'letters_and_decisions':
         return gapWords[what](listed(all.filter((one) => one.what === what).map(name)));

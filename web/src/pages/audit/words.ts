@@ -42,8 +42,8 @@ export const words = defineWords({
   period: (from: string, to: string) => (from ? [`${from} 至 ${to}`, `${from} to ${to}`] : [`截至 ${to}`, `until ${to}`]),
   personQuestion: ['谁调阅过此人的数据？', "Who accessed a person's data?"],
   unknownPerson: [
-    '链上没有与该号码关联的保单、授权或病历，所选期间内也没有调阅记录，请核对号码和期间。未立案的账单只有上报医院知道，请向该医院查询。',
-    'The chain connects no policy, consent or record with this number, and no access in this period; check both. Bills that led to no claim are known only to the hospital that reported them: ask there.',
+    '链上没有与该号码关联的保单、授权或病历，所选期间内也没有调阅记录，请核对号码和期间。医院查不到其他医院未立案的账单，医保局可以查到。',
+    'The chain connects no policy, consent or record with this number, and no access in this period; check both. Only a bureau or regulator also finds the unclaimed bills of all hospitals.',
   ],
   willBeRecorded: [
     '查询会先登记再答复，其他机构看不到您查询的对象。',

@@ -6,6 +6,7 @@ import type { PersonAnswer } from '../audit/access_words';
 import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
 import { KeyChanges } from '../audit/key_changes';
 import { useReported } from '../audit/reported';
+import { WhoAsked } from '../audit/who_asked';
 import { ErasureTask } from '../erasure/request';
 import { InsuredIn, useHome } from '../regions/insured_in';
 import { Consents } from './consents';
@@ -44,6 +45,7 @@ function AccessList({ answer }: { answer: PersonAnswer }) {
         <AccessTable accesses={answer.accesses} reported={rows} erasures={answer.erasures} />
       </Panel>
       {note}
+      <WhoAsked rows={answer.questions} />
       <KeyChanges rows={answer.keys} />
       <Gaps answer={answer} />
     </>

@@ -17,6 +17,7 @@ import {
 import { common, Dialog, Loaded, Notice, printOnly, Select } from '../../ui';
 import { useCurrent } from './current';
 import { my } from './own_key';
+import { WhoAsked } from './who_asked';
 import { basisWords, classWords, didWords, purposeWords, readerWords, words } from './words';
 
 type Answer = GetAnswer<'/v1/my/accesses'>;
@@ -189,6 +190,7 @@ function List({ answer, person }: { answer: Answer; person: string }) {
           {common.more}
         </button>
       )}
+      <WhoAsked rows={answer.questions} />
       {answer.keys.length > 0 && (
         <section class="soft small">
           <h2 class="my-day">{words.phonesAndKeys}</h2>

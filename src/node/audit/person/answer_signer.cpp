@@ -1,0 +1,241 @@
+#include "node/audit/person/answer_signer.h"
+
+#include <fmt/format.h>
+
+#include <map>
+#include <set>
+
+#include "ledger/evidence/evidence_texts.h"
+#include "ledger/json.h"
+#include "node/audit/ask.h"
+#include "node/audit/person/answer_file.h"
+
+namespace baolian::node {
+namespace {
+
+using audit::json;
+
+/// The words for a code of the answer. A new code stays as it is, so that no gap is dropped.
+AnswerLine answer_words(const std::string& code) {
+  static const std::map<std::string, AnswerLine> kWords = {
+      {"person", {"Accesses to data about one person", "对某人资料的调阅"}},
+      {"after-revocation", {"Consents of one person, and accesses", "某人的授权及调阅"}},
+      {"denials", {"Refused accesses to data about one person", "对某人资料被拒绝的调阅"}},
+      {"opened", {"reported: opened", "上报：查看"}},
+      {"listed", {"reported: found by a search", "上报：检索"}},
+      {"copied", {"reported: copied", "上报：打印或导出"}},
+      {"changed", {"reported: changed", "上报：修改"}},
+      {"read", {"read a letter or decision", "查看通知书或理赔决定"}},
+      {"denied", {"was refused a letter", "调取通知书被拒绝"}},
+      {"registered", {"registered a key", "登记密钥"}},
+      {"removed", {"removed a key", "注销密钥"}},
+      {"other", {"asked about the person", "查询此人"}},
+      {"audit", {"asked for the accesses", "查询调阅记录"}},
+      {"own", {"the person's own look", "本人查看"}},
+      {"cover", {"checked the cover", "查询保障"}},
+      {"preview", {"asked for a preview", "赔付试算"}},
+      {"policies", {"asked for the policies", "查询保单"}},
+      {"consents", {"asked for the consents", "查询授权"}},
+      {"claims", {"asked for the claims", "查询理赔案件"}},
+      {"letters", {"asked for the letters", "查询通知书"}},
+      {"records", {"searched for records", "查找病历"}},
+      {"stays", {"asked for the stays", "查询就诊"}},
+      {"phones", {"asked for the phones", "查询已登记的手机"}},
+      {"no_answer", {"did not answer", "未答复"}},
+      {"questions_lost", {"questions that it no longer knows", "已无法查明的查询记录"}},
+      {"questions_cut", {"further questions", "其余查询记录"}},
+      {"bills_without_claim", {"unclaimed or corrected bills", "未立案或已更正的账单"}},
+      {"reversed_bills", {"reversed bills of uncertain persons", "身份存疑的已冲红账单"}},
+      {"letters_and_decisions",
+       {"its readers of letters and decisions", "其人员查看通知书和决定的记录"}},
+      {"staff_entries_lost", {"lost entries of the staff log", "已丢失的工作人员日志"}},
+      {"own_denials_of_version_1",
+       {"refusals under protocol version 1", "协议版本 1 期间的拒绝记录"}},
+      {"visits_under_old_keys", {"visits under the old keys", "使用旧密钥的就诊"}},
+      {"visits_under_destroyed_keys", {"visits under destroyed keys", "密钥已销毁的就诊"}},
+      {"reported_elsewhere", {"reports of other institutions", "其他机构上报的记录"}},
+      {"reported_in_older_blocks", {"reports in older blocks", "较早区块中的上报记录"}},
+      {"missing", {"entries before the node's snapshot", "节点起始快照之前的记录"}},
+      {"unreadable", {"entries in archived blocks", "已归档区块中的记录"}},
+      {"consents_left_out", {"further consents", "其余授权"}},
+      {"more_from_ms", {"the end of a long list", "过长清单的其余部分"}},
+      {"reported_more_from_ms", {"further reported accesses", "其余上报记录"}},
+  };
+  const auto found = kWords.find(code);
+  return found == kWords.end() ? AnswerLine{code, code} : found->second;
+}
+
+class AnswerStatementWriter {
+ public:
+  AnswerStatementWriter(const Services& services, const json& answer, bool only_denials)
+      : services_(services), answer_(answer), only_denials_(only_denials) {}
+
+  /// Without parts if the block of a repeated question is gone.
+  Result<AnswerStatement> write() {
+    add_operation(answer_.at("recorded"));
+    if (out_.parts.empty()) return out_;
+    for (const json& list : answer_.at("lists")) TRY(add_list(list));
+    for (const json& place : rows_of("other_refusals")) add_operation(place);
+    for (const json& row : rows_of("accesses")) {
+      if (!row.at("height").is_null() || (only_denials_ && row.at("outcome") != "denied")) continue;
+      add_row(row, "reader_name", "member", "outcome");
+    }
+    if (!only_denials_) add_stated_rows();
+    for (const auto& row : rows_) out_.rows.push_back(row.second);
+    add_summary();
+    add_left_out();
+    return out_;
+  }
+
+ private:
+  json rows_of(const char* name) const { return answer_.value(name, json::array()); }
+  static std::string text(const json& row, const char* name) {
+    const json value = row.value(name, json());
+    return value.is_string() ? value.get<std::string>() : "";
+  }
+  static std::uint64_t number(const json& row, const char* name) {
+    const json value = row.value(name, json());
+    return value.is_number() ? value.get<std::uint64_t>() : 0;
+  }
+  std::string time(const json& row, const char* name) const {
+    const TimeMs at{number(row, name)};
+    return ledger::chain_time(at == TimeMs{} ? services_.genesis.created : at,
+                              services_.genesis.utc_offset_minutes);
+  }
+
+  void add_operation(const json& place) {
+    const std::uint64_t height = number(place, "height");
+    const std::uint64_t leaf = number(place, "leaf");
+    if (!operations_.emplace(height, leaf).second) return;
+    const auto leaves = services_.chain.shared_leaves(Height{height});
+    if (!leaves || leaf >= leaves->size()) {
+      out_.gaps.push_back({fmt::format("the proof from block {}", height),
+                           fmt::format("区块 {} 中的证明", height)});
+      return;
+    }
+    const ledger::OperationLeaf& one = (*leaves)[leaf];
+    out_.parts.push_back({fmt::format("height={}&leaf={}", height, leaf),
+                          part_name(ledger::OperationQuestion{one.tx_hash, one.op_index})});
+  }
+
+  Result<void> add_list(const json& list) {
+    using ledger::LogKind;
+    const auto kind = enum_from_name<LogKind>(text(list, "kind"));
+    if (!kind || (only_denials_ && kind != LogKind::denials_of_subject)) return ok();
+    TRY(const Hash id, Hash::from_hex_text(text(list, "id")));
+    if (!lists_.emplace(*kind, id).second) return ok();
+    if (kind == LogKind::denials_of_subject) ++out_.visits;
+    // A consent that ended in the period was given before it.
+    const TimeMs from{kind == LogKind::consents_of_subject ? 0 : number(answer_, "from_ms")};
+    const TimeMs to{number(answer_, "to_ms")};
+    out_.parts.push_back({fmt::format("kind={}&id={}&from_ms={}&to_ms={}", enum_name(*kind),
+                                      id.hex(), from.value, to.value),
+                          part_name(ledger::LogWindowQuestion{{*kind, id}, from, to})});
+    return ok();
+  }
+
+  void add_row(const json& row, const char* where, const char* who, const char* what,
+               const std::string& detail = {}) {
+    const std::string start = fmt::format("{} · {} {} · ", time(row, "time_ms"), text(row, where),
+                                          text(row, who).substr(0, 12));
+    const AnswerLine words = answer_words(text(row, what));
+    rows_.emplace(number(row, "time_ms"),
+                  AnswerLine{start + words.en + detail, start + words.zh + detail});
+  }
+
+  void add_stated_rows() {
+    for (const json& row : rows_of("reported")) {
+      add_operation(row);
+      add_row(row, "reader_name", "code", "kind",
+              fmt::format(" × {} · {} · {}", number(row, "count"), text(row, "system"),
+                          text(row, "pseudonym")));
+    }
+    for (const json& row : rows_of("questions"))
+      add_row(row, "institution_name", "member", "topic");
+    for (const json& row : rows_of("keys")) add_row(row, "institution_name", "member", "change");
+    if (const std::uint64_t count = number(answer_, "reported_listed"); count > 0) {
+      out_.gaps.push_back({fmt::format("hits of searches in hospitals' systems: {}", count),
+                           fmt::format("院内系统检索命中 {} 次", count)});
+    }
+    for (const json& one : rows_of("systems")) {
+      const std::string name = text(one, "institution_name") + " " + text(one, "system");
+      const std::string from = time(one, "complete_from_ms");
+      const std::string to = time(one, "complete_until_ms");
+      const std::uint64_t lines = number(one, "missing") + number(one, "unassigned");
+      out_.gaps.push_back({fmt::format("{}: its log before {} and after {}", name, from, to),
+                           fmt::format("{}：{} 之前及 {} 之后的日志", name, from, to)});
+      if (lines == 0) continue;
+      out_.gaps.push_back({fmt::format("{}: at least {} missing or unassigned lines", name, lines),
+                           fmt::format("{}：至少 {} 行日志缺失或身份不明", name, lines)});
+    }
+  }
+
+  void add_summary() {
+    const AnswerLine what = answer_words(only_denials_ ? "denials" : text(answer_, "question"));
+    const bool has_start = number(answer_, "from_ms") > 0;
+    const std::string from = time(answer_, "from_ms");
+    const std::string to = time(answer_, "to_ms");
+    const std::uint64_t asked = number(answer_.at("institutions"), "asked");
+    const std::uint64_t answered = number(answer_.at("institutions"), "answered");
+    const std::uint64_t bills = number(answer_, "bills_without_claim");
+    out_.summary = {
+        {fmt::format("{}, from {} until {}.", what.en, has_start ? from : "the beginning", to),
+         fmt::format("{}，自{}至 {}。", what.zh, has_start ? " " + from + " " : "最初", to)},
+        {fmt::format("Further bills, without a claim: {}.", bills),
+         fmt::format("另有未立案的账单 {} 份。", bills)},
+        {fmt::format("{} of {} institutions answered.", answered, asked),
+         fmt::format("已向 {} 家机构查询，{} 家答复。", asked, answered)}};
+  }
+
+  void add_left_out() {
+    for (const json& one : rows_of("left_out")) {
+      const AnswerLine words = answer_words(text(one, "what"));
+      const std::string name = text(one, "institution_name");
+      out_.gaps.push_back(
+          name.empty() ? words : AnswerLine{name + ": " + words.en, name + "：" + words.zh});
+    }
+    for (const char* name :
+         {"missing", "unreadable", "consents_left_out", "more_from_ms", "reported_more_from_ms"}) {
+      if (number(answer_, name) > 0) out_.gaps.push_back(answer_words(name));
+    }
+  }
+
+  const Services& services_;
+  const json& answer_;
+  bool only_denials_;
+  AnswerStatement out_;
+  std::set<std::pair<std::uint64_t, std::uint64_t>> operations_;
+  std::set<std::pair<ledger::LogKind, Hash>> lists_;
+  std::multimap<std::uint64_t, AnswerLine> rows_;
+};
+
+Result<void> sign_answer(const ApiCall& call, json& answer, bool only_denials) {
+  const Services& services = call.services;
+  AnswerFile file;
+  file.format = kAnswerFormat;
+  TRY(file.statement, AnswerStatementWriter(services, answer, only_denials).write());
+  if (file.statement.parts.empty()) return ok();
+  TRY(const std::string number, api::known_person(services, call.body));
+  TRY(const auto request, api::id_member<RequestId>(answer["recorded"], "request_id"));
+  const Salt salt = services.keys.salt_of("signed answer", request);
+  file.statement.person = crypto::commit(crypto::domain::kSubject, salt, as_bytes(number));
+  file.signature = services.gateway_key().sign(answer_signed_bytes(file.statement));
+  if (call.body.value("statement", false)) file.person = ledger::PersonNumber{number, salt};
+  answer[only_denials ? "signed_denials" : "signed"] = ledger::to_json_form(file);
+  return ok();
+}
+
+}  // namespace
+
+ApiHandler with_signed_answer(ApiHandler ask) {
+  return [ask = std::move(ask)](const ApiCall& call) -> Result<std::string> {
+    TRY(std::string text, ask(call));
+    if (!audit::is_authority(call.services)) return text;
+    json answer = json::parse(text);
+    TRY(sign_answer(call, answer, /*only_denials=*/false));
+    if (answer.contains("accesses")) TRY(sign_answer(call, answer, /*only_denials=*/true));
+    return answer.dump();
+  };
+}
+
+}  // namespace baolian::node

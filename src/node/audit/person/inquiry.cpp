@@ -1,0 +1,141 @@
+#include "node/audit/person/inquiry.h"
+
+#include <algorithm>
+
+#include "contracts/membership/network.h"
+#include "crypto/oprf.h"
+#include "node/records/access/record_index.h"
+#include "node/runtime/tables/person_groups.h"
+
+namespace baolian::node {
+namespace {
+
+/// One without a node counts if its members have ever read or asked.
+std::set<InstitutionId> institutions_to_ask(const Services& services) {
+  std::set<InstitutionId> out = {services.self};
+  for (const auto& one : contracts::read_nodes(services.genesis, services.state()))
+    out.insert(one.institution);
+  for (const InstitutionId& id : all_institutions(services.state())) {
+    const auto log = audit::log_of(ledger::LogKind::reads_by_institution, id);
+    if (services.chain.log_frontier(log).count > 0) out.insert(id);
+  }
+  return out;
+}
+
+/// An institution cannot say whose the records of others are.
+void keep_own_statements(const Services& services, const InstitutionId& from, StatedBills& bills) {
+  const auto is_foreign = [&](const RecordId& id) {
+    const auto record = contracts::find_record(services.state(), id);
+    if (!record || record->custodian == from) return !record;
+    return std::ranges::none_of(claims_of_record(services, id), [&](const ClaimId& of) {
+      const auto claim = contracts::find_claim(services.state(), of);
+      return claim && claim->reporter == from;
+    });
+  };
+  for (auto* list : {&bills.own, &bills.misfiled, &bills.in_doubt})
+    std::erase_if(*list, is_foreign);
+}
+
+audit::json asked_question_json(const Services& services, const InstitutionId& at,
+                                const AskedQuestion& one) {
+  using audit::json;
+  const auto member = member_by_id(services.state(), at, one.member);
+  json out = {{"time_ms", one.at.value},
+              {"institution", at.hex()},
+              {"institution_name", institution_name(services.state(), at)},
+              {"member", one.member.hex()},
+              {"roles", member ? api::enum_list(member->member.roles) : json::array()},
+              {"topic", std::string(enum_name(one.topic))},
+              {"height", one.height == Height{} ? json() : json(one.height.value)},
+              {"leaf", one.leaf}};
+  if (at != services.self) return out;
+  const auto name = or_throw(services.store.get(kMemberNames, one.member));
+  if (name) out["member_name"] = *name;
+  return out;
+}
+
+}  // namespace
+
+Result<Inquiry> ask_all_institutions(const Services& services, const std::string& number,
+                                     const OperationOutcome* question,
+                                     const audit::Window& window) {
+  Inquiry out;
+  out.asked = institutions_to_ask(services);
+  if (question == nullptr) return out;
+  const std::string person = vault::normalize_person_id(number);
+  const InquiryScope scope{question->height, question->leaf, window.from, window.to};
+  const std::vector blinding = {crypto::new_blinding()};
+  TRY(const GroupElement blinded, crypto::oprf::blind(as_bytes(person), blinding.front()));
+  auto lists = services.peers.call_each(
+      kPersonListCall, out.asked,
+      {.scope = scope, .group = group_of_person(person), .blinded = blinded});
+  std::set<InstitutionId> concerned;
+  while (const auto one = lists.next()) {
+    const auto& [from, reply] = *one;
+    const auto own = crypto::oprf::evaluate_sums(blinding, 1, {&reply.evaluated, 1});
+    if (!reply.is_answered || !own) continue;
+    if (reply.has_lost_questions) out.with_lost_questions.insert(from);
+    if (std::ranges::count(reply.persons, own->front()) > 0) {
+      concerned.insert(from);
+    } else {
+      out.answers[from].bills = {.is_whole = reply.bills.is_whole,
+                                 .in_doubt = reply.bills.in_doubt};
+    }
+  }
+  auto answers =
+      services.peers.call_each(kPersonAnswerCall, concerned, {.scope = scope, .number = person});
+  while (auto one = answers.next()) {
+    if (one->second.is_answered) out.answers.insert(*std::move(one));
+  }
+  for (auto& [from, reply] : out.answers) keep_own_statements(services, from, reply.bills);
+  return out;
+}
+
+bool Inquiry::states(std::vector<RecordId> StatedBills::*list, const RecordId& record) const {
+  return std::ranges::any_of(answers, [&](const auto& one) {
+    return std::ranges::count(one.second.bills.*list, record) > 0;
+  });
+}
+
+bool Inquiry::may_know_person(const Services& services) const {
+  // An auditor may type the same wrong number twice.
+  const auto is_of_work = [](const AskedQuestion& one) {
+    return one.topic != QuestionTopic::audit;
+  };
+  return std::ranges::any_of(asked, [&](const InstitutionId& id) {
+    const auto found = answers.find(id);
+    if (found == answers.end()) return active_institution(services, id);
+    const PersonAnswerReply& reply = found->second;
+    return !reply.bills.own.empty() || !reply.bills.misfiled.empty() ||
+           std::ranges::any_of(reply.questions, is_of_work);
+  });
+}
+
+void Inquiry::add_to(audit::json& answer, const Services& services) const {
+  if (asked.empty()) return;
+  std::multimap<TimeMs, audit::json> questions;
+  audit::json& left_out = answer["left_out"];
+  for (const InstitutionId& id : asked) {
+    const auto lacks = [&](const char* what) {
+      left_out.push_back(audit::left_out_row(services, what, id));
+    };
+    const auto found = answers.find(id);
+    if (found == answers.end()) {
+      lacks("no_answer");
+      continue;
+    }
+    const PersonAnswerReply& reply = found->second;
+    if (with_lost_questions.contains(id)) lacks("questions_lost");
+    if (reply.has_more) lacks("questions_cut");
+    if (!reply.bills.in_doubt.empty()) lacks("reversed_bills");
+    for (const RecordId& bill : reply.bills.in_doubt)
+      left_out.back()["records"].push_back(bill.hex());
+    for (const AskedQuestion& one : reply.questions)
+      questions.emplace(one.at, asked_question_json(services, id, one));
+  }
+  answer["institutions"] = {{"asked", asked.size()}, {"answered", answers.size()}};
+  answer["questions"] = audit::json::array();
+  for (auto& one : questions) answer["questions"].push_back(std::move(one.second));
+}
+
+}  // namespace baolian::node

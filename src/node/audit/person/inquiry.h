@@ -1,0 +1,31 @@
+/// An authority's node asks all institutions what only they know about a person.
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+
+#include "node/audit/ask.h"
+#include "node/audit/person/inquiry_messages.h"
+
+namespace baolian::node {
+
+/// Empty at a node that does not ask.
+struct Inquiry {
+  std::set<InstitutionId> asked;
+  std::map<InstitutionId, PersonAnswerReply> answers;
+  std::set<InstitutionId> with_lost_questions;
+
+  /// Whether an institution states that the record is in this list of its bills.
+  bool states(std::vector<RecordId> StatedBills::*list, const RecordId& record) const;
+  /// If so, the person must not be called unknown.
+  bool may_know_person(const Services& services) const;
+  /// Adds "questions" and "institutions", and appends to "left_out".
+  void add_to(audit::json& answer, const Services& services) const;
+};
+
+/// Waits for other nodes. `question`: the recorded one; null: no institution answers.
+Result<Inquiry> ask_all_institutions(const Services& services, const std::string& number,
+                                     const OperationOutcome* question, const audit::Window& window);
+
+}  // namespace baolian::node

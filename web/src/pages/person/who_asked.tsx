@@ -1,0 +1,20 @@
+// Who looked the person up without opening a record.
+
+import { dayTime, defineWords, type GetAnswer, wordFor } from '../../core';
+import { topicWords } from '../audit/topic_words';
+
+const words = defineWords({
+  title: (n: number) => [`谁查询过我（${n} 次）`, `Who asked about me (${n})`],
+});
+
+export const WhoAsked = ({ rows = [] }: { rows: GetAnswer<'/v1/my/accesses'>['questions'] }) =>
+  rows.length === 0 ? null : (
+    <details>
+      <summary>{words.title(rows.length)}</summary>
+      {[...rows].reverse().map((row, place) => (
+        <p key={place} class="soft small">
+          {dayTime(row.time_ms)} · {row.institution_name} · {wordFor(topicWords, row.topic)}
+        </p>
+      ))}
+    </details>
+  );
