@@ -2,7 +2,8 @@
 
     bench/many_claims.py --node build/release/bin/baoliand --cli build/release/bin/baolian --load build/release/bin/baolian-load
 
-The insurer is the only validator. It pays one claim and holds one for its staff; baolian_copy_claims copies both, one case in 100."""
+The insurer is the only validator. It pays one claim and holds one for its staff; baolian_copy_claims copies both, one case in 100.
+`--lists 0` measures only the dashboard, and does not wait for the indexes of the lists."""
 import argparse
 import os
 import pathlib
@@ -46,10 +47,14 @@ def peak_mib(net: network.Network) -> int:
     return int(status.split("VmHWM:")[1].split()[0]) // 1024
 
 
-def start(net: network.Network, what: str) -> None:
+def launch(net: network.Network) -> None:
     config = net.directory / "nodes" / INSURER / "node.toml"
     with open(net.root / f"{INSURER}.out", "ab") as out:
         net.processes[INSURER] = subprocess.Popen([net.programs.node, "--config", config], stdout=out, stderr=out)
+
+
+def start(net: network.Network, what: str) -> None:
+    launch(net)
     seconds = seconds_until(net, "/v1/claims?limit=1")
     print(f"{what}: the list of claims answers after {seconds:.2f} s, {peak_mib(net)} MiB", flush=True)
 
@@ -61,6 +66,7 @@ def measure_dashboard(net: network.Network) -> None:
     begin = time.monotonic()
     network.wait_for("the dashboard", 3600, lambda: ask().get("complete"), every=1)
     print(f"the dashboard is complete {time.monotonic() - begin:.0f} s later, with {ask()['total']['claims']} claims")
+    network.check(ask()["total"]["claims"] == CLAIMS + 2, "the dashboard counts the copies and both originals")
     times = [1000 * seconds_until(net, "/v1/dashboard") for _ in range(9)]
     print(f"/v1/dashboard: median {statistics.median(times):.0f} ms, slowest {max(times):.0f} ms", flush=True)
 
@@ -85,10 +91,14 @@ def bench(make: Callable[..., network.Network], programs: argparse.Namespace) ->
     net.stop()
     copier = pathlib.Path(programs.node).with_name("baolian_copy_claims")
     subprocess.run([copier, net.directory / "nodes" / INSURER / "node.toml", str(CLAIMS)], check=True)
-    start(net, "start that builds the indexes")
-    measure_dashboard(net)
-    measure(net)
+    if programs.lists:
+        start(net, "start that builds the indexes")
+        measure_dashboard(net)
+        measure(net)
+    else:
+        launch(net)
+        measure_dashboard(net)
 
 
 if __name__ == "__main__":
-    network.main(bench)
+    network.main(bench, lists=1)

@@ -50,6 +50,7 @@
 #include "node/insurance/products/statistics.h"
 #include "node/insurance/products/statistics_agent.h"
 #include "node/interfaces/dashboard/totals.h"
+#include "node/interfaces/explorer/hash_index.h"
 #include "node/interfaces/phone/person_routes.h"
 #include "node/interfaces/systems/fhir_routes.h"
 #include "node/interfaces/systems/port_programs.h"
@@ -243,6 +244,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   GovernanceAgent governance{services};
   AccountAgent accounts{services};
   dashboard::Totals totals{services};
+  explorer::HashIndex hash_index{services};
   DeadlineSweeper deadlines{services};
   StatisticsAgent statistics{services, [this] { return dispatcher.handled(); },
                              std::bind_front(&Monitor::set_problem, &monitor, "figures")};
@@ -603,6 +605,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  insured_routes(),
                  statistics_routes(),
                  dashboard::dashboard_routes(all.totals),
+                 explorer::explorer_routes(all.hash_index),
                  policy_list_routes(),
                  policy_import_routes(),
                  list_check_routes(),

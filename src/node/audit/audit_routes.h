@@ -25,7 +25,6 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights);
 std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, EscrowExchange& escrows,
                                             BillJson show_bill);
 std::vector<ApiRoute> pseudonym_routes();
-std::vector<ApiRoute> explorer_routes();
 std::vector<ApiRoute> counter_time_routes();
 std::vector<ApiRoute> bill_order_routes(DeliveryReceiver& reading);
 std::vector<ApiRoute> staff_log_routes();
@@ -52,8 +51,7 @@ class AuditRoutes {
   std::vector<ApiRoute> routes(BillJson show_bill) {
     return joined({list_question_routes(rights_, history_), person_question_routes(rights_),
                    claim_question_routes(contents_, escrows_, show_bill), pseudonym_routes(),
-                   bill_order_routes(reading_), staff_log_routes(), counter_time_routes(),
-                   explorer_routes()});
+                   bill_order_routes(reading_), staff_log_routes(), counter_time_routes()});
   }
   /// Decides who may see complete lists and evidence.
   ListRights& rights() { return rights_; }

@@ -214,6 +214,7 @@ def explorer_shows_what_evidence_shows(net, claim, record):
     check(search(record)["operations"][0]["kind"] == "records.register", "a record begins with its registration")
     said = net.cli(AUDITOR, "chain", "operation", height, leaf)
     check(said["facts"] and "Harbour Life" in str(said["summary"]) and not said["title"]["zh"].isascii(), f"in words: {said}")
+    check(claim in said["ids"], f"the ids to link: {said}")
     other = "insurer-b-compliance"
     theirs = net.cli(other, "chain", "block", height)
     check(theirs["withheld"] > 0 and step not in theirs["operations"], f"another insurer: {theirs}")

@@ -93,6 +93,9 @@ def check_overview(net, events):
     check(later["paid"] == {"count": 0, "median_ms": None}, f"a later period: {later}")
     check(net.cli("insurer-b-system", "overview", "--from", time.strftime("%F", time.gmtime(time.time() - 86400)))["paid"]["count"] == 2,
           "an insurer counts its own claims")
+    for profile, knows in (("insurer-b-system", False), ("bureau-compliance", True)):
+        printed = net.run(net.programs.cli, "--profile", net.profile(profile), "overview").stdout
+        check(("stays" in printed) == knows and "filed" in printed, f"stays only where they are known: {printed}")
 
 
 def check_dashboard(net, events):

@@ -273,7 +273,12 @@ Result<json> ask_members(Context& context, const std::string& on) {
 }
 
 void print_members(const json& answer) {
-  for (const json& institution : answer["institutions"]) {
+  auto institutions = answer["institutions"].get<std::vector<json>>();
+  std::ranges::sort(institutions, {}, [](const json& one) {
+    return std::pair(text_at(one, "standing") != "suspended", text_at(one, "name"));
+  });
+  fmt::print("{} institutions, {}\n\n", institutions.size(), period_text(answer));
+  for (const json& institution : institutions) {
     const std::string region = institution.value("region", "");
     const std::string standing = institution.value("standing", "active");
     fmt::print("{} ({}{}{}){}\n", text_at(institution, "name"), listed(institution["kinds"]),
@@ -293,7 +298,6 @@ void print_members(const json& answer) {
           "INCOMPLETE: this institution has further members; the API gives them in pages\n\n");
     }
   }
-  fmt::print("{} institutions, {}\n", answer["institutions"].size(), period_text(answer));
 }
 
 void add_members(CLI::App& group, Context& context) {

@@ -55,6 +55,8 @@ void print_chain_found(const v1::SearchChain::Out& out) {
   if (!out.block && !out.institution_name && out.operations.empty()) {
     fmt::print("found nothing that you may see{}\n", out.next_from ? " so far" : "");
   }
+  if (out.searched_down_to)
+    fmt::print("INCOMPLETE: blocks below {} are not searched yet\n", out.searched_down_to->value);
   if (out.lacks_blocks) fmt::print("INCOMPLETE: this node lacks older blocks; ask another node\n");
   print_chain_rest(out.next_from);
 }

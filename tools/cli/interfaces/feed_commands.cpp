@@ -123,6 +123,7 @@ void print_overview(const nlohmann::json& overview) {
   print_filled(overview, "since {from_ms:time}\n\n");
   input::Table table({{"step"}, {"count"}, {"median since the discharge, ms"}});
   for (const char* step : {"stays", "filed", "received", "decided", "paid"}) {
+    if (std::string_view(step) == "stays" && !overview.value("knows_stays", true)) continue;
     const auto& one = overview[step];
     table.add_row({step, std::to_string(number_at(one, "count")),
                    one["median_ms"].is_null() ? "-" : one["median_ms"].dump()});

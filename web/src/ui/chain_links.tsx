@@ -27,9 +27,9 @@ function ChainLink({ href, children, ...span }: { href?: string; class?: string;
 }
 
 /** `plain`: the explorer cannot find it, or it must stay out of the browser's history, as a person's key. */
-export const Id = ({ of, plain }: { of: string; plain?: boolean }) => (
+export const Id = ({ of, plain, children }: { of: string; plain?: boolean; children?: string }) => (
   <ChainLink class="mono" title={of} href={plain || !/^[0-9a-f]{64}$/.test(of) ? undefined : link('chain', { find: of })}>
-    {shortId(of)}
+    {children ?? shortId(of)}
   </ChainLink>
 );
 
@@ -37,3 +37,17 @@ export const Id = ({ of, plain }: { of: string; plain?: boolean }) => (
 export const Height = ({ of, children }: { of?: number | null; children?: ComponentChildren }) => (
   <ChainLink href={of == null ? undefined : link(`chain/${of}`)}>{children ?? (of == null ? '–' : count(of))}</ChainLink>
 );
+
+type LinkedProps = { text: string; ids?: (string | null | undefined)[]; heights?: (number | bigint)[] };
+
+/** A sentence in which these heights and ids, whole or shortened, are links. */
+export function Linked({ text, ids = [], heights = [] }: LinkedProps) {
+  // A date, a time or a number with separators is one word.
+  const parts = text.split(/(\w+(?:[-:,]\d+)*)/).map((word) => {
+    const id = ids.find((one) => one?.startsWith(word) && word.startsWith(shortId(one)));
+    if (id) return <Id of={id}>{word}</Id>;
+    const height = heights.find((one) => String(one) === word.replace(/,/g, ''));
+    return height === undefined ? word : <Height of={Number(height)}>{word}</Height>;
+  });
+  return <span>{parts}</span>;
+}

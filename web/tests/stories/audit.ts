@@ -314,4 +314,6 @@ story('an auditor follows a claim through the chain explorer and takes evidence'
   await check(page, 'explorer-operation');
   const file = unzipSync(readFileSync(await saveBy(page, 'Save the evidence')))['1-operation.json'];
   assert.ok(new TextDecoder().decode(file).includes(claim));
+  await page.goto(`${net.url(AUDITOR)}/#/audit?claim=${claim}`);
+  await page.locator(`h1 a[href="#/chain?find=${claim}"]`).waitFor();
 });

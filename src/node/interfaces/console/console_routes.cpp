@@ -2,8 +2,10 @@
 
 #include <memory>
 
+#include "node/audit/ask.h"
 #include "node/interfaces/console/feed.h"
 #include "node/interfaces/console/overview.h"
+#include "node/interfaces/dashboard/tally.h"
 #include "node/runtime/api/api_json.h"
 
 namespace baolian::node {
@@ -110,6 +112,8 @@ Result<std::string> show_overview(Overview& overview, const ApiCall& call) {
   return json{
       {"from_ms", period.from.value},
       {"complete", period.is_complete},
+      {"knows_stays", audit::is_authority(call.services) ||
+                          dashboard::reports_stays(call.services, call.services.self)},
       {"stays", step(FeedType::stay_reported)},
       {"filed", step(FeedType::claim_filed)},
       {"received", step(FeedType::claim_received)},
@@ -160,7 +164,8 @@ std::vector<ApiRoute> console_routes(const Services& services, Feed& feed) {
        .retry = Retry::runs_again,
        .parameters = {{"from_ms", Field::number}},
        .allows_token = true,
-       .answer = "from_ms:int complete:bool stays:StepCount={count:int median_ms:int|null} "
+       .answer = "from_ms:int complete:bool knows_stays:bool "
+                 "stays:StepCount={count:int median_ms:int|null} "
                  "filed:StepCount received:StepCount decided:StepCount paid:StepCount accesses:int "
                  "denied:int recent_steps:[FeedEvent] recent_accesses:[FeedEvent] next",
        .handler = [overview](const ApiCall& call) { return show_overview(*overview, call); }},

@@ -107,7 +107,8 @@ struct Dashboard {
         FIELD(unread_until, kAnyLength, "up to this month, `automatic` and `refused` lack blocks"),
         FIELD(total, "of the period"),
         FIELD(months, kAnyLength, "ascending"),
-        FIELD(hospitals, kAnyLength, "those with overdue claims first, then by name"),
+        FIELD(hospitals, kAnyLength,
+              "with overdue claims, refusals, other work, none; then by name"),
         FIELD(insurers, kAnyLength, "likewise"),
     };
   };

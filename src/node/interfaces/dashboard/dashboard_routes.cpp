@@ -144,6 +144,12 @@ v1::DashboardRow sum_row(const Sources& sources, const Selection& of, std::strin
   return out;
 }
 
+int attention_rank(const v1::DashboardRow& row) {
+  if (row.overdue > 0U) return 0;
+  if (row.refused > 0U) return 1;
+  return row.stays > 0U || row.claims > 0U || row.insured > 0U ? 2 : 3;
+}
+
 void add_institutions(const Services& services, const Sources& sources, const Selection& of,
                       v1::Dashboard::Out& out) {
   std::set<InstitutionId> reporters;
@@ -161,7 +167,7 @@ void add_institutions(const Services& services, const Sources& sources, const Se
   }
   for (auto* rows : {&out.hospitals, &out.insurers}) {
     std::ranges::sort(*rows, {}, [](const v1::DashboardRow& row) {
-      return std::pair(row.overdue.value_or(0) == 0, std::string_view(row.name));
+      return std::pair(attention_rank(row), std::string_view(row.name));
     });
   }
 }

@@ -25,19 +25,10 @@ bool mentions(const ledger::OperationLeaf& leaf, BytesView id) {
   return has(leaf.operation) || has(leaf.receipt);
 }
 
-std::string_view kind_of_leaf(const ledger::OperationLeaf& leaf) {
-  const auto operation = decode<ledger::Operation>(leaf.operation);
-  return operation ? contracts::kind_name(operation->kind) : std::string_view{};
-}
-
-bool is_about_network(std::string_view kind) {
-  return kind.starts_with("membership.") || kind.starts_with("product.") ||
-         kind.starts_with("catalog.");
-}
-
 struct ChainSearch {
   using Fits = std::function<bool(std::size_t, const ledger::OperationLeaf&)>;
 
+  HashIndex& index;
   const ApiCall& call;
   const ledger::Chain& chain;
   std::optional<std::uint64_t> from;
@@ -86,23 +77,37 @@ struct ChainSearch {
     return ok();
   }
 
-  /// For hashes without an index, from the newest block down.
+  /// Returns whether the block ends the search.
+  Result<bool> find_hash(Height height, BytesView id) {
+    const auto header = chain.header(height);
+    if (header && std::ranges::equal(ledger::header_hash(*header).view(), id)) {
+      out = {.block = height};
+      return true;
+    }
+    bool is_transaction = false;
+    TRY(in_block(height, [&](std::size_t, const auto& leaf) {
+      const bool is_it = std::ranges::equal(leaf.tx_hash.view(), id);
+      is_transaction |= is_it;
+      return is_it || (mentions(leaf, id) && is_about_network(leaf));
+    }));
+    return is_transaction && !out.operations.empty();
+  }
+
+  /// For what the state does not have, from the newest block down.
   Result<void> scan(BytesView id) {
+    index.begin();
     const auto end = std::chrono::steady_clock::now() + kScanTime;
     Height height{std::min(from.value_or(UINT64_MAX), chain.certified_height().value)};
-    for (bool is_transaction = false;; --height.value) {
-      const auto header = chain.header(height);
-      if (header && std::ranges::equal(ledger::header_hash(*header).view(), id)) {
-        out = {.block = height};
-        return ok();
+    for (IndexAnswer blocks{.down_to = height.next()};; --height.value) {
+      if (height < blocks.down_to) blocks = ask_index(call.services, height, id);
+      if (!blocks.may_have && height > chain.base()) {
+        height = std::max(blocks.down_to, chain.base().next());
+      } else {
+        TRY(const bool is_found, find_hash(height, id));
+        if (is_found || height <= chain.base()) return ok();
       }
-      TRY(in_block(height, [&](std::size_t, const auto& leaf) {
-        const bool is_it = std::ranges::equal(leaf.tx_hash.view(), id);
-        is_transaction |= is_it;
-        return is_it || (mentions(leaf, id) && is_about_network(kind_of_leaf(leaf)));
-      }));
-      if (height <= chain.base() || (is_transaction && !out.operations.empty())) return ok();
       if (out.operations.size() >= kOperationsOfPage || std::chrono::steady_clock::now() > end) {
+        out.searched_down_to = height;
         out.next_from = height.value - 1;
         return ok();
       }
@@ -155,8 +160,9 @@ std::optional<std::string> institution_with(const ledger::Members& members, Byte
 
 }  // namespace
 
-Result<v1::SearchChain::Out> search_chain(const ApiCall& call, const v1::SearchChain::In& in) {
-  ChainSearch search{call, call.services.chain, in.from};
+Result<v1::SearchChain::Out> search_chain(HashIndex& index, const ApiCall& call,
+                                          const v1::SearchChain::In& in) {
+  ChainSearch search{index, call, call.services.chain, in.from};
   const auto id = from_hex(in.text);
   if (!id || id->size() < kIdBytesMin) {
     const auto height = api::parse_number(in.text);

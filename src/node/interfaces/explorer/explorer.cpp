@@ -3,13 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <chrono>
+#include <functional>
 #include <memory>
 
 #include "contracts/facts.h"
 #include "ledger/evidence/evidence.h"
 #include "ledger/evidence/evidence_report.h"
-#include "node/audit/audit_routes.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/services.h"
 
@@ -125,7 +126,7 @@ void add_words(const ledger::Evidence& evidence, const ledger::Genesis& genesis,
   const auto rows_zh = zh.rows();
   const auto rows_en = en.rows();
   for (std::size_t i = 0; !rows_en.empty() && i < ledger::EvidenceReport::kColumns; ++i) {
-    if (rows_en[0][i].empty()) continue;
+    if (rows_en[0][i].empty() || rows_en[0][i] == "-") continue;
     out.summary.push_back({{zh.headings()[i], en.headings()[i]}, {rows_zh[0][i], rows_en[0][i]}});
   }
   const auto facts_zh = zh.facts();
@@ -133,6 +134,21 @@ void add_words(const ledger::Evidence& evidence, const ledger::Genesis& genesis,
   for (std::size_t i = 0; !facts_en.empty() && i < facts_en[0].size(); ++i) {
     out.facts.push_back({facts_zh[0][i], facts_en[0][i]});
   }
+}
+
+std::vector<Hash> searchable_ids(const ledger::Evidence& evidence) {
+  constexpr auto kNames = std::to_array<std::string_view>(
+      {"transaction", "claim", "claim_filed", "claim_opened", "record", "consent", "basis_id",
+       "policy", "encounter", "product", "catalog", "proposal", "member", "employee"});
+  std::vector<Hash> out;
+  for (const ledger::FactGroup& group : evidence.facts) {
+    for (const ledger::Fact& fact : group.facts) {
+      // A version may follow the id.
+      const auto id = Hash::from_hex_text(fact.value.substr(0, 2 * Hash::kSize));
+      if (id && std::ranges::count(kNames, fact.name) > 0) out.push_back(*id);
+    }
+  }
+  return out;
 }
 
 Result<v1::ShowChainOperation::Out> show_operation(const ApiCall& call,
@@ -151,6 +167,7 @@ Result<v1::ShowChainOperation::Out> show_operation(const ApiCall& call,
   TRY(out.operation, operation_row_of(call.services, height, in.leaf,
                                       std::get<ledger::OperationProofs>(evidence.proofs).leaf));
   add_words(evidence, chain.genesis(), out);
+  out.ids = searchable_ids(evidence);
   return out;
 }
 
@@ -180,15 +197,10 @@ Result<std::optional<v1::ChainOperation>> visible_operation(const ApiCall& call,
   return std::optional{std::move(row)};
 }
 
-}  // namespace baolian::node::explorer
-
-namespace baolian::node {
-
-std::vector<ApiRoute> explorer_routes() {
-  return {v1::route<v1::ListChainBlocks>(explorer::list_blocks),
-          v1::route<v1::ShowChainBlock>(explorer::show_block),
-          v1::route<v1::ShowChainOperation>(explorer::show_operation),
-          v1::route<v1::SearchChain>(explorer::search_chain)};
+std::vector<ApiRoute> explorer_routes(HashIndex& index) {
+  return {v1::route<v1::ListChainBlocks>(list_blocks), v1::route<v1::ShowChainBlock>(show_block),
+          v1::route<v1::ShowChainOperation>(show_operation),
+          v1::route<v1::SearchChain>(std::bind_front(search_chain, std::ref(index)))};
 }
 
-}  // namespace baolian::node
+}  // namespace baolian::node::explorer

@@ -3,6 +3,7 @@
 
 #include "ledger/chain/chain.h"
 #include "node/interfaces/explorer/explorer_api.h"
+#include "node/interfaces/explorer/hash_index.h"
 
 namespace baolian::node::explorer {
 
@@ -16,6 +17,7 @@ Result<std::optional<v1::ChainOperation>> visible_operation(const ApiCall& call,
                                                             std::uint64_t index,
                                                             const ledger::OperationLeaf& leaf);
 
-Result<v1::SearchChain::Out> search_chain(const ApiCall& call, const v1::SearchChain::In& in);
+Result<v1::SearchChain::Out> search_chain(HashIndex& index, const ApiCall& call,
+                                          const v1::SearchChain::In& in);
 
 }  // namespace baolian::node::explorer

@@ -114,10 +114,12 @@ struct ShowChainOperation {
     ChainOperation operation{};
     std::vector<Line> summary{};
     std::vector<ChainWords> facts{};
+    std::vector<Hash> ids{};
     FIELDS(Out){
         INLINE_FIELDS(operation),
         FIELD(summary, kAnyLength, "time, who, what, purpose, basis and outcome"),
         FIELD(facts, kAnyLength, "those of its evidence"),
+        FIELD(ids, kAnyLength, "those in these texts that the search can find"),
     };
   };
 };
@@ -140,12 +142,14 @@ struct SearchChain {
     std::optional<std::string> institution_name{};
     std::vector<ChainOperation> operations{};
     bool lacks_blocks = false;
+    std::optional<Height> searched_down_to{};
     std::optional<std::uint64_t> next_from{};
     FIELDS(Out){
         FIELD(block, "the block of this height or hash"),
         FIELD(institution_name, "if it is the id of an institution or of its member"),
         FIELD(operations, kAnyLength, "only those that the member may see"),
         FIELD(lacks_blocks, "the search needed blocks that this node does not have"),
+        FIELD(searched_down_to, "if the search for a hash has not ended: the lowest block so far"),
         FIELD(next_from, "if the search has not ended"),
     };
   };

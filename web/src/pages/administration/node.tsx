@@ -65,7 +65,7 @@ const Findings = ({ findings }: { findings: Finding[] }) => (
 type Peer = GetAnswer<'/v1/status'>['peers'][number];
 
 const isMissed = (peer: Peer) => (!peer.answers || Boolean(peer.no_vote_because)) && peer.needed_as !== null;
-const urgency = (peer: Peer) => (isMissed(peer) ? Number(!peer.validator) : 2 + Number(peer.answers));
+const urgency = (peer: Peer) => (isMissed(peer) ? Number(!peer.validator) : peer.needed_as ? 2 : 3 + Number(peer.answers));
 
 const PeerTable = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
   <Table
@@ -74,7 +74,7 @@ const PeerTable = ({ peers }: Pick<GetAnswer<'/v1/status'>, 'peers'>) => (
     empty={words.noPeers}
     columns={[
       { title: words.institution, cell: (peer) => peer.name },
-      { title: words.duty, cell: (peer) => words[peer.needed_as ?? 'observer'] },
+      { title: words.duty, class: 'nowrap', cell: (peer) => words[peer.needed_as ?? 'observer'] },
       {
         title: words.state,
         cell: (peer) => (

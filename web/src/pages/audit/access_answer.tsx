@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'preact/hooks';
 import { fits } from '../../core';
-import { Empty, Head, Panel, SearchField } from '../../ui';
+import { Empty, Head, Linked, Panel, SearchField } from '../../ui';
 import {
   type Access,
   type Basis,
@@ -91,7 +91,15 @@ export function AccessAnswer({ title, about, answer }: { title: string; about: s
   );
   return (
     <>
-      <Head title={title} note={[about, periodText(answer), answeredText(answer)].filter(Boolean).join(' · ')} />
+      <Head
+        title={title}
+        note={
+          <Linked
+            text={[about, periodText(answer), answeredText(answer)].filter(Boolean).join(' · ')}
+            ids={['record' in answer ? String(answer.record) : null]}
+          />
+        }
+      />
       <Beside side={side}>
         <Gaps answer={answer} />
         {bases && <Chart accesses={accesses} bases={bases} />}

@@ -2,7 +2,7 @@
 
 import { useMemo, useState } from 'preact/hooks';
 import { link, shortDay, timeOfDay } from '../../core';
-import { type Column, Id, rolesText, Table } from '../../ui';
+import { type Column, Id, Linked, rolesText, Table } from '../../ui';
 import {
   type Access,
   accessWords,
@@ -154,7 +154,7 @@ export function AccessTable({ accesses, reported, erasures, bases = [], forAudit
         {text}
       </button>
     ) : (
-      text
+      <Linked text={text} ids={[row.basis_id]} />
     );
   };
   const basis = (row: Access) => (

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { api, type Client, dayTime, go, hasRole, isKind, link, shortId, useLoad, useWrite, wordFor } from '../../core';
-import { claimStateWords, Head, Height, Loaded, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
+import { claimStateWords, Head, Height, Linked, Loaded, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { chainWord } from './access_words';
 import { ClaimPicker } from './claim_search';
 import { claimWords } from './claim_words';
@@ -69,7 +69,9 @@ function History({ claim, timeline }: Awaited<ReturnType<typeof loadHistory>>) {
   return (
     <>
       <Head
-        title={claimWords.headline(shortId(claim.claim), wordFor(claimStateWords, claim.state))}
+        title={
+          <Linked text={claimWords.headline(shortId(claim.claim), wordFor(claimStateWords, claim.state))} ids={[claim.claim]} />
+        }
         note={`${claim.reporter_name} → ${claim.insurer_name} · ${dayTime(claim.filed_ms)}`}
       />
       <Beside side={side}>

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { type Client, normalized, type PostAnswer, type PostBody, useWrite } from '../../core';
-import { Head, Panel, Select, Table, TextField, WriteButton, WriteState } from '../../ui';
+import { Head, Linked, Panel, Select, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { accessWords } from './access_words';
 import { TakeEvidence } from './evidence';
 import { Gaps } from './gaps';
@@ -71,7 +71,12 @@ function Reports({ number, answer }: { number: string; answer: Answer }) {
             ]}
           />
         </Panel>
-        <p class="soft">{invoiceWords.searched(answer.searched_from, answer.searched_to)}</p>
+        <p class="soft">
+          <Linked
+            text={invoiceWords.searched(answer.searched_from, answer.searched_to)}
+            heights={[answer.searched_from, answer.searched_to]}
+          />
+        </p>
       </Beside>
     </>
   );

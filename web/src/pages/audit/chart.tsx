@@ -1,7 +1,7 @@
 // Accesses over the time of their legal basis: one lane for each basis of a reader.
 
-import { DAY_MS, day, dayTime, shortDay, shortId, timeOfDay, wordFor } from '../../core';
-import { Panel } from '../../ui';
+import { DAY_MS, day, dayTime, shortDay, timeOfDay, wordFor } from '../../core';
+import { Id, Panel } from '../../ui';
 import { basisWords } from '../../verify/basis_words';
 import { type Access, type Basis, endText, outcomeText } from './access_words';
 import { endOf, isRefused } from './findings';
@@ -45,7 +45,12 @@ function Track({ lane: { label, basis, accesses }, percent }: { lane: Lane; perc
         <i style={{ flexBasis: `${start}%` }} />
         <span>
           {label}
-          {basis && ['consent', 'claim'].includes(basis.kind) && <span class="optional"> {shortId(basis.basis_id)}</span>}
+          {basis && ['consent', 'claim'].includes(basis.kind) && (
+            <span class="optional">
+              {' '}
+              <Id of={basis.basis_id} />
+            </span>
+          )}
           {basis?.ended_ms ? ` · ${endText(basis)}` : ''}
         </span>
       </p>

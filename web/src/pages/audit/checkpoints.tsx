@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { api, config, dayTime, download, pause, readTextFile, today, useLoad, useWrite } from '../../core';
-import { FileButton, Head, Loaded, Notice, Panel, WriteState } from '../../ui';
+import { FileButton, Head, Linked, Loaded, Notice, Panel, WriteState } from '../../ui';
 import type { Comparison } from '../../verify/checkpoint';
 import { fetchGenesis, loadVerifier } from './evidence_files';
 import { checkpointWords, findingWords } from './list_words';
@@ -35,12 +35,15 @@ function Result({ finding, saved, newest }: Comparison) {
       <p class="strong">{findingWords[finding]}</p>
       {saved && newest && (
         <p>
-          {checkpointWords.blocks(
-            saved.height,
-            dayTime(Number(saved.timestamp)),
-            newest.height,
-            dayTime(Number(newest.timestamp)),
-          )}
+          <Linked
+            heights={[saved.height, newest.height]}
+            text={checkpointWords.blocks(
+              saved.height,
+              dayTime(Number(saved.timestamp)),
+              newest.height,
+              dayTime(Number(newest.timestamp)),
+            )}
+          />
         </p>
       )}
       {isRewritten && <p>{checkpointWords.keepFile}</p>}

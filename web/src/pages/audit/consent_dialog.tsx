@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { api, dayTime, hasRole, link, listed, shortId, useLoad } from '../../core';
-import { Dialog, Facts, Height, Loaded } from '../../ui';
+import { Dialog, Facts, Height, Id, Linked, Loaded } from '../../ui';
 import { type Basis, basisText } from './access_words';
 import { explained } from './parts';
 import { consentWords, topicWords, words } from './words';
@@ -19,8 +19,16 @@ function KeptForm({ id }: { id: string }) {
           rows={[
             [consentWords.form, form],
             [words.number, person],
-            [consentWords.clerk, clerk && shortId(clerk)],
-            [consentWords.lists, listed(lists.map((one) => `${dayTime(one.taken_ms)} ${shortId(one.taken_by)}`))],
+            [consentWords.clerk, clerk && <Id of={clerk} />],
+            [
+              consentWords.lists,
+              lists.length > 0 && (
+                <Linked
+                  text={listed(lists.map((one) => `${dayTime(one.taken_ms)} ${shortId(one.taken_by)}`))}
+                  ids={lists.map((one) => one.taken_by)}
+                />
+              ),
+            ],
             [consentWords.recordedIn, height && <Height of={height} />],
           ]}
         />
@@ -32,7 +40,10 @@ function KeptForm({ id }: { id: string }) {
 export function ConsentDialog({ consent, onClose }: { consent: Basis; onClose: () => void }) {
   const [showsForm, setShowsForm] = useState(false);
   return (
-    <Dialog title={basisText({ basis: 'consent', basis_id: consent.basis_id })} onClose={onClose}>
+    <Dialog
+      title={<Linked text={basisText({ basis: 'consent', basis_id: consent.basis_id })} ids={[consent.basis_id]} />}
+      onClose={onClose}
+    >
       <Facts
         rows={[
           [consentWords.grantee, consent.institution_name],

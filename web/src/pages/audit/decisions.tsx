@@ -1,7 +1,7 @@
 // Decisions as the regulator opens them from the escrow.
 
 import { amount, dayTime, language, listed, money, type PostAnswer, shortId, signed, wordFor } from '../../core';
-import { Notice, Panel, Table } from '../../ui';
+import { Linked, Notice, Panel, Table } from '../../ui';
 import { reasonTexts } from '../../verify/reasons';
 import { checkText, claimWords, rulingWords } from './claim_words';
 
@@ -32,7 +32,12 @@ function OneDecision({ decision }: { decision: Decision }) {
   return (
     <Panel
       title={claimWords.paid(number, money(paid), money(billed))}
-      aside={`${dayTime(decision.decided_ms)} · ${adjusters.length ? claimWords.byAdjusters(listed(adjusters.map(shortId))) : claimWords.byProgram}`}
+      aside={
+        <Linked
+          text={`${dayTime(decision.decided_ms)} · ${adjusters.length ? claimWords.byAdjusters(listed(adjusters.map(shortId))) : claimWords.byProgram}`}
+          ids={adjusters}
+        />
+      }
     >
       {lines.length > 0 && (
         <Table

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'preact/hooks';
 import { answeredUpTo, dayTime, listed } from '../../core';
-import { Notice } from '../../ui';
+import { Linked, Notice } from '../../ui';
 import { gapWords, type PersonAnswer } from './access_words';
 import { employeeGapWords, employeeWords } from './employee_words';
 import { reportWords } from './report_words';
@@ -77,7 +77,9 @@ export function Gaps({ answer, also = [] }: { answer: Gapped; also?: (string | f
     <Notice tone="warn">
       <b>{gapWords.title}</b>
       {texts.map((text) => (
-        <p key={text}>{text}</p>
+        <p key={text}>
+          <Linked text={text || ''} ids={answer.left_out?.flatMap((one) => one.records ?? [])} />
+        </p>
       ))}
     </Notice>
   );

@@ -1,7 +1,7 @@
 // The keys that were registered for a person, beside the list of accesses.
 
 import { defineWords, type PostAnswer } from '../../core';
-import { Id, Panel, Table } from '../../ui';
+import { Id, Linked, Panel, Table } from '../../ui';
 import { timeColumn } from './parts';
 
 export type KeyChange = PostAnswer<'/v1/audit/person'>['keys'][number];
@@ -24,7 +24,12 @@ export const KeyChanges = ({ rows = [] }: { rows?: KeyChange[] }) =>
         empty=""
         columns={[
           timeColumn(),
-          { title: words.who, cell: (row) => `${row.institution_name} ${row.member_name ?? row.member?.slice(0, 8) ?? ''}` },
+          {
+            title: words.who,
+            cell: (row) => (
+              <Linked text={`${row.institution_name} ${row.member_name ?? row.member?.slice(0, 8) ?? ''}`} ids={[row.member]} />
+            ),
+          },
           { title: words.what, cell: (row) => words[row.change] },
           { title: words.key, cell: (row) => (row.key ? <Id of={row.key} plain /> : '–') },
         ]}

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { api, config, dayTime, hasRole, usePages } from '../../core';
-import { Checkbox, Head, Id, Panel, Table } from '../../ui';
+import { Checkbox, Head, Id, Linked, Panel, Table } from '../../ui';
 import { FormAction } from './visit';
 import { words } from './words';
 
@@ -35,7 +35,7 @@ export function UnprovenKeys() {
               cell: ({ stopped }) =>
                 stopped && (
                   <>
-                    {words.stoppedBy(stopped.member_name ?? stopped.member.slice(0, 8))}{' '}
+                    <Linked text={words.stoppedBy(stopped.member_name ?? stopped.member.slice(0, 8))} ids={[stopped.member]} />{' '}
                     {hasRole('data_officer') && (
                       <FormAction
                         label={words.takeOver}

@@ -60,7 +60,7 @@ const columnOf = (figure: Figure): Column<Row> => ({
 /** `order` is empty, or a figure after + for ascending or - for descending. Rows without the figure come last. */
 function sorted(rows: Row[], order: string) {
   const rank = (row: Row) => {
-    if (!order) return row.overdue ? 0 : 1;
+    if (!order) return [row.overdue, row.refused, row.stays || row.claims || row.insured, true].findIndex(Boolean);
     const value = numberOf(row, order.slice(1) as Figure);
     return value === null ? Number.MAX_SAFE_INTEGER : value * (order.startsWith('-') ? -1 : 1);
   };
@@ -92,7 +92,10 @@ function Institutions({ all, query, kind, order, search }: InstitutionsProps) {
     ...(all.months.length > 1 ? [trend] : []),
   ];
   return (
-    <Panel title={(isHospital ? words.byHospital : words.byInsurer)(rows.length)} aside={late > 0 && words.withOverdue(late)}>
+    <Panel
+      title={(isHospital ? words.byHospital : words.byInsurer)(rows.length)}
+      aside={!all.counting && words.counts(rows.filter((row) => row.claims).length, late)}
+    >
       <Table rows={shown} rowKey={(row) => row.institution ?? ''} empty={words.noMatch} columns={columns} />
       {shown.length < found.length && (
         <div class="list-more">

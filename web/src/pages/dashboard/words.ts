@@ -14,13 +14,16 @@ export const words = defineWords({
   byHospital: (n: number) => [`按医药机构（${n} 家）`, `By hospital (${n})`],
   byInsurer: (n: number) => [`按保险公司（${n} 家）`, `By insurer (${n})`],
   order: ['机构排序', 'Order of institutions'],
-  attention: ['有逾期的在前，其余按名称', 'Overdue first, then by name'],
+  attention: ['有逾期、被拒调阅的在前', 'Overdue and refused first'],
   highest: (figure: string) => [`${figure}：从高到低`, `${figure}: highest first`],
   lowest: (figure: string) => [`${figure}：从低到高`, `${figure}: lowest first`],
   search: ['机构名称', 'Name of an institution'],
   noMatch: ['没有符合条件的机构。', 'No institution fits.'],
   showAll: (n: number) => [`显示全部 ${n} 家`, `Show all ${n}`],
-  withOverdue: (n: number) => [`${n} 家有逾期理赔`, `${n} with overdue claims`],
+  counts: (active: number, late: number) => [
+    `${active} 家有理赔，${late} 家有逾期理赔`,
+    `${active} with claims, ${late} with overdue claims`,
+  ],
   trend: ['理赔走势', 'Trend of claims'],
 
   insured: ['在保人次', 'Persons insured'],

@@ -15,7 +15,7 @@ import {
   useLoad,
   usePages,
 } from '../../core';
-import { Facts, Form, Head, Height, Id, Loaded, Notice, Panel, Table, TextField } from '../../ui';
+import { Facts, Form, Head, Height, Id, Linked, Loaded, Notice, Panel, Table, TextField } from '../../ui';
 import { TakeEvidence } from '../audit/evidence';
 import { Beside } from '../audit/parts';
 import { words } from './words';
@@ -136,20 +136,23 @@ function Operation({ height, leaf }: { height: number; leaf: number }) {
   if (load.error?.code === 'pruned') return <Notice tone="warn">{words.pruned}</Notice>;
   return (
     <Loaded of={load}>
-      {({ title, summary, facts, sender_name: sender }) => (
+      {({ title, summary, facts, ids, transaction, sender_name: sender }) => (
         <Beside side={<TakeEvidence answer={{ lists: [{ kind: 'operation', height, leaf }] }} says={words.proves} />}>
           <Panel title={title[shown]} padded>
             <Facts
               rows={[
-                ...summary.map(({ name, value }) => [name[shown], value[shown]] as const),
+                ...summary.map(({ name, value }) => [name[shown], <Linked text={value[shown]} ids={ids} />] as const),
                 [words.sender, sender],
                 [words.block, <Height of={height} />],
+                [words.transaction, <Id of={transaction} />],
               ]}
             />
             <details>
               <summary>{words.facts}</summary>
               {facts.map((fact) => (
-                <p class="small">{fact[shown]}</p>
+                <p class="small">
+                  <Linked text={fact[shown]} ids={ids} />
+                </p>
               ))}
             </details>
           </Panel>
@@ -167,6 +170,11 @@ function Found({ text, from }: { text: string; from?: number }) {
       {(found) => (
         <>
           {found.lacks_blocks && <Notice tone="warn">{words.lacksBlocks}</Notice>}
+          {found.searched_down_to !== null && (
+            <Notice tone="warn">
+              <Height of={found.searched_down_to}>{words.searchedDownTo(found.searched_down_to)}</Height>
+            </Notice>
+          )}
           {found.institution_name && <p>{words.belongsTo(found.institution_name)}</p>}
           <Panel title={words.found} aside={<Id of={text} plain />}>
             <Operations rows={found.operations} empty={found.next_from === null ? words.nothing : words.notEnded} />

@@ -41,6 +41,10 @@ export const words = defineWords({
   found: ['查询结果', 'Found'],
   nothing: ['未找到您有权查看的操作。', 'Found no operation that you may see.'],
   notEnded: ['尚未查完。', 'The search has not ended.'],
+  searchedDownTo: (height: number) => [
+    `区块 ${count(height)} 之前的区块尚未查询。`,
+    `Blocks below ${count(height)} are not searched yet.`,
+  ],
   goOn: ['继续查询', 'Search further'],
   belongsTo: (name: string) => [`该编号属于${name}或其成员。`, `This is the id of ${name} or of one of its members.`],
   facts: ['链上记载的全部事实', 'All facts on the chain'],

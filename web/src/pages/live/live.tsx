@@ -11,7 +11,8 @@ import {
   useStore,
   wordFor,
 } from '../../core';
-import { Empty, Head, Height, Loaded, Panel, rolesText } from '../../ui';
+import { ranked } from '../../core/order';
+import { Empty, FirstRows, Head, Height, Linked, Loaded, Panel, rolesText } from '../../ui';
 import { basisWords } from '../../verify/basis_words';
 import { chainWord } from '../audit/access_words';
 import { Stays } from './stays';
@@ -34,7 +35,7 @@ function Access({ event }: { event: FeedEvent }) {
       <span class={`small strong ${code || basis === 'break_glass' ? 'bad' : 'ok'}`}>{wordFor(eventWords, event.type)}</span>
       {purpose && (
         <p class="small soft">
-          {chainWord('purpose', purpose)} · {why}
+          {chainWord('purpose', purpose)} · <Linked text={why ?? ''} ids={[id]} />
         </p>
       )}
     </li>
@@ -70,7 +71,11 @@ function roleOf({ name, validator }: { name: string; validator: boolean }) {
 function Nodes({ status }: { status: GetAnswer<'/v1/status'> }) {
   const answers = useStore(readiness) !== 'offline';
   const own = { name: status.institution_name, address: '', validator: status.role === 'validator', answers };
-  const nodes = [...status.peers, own];
+  const nodes = ranked(
+    [...status.peers, own],
+    (node) => node.name,
+    (node) => (node.validator ? 0 : 2) + Number(node.answers),
+  );
   const trust =
     status.consensus === 'raft'
       ? words.raft(status.validators, status.crashed_max)
@@ -79,24 +84,29 @@ function Nodes({ status }: { status: GetAnswer<'/v1/status'> }) {
     <section class="panel live-nodes">
       <div>
         <h2>{words.institutions(new Set(nodes.map((node) => node.name)).size)}</h2>
+        <p class="small soft">{words.answering(nodes.filter((node) => node.answers).length, nodes.length)}</p>
         <p class="small soft">{trust}</p>
         <p class="small soft">
           <Height of={status.certified_height}>{words.certified(status.certified_height)}</Height>
         </p>
       </div>
-      <ul>
-        {nodes.map((node) => (
-          <li key={node.address} class={node.answers ? 'state' : 'state bad'}>
-            <div>
-              {node.name}
-              <p class="small soft">
-                {roleOf(node)}
-                {node.answers ? words.online : words.silent}
-              </p>
-            </div>
-          </li>
-        ))}
-      </ul>
+      <FirstRows of={nodes} atLeast={status.validators}>
+        {(shown) => (
+          <ul>
+            {shown.map((node) => (
+              <li key={node.address} class={node.answers ? 'state' : 'state bad'}>
+                <div>
+                  {node.name}
+                  <p class="small soft">
+                    {roleOf(node)}
+                    {node.answers ? words.online : words.silent}
+                  </p>
+                </div>
+              </li>
+            ))}
+          </ul>
+        )}
+      </FirstRows>
     </section>
   );
 }

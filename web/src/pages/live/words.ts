@@ -38,6 +38,7 @@ export const words = defineWords({
     `${plural(n, 'validator')}, ${faulty} may be down, none dishonest`,
   ],
   certified: (height: number) => [`已共同认证至区块 ${count(height)}`, `Jointly certified up to block ${count(height)}`],
+  answering: (n: number, all: number) => [`${all} 个节点中 ${n} 个有应答`, `${n} of ${all} nodes answer`],
   validator: ['验证节点', 'validator'],
   observer: ['观察节点', 'observer'],
   online: ['在线', 'online'],
