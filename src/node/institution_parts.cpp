@@ -30,6 +30,7 @@
 #include "node/claims/desk/search.h"
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/rejected_files.h"
+#include "node/claims/drafts/draft_bills.h"
 #include "node/claims/risk/risk_routes.h"
 #include "node/consortium/administration/needs.h"
 #include "node/consortium/administration/routes.h"
@@ -221,6 +222,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   regions::Exporter exporter{services, region_directory, monitor};
   regions::RegionAccounts region_accounts{services, region_directory, exporter};
   std::optional<Counter> counter;
+  std::optional<DraftBills> drafts;
   std::optional<regions::Office> office;
   UncollectedPayouts uncollected{
       services, std::bind_front(&Monitor::set_problem, &monitor, "uncollected payouts")};
@@ -349,6 +351,7 @@ Result<void> InstitutionParts::State::open_claims() {
   countersign = std::make_unique<DecisionCountersigner>(
       services, [this](const ClaimId& claim) { work.enqueue(claim); }, contents.get(),
       fetch_escrow);
+  drafts.emplace(services, *reported);
   counter.emplace(SplitReader{services, *contents, *stays, *filings},
                   Previewer{services, *contents, counter_exchange, bureaus}, *reported,
                   countersign->stays(), exporter);
@@ -623,6 +626,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  act_routes(),
                  stay_routes(*all.reported, *all.stays, *all.filings, *all.counter),
                  all.counter->routes(),
+                 all.drafts->routes(),
                  phone_routes(*all.phones),
                  my_routes(*all.phones, *all.letter_counter),
                  search_routes(),

@@ -6,6 +6,7 @@ import time
 from typing import Any, Callable
 
 import bundles
+from traffic import made_up_person
 
 Json = dict[str, Any]
 
@@ -14,6 +15,10 @@ POLICIES = [("counter-city", "insurer-b"), ("counter-copayment", "insurer-a"), (
 FIRST_FEN = [1880000, 700000, 1000000]
 CORRECTED_FEN = [1640000, 700000, 1000000]
 CLERK = "hospital-a-registrar"
+# Items, and what the basic insurance paid.
+DRAFTS = [([("手术费", 31200.0, "A"), ("进口耗材", 24800.0, "C")], 23400),
+          ([("治疗费", 8650.0, "A"), ("自费药品", 2140.0, "C")], 6480),
+          ([("手术费", 14300.0, "A"), ("自费材料", 19600.0, "C")], 10720)]
 
 
 def yuan(fen: int) -> str:
@@ -25,6 +30,7 @@ class Settlement:
         self.story = story
         self.network = story.network
         self.expect = expect
+        self.products: dict[str, str] = {}
         self.person = bundles.person_of(bundles.read("counter_bill"))
 
     def write(self, name: str, content: Json) -> str:
@@ -51,6 +57,7 @@ class Settlement:
     def admit(self) -> None:
         for name, insurer in POLICIES:
             product = self.network.ask(f"{insurer}-registrar", "product", "publish", self.write(name, bundles.product(name)))["product"]
+            self.products[name] = product
             if insurer == "insurer-b":  # the person has not agreed with this one yet
                 self.network.ask(f"{insurer}-registrar", "policy", "enrol", "--product", product, "--person", self.person, *bundles.cover())
             else:
@@ -90,7 +97,19 @@ class Settlement:
         self.expect(named, f"the letter does not name the difference: {letter}")
         self.story.detail(f"the patient's letter: {named[0]}")
         self.accounts()
+        self.leave_drafts()
         self.story.conclude("The patient paid only the rest. After the correction, hospital and insurer have the same monthly account.")
+
+    def leave_drafts(self) -> None:
+        """For a visitor who signs in as clerk."""
+        persons = [made_up_person(9_100_031 + 2_400_107 * index) for index in range(len(DRAFTS))]
+        for name, insurer in POLICIES[:2]:
+            bundles.enrol(self.network.ask, self.network.directory, insurer, self.network.institution(insurer), self.products[name], persons)
+        for index, (items, pool) in enumerate(DRAFTS):
+            self.counter("send", self.write("waiting-draft", bundles.stay(31 + index, persons[index], items, funds={"basic-pool": pool})))
+        waiting = self.counter("drafts")[0]
+        self.expect(waiting["found"] == len(DRAFTS), f"the drafts are {waiting}")
+        self.story.detail(f"待结算 the hospital's system has sent {len(DRAFTS)} more bills, for you to settle")
 
     def accounts(self) -> None:
         city = self.network.institution("insurer-b")

@@ -24,6 +24,7 @@
 #include "node/runtime/store/stored_bills.h"
 #include "node/runtime/tables/bill_risk.h"
 #include "node/runtime/tables/destruction_tables.h"
+#include "node/runtime/tables/draft_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -107,6 +108,18 @@ Result<void> clear_claim_texts(const Services& services, const ClaimId& id,
     kept->explanation_zh = zh;
     kept->explanation_en = en;
     changes.put(kDecisions, key, *kept);
+  }
+  return ok();
+}
+
+/// Until the erasure, the hospital's system may have sent this bill under any number.
+Result<void> clear_drafts(const Services& services, const EncounterId& stay, TimeMs erased_at,
+                          Changes& changes) {
+  const auto person = ClaimantIndex(services.store).find(stay);
+  if (!person) return ok();
+  TRY(const auto rows, services.store.scan(kDrafts, std::nullopt, LocalStore::kAllRows));
+  for (const auto& [key, draft] : rows) {
+    if (draft.person == *person && draft.arrived <= erased_at) erase_draft(key, changes);
   }
   return ok();
 }
@@ -247,6 +260,7 @@ Result<void> clear_bill_rows(const Services& services, const RecordId& id, TimeM
   if (const auto stay = stay_of_bill(services, id)) {
     const auto reported = contracts::find_encounter(services.state(), *stay);
     if (reported) changes.erase(kFiledStays, {day_of_lapse(reported->lapses_at), *stay});
+    TRY(clear_drafts(services, *stay, erased_at, changes));
   }
   for (const ClaimId& claim_id : claims_of_record(services, id)) {
     const auto claim = contracts::find_claim(services.state(), claim_id);

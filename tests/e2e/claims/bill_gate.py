@@ -265,8 +265,71 @@ def kept_files(net):
     network.wait_for("the warning ends", 10, lambda: not is_warned())
 
 
+def send_draft(net, bundle, query=""):
+    return ask(net, "/v1/drafts" + query, bundle)["id"]
+
+
+def waiting(net, text):
+    return [one["total_fen"] // 100 for one in ask(net, "/v1/drafts/query", {"text": text})["drafts"]]
+
+
+def is_outdated(net, draft, bundle):
+    """Neither a clerk nor the sender's retry brings it back."""
+    for target, body in ((f"{SETTLE}?anyway=1&draft_id={draft}", {}), (f"{REPORT}?draft_id={draft}", {}), ("/v1/drafts", bundle)):
+        status, answer = net.post(CLERK, target, body)
+        check((status, answer.get("code")) == (409, "draft_outdated"), f"{target}: {status} {answer}")
+
+
+def drafts(net):
+    person = new_person()
+    first, second, third, fourth = (stay(person, "DR-1", {"7701": yuan}) for yuan in (9000, 900, 800, 700))
+    bundles.resources(first, "Patient")[0]["name"] = [{"text": "欧阳待结"}]
+    file = net.root / "draft.json"
+    file.write_text(json.dumps(first), encoding="utf-8")
+    net.cli(CLERK, "counter", "send", file)
+    before = net.status("hospital-a")["certified_height"]
+    row, = net.cli(CLERK, "counter", "drafts", "欧阳")["drafts"]
+    check(net.status("hospital-a")["certified_height"] > before, "a block records the look at the list")
+    check(row["patient_name"] == "欧阳待结" and row["person"].lstrip("*") == person[-4:] and not stays_of(net, "DR-1"), row)
+    check([waiting(net, text) for text in (person, person[-4:], "dr-1", person[:-1])] == [[9000]] * 3 + [[]], "the search")
+    seen = net.cli(CLERK, "counter", "preview", "--draft", "DR-1")
+    check(seen["total"] == 900000 and seen["draft_id"] == row["id"], seen)
+    newer = send_draft(net, second)
+    is_outdated(net, row["id"], first)
+    check(send_draft(net, second) == newer and waiting(net, "DR-1") == [900], "one draft of a stay waits")
+    splits = [net.cli(CLERK, "counter", "settle", "--draft", newer) for _ in range(2)]
+    check([(one["total"], one["repeated"]) for one in splits] == [(90000, False), (90000, True)] and not waiting(net, "DR-1"), splits)
+
+    overtaken = send_draft(net, third)
+    readmission = stay(person, "DR-1", {"7702": 50}, first=(9, "08:00"), last=(8, "10:00"))
+    later = send_draft(net, readmission)
+    check(waiting(net, "DR-1") == [50, 800], "a later stay with the number replaces nothing")
+    passes(net, fourth)
+    is_outdated(net, overtaken, third)
+    check(totals(net, "DR-1") == [700] and waiting(net, "DR-1") == [50], "a reported bill ends only the drafts of its stay")
+    net.cli(CLERK, "counter", "discard", "DR-1")
+    is_outdated(net, later, readmission)
+    send_draft(net, readmission, "?anyway=1")
+    check(waiting(net, "DR-1") == [50], "the sender insists")
+
+
+def drafts_that_nobody_settles(net):
+    wrong, right = new_person(), new_person()
+    for person in (wrong, right):
+        send_draft(net, stay(person, "DR-2", {"7703": 300}))
+    check((waiting(net, wrong), waiting(net, right)) == ([], [300]), "the right person's draft replaces the wrong one's")
+    for number, invoice, target in (("DR-2", "7703", "/v1/drafts"), ("DR-3", "7704", REPORT)):
+        send_draft(net, stay(right, number, {invoice: 300}))
+        ask(net, target, stay(right, number, {invoice: 300}, cancelled=True))
+        check(not waiting(net, number), f"a cancellation by {target} ends the draft")
+    estimate = send_draft(net, stay(wrong, "DR-4", {"7705": 200}, first=(1, "08:00"), last=(-3, "10:00")))
+    check(ask(net, f"/v1/counter/preview?draft_id={estimate}", {})["total"] == 20000, "an estimate has a preview")
+    status, answer = net.post(CLERK, f"{SETTLE}?draft_id={estimate}", {})
+    check(status == 400 and "only for a preview" in answer["message"], answer)
+
+
 STORIES = [old_file, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person, honest_stays, one_file, two_windows,
-           two_resident_numbers, large_file, kept_files]
+           two_resident_numbers, large_file, drafts, drafts_that_nobody_settles, kept_files]
 
 
 def test(make_network, options):

@@ -159,12 +159,19 @@ def prepare(w):
         (w.vault("hospital-a") / name).unlink()
 
 
+def draft_numbers(w):
+    return {one["number"] for one in w.net.cli("hospital-a-registrar", "counter", "drafts")["drafts"]}
+
+
 def erase(w):
     def is_found_by_name():
         stays = w.net.cli("hospital-a-registrar", "stay", "list", "--name", network.bundles.made_up_name(UNFILED))["stays"]
         return any(one["number"] == "ZY-DEMO-00002" for one in stays)
 
     check(is_found_by_name(), "the hospital knows the name")
+    for number, person in ((85, UNFILED), (86, STAYING)):
+        status, draft = w.net.post("hospital-a-registrar", "/v1/drafts", network.bundles.copy_for(number, person))
+        check(status == 200, draft)
     for person in (PAID, OPEN, REVIEWED, SHARED, LOST):
         w.net.cli(OFFICER, "record", "erase", "--person", person, "--form", "E-1")
     w.net.cli("hospital-a-registrar", "record", "erase", "--person", UNFILED, "--form", "E-2")
@@ -175,6 +182,7 @@ def erase(w):
     w.expect(PAID, w.bill, {"hospital-a": "destroyed", "insurer-a": "destroyed", "bureau": "kept"})
     w.expect(UNFILED, w.unfiled, {"hospital-a": "destroyed"})
     check(not is_found_by_name(), "the name goes with the bill")
+    check(draft_numbers(w) == {"ZY-DEMO-00086"}, "so do the drafts of that person")
     check(not w.unaccepted & w.files("hospital-a"), "refused reports go with the bill, whatever their stay")
     w.expect(SHARED, w.shared, {"hospital-b": "kept", "hospital-a": "destroyed"})
     network.wait_for("a warning of the missing file", 30, lambda: f"{w.lost}.1.erased" in json.dumps(w.net.status("hospital-a")))

@@ -96,6 +96,8 @@ def check_limits(net, new, member):
     check(read[1].get("content_base64") == "aGVsbG8=", read)
     accesses = net.cli("hospital-a-compliance", "audit", "record", record)["accesses"]
     check([(one["member"], one["read_by"]) for one in accesses] == [(member, "program")], accesses)
+    sent = call(net, new(routes=["POST /v1/drafts"])["token"], "POST /v1/drafts", bundles.copy_for(85, "999999198806150011"))
+    check(sent[1].get("state") == "waiting", sent)
     refused(call(net, token, "GET /v1/claims"), "does not allow", 403)
     refused(call(net, token, "POST /v1/tokens", {}), "does not allow", 403)
     refused(call(net, token, "GET /v1/me", plain=True), "TLS")
@@ -211,8 +213,12 @@ def test(make, options):
     token = new()["token"]
     net.cli(ADMIN, "member", "suspend", member)
     refused(call(net, token, "GET /v1/me"), "no valid member", 403)
+    status, draft = net.post("hospital-a-registrar", "/v1/drafts", bundles.copy_for(86, "999999198806150011"))
+    check(status == 200, draft)
     clock.move(2 * 86400)
     refused(call(net, token, "GET /v1/me"), "has expired")
+    clock.move(13 * 86400)
+    refused(net.post("hospital-a-registrar", f"/v1/discharges/check?draft_id={draft['id']}", {}), "it has expired", 404)
 
 
 network.main(test)

@@ -13,12 +13,14 @@
 #include "cli/claims/split_screen.h"
 #include "cli/persons/person_file.h"
 #include "cli/runtime/short_ids.h"
+#include "core/normalized_text.h"
 #include "formats/fhir/fhir.h"
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
 #include "ledger/genesis.h"
 #include "node/claims/counter/counter_api.h"
 #include "node/claims/desk/claims_api.h"
+#include "node/claims/drafts/drafts_api.h"
 #include "node/regions/hospital/regions_api.h"
 
 namespace baolian::cli {
@@ -43,6 +45,8 @@ struct SettleOptions {
   bool above_bill = false;
   bool confirm_refund = false;
   bool base_cost_item = false;
+  bool is_draft = false;  ///< `file` names a draft
+  std::uint64_t limit = v1::FindDrafts::In().limit;
 };
 
 Result<json> ask_cover(Context& context, const SettleOptions& options) {
@@ -85,7 +89,9 @@ void print_cover(const json& answer) {
 
 Result<json> post_counter_bill(Context& context, const SettleOptions& options,
                                const std::string& target) {
-  auto bill = fhir::read_bundle_file(options.file == "-" ? "/dev/stdin" : options.file);
+  auto bill = options.is_draft
+                  ? Result<std::string>(std::string("{}"))
+                  : fhir::read_bundle_file(options.file == "-" ? "/dev/stdin" : options.file);
   if (!bill) return fail(bill.error().code, options.file + ": " + bill.error().context);
   TRY(ApiClient client, context.connect());
   TRY(const std::string answer,
@@ -95,9 +101,76 @@ Result<json> post_counter_bill(Context& context, const SettleOptions& options,
   return out;
 }
 
+/// The id of the waiting draft with this stay number, or else the id itself.
+Result<std::string> named_draft(Context& context, const std::string& text) {
+  const bool may_be_id = node::DraftId::from_hex_text(text).has_value();
+  if (may_be_id && text.find_first_not_of("0123456789") != std::string::npos) return text;
+  TRY(const json found, context.call<v1::FindDrafts>({.text = text, .limit = UINT32_MAX}));
+  std::vector<std::string> ids;
+  for (const json& one : found["drafts"]) {
+    if (same_normalized(exact_text_at(one, "number"), text))
+      ids.push_back(exact_text_at(one, "id"));
+  }
+  if (ids.size() == 1) return ids.front();
+  if (ids.empty() && may_be_id) return text;
+  return fail(
+      ids.empty() ? Errc::not_found : Errc::bad_argument,
+      fmt::format(
+          "{} waiting drafts have this number; 'baolian counter drafts' shows all with their ids",
+          ids.size()));
+}
+
 Result<json> ask_preview(Context& context, const SettleOptions& options) {
+  v1::PreviewBill::In in{.base_cost_item = options.base_cost_item, .home = options.home};
+  if (options.is_draft) {
+    TRY(in.draft_id, named_draft(context, options.file));
+  }
+  TRY(json out, post_counter_bill(context, options, v1::target_of<v1::PreviewBill>(in)));
+  if (options.is_draft) out["draft_id"] = in.draft_id;
+  return out;
+}
+
+Result<json> send_draft(Context& context, const SettleOptions& options) {
   return post_counter_bill(context, options,
-                           v1::target_of<v1::PreviewBill>({options.base_cost_item, options.home}));
+                           v1::target_of<v1::SendDraft>({options.base_cost_item, options.anyway}));
+}
+
+std::string draft_remarks(const json& draft) {
+  json out = json::array();
+  if (draft.value("preview_only", false)) out.push_back("preview only");
+  if (draft.value("reversed", false)) out.push_back("reversal");
+  if (draft.value("replaces", false)) out.push_back("replaces an older draft");
+  return listed(out);
+}
+
+void print_sent_draft(const json& answer) {
+  const std::string remarks = draft_remarks(answer);
+  print_filled(answer, "draft {id} of stay {number}: {state}");
+  fmt::print("{}{}\n", remarks.empty() ? "" : ", ", remarks);
+}
+
+Result<json> ask_drafts(Context& context, const SettleOptions& options) {
+  return context.call<v1::FindDrafts>({.text = options.stay, .limit = options.limit});
+}
+
+void print_drafts(const json& answer) {
+  if (answer["drafts"].empty()) return fmt::print("no waiting draft found\n");
+  input::Table table(
+      {{"draft"}, {"name"}, {"ID number"}, {"stay"}, {"days"}, {"total"}, {"arrived"}, {"note"}});
+  for (const json& one : answer["drafts"]) {
+    table.add_row({text_at(one, "id"), text_at(one, "patient_name"), text_at(one, "person"),
+                   text_at(one, "number"),
+                   text_at(one, "admitted") + " to " + text_at(one, "discharged"),
+                   money_at(one, "total_fen", text_at(answer, "currency")),
+                   table_time(number_at(one, "arrived_ms")), draft_remarks(one)});
+  }
+  fmt::print("{} of {}, the newest first\n{}", answer["drafts"].size(), number_at(answer, "found"),
+             table.text());
+}
+
+Result<json> discard_draft(Context& context, const SettleOptions& options) {
+  TRY(const std::string id, named_draft(context, options.stay));
+  return context.call<v1::DiscardDraft>(id, {});
 }
 
 void print_bill_warnings(const json& answer) {
@@ -116,6 +189,8 @@ void print_previewed_split(const json& answer) {
     print_filled(note, "NOTE: {text}\n");
   fmt::print("{}", split_text(answer));
   if (answer["payers"].empty()) fmt::print("no policy of this person covers the stay\n");
+  if (answer.contains("draft_id"))
+    print_filled(answer, "to settle this version: baolian counter settle --draft {draft_id}\n");
 }
 
 Result<json> settle_bill(Context& context, const SettleOptions& options) {
@@ -126,6 +201,12 @@ Result<json> settle_bill(Context& context, const SettleOptions& options) {
                     .home = options.home};
   if (!options.refund.empty()) {
     TRY(in.refund, counter_amount(context, options.refund, "--refund"));
+  }
+  if (options.is_draft) in.draft_id = options.file;
+  if (options.is_draft && !node::DraftId::from_hex_text(in.draft_id)) {
+    return fail(Errc::bad_argument,
+                "give the draft's id, which 'baolian counter preview --draft STAY' shows. A stay's "
+                "number could mean a newer bill than you saw");
   }
   auto out = post_counter_bill(context, options, v1::target_of<v1::Settle>(in));
   if (out || out.error().code != Errc::closed) return out;
@@ -322,7 +403,40 @@ void add_bill_options(CLI::App& command, SettleOptions& options) {
                   "one stay, as FHIR or national calls; '-' reads standard input")
       ->required();
   command.add_flag("--base-cost-item", options.base_cost_item, "as for 'baolian discharge'");
+  command
+      .add_flag(
+          "--draft", options.is_draft,
+          "in place of a file, name a draft by its id; for a preview also by its stay's number")
+      ->excludes("--base-cost-item");
   add_region_options(command, options);
+}
+
+void add_draft_commands(CLI::App& group, Context& context) {
+  auto* send = group.add_subcommand("send", "Put a bill on the counter's list of drafts");
+  send->footer(
+      "Nothing is reported. The bill replaces older drafts of its stay, and waits for 14 days.\n\n"
+      "Example:\n  baolian counter send bill.json");
+  auto* options = add_action<SettleOptions>(*send, context, send_draft, print_sent_draft);
+  send->add_option("file", options->file, "as for 'counter settle'")->required();
+  send->add_flag("--base-cost-item", options->base_cost_item, "as for 'baolian discharge'");
+  send->add_flag("--anyway", options->anyway, "bring back a file that was replaced or discarded");
+
+  auto* list = group.add_subcommand("drafts", "The bills that wait for a clerk");
+  list->footer(
+      "The question is recorded. Go on with 'counter preview --draft'.\n\n"
+      "Examples:\n  baolian counter drafts\n  baolian counter drafts 0311");
+  options = add_action<SettleOptions>(*list, context, ask_drafts, print_drafts);
+  list->add_option("text", options->stay,
+                   "part of a name or stay number, or the last four characters of an ID number");
+  list->add_option("--limit", options->limit, "rows")
+      ->capture_default_str()
+      ->check(CLI::PositiveNumber);
+
+  auto* discard = group.add_subcommand("discard", "Remove a draft that nobody is to settle");
+  discard->footer("Example:\n  baolian counter discard ZY-2026-0311");
+  options =
+      add_action<SettleOptions>(*discard, context, discard_draft, "draft {id} is discarded\n");
+  discard->add_option("draft", options->stay, "its id, or its stay's number")->required();
 }
 
 void add_report_options(CLI::App& command, SettleOptions& options) {
@@ -511,6 +625,7 @@ void add_settlement_commands(CLI::App& app, Context& context) {
       "For a hospital's or pharmacy's data officer. A stay goes: cover, preview, settle, leave,\n"
       "print. A correction goes: settle, leave.");
   add_commands_before_discharge(group, context);
+  add_draft_commands(group, context);
   add_commands_that_report(group, context);
   add_commands_about_stays(group, context);
 }

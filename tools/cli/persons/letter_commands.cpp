@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <iostream>
 
+#include "cli/claims/split_screen.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
 #include "core/file.h"
@@ -48,10 +49,11 @@ void print_found(const json& answer) {
     fmt::print("this person has no claim whose letter this counter can hand over\n");
     return;
   }
-  input::Table table({{"claim"}, {"insurer"}, {"state"}, {"letter"}, {"due"}});
+  input::Table table({{"claim"}, {"insurer"}, {"state"}, {"letter"}, {"due"}, {"product"}});
   for (const auto& letter : answer["letters"]) {
     table.add_row({text_at(letter, "claim"), text_at(letter, "insurer_name"),
-                   text_at(letter, "state"), text_at(letter, "letter"), due_text(letter)});
+                   text_at(letter, "state"), text_at(letter, "letter"), due_text(letter),
+                   product_name_of(letter)});
   }
   fmt::print("{}", table.text());
 }

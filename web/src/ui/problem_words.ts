@@ -60,6 +60,16 @@ const ofConsole: Record<string, string> = defineWords({
 export const CAUSES: [part: string, zh: string, en?: string][] = [
   ['your roles on the chain do not allow this', '当前账号的角色不能办理此项业务。请交由有权限的人员办理。'],
   ['nothing was reported: no policy in', '参保地没有保障本次就诊的保单，账单未上报。请核对参保地和证件号码，或改按本地结算。'],
+  [
+    'a newer bill has replaced this draft',
+    '本次就诊已有更新的账单，此次未办理。请返回列表重新选择；如列表中没有，请查看就诊记录。',
+    'Nothing was done: this stay has a newer bill. Pick it from the waiting bills, or look under Stays.',
+  ],
+  ['this draft is reported already', '该账单已上报。请在就诊记录中查看。'],
+  ['this draft was discarded', '该账单已从列表中移除，此次未办理。'],
+  ['the stay of this draft was erased', '本次就诊的账单已依申请删除，不能再结算。'],
+  ['no draft has this id', '该账单已过期或不存在。请从收费系统重新发送。'],
+  ['this draft serves only for a preview', '该账单仅供预结算。请从收费系统发送正式账单。'],
   ['no policy there covers the stay', '参保地没有保障本次就诊的保单，账单未发送。'],
   [
     ' gave no valid answer: ',

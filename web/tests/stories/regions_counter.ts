@@ -22,7 +22,8 @@ async function enterForm(page: Page, number: string) {
 
 story('a clerk in Chengdu settles with the insurers of Ningbo', async () => {
   const page = await visit('chengdu/hospital-a');
-  await menu(page, 'Check the cover');
+  await page.getByRole('navigation').getByRole('link', { name: 'Counter', exact: true }).click();
+  await press(page, /^Cover/);
   await page.getByLabel('ID number').fill('999999197205180042');
   await page.keyboard.press('Enter');
   await see(page, 'No policy covers this person');
@@ -52,7 +53,6 @@ story('office and hospital have the same account, and the hospital notes the tra
   await row(office, /锦江第一医院/).click();
   await see(office, /We pay 锦江第一医院 CNY.55,200.00/);
   const page = await visit('chengdu/hospital-a');
-  await press(page, /^More$/);
   await menu(page, 'Monthly accounts');
   await row(page, /Ningbo/).click();
   await see(page, /Ningbo pays us CNY.55,200.00/);

@@ -97,6 +97,7 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
   assert.equal(await page.locator('#printout .person-letter').count(), 3);
   const { letters } = (await net.post(CLERK, '/v1/letters/query', { person: { value: person } }))[1];
   assert.ok(letters.every((one: Json) => one.letter !== 'waits'));
+  assert.equal(new Set(letters.map((one: Json) => one.product_name_en)).size, 3);
 
   await page.keyboard.press('/');
   await selectCopy(page, 311, person, items);
@@ -158,19 +159,38 @@ story('an adjuster sees what was corrected, signs a payout with an overpayment, 
   await row(page, /Returned by the person.*BANK-0071.*−4,000.00/).waitFor();
 });
 
-story('a paid stay is not called settled while a policy lacks its consent', async () => {
+story('a clerk picks the newest draft; the paid stay is not called settled while a policy lacks its consent', async () => {
   const [person, clerk] = [net.newPerson(), 'hospital-b-registrar'];
   await net.enrol([person], 'insurer-a');
   await net.enrol([person], 'insurer-b');
   await revokeAtSecondInsurer(person, clerk);
-  const page = await signIn(clerk, '#/cover');
+  const send = async (yuan: number) => {
+    const bill = await net.call('support.insured_stays.settled_bundle', 319, person, [['手术费', yuan, 'A']], {
+      'basic-pool': 400,
+    });
+    assert.equal((await net.post(clerk, '/v1/drafts', bill))[0], 200);
+  };
+  await send(9000);
+  const page = await signIn(clerk, '#/counter');
+  await press(page, /^Cover/);
   await page.getByLabel('ID number').fill(person);
   await page.keyboard.press('Enter');
   await page.getByRole('link', { name: 'Go on to the bill' }).click();
-  await selectBill(page, 319, person, [['手术费', 900, 'A']], { 'basic-pool': 400 });
+  await row(page, /00319.*9,000.00/).waitFor();
+  await check(page, 'drafts');
+  await row(page, /00319/).click();
+  await row(page, /^Patient/).waitFor();
+  await send(900);
+  expectError(page, /409/);
+  await press(page, /^Settle/);
+  await see(page, 'this stay has a newer bill');
+  await press(page, 'Back to the waiting bills');
+  await row(page, /00319.*900.00.*Updated/).click();
   await page.getByRole('button', { name: /^Settle/ }).click();
   await enterOn(page, /Let go: CNY 500.00 paid/);
   await heading(page, /A further policy has no claim yet/);
+  await page.keyboard.press('/');
+  await see(page, 'No bill from your billing system is waiting');
 });
 
 story('a clerk previews, settles and corrects with calls of the national interface', async () => {

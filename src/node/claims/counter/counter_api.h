@@ -196,10 +196,12 @@ struct PreviewBill {
   struct In {
     bool base_cost_item = false;
     RegionInput home = {};
+    std::string draft_id = {};
 
     FIELDS(In){
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
         INLINE_INPUTS(home),
+        INPUT(draft_id, "takes this draft in place of a file; the body is then {}"),
     };
   };
   using Out = NamedPreview;
@@ -224,6 +226,7 @@ struct Settle {
     bool anyway = false;
     bool base_cost_item = false;
     RegionInput home = {};
+    std::string draft_id = {};
 
     FIELDS(In){
         INPUT(wait_ms, "how long to wait for the insurers; default 2000", .place = Place::query,
@@ -233,6 +236,7 @@ struct Settle {
         INPUT(anyway, "reports the bill in spite of its faults"),
         INPUT(base_cost_item, "adds an item for the part of the total that no item explains"),
         INLINE_INPUTS(home),
+        INPUT(draft_id, "takes this draft in place of a file; the body is then {}"),
     };
   };
   using Out = ReportedSplit;

@@ -19,6 +19,7 @@
 #include "node/claims/counter/waiting_reasons.h"
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/tag_scope.h"
+#include "node/claims/drafts/bill_file.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -72,10 +73,6 @@ Result<Height> record_preview(const ApiCall& call, const std::string& person) {
   return services.access.record_question(*gateway, "counter preview", person);
 }
 
-fhir::BaseCostItem base_cost_item_of(bool adds_item) {
-  return adds_item ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out;
-}
-
 Steady::time_point end_of_waiting(std::uint64_t wait_ms) {
   return Steady::now() + std::chrono::milliseconds(static_cast<std::int64_t>(wait_ms));
 }
@@ -93,19 +90,6 @@ void wait_for_payers(const SplitReader& splits, const EncounterId& stay, Steady:
            !std::ranges::all_of(split->payers, is_agreed);
   };
   if (Steady::now() < end) services.submitter.wait_until(have_answered, end);
-}
-
-/// The one bill of a request.
-Result<fhir::Discharge> only_bill(const ApiCall& call, fhir::BaseCostItem base_cost_item,
-                                  TagScope& tags, std::uint32_t days_ahead = 0) {
-  TRY(fhir::DischargeFile file,
-      call.node.discharges.check(call.http.body, base_cost_item, tags, days_ahead));
-  if (file.discharges.size() + file.skipped.size() > 1) {
-    return api::bad_body("the counter settles one stay at a time, and this file has " +
-                         std::to_string(file.discharges.size() + file.skipped.size()));
-  }
-  if (file.discharges.empty()) return file.skipped.front().error;
-  return std::move(file.discharges.front());
 }
 
 /// Why the report would be rejected, also with `anyway`.
@@ -416,9 +400,9 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
                                           const v1::PreviewBill::In& in) const {
   const Services& services = call.services;
   TRY(check_preview_rules(call));
-  const fhir::BaseCostItem base_cost_item = base_cost_item_of(in.base_cost_item);
+  TRY(const BillFile file, bill_file_of(call, FileUse::preview));
   TagScope tags(services);
-  TRY(const fhir::Discharge draft, only_bill(call, base_cost_item, tags, kDraftDaysAhead));
+  TRY(const fhir::Discharge draft, only_bill(call, file, tags, kDraftDaysAhead));
   const contracts::ClaimPayload& bill = draft.payload;
   TRY(const Height recorded, record_preview(call, vault::normalize_person_id(bill.person.value)));
   TRY(const std::vector<ExaminedBill> all, call.node.discharges.examine({draft}));
@@ -451,6 +435,7 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
 }
 
 struct Counter::Settling {
+  BillFile file{};
   EncounterId stay{};
   Hash bill{};  ///< BillHashes::bill
   bool is_repeated = false;
@@ -519,7 +504,9 @@ Result<void> Counter::check_bill(const ApiCall& call, const v1::Settle::In& in,
                                  Settling& out) const {
   const Services& services = call.services;
   TagScope tags(services);
-  TRY(const fhir::Discharge discharge, only_bill(call, base_cost_item_of(in.base_cost_item), tags));
+  TRY(out.file, bill_file_of(call, FileUse::report));
+  out.gate.draft_arrived = out.file.draft_arrived;
+  TRY(const fhir::Discharge discharge, only_bill(call, out.file, tags));
   const contracts::ClaimPayload& bill = discharge.payload;
   const ReportedStays::Place place = reported_.place_of(bill, {}, services.clock());
   out.stay = contracts::encounter_id(services.self, place.tag);
@@ -555,7 +542,7 @@ Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle:
   }
   TRY(DischargeReport report,
       call.node.discharges.settle(
-          call.http.body, base_cost_item_of(in.base_cost_item), call.node.monitor.expect_blocks(),
+          bill.file.content(), bill.file.base_cost_item, call.node.monitor.expect_blocks(),
           {.refund = in.refund, .is_refund_confirmed = in.confirm_refund}, bill.gate));
   DischargeOutcome& outcome = report.outcomes.front();
   const bool is_rejected = outcome.outcome == "rejected";

@@ -18,6 +18,7 @@
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/reported_numbers.h"
 #include "node/claims/discharges/tag_scope.h"
+#include "node/claims/drafts/bill_file.h"
 #include "node/persons/correspondence/letter_figures.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -367,13 +368,12 @@ Result<v1::ShowPayers::Out> show_payers(const StayParts& parts, const ApiCall& c
 }
 
 Result<std::string> check_discharges(const ApiCall& call) {
-  TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
+  TRY(const BillFile sent, bill_file_of(call, FileUse::check));
   TRY(const std::uint64_t is_draft, api::query_number(call.http, "draft", 0));
   TagScope tags(call.services);
   TRY(const fhir::DischargeFile file,
-      call.node.discharges.check(
-          call.http.body, adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
-          tags, is_draft == 1 ? kDraftDaysAhead : 0));
+      call.node.discharges.check(sent.content(), sent.base_cost_item, tags,
+                                 is_draft == 1 ? kDraftDaysAhead : 0));
   json out = {
       {"bills", json::array()}, {"skipped", json::array()}, {"passed_over", file.passed_over}};
   TRY(const std::vector<ExaminedBill> examined, call.node.discharges.examine(file.discharges));
@@ -413,7 +413,7 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .summary = "Checks the stays of a file without reporting them.",
        .roles = {Role::clinician, Role::data_officer},
        .retry = Retry::runs_again,
-       .parameters = {{"base_cost_item", Field::flag}, {"draft", Field::flag}},
+       .parameters = {{"base_cost_item", Field::flag}, {"draft", Field::flag}, {"draft_id"}},
        .takes_file = true,
        .allows_token = true,
        .answer = "bills:[{...BillSummary report:'new'|'repeated'|'correction'|'too_late' faults:[" +

@@ -1,11 +1,13 @@
 #include "node/claims/desk/letter_routes.h"
 
 #include "crypto/random.h"
+#include "node/claims/decisions/public_contents.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/correspondence/corrected_cases.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -57,6 +59,7 @@ std::vector<ApiRoute> LetterRoutes::routes() {
        .members = {required(api::person_field())},
        .answer =
            "letters:[{claim insurer_name reporter_name filed_ms:int reviews:int state:ClaimState "
+           "product_name product_name_en "
            "due_ms:int|null letter:'none'|'waits'|'given'|'on_request'|'asks_for_papers'}] "
            "access_height?:int",
        .handler = std::bind_front(&LetterRoutes::find, this)},
@@ -99,7 +102,13 @@ Result<std::string> LetterRoutes::find(const ApiCall& call) const {
     const auto claim = contracts::find_claim(services_.state(), id);
     const bool may_ask = claim && (serves_everyone || claim->reporter == services_.self ||
                                    claim->insurer() == services_.self);
-    if (may_ask) letters.push_back(letter_state(services_, id, *claim));
+    if (!may_ask) continue;
+    json& row = letters.emplace_back(letter_state(services_, id, *claim));
+    const auto terms =
+        contracts::find_product(services_.state(), claim->product, claim->product_version);
+    const auto product = call.node.contents.product(terms ? terms->content : Hash{});
+    row["product_name"] = product ? product->name.zh : "";
+    row["product_name_en"] = product ? product->name.en : "";
   }
   json out = {{"letters", letters}};
   if (recorded.value > 0) out["access_height"] = recorded.value;

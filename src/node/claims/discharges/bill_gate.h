@@ -31,6 +31,9 @@ struct BillFault {
   };
 };
 
+inline constexpr const char* kDraftReplaced =
+    "a newer bill has replaced this draft; nothing was done";
+
 /// The code with which a bill is rejected for its faults.
 inline constexpr const char* kBillHasFaults = api_code_name(ApiCode::bill_has_faults);
 /// The message of that rejection. It quotes the bill, so it is only for the client that sent it.

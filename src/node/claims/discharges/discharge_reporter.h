@@ -72,6 +72,8 @@ struct GateOptions {
   bool anyway = false;             ///< a person has decided to report the bills with their faults
   std::string anyway_for{};        ///< the same for the stay with this number only
   std::vector<BillFault> found{};  ///< by the counter, in its one bill
+  /// Of a draft. It counts as a file of that time, so it cannot undo a bill that came since.
+  std::optional<TimeMs> draft_arrived{};
 };
 
 /// What a report of a bill would meet now.
@@ -149,6 +151,8 @@ class DischargeReporter {
   /// Number of stays that may still be filed with an insurer.
   std::size_t pending_count() const { return stores_.stays.size(); }
 
+  const ReportedStays& reported() const { return stores_.reported; }
+
   /// Whether this node has the keys for the pseudonyms in a report.
   bool can_report() const;
 
@@ -171,6 +175,10 @@ class DischargeReporter {
     GateOptions gate{};
     std::optional<contracts::RecordRef> repeats{};  ///< the version that `made` is a copy of
     std::optional<std::uint32_t> relayed{};         ///< the version of relay()
+    TimeMs picked{};                                ///< when a clerk took the draft
+
+    /// A receipt from before this time does not answer a doubt that the file raises.
+    TimeMs seen() const { return picked > arrived ? picked : arrived; }
   };
   /// The valid stays of a file. `report` has the others.
   struct Reportable {

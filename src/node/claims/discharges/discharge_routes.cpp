@@ -5,6 +5,7 @@
 #include "contracts/adjudication/payout.h"
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/stated_receipts.h"
+#include "node/claims/drafts/bill_file.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"
@@ -53,17 +54,17 @@ Result<std::string> report_discharges(const ApiCall& call) {
   CounterOptions counter = options_of(statement);
   TRY(const std::uint64_t is_confirmed, api::query_number(call.http, "confirm_refund", 0));
   counter.is_refund_confirmed = is_confirmed == 1;
-  TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
-  GateOptions gate;
+  TRY(const BillFile file, bill_file_of(call, FileUse::report));
+  GateOptions gate{.draft_arrived = file.draft_arrived};
   TRY(const std::uint64_t anyway, api::query_number(call.http, "anyway", 0));
   gate.anyway = anyway == 1;
   if (const auto one = call.http.query.find("anyway_for"); one != call.http.query.end()) {
     gate.anyway_for = one->second;
   }
   TRY(const DischargeReport report,
-      call.node.discharges.report(
-          call.http.body, adds_item == 1 ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
-          call.node.monitor.expect_blocks(), preferred_wait_ms(call.http), counter, gate));
+      call.node.discharges.report(file.content(), file.base_cost_item,
+                                  call.node.monitor.expect_blocks(), preferred_wait_ms(call.http),
+                                  counter, gate));
   json discharges = json::array();
   for (const auto& outcome : report.outcomes) {
     json claims = json::array();
@@ -139,7 +140,8 @@ std::vector<ApiRoute> discharge_routes() {
                       {"above_bill", Field::flag},
                       {"confirm_refund", Field::flag},
                       {"anyway", Field::flag},
-                      {"anyway_for"}},
+                      {"anyway_for"},
+                      {"draft_id"}},
        .takes_file = true,
        .is_known_by_content = true,
        .allows_token = true,

@@ -259,9 +259,9 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
 
   Changes changes =
       out.totals ? rows_of_version(services_, discharge, out.stay, *out.totals) : Changes();
-  if (of_calls.is_in_doubt) changes.put(kUnrecordedStatements, out.stay.encounter, source.arrived);
+  if (of_calls.is_in_doubt) changes.put(kUnrecordedStatements, out.stay.encounter, source.seen());
   if (of_calls.fell_from)
-    changes.put(kStatedRefunds, out.stay.encounter, {{}, source.arrived, *of_calls.fell_from});
+    changes.put(kStatedRefunds, out.stay.encounter, {{}, source.seen(), *of_calls.fell_from});
   if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
   if (!earlier && payload.details.is_at_counter) {
     changes.put(kCounterReceipts, out.stay.encounter,

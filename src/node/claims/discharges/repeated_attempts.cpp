@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 #include "node/claims/discharges/prepared_report.h"
 #include "node/claims/discharges/rejected_files.h"
@@ -75,6 +76,7 @@ Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
   const EarlierReport& earlier = *place.earlier;
   DischargeOutcome out;
   if (!is_same) {
+    if (source.gate.draft_arrived) return refuse(ApiCode::draft_outdated, kDraftReplaced);
     // Yet older files may share more with this version than with the newest one.
     stores_.reported.keep_version(place, bill, source.arrived + 1);
     TRY(const auto conflict, gate_.check_overtaken(locked, discharge, earlier));
@@ -158,6 +160,7 @@ Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
 
 Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
   const GateOptions& gate = source.gate;
+  if (gate.draft_arrived) source.picked = std::exchange(source.arrived, *gate.draft_arrived);
   if (services_.rules().has_settlement && !gate.anyway && gate.anyway_for.empty()) {
     // A kept file that is only sent again must not overtake the corrections that came after it.
     TRY(const auto first, stores_.unsent.arrival_of(source.content, source.base_cost_item));

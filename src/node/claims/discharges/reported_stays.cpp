@@ -70,11 +70,6 @@ Salt identifier_name(const Services& services, const std::string& key) {
   return name_of(services, "", "identifier\n" + key);
 }
 
-/// Takes the place of the record list in kOtherVersions, for stays that have no report.
-Commitment cancelled_name(const Services& services, const contracts::ClaimPayload& bill) {
-  return contracts::id_cast<Commitment>(name_of(services, bill.encounter_number, "cancelled"));
-}
-
 /// A name for each Likeness: a stay that is like this bill has one of them too.
 std::vector<Salt> names_of(const Services& services, const contracts::ClaimPayload& bill) {
   const std::string& number = bill.encounter_number;
@@ -256,6 +251,10 @@ Salt name_of(const Services& services, std::string_view number, const std::strin
                                RequestId::from(hash.view().first(RequestId::kSize)));
 }
 
+Commitment cancelled_name(const Services& services, std::string_view number) {
+  return contracts::id_cast<Commitment>(name_of(services, number, "cancelled"));
+}
+
 std::string stay_number(const Services& services, const EncounterId& id,
                         const Commitment& record_list) {
   if (const auto totals = or_throw(services.store.get(kBillTotals, record_list)))
@@ -362,15 +361,15 @@ void ReportedStays::keep_cancelled(const contracts::ClaimPayload& bill, TimeMs c
   const std::vector<InvoiceTag> invoices = coded_invoices(services_, bill);
   facts.invoices = {invoices.begin(), invoices.end()};
   Changes changes;
-  changes.put(kOtherVersions, {cancelled_name(services_, bill), *facts.bill},
+  changes.put(kOtherVersions, {cancelled_name(services_, bill.encounter_number), *facts.bill},
               row_of(facts, cancelled));
   services_.store.commit(std::move(changes));
 }
 
 TimeMs ReportedStays::cancelled_at(const contracts::ClaimPayload& bill, TimeMs latest) const {
   TimeMs out{};
-  const auto versions =
-      or_throw(services_.store.scan_of(kOtherVersions, cancelled_name(services_, bill)));
+  const auto versions = or_throw(
+      services_.store.scan_of(kOtherVersions, cancelled_name(services_, bill.encounter_number)));
   if (versions.empty()) return out;
   const StayFacts facts = facts_of(services_, bill);
   for (const auto& [key, one] : versions) {

@@ -23,6 +23,9 @@ namespace baolian::node {
 /// node.
 Salt name_of(const Services& services, std::string_view number, const std::string& sign);
 
+/// Takes the place of the record list in kOtherVersions, for stays that have no report.
+Commitment cancelled_name(const Services& services, std::string_view number);
+
 /// The tag of the person's newest stay with this number, reported or still to be reported.
 EncounterTag newest_stay(const Services& services, std::string_view number,
                          std::string_view person);

@@ -22,6 +22,7 @@
 #include "node/runtime/store/table_list.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/destruction_tables.h"
+#include "node/runtime/tables/draft_tables.h"
 #include "vault/record_store.h"
 
 namespace baolian::node {
@@ -77,11 +78,12 @@ Result<void> change_store(const std::string& data, const std::vector<RowStore::C
   return ok();
 }
 
-/// No restore brings one-time codes or tokens back: nothing shows which were used or ended since.
+/// No restore brings one-time codes, tokens or drafts back: nothing shows which have ended since.
 Result<void> erase_credentials(const std::string& data) {
   std::vector<RowStore::Change> changes;
   TRY(auto store, RowStore::open(data + kLocal, RowStore::Access::read));
-  for (const std::uint8_t table : {kCodes.number, kTokens.number}) {
+  for (const std::uint8_t table :
+       {kCodes.number, kTokens.number, kDrafts.number, kDraftFiles.number}) {
     TRY(const auto rows, store->scan({Bytes{table}, {}, {}}, LocalStore::kAllRows));
     for (const ledger::KeyValue& row : rows) changes.push_back({row.key, std::nullopt});
   }

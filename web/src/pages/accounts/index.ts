@@ -11,6 +11,7 @@ export const monthlyPages: Page[] = [
     title: () => words.title,
     component: Accounts,
     group: 'work',
+    isDaily: true,
     roles: ['claims_adjuster', 'compliance', 'data_officer'],
     kinds: ['insurer', 'hospital', 'pharmacy'],
     protocol: 3,

@@ -13,15 +13,13 @@ import { Consents } from './consents';
 import { askCover, Cover } from './cover';
 import { Letters } from './letters';
 import { PhoneTask } from './phone';
-import { settleWords } from './settle_words';
 import { StayOnce } from './stay';
 import { StaysOf } from './stays';
-import { type ForPerson, type Home, hasWrongCheckDigit, masked, NextPerson, Visit } from './visit';
+import { type ForPerson, type Home, hasWrongCheckDigit, masked, NextPerson, type Task, Visit } from './visit';
 import { taskHints, taskWords, words } from './words';
 
 const CLEAR_MS = 120_000;
 
-type Task = keyof typeof taskWords;
 const treats = () => isKind('hospital', 'pharmacy');
 const attests = () => isKind('hospital', 'medical_insurance');
 const isErasurePage = () => address.value.page === 'erasure';
@@ -35,7 +33,7 @@ const IS_HERE: Record<Task, () => boolean> = {
   erasure: () => hasRole('data_officer') && config.protocol_version >= 4,
 };
 const tasksHere = () => (Object.keys(taskWords) as Task[]).filter((task) => IS_HERE[task]());
-const isCoverPage = () => address.value.page === 'cover';
+const taskOfPage = () => tasksHere().find((task) => task === address.value.page && task !== 'stays') ?? 'letters';
 
 function AccessList({ answer }: { answer: PersonAnswer }) {
   const { rows, note } = useReported(answer);
@@ -58,7 +56,7 @@ function Accesses({ person }: ForPerson) {
 }
 
 function Tasks({ person }: ForPerson) {
-  const [task, setTask] = useState<Task>(isCoverPage() ? 'cover' : isErasurePage() ? 'erasure' : 'letters');
+  const [task, setTask] = useState(useContext(Visit).firstTask);
   // A consent changes both, so they are asked for again on the way back.
   const letters = useLoad(task === 'letters' ? () => api.post('/v1/letters/query', { body: { person } }) : null, []);
   const choice = useHome(person.value);
@@ -89,13 +87,15 @@ function Tasks({ person }: ForPerson) {
 
 function NumberField({ typed = '', fault }: { typed?: string; fault?: string }) {
   const [number, setNumber] = useState(typed);
-  const { serve } = useContext(Visit);
+  const { serve, firstTask, setFirstTask } = useContext(Visit);
+  const choose = (task: Task) => {
+    setFirstTask(task);
+    document.querySelector<HTMLElement>('.counter-number input')?.focus();
+    if (!fault) serve(normalized(number));
+  };
   return (
     <>
-      <Head
-        title={isCoverPage() ? settleWords.cover : isErasurePage() ? taskWords.erasure : words.counter}
-        note={words.checkCard}
-      />
+      <Head title={isErasurePage() ? taskWords.erasure : words.counter} note={words.checkCard} />
       <Panel padded>
         <Form class="fields counter-number" onSubmit={() => serve(normalized(number))}>
           <TextField
@@ -117,14 +117,13 @@ function NumberField({ typed = '', fault }: { typed?: string; fault?: string }) 
           </Notice>
         )}
       </Panel>
-      <dl class="counter-hints">
+      <div class="counter-tiles">
         {tasksHere().map((task) => (
-          <div key={task}>
-            <dt class="strong">{taskWords[task]}</dt>
-            <dd class="soft">{taskHints[task]}</dd>
-          </div>
+          <button key={task} type="button" aria-pressed={task === firstTask} onClick={() => choose(task)}>
+            <b>{taskWords[task]}</b> <span class="small soft">{taskHints[task]}</span>
+          </button>
         ))}
-      </dl>
+      </div>
     </>
   );
 }
@@ -135,7 +134,7 @@ export function FindPerson({ route }: PageProps) {
 }
 
 /** Clears after two minutes without use, and with "/" where the page has no search. A running write is waited for. */
-function useClearing(clear: () => void) {
+function useClearing(clear: (isIdle: boolean) => void) {
   useEffect(() => {
     let usedMs = Date.now();
     const isWriting = () => document.querySelector('[aria-busy="true"]');
@@ -143,7 +142,7 @@ function useClearing(clear: () => void) {
       if (isWriting()) usedMs = Date.now();
       if (Date.now() - usedMs < CLEAR_MS) return;
       usedMs = Date.now();
-      clear();
+      clear(true);
     }, 1000);
     const used = (event: Event) => {
       usedMs = Date.now();
@@ -153,7 +152,7 @@ function useClearing(clear: () => void) {
       if (target.closest('input:not([type=file]), select, dialog') || isWriting() || document.querySelector('[type="search"]'))
         return;
       event.preventDefault();
-      clear();
+      clear(false);
     };
     const listening = new AbortController();
     for (const type of ['keydown', 'pointerdown', 'change', 'wheel']) addEventListener(type, used, { signal: listening.signal });
@@ -170,7 +169,10 @@ export const atCounter =
     const [number, serve] = useState('');
     const [round, setRound] = useState(0);
     const [homes] = useState(new Map<string, Home | undefined>());
-    const clear = () => {
+    const [firstTask, setFirstTask] = useState<Task>(taskOfPage);
+    const [wasIdle, setIdle] = useState(false);
+    const clear = (isIdle: boolean) => {
+      setIdle(isIdle);
       homes.clear();
       const { page, parts, query } = address.value;
       // Shown anew, a stay in the address would be one more access.
@@ -182,7 +184,7 @@ export const atCounter =
     useClearing(clear);
     useEffect(() => address.subscribe(() => serve('')), []);
     return (
-      <Visit.Provider value={{ serve, clear, homes }}>
+      <Visit.Provider value={{ serve, clear: () => clear(false), homes, wasIdle, firstTask, setFirstTask }}>
         <div class="counter stack">
           {number ? <Tasks key={number} person={{ value: number }} /> : <Start key={round} route={route} />}
         </div>

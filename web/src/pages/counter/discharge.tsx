@@ -24,8 +24,9 @@ import { causeOf, describeProblem, Head, Loaded, Notice, Panel, Table, WriteButt
 import { type HomeChoice, InsuredIn, useHome } from '../regions/insured_in';
 import { regionWords } from '../regions/words';
 import { BillHead, Faults, faultsOf, type Step, Warnings } from './bill';
+import { draftWords, type SentBill, SentBillActions, SentBills } from './drafts';
 import { FILE_MIB_MAX } from './papers';
-import { PatientsShare, PreviewNote, Settle, type Settled, sendFile } from './preview';
+import { type Content, PatientsShare, PreviewNote, Settle, type Settled, sendFile } from './preview';
 import { settleWords } from './settle_words';
 import { Settlement } from './settlement';
 import { Bar, PayerTable } from './shares';
@@ -37,13 +38,14 @@ import { refusalWords, reportWords, words } from './words';
 
 type Checked = PostAnswer<'/v1/discharges/check'> & {
   name: string;
-  content?: Uint8Array;
+  content?: Content;
+  sent?: SentBill;
   /** The file as a preview reads it, if that is another bill than a report would send. */
   draft?: Checked;
 };
 type Report = PostAnswer<'/v1/discharges'>;
 type Row = Report['discharges'][number];
-type OnFiles = { onFiles: (files: File[]) => void };
+type OnFiles = { onFiles: (files?: File[]) => void };
 
 /** The files of a Bulk Data export refer to each other, so they are one text. */
 function joinExport(files: File[]): File[] {
@@ -85,6 +87,20 @@ async function checkAll(files: File[]): Promise<Checked[]> {
   for (const file of joined) checked.push(await (joined.length === 1 && mayPreview() ? withDraft(file) : check(file)));
   return checked;
 }
+
+async function checkSent(sent: SentBill): Promise<Checked[]> {
+  const content = { draftId: sent.id };
+  const target = withQuery('/v1/discharges/check', { draft: sent.preview_only ? 1 : undefined });
+  const checked: Checked = { ...(await sendFile(api, target, content)), name: sent.number, content, sent };
+  return [sent.preview_only ? { ...checked, bills: [], draft: checked } : checked];
+}
+
+const OtherBill = ({ sent, isNext, onFiles }: OnFiles & { sent?: SentBill; isNext: boolean }) =>
+  sent ? (
+    <SentBillActions bill={sent} onBack={() => onFiles()} />
+  ) : (
+    <SelectFiles label={words.otherFile} class={isNext ? 'main' : ''} onFiles={onFiles} />
+  );
 
 function SelectFiles({ label, class: look = '', onFiles }: OnFiles & { label: string; class?: string }) {
   const take = (input: HTMLInputElement) => {
@@ -308,7 +324,7 @@ function dueTitle(isPreviewed: boolean, isCorrection: boolean) {
   return hasSettlement() ? (isPreviewed ? estimate : words.openAmount) : words.afterFunds;
 }
 
-function usePreview(content: Uint8Array | undefined, { home, isPending }: HomeChoice) {
+function usePreview(content: Content | undefined, { home, isPending }: HomeChoice) {
   const ask = () => sendFile(api, withQuery('/v1/counter/preview', home), content);
   return useLoad<Preview>(content && !isPending ? ask : null, [home]);
 }
@@ -387,7 +403,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
           {bills.length > 0 && faults > 0 && !settles && !bills.some((one) => one.faults.length) && (
             <p class="small soft">{words.reportAnyway}</p>
           )}
-          {!write.busy && <SelectFiles label={words.otherFile} class={settles && waits ? 'main' : ''} onFiles={onFiles} />}
+          {!write.busy && <OtherBill sent={files[0]?.sent} isNext={settles && waits} onFiles={onFiles} />}
         </Panel>
       </div>
     </>
@@ -411,8 +427,8 @@ function Draft({ file, draft, onFiles }: OnFiles & { file: Checked; draft: Check
         <Findings files={[draft]} home={choice.home} only={bill} preview={preview} isDraft />
         <Panel title={dueTitle(Boolean(previewed), bill.report === 'correction')} padded>
           <PatientsShare bill={bill} preview={previewed} />
-          <p>{settleWords.draftAdvice}</p>
-          <SelectFiles label={words.otherFile} class="main" onFiles={onFiles} />
+          <p>{file.sent ? draftWords.awaitFinal : settleWords.draftAdvice}</p>
+          <OtherBill sent={file.sent} isNext onFiles={onFiles} />
           {file.bills.map(({ reversed }) => (
             <button type="button" class="button" onClick={() => leaveOut(true)}>
               {reversed ? settleWords.toCancellation : settleWords.toInterim}
@@ -430,8 +446,8 @@ export function dischargeTitle() {
 }
 
 export function Discharge() {
-  const [files, setFiles] = useState<File[]>();
-  const checked = useLoad(files ? () => checkAll(files) : null, [files]);
+  const [files, setFiles] = useState<File[] | SentBill>();
+  const checked = useLoad(files ? () => (Array.isArray(files) ? checkAll(files) : checkSent(files)) : null, [files]);
   useFocusOnMain(!files);
   const first = checked.data?.[0];
   if (first?.draft) return <Draft file={first} draft={first.draft} onFiles={setFiles} />;
@@ -439,9 +455,10 @@ export function Discharge() {
   return (
     <>
       <Head title={dischargeTitle()} note={words.checkedFirst} />
+      <Loaded of={checked}>{() => null}</Loaded>
+      {hasRole('data_officer') && (!files || checked.error) && <SentBills onOpen={setFiles} />}
       <SelectFiles label={words.selectFiles} class="counter-drop" onFiles={setFiles} />
       <p class="soft">{words.fileAdvice}</p>
-      <Loaded of={checked}>{() => null}</Loaded>
     </>
   );
 }

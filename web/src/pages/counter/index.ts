@@ -24,7 +24,8 @@ export const counterPages: Page[] = [
     kinds: ['hospital', 'pharmacy', 'medical_insurance'],
   },
   {
-    ...forClerks,
+    // In no menu: the counter with this task selected, for a bookmark at the admission desk.
+    kinds: forClerks.kinds,
     path: 'cover',
     guide: 'guides/counter',
     title: () => settleWords.cover,

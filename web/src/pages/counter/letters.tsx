@@ -6,6 +6,8 @@ import { words as personWords } from '../person/words';
 import { LetterSheet } from './documents';
 import { TakePaper } from './papers';
 import { sendForPerson } from './requests';
+import { settleWords } from './settle_words';
+import { productOf } from './split';
 import { FormAction } from './visit';
 import { letterWords, words } from './words';
 
@@ -36,7 +38,7 @@ function Actions({ claim, onDone }: { claim: Claim; onDone: (letter?: Letter) =>
   const done = () => onDone();
   const which = (
     <p class="soft">
-      {claim.insurer_name} · <StayOf claim={claim} />
+      {[claim.insurer_name, productOf(claim)].filter(Boolean).join(' · ')} · <StayOf claim={claim} />
     </p>
   );
   return (
@@ -119,6 +121,7 @@ export function Letters({ of }: { of: Load<Found> }) {
               empty={words.noClaims}
               columns={[
                 { title: words.insurer, cell: (row) => <b>{row.insurer_name}</b> },
+                { title: settleWords.product, cell: productOf },
                 { title: words.stayAndFiling, cell: (row) => <StayOf claim={row} /> },
                 { title: words.state, cell: (row) => wordFor(claimStateWords, row.state) },
                 { title: words.letter, cell: (row) => wordFor(letterWords, row.letter) },

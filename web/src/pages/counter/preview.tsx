@@ -20,8 +20,16 @@ const WAIT_MS = 1000;
 /** That page asks another region less often. */
 const HOME_WAIT_MS = 2000;
 
-export const sendFile = async (client: Client, target: string, body?: Uint8Array) =>
-  JSON.parse(await client.send({ method: 'POST', target, body }));
+/** A file, or a draft that the node keeps. A newer draft has another id, so it is never sent unseen. */
+export type Content = Uint8Array | { draftId: string };
+
+export async function sendFile(client: Client, target: string, body?: Content) {
+  const call =
+    body && 'draftId' in body
+      ? { target: `${target}${target.includes('?') ? '&' : '?'}draft_id=${body.draftId}`, body: new TextEncoder().encode('{}') }
+      : { target, body };
+  return JSON.parse(await client.send({ method: 'POST', ...call }));
+}
 
 /** Of one bill only: several may be those of different persons, or copies and corrections of each other. */
 export function PatientsShare({ bill, preview }: { bill: Bill; preview?: Preview }) {
@@ -71,7 +79,7 @@ export function PreviewNote({ bill, preview, home }: { bill: Bill; preview: Load
 }
 
 type SettleProps = {
-  content?: Uint8Array;
+  content?: Content;
   home?: Home;
   isCorrection: boolean;
   hasFaults: boolean;

@@ -4,8 +4,9 @@ import { type ComponentChildren, createContext } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
 import { badInput, type Client, normalized, useWrite } from '../../core';
 import { Dialog, Form, TextField, WriteButton, WriteState } from '../../ui';
-import { words } from './words';
+import { type taskWords, words } from './words';
 
+export type Task = keyof typeof taskWords;
 export type ForPerson = { person: { value: string } };
 /** The region in which the person is insured, and the form that allows messages to it. */
 export type Home = { region: string; form: string };
@@ -14,6 +15,11 @@ export type Home = { region: string; form: string };
 export const Visit = createContext({
   serve: (_number: string) => {},
   clear: () => {},
+  /** Nobody used the page before it was cleared. */
+  wasIdle: false,
+  /** The task with which each visit begins. */
+  firstTask: 'letters' as Task,
+  setFirstTask: (_task: Task) => {},
   homes: new Map<string, Home | undefined>(),
 });
 

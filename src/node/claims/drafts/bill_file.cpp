@@ -1,0 +1,56 @@
+#include "node/claims/drafts/bill_file.h"
+
+#include <utility>
+
+#include "node/claims/discharges/discharge_reporter.h"
+#include "node/claims/drafts/draft_state.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/api/api_json.h"
+#include "node/runtime/api/resources.h"
+#include "node/runtime/monitoring/monitor.h"
+
+namespace baolian::node {
+
+Result<BillFile> bill_file_of(const ApiCall& call, FileUse use) {
+  const Services& services = call.services;
+  TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
+  BillFile out{.body = call.http.body};
+  if (adds_item == 1) out.base_cost_item = fhir::BaseCostItem::add;
+  const auto named = call.http.query.find("draft_id");
+  if (named == call.http.query.end()) return out;
+  if (adds_item == 1 || (!out.body.empty() && out.body != "{}")) {
+    return api::bad_body("a draft is used as it was sent: give no file and no 'base_cost_item'");
+  }
+  TRY(const DraftId id, api::id_from<DraftId>(named->second, "'draft_id'"));
+  TRY(const DraftRow row, find_draft(services, id));
+  const KeptDraft& draft = row.value;
+  TRY(const DraftState state, state_of_draft(services, call.node.discharges.reported(), draft));
+  if (state == DraftState::outdated || state == DraftState::erased) return ended_draft_error(state);
+  if (use == FileUse::report && !draft.is_final) {
+    return api::bad_body("this draft serves only for a preview; send the final bill");
+  }
+  if (use == FileUse::check) {
+    TRY(call.node.monitor.expect_blocks());
+    TRY(services.access.record_question(call.member, "counter drafts", draft.person));
+  }
+  TRY(auto content, services.store.get(kDraftFiles, id));
+  if (!content) return ended_draft_error(DraftState::outdated);
+  out.draft = *std::move(content);
+  out.draft_arrived = draft.arrived;
+  if (draft.adds_base_cost) out.base_cost_item = fhir::BaseCostItem::add;
+  return out;
+}
+
+Result<fhir::Discharge> only_bill(const ApiCall& call, const BillFile& file, TagScope& tags,
+                                  std::uint32_t days_ahead) {
+  TRY(fhir::DischargeFile read,
+      call.node.discharges.check(file.content(), file.base_cost_item, tags, days_ahead));
+  if (read.discharges.size() + read.skipped.size() > 1) {
+    return api::bad_body("the counter settles one stay at a time, and this file has " +
+                         std::to_string(read.discharges.size() + read.skipped.size()));
+  }
+  if (read.discharges.empty()) return read.skipped.front().error;
+  return std::move(read.discharges.front());
+}
+
+}  // namespace baolian::node
