@@ -66,6 +66,30 @@ story('an actuary compares two designs over past bills and publishes one', async
   assert.deepEqual([groups[0].amount, classes[1].premium], ['6000.00', '60.00']);
 });
 
+story('an actuary adds liabilities and an exclusion', async () => {
+  const page = await signIn(OFFICER, '#/products');
+  await press(page, 'Design a product');
+  await press(page, 'Add a fixed benefit');
+  await see(page, 'CNY 50.00 for each day in hospital.');
+  await press(page, 'Remove this liability');
+  await press(page, 'Add a liability');
+  await see(page, 'takes all items of');
+  await press(page, 'Move up');
+  await page.getByText('takes all items of').waitFor({ state: 'detached' });
+  await page.getByText('Excluded diagnoses (0)').click();
+  await press(page, 'Add codes');
+  await fill(page, 'First code', 'O00-O99');
+  await see(page, 'Type one code in each field');
+  await fill(page, 'First code', 'Z41');
+  await page.getByText('Name and cover of this liability').click();
+  await fill(page, 'Liability in English', 'Outside the catalogue');
+  await see(page, 'Terms checked: no errors');
+  await check(page, 'design-liability');
+  const { liabilities, excluded_diagnoses } = JSON.parse(readFileSync(await saveBy(page, 'Save the file'), 'utf8'));
+  assert.deepEqual([liabilities[0].name.en, liabilities[0].group, liabilities.length], ['Outside the catalogue', 2, 2]);
+  assert.deepEqual(excluded_diagnoses, [{ system: '', first: 'Z41', last: 'Z41' }]);
+});
+
 story('two insurers share a product with a list', async () => {
   const terms = JSON.parse(example('students'));
   terms.sharers = [{ institution: await net.institution('insurer-b'), share: '0.3' }];

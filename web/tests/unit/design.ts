@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { config } from '../../src/core';
 import { extended, lastCrossing } from '../../src/pages/products/curve_lines';
 import { type Design, faultsOf, fileOf, listFilesOf, parseRatio } from '../../src/pages/products/design';
+import { addLiability, arrange, takenBy } from '../../src/pages/products/design_structure';
 
 Object.assign(config, { currency: 'CNY', minor_digits: 2 });
 
@@ -31,6 +32,31 @@ test('a fault names its field', () => {
   Object.assign(design.groups[0]?.tiers?.[1] ?? {}, { above: '6000.00', ratio: '1.2' });
   const paths = ['groups/1/tiers/1/above', 'groups/1/tiers/1/ratio', 'liabilities/1/limit', 'liabilities/2/limit'];
   assert.deepEqual([...faultsOf(design).keys()], paths);
+});
+
+test('amounts of classes and groups follow their liabilities', () => {
+  const design = example('full-indemnity');
+  addLiability(design, false);
+  addLiability(design, true);
+  assert.deepEqual(
+    design.liabilities.map((one) => takenBy(design, one)?.id),
+    [undefined, 1, undefined],
+  );
+  const limits = [1, 2, 3].map((liability) => ({ liability, amount: `${liability}.00` }));
+  const deductibles = [1, 2].map((group) => ({ group, amount: `${group}.00` }));
+  design.classes = [{ id: 0, name: design.name, limits, deductibles }];
+  arrange(design, design.liabilities.slice(1).reverse());
+  const file: Design = JSON.parse(fileOf(design, example('full-indemnity')));
+  assert.deepEqual(
+    file.liabilities.map((one) => `${one.id} ${one.name.en} ${one.group}`),
+    ['1 Liability 3 0', '2 Liability 2 1'],
+  );
+  assert.deepEqual(
+    file.classes?.[0]?.limits?.map((one) => `${one.liability} ${one.amount}`),
+    ['2 2.00', '1 3.00'],
+  );
+  assert.deepEqual(file.classes?.[0]?.deductibles, [{ group: 1, amount: '2.00' }]);
+  assert.ok(!file.provenance.some(({ path }) => /^(groups.2|liabilities.(3|1.base|1.group))/.test(path)));
 });
 
 test('a percentage is read exactly or refused', () => {

@@ -152,10 +152,23 @@ function Covers({ terms, liability }: { terms: Terms; liability: number }) {
   );
 }
 
-export function Curve({ designs, liability, premiumClass }: { designs: Terms[]; liability: number; premiumClass: number }) {
-  const [first] = designs;
+/** The number that a liability of the first design has in the other, where it may be moved or renamed; 0 if that lacks it. */
+function counterpart({ values: { liabilities: own } }: Terms, liability: number, { values: { liabilities: others } }: Terms) {
+  const named = (all: typeof own, one?: (typeof own)[number]) =>
+    all.filter(({ name }) => name.zh === one?.name.zh && name.en === one?.name.en);
+  const same = named(others, own[liability - 1]).map(({ id }) => id);
+  if (same.length) return same.includes(liability) ? liability : (same[0] ?? 0);
+  return named(own, others[liability - 1]).length ? 0 : liability;
+}
+
+/** `liability` is a number of the design `shown`. */
+type CurveProps = { designs: Terms[]; shown?: number; liability: number; premiumClass: number };
+
+export function Curve({ designs, shown = 0, liability, premiumClass }: CurveProps) {
+  const first = designs[shown] ?? designs[0];
+  const numberIn = (terms: Terms) => counterpart(first ?? terms, liability, terms);
   const letterOf = (at: number) => (designs.length > 1 ? (LETTERS[at] ?? '') : '');
-  const found = designs.flatMap((terms, at) => linesOf(terms, liability, premiumClass, letterOf(at)));
+  const found = designs.flatMap((terms, at) => linesOf(terms, numberIn(terms), premiumClass, letterOf(at)));
   const right = Math.max(...found.map(({ points }) => points.at(-1)?.expense_fen ?? 0));
   const lines = found.map((line) => ({ ...line, points: extended(line.points, right, line.limit) }));
   const [a, b] = lines.filter((line) => line.isMain);
@@ -163,7 +176,7 @@ export function Curve({ designs, liability, premiumClass }: { designs: Terms[]; 
   const group = first?.values.groups.find(({ id }) => id === first.values.liabilities[liability - 1]?.group);
   const benefits = designs.flatMap((terms, at) =>
     terms.benefits
-      .filter((one) => one.liability === liability)
+      .filter((one) => one.liability === numberIn(terms))
       .map((one) => words.legend(letterOf(at), words.benefitText(money(one.amount_fen), one.per === 'day', one.days_of_stay))),
   );
   return (

@@ -4,16 +4,23 @@ import { config, hasSettlement, normalized, parseAmount, plainAmount, today } fr
 import { designWords as words } from './design_words';
 
 type Name = { zh: string; en: string };
+/** While it is edited, an empty `last` stands for `first`. */
+export type FileRange = { system: string; first: string; last: string };
 export type FileTier = { above: string; ratio: string };
 export type TierTable = 'tiers' | 'pre_existing_tiers';
 export type FileGroup = { id: number; amount: string; scope: 'claim' | 'policy_year' } & { [T in TierTable]?: FileTier[] };
 export type FileLiability = {
   id: number;
   name: Name;
+  decider: string;
+  base?: string;
+  reports?: string[];
+  covered: FileRange[];
+  not_covered: FileRange[];
   group: number;
   limit: string;
-  benefit?: { per: 'day' | 'year'; amount: string };
-  diagnoses?: unknown;
+  benefit?: { per: 'day' | 'year'; amount: string; days_of_stay?: number | string };
+  diagnoses?: FileRange[] | string;
   lists?: Record<string, string>;
 };
 export type FileClass = {
@@ -39,12 +46,13 @@ export type Design = {
   liabilities: FileLiability[];
   classes?: FileClass[];
   sharers?: unknown[];
-  pre_existing?: { system: string; first: string; last: string }[];
+  pre_existing?: FileRange[];
+  excluded_diagnoses: FileRange[];
   provenance: { path: string; kind: string; source: string }[];
 };
 
 export const LETTERS = ['A', 'B'];
-const SET_HERE = { kind: 'assumed', source: 'entered in the console' };
+export const SET_HERE = { kind: 'assumed', source: 'entered in the console' };
 
 export const usualClasses = (): FileClass[] => [
   { id: 0, name: { zh: '成年人', en: 'adult' }, age_from: 18 },
@@ -82,8 +90,12 @@ function valuesOf(design: Design): Map<string, string | undefined> {
     names.map((name) => [prefix + name, JSON.stringify(holder[name])] as const);
   return new Map([
     ...of('', design, ['from', 'to', 'waiting_days', 'renewal_gap_days', 'premium_sources', 'total_limit', 'pre_existing']),
-    ...design.groups.flatMap((one) => of(`groups/${one.id}/`, one, ['amount', 'tiers', 'pre_existing_tiers'])),
-    ...design.liabilities.flatMap((one) => of(`liabilities/${one.id}/`, one, ['limit', 'benefit'])),
+    ...of('', design, ['excluded_diagnoses']),
+    ...design.groups.flatMap((one) => of(`groups/${one.id}/`, one, ['amount', 'scope', 'tiers', 'pre_existing_tiers'])),
+    ...design.liabilities.flatMap((one) => [
+      ...of(`liabilities/${one.id}/`, one, ['limit', 'benefit', 'decider', 'reports', 'covered', 'not_covered', 'diagnoses']),
+      ...of(`liabilities/${one.id}/`, one, one.benefit ? [] : one.group ? ['base', 'group'] : ['base']),
+    ]),
     ...(design.classes ?? []).map((one) => [`classes/${one.id}`, JSON.stringify(one)] as const),
   ]);
 }
@@ -97,7 +109,8 @@ export function fileOf(design: Design, original: Design): string {
     ...design.provenance.filter(({ path }) => !outdated.some((one) => `${path}/`.startsWith(`${one}/`))),
     ...changed.filter((path) => now.get(path)).map((path) => ({ path, ...SET_HERE })),
   ];
-  return `${JSON.stringify({ ...design, provenance }, null, 1)}\n`;
+  const closed = (_: string, value?: FileRange) => (value?.last === '' ? { ...value, last: value.first } : value);
+  return `${JSON.stringify({ ...design, provenance }, closed, 1)}\n`;
 }
 
 /** The lists that the product names by their files. */
@@ -147,6 +160,27 @@ function classFaults(faults: Faults, one: FileClass) {
     if (value !== undefined && fenOf(value) === null) faults.set(`${at}/${part}`, words.badAmount);
 }
 
+function rangeFaults(faults: Faults, at: string, ranges: FileRange[]) {
+  // Several codes in one field would match no bill.
+  const isList = (code: string) => /[,;、~至]|^[A-Z]\d\d[.\dx]*[\s–—-]+[A-Z]\d\d/i.test(code);
+  for (const [index, { first, last }] of ranges.entries()) {
+    if (!first || isList(first)) faults.set(`${at}/${index}/first`, words.oneCode);
+    const isReversed = first.slice(0, last.length) > last && first.slice(0, last.length).toUpperCase() > last.toUpperCase();
+    if (isList(last) || isReversed) faults.set(`${at}/${index}/last`, isList(last) ? words.oneCode : words.codesReversed);
+  }
+}
+
+function liabilityFaults(faults: Faults, one: FileLiability) {
+  const at = `liabilities/${one.id}`;
+  for (const part of ['zh', 'en'] as const) if (!one.name[part].trim()) faults.set(`${at}/name/${part}`, words.nameMissing);
+  for (const part of ['covered', 'not_covered', 'diagnoses'] as const) {
+    const ranges = one[part];
+    if (Array.isArray(ranges)) rangeFaults(faults, `${at}/${part}`, ranges);
+  }
+  const days = one.benefit?.days_of_stay ?? 1;
+  if (typeof days === 'string' || days < 1 || days > 0xffff) faults.set(`${at}/days`, words.badDays);
+}
+
 /** The faults that belong to one field, by its path. The node checks the whole file. */
 export function faultsOf(design: Design): Faults {
   const faults: Faults = new Map();
@@ -163,6 +197,8 @@ export function faultsOf(design: Design): Faults {
     if ((fenOf(limit) ?? 0) > (fenOf(design.total_limit) || Infinity)) faults.set(`liabilities/${id}/limit`, words.aboveTotal);
     if (benefit) positive(`liabilities/${id}/benefit`, benefit.amount);
   }
+  for (const one of design.liabilities) liabilityFaults(faults, one);
+  rangeFaults(faults, 'excluded_diagnoses', design.excluded_diagnoses);
   for (const one of design.classes ?? []) classFaults(faults, one);
   for (const part of ['zh', 'en'] as const) if (!design.name[part].trim()) faults.set(`name/${part}`, words.nameMissing);
   for (const part of ['waiting_days', 'renewal_gap_days'] as const) {

@@ -10,6 +10,7 @@ import { type Design, type FileClass, type FileLiability, faultsOf, fileOf, LETT
 import { type Editing, EditingContext } from './design_cell';
 import { ClassesForm, classesOf, type Insured } from './design_classes';
 import { BenefitForm, FrameForm, LimitsForm } from './design_form';
+import { ExclusionsForm, LiabilityForm } from './design_liabilities';
 import { GroupForm } from './design_tiers';
 import { designWords } from './design_words';
 import { type Edits, keepDesign } from './kept_design';
@@ -81,7 +82,7 @@ function Designs({ original, lists, draft, onFile }: Opened & OnFile & { draft: 
     if (isChanged) setKept(keepDesign(draft, original, { designs, at, insured }));
   }, [designs, at, insured]);
   const design = designs[at] as Design;
-  const liability = design.liabilities[liabilityId - 1] as FileLiability;
+  const liability = (design.liabilities[liabilityId - 1] ?? design.liabilities[0]) as FileLiability;
   const chosenClass = classesOf(design).find(({ id }) => id === classId) ?? (classesOf(design)[0] as FileClass);
   const files = designs.map((one) => (faultsOf(one).size ? null : fileOf(one, original)));
   const checked = useChecked(files, lists);
@@ -114,7 +115,9 @@ function Designs({ original, lists, draft, onFile }: Opened & OnFile & { draft: 
               <div class="terms" key={at}>
                 {liability.benefit && <BenefitForm id={liability.id} per={liability.benefit.per} />}
                 {liability.group > 0 && <GroupForm id={liability.group} mark={markOf(nameOf(liability.name))} />}
-                <LimitsForm chosen={liabilityId} onSelect={setLiability} />
+                <LimitsForm chosen={liability.id} onSelect={setLiability} />
+                <LiabilityForm of={liability} onSelect={setLiability} />
+                <ExclusionsForm />
                 <ClassesForm
                   chosen={chosenClass}
                   onSelect={setClass}
@@ -133,7 +136,7 @@ function Designs({ original, lists, draft, onFile }: Opened & OnFile & { draft: 
             <Publish
               checked={answer?.terms ? answer : undefined}
               isShared={Boolean(design.sharers?.length)}
-              lists={lists}
+              lists={lists.filter(({ name }) => listFilesOf(design).includes(name))}
               letter={letter}
               follows={draft.follows}
             />
@@ -141,7 +144,12 @@ function Designs({ original, lists, draft, onFile }: Opened & OnFile & { draft: 
         </div>
         <div class="side">
           {checked.terms[0] ? (
-            <Curve designs={checked.terms.flatMap((one) => one ?? [])} liability={liabilityId} premiumClass={chosenClass.id} />
+            <Curve
+              designs={checked.terms.flatMap((one) => one ?? [])}
+              shown={at}
+              liability={liability.id}
+              premiumClass={chosenClass.id}
+            />
           ) : (
             <Loading />
           )}
