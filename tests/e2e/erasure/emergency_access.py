@@ -84,6 +84,32 @@ def check_lists(net, records):
     return next(one["record"] for one in found["records"] if one["is_source"])
 
 
+def check_consented_list(net):
+    person, clerk = made_up_person(9_000_010), "hospital-a-registrar"
+    note, _ = put(net, person), put(net, person, level=5)
+
+    def listed():
+        found = net.cli(DOCTOR, "record", "find", "--person", person, "--consented")
+        return ids(found), found["lacks_consent"]
+
+    def give(purpose, record_class):
+        status, given = net.post(clerk, "/v1/consents", {"person": {"value": person}, "grantee": net.institution("hospital-b"),
+                                                         "purposes": [purpose], "classes": [record_class], "attest": True, "form": "1"})
+        check(status == 200, f"the consent: {given}")
+        net.written = given["height"]
+        return given["consent"]
+
+    give("HOPERAT", "document")
+    check(listed() == (set(), True), "a consent for another purpose lists nothing")
+    give("TREAT", "image")
+    check(listed() == (set(), False), "nor does one for another class")
+    consent = give("TREAT", "document")
+    check(listed() == ({note}, False), "only the person's record within the consent's level is listed")
+    status, revoked = net.post(clerk, f"/v1/consents/{consent}/revoke", {"consent": consent, "form": "2"})
+    net.written = revoked["height"]
+    check(status == 200 and listed() == (set(), False), f"a revoked consent lists nothing: {revoked}")
+
+
 def check_refusals(net, records):
     for name, person, how in (("other's", PATIENT, "request"), ("reversed", PATIENT, "request"), ("own", OTHER, "read")):
         answer = open_record(net, records[name], person, how=how)
@@ -134,7 +160,7 @@ def use_up_questions(net):
         _, error = net.questions.ask(net.profile(DOCTOR), "/v1/records/find", {"person": {"value": made_up_person(number)}})
         if error:
             break
-    check(number > LIMIT - 10 and "kept for emergencies" in (error or ""), f"search {number}: {error}")
+    check(number > LIMIT - 11 and "kept for emergencies" in (error or ""), f"search {number}: {error}")
 
 
 def check_outages(net, records):
@@ -192,6 +218,7 @@ def test(make, options):
         waiting = request_lost_record(net)
         records = make_records(net)
         source = check_lists(net, records)
+        check_consented_list(net)
         check_refusals(net, records)
         check_opening(net, records, source)
         check_misfiled_bill(net, records)

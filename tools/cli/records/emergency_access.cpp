@@ -18,11 +18,13 @@ struct PatientOptions {
   std::string person;
   std::string person_file;
   std::optional<std::string> emergency;
+  bool consented = false;
 };
 
 Result<json> find_patient_records(Context& context, const PatientOptions& options) {
   TRY(const std::string number, read_one_person(context, options.person, options.person_file));
-  return context.call<node::v1::FindRecords>({.person = {number}, .emergency = options.emergency});
+  return context.call<node::v1::FindRecords>(
+      {.person = {number}, .emergency = options.emergency, .consented = options.consented});
 }
 
 void print_patient_records(const json& answer) {
@@ -90,7 +92,8 @@ void add_record_find_command(CLI::App& record_group, Context& context) {
   auto* command =
       record_group.add_subcommand("find", "A patient's records; the question is recorded");
   command->footer(
-      "With --emergency it also lists those of other hospitals and pharmacies.\n\nExample:\n"
+      "With --consented or --emergency it also lists those of other hospitals and "
+      "pharmacies.\n\nExample:\n"
       "  baolian record find --person-file - --emergency \"unconscious, no relatives\"");
   auto* options =
       add_action<PatientOptions>(*command, context, find_patient_records, print_patient_records);
@@ -99,6 +102,8 @@ void add_record_find_command(CLI::App& record_group, Context& context) {
   command->add_option_function<std::string>(
       "--emergency", [options](const std::string& reason) { options->emergency = reason; },
       "why the patient cannot consent");
+  command->add_flag("--consented", options->consented, "also what the patient's consents open")
+      ->excludes("--emergency");
 }
 
 void add_emergencies_command(CLI::App& audit_group, Context& context) {

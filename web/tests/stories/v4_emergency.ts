@@ -33,6 +33,12 @@ story('a doctor opens the records of an unconscious patient, and the bureau coun
   await press(page, 'Find records');
   await see(page, 'No record was found');
 
+  const own = await signIn('hospital-a-doctor', '#/records');
+  await own.getByLabel('ID number').fill(person);
+  await press(own, 'Find records');
+  await press(own, /^Open$/);
+  await see(own, '华法林钠片');
+
   await see(await signIn('bureau-auditor', '#/emergencies'), '2 in all');
 });
 
@@ -48,6 +54,9 @@ story("a doctor reads an own record, and another hospital's doctor needs a conse
   await check(own, 'records');
 
   const other = await signIn('hospital-b-doctor', '#/records');
+  await other.getByLabel('ID number').fill(person.value);
+  await press(other, 'Find records');
+  await see(other, 'No consent for treatment');
   await other.getByLabel('Record id').fill(await own.locator('td.mono').innerText());
   await caughtUp();
   await press(other, 'Request the record');
@@ -56,5 +65,7 @@ story("a doctor reads an own record, and another hospital's doctor needs a conse
   const to = new Date(Date.now() + 300 * 86_400_000).toISOString().slice(0, 10);
   await net.post('hospital-a-registrar', '/v1/consents', { person, ...terms, to, attest: true, form: '2026-0131' });
   await caughtUp();
+  await press(other, 'Find records');
+  assert.equal(readFileSync(await saveBy(other, 'Save'), 'utf8'), 'referred');
   assert.equal(readFileSync(await saveBy(other, 'Request the record'), 'utf8'), 'referred');
 });

@@ -16,6 +16,7 @@
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
+#include "node/runtime/base/attested_consents.h"
 #include "node/runtime/tables/emergency_tables.h"
 
 namespace baolian::node {
@@ -103,6 +104,34 @@ std::string billed_units(const std::optional<std::uint64_t>& millionths) {
   return out;
 }
 
+/// The consents in effect that let this institution read for treatment.
+std::vector<contracts::ConsentTerms> treatment_consents(const Services& services,
+                                                        const Person& person) {
+  const TimeMs now = services.chain.header(services.chain.height())->timestamp;
+  std::vector<contracts::ConsentTerms> out;
+  for (const contracts::SubjectId& subject : services.pseudonyms.with_consents(person)) {
+    if (!subject.is_care()) continue;
+    services.consents.for_each(subject, [&](const contracts::ConsentState& consent) {
+      const contracts::ConsentTerms& terms = consent.terms;
+      if (terms.grantee == services.self && !terms.encounter && is_effective(consent, now) &&
+          std::ranges::count(terms.purposes, contracts::Purpose::treat) > 0) {
+        out.push_back(terms);
+      }
+    });
+  }
+  return out;
+}
+
+bool is_consented(const Services& services, const std::vector<contracts::ConsentTerms>& consents,
+                  const contracts::RecordRef& record) {
+  const auto facts = record_facts(services.state(), record);
+  return facts && std::ranges::any_of(consents, [&](const contracts::ConsentTerms& terms) {
+           return covers_record(terms, facts->record, facts->version.level,
+                                contracts::Purpose::treat,
+                                is_source_of_bill(services, record.record));
+         });
+}
+
 /// Lists a record, or counts why it is left out.
 Result<void> add_patient_record(const Services& services, const RecordId& id,
                                 const contracts::RecordState& record, const std::string& number,
@@ -142,7 +171,8 @@ Result<void> add_patient_record(const Services& services, const RecordId& id,
   return ok();
 }
 
-std::vector<std::string> what_the_list_lacks(const v1::FindRecords::Out& found, bool is_emergency) {
+std::vector<std::string> what_the_list_lacks(const v1::FindRecords::Out& found,
+                                             const v1::FindRecords::In& in) {
   std::vector<std::string> out;
   if (found.lacks_evaluators) {
     out.emplace_back("INCOMPLETE: the evaluators do not answer, so some years were not searched.");
@@ -156,7 +186,13 @@ std::vector<std::string> what_the_list_lacks(const v1::FindRecords::Out& found, 
   add(found.corrected, "of reversed or corrected reports, which may be another person's");
   add(found.erased, "erased at the person's request");
   add(found.at_others, "kept by insurers or authorities");
-  out.emplace_back(is_emergency
+  if (in.consented) {
+    out.emplace_back(
+        found.lacks_consent
+            ? "No consent for treatment here was found, so other hospitals' records are left out."
+            : "Of other hospitals, only the records that the patient's consent covers are listed.");
+  }
+  out.emplace_back(in.emergency || in.consented
                        ? "This is no full medical history. A bill without a claim at another "
                          "hospital is not found, nor what a hospital keeps only in its own system."
                        : "Only this institution's records were searched.");
@@ -169,6 +205,7 @@ Result<v1::FindRecords::Out> find_patient_records(const ApiCall& call,
   Pseudonyms& pseudonyms = services.pseudonyms;
   TRY(const std::string number, v1::number_of(services, in.person));
   if (in.emergency) {
+    if (in.consented) return api::bad_body("give either 'emergency' or 'consented'");
     TRY(check_emergency(services, *in.emergency));
     TRY(require_hospital_doctor(call));
     TRY(api::log_action(services, call.member, "record find --emergency", number, *in.emergency));
@@ -192,19 +229,27 @@ Result<v1::FindRecords::Out> find_patient_records(const ApiCall& call,
   out.height = *recorded;
   out.lacks_evaluators = !asked;
   out.lacks_old_key = person.calendar->has_old_keys && !services.subjects.can_derive(kCare);
+  std::vector<contracts::ConsentTerms> consents;
+  if (in.consented) consents = treatment_consents(services, person);
+  out.lacks_consent = in.consented && consents.empty();
   for (const RecordId& id : visits.records) {
     const auto record = contracts::find_record(services.state(), id);
-    if (!record || (!in.emergency && record->custodian != services.self)) continue;
+    if (!record) continue;
+    // Even a count would reveal what the patient has kept back.
+    if (!in.emergency && record->custodian != services.self &&
+        !is_consented(services, consents, {id, record->newest_version}))
+      continue;
     // The index only grows, so it also has records that were this person's before a correction.
     if (!visits.has(person_of_record(services, id, *record))) continue;
     TRY(add_patient_record(services, id, *record, number, out));
   }
+  for (v1::PatientRecord& one : out.records) one.opens = one.opens || in.consented;
   if (!asked && out.records.empty()) return failed(asked.error());
   std::ranges::stable_sort(out.records, [](const auto& a, const auto& b) {
     return std::tie(b.day, a.custodian_name, a.record_class) <
            std::tie(a.day, b.custodian_name, b.record_class);
   });
-  out.left_out = what_the_list_lacks(out, in.emergency.has_value());
+  out.left_out = what_the_list_lacks(out, in);
   return out;
 }
 
@@ -257,10 +302,10 @@ Result<contracts::Basis> emergency_basis(const ApiCall& call, const Emergency& e
   return Basis{BasisKind::break_glass, commitment};
 }
 
-Result<std::optional<v1::Treatment>> treatment_in(BytesView content, const Emergency& emergency) {
+Result<std::optional<v1::Treatment>> treatment_in(BytesView content, const std::string& person) {
   const auto bill = contracts::decode_bill(content);
   if (!bill) return std::optional<v1::Treatment>();
-  if (vault::normalize_person_id(bill->person.value) != emergency.person) {
+  if (vault::normalize_person_id(bill->person.value) != person) {
     return fail(
         Errc::not_authorized,
         "the bill in this record names another person, so it is not shown. Telephone its hospital");

@@ -26,7 +26,7 @@ Result<std::optional<Emergency>> read_emergency(const ApiCall& call);
 Result<contracts::Basis> emergency_basis(const ApiCall& call, const Emergency& emergency,
                                          const RecordId& record, const RequestId& id);
 /// nullopt if the content is no bill. Returns: Errc::not_authorized for another person's bill.
-Result<std::optional<v1::Treatment>> treatment_in(BytesView content, const Emergency& emergency);
+Result<std::optional<v1::Treatment>> treatment_in(BytesView content, const std::string& person);
 
 std::vector<ApiRoute> patient_record_routes();
 

@@ -128,23 +128,14 @@ Result<std::optional<ConsentId>> consent_for(const ApiCall& call, const RecordRe
   TRY(call.node.index.wait_for_records());
   const bool is_source = is_source_of_bill(services, record.record);
   const auto now = services.chain.header(services.chain.height())->timestamp;
-  contracts::ConsentUse use;
-  use.custodian = facts->record.custodian;
-  use.record_class = facts->record.record_class;
-  use.purpose = purpose;
-  use.level = facts->version.level;
-  const auto has = [](const auto& list, auto one) {
-    return std::binary_search(list.begin(), list.end(), one);
-  };
   std::optional<ConsentId> effective;
   std::optional<ConsentId> fitting;
   std::optional<ConsentId> any;
   const auto weigh = [&](const contracts::ConsentState& consent) {
     const contracts::ConsentTerms& terms = consent.terms;
     if (terms.grantee != services.self || terms.encounter) return;
-    const bool for_this = has(terms.purposes, purpose) && has(terms.classes, use.record_class) &&
-                          use.level <= terms.level_ceiling && !contracts::is_excepted(terms, use) &&
-                          (!is_source || includes_bills(terms, use.custodian, purpose));
+    const bool for_this =
+        covers_record(terms, facts->record, facts->version.level, purpose, is_source);
     if (for_this && !effective && is_effective(consent, now)) effective = terms.id;
     if (for_this) fitting = terms.id;
     any = terms.id;
@@ -228,11 +219,15 @@ json papers_of(const Services& services, const ClaimId& id) {
   return out;
 }
 
-Result<std::string> with_content(json out, const crypto::Secret& content,
+Result<std::string> with_content(const ApiCall& call, json out, const crypto::Secret& content,
                                  const std::optional<Emergency>& emergency) {
   std::optional<v1::Treatment> treatment;
-  if (emergency) {
-    TRY(treatment, treatment_in(content.view(), *emergency));
+  std::string patient = emergency ? emergency->person : api::text_or(call.body, "treatment_of", "");
+  if (!emergency && !patient.empty()) {
+    TRY(patient, v1::number_of(call.services, v1::PersonInput{.value = patient}));
+  }
+  if (!patient.empty()) {
+    TRY(treatment, treatment_in(content.view(), patient));
   }
   if (treatment) {
     out["treatment"] = api::answer_json(*treatment);
@@ -452,7 +447,7 @@ Result<std::string> read_record(const ApiCall& call) {
   // After a crash, the vault may not have this version of a corrected bill yet.
   if (is_own) place_bill(call.services, content.record);
   TRY(const crypto::Secret plain, call.services.access.open_read(content.record, reading.outcome));
-  return with_content(std::move(out), plain, emergency);
+  return with_content(call, std::move(out), plain, emergency);
 }
 
 /// Errc::busy while parts arrive: the client sends the same request again.
@@ -524,7 +519,7 @@ Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arri
   out["stages_ms"]["received"] = watch.ms();
   TRY(const crypto::Secret plain, call.services.access.open_received(granted->grant, content.record,
                                                                      written.outcome.block_time));
-  return with_content(std::move(out), plain, emergency);
+  return with_content(call, std::move(out), plain, emergency);
 }
 
 void add_versions_here(const Services& services, const RecordId& id, json& rows) {
@@ -596,6 +591,7 @@ std::vector<ApiRoute> record_routes() {
        .members = {{"purpose"},
                    {"version", Field::number},
                    {"registration"},
+                   {"treatment_of"},
                    {"emergency"},
                    api::person_field()},
        .records_access = true,
@@ -610,7 +606,11 @@ std::vector<ApiRoute> record_routes() {
        .summary = "Fetches a record from its custodian.",
        .roles = kAnyMember,
        .retry = Retry::by_operation,
-       .members = {{"purpose"}, {"version", Field::number}, {"emergency"}, api::person_field()},
+       .members = {{"purpose"},
+                   {"version", Field::number},
+                   {"treatment_of"},
+                   {"emergency"},
+                   api::person_field()},
        .records_access = true,
        .allows_token = true,
        .answer = "...Written record version:int outcome:'granted'|'denied' advice? grant? "

@@ -93,4 +93,17 @@ bool includes_bills(const contracts::ConsentTerms& terms, const InstitutionId& c
          !contracts::is_excepted(terms, use);
 }
 
+bool covers_record(const contracts::ConsentTerms& terms, const contracts::RecordState& record,
+                   contracts::Level level, contracts::Purpose purpose, bool is_source) {
+  contracts::ConsentUse use;
+  use.custodian = record.custodian;
+  use.record_class = record.record_class;
+  use.purpose = purpose;
+  use.level = level;
+  return std::ranges::binary_search(terms.purposes, purpose) &&
+         std::ranges::binary_search(terms.classes, record.record_class) &&
+         level <= terms.level_ceiling && !contracts::is_excepted(terms, use) &&
+         (!is_source || includes_bills(terms, record.custodian, purpose));
+}
+
 }  // namespace baolian::node

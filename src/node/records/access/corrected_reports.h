@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "contracts/consent/operations.h"
+#include "contracts/records/state.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node {
@@ -41,5 +42,8 @@ bool is_source_of_bill(const Services& services, const RecordId& record);
 /// Whether the consent opens this custodian's bills for the purpose. A source needs that too.
 bool includes_bills(const contracts::ConsentTerms& terms, const InstitutionId& custodian,
                     contracts::Purpose purpose);
+/// Whether the scope of the consent has this use of a record. It checks neither person nor period.
+bool covers_record(const contracts::ConsentTerms& terms, const contracts::RecordState& record,
+                   contracts::Level level, contracts::Purpose purpose, bool is_source);
 
 }  // namespace baolian::node

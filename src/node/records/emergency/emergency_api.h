@@ -37,15 +37,17 @@ struct FindRecords {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/records/find",
-      .summary = "A patient's records; in an emergency also those of others.",
+      .summary = "A patient's records; with a consent or in an emergency also those of others.",
       .roles = {Role::clinician},
       .retry = Retry::runs_again,
       .records_access = true};
   struct In {
     PersonInput person = {};
     std::optional<std::string> emergency = {};
+    bool consented = false;
     FIELDS(In){INPUT(person, "the patient", .is_required = true),
-               INPUT(emergency, "the reason; without it, only own records are listed")};
+               INPUT(emergency, "the reason; adds the records of other hospitals"),
+               INPUT(consented, "adds those that the patient's consents open for treatment")};
   };
   struct Out {
     Height height;
@@ -56,6 +58,7 @@ struct FindRecords {
     std::uint64_t erased = 0;
     std::uint64_t at_others = 0;
     std::vector<std::string> left_out;
+    bool lacks_consent = false;
     FIELDS(Out){
         FIELD(height, "at which the question is recorded"),
         FIELD(records, kAnyLength, "the newest first"),
@@ -65,6 +68,7 @@ struct FindRecords {
         FIELD(erased, "records left out because they are erased"),
         FIELD(at_others, "records left out because no hospital or pharmacy keeps them"),
         FIELD(left_out, kAnyLength, "all that the list lacks, in sentences to show with it"),
+        FIELD(lacks_consent, "with `consented`: no consent for treatment here was found"),
     };
   };
 };

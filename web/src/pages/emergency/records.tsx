@@ -1,13 +1,18 @@
 // Outside an emergency, a doctor reads the hospital's own records, and those of others with the patient's consent.
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { api, badInput, downloadRecord, normalized, shortId, useLoad, useWrite, wordFor } from '../../core';
-import { Form, Head, Loaded, Notice, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
+import { api, badInput, downloadRecord, normalized, type PostAnswer, shortId, useLoad, useWrite, wordFor } from '../../core';
+import { Dialog, Form, Head, Loaded, Notice, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { chainWord } from '../audit/access_words';
 import { Gaps } from './emergency';
+import { type Treated, Treatment } from './treatment';
 import { kindWords, recordWords, words } from './words';
 
-function useSaving(id: string, isOwn: boolean) {
+type Listed = PostAnswer<'/v1/records/find'>['records'][number];
+
+/** A bill opens on the page if it names `patient`. */
+function useSaving(id: string, isHere: boolean, patient?: string) {
+  const [treated, setTreated] = useState<Treated>();
   const write = useWrite();
   const [result, setResult] = useState<{ id: string; isSaved: boolean; refusal?: string }>();
   // A file that comes late must not arrive while the next patient is on the screen.
@@ -23,13 +28,15 @@ function useSaving(id: string, isOwn: boolean) {
     write.run(async (client) => {
       setResult(undefined);
       if (!/^[0-9a-f]{64}$/.test(id)) throw badInput(recordWords.badId);
-      const request = { path: { id }, body: { purpose: 'TREAT' as const } };
+      const request = { path: { id }, body: { purpose: 'TREAT' as const, treatment_of: patient } };
       const {
         content_base64: file,
         outcome,
+        treatment,
         code,
-      } = await (isOwn ? client.post('/v1/records/{id}/read', request) : client.post('/v1/records/{id}/request', request));
+      } = await (isHere ? client.post('/v1/records/{id}/read', request) : client.post('/v1/records/{id}/request', request));
       if (wanted.current !== id) return;
+      if (treatment) return setTreated(treatment);
       if (file !== undefined) downloadRecord(`record-${shortId(id)}`, file);
       // No error is thrown, so that the next attempt gets a new request id.
       setResult({ id, isSaved: file !== undefined, refusal: outcome === 'denied' ? code : undefined });
@@ -38,6 +45,11 @@ function useSaving(id: string, isOwn: boolean) {
   const state = (
     <>
       <WriteState write={write} done={shown?.isSaved && words.saved} />
+      {treated && patient && (
+        <Dialog title={kindWords.bill} onClose={() => setTreated(undefined)}>
+          <Treatment of={treated} person={patient} />
+        </Dialog>
+      )}
       {shown && !shown.isSaved && (
         <Notice tone="bad">
           {shown.refusal ? recordWords.refused(chainWord('reason', shown.refusal)) : recordWords.notArrived}
@@ -48,25 +60,26 @@ function useSaving(id: string, isOwn: boolean) {
   return { write, save, state };
 }
 
-function SaveOwn({ id }: { id: string }) {
-  const { write, save, state } = useSaving(id, true);
+function OpenRecord({ row, patient }: { row: Listed; patient: string }) {
+  const { write, save, state } = useSaving(row.record, row.is_here, patient);
   return (
     <>
       <WriteButton write={write} class="small" onClick={save}>
-        {words.save}
+        {row.class === 'bill' ? words.open : words.save}
       </WriteButton>
       {state}
     </>
   );
 }
 
-function OwnRecords({ person }: { person: { value: string } }) {
-  const search = useLoad(() => api.post('/v1/records/find', { body: { person } }), [person]);
+function FoundRecords({ person }: { person: { value: string } }) {
+  const search = useLoad(() => api.post('/v1/records/find', { body: { person, consented: true } }), [person]);
   return (
     <Loaded of={search}>
       {(found) => (
         <>
-          <Gaps found={found} limit={recordWords.onlyOwn} />
+          <Notice>{found.lacks_consent ? recordWords.noConsent : recordWords.consented}</Notice>
+          <Gaps found={found} limit={words.noHistory} />
           <Panel title={words.recordsOf(person.value)}>
             <Table
               rows={found.records}
@@ -74,15 +87,16 @@ function OwnRecords({ person }: { person: { value: string } }) {
               empty={words.none}
               columns={[
                 { title: words.registered, cell: (row) => row.day },
+                { title: words.custodian, cell: (row) => <b>{row.custodian_name}</b> },
                 { title: words.kind, cell: (row) => (row.is_source ? words.source : wordFor(kindWords, row.class)) },
                 {
                   title: recordWords.id,
                   class: 'mono small',
-                  cell: (row) => row.class !== 'bill' && row.record.replace(/.{8}\B/g, '$& '),
+                  cell: (row) => row.is_own && row.class !== 'bill' && row.record.replace(/.{8}\B/g, '$& '),
                 },
                 {
                   title: words.action,
-                  cell: (row) => (row.class === 'bill' ? recordWords.seeSource : <SaveOwn id={row.record} />),
+                  cell: (row) => <OpenRecord row={row} patient={person.value} />,
                 },
               ]}
             />
@@ -119,7 +133,7 @@ export function PatientRecords() {
   return (
     <div class="stack">
       <Head title={recordWords.title} note={recordWords.recorded} />
-      <Panel title={recordWords.own} padded>
+      <Panel padded>
         <Form class="fields" onSubmit={() => setPerson({ value: normalized(typed) })}>
           <TextField label={words.number} value={typed} onChange={edit} required focus />
           <button type="submit" class="button main">
@@ -127,7 +141,7 @@ export function PatientRecords() {
           </button>
         </Form>
       </Panel>
-      {person && <OwnRecords person={person} />}
+      {person && <FoundRecords person={person} />}
       <Referral key={typed} />
     </div>
   );

@@ -92,13 +92,15 @@ export const kindWords = defineWords({
 export const recordWords = defineWords({
   title: ['病历调阅', 'Patient records'],
   recorded: ['查询和调阅均有记录。', 'Each search and each access is recorded.'],
-  own: ['本院资料', 'Records of this hospital'],
-  onlyOwn: [
-    '本清单仅含本院已登记的资料，不是完整病史。',
-    'This is no full medical history. It has only what this hospital registered.',
+  consented: [
+    '清单含本院资料，以及患者授权范围内的外院资料。',
+    "The list has this hospital's records, and those of others that the patient's consent covers.",
   ],
-  seeSource: ['见账单原始单据', 'See the source of the bill'],
-  ofOthers: ['凭患者授权调阅外院资料', "Another hospital's record, with the patient's consent"],
+  noConsent: [
+    '未查到患者对本院的诊疗授权，仅列出本院资料。患者可到医保局或保管资料的医院办理授权。',
+    "No consent for treatment here was found, so the list has only this hospital's records. The patient can consent at the bureau, or at the hospital that keeps the records.",
+  ],
+  ofOthers: ['凭资料编号调阅（须有患者授权）', "A record by its id, with the patient's consent"],
   id: ['资料编号', 'Record id'],
   aboutId: [
     '由保管资料的医院提供。打开文件后，请核对患者身份。',
