@@ -37,6 +37,7 @@
 #include "node/consortium/governance/deadline_sweeper.h"
 #include "node/consortium/governance/governance_agent.h"
 #include "node/consortium/governance/governance_routes.h"
+#include "node/consortium/maintenance/backup_runner.h"
 #include "node/consortium/maintenance/required_files.h"
 #include "node/erasure/erasure_tasks.h"
 #include "node/erasure/record_destroyer.h"
@@ -244,6 +245,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   lab::Answerer lab_answerer{services, *contents, lab_files,
                              std::bind_front(&Monitor::has_caught_up, &monitor)};
   GovernanceAgent governance{services};
+  BackupRunner backups{services};
   AccountAgent accounts{services};
   dashboard::Totals totals{services};
   explorer::HashIndex hash_index{services};
@@ -596,6 +598,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  all.audit->routes(desk::bill_json),
                  governance,
                  administrator_routes(governance),
+                 all.backups.routes(),
                  product_terms_routes(),
                  pricing::simulation_routes(),
                  lab::lab_routes(all.lab_files, all.lab_answerer),

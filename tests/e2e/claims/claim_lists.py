@@ -14,15 +14,19 @@ PERSON = "999999198504040046"
 ADJUSTER = "insurer-a-adjuster"
 
 
-def pages(net, profile, target, rows):
-    """The claims of each page."""
+def get(net, profile, target):
     empty = net.root / "empty"
     empty.touch()
+    asked = net.run(net.programs.load, "--network", net.directory, "--method", "GET", "--target", target,
+                    "--profile", net.profile(profile), "--post", empty)
+    return json.loads(json.loads(asked.stdout)["body"])
+
+
+def pages(net, profile, target, rows):
+    """The claims of each page."""
     out, after = [], ""
     while True:
-        asked = net.run(net.programs.load, "--network", net.directory, "--method", "GET", "--target", target + after,
-                        "--profile", net.profile(profile), "--post", empty)
-        page = json.loads(json.loads(asked.stdout)["body"])
+        page = get(net, profile, target + after)
         out.append([one["claim"] for one in page[rows]])
         if page["next"] is None:
             return out
@@ -64,6 +68,20 @@ def check_lists(net, paid, held):
     network.check([one["claim"] for one in first] == held[:1], f"one case: {first}")
 
 
+def check_counts_and_details(net, paid, held):
+    second = net.cli(ADJUSTER, "claim", "show", held[0])
+    for query, total in (("newest=1", 4), ("state=in_review", 3), (f"filed_to_ms={second['filed_ms']}", 1),
+                         (f"filed_from_ms={second['filed_ms']}&insurer={second['insurer']}", 3), (f"reporter={second['reporter']}", 4),
+                         (f"reporter={net.institution('hospital-b')}", 0), ("due_before_ms=1", 0)):
+        page = get(net, ADJUSTER, f"/v1/claims?count=1&limit=1&{query}")
+        network.check(page["total"] == total, f"{query}: {page}")
+    rows = [one["details"] for one in net.cli(ADJUSTER, "claim", "list", "--details")["claims"]]
+    payout = net.cli(ADJUSTER, "claim", "explain", paid[0])["decisions"][-1]["payable_fen"]
+    network.check((rows[0]["outcome"], rows[0]["payable_fen"], rows[0]["person"]) == ("paid", payout, "*" * 8 + PERSON[-4:]), f"paid: {rows}")
+    network.check([(one["outcome"], one["reasons"]) for one in rows[1:]] == [("open", ["policy_under_review"])] * 3, f"held: {rows}")
+    network.check(net.post("insurer-b-adjuster", "/v1/claims/details", {"claims": paid})[0] == 404, "another insurer gets no details")
+
+
 def test(make, _):
     net = make()
     net.start()
@@ -81,6 +99,7 @@ def test(make, _):
         held.append(report(net, number))
         wait(net, held[-1], "in_review")
     check_lists(net, paid, held)
+    check_counts_and_details(net, paid, held)
 
     # The index is that of the first claim, and the node has acted on all blocks: no event will name the others again.
     net.kill("insurer-a")

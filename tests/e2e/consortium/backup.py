@@ -1,6 +1,8 @@
 """Backups of running nodes: what the chain requires of an institution is counted, a lost vault is damage and comes back
 from the backup, an observer that lost its disk goes on from its backup, and a backup never has the consensus log."""
 
+import contextlib
+import fcntl
 import json
 import pathlib
 import shutil
@@ -62,6 +64,20 @@ def backup(net, name, *options, folder="backups", fine=(0,)):
 def restore(net, made, *arguments, code=0):
     done = net.run(net.programs.cli, "--json", "restore", made["backup"], *arguments, fine=(code,))
     return json.loads(done.stdout) if done.stdout.strip() else {}
+
+
+def back_up_by_request(net):
+    """The node's own backup opens, and the node keeps the lock of its store."""
+    network.check(net.post(f"{INSURER}-security", "/v1/backups/run", {})[1].get("code") == "rejected", "a node without backup_folder")
+    status, started = net.post(f"{HOSPITAL}-system", "/v1/backups/run", {})
+    network.check(status == 200 and started["running"], f"it starts: {started}")
+    folder = net.root / "own-backups"
+    network.wait_for("the node's own backup", 60, lambda: list(folder.glob("*Z")))
+    answer = restore(net, {"backup": next(folder.glob("*Z"))}, "--check", "--passphrase-file", net.directory / "nodes" / HOSPITAL / "passphrase")
+    network.check(answer["whole"] and answer["opened"], f"the node's own backup: {answer}")
+    with open(net.data(HOSPITAL) / "local" / "LOCK", "r+b") as lock, contextlib.suppress(BlockingIOError):
+        fcntl.lockf(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        network.check(False, "the node has lost the lock of its store")
 
 
 def lose_vault(net, made):
@@ -197,9 +213,11 @@ def lose_disk(net, made):
 
 def test(make, _):
     net = make()
+    net.configure(HOSPITAL, backup_folder=json.dumps(str(net.root / "own-backups")))
     net.start()
     older = pay_claims(net)
     check_all_whole(net)
+    back_up_by_request(net)
 
     code = net.root / "code.txt"
     code.write_text(net.cli("bureau-officer", "consent", "authorize", "--person", PERSONS[0], "--grantee", net.institution("insurer-b"),

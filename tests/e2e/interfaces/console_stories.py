@@ -134,6 +134,8 @@ def test(make, options):
     made = {part: make(options=["--console-demo"], protocol_version=version) for part, version in versions.items()}
     for part in made.keys() & {"0/1/v3", "0/1/v4"}:
         give_clock(made[part])
+    for net in made.values():
+        net.configure("hospital-a", backup_folder=f'"{net.root}/backups"')
     if newest := made.get("0/1/v4"):
         newest.configure("bureau", lab_folder=f'"{newest.root}"')
     with concurrent.futures.ThreadPoolExecutor() as pool:

@@ -10,6 +10,7 @@
 #include "cli/runtime/output.h"
 #include "formats/input/table.h"
 #include "node/claims/desk/claims_api.h"
+#include "node/claims/desk/details_api.h"
 
 namespace baolian::cli {
 namespace {
@@ -25,6 +26,7 @@ struct ClaimListOptions {
   std::string due_by;
   std::size_t limit = 0;  ///< only the newest so many; 0: all
   bool with_amounts = false;
+  bool with_details = false;
 };
 
 Result<v1::ListClaims::In> claim_filter(const Context& context, const ClaimListOptions& options) {
@@ -48,6 +50,44 @@ Result<v1::ListClaims::In> claim_filter(const Context& context, const ClaimListO
   return out;
 }
 
+Result<void> add_listed_details(ApiClient& client, json& claims) {
+  using Show = v1::ShowClaimDetails;
+  for (std::size_t first = 0; first < claims.size(); first += Show::kClaimsMax) {
+    Show::In in;
+    for (std::size_t i = first; i < std::min(claims.size(), first + Show::kClaimsMax); ++i) {
+      const auto id = ClaimId::from_hex_text(text_at(claims[i], "claim"));
+      in.claims.push_back(id ? *id : ClaimId());
+    }
+    TRY(json answer, client.call<Show>(in));
+    for (std::size_t i = 0; i < in.claims.size(); ++i) {
+      answer["claims"][i]["currency"] = answer["currency"];
+      claims[first + i]["details"] = answer["claims"][i];
+    }
+  }
+  return ok();
+}
+
+void print_listed_claims(const json& answer) {
+  const json& claims = answer["claims"];
+  if (claims.empty() || !claims.front().contains("details")) return print_claims(answer);
+  input::Table table({{"claim"},
+                      {"state"},
+                      {"reported by"},
+                      {"name"},
+                      {"person"},
+                      {"outcome"},
+                      {"payout", input::Align::right},
+                      {"reasons"}});
+  for (const json& claim : claims) {
+    const json& one = claim["details"];
+    table.add_row(
+        {text_at(claim, "claim"), text_at(claim, "state"), text_at(claim, "reporter_name"),
+         text_at(one, "patient_name"), text_at(one, "person"), text_at(one, "outcome"),
+         money_at(one, "payable_fen", exact_text_at(one, "currency")), listed(one["reasons"])});
+  }
+  fmt::print("{}Claims: {}\n", table.text(), claims.size());
+}
+
 Result<json> list_claims(Context& context, const ClaimListOptions& options) {
   const std::size_t limit = options.limit;
   TRY(const v1::ListClaims::In in, claim_filter(context, options));
@@ -57,6 +97,7 @@ Result<json> list_claims(Context& context, const ClaimListOptions& options) {
   std::stable_sort(out["claims"].begin(), out["claims"].end(), [](const json& a, const json& b) {
     return number_at(a, "filed_ms") < number_at(b, "filed_ms");
   });
+  if (options.with_details) TRY(add_listed_details(client, out["claims"]));
   return out;
 }
 
@@ -166,7 +207,7 @@ void add_claim_commands(CLI::App& app, Context& context) {
       "The access to each decided claim is then recorded in your name.\n\nExamples:\n"
       "  baolian claim list --state opened --limit 20\n"
       "  baolian claim list --from 2026-03-01 --to 2026-03-31 --amounts");
-  auto* filter = add_action<ClaimListOptions>(*list, context, list_claims, print_claims);
+  auto* filter = add_action<ClaimListOptions>(*list, context, list_claims, print_listed_claims);
   list->add_option("--state", filter->state, "only claims in this state");
   list->add_option("--hospital", filter->hospital, "name or id of the hospital that reported");
   list->add_option("--insurer", filter->insurer, "name or id of the insurer");
@@ -174,6 +215,8 @@ void add_claim_commands(CLI::App& app, Context& context) {
   list->add_option("--to", filter->to, "last day, included");
   list->add_option("--due-by", filter->due_by, "only claims with a deadline up to this day");
   list->add_flag("--amounts", filter->with_amounts, "with payouts; recorded");
+  list->add_flag("--details", filter->with_details, "with person, outcome and reasons; recorded")
+      ->excludes("--amounts");
   list->add_option("--limit", filter->limit, "only the newest so many")->check(CLI::Range(1, 1000));
 
   auto id = std::make_shared<std::string>();

@@ -15,6 +15,9 @@ story('an administrator sees that a backup is missing, and then that it was made
   await check(page, 'node');
   const report = JSON.parse(readFileSync(await saveBy(page, 'Save a report for support'), 'utf8'));
   assert.deepEqual([report.backups.length, report.status.peers.length], [1, 4]);
+  await page.getByRole('button', { name: 'Back up now' }).click();
+  await see(page, 'The backup is complete');
+  await page.getByText('Not checked').nth(1).waitFor();
 
   const contradictions = [{ validator: 2, key: 'ab'.repeat(32), first: { signature: '01' }, second: { signature: '02' } }];
   await page.route('**/v1/contradictions', (route) => route.fulfill({ json: { contradictions } }));

@@ -67,6 +67,9 @@ async function paperAndRefusedItem(page: Page, claim: string) {
     .setInputFiles({ name: 'a.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF 说明') });
   await reaches(claim, 'in_review');
   await menu(page, 'To do');
+  await page.getByRole('link', { name: new RegExp(`Tianyi Yongning.*${claim.slice(0, 8)}`) }).waitFor();
+  await button(page, 'Show details').click();
+  await page.getByRole('link', { name: new RegExp(`\\*\\w{4} · \\w.*${claim.slice(0, 8)}`) }).waitFor();
   await openCase(page, claim, 'The document has arrived');
   assert.equal(await saved(page, 'Read document 1'), '%PDF 说明');
   await see(page, 'Of which class is item 1?');
@@ -108,6 +111,18 @@ async function postLetters(page: Page, claim: string, person: string) {
       .count(),
     0,
   );
+}
+
+async function exportClaims(page: Page, claim: string, person: string) {
+  await menu(page, 'All claims');
+  await see(page, /^\d+ claims? at /);
+  const plain = await saved(page, 'Export all');
+  assert.match(plain, new RegExp(`${claim},Closed,.*,Tianyi Yongning,`));
+  assert.doesNotMatch(plain, /10800\.00/);
+  await button(page, 'Show details').click();
+  await page.getByRole('row', { name: new RegExp(`${claim.slice(0, 8)}.*${person.slice(-4)} Paid.*10,800.00`) }).waitFor();
+  await see(page, 'Access recorded');
+  assert.match(await saved(page, 'Export with details'), new RegExp(`${claim},.*\\*${person.slice(-4)},Paid,10800.00`));
 }
 
 async function closeMonth(page: Page, claim: string) {
@@ -186,6 +201,7 @@ oldStory("a claims officer's month takes no command", async () => {
   await see(page, 'The bill gives the same payout');
   await postLetters(page, claim, person);
   await closeMonth(page, claim);
+  await exportClaims(page, claim, person);
 
   await net.cli('bureau-officer', 'claim', 'request-review', claim, '--reference', '复核申请-0007');
   await reaches(claim, 'in_review');

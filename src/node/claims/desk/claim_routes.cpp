@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
+#include <set>
 
 #include "contracts/claims/claims.h"
 #include "contracts/operations.h"
@@ -12,6 +13,7 @@
 #include "node/claims/decisions/public_contents.h"
 #include "node/claims/decisions/recompute.h"
 #include "node/claims/desk/claims_api.h"
+#include "node/claims/desk/details_api.h"
 #include "node/claims/payments/decision_json.h"
 #include "node/claims/payments/payment_outbox.h"
 #include "node/claims/risk/flag_sentences.h"
@@ -19,7 +21,10 @@
 #include "node/persons/attestation/allowed_writes.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/consents/write_request.h"
+#include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/letter_figures.h"
+#include "node/persons/correspondence/notice_channel.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
@@ -168,6 +173,27 @@ std::vector<ClaimPhase> phases_to_read(const ClaimFilter& filter) {
   return {filter.phase};
 }
 
+/// Reads a claim only where no index has the whole filter.
+Result<std::uint64_t> count_listed(const Services& services, const ClaimFilter& filter) {
+  std::uint64_t out = 0;
+  if (filter.filed_to <= filter.filed_from) return out;
+  const bool is_indexed =
+      !filter.due_before && filter.insurer.is_zero() && filter.reporter != services.self;
+  ClaimFilter part = filter;
+  part.is_newest_first = true;
+  --part.filed_to.value;  // find_listed() includes this time
+  for (const ClaimPhase phase : phases_to_read(filter)) {
+    part.phase = phase;
+    TRY(find_listed(services, part, ClaimId(), [&](const ClaimId& id) {
+      std::optional<contracts::ClaimState> claim;
+      if (!is_indexed) claim = contracts::find_claim(services.state(), id);
+      if (is_indexed || (claim && filter.takes(*claim))) ++out;
+      return false;
+    }));
+  }
+  return out;
+}
+
 /// The number of the claim's last payable decision; 0: it has none.
 std::uint16_t last_payable(const ledger::StateReader& state, const ClaimId& id,
                            const contracts::ClaimState& claim) {
@@ -223,6 +249,10 @@ Result<v1::ListClaims::Out> list_claims(const ApiCall& call, const v1::ListClaim
   TRY(ClaimFilter filter, read_claim_filter(in));
   const ClaimId after = in.after.value_or(ClaimId());
   TRY(call.node.index.wait());
+  v1::ListClaims::Out out;
+  if (in.count) {
+    TRY(out.total, count_listed(call.services, filter));
+  }
   std::map<std::pair<TimeMs, ClaimId>, contracts::ClaimState> found;
   for (const ClaimPhase phase : phases_to_read(filter)) {
     filter.phase = phase;
@@ -237,7 +267,6 @@ Result<v1::ListClaims::Out> list_claims(const ApiCall& call, const v1::ListClaim
       return found.size() >= full;
     }));
   }
-  v1::ListClaims::Out out;
   for (const auto& [place, claim] : found) {
     if (out.claims.size() == limit) break;
     out.claims.push_back(claim_answer(call.services.state(), place.second, claim));
@@ -245,6 +274,97 @@ Result<v1::ListClaims::Out> list_claims(const ApiCall& call, const v1::ListClaim
   }
   std::ranges::sort(out.claims, {}, &v1::Claim::filed_ms);
   if (in.amounts) TRY(add_listed_payouts(call, out));
+  return out;
+}
+
+/// Empty if this node lacks the decision.
+std::set<contracts::ReasonCode> last_reasons(const Services& services, const ClaimId& id,
+                                             const contracts::ClaimState& claim) {
+  std::set<contracts::ReasonCode> out;
+  const auto posted = decisions_of(services.chain, id);
+  if (!posted || posted->empty()) return out;
+  const contracts::ClaimsDecide& last = posted->back().content;
+  if (last.payload_version != claim.payload.version) return out;
+  const auto kept = find_posted(services.store, last);
+  if (!kept) return out;
+  if (const auto decision = decode<contracts::Decision>(kept->file.decision)) {
+    for (const auto& reason : decision->reasons) out.insert(reason.code);
+  }
+  return out;
+}
+
+bool declines_bill(contracts::ReasonCode code) {
+  using enum contracts::ReasonCode;
+  return code == outside_cover || code == in_waiting_period || code == dates_reversed ||
+         code == declined_by_person || code == kind_not_covered;
+}
+
+/// What the chain alone says.
+const char* public_outcome(const contracts::ClaimState& claim) {
+  if (claim.phase < ClaimPhase::decided) return "open";
+  const bool is_ended = claim.phase == ClaimPhase::withdrawn || claim.phase == ClaimPhase::void_;
+  return is_ended ? "ended" : "not_shown";
+}
+
+/// Requires: the access to this version of the claim's bill is recorded.
+void add_claim_details(const Services& services, const contracts::ClaimState& claim,
+                       v1::ClaimDetails& out) {
+  std::set<contracts::ReasonCode> reasons = last_reasons(services, out.claim, claim);
+  // Until a corrected bill is accepted, the number may be that of the person before.
+  const auto person = ClaimantIndex(services.store).find(out.claim);
+  if (person && claim.phase > ClaimPhase::opened &&
+      !reasons.contains(contracts::ReasonCode::report_differs) &&
+      !contracts::is_erased(services.state(), claim.payload.record)) {
+    out.person = masked_recipient(*person);
+    out.patient_name = name_on_bill(services, claim.payload, *person);
+  }
+  const std::uint16_t number = last_payable(services.state(), out.claim, claim);
+  if (number > 0) out.payable_fen = payable_up_to(services, out.claim, number);
+  const auto amounts = services.openings.amounts(services.state(), out.claim, number);
+  const bool pays = out.payable_fen.value_or(0) > 0;
+  // A review that confirms a payout declines only to pay more.
+  if (pays) reasons.erase(contracts::ReasonCode::declined_by_person);
+  for (const contracts::ReasonCode code : reasons) out.reasons.emplace_back(enum_name(code));
+  if (claim.phase < ClaimPhase::decided || !amounts || !out.payable_fen) return;
+  if (amounts->kept > 0) {
+    out.outcome = "overpaid";
+  } else if (pays) {
+    out.outcome = claim.unpaid > 0 ? "payable" : "paid";
+  } else if (amounts->granted.value_or(0) > 0) {
+    out.outcome = "set_off";
+  } else {
+    out.outcome = std::ranges::any_of(reasons, declines_bill) ? "declined" : "no_payout";
+  }
+}
+
+Result<v1::ShowClaimDetails::Out> show_claim_details(const ApiCall& call,
+                                                     const v1::ShowClaimDetails::In& in) {
+  const Services& services = call.services;
+  if (in.claims.size() > v1::ShowClaimDetails::kClaimsMax) {
+    return api::bad_body("'claims' may have 200 entries at most");
+  }
+  v1::ShowClaimDetails::Out out{.currency = services.genesis.currency};
+  std::map<ClaimId, contracts::ClaimState> readable;
+  std::vector<ClaimId> ids;
+  for (const ClaimId& id : in.claims) {
+    TRY(const contracts::ClaimState claim, visible_claim(services, id));
+    out.claims.push_back({.claim = id, .outcome = public_outcome(claim)});
+    // A list must not fill the member's log with denials that are certain.
+    const bool has_details =
+        claim.insurer() == services.self && claim.next_decision > 1 &&
+        services.records.contains(claim.payload) &&
+        (out.claims.back().outcome != "ended" || last_payable(services.state(), id, claim) > 0);
+    if (has_details && readable.emplace(id, claim).second) ids.push_back(id);
+  }
+  if (ids.empty()) return out;
+  TRY(const ClaimView view,
+      services.access.view_claims(call.member, ids, "details of listed claims"));
+  out.access_height = view.height;
+  for (v1::ClaimDetails& row : out.claims) {
+    const auto found = readable.find(row.claim);
+    if (found != readable.end() && view.shows(row.claim))
+      add_claim_details(services, found->second, row);
+  }
   return out;
 }
 
@@ -459,6 +579,7 @@ Result<v1::RecomputePayout::Out> recompute_payout(const ApiCall& call, const v1:
 std::vector<ApiRoute> claim_routes() {
   return {
       v1::route<v1::ListClaims>(list_claims),
+      v1::route<v1::ShowClaimDetails>(show_claim_details),
       v1::route<v1::ShowClaim>(show_claim),
       v1::route<v1::ShowTimeline>(claim_timeline),
       v1::route<v1::ExplainClaim>(explain_claim),

@@ -95,6 +95,7 @@ struct ListClaims {
     std::optional<std::uint64_t> filed_to_ms = {};
     std::optional<std::uint64_t> due_before_ms = {};
     bool amounts = false;
+    bool count = false;
 
     FIELDS(In){
         INPUT(state, "only claims in this state"),
@@ -107,16 +108,19 @@ struct ListClaims {
         INPUT(filed_to_ms, "filed before this time"),
         INPUT(due_before_ms, "with a deadline before this time"),
         INPUT(amounts, "adds the payouts, and records the access; for insurers"),
+        INPUT(count, "adds `total`"),
     };
   };
   struct Out {
     std::vector<Claim> claims = {};
     std::optional<ClaimId> next = {};
     std::optional<std::string> currency = {};
+    std::optional<std::uint64_t> total = {};
     std::optional<Height> access_height = {};
 
     FIELDS(Out){
         FIELD(claims, kAnyLength, "of this page, the oldest first"),
+        OMITTED_FIELD(total, "the claims of all pages; with `count`"),
         FIELD(next, "`after` of the next page; null at the end"),
         OMITTED_FIELD(currency, "ISO 4217; with `amounts`"),
         OMITTED_FIELD(access_height, "the block that records the access"),

@@ -190,7 +190,11 @@ class BackupRun {
     info_.program = version_text();
     if (is_utf8(data.string())) info_.data_directory = fs::absolute(data, error).string();
     info_.started_ms = wall_clock().value;
-    if (const auto newest = stored_block_time(data_)) info_.block_time_ms = newest->value;
+    if (options_.inside != nullptr) {
+      info_.block_time_ms = options_.inside->block_time.value;
+    } else if (const auto newest = stored_block_time(data_)) {
+      info_.block_time_ms = newest->value;
+    }
     const ledger::Members members = ledger::first_members(genesis);
     for (const PublicKey& validator : members.epoch().validators) {
       const auto home = members.home_of(validator);
@@ -486,6 +490,10 @@ class BackupRun {
 
   /// Files of the local store belong together, and only the process that writes it knows which.
   Result<void> copy_local() {
+    if (const BackupFromInside* inside = options_.inside) {
+      TRY(inside->store.copy_to(inside->copy_folder));
+      return copy_folder(inside->copy_folder, "local");
+    }
     const std::string local = data_ + "/local";
     if (!writer_of(local)) {
       TRY(copy_folder(local, "local"));
@@ -522,6 +530,8 @@ class BackupRun {
 
   /// Copies or links a file. Skips it if this backup has the same version already.
   Result<void> take(const std::string& from, const std::string& below, bool is_needed = false) {
+    if (options_.inside != nullptr && options_.inside->stopping)
+      return fail(Errc::busy, "the node is stopping");
     const std::string name = fs::path(below).filename().string();
     if (name.find(".new") != std::string::npos) return ok();  // being written (core/file.h)
     if (below.find_first_of("\n\r\\") != std::string::npos) {

@@ -15,6 +15,7 @@
 /// is complete by itself. Files that did not change since an earlier one are hard links to it.
 #pragma once
 
+#include <atomic>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -25,6 +26,7 @@
 #include "core/ids.h"
 #include "core/result.h"
 #include "crypto/hash.h"
+#include "ledger/storage/row_store.h"
 #include "node/runtime/base/config.h"
 
 namespace baolian::node {
@@ -32,6 +34,14 @@ namespace baolian::node {
 /// Certificate and key of public_api_listen in a backup.
 inline constexpr std::string_view kPublicCertificate = "config/public-api.pem";
 inline constexpr std::string_view kPublicKey = "config/public-api.key";
+
+/// A node that backs itself up must not open its stores again: closing a lock file ends its lock.
+struct BackupFromInside {
+  const ledger::RowStore& store;
+  std::string copy_folder;  ///< for the store; it must not exist, and the caller removes it
+  TimeMs block_time;
+  const std::atomic<bool>& stopping;
+};
 
 struct BackupOptions {
   Config config;
@@ -41,6 +51,7 @@ struct BackupOptions {
   bool has_archive = true;      ///< also copy archived blocks, which other nodes have, too
   bool reuses_earlier = true;   ///< link unchanged files to the newest earlier backup
   std::uint32_t keep_days = 0;  ///< then remove older backups of this node; 0: keep all
+  const BackupFromInside* inside = nullptr;
 };
 
 struct BackupSummary {

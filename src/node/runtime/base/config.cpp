@@ -291,6 +291,7 @@ std::map<std::string, Setter, std::less<>> setters_of(Config& config,
       {"access_keep_days", number(config.access_keep_days, 40, 36'500)},
       {"keep_claim_days", number(config.keep_claim_days, 0, 36'500)},
       {"keep_own_days", number(config.keep_own_days, 0, 36'500)},
+      {"backup_folder", path(config.backup_folder, directory)},
       {"lab_folder", path(config.lab_folder, directory)},
       {"lab_budget", hundredths(config.lab_budget_hundredths, 1000)},
       {"region_office", true_or_false(config.region_office)},
@@ -388,7 +389,9 @@ Result<Config> load_config(const std::string& path) {
   if (got != size) return unreadable("it is no file, or it has just changed");
   const auto absolute = std::filesystem::absolute(path, error);
   if (error) return unreadable(error.message());
-  return parse_config(input, absolute.parent_path().string());
+  TRY(Config config, parse_config(input, absolute.parent_path().string()));
+  config.file = absolute.string();
+  return config;
 }
 
 }  // namespace baolian::node

@@ -61,6 +61,8 @@ struct Config {
   std::uint64_t access_keep_days = 1096;
   std::uint64_t keep_claim_days = 3'653;
   std::uint64_t keep_own_days = 10'958;
+  std::string backup_folder;
+  std::string file;  ///< from which load_config() read this
   std::string lab_folder;
   std::uint32_t lab_budget_hundredths = 1'000;
   bool region_office = false;

@@ -15,6 +15,7 @@ import {
 } from '../../core';
 import { ranked } from '../../core/order';
 import { FirstRows, Head, Height, Loaded, Notice, Panel, Table } from '../../ui';
+import { BackupNow } from './backup';
 import { said, useRefresh } from './parts';
 import { subjectWords, words } from './words';
 
@@ -140,6 +141,7 @@ export function NodeState() {
               <div class="stack">
                 <Peers peers={status.peers} />
                 <Panel title={words.backups}>
+                  <BackupNow onMade={backups.reload} />
                   <Table
                     rows={backups}
                     rowKey={(row) => row.time_ms}

@@ -1,8 +1,13 @@
-import { api, DAY_MS, link, type PageProps, startOfDay, useLoad, usePages, useReloadOn } from '../../core';
-import { claimStateWords, common, Panel, Select, TextField } from '../../ui';
+import { api, DAY_MS, link, now, type PageProps, startOfDay, timeOfDay, useLoad, usePages, useReloadOn } from '../../core';
+import { claimStateWords, common, ErrorNote, Panel, Select, TextField } from '../../ui';
+import { ClaimExport } from './claim_export';
 import { ClaimTable, FoundClaims, ListPage, useFilters } from './claim_list';
 import { ClaimPage } from './claim_page';
+import { detailWords } from './detail_words';
 import { listWords } from './list_words';
+
+/** Counting more claims after each event would keep the node busy. */
+const RECOUNTED_MAX = 10_000;
 
 /** While a year is typed, a date field passes through years such as 0020. */
 const timeOf = (civilDay: string, laterMs = 0) => (startOfDay(civilDay) > 0 ? startOfDay(civilDay) + laterMs : undefined);
@@ -11,10 +16,16 @@ function ClaimList() {
   const { filter, field, note } = useFilters('claims', { state: '', reporter: '', from: '', to: '', due: '' });
   const members = useLoad(() => api.get('/v1/audit/members', { query: { limit: 1 } }), []);
   const hospitals = (members.data?.institutions ?? []).filter((one) => one.kinds.includes('hospital'));
+  const { from, to, due, ...named } = filter;
+  const times = { filed_from_ms: timeOf(from), filed_to_ms: timeOf(to, DAY_MS), due_before_ms: timeOf(due, DAY_MS) };
+  const query = { newest: 1 as const, state: named.state, reporter: named.reporter, ...times };
+  const counted = useLoad(async () => {
+    const { total = 0 } = await api.get('/v1/claims', { query: { ...query, count: 1, limit: 1 } });
+    return { total, ms: now() };
+  }, Object.values(filter));
+  useReloadOn(['claim.'], () => (counted.data?.total ?? 0) <= RECOUNTED_MAX && counted.reload());
   const claims = usePages(async (page) => {
-    const { state, reporter, from, to, due } = filter;
-    const times = { filed_from_ms: timeOf(from), filed_to_ms: timeOf(to, DAY_MS), due_before_ms: timeOf(due, DAY_MS) };
-    const answer = await api.get('/v1/claims', { query: { newest: 1, state, reporter, ...times, ...page } });
+    const answer = await api.get('/v1/claims', { query: { ...query, ...page } });
     return { rows: answer.claims.reverse(), next: answer.next };
   }, Object.values(filter));
   useReloadOn(['claim.'], claims.reload);
@@ -33,6 +44,11 @@ function ClaimList() {
         <TextField type="date" label={listWords.dueBy} {...field('due')} />
       </div>
       {note}
+      <div class="row">
+        <b class="grow">{counted.data && detailWords.total(counted.data.total, timeOfDay(counted.data.ms))}</b>
+        <ClaimExport key={JSON.stringify(query)} query={query} />
+      </div>
+      {!claims.error && <ErrorNote error={counted.error} retry={counted.reload} />}
       <Panel>
         <ClaimTable claims={claims} empty={listWords.noClaims} />
       </Panel>

@@ -3,7 +3,9 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import {
+  amount,
   api,
+  currency,
   daysUntil,
   dayTime,
   go,
@@ -17,7 +19,9 @@ import {
   wordFor,
 } from '../../core';
 import { type Column, claimStateWords, Head, Id, Notice, Panel, SearchField, Table } from '../../ui';
-import { allProducts, nameOf } from '../products/data';
+import { allProducts, nameOf, type Product } from '../products/data';
+import { detailWords, outcomeWords } from './detail_words';
+import { type Details, personOf, reasonsOf, useDetails } from './details';
 import { listWords } from './list_words';
 import type { Claim } from './model';
 
@@ -45,14 +49,40 @@ const STATE_TONES: Record<string, string> = {
   paid: 'accent',
 };
 
+const OUTCOME_TONES: Record<string, string> = { paid: 'ok', payable: 'accent', declined: 'bad', overpaid: 'warn' };
+
+export function productOf(row: Claim, products: Product[] = []) {
+  const name = products.find((one) => one.product === row.product)?.versions[0]?.name;
+  return name ? nameOf(name) : undefined;
+}
+
+function detailColumns(of: (row: Claim) => Details | undefined): Column<Claim>[] {
+  const cell = (show: (one: Details) => ComponentChildren) => (row: Claim) => {
+    const one = of(row);
+    return one && show(one);
+  };
+  const outcome = (one: Details) => (
+    <>
+      <span class={`chip ${OUTCOME_TONES[one.outcome] ?? ''}`}>{wordFor(outcomeWords, one.outcome)}</span>
+      <p class="soft small">{reasonsOf(one)}</p>
+    </>
+  );
+  return [
+    { title: detailWords.person, cell: cell(personOf) },
+    { title: detailWords.outcome, cell: cell(outcome) },
+    {
+      title: listWords.amountIn(currency()),
+      class: 'num strong',
+      cell: cell(({ payable_fen: fen }) => (fen === undefined ? '–' : amount(fen))),
+    },
+  ];
+}
+
 type Action = (claim: Claim) => ComponentChildren;
 
 export function ClaimTable({ claims, empty, action }: { claims: Pages<Claim>; empty: string; action?: Action }) {
   const products = useLoad(allProducts, []);
-  const productOf = (row: Claim) => {
-    const name = products.data?.find((one) => one.product === row.product)?.versions[0]?.name;
-    return name ? nameOf(name) : <Id of={row.product} />;
-  };
+  const details = useDetails(claims.data);
   const columns: Column<Claim>[] = [
     { title: listWords.claim, cell: (row) => <Id of={row.claim} /> },
     {
@@ -60,13 +90,20 @@ export function ClaimTable({ claims, empty, action }: { claims: Pages<Claim>; em
       cell: (row) => <span class={`chip ${STATE_TONES[row.state] ?? ''}`}>{wordFor(claimStateWords, row.state)}</span>,
     },
     { title: listWords.hospital, cell: (row) => row.reporter_name },
-    { title: listWords.product, cell: productOf },
-    { title: listWords.policy, cell: (row) => <Id of={row.policy} /> },
+    { title: listWords.product, cell: (row) => productOf(row, products.data) ?? <Id of={row.product} /> },
+    ...(details.areShown
+      ? detailColumns(details.of)
+      : [{ title: listWords.policy, cell: (row: Claim) => <Id of={row.policy} /> }]),
     { title: listWords.filed, cell: (row) => dayTime(row.filed_ms) },
     { title: listWords.deadline, cell: (row) => row.due !== 'none' && <Deadline ms={row.due_ms} /> },
   ];
   if (action) columns.push({ title: '', class: 'num', cell: action });
-  return <Table rows={claims} rowKey={(row) => row.claim} empty={empty} onOpen={openClaim} columns={columns} />;
+  return (
+    <>
+      {details.bar}
+      <Table rows={claims} rowKey={(row) => row.claim} empty={empty} onOpen={openClaim} columns={columns} />
+    </>
+  );
 }
 
 /** The rows of the claims that a search finds. A reload asks only for the rows again, because a search is recorded. */

@@ -4,6 +4,7 @@ import {
   countsChanged,
   DAY_MS,
   type GetAnswer,
+  inLanguage,
   link,
   now,
   type PageProps,
@@ -15,6 +16,7 @@ import {
 import { claimStateWords, Empty, Id, LinkList, SearchField } from '../../ui';
 import { Deadline, useFound } from './claim_list';
 import { ClaimPage } from './claim_page';
+import { type Details, personOf, reasonsOf, useDetails } from './details';
 import { listWords, workWords } from './list_words';
 import { PayoutCase } from './payout_cases';
 
@@ -24,15 +26,17 @@ const RELOAD_MS = 20_000;
 const STALLED_MS = { filed: 60_000, opened: 3 * DAY_MS };
 
 type Case = GetAnswer<'/v1/cases'>['cases'][number];
-type Row = Pick<Case, 'claim' | 'reporter_name' | 'due_ms'> & { stay?: string };
+type Row = Pick<Case, 'claim' | 'reporter_name' | 'due_ms'> & Partial<Pick<Case, 'stay' | 'product_name' | 'product_name_en'>>;
 
 /** A stay of this institution under its own policy has no claim. */
 const idOf = (row: Row) => row.claim || (row.stay ?? '');
 
-function QueueRow({ title, row, needsTwo }: { title: string; row: Row; needsTwo?: boolean }) {
+function QueueRow({ title, row, needsTwo, details }: { title: string; row: Row; needsTwo?: boolean; details?: Details }) {
   return (
     <>
       <b>{title}</b>
+      {details && <span class="small">{[personOf(details), reasonsOf(details)].filter(Boolean).join(' · ')}</span>}
+      {row.product_name && <span class="soft small">{inLanguage([row.product_name, row.product_name_en ?? ''])}</span>}
       <span class="soft small">
         {row.reporter_name} · <Id of={idOf(row)} />
       </span>
@@ -77,6 +81,7 @@ export function ToDo({ route }: PageProps) {
     setChecked(answer.payouts_checked);
     return { rows: answer.cases, next: answer.next };
   }, []);
+  const details = useDetails(cases.data);
   useReloadOn(['claim.needs', 'claim.decided', 'claim.withdrawn', 'claim.void', 'stay.corrected'], cases.reload);
   useEffect(() => countsChanged.subscribe(cases.reload), []);
   useEffect(() => {
@@ -100,6 +105,7 @@ export function ToDo({ route }: PageProps) {
             </span>
             <SearchField label={listWords.searchShort} value={text} onSearch={setText} />
           </header>
+          {!text && details.bar}
           {text ? (
             <LinkList key="found" rows={found} rowKey={(row) => row.claim} empty={listWords.nothingFound} {...links}>
               {(row) => <QueueRow title={wordFor(claimStateWords, row.state)} row={row} />}
@@ -111,7 +117,14 @@ export function ToDo({ route }: PageProps) {
               empty={isChecked ? listWords.noCases : listWords.stillChecking}
               {...links}
             >
-              {(row) => <QueueRow title={wordFor(workWords, row.work)} row={row} needsTwo={row.case === 'review_requested'} />}
+              {(row) => (
+                <QueueRow
+                  title={wordFor(workWords, row.work)}
+                  row={row}
+                  details={details.of(row)}
+                  needsTwo={row.case === 'review_requested'}
+                />
+              )}
             </LinkList>
           )}
           {!text && <Stalled state="filed" title={listWords.billMissing} {...links} />}

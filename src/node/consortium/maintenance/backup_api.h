@@ -1,0 +1,52 @@
+/// The requests by which an administrator has the node make a backup.
+#pragma once
+
+#include <string>
+
+#include "node/runtime/api/typed_route.h"
+
+namespace baolian::node::v1 {
+
+struct BackupState {
+  std::string folder = {};
+  bool running = false;
+  std::string made = {};
+  std::string failure_code = {};
+  std::string failure = {};
+
+  FIELDS(BackupState){
+      FIELD(folder, kAnyLength, "the option backup_folder; empty if it is not set"),
+      FIELD(running, "a backup is being written"),
+      FIELD(made, kAnyLength, "its path, if the last run since the node's start succeeded"),
+      FIELD(failure_code, kAnyLength, "the error code, if that run failed"),
+      FIELD(failure, kAnyLength, "the message of that error"),
+  };
+};
+
+struct ShowBackupRun {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/backups/run",
+      .summary = "The state of the backup that was started last.",
+      .roles = {Role::system_admin, Role::security_admin, Role::audit_admin},
+      .retry = Retry::runs_again};
+  struct In {
+    FIELDS(In){};
+  };
+  using Out = BackupState;
+};
+
+struct StartBackup {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/backups/run",
+      .summary = "Starts a backup to the node's backup_folder, unless one runs.",
+      .roles = {Role::system_admin, Role::security_admin},
+      .retry = Retry::kept_answer};
+  struct In {
+    FIELDS(In){};
+  };
+  using Out = BackupState;
+};
+
+}  // namespace baolian::node::v1

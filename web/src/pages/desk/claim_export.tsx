@@ -1,0 +1,76 @@
+// All pages of a list of claims as one CSV file.
+
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { api, csvText, currency, dayTime, download, type GetQuery, plainAmount, today, useWrite, wordFor } from '../../core';
+import { claimStateWords, WriteButton, WriteState } from '../../ui';
+import { allProducts, type Product } from '../products/data';
+import { productOf } from './claim_list';
+import { detailWords, outcomeWords } from './detail_words';
+import { DETAILS_MAX, type Details, maySeeDetails, personOf, readDetails, reasonsOf } from './details';
+import { listWords } from './list_words';
+import { allRows, type Claim } from './model';
+
+const heading = (hasDetails: boolean) => [
+  ...(['claim', 'state', 'hospital', 'product', 'policy', 'filed', 'deadline'] as const).map((name) => listWords[name]),
+  ...(hasDetails ? [detailWords.person, detailWords.outcome, listWords.amountIn(currency()), listWords.reason] : []),
+];
+
+const cellsOf = (row: Claim, products: Product[], one?: Details) => [
+  row.claim,
+  wordFor(claimStateWords, row.state),
+  row.reporter_name,
+  productOf(row, products) ?? row.product,
+  row.policy,
+  dayTime(row.filed_ms),
+  row.due !== 'none' && row.due_ms ? dayTime(row.due_ms) : '',
+  ...(one
+    ? [
+        personOf(one),
+        wordFor(outcomeWords, one.outcome),
+        one.payable_fen === undefined ? '' : plainAmount(one.payable_fen),
+        reasonsOf(one),
+      ]
+    : []),
+];
+
+export function ClaimExport({ query }: { query: NonNullable<GetQuery<'/v1/claims'>> }) {
+  const write = useWrite();
+  const [read, setRead] = useState(0);
+  // Leaving the page ends the accesses, and gives no file.
+  const isGone = useRef(false);
+  useEffect(
+    () => () => {
+      isGone.current = true;
+    },
+    [],
+  );
+  const save = (hasDetails: boolean) =>
+    write.run(async () => {
+      setRead(0);
+      const products = await allProducts();
+      const lines = await allRows<string[]>(async (after) => {
+        const { claims, next } = await api.get('/v1/claims', {
+          query: { ...query, after, limit: hasDetails ? DETAILS_MAX : 1000 },
+        });
+        if (isGone.current) return [[]];
+        const details = hasDetails && claims.length ? (await readDetails(claims)).claims : [];
+        setRead((before) => before + claims.length);
+        return [claims.map((row, at) => cellsOf(row, products, details[at])).reverse(), next];
+      });
+      if (!isGone.current) download(`claims-${today()}.csv`, csvText([heading(hasDetails), ...lines]), 'text/csv');
+    });
+  return (
+    <>
+      {write.busy && <span class="soft small">{detailWords.read(read)}</span>}
+      <WriteButton write={write} class="small" onClick={() => save(false)}>
+        {detailWords.save}
+      </WriteButton>
+      {maySeeDetails() && (
+        <WriteButton write={write} class="small" onClick={() => save(true)}>
+          {detailWords.saveDetails}
+        </WriteButton>
+      )}
+      {write.error && <WriteState write={write} />}
+    </>
+  );
+}
