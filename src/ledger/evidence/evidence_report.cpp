@@ -32,12 +32,12 @@ constexpr RoleText kRoleTexts[] = {
     {Role::compliance, "compliance officer", "合规人员"},
     {Role::gateway, "gateway", "网关程序"},
     {Role::auditor, "auditor", "审计人员"},
-    {Role::data_officer, "data officer", "数据专员"},
+    {Role::data_officer, "data officer", "经办人"},
     {Role::lawful_access, "officer for legal orders", "依法调取人员"},
     {Role::agent, "agent program", "代理程序"},
     {Role::attestor, "attestor", "见证人员"},
     {Role::vault, "vault", "病历保管程序"},
-    {Role::escrow_reader, "escrow reader", "托管查阅"},
+    {Role::escrow_reader, "escrow reader", "监管查阅"},
 };
 static_assert(std::size(kRoleTexts) + 1 == enum_names(Role{}).size(), "each role needs its texts");
 

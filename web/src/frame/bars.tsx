@@ -13,7 +13,7 @@ import {
   useStore,
   wordFor,
 } from '../core';
-import { Brand, canWrite, GuideLink, Height, LanguageSwitch, readinessWords, rolesText } from '../ui';
+import { Brand, canWrite, GuideLink, Height, LanguageSwitch, Original, readinessWords, rolesText } from '../ui';
 import { words } from './words';
 
 /** Says what is wrong and what still works. */
@@ -26,11 +26,7 @@ export function HealthBar() {
       <b class="warn">{wordFor(readinessWords, reason)}</b>{' '}
       {!canWrite(reason) && (reason === 'offline' ? words.worksOffline : words.worksNotReady)}{' '}
       {freshMs && words.asOf(dayTime(freshMs))}
-      {message && (
-        <p class="small soft" lang="en">
-          {message}
-        </p>
-      )}
+      <Original text={message} />
     </div>
   );
 }

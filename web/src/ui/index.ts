@@ -4,6 +4,7 @@ export * from './fields';
 export * from './first_rows';
 export * from './layout';
 export * from './list';
+export * from './node_text';
 export * from './print';
 export * from './problem_words';
 export * from './states';

@@ -2,6 +2,9 @@
 
 import { defineWords, language } from '../core/language';
 import type { Problem } from '../core/problem';
+import { CLAIM_REFUSALS } from './chinese/claim_refusals';
+import { OTHER_REFUSALS } from './chinese/other_refusals';
+import { hasEnglishSentence, type Phrase, patternOf, valuesIn } from './chinese/phrases';
 
 const ofConsole: Record<string, string> = defineWords({
   offline: ['无法连接节点。请检查网络后重试。', 'The node cannot be reached. Check the network and try again.'],
@@ -55,9 +58,9 @@ const ofConsole: Record<string, string> = defineWords({
 
 /**
  * Ordinary mistakes, by a part of the node's message; the first match counts. English stands here only where the message
- * speaks of the API or the command line. A unit test looks for each part in the C++ sources.
+ * speaks of the API or the command line.
  */
-export const CAUSES: [part: string, zh: string, en?: string][] = [
+export const CAUSES: Phrase[] = [
   ['your roles on the chain do not allow this', '当前账号的角色不能办理此项业务。请交由有权限的人员办理。'],
   ['nothing was reported: no policy in', '参保地没有保障本次就诊的保单，账单未上报。请核对参保地和证件号码，或改按本地结算。'],
   [
@@ -165,8 +168,8 @@ export const CAUSES: [part: string, zh: string, en?: string][] = [
   ['the person has given a consent', '被保险人已签授权书，不能按此原因撤销。'],
   ['the person has 30 days from the enrolment', '参保未满 30 天，被保险人仍可签授权书。'],
   ['no policyholder pays for this policy', '该保单不是单位或学校缴费，须由被保险人申请终止。'],
-  ['provenance: the source of these values is missing', '产品文件中有数值未注明出处。请在 provenance 中补齐下方所列各项。'],
-  ['provenance: the product has no value', 'provenance 中列出了产品没有的数值。请删除或更正下方所列一项。'],
+  ['provenance: the source of these values is missing', '产品文件中有数值未注明出处。请在 provenance 中补齐所列各项。'],
+  ['provenance: the product has no value', 'provenance 中列出了产品没有的数值。请删除或更正所列一项。'],
 
   ["the list has no person's number", '名单中没有证件号码。请确认是否选错了文件。'],
   ["the line lacks the insured person's number", '此行未填写被保险人的证件号码。'],
@@ -201,9 +204,15 @@ export const CAUSES: [part: string, zh: string, en?: string][] = [
   ['an amount is negative', '总额和支付金额不能为负数，退费请列在费用明细中。'],
 ];
 
+export const ALL_CAUSES = [...CAUSES, ...CLAIM_REFUSALS, ...OTHER_REFUSALS];
+const PATTERNS = ALL_CAUSES.map(([part, zh, en]) => ({ pattern: patternOf(part), zh, en }));
+
 export function causeOf(message: string): string | undefined {
-  const [, zh, en] = CAUSES.find(([part]) => message.includes(part)) ?? [];
-  return language.value === 'zh' ? zh : en;
+  for (const { pattern, zh, en } of PATTERNS) {
+    const found = message.match(pattern)?.[0];
+    if (found) return language.value === 'zh' ? found.replace(pattern, zh) : en;
+  }
+  return undefined;
 }
 
 /** Chinese for the node's codes; the first match counts. One code has many causes, so a sentence says only what holds for all. */
@@ -265,13 +274,32 @@ const OTHER_OF_NODE = '节点未受理此请求，原因见下方。';
 const sentence = (text: string) =>
   text.replace(/^[a-z]+ /, (word) => word.charAt(0).toUpperCase() + word.slice(1)).replace(/[^.?]$/, '$&.');
 
-export function describeProblem({ code, message, whatToDo }: Problem): { text: string; detail: string } {
+type Description = { text: string; detail: string; original?: string };
+
+function describeInChinese({ code, message, whatToDo }: Problem): Description {
+  if (code === 'input') {
+    // The user has switched the language since the page refused the input.
+    const isEnglish = hasEnglishSentence(message) && !/[。，：]/.test(message);
+    return isEnglish ? { text: '输入有误，请核对后重新提交。', detail: '', original: message } : { text: message, detail: '' };
+  }
+  if (ofConsole[code] && !hasEnglishSentence(message)) return { text: ofConsole[code], detail: message };
+  const cause = ofConsole[code] ?? causeOf(message);
+  const text = cause ?? OF_NODE.find(([codes]) => codes.test(code))?.[1] ?? OTHER_OF_NODE;
+  const values = valuesIn(message, text);
+  return {
+    text,
+    detail: values && `涉及：${values}`,
+    original: `${message} (${code}). ${cause ? '' : sentence(whatToDo)}`.trim(),
+  };
+}
+
+export function describeProblem(problem: Problem): Description {
+  if (language.value === 'zh') return describeInChinese(problem);
+  const { code, message, whatToDo } = problem;
   if (code === 'input') return { text: message, detail: '' };
   if (ofConsole[code]) return { text: ofConsole[code], detail: message };
   const cause = causeOf(message);
   // The message can name the line or the item. The advice of its code would contradict the cause.
   if (cause) return { text: cause, detail: `${message} (${code})` };
-  if (language.value === 'en') return { text: sentence(message || code), detail: sentence(whatToDo) };
-  const text = OF_NODE.find(([codes]) => codes.test(code))?.[1] ?? OTHER_OF_NODE;
-  return { text, detail: `${message} (${code}). ${sentence(whatToDo)}`.trim() };
+  return { text: sentence(message || code), detail: sentence(whatToDo) };
 }

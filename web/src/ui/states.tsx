@@ -3,6 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { type Load, type Problem, readiness, useStore, type Write, wordFor } from '../core';
+import { NodeText, Original } from './node_text';
 import { describeProblem } from './problem_words';
 import { common, readinessWords } from './words';
 
@@ -42,13 +43,16 @@ export function Loading() {
 
 export function ErrorNote({ error, retry }: { error?: Problem | null; retry?: () => void }) {
   if (!error) return null;
-  const { text, detail } = describeProblem(error);
+  const { text, detail, original } = describeProblem(error);
   return (
     <Notice tone="bad">
       <div class="row">
         <div class="grow">
-          <p class="strong">{text}</p>
+          <p class="strong">
+            <NodeText of={text} />
+          </p>
           {detail && <p class="small soft">{detail}</p>}
+          <Original text={original} />
         </div>
         {retry && (
           <button type="button" class="button small" onClick={() => retry()}>

@@ -1,7 +1,8 @@
 // What a user says about a table: its sheet, what a column means, and which rows count.
 
-import { defineWords, inLanguage, type Problem, wordFor } from '../core';
+import { defineWords, type Problem, wordFor } from '../core';
 import { TextField } from './fields';
+import { NodeText } from './node_text';
 import { Notice } from './states';
 import { type Choices, doubtsIn, noteInChinese, type Way, wayForAll, withWay } from './table_doubts';
 
@@ -27,7 +28,6 @@ const words = defineWords({
   allHarmless: ['以上均已核对，不影响办理', 'I have checked: none of this matters'],
   heading: (lines: string) => [`以第 ${lines} 行为表头`, `The heading is in line ${lines}`],
   only: (text: string) => [`只读取为“${text}”的行`, `Only rows that say ${text}`],
-  leftOut: (notes: readonly string[]) => [`未读取：${notes.map(noteInChinese).join('；')}。`, `Left out: ${notes.join('; ')}.`],
 });
 
 type Meanings = Readonly<Record<string, string>>;
@@ -70,7 +70,9 @@ export function TableChoices({ value, onChange, onAnswer = onChange, problem, me
             <b>{words.doubts}</b>
             {doubts.map(({ text, remedy, ways }) => (
               <div class="row" key={text}>
-                <span class="grow">{inLanguage([noteInChinese(text), remedy ? `${text}; ${remedy}` : text])}</span>
+                <span class="grow">
+                  <NodeText of={remedy ? `${text}; ${remedy}` : text} zh={noteInChinese(text)} />
+                </span>
                 {ways.map((way) => (
                   <button
                     type="button"
@@ -109,4 +111,8 @@ export function TableChoices({ value, onChange, onAnswer = onChange, problem, me
 }
 
 export const LeftOut = ({ notes }: { notes?: readonly string[] | null }) =>
-  notes?.length ? <p>{words.leftOut(notes)}</p> : null;
+  notes?.length ? (
+    <p>
+      <NodeText of={`Left out: ${notes.join('; ')}.`} zh={`未读取：${notes.map(noteInChinese).join('；')}。`} />
+    </p>
+  ) : null;

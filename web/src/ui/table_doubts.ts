@@ -55,7 +55,7 @@ export const askingAgain = (choices: Choices): Choices => ({
     .join(','),
 });
 
-/** In this order. What a newer node says besides stays English. */
+/** In this order. NodeText deals with what remains English. */
 const CHINESE: [RegExp, string][] = [
   [/^column (.*) has (.*) in line (\d+)( and \d+ more)?$/, 'column $1: line $3$4$2'],
   [/below the title in line (\d+)/, '位于第 $1 行的标题之下，该标题可能改变其含义'],

@@ -302,7 +302,9 @@ export function Report({ name, result, language }: { name: string; result: Judge
         ) : (
           <details class="proof-more">
             <summary>{words.failedCheck[language]}</summary>
-            <p class="mono">{printable(result.detail.slice(0, 300))}</p>
+            <p class="mono" lang="en" translate={false}>
+              {printable(result.detail.slice(0, 300))}
+            </p>
           </details>
         )}
       </article>

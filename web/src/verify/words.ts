@@ -31,7 +31,7 @@ export const words = {
       `${name} cannot be read. Copy it again or unpack it, then choose the JSON files.`,
     ),
   badGenesis: (name: string, why: string) =>
-    both(`${name} 不是有效的创世文件，请重新索取。（${why}）`, `${name} is no valid genesis file; ask for it again. (${why})`),
+    both(`${name} 不是有效的创世文件，请重新索取。`, `${name} is no valid genesis file; ask for it again. (${why})`),
   twoGenesis: both('一次只能使用一个创世文件，请重新选择。', 'Choose only one genesis file.'),
   verified: both('验证通过', 'Verified'),
   notVerified: both('验证未通过', 'Not verified'),
@@ -204,10 +204,10 @@ export const roleWords: Record<string, Texts> = {
   compliance: both('合规人员', 'compliance officer'),
   gateway: both('网关程序', 'gateway'),
   auditor: both('审计人员', 'auditor'),
-  data_officer: both('数据专员', 'data officer'),
+  data_officer: both('经办人', 'data officer'),
   lawful_access: both('依法调取人员', 'officer for legal orders'),
   agent: both('代理程序', 'agent program'),
   attestor: both('见证人员', 'attestor'),
   vault: both('病历保管程序', 'vault'),
-  escrow_reader: both('托管查阅', 'escrow reader'),
+  escrow_reader: both('监管查阅', 'escrow reader'),
 };

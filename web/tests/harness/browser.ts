@@ -2,7 +2,8 @@
 
 import { existsSync } from 'node:fs';
 import { type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import { noteClickListeners } from './in_page';
+import { hasEnglishSentence } from '../../src/ui/chinese/phrases';
+import { noteClickListeners, watchChinese } from './in_page';
 import { net, PATIENCE_MS, setting } from './network';
 
 export const DESK = { width: 1440, height: 900 };
@@ -12,6 +13,7 @@ export const browser = await chromium.launch({ executablePath: setting.chromium,
 
 /** What the running story has found. It fails at its end, so that one run shows all findings. */
 export const findings = new Set<string>();
+const ENGLISH = 'English on a Chinese page: ';
 const expected = new WeakMap<Page, RegExp[]>();
 
 /** Chromium logs each refused request as an error. A story that provokes one says so first: expectError(page, /403/). */
@@ -22,6 +24,7 @@ export function expectError(page: Page, pattern: RegExp) {
 function watch(page: Page) {
   const log = (text: string) => expected.get(page)?.some((pattern) => pattern.test(text)) || findings.add(`browser log: ${text}`);
   page.on('console', (message) => message.type() === 'error' && log(`${message.text()} ${message.location().url}`));
+  page.on('console', (message) => message.text().startsWith(ENGLISH) && findings.add(message.text()));
   page.on('pageerror', (error) => log(error.stack ?? error.message));
   // Histories and proxies keep addresses. These are the numbers, names, diagnoses and items of the stories.
   const inspect = (url: string) => {
@@ -46,6 +49,7 @@ export async function newPage({ demo = false, language = 'en', ...options }: Opt
   context.setDefaultTimeout(PATIENCE_MS);
   context.on('page', watch);
   await context.addInitScript(noteClickListeners);
+  await context.addInitScript(`(${watchChinese})(${hasEnglishSentence}, '${ENGLISH}')`);
   if (!demo) {
     await context.route('**/console/config.json', async (route) => {
       const response = await route.fetch();

@@ -42,6 +42,8 @@ export async function check(page: Page, name: string) {
     await show(view);
     const picture = `${name}-${view.language}-${view.size.width}`;
     await takePicture(page, picture);
+    // The watch sees only changes, and so not a text that has ignored the switch.
+    if (view.language === 'zh') await page.evaluate(() => window.reportEnglish(document.body));
     for (const examine of view.withAxe ? [overflowingTexts, unreachableControls, accessibilityFaults] : [overflowingTexts]) {
       for (const fault of await page.evaluate<string[]>(examine)) findings.add(`${picture}: ${fault}`);
     }

@@ -3,6 +3,7 @@
 declare global {
   interface Window {
     clickTargets: WeakSet<EventTarget>;
+    reportEnglish: (within: Node) => void;
     axe: typeof import('axe-core');
   }
 }
@@ -14,6 +15,32 @@ export function noteClickListeners() {
     if (/^(click|dblclick|mousedown|pointerdown)$/.test(values[0])) window.clickTargets.add(this);
     add.apply(this, values);
   };
+}
+
+/** Warns of each English sentence that enters the page while it is Chinese, also in a folded part or a tooltip. */
+export function watchChinese(isEnglish: (text: string) => boolean, mark: string) {
+  const EXCEPTED = 'script, style, noscript, textarea, code, [translate=no]';
+  const attributeFilter = ['title', 'placeholder', 'aria-label', 'alt'];
+  const isChinese = () => document.querySelector('.switch [lang=zh]')?.getAttribute('aria-pressed') === 'true';
+  const examine = (node: Node) => {
+    const element = node instanceof Element ? node : node.parentElement;
+    const texts =
+      node instanceof Element ? attributeFilter.map((name) => node.getAttribute(name)) : [node instanceof Text && node.data];
+    for (const text of texts) {
+      if (text && node.isConnected && isEnglish(text) && !element?.closest(EXCEPTED)) console.warn(mark + text.slice(0, 200));
+    }
+  };
+  window.reportEnglish = (within) => {
+    examine(within);
+    for (const child of within.childNodes) window.reportEnglish(child);
+  };
+  new MutationObserver((changes) => {
+    if (!isChinese()) return;
+    for (const { type, target, addedNodes } of changes) {
+      if (type !== 'childList') examine(target);
+      for (const node of addedNodes) window.reportEnglish(node);
+    }
+  }).observe(document, { subtree: true, childList: true, characterData: true, attributeFilter });
 }
 
 export function unreachableControls(): string[] {

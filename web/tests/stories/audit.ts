@@ -73,6 +73,8 @@ story('an auditor answers who accessed data about a person, and a recipient veri
   await see(page, /(\d) of \1 institutions answered/);
   await see(page, 'Who asked about this person');
   await page.getByLabel('Name the person').check();
+  const [title, form] = await Promise.all(['h1', '.audit-question'].map((part) => page.locator(part).first().boundingBox()));
+  assert.ok(title && form && title.y < form.y, 'the title stands above the form');
   await check(page, 'audit');
 
   const { recipient, folder } = await handOver(page);

@@ -65,7 +65,8 @@ test("an error of the node has a sentence in the user's language", () => {
   language.set('en');
   assert.deepEqual(describeProblem(problem), { text: 'No such claim here.', detail: 'Check the id.' });
   language.set('zh');
-  assert.match(describeProblem(problem).text, /^未找到/);
-  assert.equal(describeProblem(problem).detail, 'no such claim here (not_found). Check the id.');
+  assert.match(describeProblem(problem).text, /^查无此理赔/);
+  assert.equal(describeProblem(problem).original, 'no such claim here (not_found).');
+  assert.match(describeProblem(new Problem('not_found', 'it is not there')).text, /^未找到/);
   assert.match(describeProblem(new Problem('of_a_newer_node')).text, /^节点未受理/);
 });

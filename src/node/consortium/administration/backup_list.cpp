@@ -134,10 +134,11 @@ Finding examine_newest_backup(const ListedBackup* newest, bool lacks_parts, Time
   if (lacks_parts) {
     return {"backup",
             {"no backup is known that has this evaluator's newest key parts",
-             "本节点是假名计算方，其最新的密钥分片尚未备份"},
+             "本节点是去标识化计算方，其最新的密钥分片尚未备份"},
             {"run 'baolian backup' on the node's host now: if two evaluators lose their parts, "
              "no pseudonym can be derived again",
-             "请立即在节点主机上运行 baolian backup：两个假名计算方丢失分片后，假名将无法再计算"}};
+             "请立即在节点主机上运行 baolian "
+             "backup：两个去标识化计算方丢失分片后，去标识化编号将无法再计算"}};
   }
   if (newest == nullptr) return {"backup", {"no backup is known", "没有备份记录"}, daily};
   const ListedBackup& last = *newest;
@@ -146,7 +147,7 @@ Finding examine_newest_backup(const ListedBackup* newest, bool lacks_parts, Time
             {"the last backup that was checked is damaged", "最近一次校验的备份已损坏"},
             {"run 'baolian backup --full' now, then 'baolian restore --check' with the passphrase. "
              "If the damage stays, run 'baolian audit verify-node'",
-             "请立即运行 baolian backup --full，再带口令运行 baolian restore --check；"
+             "请立即运行 baolian backup --full，再带密码运行 baolian restore --check；"
              "如仍有损坏，请运行 baolian audit verify-node"}};
   }
   if (last.time_ms > now + kAheadMaxMs) {

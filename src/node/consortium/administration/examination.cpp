@@ -41,8 +41,8 @@ constexpr ChineseReason kChineseReasons[] = {
     {"clock", "本机时钟偏差过大，请求被拒绝", "请校准时钟（NTP）"},
     {"suspended", "本机构已被暂停", "须由其他机构表决恢复"},
     {"replaced_keys", "本节点程序的密钥已更换", "请重启节点"},
-    {"no_keys", "本院尚无假名密钥，不能上报出院", "请向医保局或其他医院索取"},
-    {"no_evaluators", "可用的假名计算方不足，暂不能上报出院", "请联系缺席的假名计算方"},
+    {"no_keys", "本院尚无去标识化密钥，不能上报出院", "请向医保局或其他医院索取"},
+    {"no_evaluators", "可用的去标识化计算方不足，暂不能上报出院", "请联系缺席的去标识化计算方"},
     {"disk_full", "磁盘已满，不再受理新业务", "请清理磁盘"},
 };
 
@@ -216,12 +216,12 @@ Finding examine_evaluators(const json& status) {
   const std::uint64_t places = number_at(status, "evaluators");
   const std::uint64_t answering = number_at(status, "evaluators_answering");
   const Words found = words("{} of {} evaluators give pseudonyms, 2 are needed",
-                            "{1} 个假名计算方中 {0} 个可用，至少需要 2 个", answering, places);
+                            "{1} 个去标识化计算方中 {0} 个可用，至少需要 2 个", answering, places);
   if (answering == places) return {"evaluators", found, {}};
   return {"evaluators",
           found + words("; missing: {}", "；缺席：{}", text_at(status, "evaluators_missing")),
           Words{"inform those institutions: without two evaluators no discharge is reported",
-                "请通知上述机构：可用的假名计算方少于两个时，无法上报出院"}};
+                "请通知上述机构：可用的去标识化计算方少于两个时，无法上报出院"}};
 }
 
 Finding examine_voting(const json& status) {
@@ -355,7 +355,7 @@ void add_warnings(const json& status, std::vector<Finding>& out) {
     });
     if (is_told) continue;
     out.push_back({std::string(kind.subject), untranslated(input::printable(text)),
-                   words("{}", "见 {}", kind.section)});
+                   words("{}", "见“{}”", kind.section)});
   }
 }
 

@@ -115,7 +115,7 @@ Words standing_words(contracts::Standing standing) {
     case contracts::Standing::removed:
       return Words{
           "is removed from the network with its nodes; it keeps the pseudonym keys that it has",
-          "及其节点被移出网络；已持有的假名密钥不会收回"};
+          "及其节点被移出网络；已持有的去标识化密钥不会收回"};
   }
   return {};
 }
@@ -269,8 +269,9 @@ std::vector<Words> words_of(const contracts::GovernanceChanges& changes,
   for (const auto& one : changes.key_checks) {
     const auto is_new = [&](const auto& added) { return added.id == one.audience; };
     if (std::any_of(changes.added.begin(), changes.added.end(), is_new)) continue;
-    out.push_back(untranslated(view.institution_name(one.audience)) +
-                  Words{" gets a pseudonym key, as insurers have", "获得保险公司专用的假名密钥"});
+    out.push_back(
+        untranslated(view.institution_name(one.audience)) +
+        Words{" gets a pseudonym key, as insurers have", "获得保险公司专用的去标识化密钥"});
   }
   for (const auto& one : changes.changed) {
     out.push_back(words("{} is now called {} ({}, region {})", "{}更名为{}（{}，地区 {}）",
@@ -309,12 +310,13 @@ std::vector<Words> words_of(const contracts::PseudonymChange& change, const Gove
     out.push_back(words(
         "the evaluators of pseudonyms are {}, {} and {}; any two of them together could name all "
         "persons",
-        "由{}、{}、{}担任假名计算方；其中任意两家串通即可识别所有人员", name(0), name(1), name(2)));
+        "由{}、{}、{}担任去标识化计算方；其中任意两家串通即可识别所有人员", name(0), name(1),
+        name(2)));
   }
   out.push_back(
       {"the evaluators make new pseudonym keys, which are used from the day after they are "
        "complete",
-       "假名计算方生成新的假名密钥，自三方确认的次日起启用"});
+       "去标识化计算方生成新的去标识化密钥，自三方确认的次日起启用"});
   // The chain lets the keys of 1 January stand if the new ones are complete on the day before.
   constexpr std::uint32_t kDecember = 11;
   if (contracts::civil_month(contracts::civil_day(wall_clock(), 0)) % 12 == kDecember) {
@@ -381,9 +383,9 @@ std::vector<Words> side_effects(const contracts::GovernanceChanges& changes,
     if (contracts::may_act(one.standing) || found == nullptr) continue;
     const json& row = *found;
     if (std::ranges::count(view.evaluators(), one.id) > 0) {
-      out.push_back(
-          words("{} is an evaluator. No new pseudonym keys are made until a vote replaces it",
-                "{}是假名计算方。表决更换之前，无法生成新的假名密钥", text_at(row, "name")));
+      out.push_back(words(
+          "{} is an evaluator. No new pseudonym keys are made until a vote replaces it",
+          "{}是去标识化计算方。表决更换之前，无法生成新的去标识化密钥", text_at(row, "name")));
     }
     if (is_of_kind(row, "hospital")) {
       out.push_back(words(
@@ -409,8 +411,8 @@ std::vector<Words> side_effects(const contracts::GovernanceChanges& changes,
         words("{} has open claims: {}, letters to hand over: {}, policies in force: {}. Once it is "
               "removed, nobody can decide or pay its claims, hand over its letters or ask it for a "
               "review",
-              "{}尚有未结理赔 {} 件、待送达信函 {} 封、有效保单 {} 份"
-              "。移出后，这些理赔无人审核和赔付，信函无法送达，也无法申请复"
+              "{}尚有未结理赔 {} 件、待送达通知书 {} 份、有效保单 {} 份"
+              "。移出后，这些理赔无人审核和赔付，通知书无法送达，也无法申请复"
               "核",
               text_at(row, "name"), claims, letters, policies));
   }

@@ -99,7 +99,7 @@ std::optional<Objection> objection_to_vote(const InstitutionId& voter,
                                            const contracts::GovernanceChanges& changes,
                                            const GovernanceView& view) {
   if (const auto harmless = check_harmless(voter, changes, view); !harmless) {
-    return Objection{words("{}", "此提案会损害网络，不能赞成（{}）", harmless.error().context)};
+    return Objection{words("{}", "此提案会损害网络，不能赞成：{}", harmless.error().context)};
   }
   if (!has_voter_after(changes, view)) {
     return Objection{{"after this change no institution could vote any more, also not to undo it",

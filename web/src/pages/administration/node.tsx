@@ -5,6 +5,7 @@ import {
   dayTime,
   download,
   type GetAnswer,
+  inLanguage,
   now,
   shortId,
   timeOfDay,
@@ -14,9 +15,9 @@ import {
   wordFor,
 } from '../../core';
 import { ranked } from '../../core/order';
-import { FirstRows, Head, Height, Loaded, Notice, Panel, Table } from '../../ui';
+import { FirstRows, Head, Height, Loaded, NodeText, Notice, nodeText, Panel, Table } from '../../ui';
 import { BackupNow } from './backup';
-import { said, useRefresh } from './parts';
+import { Said, said, useRefresh } from './parts';
 import { subjectWords, words } from './words';
 
 const MIB = 1 << 20;
@@ -37,13 +38,15 @@ async function examine() {
   return { time_ms: now(), findings, status, contradictions };
 }
 
+const brief = (sentence: Finding['found']) => inLanguage([nodeText(sentence.zh).replace(/。$/, ''), said(sentence)]);
+
 function Verdict({ findings }: { findings: Finding[] }) {
   const problems = findings.filter(({ advice }) => advice.en);
   const [first] = problems;
   return (
     <Notice tone={first ? 'warn' : 'ok'}>
       <p class="verdict">{first ? words.problems(problems.length) : words.allWell}</p>
-      {first && <p>{words.foundAndAdvice(said(first.found), said(first.advice))}</p>}
+      {first && <p>{words.foundAndAdvice(brief(first.found), brief(first.advice))}</p>}
     </Notice>
   );
 }
@@ -55,8 +58,14 @@ const Findings = ({ findings }: { findings: Finding[] }) => (
         <b>{wordFor(subjectWords, subject)}</b>
         <span class={`state ${advice.en ? 'warn' : 'soft'}`}>{advice.en ? words.problem : words.well}</span>
         <div>
-          <p>{said(found)}</p>
-          {advice.en && <p class="warn">{said(advice)}</p>}
+          <p>
+            <Said of={found} />
+          </p>
+          {advice.en && (
+            <p class="warn">
+              <Said of={advice} />
+            </p>
+          )}
         </div>
       </li>
     ))}
@@ -108,8 +117,28 @@ const BackgroundWork = ({ controllers }: Pick<GetAnswer<'/v1/status'>, 'controll
     columns={[
       { title: words.controller, cell: (one) => one.name },
       { title: words.itemsWaiting, class: 'num', cell: (one) => count(one.waiting) },
-      { title: words.waitingSince, cell: (one) => (one.since_ms ? `${dayTime(one.since_ms)} ${one.waits_for}` : '–') },
-      { title: words.lastError, cell: (one) => (one.last_error_ms ? `${dayTime(one.last_error_ms)} ${one.last_error}` : '–') },
+      {
+        title: words.waitingSince,
+        cell: (one) =>
+          one.since_ms ? (
+            <>
+              {dayTime(one.since_ms)} <NodeText of={one.waits_for} />
+            </>
+          ) : (
+            '–'
+          ),
+      },
+      {
+        title: words.lastError,
+        cell: (one) =>
+          one.last_error_ms ? (
+            <>
+              {dayTime(one.last_error_ms)} <NodeText of={one.last_error} />
+            </>
+          ) : (
+            '–'
+          ),
+      },
     ]}
   />
 );

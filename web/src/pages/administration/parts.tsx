@@ -1,6 +1,6 @@
 import { useEffect } from 'preact/hooks';
 import { language } from '../../core';
-import { Checkbox, Notice } from '../../ui';
+import { Checkbox, NodeText, Notice } from '../../ui';
 import { words } from './words';
 
 const REFRESH_MS = 5000;
@@ -11,6 +11,9 @@ type Objection = { why: Sentence; may_confirm: boolean } | null | undefined;
 /** A sentence that the node shares with the command line. */
 export const said = (sentence: Sentence) =>
   sentence[language.value].trim().replace(/^[a-z](?=[a-z]*[ :;])/, (first) => first.toUpperCase());
+
+/** Its Chinese form can quote the node's log. */
+export const Said = ({ of }: { of: Sentence }) => <NodeText of={language.value === 'zh' ? of.en : said(of)} zh={of.zh} />;
 
 /** For what changes without an event in the feed. */
 export function useRefresh(reload: () => void, everyMs = REFRESH_MS) {
@@ -27,7 +30,9 @@ export function ObjectionNote({ of, ...box }: { of: Objection; value: boolean; o
   if (!of) return null;
   return (
     <Notice tone="bad">
-      <p>{said(of.why)}</p>
+      <p>
+        <Said of={of.why} />
+      </p>
       {of.may_confirm && <Checkbox label={words.nevertheless} {...box} />}
     </Notice>
   );

@@ -3,7 +3,7 @@ import { api, badInput, type GetAnswer, memberKey, readTextFile, shortId, useWri
 import { ranked } from '../../core/order';
 import { Dialog, Facts, FileButton, Form, Notice, Select, TextField, WriteButton, WriteState } from '../../ui';
 import type { Change } from '../../worker/proposal';
-import { Changes, forbids, ObjectionNote, said } from './parts';
+import { Changes, forbids, ObjectionNote, Said, said } from './parts';
 import { useSigning } from './transaction';
 import { changeWords, proposeWords, words } from './words';
 
@@ -80,7 +80,9 @@ function Review({ draft, content, told, onBack, onDone }: Checked & { onBack: ()
       {told.fingerprint && <p>{proposeWords.compare}</p>}
       <p>{said(told.tolerates)}</p>
       {told.warnings.map((warning) => (
-        <Notice tone="warn">{said(warning)}</Notice>
+        <Notice tone="warn">
+          <Said of={warning} />
+        </Notice>
       ))}
       <ObjectionNote of={told.objection} value={isConfirmed} onChange={setConfirmed} />
       <p class="soft">{proposeWords.isVote}</p>

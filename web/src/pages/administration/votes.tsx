@@ -15,7 +15,7 @@ import {
   wordFor,
 } from '../../core';
 import { Dialog, Empty, Head, Id, LinkList, Loaded, Notice, Panel, SearchField, WriteButton, WriteState } from '../../ui';
-import { Changes, forbids, ObjectionNote, said, useRefresh } from './parts';
+import { Changes, forbids, ObjectionNote, Said, said, useRefresh } from './parts';
 import { NewProposal } from './propose';
 import { useSigning } from './transaction';
 import { outcomeWords, proposeWords, signVoteWords, voteWords, words } from './words';
@@ -161,7 +161,9 @@ function OneProposal({ proposal, network, reload }: { proposal: Proposal; networ
                 <>
                   <p>{said(told.tolerates)}</p>
                   {told.warnings.map((warning) => (
-                    <Notice tone="warn">{said(warning)}</Notice>
+                    <Notice tone="warn">
+                      <Said of={warning} />
+                    </Notice>
                   ))}
                   <Ballot
                     proposal={proposal}

@@ -13,6 +13,7 @@ import {
   Loaded,
   Loading,
   NO_CHOICES,
+  NodeText,
   Notice,
   Panel,
   Table,
@@ -74,8 +75,8 @@ function useTask(onDone: () => void) {
         <Notice tone={done.notes?.length || done.not_reported !== done.sent ? 'warn' : 'ok'}>
           {done.text()} {done.unreadable ? words.unreadable(done.unreadable) : ''}
           {done.notes?.map((note) => (
-            <p key={note} lang="en">
-              {note}
+            <p key={note}>
+              <NodeText of={note} />
             </p>
           ))}
           <LeftOut notes={done.left_out} />
@@ -299,9 +300,7 @@ export function AccessLogs() {
             {systems.flatMap(({ system, at_node }) =>
               at_node?.warnings.map((text) => (
                 <Notice key={system + text} tone="warn">
-                  <span lang="en">
-                    {system}: {text}
-                  </span>
+                  {system}: <NodeText of={text} />
                 </Notice>
               )),
             )}

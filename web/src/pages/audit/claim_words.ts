@@ -110,7 +110,8 @@ const CHECKS_IN_CHINESE: Record<string, string> = {
   'the whole policy year can be opened': '本保单年度的资料均可调阅',
 };
 /** A failed check can have details after a colon. */
-export const checkText = (what: string) => inLanguage([what.replace(/^[^:]+/, (name) => CHECKS_IN_CHINESE[name] ?? name), what]);
+export const checkText = (what: string) =>
+  inLanguage([what.replace(/^[^:]+/, (name) => CHECKS_IN_CHINESE[name] ?? name).replace(': ', '：'), what]);
 
 export const orderWords = defineWords({
   title: ['依法调取账单', 'Bill under an order'],

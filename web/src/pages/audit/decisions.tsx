@@ -1,7 +1,7 @@
 // Decisions as the regulator opens them from the escrow.
 
 import { amount, dayTime, language, listed, money, type PostAnswer, shortId, signed, wordFor } from '../../core';
-import { Linked, Notice, Panel, Table } from '../../ui';
+import { Linked, NodeText, Notice, Panel, Table } from '../../ui';
 import { reasonTexts } from '../../verify/reasons';
 import { checkText, claimWords, rulingWords } from './claim_words';
 
@@ -72,7 +72,7 @@ function OneDecision({ decision }: { decision: Decision }) {
           </summary>
           {checks.map((check) => (
             <p key={check.what} class={check.holds ? 'soft' : 'bad strong'}>
-              {claimWords.check(check.holds, checkText(check.what))}
+              <NodeText of={claimWords.check(check.holds, checkText(check.what))} />
             </p>
           ))}
         </details>

@@ -27,6 +27,7 @@ import {
   ErrorNote,
   Form,
   Loaded,
+  NodeText,
   Notice,
   Panel,
   printOnly,
@@ -290,7 +291,11 @@ export function Consents({ person }: ForPerson) {
   );
   return (
     <Panel title={words.whoMaySee} aside={buttons}>
-      {warning && <Notice tone="warn">{causeOf(warning) ?? warning}</Notice>}
+      {warning && (
+        <Notice tone="warn">
+          <NodeText of={causeOf(warning) ?? warning} />
+        </Notice>
+      )}
       {load.data?.consents_left_out && <Notice tone="warn">{common.incomplete}</Notice>}
       <Loaded of={load}>
         {({ consents }) => (

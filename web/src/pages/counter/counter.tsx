@@ -1,7 +1,7 @@
 import type { ComponentType } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
 import { route as address, api, config, go, hasRole, isKind, normalized, type PageProps, useLoad } from '../../core';
-import { causeOf, Form, Head, Loaded, Notice, Panel, PrintButton, Tabs, TextField } from '../../ui';
+import { causeOf, Form, Head, Loaded, NodeText, Notice, Panel, PrintButton, Tabs, TextField } from '../../ui';
 import type { PersonAnswer } from '../audit/access_words';
 import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
 import { KeyChanges } from '../audit/key_changes';
@@ -113,7 +113,9 @@ function NumberField({ typed = '', fault }: { typed?: string; fault?: string }) 
         {fault && (
           <Notice tone="bad">
             <p class="strong">{words.wrongNumber}</p>
-            <p class="small soft">{causeOf(fault) ?? fault}</p>
+            <p class="small soft">
+              <NodeText of={causeOf(fault) ?? fault} />
+            </p>
           </Notice>
         )}
       </Panel>

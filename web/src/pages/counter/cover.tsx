@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { api, dayRange, type Load, link, type PostAnswer, useLoad, wordFor } from '../../core';
-import { causeOf, Dialog, Loaded, Notice, Panel, Table } from '../../ui';
+import { causeOf, Dialog, Loaded, NodeText, Notice, Panel, Table } from '../../ui';
 import { regionWords } from '../regions/words';
 import { NewConsent } from './consents';
 import { payerWords, settleWords } from './settle_words';
@@ -39,7 +39,11 @@ function Policies({ person, of, home }: Props) {
   return (
     <>
       <Panel title={settleWords.policies} aside={refresh}>
-        {warning && <Notice tone="warn">{causeOf(warning) ?? warning}</Notice>}
+        {warning && (
+          <Notice tone="warn">
+            <NodeText of={causeOf(warning) ?? warning} />
+          </Notice>
+        )}
         <Loaded of={of}>
           {({ policies }) => (
             <Table

@@ -20,7 +20,20 @@ import {
   withQuery,
   wordFor,
 } from '../../core';
-import { causeOf, describeProblem, Head, Loaded, Notice, Panel, Table, WriteButton, WriteState } from '../../ui';
+import {
+  causeOf,
+  describeProblem,
+  Head,
+  Loaded,
+  NodeText,
+  Notice,
+  nodeText,
+  Original,
+  Panel,
+  Table,
+  WriteButton,
+  WriteState,
+} from '../../ui';
 import { type HomeChoice, InsuredIn, useHome } from '../regions/insured_in';
 import { regionWords } from '../regions/words';
 import { BillHead, Faults, faultsOf, type Step, Warnings } from './bill';
@@ -115,21 +128,19 @@ function SelectFiles({ label, class: look = '', onFiles }: OnFiles & { label: st
   );
 }
 
-/** Other reasons and remarks stay as the node wrote them, because they can be about money. */
-const remarkOf = (message: string) =>
-  message.replace(/no bureau has confirmed the public settlement: [^;:]*: it confirms no settlements/, settleWords.unconfirmed);
+/** A clerk can do nothing about a bureau that confirms no settlements at all. */
+const remarkOf = (message: string) => message.replace(/(the public settlement): [^;:]*: it confirms no settlements/, '$1');
 
 function Refusal({ of, code, message }: { of: string; code: string; message: string }) {
-  const text =
-    code in refusalWords
-      ? `${causeOf(message) ?? ''}${wordFor(refusalWords, code)}`
-      : describeProblem(new Problem(code, message)).text;
+  const { text: general, detail, original } = describeProblem(new Problem(code, message));
+  const text = code in refusalWords ? `${causeOf(message) ?? ''}${wordFor(refusalWords, code)}` : general;
   return (
     <Notice tone="bad">
       <p>
         <b>{words.notReported(of)}</b> {text}
       </p>
-      {!text.includes(message.slice(1)) && <p class="small soft">{message}</p>}
+      {original && detail && <p class="small soft">{detail}</p>}
+      {!text.includes(message.slice(1)) && <Original text={message} />}
     </Notice>
   );
 }
@@ -255,7 +266,7 @@ function Reported({ reports }: { reports: Map<Checked, Report> }) {
             columns={[
               { title: words.stayNumber, cell: (row) => <b class="mono">{row.encounter}</b> },
               { title: words.result, cell: (row) => <Outcome of={row.outcome} /> },
-              { title: words.remark, cell: remark },
+              { title: words.remark, cell: (row) => nodeText(remark(row)) },
             ]}
           />
         </Panel>
@@ -310,7 +321,7 @@ function Findings({ files, only, preview, isDraft, home }: FindingsProps) {
         {files.flatMap(({ name, passed_over }) =>
           passed_over.map((note) => (
             <p class="small soft">
-              {name}: {note}
+              {name}: <NodeText of={note} />
             </p>
           )),
         )}

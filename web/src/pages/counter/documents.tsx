@@ -106,7 +106,7 @@ export function LetterSheet({ text }: { text: string }) {
   return (
     <div class="sheet">
       <div class="counter-heading">
-        <h1>{text.slice(0, end)}</h1>
+        <h1 translate={false}>{text.slice(0, end)}</h1>
       </div>
       <LetterText text={text.slice(end)} />
       <p class="small">

@@ -44,7 +44,6 @@ export const settleWords = defineWords({
     '请在医院系统中更正后重新选择文件。仍然结算会有上述后果；保险公司要求补材料时，患者要先垫付。',
     'Correct the bill and select it again, or accept what the faults say. If insurers ask for documents, the patient pays first.',
   ],
-  unconfirmed: ['医保部门未确认本次医保结算', 'No bureau has confirmed the public settlement'],
   reportOnly: ['仅上报，赔款付给患者', 'Only report: insurers pay the patient'],
   correct: ['更正账单', 'Correct the bill'],
   isCorrection: [

@@ -15,7 +15,7 @@ import {
   useLoad,
   useWrite,
 } from '../../core';
-import { Form, Loaded, Notice, Panel, printOnly, TextField, WriteButton, WriteState } from '../../ui';
+import { Form, Loaded, NodeText, Notice, Panel, printOnly, TextField, WriteButton, WriteState } from '../../ui';
 import { LargeSum } from '../person/parts';
 import { HomeNotice, homeLetters, isExported, officeDelay, regionNote } from '../regions/exported';
 import { maySend, SendStay } from '../regions/insured_in';
@@ -264,7 +264,11 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
     <>
       <BillHead title={headline(split)} bill={bill} steps={stepsOf({ split, bill }, isPrinted)} />
       <HomeNotice split={split} reload={reload} />
-      {remark && <Notice>{remark}</Notice>}
+      {remark && (
+        <Notice>
+          <NodeText of={remark} />
+        </Notice>
+      )}
       {split.reversed && <Notice>{settleWords.reversed}</Notice>}
       {split.interim && <Notice>{settleWords.interim}</Notice>}
       {split.premium_pending && <Notice tone="warn">{settleWords.lacksPremium}</Notice>}

@@ -20,7 +20,7 @@ import {
   useReloadOn,
   wordFor,
 } from '../../core';
-import { claimStateWords, Height, Loaded, Notice, Panel, PrintButton } from '../../ui';
+import { claimStateWords, Height, Loaded, NodeText, Notice, Panel, PrintButton } from '../../ui';
 import { useCurrent } from '../person/current';
 import { progressWords } from '../person/words';
 import { regionWords } from '../regions/words';
@@ -134,7 +134,11 @@ function Result({ stay, remark }: { stay: Payers; remark?: string }) {
       {stay.waits_for !== 'nothing' && (withdrawn.length === 0 || stay.outcome === 'invited') && (
         <Notice>{words.filedLater(waitText(stay), day(stay.lapses_ms))}</Notice>
       )}
-      {remark && <Notice>{remark}</Notice>}
+      {remark && (
+        <Notice>
+          <NodeText of={remark} />
+        </Notice>
+      )}
       <div class="counter-columns">
         {bill.has_payment_split && stay.sent_to == null && (
           <Bar {...sumsOf(bill)} shares={privateShares(stay)} aside={<PrintButton />} />

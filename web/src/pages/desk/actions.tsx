@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { api, badInput, downloadRecord, hasRole, readBase64, refreshCounts, shortId, useWrite } from '../../core';
-import { FileButton, Notice, Panel, TextArea, WriteButton, WriteState } from '../../ui';
+import { FileButton, Notice, Panel, storedReason, TextArea, WriteButton, WriteState } from '../../ui';
 import { checkText, claimWords } from '../audit/claim_words';
 import { Button } from './claim_list';
 import { words } from './claim_words';
@@ -133,7 +133,7 @@ export function OtherActions({ claim, policyNote }: { claim: Claim; policyNote?:
     });
   return (
     <>
-      {note && <Notice>{words.listed(note)}</Notice>}
+      {note && <Notice>{words.listed(storedReason(note))}</Notice>}
       <div class="panel padded row desk-other no-print">
         <h2 class="grow">{words.otherActions}</h2>
         {(isDecided || claim.state === 'waiting_paper') && <HandOver claim={claim.claim} label={words.letter} />}

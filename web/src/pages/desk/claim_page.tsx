@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { api, countsChanged, hasRole, inLanguage, useFeed, useLoad, wordFor } from '../../core';
-import { claimStateWords, Id, Loaded, Notice, Panel } from '../../ui';
+import { claimStateWords, Id, Loaded, NodeText, Notice, Panel } from '../../ui';
 import { ClaimFlags } from '../flags/claim_flags';
 import { Correction, OtherActions, Papers, WaitingActions } from './actions';
 import { Bill, Dotted, Shares } from './bill';
@@ -80,7 +80,13 @@ function Doubts({ look }: { look: Look }) {
   if (obstacle)
     return (
       <Notice tone="warn">
-        {obstacle.code === 'not_authorized' ? words.youEnrolled : `${words.cannotDecide} ${obstacle.message}`}
+        {obstacle.code === 'not_authorized' ? (
+          words.youEnrolled
+        ) : (
+          <>
+            {words.cannotDecide} <NodeText of={obstacle.message} />
+          </>
+        )}
       </Notice>
     );
   if (!others.length) return null;

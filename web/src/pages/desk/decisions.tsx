@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { amount, api, count, dayTime, hasSettlement, inLanguage, money, signed, useLoad, wordFor } from '../../core';
-import { Facts, Height, Loaded, Notice, Panel } from '../../ui';
+import { Facts, Height, Loaded, NodeText, Notice, Panel } from '../../ui';
 import { ClaimFlags } from '../flags/claim_flags';
 import { Button } from './claim_list';
 import { choiceWords, words } from './claim_words';
@@ -109,7 +109,7 @@ export function Decisions({ look }: { look: Look }) {
           <Verdict look={look} payout={one} />
           {one.payment && (
             <p class="small">
-              {[wordFor(paymentWords, one.payment.state), one.payment.reference || one.payment.reason].join(' ')}
+              {wordFor(paymentWords, one.payment.state)} {one.payment.reference || <NodeText of={one.payment.reason} />}
             </p>
           )}
           <details open={index === 0 && look.state !== 'in_review'}>

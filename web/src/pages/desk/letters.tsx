@@ -16,7 +16,21 @@ import {
   useReloadOn,
   useWrite,
 } from '../../core';
-import { Dialog, Id, Loaded, Notice, Panel, printOnly, Select, Table, Tabs, TextField, WriteButton, WriteState } from '../../ui';
+import {
+  Dialog,
+  Id,
+  Loaded,
+  NodeText,
+  Notice,
+  Panel,
+  printOnly,
+  Select,
+  Table,
+  Tabs,
+  TextField,
+  WriteButton,
+  WriteState,
+} from '../../ui';
 import { LetterSheet } from '../counter/documents';
 import { Button, Deadline, ListPage, openClaim, useFound } from './claim_list';
 import { listWords } from './list_words';
@@ -123,7 +137,7 @@ function Mailing({ job, onClose }: { job: Job; onClose: () => void }) {
       {sent.length > 0 && <Notice tone="ok">{listWords.recorded(sent.length)}</Notice>}
       {failed.map((one) => (
         <Notice tone="bad">
-          {listWords.notSent} · <Id of={one.claim} /> · {one.message}
+          {listWords.notSent} · <Id of={one.claim} /> · <NodeText of={one.message} />
         </Notice>
       ))}
       {sent.length > 0 && !write.busy && <Button onClick={() => printLetters(sent)}>{listWords.printAgain}</Button>}

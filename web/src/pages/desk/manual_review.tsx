@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { api, dayTime, go, type PageProps, useLoad, usePages, useWrite } from '../../core';
-import { Dialog, Form, Id, Loaded, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
+import { Dialog, Form, Id, Loaded, Panel, storedReason, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { Button, FoundClaims, ListPage } from './claim_list';
 import { listWords } from './list_words';
 import { allRows, checkedReason } from './model';
@@ -77,7 +77,7 @@ function FoundPolicies({ text, onChange }: { text: string; onChange: () => void 
     if (!entry) return <ListPolicy policy={policy} onListed={changed} />;
     return (
       <>
-        {entry.reason} <EndReview policy={policy} onEnded={changed} />
+        {storedReason(entry.reason)} <EndReview policy={policy} onEnded={changed} />
       </>
     );
   };
@@ -105,7 +105,7 @@ export function ManualReview({ route }: PageProps) {
             columns={[
               { title: listWords.policy, cell: (row) => <Id of={row.policy} /> },
               { title: listWords.since, cell: (row) => dayTime(row.since_ms) },
-              { title: listWords.reason, cell: (row) => row.reason },
+              { title: listWords.reason, cell: (row) => storedReason(row.reason) },
               { title: '', class: 'num', cell: (row) => <EndReview policy={row.policy} onEnded={policies.reload} /> },
             ]}
           />

@@ -29,6 +29,7 @@ import {
   Height,
   Id,
   Loaded,
+  NodeText,
   Notice,
   Panel,
   PrintButton,
@@ -113,7 +114,7 @@ function PaymentTable({ rows, empty = listWords.noPayments }: { rows: Payment[] 
         ),
     },
     { title: listWords.reference, cell: (row) => <span class="mono">{row.reference}</span> },
-    { title: listWords.lastReason, cell: (row) => (row.held ? wordFor(holdWords, row.held) : row.reason) },
+    { title: listWords.lastReason, cell: (row) => (row.held ? wordFor(holdWords, row.held) : <NodeText of={row.reason} />) },
   ];
   if (Array.isArray(rows))
     columns.push({ title: listWords.amountIn(currency()), class: 'num strong', cell: (row) => amountOrDash(row.amount_fen) });

@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { amount, currency, wordFor } from '../../core';
+import { NodeText } from '../../ui';
 import { choiceWords, words } from './claim_words';
 import { correctionWords } from './correction_words';
 import {
@@ -118,7 +119,13 @@ function Candidates({ look, selection, select, index, children }: Props & { inde
         >
           {one.excluded && <span class="small">{choice.endsWith(':pay') ? words.paysExcluded : words.excludedCandidate}</span>}
           {one.has_questions && <span class="small">{words.furtherQuestions}</span>}
-          {payout ? <Lines look={look} lines={payout.lines} /> : <span class="soft small">{one.obstacle}</span>}
+          {payout ? (
+            <Lines look={look} lines={payout.lines} />
+          ) : (
+            <span class="soft small">
+              <NodeText of={one.obstacle} />
+            </span>
+          )}
         </Option>
       ))}
       {children}

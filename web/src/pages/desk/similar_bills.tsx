@@ -3,7 +3,7 @@
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { amount, currency, dayRange, defineWords, listed, plural, wordFor } from '../../core';
-import { claimStateWords, Id, Notice, Panel } from '../../ui';
+import { claimStateWords, Id, NodeText, Notice, Panel } from '../../ui';
 import { Dotted, itemAmount } from './bill';
 import { Button } from './claim_list';
 import { classWords, words } from './claim_words';
@@ -98,7 +98,11 @@ export const SimilarBills = ({ look }: { look: Look }) => (
     {look.similar_bills.map((other) => (
       <Fragment key={other.claim}>
         {other.bill && <OtherBill other={other} bill={other.bill} />}
-        {other.obstacle && <Notice tone="warn">{`${similarWords.notOpened} ${other.obstacle.message}`}</Notice>}
+        {other.obstacle && (
+          <Notice tone="warn">
+            {similarWords.notOpened} <NodeText of={other.obstacle.message} />
+          </Notice>
+        )}
       </Fragment>
     ))}
   </>

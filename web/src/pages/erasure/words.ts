@@ -16,11 +16,11 @@ export const words = defineWords({
   erase: (n: number) => [`申请删除 ${n} 份资料`, `Erase ${plural(n, 'record')}`],
   take: ['受理申请', 'Take the request'],
   isFinal: [
-    '系统先通知本人，最早于通知后第三天删除。删除后无法恢复；未理赔的账单删除后不能再理赔。',
+    '系统先通知当事人，最早于通知后第三天删除。删除后无法恢复；未理赔的账单删除后不能再理赔。',
     'The person gets a notice, and the erasure follows on the third day at the earliest. It is final. An erased bill without a claim can never get one.',
   ],
   confirmsPerson: [
-    '所选资料中有的可能属于他人。请先查看原件，确认是本人的再受理。',
+    '所选资料中有的可能属于他人。请先查看原件，确认属于申请人后再受理。',
     "A chosen record may be another person's. Take the request only if you have checked whose it is.",
   ],
   cancel: ['撤销全部未执行的删除', 'Cancel all that wait'],
@@ -55,7 +55,7 @@ export const stepWords = defineWords({
 
 export const reasonWords = defineWords({
   notice: ['两日异议期自通知送达起算', 'Two days to object begin when the notice is delivered'],
-  objection: ['本人仍可提出异议', 'The person can still object'],
+  objection: ['当事人仍可提出异议', 'The person can still object'],
   in_use: [
     '账单仍可更正；此前凭授权或紧急调阅仍可查看',
     'The bill can still be corrected. Consents and emergencies open it until then',
@@ -110,7 +110,7 @@ export const gapWords = defineWords({
     'Bills without a claim, or reported under a wrong number, are not listed. Ask their hospital.',
   ],
   lost_keys: [
-    '本节点缺少部分年份的假名密钥，相应就诊未列出。',
+    '本节点缺少部分年份的去标识化密钥，相应就诊未列出。',
     'Visits of years for which this node has no pseudonym keys are not listed.',
   ],
   lost_rows: [
@@ -146,7 +146,7 @@ export const remainWords = defineWords({
     "Later records, the hospital's own system, paper, the bureau's settlements and copies in other regions. The person asks there.",
   ],
   chain: [
-    '链上的编号、时间、机构和承诺值。可将其关联到本人的密钥于 31 年后销毁。',
+    '链上的编号、时间、机构和承诺值。可将其关联到当事人的密钥于 31 年后销毁。',
     'Ids, times, institutions and commitments on the chain. The keys that link them to a person are destroyed after 31 years.',
   ],
 });

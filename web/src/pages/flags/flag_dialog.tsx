@@ -17,7 +17,7 @@ import {
   useWrite,
   wordFor,
 } from '../../core';
-import { Dialog, Facts, Loaded, Notice, Table, Tabs, TextArea, WriteButton, WriteState } from '../../ui';
+import { Dialog, Facts, Loaded, Notice, storedReason, Table, Tabs, TextArea, WriteButton, WriteState } from '../../ui';
 import { actWords, barWords, stateWords, words } from './words';
 
 type Flag = GetAnswer<'/v1/risk/flags/{id}'>;
@@ -117,7 +117,7 @@ function Finding({ flag }: { flag: Flag }) {
           [words.rule, flag.topic !== 'emergency' && `${flag.rule} · ${words.version(flag.rules_version)}`],
           [words.due, !flag.closed_ms && dayTime(flag.due_ms)],
           [stateWords[flag.state], flag.closed_ms && `${dayTime(flag.closed_ms)} · ${flag.closed_by_name ?? words.program}`],
-          [words.reason, flag.closing_reason],
+          [words.reason, storedReason(flag.closing_reason)],
         ]}
       />
       {flag.accesses?.[0] && <Accesses rows={flag.accesses} />}

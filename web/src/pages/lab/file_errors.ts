@@ -38,7 +38,7 @@ function causeOf(message: string): string {
     const found = english.exec(message);
     if (found) return found[0].replace(english, chinese);
   }
-  return '节点未能完成统计，请将详细信息转告节点管理员。';
+  return '节点未能完成统计，请将英文原文转告节点管理员。';
 }
 
 export function errorInChinese(error: string): string {

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { api, dayTime, inLanguage, language, link, listed, shortId, useLoad, useWrite } from '../../core';
-import { Checkbox, Facts, Head, Loaded, Notice, Panel, TextField, WriteButton, WriteState } from '../../ui';
+import { Checkbox, Facts, Head, Loaded, Notice, nodeText, Original, Panel, TextField, WriteButton, WriteState } from '../../ui';
 import { useRefresh } from '../administration/parts';
 import { firstDesign } from '../products/design';
 import { Designer, type Draft } from '../products/designer';
@@ -42,13 +42,8 @@ function Decision({ lab, of, reload }: { lab: Lab; of: Shown; reload: () => void
       {of.error && (
         <Notice tone="bad">
           <p class="strong">{words.failed}</p>
-          <p>{inLanguage([errorInChinese(of.error), of.error])}</p>
-          {language.value === 'zh' && (
-            <details>
-              <summary>{words.errorDetails}</summary>
-              <p lang="en">{of.error}</p>
-            </details>
-          )}
+          <p>{inLanguage([nodeText(errorInChinese(of.error)), of.error])}</p>
+          {language.value === 'zh' && <Original text={of.error} />}
         </Notice>
       )}
       <p>{words.aboutApproval}</p>

@@ -67,7 +67,6 @@ export const words = defineWords({
     '上次批准未生成答复。请排除以下问题后重新批准。',
     'The last approval gave no answer. Correct this, and approve again.',
   ],
-  errorDetails: ['详细信息', 'Details'],
   accept: ['已核实，仍予批准', 'I have checked this, and accept it'],
   whyRefused: ['驳回理由', 'Reason for a refusal'],
   approve: ['批准', 'Approve'],

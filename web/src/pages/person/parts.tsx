@@ -27,7 +27,11 @@ export const LargeSum = ({ fen }: { fen: number }) => (
   </p>
 );
 
-export const LetterText = ({ text }: { text: string }) => <p class="person-letter">{text}</p>;
+export const LetterText = ({ text }: { text: string }) => (
+  <p class="person-letter" translate={false}>
+    {text}
+  </p>
+);
 
 export type Consent = GetAnswer<'/v1/my/consents'>['consents'][number];
 

@@ -2,8 +2,7 @@
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { download, readBase64, readTextFile, useLoad } from '../../core';
-import { common, ErrorNote, FileButton, Head, Loaded, Loading, Notice, Panel, Tabs } from '../../ui';
-import { causeOf } from '../../ui/problem_words';
+import { common, ErrorNote, FileButton, Head, Loaded, Loading, NodeText, Notice, Panel, Tabs } from '../../ui';
 import { Curve, markOf } from './curve';
 import { checkProduct, type ListFile, nameOf } from './data';
 import { type Design, type FileClass, type FileLiability, faultsOf, fileOf, LETTERS, listFilesOf } from './design';
@@ -43,8 +42,8 @@ function useChecked(files: (string | null)[], lists: ListFile[]) {
 
 const FileFault = ({ message }: { message: string }) => (
   <Notice tone="bad">
-    <p class="strong">{causeOf(message) ?? words.badTerms}</p>
-    <p>{message}</p>
+    <p class="strong">{words.badTerms}</p>
+    <NodeText of={message} />
   </Notice>
 );
 
@@ -210,7 +209,7 @@ export function Designer({ draft, onFile }: OnFile & { draft: Draft }) {
             {errors.map(({ message }) => (
               <Notice tone="bad">
                 <p class="strong">{words.badFile}</p>
-                <p>{message}</p>
+                <NodeText of={message} />
               </Notice>
             ))}
             {missing.length > 0 && (

@@ -6,7 +6,6 @@ import {
   count,
   download,
   go,
-  inLanguage,
   type PageProps,
   type PostAnswer,
   readBase64,
@@ -26,6 +25,7 @@ import {
   LeftOut,
   Loaded,
   NO_CHOICES,
+  NodeText,
   Notice,
   Panel,
   Select,
@@ -88,7 +88,7 @@ function Lines({ answer }: { answer: Answer }) {
                   {
                     title: enrolWords.reason,
                     class: 'why',
-                    cell: (line: Line) => inLanguage([line.reason_zh, line.reason]) || undefined,
+                    cell: (line: Line) => (line.reason ? <NodeText of={line.reason} zh={line.reason_zh} /> : undefined),
                   },
                 ]
               : []),

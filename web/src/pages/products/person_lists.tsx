@@ -25,6 +25,7 @@ import {
   Head,
   Loaded,
   NO_CHOICES,
+  NodeText,
   Notice,
   Panel,
   Select,
@@ -66,7 +67,11 @@ function Rows({ rows }: { rows: Row[] }) {
   const optional = [
     { title: words.guardian, cell: (row: Row) => row.guardian },
     { title: words.paid, class: 'num', cell: (row: Row) => (row.paid_fen === undefined ? '' : amount(row.paid_fen)) },
-    { title: enrolWords.reason, class: 'why', cell: (row: Row) => row.reason && (causeOf(row.reason) ?? row.reason) },
+    {
+      title: enrolWords.reason,
+      class: 'why',
+      cell: (row: Row) => row.reason && <NodeText of={causeOf(row.reason) ?? row.reason} />,
+    },
   ];
   return (
     <>

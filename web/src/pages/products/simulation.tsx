@@ -14,7 +14,7 @@ import {
   signed,
   useLoad,
 } from '../../core';
-import { Facts, FileButton, Form, givenChoices, Loaded, NO_CHOICES, Notice, Panel, Tabs, TextField } from '../../ui';
+import { Facts, FileButton, Form, givenChoices, Loaded, NO_CHOICES, NodeText, Notice, Panel, Tabs, TextField } from '../../ui';
 import { markOf } from './curve';
 import { type ListFile, nameOf, plain, productBytes, rounded, tenthPercent } from './data';
 import { type FileClass, LETTERS, parseRatio } from './design';
@@ -146,7 +146,7 @@ function Results({ answer, goal }: { answer: Answer; goal: number }) {
             <summary>{words.unreadable(answer.unreadable_count)}</summary>
             {answer.unreadable.map(({ place, message }) => (
               <p class="small">
-                {place}: {message}
+                <NodeText of={`${place}: ${message}`} />
               </p>
             ))}
           </details>

@@ -1,7 +1,7 @@
 // The warnings among the notes of a simulation. The node writes them in English.
 
 import { inLanguage } from '../../core';
-import { Notice } from '../../ui';
+import { NodeText, Notice } from '../../ui';
 
 const MARK = 'WARNING: ';
 const CHINESE: [RegExp, string][] = [
@@ -30,7 +30,9 @@ export const Warnings = ({ notes }: { notes: readonly string[] }) =>
   notes.some(isWarning) ? (
     <Notice tone="warn">
       {notes.filter(isWarning).map((note) => (
-        <p key={note}>{translated(note)}</p>
+        <p key={note}>
+          <NodeText of={translated(note)} />
+        </p>
       ))}
     </Notice>
   ) : null;

@@ -1,8 +1,8 @@
 // For pages that send a table again when the user has said how to read it.
 
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { defineWords, inLanguage, type Problem } from '../../core';
-import { type Choices, Form, noteInChinese, TableChoices } from '../../ui';
+import { defineWords, type Problem } from '../../core';
+import { type Choices, Form, NodeText, noteInChinese, TableChoices } from '../../ui';
 
 const words = defineWords({ again: ['按此设置重新读取', 'Read the table again'] });
 
@@ -30,7 +30,9 @@ const inChinese = (note: string) =>
 export const TableNotes = ({ notes }: { notes: readonly string[] }) => (
   <>
     {notes.map((note) => (
-      <p class="small soft">{inLanguage([inChinese(note), note])}</p>
+      <p class="small soft">
+        <NodeText of={note} zh={inChinese(note)} />
+      </p>
     ))}
   </>
 );

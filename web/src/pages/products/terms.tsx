@@ -3,7 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { amount, currency, hasSettlement, language, listed, money, type PostAnswer, useLoad } from '../../core';
-import { Facts, FileButton, Loaded, Notice, Panel } from '../../ui';
+import { Facts, FileButton, Loaded, NodeText, Notice, Panel } from '../../ui';
 import { Curve, LiabilityName, markOf, rangesText } from './curve';
 import { agesText, checkProduct, type Group, type ListFile, nameOf, percent, plain, type Terms } from './data';
 import type { Design } from './design';
@@ -160,7 +160,7 @@ export function Trial({ file, lists }: { file?: string | null; lists?: ListFile[
           <>
             {errors.map(({ message }) => (
               <Notice tone="bad">
-                <b>{words.badBill}</b> {message}
+                <b>{words.badBill}</b> <NodeText of={message} />
               </Notice>
             ))}
             {stays.map((stay) => (

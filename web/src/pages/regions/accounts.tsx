@@ -20,7 +20,7 @@ import {
   useWrite,
   wordFor,
 } from '../../core';
-import { Dialog, Empty, Form, Notice, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
+import { Dialog, Empty, Form, NodeText, Notice, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { words } from '../accounts/words';
 import { Button } from '../desk/claim_list';
 import { monthAfter } from '../desk/month_end';
@@ -114,7 +114,11 @@ function OneAccount({ account, onChange }: Props) {
       {gapsOf(account).map((gap) => (
         <Notice tone="warn">{gap}</Notice>
       ))}
-      {account.failure && <p class="small soft">{account.failure}</p>}
+      {account.failure && (
+        <p class="small soft">
+          <NodeText of={account.failure} />
+        </p>
+      )}
       {today().startsWith(month) && <Notice>{words.runs}</Notice>}
       {paid_fen !== null && <Notice tone="ok">{regionWords.noted(money(Math.abs(paid_fen)), account.reference)}</Notice>}
       <NoteTransfer account={account} onChange={onChange} />

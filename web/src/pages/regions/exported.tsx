@@ -1,7 +1,7 @@
 // What the counter shows of a stay that another region settles.
 
 import { type Client, dayTime, download, inLanguage, language } from '../../core';
-import { Notice } from '../../ui';
+import { NodeText, Notice, nodeText } from '../../ui';
 import { settleWords } from '../counter/settle_words';
 import type { Split } from '../counter/split';
 import { Button } from '../desk/claim_list';
@@ -10,7 +10,7 @@ import { regionWords as words } from './words';
 type InRegion = Pick<Split, 'region'>;
 
 export const isExported = ({ region }: InRegion) => Boolean(region && region.state !== 'not_sent');
-export const regionNote = ({ region }: InRegion) => (region ? inLanguage([region.note_zh, region.note]) : '');
+export const regionNote = ({ region }: InRegion) => (region ? nodeText(inLanguage([region.note_zh, region.note])) : '');
 
 /** Why no amount is final. Empty if that is not because of the office. */
 export function officeDelay({ region }: InRegion) {
@@ -40,8 +40,16 @@ export function HomeNotice({ split, reload }: { split: Split; reload: () => void
           </Button>
         )}
       </div>
-      {region.note && <p class="counter-sentence">{regionNote(split)}</p>}
-      {region.failure && <p class="small soft">{region.failure}</p>}
+      {region.note && (
+        <p class="counter-sentence">
+          <NodeText of={region.note} zh={region.note_zh} />
+        </p>
+      )}
+      {region.failure && (
+        <p class="small soft">
+          <NodeText of={region.failure} />
+        </p>
+      )}
     </Notice>
   );
 }

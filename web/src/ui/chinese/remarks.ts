@@ -1,0 +1,132 @@
+// Remarks that the node joins into one message. A phrase spans its whole remark, so an unknown one beside it is noticed.
+
+import type { Phrase } from './phrases';
+
+export const REMARKS: Phrase[] = [
+  // A reported or settled stay.
+  ['no bureau has confirmed the public settlement', '医保部门未确认本次医保结算。'],
+  ['it confirms no settlements', '未开通结算确认。'],
+  ['it knows no settlement with this number', '查无此结算单号，请核对。'],
+  ['it has confirmed this settlement for another stay, which is not reversed', '该结算已用于另一次就诊，且尚未冲红。'],
+  ["the bureau's settlement differs in {}", '与医保部门的结算数据不一致（$1），请核对结算单。'],
+  ['its node has not answered in time', '其节点未及时答复。'],
+  ['its node is not connected', '其节点未连接。'],
+  ['its program has failed', '其业务系统出错。'],
+  ['its signature is not valid', '其签名无效。'],
+  ['the network has no bureau', '本网络中没有医保部门。'],
+  ['this bill goes on to the region in which the patient is insured', '该账单将发往患者的参保地。'],
+  [
+    'the new stay goes to no other region…--region and --form',
+    '新的就诊不会自动发往参保地。如患者在异地参保，请其重新签署授权书后再次结算。',
+  ],
+  [
+    'invoices of the earlier bill are missing and now count as reversed: {}. If they are valid…all its invoices',
+    '本次未包含原账单的票据 $1，已按冲红处理。如票据仍有效，请连同全部票据重新上报。',
+  ],
+  [
+    "WARNING: the refund is {} below the fall of the bill…leave --paid'",
+    '注意：退款比账单减少的金额少 $1，差额视为患者从未支付。退款应包含保险公司承担的部分；如患者确已支付，请更正收款金额。',
+  ],
+  [
+    "this institution is also the person's insurer…have a case",
+    '本机构同时是患者的承保机构，不能为自己会签。该保单未报案，已转理赔员处理。',
+  ],
+  [
+    'the stay was reported for another person before, and that bill is now reversed',
+    '这次就诊曾上报在另一人名下，原账单现已冲红。',
+  ],
+  ["('baolian counter show' says what is to be paid or paid back for it)", '请打开原就诊，查看应补收或应退还的金额。'],
+  [
+    "(if 'baolian counter show' lists a refund for it, set that off against the new stay)",
+    '原就诊如有应退款项，请在本次结算中抵扣。',
+  ],
+  [
+    "another person's stay has this number on these days…counter reverse {} --wrong-person'",
+    '同期另一人的就诊也使用了此住院号。如那次就诊登记错人，请将其冲红：baolian counter reverse $1 --wrong-person。',
+  ],
+  ['another request has replaced this bill meanwhile…the right one', '该账单刚被另一次上报替换，请核对页面上的账单是否正确。'],
+  ['the earlier report of this stay and its claims are void', '原上报及其理赔已作废。'],
+  ['the earlier bill of this stay is reversed', '原账单已冲红。'],
+  [
+    '{} was removed from the network or suspended, so no claim…ask that insurer',
+    '$1已退出或被暂停，未向其报案。请告知患者直接联系该公司。',
+  ],
+  [
+    'this node cannot see yet who is insured with {}; if this person is…pseudonym key',
+    '暂时无法查询$1的参保情况。如患者已参保，系统取得密钥后会自动报案。',
+  ],
+  ['a newer file has this stay; this is its result', '这次就诊已有更新的文件，此处显示其结果。'],
+
+  // What a file of discharges has besides its stays.
+  ['{} inpatient… encounter…with status {}: not finished', '$1 次住院尚未结束（状态 $2），未读取。'],
+  ['{} outpatient… encounter…with status {}: not finished', '$1 次门诊尚未结束（状态 $2），未读取。'],
+  ['{} finished encounter…of class {}: no inpatient stay', '$1 次就诊不是住院（类别 $2），未读取。'],
+  [
+    '{} Condition…of an Encounter that is not in the file…names it',
+    '$1 条诊断所属的就诊不在文件中，除就诊或账单引用的以外均未读取。',
+  ],
+  ['no bill of its stay, since', '未计入账单：'],
+  ['its status is not active', '状态不是“有效”。'],
+  ['its use is not claim', '不是正式结算。'],
+  ['its type has no coding institutional', '类型不是住院账单。'],
+  ['no item.encounter leads to an Encounter of the file', '费用明细未关联到文件中的就诊。'],
+  ['only a pharmacy reports sales, and only since protocol version 3', '购药记录只能由药店上报，且需协议版本 3。'],
+  ['its status is neither issued nor balanced', '票据不是已开具或已结清状态。'],
+  ['neither the context of its ChargeItems nor its account leads to an inpatient stay', '票据未关联到住院记录。'],
+  ['the stay has Claims, which are read', '已改按 Claim 读取。'],
+  ['it is a credit note for another bill', '这是另一张账单的红字票据。'],
+  ['a credit note cancels it', '已被红字票据冲销。'],
+  ['another bill replaces it', '已被另一张账单替换。'],
+  ['the record is marked as not active; check…valid record', '患者档案已标为停用，请核对是否为其有效档案。'],
+  ['the stay has several settlement…so no bureau confirms its bill', '这次就诊有多笔医保结算，医保部门无法确认其账单。'],
+  ['open lines that are not billed yet: {}', '另有 $1 条费用明细尚未结算。'],
+  ['omsgid names no call of the file', '被冲正的交易（omsgid）不在文件中。'],
+  ['calls {} are not read: {}', '$2 笔 $1 交易未读取。'],
+
+  // Access logs and lists of patients.
+  ['no heading names the action…HEADING=action', '没有操作类型列，全部按“查看”计。如有该列，请指定。'],
+  ['this is one page of several…is sent', '文件只是多页结果中的一页，请继续上传其余各页。'],
+  ['the file has {} of the {} events of a search; all its pages must be sent', '文件只含 $2 条记录中的 $1 条，请上传全部分页。'],
+  ['cancelled lines whose visit also has a valid line, and stays: {}', '$1 行已取消，但同一就诊另有有效记录，仍予保留。'],
+  ["no column 'to': each visit lasts one day", '没有结束日期列，每次就诊按一天计。'],
+  ["no column 'name': surnames are not compared", '没有姓名列，不比对姓氏。'],
+  [
+    "lines that count as stays that go on: {}. For an outpatient's visit, enter its day in 'to'",
+    '$1 行按仍在住院处理。如为门诊，请将就诊日填为结束日期。',
+  ],
+  [
+    "a stay without 'to'…counts only until {} days after 'from'…if it goes on",
+    '结束日期为空或晚于今天的住院，只计至入院后 $1 天。请填写出院日期，仍在院的填今天。',
+  ],
+  [
+    'the list of patients counts for the ids of {}; to change that: baolian access issuers',
+    '患者名单适用于 $1 的编号。如需更改，请运行 baolian access issuers。',
+  ],
+  [
+    'patient ids of {} are unassigned…baolian access issuers',
+    '$1 的患者编号尚未对应到人，名单中的相同编号可能是他人。请用 baolian access issuers 指定编号来源。',
+  ],
+  [
+    'some ids stay in the list for another person…heading patient',
+    '部分编号在其他来源下仍对应另一人。如有误，请按该来源或 patient 列重新上传。',
+  ],
+  ['its action counts as {}; to change that…or ignored', '该操作按 $1 计。如需更改，请用命令行的 --column 指定。'],
+  ["no line below it is an access to a patient's data", '此后各行均不是对患者资料的调阅。'],
+  [
+    "lines from the future wait; check the system's clock and time zone",
+    '部分记录的时间晚于当前，暂未上报。请检查该系统的时钟和时区。',
+  ],
+  ['its newest line is older than 36 hours…was not used', '已超过 36 小时没有新记录。请上传日志；如无人使用，只上传表头即可。'],
+  ['a line was not taken in the last 24 hours', '过去 24 小时内有记录未被接收：'],
+];
+
+/** What a bureau compares. */
+export const SETTLEMENT_PARTS: Record<string, string> = {
+  person: '患者',
+  total: '总费用',
+  basic_pool: '统筹支付',
+  serious_illness: '大病保险',
+  aid: '医疗救助',
+  other_funds: '其他基金',
+  class_c: '丙类费用',
+};
