@@ -253,7 +253,10 @@ Result<std::set<std::string>> persons_with_stated_bills(const Services& services
     TRY(const std::vector<Hash> namesakes, stays_with_number(services, stay->number));
     for (const Hash& one : namesakes) add(claimants.find(one));
   }
-  TRY(const auto stays, services.store.scan_of(kStaysOfGroups, key_of_group(services.keys, group)));
+  TRY(auto stays, services.store.scan_of(kStaysOfGroups, key_of_group(services.keys, group)));
+  TRY(const auto unknown,
+      services.store.scan_of(kStaysOfGroups, key_of_group(services.keys, kUnknownGroup)));
+  stays.insert(stays.end(), unknown.begin(), unknown.end());
   for (const auto& row : stays) {
     const auto stay = contracts::find_encounter(services.state(), row.value);
     if (!stay) continue;

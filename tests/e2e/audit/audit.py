@@ -194,6 +194,9 @@ def ask_about_bill(net, ask, bill):
     network.check(net.institution("hospital-b") in [one["institution"] for one in left_out], f"a counter asks no hospital: {left_out}")
     shown = ask.text(AUDITOR, "person", "--number", PERSON, "--prove", net.root / "left-out.json")
     network.check("no claim was filed" not in shown and "institutions answered" in shown, f"no hospital is left to ask: {shown}")
+    network.check("--single-file" in shown and not (net.root / "left-out.json").exists(), "a script finds no new file beside the lists")
+    for one in ask.proved(AUDITOR, "denials", "--number", PERSON)["evidence"]:
+        network.check(json.loads(pathlib.Path(one).read_bytes())["format"] == "baolian-evidence", "nor a new format for a single list")
     file = net.root / "left-out-reads_of_subject.json"
     shown = net.run(net.programs.cli, "verify", file, "--genesis", net.genesis, "--language", "en").stdout
     network.check(completeness(net) in shown, f"and readers of the evidence: {shown}")

@@ -144,6 +144,9 @@ def accesses_of_an_employee(net, record):
     net.cli("hospital-b-doctor", "record", "read", record, "--request", "--purpose", "TREAT", fine=(3,))
     answer = net.cli(AUDITOR, "audit", "employee", member, "--prove", net.root / "employee.json")
     check([(row["record"], row["outcome"]) for row in answer["accesses"]] == [(record, "read")] * 2, f"both keys, not the clerk: {answer}")
+    for skipped, row in enumerate(answer["accesses"]):
+        page = net.post(AUDITOR, "/v1/audit/employee", {"employee": member, "after": row["time_ms"]})[1]
+        check(page["accesses"] == answer["accesses"][skipped:] and page["next"] is None, f"a later page: {page}")
     shows("".join(verified(net, file) for file in answer["evidence"]), f"clinician {member}")
     shows(screen(net, "audit", "employee", member_of(net, "hospital-b-doctor")), "1 access refused", "NOT INCLUDED: the staff log")
     check(not net.cli(AUDITOR, "audit", "employee", member, "--to", "2020-01-01")["accesses"], "a period")

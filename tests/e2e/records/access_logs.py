@@ -127,7 +127,7 @@ def check_evidence(net):
     wait_for("both looks on the chain", 10, lambda: net.cli(AUDITOR, "audit", "log", "--id", net.institution("hospital-a"))["count"] == asked + 2)
     text = for_people(net, AUDITOR, "audit", "person", "--number", PERSON)
     check("REPORTED: opened, 2 times" in text and "3 only reported by" in text, text)
-    for_people(net, AUDITOR, "audit", "person", "--number", PERSON, "--prove", net.root / "unnamed.json", "--show-number")
+    for_people(net, AUDITOR, "audit", "person", "--number", PERSON, "--prove", net.root / "unnamed.json", "--show-number", "--single-file")
     text = net.run(net.programs.cli, "verify", net.root / "unnamed.json", "--genesis", net.genesis, "--language", "en").stdout
     check(PERSON in text and all(row["pseudonym"] in text for row in answer["reported"]), f"one file has person and rows: {text}")
     check(for_people(net, OFFICER, "audit", "reports").count("reporting") == 4, "the systems of both hospitals")

@@ -271,7 +271,7 @@ struct PersonOptions {
         ->needs(command.get_option("--prove"));
     command
         .add_flag("--single-file", is_single_file,
-                  "with --prove, at a bureau or regulator: no copies of the lists beside the file")
+                  "with --prove, at a bureau or regulator: the whole answer in one signed file")
         ->needs(command.get_option("--prove"));
   }
 };
@@ -291,25 +291,23 @@ bool has_statement(const json& answer) {
 Result<void> prove_person(ApiClient& client, const PersonOptions& options, const json& file,
                           json& answer) {
   const std::string& path = options.query.prove;
-  const std::size_t lists = answer.value("lists", json::array()).size();
   answer["evidence"] = json::array();
-  if (file.is_null() || client.evidence_version() != 0) {
-    if (options.is_single_file) {
-      return fail(Errc::bad_argument,
-                  "--single-file needs an updated node of a bureau or regulator, and no "
-                  "--evidence-version");
-    }
-    if (lists == 0) return ok();
+  // Scripts and verifiers of released programs expect a file for each list, and no other.
+  if (!options.is_single_file) {
+    if (answer.value("lists", json::array()).empty()) return ok();
     if (options.shows_number) answer["number_in_evidence"] = has_statement(answer);
     return write_evidence(client, answer, path);
   }
+  if (file.is_null() || client.evidence_version() != 0) {
+    return fail(Errc::bad_argument,
+                "--single-file needs an updated node of a bureau or regulator, and no "
+                "--evidence-version");
+  }
   TRY(write_answer_file(client, file, path));
-  answer["evidence_file"] = path;
+  answer["evidence"].push_back(path);
+  answer["single_file"] = true;
   answer["evidence_version"] = ledger::kEvidenceVersionMax;
   if (options.shows_number) answer["number_in_evidence"] = true;
-  // Scripts for released programs expect a file for each list.
-  if (lists > 1 && !options.is_single_file) return write_evidence(client, answer, path);
-  if (lists > 0 || options.is_single_file) answer["evidence"].push_back(path);
   return ok();
 }
 
@@ -358,7 +356,8 @@ void add_person(CLI::App& group, Context& context) {
       "  baolian audit person --number 999999198001010011\n"
       "  baolian audit person --number-file - --from 2026-11-01 --to 2026-11-30 --prove "
       "proof.json\n"
-      "  baolian audit person --number-file number.txt --prove proof.json --show-number");
+      "  baolian audit person --number-file number.txt --prove proof.json --single-file "
+      "--show-number");
   auto options = std::make_shared<PersonOptions>();
   options->add_to(*command);
   command->add_flag("--all", options->shows_listed,

@@ -255,24 +255,17 @@ void print_who_asked(const json& answer) {
 void print_evidence(const Context& context, const json& answer) {
   const auto files = answer.find("evidence");
   if (files == answer.end()) return;
-  const bool is_one_file = answer.contains("evidence_file");
-  if (files->empty() && !is_one_file)
-    return fmt::print("\nNO EVIDENCE written: the chain has no list to prove\n");
+  const bool is_one_file = answer.contains("single_file");
+  if (!is_one_file && answer.contains("institutions"))
+    fmt::print("\nadd --single-file to get the whole answer in one signed file\n");
+  if (files->empty()) return fmt::print("\nNO EVIDENCE written: the chain has no list to prove\n");
   const auto profile = context.profile();
   const std::string genesis = profile ? profile->genesis_file : "GENESIS";
   fmt::print("\nevidence written; anybody with the genesis file can check it, offline:\n");
-  if (is_one_file) {
-    fmt::print("  baolian verify {} --genesis {}\n", text_at(answer, "evidence_file"), genesis);
-    if (files->size() > 1) {
-      fmt::print(
-          "Hand over only this file. {} lists are also beside it; --single-file omits them\n",
-          files->size());
-    }
-    return;
-  }
   for (const json& file : *files) {
     fmt::print("  baolian verify {} --genesis {}\n", file.get<std::string>(), genesis);
   }
+  if (is_one_file) return;
   if (!answer.value("number_in_evidence", true)) {
     fmt::print("NOT IN THE EVIDENCE: the person's number; the bureau states it only for visits\n");
   }

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
-#include <set>
+#include <optional>
 #include <utility>
 
 #include "contracts/membership/membership.h"
@@ -44,7 +44,6 @@ class EmployeeSearch {
         window_.to + std::min<std::uint64_t>(UINT64_MAX - window_.to.value,
                                              (contracts::kReportDaysMax + 2) * kDayMs);
     const TimeMs first{window_.from.value - std::min<std::uint64_t>(window_.from.value, kDayMs)};
-    takes_begun_ = after <= window_.from;
     for (TimeMs at = next_entry(std::max(first, after), last); at < last;) {
       const TimeMs end = add_accesses(at, std::min(last, at + kDayMs));
       add_reports(at, end);
@@ -82,11 +81,16 @@ class EmployeeSearch {
     const TimeMs to = std::min(end, window_.to);
     if (!who_.member || from >= to) return end;
     const AccessList list = accesses_of(services_.chain, logs_, from, to, kEntriesMax);
+    // A request comes again with each day that has one of its steps. It counts on the first such
+    // day of the period, which may be on another page.
+    std::optional<AccessList> earlier;
+    const auto was_listed = [&](const AccessRow& row) {
+      if (row.time >= window_.from) return row.time < from;
+      if (!earlier) earlier = accesses_of(services_.chain, logs_, window_.from, from, kEntriesMax);
+      return std::ranges::count(earlier->rows, row.grant, &AccessRow::grant) > 0;
+    };
     for (const AccessRow& row : list.rows) {
-      // A request comes again with each day that has one of its steps.
-      if (row.time < from &&
-          !(takes_begun_ && row.time < window_.from && begun_.emplace(row.height, row.leaf).second))
-        continue;
+      if (was_listed(row)) continue;
       if (row.originator.institution != who_.institution) continue;
       if ((row.asked_by.is_zero() ? row.originator.member : row.asked_by) == *who_.member) {
         add_named(out_.accesses, access_json(services_.state(), row));
@@ -163,8 +167,6 @@ class EmployeeSearch {
   const v1::Employee& who_;
   const std::vector<ledger::LogId> logs_;
   v1::EmployeeAccesses::Out& out_;
-  bool takes_begun_ = false;  ///< requests from before the period that have a step in it
-  std::set<std::pair<Height, std::uint32_t>> begun_;
   std::map<std::pair<std::string, TimeMs>, Readers> readers_;
   std::map<std::string, KeptReader> logins_;
 };

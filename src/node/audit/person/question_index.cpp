@@ -35,10 +35,16 @@ QuestionTopic topic_of_command(std::string_view command) {
   return found == kTopics.end() ? other : found->second;
 }
 
-/// Empty for an id of the chain or a word.
+/// Empty for a word, and for a text with an id of the chain: an insurer has one for each claim,
+/// and they would overfill the groups.
 std::string number_asked_about(const std::string& about) {
+  const auto is_hex = [](char one, std::string_view digits) {
+    return digits.find(one) != std::string_view::npos;
+  };
+  const bool has_id = std::search_n(about.begin(), about.end(), int{2 * Hash::kSize},
+                                    std::string_view("0123456789abcdef"), is_hex) != about.end();
   const bool has_digit = about.find_first_of("0123456789") != std::string::npos;
-  return has_digit && !Hash::from_hex_text(about) ? vault::normalize_person_id(about) : "";
+  return has_digit && !has_id ? vault::normalize_person_id(about) : "";
 }
 
 void note_lost_questions(QuestionCursor& cursor, TimeMs from, TimeMs to) {
@@ -50,7 +56,8 @@ void index_question(const Services& services, const std::string& about, const Qu
                     Changes& changes) {
   const std::string number = number_asked_about(about);
   if (number.empty()) return;
-  changes.put(kQuestionsOfGroups, key_in_group(services.keys, number, encode(place)), place);
+  changes.put(kQuestionsOfGroups,
+              key_in_group(services.keys, group_of_person(number), encode(place)), place);
 }
 
 Result<bool> index_chain_questions(const Services& services, QuestionCursor& cursor,

@@ -159,7 +159,8 @@ Result<void> Phones::record_look(const PhoneOwner& owner) {
 Result<Inquiry> Phones::ask_all(const PhoneOwner& owner, audit::Window window, bool has_blocks) {
   // Phones must leave threads, and room in the queues of other nodes, for auditors.
   constexpr std::size_t kInquiriesMax = 8;
-  if (!serves_all_claims(services_)) return Inquiry();
+  // Institutions answer only a recorded question, and older protocol versions record no look.
+  if (!serves_all_claims(services_) || !services_.rules().records_staff_questions) return Inquiry();
   const auto leave = [](std::atomic<std::size_t>* count) { --*count; };
   const bool has_room = ++inquiries_ <= kInquiriesMax;
   const std::unique_ptr<std::atomic<std::size_t>, decltype(leave)> counted(&inquiries_, leave);

@@ -79,7 +79,8 @@ void add_days(const EncounterId& id, const EncounterState& stay, Changes& change
 
 void add_stay_to_group(const Services& services, const EncounterId& id, Changes& changes) {
   const auto number = ClaimantIndex(services.store).get(id);
-  if (number) changes.put(kStaysOfGroups, key_in_group(services.keys, *number, id.view()), id);
+  const std::uint16_t group = number ? group_of_person(*number) : kUnknownGroup;
+  changes.put(kStaysOfGroups, key_in_group(services.keys, group, id.view()), id);
 }
 
 /// Commits at once, because the person of a bill is found by its stay.

@@ -18,13 +18,16 @@ inline std::uint16_t group_of_person(std::string_view number) {
   return static_cast<std::uint16_t>(read_big_endian(hash.view().first(2)) >> 6U);
 }
 
+/// Of stays whose person the node had lost when it indexed them. A restore can bring it back.
+inline constexpr std::uint16_t kUnknownGroup = 0xFFFF;
+
 using GroupKey = std::pair<Salt, Salt>;
 inline Salt key_of_group(const NodeKeys& keys, std::uint16_t group) {
   return keys.keyed_hash("person group", encode(group));
 }
 /// A stolen disk shows neither the group nor what the row points to.
-inline GroupKey key_in_group(const NodeKeys& keys, std::string_view number, BytesView row) {
-  return {key_of_group(keys, group_of_person(number)), keys.keyed_hash("row of group", row)};
+inline GroupKey key_in_group(const NodeKeys& keys, std::uint16_t group, BytesView row) {
+  return {key_of_group(keys, group), keys.keyed_hash("row of group", row)};
 }
 
 struct QuestionPlace {
