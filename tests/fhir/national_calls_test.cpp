@@ -59,6 +59,19 @@ TEST_CASE("national calls: a settled stay", "[national]") {
   }
 }
 
+TEST_CASE("national calls: the name is that of the valid settlement", "[national]") {
+  json file = calls(7);
+  CHECK(stay_in(file.dump()).patient_name.empty());
+  file[3]["output"]["setlinfo"]["psn_name"] = "周示列";
+  file[6]["output"]["setlinfo"]["psn_name"] = "周\"示例";
+  CHECK(stay_in(file.dump()).patient_name == "周\"示例");
+  // These bytes of GBK are also valid UTF-8, and the file has no others beyond ASCII.
+  file[6]["output"]["setlinfo"]["psn_name"] = "NAME";
+  std::string text = file.dump(-1, ' ', /*ensure_ascii=*/true);
+  text.replace(text.find("NAME"), 4, "\xD6\xA3\xCE\xB0");
+  CHECK(stay_in(text).patient_name == "郑伟");
+}
+
 TEST_CASE("national calls: other layouts give the same record", "[national]") {
   const std::string record = stay_in(calls(7).dump()).source_bundle;
   json texts = calls(7).flatten();

@@ -25,6 +25,7 @@
 #include "node/insurance/products/pre_existing_query.h"
 #include "node/persons/attestation/shown_persons.h"
 #include "node/persons/correspondence/letter_messages.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/evaluation.h"
 #include "node/persons/pseudonyms/key_parts.h"
 #include "node/records/access/consent_matcher.h"
@@ -69,7 +70,7 @@ using NodeMessages = TypeTable<
     node::SettlementRequest, node::SettlementReply, node::SettlementQuestion,
     node::SettlementAnswer, node::PreExistingRequest, node::PreExistingReply, node::HistoryAnswer,
     node::PersonListRequest, node::PersonListReply, node::PersonAnswerRequest,
-    node::PersonAnswerReply>;
+    node::PersonAnswerReply, node::NameOfBill, node::NamedPatient>;
 
 using LedgerObjects =
     TypeTable<ledger::Transaction, ledger::Header, ledger::Genesis, ledger::Evidence,

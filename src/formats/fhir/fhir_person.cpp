@@ -85,6 +85,12 @@ std::string whole_name(const JsonNode& name) {
   return shown_name(is_chinese ? family + given : given + family);
 }
 
+/// What programs write for characters that they could not convert to another encoding.
+bool has_lost_characters(std::string_view name) {
+  const auto has = [&](std::string_view sign) { return name.find(sign) != std::string_view::npos; };
+  return has("?") || has("\uFFFD") || has("锟斤拷");
+}
+
 /// Spaces, control characters and marks of direction. UTF-8 sorts as its code points do.
 bool is_gap_in_name(std::string_view character) {
   const auto in = [&](std::string_view prefix, unsigned first, unsigned last) {
@@ -127,6 +133,7 @@ std::string read_patient_name(const BundleEntry& patient) {
     if (member_in(one.find("period"), "end") != nullptr) continue;
     const std::string use = text_in(&one, "use");
     std::string name = whole_name(one);
+    if (has_lost_characters(name)) continue;
     if (use == "OFFICIAL" && !name.empty()) return name;
     if (usual.empty() && (use.empty() || use == "USUAL")) usual = std::move(name);
   }

@@ -117,10 +117,7 @@ Result<void> clear_drafts(const Services& services, const EncounterId& stay, Tim
                           Changes& changes) {
   const auto person = ClaimantIndex(services.store).find(stay);
   if (!person) return ok();
-  TRY(const auto rows, services.store.scan(kDrafts, std::nullopt, LocalStore::kAllRows));
-  for (const auto& [key, draft] : rows) {
-    if (draft.person == *person && draft.arrived <= erased_at) erase_draft(key, changes);
-  }
+  TRY(discard_drafts_of(services.store, *person, erased_at, services.clock(), changes));
   return ok();
 }
 

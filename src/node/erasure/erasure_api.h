@@ -109,10 +109,12 @@ struct ErasureOfRecord {
 struct ErasureList {
   std::vector<ErasureOfRecord> records{};
   std::vector<ErasureGap> left_out{};
+  std::uint64_t drafts = 0;
 
   FIELDS(ErasureList){
       FIELD(records, kAnyLength, "source documents follow their bill"),
       FIELD(left_out, kAnyLength, "what the list may lack"),
+      FIELD(drafts, "the person's bills that this node keeps for its counter"),
   };
 };
 
@@ -140,21 +142,25 @@ struct EraseRecords {
     bool check = false;
     bool cancel = false;
     std::string confirm_destruction = {};
+    bool only_drafts = false;
     FIELDS(In){
         INPUT(person, "whose records; only confirm_destruction needs none"),
         INPUT(form, "number of the signed form; a request needs it", .max = 128),
-        INPUT(records, "only these; without it, all that are not doubtful"),
+        INPUT(records, "only these; without it, the drafts and all that are not doubtful"),
         INPUT(check, "only list the records"),
         INPUT(cancel, "drop the tasks that are not done"),
         INPUT(confirm_destruction, "the doubt about `records` that the caller has decided",
               .max = 32),
+        INPUT(only_drafts, "delete the drafts, and ask for no record"),
     };
   };
   struct Out {
     ErasureList list{};
     std::uint64_t changed = 0;
+    std::uint64_t deleted_drafts = 0;
     FIELDS(Out){INLINE_FIELDS(list),
-                FIELD(changed, "tasks that were stored, cancelled or confirmed")};
+                FIELD(changed, "tasks that were stored, cancelled or confirmed"),
+                FIELD(deleted_drafts, "by this request")};
   };
 };
 

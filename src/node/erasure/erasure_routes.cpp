@@ -16,6 +16,7 @@
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/tables/destruction_tables.h"
+#include "node/runtime/tables/draft_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -47,12 +48,19 @@ Result<std::set<RecordId>> ask_for_records(const ApiCall& call, const char* comm
   return out;
 }
 
+/// Nothing is removed before the caller commits `removal`.
+Result<std::uint64_t> count_drafts(const Services& services, const std::string& number,
+                                   Changes& removal) {
+  return discard_drafts_of(services.store, number, TimeMs{UINT64_MAX}, services.clock(), removal);
+}
+
 /// An empty list for a mistyped number would look as if nothing were stored.
 Result<v1::ErasureList> list_with_gaps(const Services& services, const TasksOfPerson& person,
-                                       const std::set<RecordId>& found) {
+                                       const std::set<RecordId>& found, std::uint64_t drafts) {
   TRY(v1::ErasureList out, list_erasures(services, person, found));
+  out.drafts = drafts;
   const bool sees_all = audit::is_authority(services);
-  if (out.records.empty()) {
+  if (out.records.empty() && drafts == 0) {
     return fail(Errc::not_found,
                 std::string("this node finds no record for this number; check it. ") +
                     (sees_all ? "Only its hospital finds a bill without a claim: ask there"
@@ -181,6 +189,8 @@ Result<EraseRecords::Out> take_erasure_request(ErasureTasks& tasks,
   TRY(require_human_asker(call));
   if (in.check && in.cancel) return api::bad_body("'check' and 'cancel' exclude each other");
   if (in.records && in.records->empty()) return api::bad_body("'records' names no record");
+  if (in.only_drafts && (in.records || in.cancel))
+    return api::bad_body("'only_drafts' excludes 'records' and 'cancel'");
   if (!in.confirm_destruction.empty()) return confirm_destructions(destroyer, call, in);
   if (!in.person) return api::bad_body("'person' is missing");
   TRY(const std::string number, v1::known_number_of(services, in.person));
@@ -192,14 +202,22 @@ Result<EraseRecords::Out> take_erasure_request(ErasureTasks& tasks,
   const ErasureTasks::Locked locked = tasks.lock(number);
   TRY(TasksOfPerson person, tasks.read(number));
   EraseRecords::Out out;
-  TRY(out.list, list_with_gaps(services, person, found));
+  Changes removal;
+  TRY(const std::uint64_t drafts, count_drafts(services, number, removal));
+  TRY(out.list, list_with_gaps(services, person, found, drafts));
   TRY(check_named_records(out.list, in));
   if (in.check) return out;
-  TRY(out.changed, add_erasure_tasks(call, in, out.list, person));
-  if (out.changed == 0) return out;
-  TRY(out.list, list_with_gaps(services, person, found));
+  if (!in.only_drafts) {
+    TRY(out.changed, add_erasure_tasks(call, in, out.list, person));
+  }
+  // The hospital's system can send a draft again, so its removal needs no time for an objection.
+  if (!in.records) out.deleted_drafts = drafts;
+  if (out.changed == 0 && out.deleted_drafts == 0) return out;
+  TRY(out.list, list_with_gaps(services, person, found, drafts));
   TRY(api::log_action(services, call.member, "record erase", number, api::logged_form(in.form)));
-  tasks.write(locked, person);
+  if (out.changed > 0) tasks.write(locked, person);
+  if (out.deleted_drafts > 0) services.store.commit(std::move(removal));
+  out.list.drafts -= out.deleted_drafts;
   return out;
 }
 
@@ -228,7 +246,9 @@ Result<v1::AuditErasure::Out> audit_erasures(const ErasureTasks& tasks, const Ap
   TRY(const std::set<RecordId> found, ask_for_records(call, "audit erasure", number));
   TRY(const TasksOfPerson person, tasks.read(number));
   v1::AuditErasure::Out out;
-  TRY(out.list, list_with_gaps(services, person, found));
+  Changes unused;
+  TRY(const std::uint64_t drafts, count_drafts(services, number, unused));
+  TRY(out.list, list_with_gaps(services, person, found, drafts));
   return out;
 }
 

@@ -114,7 +114,31 @@ def stays_named(net, name):
     return [one["id"] for one in net.cli(CLERK, "stay", "list", "--name", name)["stays"]]
 
 
-def names_and_codes(net, printed, outdated_code):
+def letter_code(letter):
+    return re.findall(r"Verification code: (\S+)", letter)[0]
+
+
+def corrected_name(net, file, printed):
+    def has_name(name):
+        claim = printed["payers"][0]["claim"]
+        network.wait_for(f"the insurer has {name}", 20, lambda: net.cli("insurer-a-adjuster", "claim", "options", claim)["patient_name"] == name)
+        check(stays_named(net, name.replace("·", "•")) == [printed["stay"]], f"{name} finds the stay")
+
+    old, new = printed["patient_name"], "阿依·𠮷示例"
+    renamed = file.with_name("renamed.json")
+    renamed.write_text(file.read_text(encoding="utf-8").replace(old, new), encoding="gb18030")
+    draft = counter(net, "send", renamed)
+    split = settle(net, draft["id"], "--draft")
+    check((draft["state"], split["patient_name"], split["bill_version"]) == ("waiting", new, 2), f"{draft} {split}")
+    check(settle(net, file)["patient_name"] == new and not stays_named(net, old), "the old file does not undo it")
+    has_name(new)
+    check(not counter(net, "drafts")["drafts"], "the draft is done")
+    check(not net.cli(CLERK, "stay", "list", "--code", printed["sheet_code"], fine=(1,))["code_holds"], "the sheet has the old name")
+    settle(net, file, "--anyway")
+    has_name(old)
+
+
+def names_and_codes(net, printed, outdated_code, replaced_letter):
     name, claim = bundles.made_up_name(WANG), printed["payers"][0]["claim"]
     check(stays_named(net, " ".join(name)) == [printed["stay"]] and not stays_named(net, name[:2]), "the whole name finds the stay")
     check(net.cli("insurer-a-adjuster", "claim", "options", claim)["patient_name"] == printed["patient_name"] == name, "both see the name")
@@ -123,7 +147,10 @@ def names_and_codes(net, printed, outdated_code):
     check(not old["code_holds"] and len(old["stays"]) == 1, f"a sheet from before the refund does not: {old}")
     letter = [one["letter"] for one in printed["letters"] if one["claim"] == claim][-1]
     shows(letter, f"To: {name} (", f"Claim number: {claim[:12]}\n", "Outcome: we pay, but less", "Telephone: 400-000-0001")
-    code = re.findall(r"Verification code: (\S+)", letter)[0]
+    status, answer = net.post("insurer-a-adjuster", "/v1/claims/search", {"text": letter_code(replaced_letter)})
+    check(status == 409 and "NOT VERIFIED" in answer["message"], f"a replaced letter: {answer}")
+    check(net.cli("hospital-a-doctor", "stay", "list", "--name", name)["stays"][0].get("total") is None, "a doctor sees no amounts")
+    code = letter_code(letter)
     for text, wanted in ((code, [claim]), (code[:-1] + ("1" if code[-1] == "0" else "0"), [])):
         found = net.post("insurer-a-adjuster", "/v1/claims/search", {"text": text})[1]["claims"]
         check([one["claim"] for one in found] == wanted, f"{text}: {found}")
@@ -153,6 +180,7 @@ def stay_with_three_insurers(net, city, copay, full):
     shows(screen(net, "show"), "ZY-DEMO-00001", "at the counter")
     left = counter(net, "leave", "ZY-DEMO-00001", "--paid", "16,200.00")
     check((left["at_counter"], left["paid_fen"], left["due_now_fen"]) == (False, 1620000, 0), f"{left}")
+    replaced_letter = net.cli("insurer-a-adjuster", "letter", "deliver", split["payers"][0]["claim"], "--language", "en")["letter"]
 
     file = bill(net, 1, WANG, [("surgery", 56000, "A"), ("implant", 37000, "C")], FUNDS)
     preview = counter(net, "preview", file)
@@ -175,7 +203,8 @@ def stay_with_three_insurers(net, city, copay, full):
     shows(screen(net, "print", "ZY-DEMO-00001"), "患者自付 15,600.00", "16,400.00 元")
     named = net.cli("bureau-auditor", "audit", "person", "--number", WANG, "--prove", net.root / "named.json", "--show-number")
     check(named["number_in_evidence"], f"{named}")
-    names_and_codes(net, printed, outdated_code)
+    names_and_codes(net, printed, outdated_code, replaced_letter)
+    corrected_name(net, file, printed)
 
 
 def faults(net, city):

@@ -169,12 +169,16 @@ def erase(w):
         return any(one["number"] == "ZY-DEMO-00002" for one in stays)
 
     check(is_found_by_name(), "the hospital knows the name")
-    for number, person in ((85, UNFILED), (86, STAYING)):
-        status, draft = w.net.post("hospital-a-registrar", "/v1/drafts", network.bundles.copy_for(number, person))
-        check(status == 200, draft)
     for person in (PAID, OPEN, REVIEWED, SHARED, LOST):
         w.net.cli(OFFICER, "record", "erase", "--person", person, "--form", "E-1")
     w.net.cli("hospital-a-registrar", "record", "erase", "--person", UNFILED, "--form", "E-2")
+    unreported = "999999197003030038"
+    for number, person in ((85, UNFILED), (86, STAYING), (87, unreported)):
+        status, draft = w.net.post("hospital-a-registrar", "/v1/drafts", network.bundles.copy_for(number, person))
+        check(status == 200, draft)
+    for options, wanted in ((["--check"], (1, 0)), (["--form", "E-3"], (0, 1))):
+        answer = w.net.cli("hospital-a-registrar", "record", "erase", "--person", unreported, *options)
+        check((answer["drafts"], answer["deleted_drafts"]) == wanted, f"a person with nothing but a draft: {answer}")
     for profile, person in [(OFFICER, one) for one in (PAID, OPEN, REVIEWED, SHARED, LOST)] + [("hospital-a-registrar", UNFILED)]:
         network.wait_for("the notice, with which the time to object begins", 30, lambda: all(
             row["reason"] != "notice" for row in w.net.cli(profile, "audit", "erasure", "--person", person)["records"]))

@@ -105,6 +105,10 @@ void print_erasure_list(const json& answer) {
     names.insert({text_at(row, "state"), text_at(row, "reason")});
     for (const json& copy : row.at("copies")) names.insert(text_at(copy, "state"));
   }
+  if (const auto count = number_at(answer, "drafts"); count > 0)
+    fmt::print("{} at the counter, not deleted\n", counted(count, "draft", "drafts"));
+  if (const auto count = number_at(answer, "deleted_drafts"); count > 0)
+    fmt::print("{} at the counter deleted\n", counted(count, "draft", "drafts"));
   fmt::print("\n");
   for (const std::string& name : names) fmt::print("{}", erasure_note(name));
   for (const json& gap : answer.at("left_out")) {
@@ -202,14 +206,17 @@ Result<void> run_audit_erasure(Context& context, const ErasureOptions& options) 
   json records = json::array();
   json held = json::array();
   std::set<std::string> gaps;
+  std::uint64_t drafts = 0;
   for (bool has_more = true; has_more; has_more = in.after.has_value()) {
     TRY(const json page, client.call<v1::AuditErasure>(in));
     for (const json& row : page.at("records")) records.push_back(row);
     for (const json& row : page.value("held", json::array())) held.push_back(row);
+    drafts += number_at(page, "drafts");
     gaps.merge(page.at("left_out").get<std::set<std::string>>());
     in.after = v1::answer_of<v1::AuditErasure>(page).next;
   }
-  json answer = {{"records", std::move(records)}, {"left_out", gaps}, {"held", held}};
+  json answer = {
+      {"records", std::move(records)}, {"left_out", gaps}, {"held", held}, {"drafts", drafts}};
   if (!options.prove.empty()) TRY(prove_erasures(client, answer, options.prove));
   show(context, answer, [&](const json& shown) {
     if (shown.at("records").empty()) fmt::print("no task has stopped, and no answer is overdue\n");
@@ -246,6 +253,8 @@ void add_erasure_commands(CLI::App& app, Context& context) {
   const auto request = add_erasure_person(*erase);
   erase->add_option("--form", request->in.form, "number of the signed form");
   erase->add_option("--record", request->records, "only this record; can be repeated");
+  erase->add_flag("--only-drafts", request->in.only_drafts,
+                  "delete only the bills that wait for a clerk");
   auto* check = erase->add_flag("--check", request->in.check, "only list the records");
   erase
       ->add_flag("--cancel", request->in.cancel,

@@ -30,6 +30,7 @@ QuestionTopic topic_of_command(std::string_view command) {
       {"letter list", letters},
       {"record find", records},
       {"stay list", stays},
+      {"counter drafts", stays},
       {"phone list", phones}};
   const auto found = kTopics.find(command);
   return found == kTopics.end() ? other : found->second;

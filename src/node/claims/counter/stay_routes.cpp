@@ -86,13 +86,15 @@ v1::Stay stay_row(const StayParts& parts, const Services& services, const Earlie
 
 constexpr std::size_t kStayDigitsOfCode = 12;
 
-/// The beginning of the stay's id, and a keyed hash of the amounts that its sheet shows.
+/// The beginning of the stay's id, and a keyed hash of the name and amounts that its sheet shows.
 std::string sheet_code_of(const Services& services, const Split& split) {
   std::string facts = split.stay.hex();
   const auto add = [&](auto... numbers) { ((facts += ' ' + std::to_string(numbers)), ...); };
   add(split.bill_version, split.total, split.public_funds, split.patient_pays_fen, split.paid_fen,
-      split.due_now_fen);
+      split.due_now_fen, split.complete, split.at_counter, split.receipt_missing,
+      split.refund_unconfirmed);
   for (const SplitPayer& one : split.payers) add(one.pays_fen.value_or(0), one.by_bank_fen);
+  facts += '\n' + name_of_split(services, split);
   const Hash hash = crypto::sha256(as_bytes(facts));
   const Salt check =
       services.keys.salt_of("sheet", RequestId::from(hash.view().first(RequestId::kSize)));

@@ -17,6 +17,7 @@
 #include "node/claims/discharges/reported_numbers.h"
 #include "node/claims/discharges/tag_scope.h"
 #include "node/claims/payments/decision_json.h"
+#include "node/persons/correspondence/corrected_cases.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_index.h"
 #include "node/records/access/search_words.h"
@@ -75,32 +76,60 @@ std::uint64_t typed_amount(std::string text, const std::string& currency) {
   return amount ? *amount : 0;
 }
 
-/// The claim on which the chain has the decision that a letter's code names.
-std::optional<ClaimId> claim_of_letter(const Services& services, const std::string& text) {
+/// The number of the decision whose commitment begins so; 0 if there is none.
+std::uint16_t decision_of_code(const Services& services, const ClaimId& id,
+                               const contracts::ClaimState& claim, const std::string& digits) {
+  for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
+    const auto one = contracts::find_decision(services.state(), id, number);
+    if (one && one->decision.hex().starts_with(digits)) return number;
+  }
+  // Only the blocks have requests for papers.
+  const auto posted = decisions_of(services.chain, id);
+  if (!posted) return 0;
+  for (const PostedDecision& one : *posted) {
+    if (one.content.decision.hex().starts_with(digits)) return one.content.number;
+  }
+  return 0;
+}
+
+bool is_standing_letter(const Services& services, const ClaimId& id,
+                        const contracts::ClaimState& claim, std::uint16_t number) {
+  using contracts::ClaimPhase;
+  if (claim.phase == ClaimPhase::void_ || claim.phase == ClaimPhase::withdrawn ||
+      are_letters_held(services, id))
+    return false;
+  if (!contracts::find_decision(services.state(), id, number))
+    return claim.phase == ClaimPhase::waiting_paper && number + 1 == claim.next_decision;
+  for (std::uint16_t later = claim.next_decision; --later > number;) {
+    if (contracts::find_decision(services.state(), id, later)) return false;
+  }
+  return !is_outdated(services.state(), id, number);
+}
+
+/// A hit verifies the letter. So the code of one that no longer holds is an error in every list.
+Result<std::optional<ClaimId>> claim_of_letter(const Services& services, const std::string& text) {
   const auto code = document_code(text);
-  if (!code) return std::nullopt;
+  if (!code) return std::optional<ClaimId>();
   for (const Hash& found : ids_beginning_with(services, IdKind::claim, code->id)) {
     const auto id = id_cast<ClaimId>(found);
     const auto claim = contracts::find_claim(services.state(), id);
-    for (std::uint16_t number = 1; claim && number < claim->next_decision; ++number) {
-      const auto one = contracts::find_decision(services.state(), id, number);
-      if (one && one->decision.hex().starts_with(code->check)) return id;
-    }
-    // Only the blocks have requests for papers.
-    const auto posted = decisions_of(services.chain, id);
-    const auto is_named = [&](const PostedDecision& one) {
-      return one.content.decision.hex().starts_with(code->check);
-    };
-    if (posted && std::ranges::any_of(*posted, is_named)) return id;
+    if (!claim || !may_see(services, *claim)) continue;
+    const std::uint16_t number = decision_of_code(services, id, *claim, code->check);
+    if (number == 0) continue;
+    if (is_standing_letter(services, id, *claim, number)) return std::optional(id);
+    return fail(Errc::request_conflict,
+                "NOT VERIFIED: the claim has changed since this letter. Search for the 12 digits "
+                "before the hyphen");
   }
-  return std::nullopt;
+  return std::optional<ClaimId>();
 }
 
-SearchTerms readings_of_text(const ApiCall& call, const std::string& text) {
+Result<SearchTerms> readings_of_text(const ApiCall& call, const std::string& text) {
   const Services& services = call.services;
   SearchTerms out;
   out.is_one_text = true;
-  if (const auto claim = claim_of_letter(services, text)) {
+  TRY(const auto claim, claim_of_letter(services, text));
+  if (claim) {
     out.claim = claim->hex();
     return out;
   }
@@ -136,7 +165,8 @@ Result<SearchTerms> read_search_terms(const ApiCall& call, const v1::SearchInput
   if (has_terms == !text.empty()) {
     return api::bad_body("search either by text, or by person, stay, policy, claim or amount");
   }
-  return has_terms ? out : readings_of_text(call, text);
+  if (has_terms) return out;
+  return readings_of_text(call, text);
 }
 
 Result<Height> record_search(const ApiCall& call, const SearchTerms& terms) {

@@ -11,6 +11,7 @@
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/claims/discharges/stay_persons.h"
 #include "node/claims/discharges/tag_scope.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/runtime/scheduling/freed_memory.h"
 #include "node/runtime/tables/office_tables.h"
 
@@ -100,6 +101,12 @@ Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
   if (source.relayed)
     services_.store.put(kRelayedVersions, earlier.state.record_list, *source.relayed);
   out = first_result(earlier, bill);
+  if (is_same && !is_newer) {
+    const std::string note =
+        correct_patient_name(services_, earlier.encounter, bill.person.value,
+                             {discharge.patient_name, source.arrived, source.gate.anyway});
+    if (!note.empty()) add_to_message(out.message, note);
+  }
   if (is_same) return out;
   out.message = "a newer file has this stay; this is its result";
   out.problems.clear();

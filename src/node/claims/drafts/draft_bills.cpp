@@ -150,8 +150,16 @@ Result<v1::SendDraft::Out> DraftBills::send(const ApiCall& call, const v1::SendD
                             .replaces = draft.replaces};
 }
 
-Result<v1::FindDrafts::Out> DraftBills::find(const ApiCall& call,
-                                             const v1::FindDrafts::In& in) const {
+Result<void> DraftBills::log_listed(const ApiCall& call, const std::string& person) {
+  const MutexLock hold(listing_);
+  const std::pair key(call.member.member.id, person);
+  if (listed_.contains(key)) return ok();
+  TRY(api::log_action(services_, call.member, "counter drafts", person, ""));
+  listed_.emplace(key, services_.clock());
+  return ok();
+}
+
+Result<v1::FindDrafts::Out> DraftBills::find(const ApiCall& call, const v1::FindDrafts::In& in) {
   v1::FindDrafts::Out out{.currency = services_.genesis.currency};
   TRY(const auto any, services_.store.keys(kDrafts, std::nullopt, 1));
   if (any.empty()) return out;
@@ -159,14 +167,19 @@ Result<v1::FindDrafts::Out> DraftBills::find(const ApiCall& call,
   TRY(services_.access.record_question(call.member, "counter drafts", ""));
   TRY(const auto rows, services_.store.scan(kDrafts, std::nullopt, LocalStore::kAllRows));
   const std::string text = normalized(in.text);
+  std::vector<const DraftRow*> found;
   for (const DraftRow& row : rows) {
     if (has_expired(services_, row.value) || !draft_has_text(row.value, text)) continue;
     TRY(const DraftState state, state_of_draft(services_, reported_, row.value));
-    if (state == DraftState::waiting) out.drafts.push_back(listed_draft(row.key.second, row.value));
+    if (state == DraftState::waiting) found.push_back(&row);
   }
-  std::ranges::sort(out.drafts, std::greater(), &v1::ListedDraft::arrived_ms);
-  out.found = out.drafts.size();
-  out.drafts.resize(std::min(out.found, in.limit));
+  std::ranges::sort(found, std::greater(), [](const DraftRow* row) { return row->value.arrived; });
+  out.found = found.size();
+  found.resize(std::min(out.found, in.limit));
+  for (const DraftRow* row : found) {
+    TRY(log_listed(call, row->value.person));
+    out.drafts.push_back(listed_draft(row->key.second, row->value));
+  }
   return out;
 }
 
@@ -187,6 +200,10 @@ Result<v1::DiscardDraft::Out> DraftBills::discard(const ApiCall& call,
 Result<Next> DraftBills::remove_ended() {
   const LocalStore& store = services_.store;
   const TimeMs now = services_.clock();
+  {
+    const MutexLock hold(listing_);
+    std::erase_if(listed_, [&](const auto& one) { return one.second + kLapseDayMs < now; });
+  }
   const MutexLock hold(writing_);
   Changes changes;
   TRY(const auto marks, store.scan(kEndedDrafts, std::nullopt, LocalStore::kAllRows));

@@ -3,6 +3,9 @@
 /// Threads: safe for concurrent use.
 #pragma once
 
+#include <map>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "core/mutex.h"
@@ -22,7 +25,9 @@ class DraftBills {
 
  private:
   Result<v1::SendDraft::Out> send(const ApiCall& call, const v1::SendDraft::In& in);
-  Result<v1::FindDrafts::Out> find(const ApiCall& call, const v1::FindDrafts::In& in) const;
+  Result<v1::FindDrafts::Out> find(const ApiCall& call, const v1::FindDrafts::In& in);
+  /// Lets a person's audit find who saw that person in the list: once a day for each clerk.
+  Result<void> log_listed(const ApiCall& call, const std::string& person);
   Result<v1::DiscardDraft::Out> discard(const ApiCall& call, const v1::DiscardDraft::In& in);
   /// Ends the other drafts of the stay. Returns whether one of them waited.
   Result<bool> replace_others(const DraftKey& key, const KeptDraft& draft, Changes& changes) const;
@@ -32,6 +37,8 @@ class DraftBills {
   const Services& services_;
   const ReportedStays& reported_;
   Mutex writing_;
+  Mutex listing_;  ///< guards listed_
+  std::map<std::pair<MemberId, std::string>, TimeMs> listed_;
   Task cleaner_{services_.reconciler, {.name = "drafts", .has_low_priority = true}, [this] {
                   return remove_ended();
                 }};

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "node/claims/discharges/bill_gate.h"
+#include "node/persons/correspondence/patient_names.h"
 #include "node/records/access/search_words.h"
 #include "node/runtime/base/refusal.h"
 
@@ -69,7 +70,10 @@ Result<DraftState> state_of_draft(const Services& services, const ReportedStays&
         contracts::is_erased(services.state(), report->state.payload.record)) {
       return DraftState::erased;
     }
-    is_reported = is_reported || is_same;
+    const contracts::RecordRef bill{report->state.payload.record, report->state.payload.version};
+    const bool renames = is_same && report->arrived < draft.arrived &&
+                         corrects_name(services, bill, {draft.name, draft.arrived});
+    is_reported = is_reported || (is_same && !renames);
     // A clerk who reverses the wrong person's stay makes room for this draft.
     const bool makes_room = report->state.invoices.empty() && other.person != draft.person;
     is_outdated = is_outdated || (report->arrived > draft.arrived && !makes_room);

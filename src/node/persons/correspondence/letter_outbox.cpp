@@ -158,6 +158,13 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
 
 Result<Letter> LetterOutbox::letter_of(const ClaimId& claim, std::uint16_t number) const {
   auto kept = letters_.find(decision_id(claim, number));
+  // The name can arrive late, or be corrected. No receipt commits to this text yet.
+  if (kept && !kept->handover && letters_.is_waiting(decision_id(claim, number))) {
+    const auto state = contracts::find_claim(services_.state(), claim);
+    if (state && !name_on_bill(services_, state->payload, kept->person).empty()) {
+      if (auto again = write(claim, number)) return again;
+    }
+  }
   if (kept || kept.error().code != Errc::not_found) return kept;
   return write(claim, number);
 }
@@ -319,7 +326,7 @@ Result<void> LetterOutbox::send(const ClaimId& id, std::uint16_t number) {
   const Hash decision = decision_id(id, number);
   // The letter may have waited long for a thread.
   if (!letters_.is_waiting(decision)) return ok();
-  TRY(Letter letter, letters_.find(decision));
+  TRY(Letter letter, letter_of(id, number));
   TRY(const ClaimState claim, claim_here(services_, id));
   if (!find_decision(services_.state(), id, number) && !waits_for_papers(claim, number)) {
     return ok();

@@ -20,10 +20,14 @@ struct NamedPatient {
   Version<1> version{};
   std::string person{};
   std::string name{};
+  TimeMs corrected{};
+  Salt replaced{};
 
   FIELDS(NamedPatient){
       FIELD(person, at_most(128), "normalized ID number"),
       FIELD(name, at_most(fhir::kPatientNameBytesMax), "as on the bill"),
+      FIELD(corrected, "when a repeated bill brought this name; 0 if the version came with it"),
+      FIELD(replaced, "keyed hash of the name before that; zeros in a message"),
   };
 };
 
@@ -50,6 +54,19 @@ std::string name_on_bill(const Services& services, const contracts::RecordRef& b
 void keep_patient_name(const Services& services, const EncounterId& stay,
                        const contracts::RecordRef& bill, const Commitment& commitment,
                        NamedPatient patient, Changes& changes);
+
+/// The name in a file that repeats a stay's newest bill.
+struct RepeatedName {
+  std::string name;
+  TimeMs arrived;
+  bool anyway = false;  ///< also if it is the name that the last correction has replaced
+};
+bool corrects_name(const Services& services, const contracts::RecordRef& bill,
+                   const RepeatedName& file);
+/// Also tells the insurers. Returns a note for the sender, which may be empty. Requires: the
+/// stay's lock.
+std::string correct_patient_name(const Services& services, const EncounterId& stay,
+                                 const std::string& person, const RepeatedName& file);
 
 /// This hospital's stays whose newest bill has this name, whatever its spaces and case.
 Result<std::set<EncounterId>> stays_with_name(const Services& services, std::string_view name);

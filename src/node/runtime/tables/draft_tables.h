@@ -83,4 +83,18 @@ inline void erase_draft(const DraftKey& key, Changes& changes) {
   changes.erase(kDraftFiles, key.second);
 }
 
+/// Removes the person's drafts that arrived until then, and counts them.
+inline Result<std::uint64_t> discard_drafts_of(const LocalStore& store, const std::string& person,
+                                               TimeMs until, TimeMs now, Changes& changes) {
+  TRY(const auto rows, store.scan(kDrafts, std::nullopt, LocalStore::kAllRows));
+  std::uint64_t count = 0;
+  for (const auto& [key, draft] : rows) {
+    if (draft.person != person || draft.arrived > until) continue;
+    erase_draft(key, changes);
+    changes.put(kEndedDrafts, key.second, {{}, DraftState::discarded, now});
+    ++count;
+  }
+  return count;
+}
+
 }  // namespace baolian::node

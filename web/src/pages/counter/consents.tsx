@@ -136,11 +136,12 @@ function TermsFields({
   );
 }
 
-type NewConsentProps = ForPerson & { insurer?: string; given: Consent[]; onGiven: (reason?: string) => void };
+type NewConsentProps = ForPerson & { name?: string; insurer?: string; given: Consent[]; onGiven: (reason?: string) => void };
 
-export function NewConsent({ person, insurer, given, onGiven }: NewConsentProps) {
+export function NewConsent({ person, name = '', insurer, given, onGiven }: NewConsentProps) {
   const [terms, setTerms] = useTerms(insurer);
   const [evidence, setEvidence] = useState('');
+  const [printedName, setPrintedName] = useState(name);
   const [stay, setStay] = useState('');
   const write = useWrite();
   const isToSelf = terms.grantee === config.institution;
@@ -173,6 +174,7 @@ export function NewConsent({ person, insurer, given, onGiven }: NewConsentProps)
     printOnly(
       <ConsentForm
         person={person.value}
+        name={printedName}
         terms={{ ...checked(terms), granteeName }}
         stay={encounter}
         form={normalized(evidence)}
@@ -183,6 +185,7 @@ export function NewConsent({ person, insurer, given, onGiven }: NewConsentProps)
       <TermsFields terms={terms} onChange={setTerms} />
       {equal && !stay && <Notice tone="warn">{words.equalHolds(periodText(equal))}</Notice>}
       {terms.purposes.includes('HPAYMT') && !terms.classes.includes('bill') && <Notice tone="warn">{words.lacksBill}</Notice>}
+      {!isToSelf && <TextField label={documentWords.nameOnForm} value={printedName} onChange={setPrintedName} />}
       {isForClaims && <TextField label={words.onlyStay} value={stay} onChange={setStay} />}
       <TextField
         label={isToSelf ? words.code : words.form}

@@ -12,9 +12,9 @@ import { words } from './words';
 
 type Found = PostAnswer<'/v1/counter/cover'>;
 type Policy = Found['policies'][number];
-type Props = ForPerson & { of: Load<Found>; home?: Home };
+type Props = ForPerson & { name?: string; of: Load<Found>; home?: Home };
 
-function Policies({ person, of, home }: Props) {
+function Policies({ person, name, of, home }: Props) {
   const [signing, setSigning] = useState<Policy>();
   const [warning, setWarning] = useState<string>();
   const onGiven = (reason?: string) => {
@@ -68,7 +68,7 @@ function Policies({ person, of, home }: Props) {
       </Panel>
       {signing && (
         <Dialog title={words.newConsent} onClose={() => setSigning(undefined)}>
-          <NewConsent person={person} insurer={signing.insurer} given={[]} onGiven={onGiven} />
+          <NewConsent person={person} name={name} insurer={signing.insurer} given={[]} onGiven={onGiven} />
         </Dialog>
       )}
     </>
@@ -96,7 +96,7 @@ export const askCover = (person: ForPerson['person'], home?: Home) =>
   api.post('/v1/counter/cover', { body: { person, ...home } });
 
 /** Takes a consent without leaving the bill. */
-export function CoverButton({ person, onClose }: ForPerson & { onClose?: () => void }) {
+export function CoverButton({ person, name, onClose }: ForPerson & { name?: string; onClose?: () => void }) {
   const [isOpen, setOpen] = useState(false);
   const cover = useLoad(isOpen ? () => askCover(person) : null, []);
   const close = () => {
@@ -110,7 +110,7 @@ export function CoverButton({ person, onClose }: ForPerson & { onClose?: () => v
       </button>
       {isOpen && (
         <Dialog title={settleWords.cover} onClose={close} wide>
-          <Policies person={person} of={cover} />
+          <Policies person={person} of={cover} name={name} />
         </Dialog>
       )}
     </>

@@ -370,7 +370,11 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
         id={settled.stay}
         bill={only}
         preview={preview.data}
-        remark={settled.repeated ? reportWords.repeated : settled.message && remarkOf(settled.message)}
+        remark={
+          settled.repeated && !settled.message?.includes("the patient's name")
+            ? reportWords.repeated
+            : settled.message && remarkOf(settled.message)
+        }
       />
     );
   if (write.state === 'done')

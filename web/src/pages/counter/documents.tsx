@@ -33,6 +33,7 @@ export const documentWords = defineWords({
     '本单不是收费票据。如有疑问，请持本单和身份证件到本机构窗口，凭核验码查询核验。',
     'This sheet is not an invoice. If you have a question, bring it and your identity card to our counter, which verifies it by its code.',
   ],
+  nameOnForm: ['姓名（仅用于打印，不保存）', 'Name to print (not stored)'],
   printForm: ['打印授权书供签字', 'Print the form to sign'],
   consent: ['个人医疗信息使用授权书', 'Consent to the use of medical data'],
   grantee: ['被授权机构', 'Recipient'],
@@ -119,17 +120,18 @@ export function LetterSheet({ text }: { text: string }) {
 
 type ConsentFormProps = {
   person: string;
+  name: string;
   terms: { granteeName: string; purposes: string[]; classes: string[]; to: string; guardian?: string };
   stay?: string;
   form: string;
 };
 
-export const ConsentForm = ({ person, terms, stay, form }: ConsentFormProps) => (
+export const ConsentForm = ({ person, name, terms, stay, form }: ConsentFormProps) => (
   <div class="sheet stack">
     <Heading
       title={documentWords.consent}
       rows={[
-        [documentWords.name, ''],
+        [documentWords.name, name],
         [words.personNumber, person],
         [words.guardian, terms.guardian],
         [documentWords.grantee, terms.granteeName],

@@ -69,7 +69,7 @@ export function PreviewNote({ bill, preview, home }: { bill: Bill; preview: Load
         (home ? (
           <p class="small warn">{regionWords.consentAtHome}</p>
         ) : (
-          <CoverButton person={{ value: bill.person }} onClose={preview.reload} />
+          <CoverButton person={{ value: bill.person }} name={bill.patient_name} onClose={preview.reload} />
         ))}
       <button type="button" class="button small" disabled={preview.loading} onClick={preview.reload}>
         {settleWords.previewAgain}

@@ -247,7 +247,11 @@ function Waiting({ split }: { split: Split }) {
 const MissingConsent = ({ split, bill }: Props) => (
   <Notice tone="warn">
     {split.at_counter ? settleWords.consentMissing : settleWords.lacksConsent}{' '}
-    {isExported(split) ? <p>{regionWords.consentAtHome}</p> : <CoverButton person={{ value: bill.person }} />}
+    {isExported(split) ? (
+      <p>{regionWords.consentAtHome}</p>
+    ) : (
+      <CoverButton person={{ value: bill.person }} name={bill.patient_name} />
+    )}
   </Notice>
 );
 

@@ -11,6 +11,19 @@ import { remainWords, words } from './words';
 
 const isDoubtful = (row: Erasure) => row.reason === 'doubtful';
 
+function Drafts({ person, count, onDeleted }: ForPerson & { count: number; onDeleted: () => void }) {
+  const erase = (client: Client, form: string) =>
+    client.post('/v1/records/erase', { body: { person, form, only_drafts: true } }).then(onDeleted);
+  return (
+    <Notice tone="warn">
+      {words.drafts(count)}{' '}
+      <FormAction label={words.deleteDrafts} confirm={words.take} act={erase}>
+        <p>{words.draftsEffect}</p>
+      </FormAction>
+    </Notice>
+  );
+}
+
 function Records({ person, list, onTaken }: ForPerson & { list: Erasures; onTaken: () => void }) {
   const [ticked, setTicked] = useState<string[]>([]);
   const chosen = list.records.filter((row) => row.can_ask && ticked.includes(row.record));
@@ -84,6 +97,7 @@ function Request({ person, onCancelled }: ForPerson & { onCancelled: (answer: Ca
         </div>
       )}
       {write.error?.status === 404 ? <Notice tone="bad">{words.noRequest}</Notice> : <WriteState write={write} />}
+      {!isUnknown && !!list.data?.drafts && <Drafts person={person} count={list.data.drafts} onDeleted={list.reload} />}
       {isUnknown ? (
         <Notice tone="warn">{words.noRecord}</Notice>
       ) : (

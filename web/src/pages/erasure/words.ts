@@ -14,6 +14,15 @@ export const words = defineWords({
   hasLeft: ['已暂停或退出', 'suspended or removed'],
   chooseAll: ['全选', 'Choose all'],
   erase: (n: number) => [`申请删除 ${n} 份资料`, `Erase ${plural(n, 'record')}`],
+  drafts: (n: number) => [
+    `本节点还存有收费系统发来的 ${n} 份账单。`,
+    `This node also has ${plural(n, 'draft')} from the billing system.`,
+  ],
+  deleteDrafts: ['删除这些账单', 'Delete the drafts'],
+  draftsEffect: [
+    '立即删除。尚未结算的账单不会上报，保险公司也不会据此理赔。',
+    'They are deleted at once. No insurer pays a bill that was not settled.',
+  ],
   take: ['受理申请', 'Take the request'],
   isFinal: [
     '系统先通知当事人，最早于通知后第三天删除。删除后无法恢复；未理赔的账单删除后不能再理赔。',
