@@ -82,8 +82,48 @@ def check_counts_and_details(net, paid, held):
     network.check(net.post("insurer-b-adjuster", "/v1/claims/details", {"claims": paid})[0] == 404, "another insurer gets no details")
 
 
+def check_outcomes(net):
+    """The product pays 20 % of a year's expenses from 6,000.00 to 20,000.00, and 80 % above that."""
+    adjuster, person = "insurer-b-adjuster", "999999198806150011"
+    insured_stays.insure(net, person, insured_stays.publish(net, "tyynb-demo-2026", "insurer-b"), "insurer-b")
+
+    def bill(number, amount):
+        return insured_stays.report(net, number, person, [("drug", amount, "C")])["claims"][0]["claim"]
+
+    def expect(claim, states, *wanted, version=1, profile=adjuster):
+        def is_there():
+            shown = net.questions.ask(net.profile(adjuster), f"/v1/claims/{claim}")[0] or {}
+            return shown.get("state") in states and shown["bill_version"] == version
+
+        network.wait_for(f"{states} for {wanted}", 60, is_there)
+        (row,) = net.post(profile, "/v1/claims/details", {"claims": [claim]})[1]["claims"]
+        network.check((row["outcome"], row.get("payable_fen")) == wanted, f"{wanted}: {row}")
+        return row
+
+    settled = ("paid", "closed")
+    expect(bill(11, 1000.0), settled, "no_payout", 0)
+    delay = net.data("insurer-b") / "payment-service" / "delay_ms"
+    delay.write_text("600000")
+    large = bill(12, 49000.0)
+    expect(large, ["decided"], "payable", 2680000)
+    delay.unlink()
+    net.cli(adjuster, "payment", "send")
+    hidden = expect(large, settled, "not_shown", None, profile="bureau-compliance")
+    network.check(not (hidden["person"] or hidden["patient_name"] or hidden["reasons"]), f"only the insurer has details: {hidden}")
+    net.post("hospital-a-registrar", "/v1/counter/settle?refund=0", network.bundles.stay(12, person, [("drug", 9000.0, "C")]))
+    expect(large, settled, "overpaid", 2680000, version=2)
+    expect(bill(13, 5000.0), settled, "set_off", 0)
+    net.cli(adjuster, "policy", "manual-review", net.cli(adjuster, "claim", "show", large)["policy"], "--reason", "抽查")
+    declined, withdrawn = bill(14, 700.0), bill(15, 800.0)
+    expect(declined, ["in_review"], "open", None)
+    net.cli(adjuster, "claim", "review", declined, "--reason", "不属于保险责任", "--verdict", "decline")
+    network.check(expect(declined, settled, "declined", 0)["reasons"] == ["declined_by_person"], "the reason")
+    net.cli("hospital-a-registrar", "claim", "withdraw", withdrawn, "--reference", "1")
+    expect(withdrawn, ["withdrawn"], "ended", None)
+
+
 def test(make, _):
-    net = make()
+    net = make(protocol_version=4)
     net.start()
     product = insured_stays.publish(net, "tyynb-demo-2026")
     insured_stays.insure(net, PERSON, product)
@@ -112,6 +152,7 @@ def test(make, _):
     found = [one["claim"] for one in net.cli(ADJUSTER, "claim", "cases")["cases"]]
     network.check(found == [*held, waiting], f"the cases after the index was built again: {found}")
     network.check(listed(net) == [*paid, *held, waiting], "all claims are listed again")
+    check_outcomes(net)
     net.equal_roots()
 
 

@@ -105,6 +105,8 @@ def check_consented_list(net):
     check(listed() == (set(), False), "nor does one for another class")
     consent = give("TREAT", "document")
     check(listed() == ({note}, False), "only the person's record within the consent's level is listed")
+    _, got = net.post(DOCTOR, f"/v1/records/{note}/request", {"purpose": "TREAT", "treatment_of": person})
+    check(got.get("content_base64"), f"the listed record opens: {got}")
     status, revoked = net.post(clerk, f"/v1/consents/{consent}/revoke", {"consent": consent, "form": "2"})
     net.written = revoked["height"]
     check(status == 200 and listed() == (set(), False), f"a revoked consent lists nothing: {revoked}")

@@ -11,6 +11,7 @@ import subprocess
 import sys
 import urllib.parse
 
+from support.log_senders import write
 from support.network import bundles, check, wait_for
 from support.phone import Phone
 
@@ -24,7 +25,7 @@ def aged(years, serial):
     return digits + "10X98765432"[sum(int(one) * 2 ** (17 - place) for place, one in enumerate(digits)) % 11]
 
 
-MOTHER, SON, HUSBAND, NIECE = aged(40, 812), aged(8, 823), aged(41, 835), aged(9, 846)
+MOTHER, SON, HUSBAND, NIECE, NEIGHBOUR = aged(40, 812), aged(8, 823), aged(41, 835), aged(9, 846), aged(50, 857)
 
 
 def sql(net, file, query, *values):
@@ -136,10 +137,11 @@ def killed_at_each_step(net):
     check(steps == {"get_code", "collect", "enrol", "confirm", "report_payment", "give_back", "done", "refused"}, f"killed at {steps}")
 
 
-def registrations(net):
-    def notices():
-        return sum(f"*{MOTHER[-4:]}" in one.read_text(encoding="utf-8") for one in (net.data("bureau") / "notices").glob("*-key_registered.txt"))
+def notices(net, person):
+    return sum(f"*{person[-4:]}" in one.read_text(encoding="utf-8") for one in net.directory.glob("nodes/*/data/notices/*-key_registered.txt"))
 
+
+def registrations(net):
     first, second, foreign = (Phone(net, "bureau-officer") for _ in range(3))
     mother = Browser(net, MOTHER)
     check(mother.returns(foreign, "") == 403, "a link before any registration")
@@ -153,17 +155,27 @@ def registrations(net):
     check(mother.returns(first, state) == 303 and mother.returns(foreign, state) == 403, "a state serves once")
     check(foreign.send("/v1/my/status")[0] == 401, "the foreign key is not admitted")
     check(len(first.register().rows("policies")) == 2, "the phone shows policy and renewal")
-    wait_for("the notice of the first phone", 30, lambda: notices() == 1)
+    wait_for("the notice of the first phone", 30, lambda: notices(net, MOTHER) == 1)
     check(mother.returns(second, mother.new_state()) == 303, "a second phone")
     check(len(second.register().ask("accesses")["keys"]) == 2, "the person's list has both registrations")
     check(first.send("/v1/my/status")[0] == 401, "the second phone ends the first")
-    wait_for("the notice of the second phone", 30, lambda: notices() == 2)
+    wait_for("the notice of the second phone", 30, lambda: notices(net, MOTHER) == 2)
+
+
+def register_with_code(net):
+    insurer = net.institution("insurer-a")
+    key = ["--person-key", net.root / "coded.key", "--key-passphrase-file", write(net, "words", "eight or more\n")]
+    public = net.cli("bureau-officer", "consent", "new-key", *key[1:])["key"]
+    code = net.cli("bureau-officer", "consent", "authorize", "--person", NEIGHBOUR, "--grantee", insurer, "--register-key", "--key", public)["code"]
+    net.cli("insurer-a-registrar", "consent", "register-key", "--person", NEIGHBOUR, "--audience", insurer, "--code-file", write(net, "code", code), *key)
 
 
 def test(net):
+    register_with_code(net)  # before the bureau restarts, because it then posts all notices that it owes
     start(net, "http://127.0.0.1")  # no browser follows this address
     try:
         killed_at_each_step(net)
         registrations(net)
+        check(notices(net, NEIGHBOUR) == 1, "a key with a code is announced once")
     finally:
         stop(net)

@@ -313,6 +313,8 @@ def check_share_of_limit(net):
     check("reported_elsewhere" in str(ask(net, "hospital-b-registrar", person(10))["left_out"]), "which does not show at the counter")
     answers = [net.post(portal, "/v1/phones", {"person": {"value": aged(30, n)}, "key": Phone(net, portal).key(), "form": "1"}) for n in range(100, 121)]
     check([status for status, _ in answers] == [200] * 20 + [503] and answers[-1][1]["code"] == "busy", f"the portal's half: {answers}")
+    other = net.post(portal, "/v1/person-keys", {"person": {"value": aged(30, 121)}, "key": Phone(net, portal).key(), "form": "1"})
+    check(other[1].get("code") == "busy", f"the half holds on every route: {other}")
     check(not ask(net, AUDITOR, person(41))["reported"], "the auditor is served after that")
 
 

@@ -59,6 +59,21 @@ test('amounts of classes and groups follow their liabilities', () => {
   assert.ok(!file.provenance.some(({ path }) => /^(groups.2|liabilities.(3|1.base|1.group))/.test(path)));
 });
 
+test('the file has the terms that the form shows', () => {
+  const design = example('full-indemnity');
+  const open = { system: 'own', first: '', last: '' };
+  design.excluded_diagnoses = [open, { ...open, first: 'Z' }, { system: '', first: 'O80' }];
+  design.pre_existing = [{ system: '', first: 'C00', last: 'C97' }];
+  for (const one of design.groups) one.pre_existing_tiers = one.tiers;
+  addLiability(design, true);
+  arrange(design, design.liabilities.slice(1));
+  addLiability(design, false);
+  assert.equal(faultsOf(design).size, 0);
+  const file: Design = JSON.parse(fileOf(design, example('full-indemnity')));
+  assert.equal(file.excluded_diagnoses.map(({ first, last }) => `${first}-${last}`).join(), '-,Z-,O80-O80');
+  assert.deepEqual([file.groups.length, file.pre_existing], [1, undefined]);
+});
+
 test('a percentage is read exactly or refused', () => {
   assert.deepEqual(['70', '７０.５ ％', '0.0001%', '100%', '57%'].map(parseRatio), ['0.7', '0.705', '0.000001', '1', '0.57']);
   for (const typed of ['', '-5', '1e2', '0.00001', '70%%']) assert.equal(parseRatio(typed), null, typed);

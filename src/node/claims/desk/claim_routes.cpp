@@ -332,7 +332,7 @@ void add_claim_details(const Services& services, const contracts::ClaimState& cl
     out.outcome = claim.unpaid > 0 ? "payable" : "paid";
   } else if (amounts->granted.value_or(0) > 0) {
     out.outcome = "set_off";
-  } else {
+  } else if (out.outcome != "ended") {
     out.outcome = std::ranges::any_of(reasons, declines_bill) ? "declined" : "no_payout";
   }
 }

@@ -25,7 +25,7 @@ Result<std::string> admit_phone(Phones& phones, const ApiCall& call) {
   TRY(call.node.attestation.attestor().require_key());
   PhoneOwner owner;
   TRY(owner.number, api::person_number(services, call.body));
-  TRY(const Person holder, phones.find_for(call.member.member.id, owner.number));
+  TRY(const Person holder, services.pseudonyms.find(owner.number));
   TRY(owner.care, subject_of_key(services, holder, kCare));
   TRY(owner.key, api::id_member<PublicKey>(call.body, "key"));
   TRY(const std::string form, api::form_reference(call.body));
@@ -60,12 +60,12 @@ Result<std::string> show_phone(const Phones& phones, const ApiCall& call) {
   return json{{"state", !owner ? "unknown" : owner->admission ? "admitted" : "registered"}}.dump();
 }
 
-Result<std::string> find_phone(Phones& phones, const ApiCall& call) {
+Result<std::string> find_phone(const ApiCall& call) {
   const Services& services = call.services;
   TRY(const std::string person, api::person_number(services, call.body));
-  TRY(const Person holder, phones.find_for(call.member.member.id, person));
   TRY(const Height recorded, services.access.record_question(call.member, "phone list", person));
   json keys = json::array();
+  TRY(const Person holder, services.pseudonyms.find(person));
   for (const auto& subject : holder.lasting()) {
     const auto key = key_of_subject(services, subject);
     if (!key) continue;
@@ -92,7 +92,7 @@ Result<std::string> remove_phone(Phones& phones, const ApiCall& call) {
   TRY(action.log(api::logged_form(form)));
   std::size_t removed = 0;
   Height height = services.chain.certified_height();
-  TRY(const Person holder, phones.find_for(call.member.member.id, person));
+  TRY(const Person holder, services.pseudonyms.find(person));
   for (const auto& subject : holder.lasting()) {
     phones.end_admission(subject);
     if (!key_of_subject(services, subject)) continue;
@@ -341,7 +341,7 @@ std::vector<ApiRoute> phone_routes(Phones& phones) {
        .retry = Retry::runs_again,
        .members = {required(api::person_field())},
        .answer = "keys:[{key audience_name registered_ms:int attested_by_name}] access_height:int",
-       .handler = std::bind_front(find_phone, std::ref(phones))},
+       .handler = find_phone},
       {.method = "POST",
        .path = "/v1/phones/remove",
        /// Removes the person's keys for all audiences. Repeat the request after an error.

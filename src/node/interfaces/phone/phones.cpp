@@ -1,14 +1,12 @@
 #include "node/interfaces/phone/phones.h"
 
 #include "contracts/operations.h"
-#include "contracts/parameters.h"
 #include "core/clock.h"
 #include "crypto/random.h"
 #include "node/persons/attestation/attestor.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/store/tables.h"
-#include "node/runtime/tables/phone_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -42,26 +40,6 @@ bool serves_all_claims(const Services& services) {
 bool is_key_taken(const Services& services, const PublicKey& key) {
   return services.state().read(contracts::keys::person_key_used(key)) ||
          member_of_key(services.state(), key);
-}
-
-Result<Person> Phones::find_for(const MemberId& member, const std::string& number) {
-  Pseudonyms& pseudonyms = services_.pseudonyms;
-  if (member == services_.config.phone_portal_member && pseudonyms.are_evaluated() &&
-      !pseudonyms.known(number, PersonScope{}).is_complete) {
-    const CivilDay day{pseudonyms.today()};
-    const std::uint64_t share =
-        contracts::parameter(services_.epoch(), contracts::ParameterId::pseudonyms_a_day) / 2;
-    const std::lock_guard lock(portal_mutex_);
-    TRY(const auto stored, services_.store.get(kPortalQuestions, day));
-    const std::uint64_t used = stored.value_or(PortalQuestions{}).value;
-    if (used >= share) {
-      return fail(Errc::busy,
-                  "the portal has used its half of pseudonyms_a_day; try again tomorrow, or ask at "
-                  "a counter");
-    }
-    services_.store.put(kPortalQuestions, day, PortalQuestions{used + 1});
-  }
-  return pseudonyms.find(number);
 }
 
 Result<void> Phones::admit(const PhoneOwner& owner) {

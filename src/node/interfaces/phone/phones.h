@@ -59,9 +59,6 @@ class Phones {
   Phones(const Services& services, const Attestor& attestor)
       : services_(services), attestor_(attestor) {}
 
-  /// Pseudonyms::find() for a member. Returns: Errc::busy if that is the portal, and it has used
-  /// half of today's questions; the other half is for counters and auditors.
-  Result<Person> find_for(const MemberId& member, const std::string& number);
   /// Replaces other admissions of the person. Requires: owner.admission. Returns: Errc::busy;
   /// Errc::already_exists if the key is admitted for another person.
   Result<void> admit(const PhoneOwner& owner);
@@ -94,7 +91,6 @@ class Phones {
 
   const Services& services_;
   const Attestor& attestor_;
-  std::mutex portal_mutex_;                // from reading the portal's count until it is stored
   std::atomic<std::size_t> inquiries_{0};  ///< that run now
   mutable std::mutex mutex_;               // guards the members below
   std::map<PublicKey, PhoneOwner> admitted_;

@@ -228,7 +228,8 @@ Result<void> Attestor::check_operation(const InstitutionId& from,
   if (from == services_.self && is_new)
     services_.store.put(kSubjectsOfKeys, *own->key, own->subject);
   TRY(key_evidence_->keep(from, *own->key, own->evidence, cosignature_end(services_)));
-  if (is_new)
+  // Another institution tells the person itself, also if it runs an older program.
+  if (from == services_.self && is_new)
     key_notices_->expect(*own, forms.forms.front().kept.form.person, cosignature_end(services_));
   return ok();
 }

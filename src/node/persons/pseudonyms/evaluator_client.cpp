@@ -6,8 +6,10 @@
 
 #include "contracts/parameters.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/runtime/base/served_member.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/emergency_tables.h"
+#include "node/runtime/tables/phone_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -72,6 +74,9 @@ Result<std::vector<NumberSecret>> EvaluatorClient::ask(Evaluation& asked) {
   }
   const bool is_counted = touches_reserve(question);
   const std::uint32_t day = services_.pseudonyms.today();
+  if (ServedMember::is(services_.config.phone_portal_member)) {
+    TRY(count_for_portal(question.points.size(), day));
+  }
   if (is_counted) TRY(count(attempt, day, asked.is_emergency));
   exchange(attempt, doubtful_parts(*calendar, attempt.asked));
   if (is_counted && attempt.answered.empty()) TRY(uncount(attempt, day));
@@ -123,6 +128,24 @@ Result<void> EvaluatorClient::uncount(const Attempt& attempt, std::uint32_t day)
   TRY(const auto counted, services_.store.get(kPersonsAsked, CivilDay{day}));
   if (counted)
     put_persons_asked(services_.store, day, counted->value - attempt.question.points.size());
+  return ok();
+}
+
+/// The other half is for counters and auditors.
+Result<void> EvaluatorClient::count_for_portal(std::size_t persons, std::uint32_t day) {
+  const std::uint64_t share =
+      contracts::parameter(services_.epoch(), contracts::ParameterId::pseudonyms_a_day) / 2;
+  const MutexLock lock(mutex_);
+  TRY(const auto before, services_.store.get(kPortalQuestions, CivilDay{day}));
+  const std::uint64_t after = before.value_or(PortalQuestions{}).value + persons;
+  if (after > share) {
+    return fail(Errc::busy,
+                "the portal has used its half of pseudonyms_a_day; try again tomorrow, or ask at "
+                "a counter");
+  }
+  Changes changes;
+  changes.put(kPortalQuestions, CivilDay{day}, PortalQuestions{after});
+  services_.store.commit_later(std::move(changes));
   return ok();
 }
 

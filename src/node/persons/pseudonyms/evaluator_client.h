@@ -57,6 +57,7 @@ class EvaluatorClient {
   bool touches_reserve(const BlindQuestion& question) const;
   Result<void> count(const Attempt& attempt, std::uint32_t day, bool is_emergency);
   Result<void> uncount(const Attempt& attempt, std::uint32_t day);
+  Result<void> count_for_portal(std::size_t persons, std::uint32_t day);
   void doubt(const InstitutionId& evaluator);
   void note_limit(const BlindQuestion& question, const Reply& reply);
   void note_wrong(const Attempt& attempt);

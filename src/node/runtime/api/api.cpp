@@ -11,6 +11,7 @@
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
+#include "node/runtime/base/served_member.h"
 #include "node/runtime/base/version.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/store/local_store.h"
@@ -606,6 +607,7 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call, Job& jo
     accepted = follow_earlier_writes(services_.submitter, parts_.monitor);
   }
   if (accepted) accepted = log_token_write(route, call);
+  const ServedMember served(call.member.member.id);
   auto body = accepted ? kept_.answer(route, call) : Result<std::string>(accepted.error());
   if (job.is_answered_later) return {};
   net::HttpResponse out = route_response(route, std::move(body), call.request_id);

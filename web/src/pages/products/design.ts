@@ -4,8 +4,8 @@ import { config, hasSettlement, normalized, parseAmount, plainAmount, today } fr
 import { designWords as words } from './design_words';
 
 type Name = { zh: string; en: string };
-/** While it is edited, an empty `last` stands for `first`. */
-export type FileRange = { system: string; first: string; last: string };
+/** An empty end is open, and comes from a file. An end that is not typed is undefined; `last` then stands for `first`. */
+export type FileRange = { system: string; first?: string; last?: string };
 export type FileTier = { above: string; ratio: string };
 export type TierTable = 'tiers' | 'pre_existing_tiers';
 export type FileGroup = { id: number; amount: string; scope: 'claim' | 'policy_year' } & { [T in TierTable]?: FileTier[] };
@@ -109,7 +109,8 @@ export function fileOf(design: Design, original: Design): string {
     ...design.provenance.filter(({ path }) => !outdated.some((one) => `${path}/`.startsWith(`${one}/`))),
     ...changed.filter((path) => now.get(path)).map((path) => ({ path, ...SET_HERE })),
   ];
-  const closed = (_: string, value?: FileRange) => (value?.last === '' ? { ...value, last: value.first } : value);
+  const closed = (_: string, value?: FileRange) =>
+    value?.first === undefined ? value : { ...value, last: value.last ?? value.first };
   return `${JSON.stringify({ ...design, provenance }, closed, 1)}\n`;
 }
 
@@ -163,8 +164,10 @@ function classFaults(faults: Faults, one: FileClass) {
 function rangeFaults(faults: Faults, at: string, ranges: FileRange[]) {
   // Several codes in one field would match no bill.
   const isList = (code: string) => /[,;、~至]|^[A-Z]\d\d[.\dx]*[\s–—-]+[A-Z]\d\d/i.test(code);
-  for (const [index, { first, last }] of ranges.entries()) {
-    if (!first || isList(first)) faults.set(`${at}/${index}/first`, words.oneCode);
+  for (const [index, range] of ranges.entries()) {
+    const { first = '', last = '' } = range;
+    if ((!first && (range.first === undefined || range.last === undefined)) || isList(first))
+      faults.set(`${at}/${index}/first`, words.oneCode);
     const isReversed = first.slice(0, last.length) > last && first.slice(0, last.length).toUpperCase() > last.toUpperCase();
     if (isList(last) || isReversed) faults.set(`${at}/${index}/last`, isList(last) ? words.oneCode : words.codesReversed);
   }

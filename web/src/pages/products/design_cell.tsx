@@ -58,14 +58,15 @@ export const optional = <T,>({ show, read, isNumber }: Kind<T>): Kind<T | undefi
 
 type Props<T> = { label: string; kind: Kind<T>; value: T; onChange: (value: T) => void; error?: string; placeholder?: string };
 
-/** The text stays as it is typed until the field is left. */
+/** The text stays as it is typed until the field is left, or gets another value. */
 function useInput<T>({ kind, value, onChange, placeholder }: Props<T>) {
   const [typed, setTyped] = useState<string | null>(null);
+  const isCurrent = typed !== null && JSON.stringify(kind.read(typed)) === JSON.stringify(value);
   return {
     autocomplete: 'off',
     inputMode: kind.isNumber ? 'decimal' : undefined,
     placeholder,
-    value: typed ?? kind.show(value),
+    value: isCurrent ? typed : kind.show(value),
     onBlur: () => setTyped(null),
     onInput: ({ currentTarget: { value: text } }: { currentTarget: HTMLInputElement }) => {
       setTyped(text);

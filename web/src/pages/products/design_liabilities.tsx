@@ -14,7 +14,7 @@ import { words } from './words';
 const SUMS_MAX = 16;
 const BASES = ['whole_bill', 'outside_catalogue', 'inside_catalogue'] as const;
 const REPORTS = ['inpatient_discharge', 'special_outpatient', 'pharmacy_sale', 'therapy_course'] as const;
-const CODE = { ...TEXT, read: (typed: string) => normalized(typed) };
+const CODE = { show: (code?: string) => code ?? '', read: (typed: string) => normalized(typed) || undefined };
 
 type RangesProps = { title: string; path: string; value: FileRange[]; onChange: (ranges: FileRange[]) => void };
 
@@ -23,23 +23,24 @@ function Ranges({ title, path, value, onChange }: RangesProps) {
   const { faults } = useEditing();
   const field = (at: number, end: 'first' | 'last') => ({
     kind: CODE,
-    value: value[at]?.[end] ?? '',
+    value: value[at]?.[end],
+    placeholder: value[at]?.[end] === '' ? designWords.openEnd : undefined,
     error: faults.get(`${path}/${at}/${end}`),
-    onChange: (code: string) => onChange(value.map((one, index) => (index === at ? { ...one, [end]: code } : one))),
+    onChange: (code?: string) => onChange(value.map((one, index) => (index === at ? { ...one, [end]: code } : one))),
   });
   return (
     <fieldset>
       <legend>{title}</legend>
       {value.map(({ system }, at) => (
-        <div class="pairs code-range" title={system}>
-          <Entry label={designWords.firstCode} {...field(at, 'first')} />
+        <div class="pairs code-range">
+          <Entry label={system ? designWords.firstCodeOf(system) : designWords.firstCode} {...field(at, 'first')} />
           <Entry label={designWords.lastCode} {...field(at, 'last')} />
           <Button class="small plain" onClick={() => onChange(value.filter((_, index) => index !== at))}>
             {designWords.removeCodes}
           </Button>
         </div>
       ))}
-      <Button class="small plain" onClick={() => onChange([...value, { system: '', first: '', last: '' }])}>
+      <Button class="small plain" onClick={() => onChange([...value, { system: '' }])}>
         {designWords.addCodes}
       </Button>
     </fieldset>
@@ -71,7 +72,10 @@ function ExpenseFields({ of }: { of: FileLiability }) {
         label={designWords.base}
         value={of.base ?? ''}
         onChange={field('base').onChange}
-        options={BASES.filter((one) => one !== 'inside_catalogue' || hasSettlement()).map((one) => [one, words[one]])}
+        options={BASES.filter((one) => one !== 'inside_catalogue' || hasSettlement() || one === of.base).map((one) => [
+          one,
+          words[one],
+        ])}
       />
       <Select<string>
         label={words.sharedWith}
@@ -129,6 +133,7 @@ function LiabilityFields({ of }: { of: FileLiability }) {
     editing.edit((design) => {
       find(design).decider = decider;
       if (decider === 'engine' && !of.benefit && !of.group) find(design).group = addGroup(design);
+      arrange(design, design.liabilities);
     });
   const setReport = (kind: string, isOn: boolean) => {
     const kinds = REPORTS.filter((one) => (one === kind ? isOn : of.reports?.includes(one)));

@@ -19,8 +19,12 @@ function renumber(design: Design, part: 'groups' | 'liabilities', kept: { id: nu
 
 /** Keeps these liabilities in this order, and the groups that they use. The amounts of classes follow. */
 export function arrange(design: Design, kept: FileLiability[]) {
+  const hasOwnTiers = () => design.groups.some((one) => one.pre_existing_tiers?.length);
+  const hadOwnTiers = hasOwnTiers();
   const used = design.groups.filter(({ id }) => kept.some((one) => one.group === id));
   const groups = renumber(design, 'groups', used.length ? used : design.groups.slice(0, 1));
+  // The form shows these diseases only beside their tiers.
+  if (hadOwnTiers && !hasOwnTiers()) design.pre_existing = undefined;
   const liabilities = renumber(design, 'liabilities', kept);
   for (const one of design.liabilities) one.group = groups.get(one.group) ?? 0;
   for (const one of design.classes ?? []) {
@@ -48,6 +52,7 @@ export function addLiability(design: Design, isBenefit: boolean) {
     : { group: addGroup(design), base: 'outside_catalogue' };
   design.liabilities.push({ id, name, decider: 'engine', limit: design.total_limit, covered: [], not_covered: [], ...pays });
   resetSource(design, `liabilities/${id}`, true);
+  arrange(design, design.liabilities);
 }
 
 /** An earlier liability that takes every item of this one. */

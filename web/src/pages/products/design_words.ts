@@ -64,6 +64,8 @@ export const designWords = defineWords({
   exclusions: (n: number) => [`除外诊断（${n} 项）`, `Excluded diagnoses (${n})`],
   aboutExclusions: ['含以下诊断的账单转人工审核', 'A bill with one of these goes to an adjuster'],
   firstCode: ['起始编码', 'First code'],
+  firstCodeOf: (system: string) => [`起始编码（${system}）`, `First code in ${system}`],
+  openEnd: ['不限', 'no limit'],
   lastCode: ['截止编码（选填）', 'Last code (optional)'],
   addCodes: ['增加编码', 'Add codes'],
   removeCodes: ['删除', 'Remove'],

@@ -1,6 +1,6 @@
 // Publishing a product or a list.
 
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import {
   api,
   badInput,
@@ -43,6 +43,10 @@ function PublishAs({ checked, isShared, lists, letter, follows, products }: Prop
     throw badInput(words.basisChanged);
   };
   const earlier = products.find(({ product }) => product === target);
+  // A success speaks only of the terms that were sent.
+  useLayoutEffect(() => {
+    if (write.state === 'done') write.reset();
+  }, [checked?.content_base64, target]);
   const publish = () =>
     write.run(async (client) => {
       for (const { file_base64 } of lists) {
@@ -71,7 +75,11 @@ function PublishAs({ checked, isShared, lists, letter, follows, products }: Prop
       <WriteButton write={write} disabled={!checked} onClick={publish}>
         {isShared ? sharingWords.saveForSharers : text}
       </WriteButton>
-      <WriteState write={write} done={isShared && sharingWords.savedForSharers} />
+      {/* The last attempt may have had other terms than the form has now. */}
+      <WriteState
+        write={{ ...write, retry: () => void (checked && publish()) }}
+        done={isShared && sharingWords.savedForSharers}
+      />
       <p class="small soft">{words.aboutPublishing}</p>
     </div>
   );
