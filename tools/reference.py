@@ -227,8 +227,8 @@ A duration is a number with `s`, `m`, `h` or `d`, in quotes. A command is a list
 [adapter](../integrate/adapters.md), then its arguments.
 
 """
-VALUES = {"portal_of_phones": "a member and an address",
-          
+VALUES = {
+    "portal_of_phones": "a member and an address", "telephone": "text",
     "text": "text", "level": "text", "path": "path", "institution_id": "64 hexadecimal digits", "address": "IP address:port",
     "loopback_address": "loopback address:port", "span": "duration", "retention": 'duration or `"forever"`', "command": "command",
     "syslog_listener": "list of two texts", "log_programs": "list of texts", "addresses": "table",
