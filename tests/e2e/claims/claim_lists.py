@@ -38,7 +38,7 @@ def listed(net, *options, profile=ADJUSTER):
 
 
 def report(net, number):
-    return insured_stays.report(net, number, PERSON, [("surgery", 40000.0, "A")])["claims"][0]["claim"]
+    return insured_stays.report(net, number, PERSON, [("surgery", 40000.0, "C")])["claims"][0]["claim"]
 
 
 def wait(net, claim, *states):

@@ -166,7 +166,8 @@ def register_with_code(net):
     insurer = net.institution("insurer-a")
     key = ["--person-key", net.root / "coded.key", "--key-passphrase-file", write(net, "words", "eight or more\n")]
     public = net.cli("bureau-officer", "consent", "new-key", *key[1:])["key"]
-    code = net.cli("bureau-officer", "consent", "authorize", "--person", NEIGHBOUR, "--grantee", insurer, "--register-key", "--key", public)["code"]
+    code = net.cli("bureau-officer", "consent", "authorize", "--person", NEIGHBOUR, "--grantee", insurer, "--to", "2099-12-31",
+                   "--register-key", "--key", public)["code"]
     net.cli("insurer-a-registrar", "consent", "register-key", "--person", NEIGHBOUR, "--audience", insurer, "--code-file", write(net, "code", code), *key)
 
 
