@@ -36,6 +36,7 @@ test('a fault names its field', () => {
 
 test('amounts of classes and groups follow their liabilities', () => {
   const design = example('full-indemnity');
+  for (const one of design.liabilities) one.not_covered = [];
   addLiability(design, false);
   addLiability(design, true);
   assert.deepEqual(
