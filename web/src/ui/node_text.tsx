@@ -9,9 +9,12 @@ const PATTERNS = REMARKS.map(([part, zh]) => [patternOf(part), `\n${zh}\n`] as c
 const CLAUSE = /(?:“[^”]*”|[^：；。\n])+/g;
 const UNKNOWN = '系统有一条提示尚无中文，请查看英文原文或联系管理员。';
 
+// The path of a field and two words are too few for a sentence.
+const isEnglish = (text: string) => hasEnglishSentence(text) || text.endsWith(' is missing');
+
 /** `isWhole`: the text says all that the message says. Parts of the message may be Chinese already. */
 function translate(message: string): { text: string; isWhole: boolean } {
-  if (language.value === 'en' || !hasEnglishSentence(message)) return { text: message, isWhole: true };
+  if (language.value === 'en' || !isEnglish(message)) return { text: message, isWhole: true };
   let isWhole = true;
   const named = message.replace(
     /(settlement differs in )([a-z_, ]+)/,
@@ -20,7 +23,7 @@ function translate(message: string): { text: string; isWhole: boolean } {
   const text = PATTERNS.reduce((out, [pattern, zh]) => out.replace(pattern, zh), named).replace(CLAUSE, (found) => {
     const clause = found.replace(/^[;:. ]+/, '');
     const placed = withChinesePlaces(clause);
-    if (!hasEnglishSentence(placed)) return placed.replace(/ *: $/, '：').replace(/; $/, '；');
+    if (!isEnglish(placed)) return placed.replace(/ *: $/, '：').replace(/; $/, '；');
     isWhole = false;
     const cause = causeOf(clause) ?? UNKNOWN;
     const values = valuesIn(clause, cause);

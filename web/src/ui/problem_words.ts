@@ -3,6 +3,7 @@
 import { defineWords, language } from '../core/language';
 import type { Problem } from '../core/problem';
 import { CLAIM_REFUSALS } from './chinese/claim_refusals';
+import { FILE_REFUSALS } from './chinese/file_refusals';
 import { OTHER_REFUSALS } from './chinese/other_refusals';
 import { hasEnglishSentence, type Phrase, patternOf, valuesIn } from './chinese/phrases';
 
@@ -208,7 +209,7 @@ export const CAUSES: Phrase[] = [
   ['an amount is negative', '总额和支付金额不能为负数，退费请列在费用明细中。'],
 ];
 
-export const ALL_CAUSES = [...CAUSES, ...CLAIM_REFUSALS, ...OTHER_REFUSALS];
+export const ALL_CAUSES = [...CAUSES, ...CLAIM_REFUSALS, ...OTHER_REFUSALS, ...FILE_REFUSALS];
 const PATTERNS = ALL_CAUSES.map(([part, zh, en]) => ({ pattern: patternOf(part), zh, en }));
 
 export function causeOf(message: string): string | undefined {

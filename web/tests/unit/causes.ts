@@ -67,3 +67,9 @@ test('an unknown error keeps its place, its values and its original', () => {
   assert.equal(detail, '涉及：bills.csv、第 7 行、total、-12.30、paid');
   assert.equal(original, `${message} (bad_amount). Correct it.`);
 });
+
+test('a fault of a product file says what is wrong, and where', () => {
+  language.set('zh');
+  assert.match(nodeText('product: liability 2: its limit is above the total limit'), /^责任限额不能高于总限额.*责任 2/);
+  assert.match(nodeText('liabilities[0].limit is missing'), /^缺少.*liabilities\[0\]\.limit/);
+});

@@ -8,13 +8,27 @@ import {
   csvText,
   currency,
   download,
+  inLanguage,
   normalized,
   type PostAnswer,
   readBase64,
   signed,
   useLoad,
 } from '../../core';
-import { Facts, FileButton, Form, givenChoices, Loaded, NO_CHOICES, NodeText, Notice, Panel, Tabs, TextField } from '../../ui';
+import {
+  Facts,
+  FileButton,
+  Form,
+  givenChoices,
+  Loaded,
+  NO_CHOICES,
+  NodeText,
+  Notice,
+  nodeText,
+  Panel,
+  Tabs,
+  TextField,
+} from '../../ui';
 import { markOf } from './curve';
 import { type ListFile, nameOf, plain, productBytes, rounded, tenthPercent } from './data';
 import { type FileClass, LETTERS, parseRatio } from './design';
@@ -22,7 +36,7 @@ import type { Insured } from './design_classes';
 import { designWords } from './design_words';
 import { isWarning, translated, Warnings } from './simulation_warnings';
 import { billColumnWords, simulationWords as words } from './simulation_words';
-import { TableNotes, TableReview } from './table_review';
+import { inChinese, TableNotes, TableReview } from './table_review';
 
 type Answer = PostAnswer<'/v1/products/simulate'>;
 type Result = Answer['designs'][number];
@@ -124,7 +138,7 @@ function resultTable({ designs, ...answer }: Answer) {
     line(`${words.growth} (%)`, () => answer.growth_ppm / 10_000),
     [words.basis(answer.bills, answer.weight_ppm / 1e6, currency())],
     ...(answer.unreadable_count ? [[words.unreadable(answer.unreadable_count)]] : []),
-    ...answer.notes.map((note) => [isWarning(note) ? translated(note) : note]),
+    ...answer.notes.map((note) => [nodeText(isWarning(note) ? translated(note) : inLanguage([inChinese(note), note]))]),
   ];
 }
 

@@ -24,7 +24,7 @@ export function TableReview({ value, onChange, ...about }: Props) {
 }
 
 /** The names of the meanings are English, and the headings say the same. */
-const inChinese = (note: string) =>
+export const inChinese = (note: string) =>
   (note.includes('columns used') ? note.replace(/ \([a-z_]+\)/g, '') : note).split('; ').map(noteInChinese).join('；');
 
 export const TableNotes = ({ notes }: { notes: readonly string[] }) => (

@@ -31,6 +31,9 @@ const PLACES: [RegExp, string][] = [
   [/\bentry (\d+)(?: \((?:contained )?(\w+)\))?/g, '条目 $1 $2'],
   [/\bcall (\d+)/g, '第 $1 笔交易'],
   [/\bitem (\d+)/g, '明细 $1'],
+  [/\bliability (\d+)/g, '责任 $1'],
+  [/\bdeductible group (\d+)/g, '免赔额组 $1'],
+  [/\bclass (\d+)/g, '人群 $1'],
   [/\band (\d+) more/g, '及另外 $1 处'],
 ];
 
