@@ -49,6 +49,9 @@ story('an actuary compares two designs over past bills and publishes one', async
   await see(page, 'payouts change by +32,000.00, and 10 more persons');
   await check(page, 'design');
   assert.match(readFileSync(await saveBy(page, 'Export the results'), 'utf8'), /Payouts,672000.00,704000.00.*67.2%,70.4%/s);
+  await press(page, '中文');
+  assert.match(readFileSync(await saveBy(page, '导出测算结果'), 'utf8'), /已读取的列：A“person”、B“birth”.*没有未读取的列/);
+  await press(page, 'English');
 
   await page.getByLabel('Pre-existing diseases have other ratios').check();
   await fill(page, 'Codes of these diseases', 'c00-c97，N18');

@@ -39,10 +39,10 @@ test('amounts of classes and groups follow their liabilities', () => {
   for (const one of design.liabilities) one.not_covered = [];
   addLiability(design, false);
   addLiability(design, true);
-  assert.deepEqual(
-    design.liabilities.map((one) => takenBy(design, one)?.id),
-    [undefined, 1, undefined],
-  );
+  const takers = () => design.liabilities.map((one) => takenBy(design, one)?.id);
+  assert.deepEqual(takers(), [undefined, undefined, undefined], 'the first one leaves some codes to the second');
+  Object.assign(design.liabilities[0] ?? {}, { not_covered: [] });
+  assert.deepEqual(takers(), [undefined, 1, undefined]);
   const limits = [1, 2, 3].map((liability) => ({ liability, amount: `${liability}.00` }));
   const deductibles = [1, 2].map((group) => ({ group, amount: `${group}.00` }));
   design.classes = [{ id: 0, name: design.name, limits, deductibles }];

@@ -177,7 +177,7 @@ export function NodeState() {
                     empty={words.noBackups}
                     columns={[
                       { title: words.made, cell: (row) => dayTime(row.time_ms) },
-                      { title: words.size, class: 'num', cell: (row) => `${(row.size_bytes / MIB).toFixed(1)} MiB` },
+                      { title: words.size, class: 'num', cell: (row) => `${Math.max(0.1, row.size_bytes / MIB).toFixed(1)} MiB` },
                       {
                         title: words.check,
                         cell: ({ checked_ms, damaged }) =>

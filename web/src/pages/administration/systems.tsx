@@ -11,6 +11,7 @@ import {
   download,
   type GetAnswer,
   hasRole,
+  inLanguage,
   listed,
   normalized,
   now,
@@ -36,6 +37,7 @@ import {
   WriteState,
 } from '../../ui';
 import { type Member, nameOf } from './members';
+import { ROUTES_IN_CHINESE } from './route_words';
 import { tokenWords, words } from './words';
 
 const DAYS_MAX = 364;
@@ -88,7 +90,7 @@ function TokenForm({ programs, routes, onIssued }: Choices & { onIssued: (token:
             <Checkbox
               key={name}
               label={
-                <span class="mono" title={summary}>
+                <span class="mono" title={inLanguage([ROUTES_IN_CHINESE[name] ?? summary, summary])}>
                   {name}
                 </span>
               }

@@ -207,5 +207,5 @@ export function Curve({ designs, shown = 0, liability, premiumClass }: CurveProp
   );
 }
 
-export const rangesText = (ranges: Terms['values']['excluded_diagnoses']) =>
-  listed(ranges.map(({ first, last }) => (first === last ? first : `${first}–${last}`)));
+export const rangesText = (ranges: { first?: string; last?: string }[]) =>
+  listed(ranges.map(({ first = '', last = first }) => (first === last ? first : `${first}–${last}`)));

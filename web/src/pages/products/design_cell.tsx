@@ -37,7 +37,7 @@ export const COUNT: Kind<number | string> = {
 };
 export const TEXT: Kind<string> = { show: (value) => value, read: (typed) => typed };
 export const RANGES: Kind<NonNullable<Design['pre_existing']>> = {
-  show: (ranges) => listed(ranges.map(({ first, last }) => (first === last ? first : `${first}-${last}`))),
+  show: (ranges) => listed(ranges.map(({ first = '', last = first }) => (first === last ? first : `${first}-${last}`))),
   read: (typed) =>
     normalized(typed)
       .toUpperCase()

@@ -25,7 +25,15 @@ export function TableReview({ value, onChange, ...about }: Props) {
 
 /** The names of the meanings are English, and the headings say the same. */
 export const inChinese = (note: string) =>
-  (note.includes('columns used') ? note.replace(/ \([a-z_]+\)/g, '') : note).split('; ').map(noteInChinese).join('；');
+  (note.includes('columns used') ? withQuotedTitles(note) : note).split('; ').map(noteInChinese).join('；');
+
+/** The titles of columns are the user's text, in any language. */
+function withQuotedTitles(note: string) {
+  return note
+    .replace(/ \([a-z_]+\)/g, '')
+    .replace(/([:,] [A-Z]{1,3}) ([^;“]+?)(?=, [A-Z]{1,3}\b|;|$)/g, '$1“$2”')
+    .replaceAll('”, ', '”、');
+}
 
 export const TableNotes = ({ notes }: { notes: readonly string[] }) => (
   <>
