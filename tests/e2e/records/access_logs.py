@@ -142,7 +142,8 @@ def check_employees(net):
     check(sorted(of_his(AUDITOR, doctor)) == [("his", "listed", 1), ("his", "opened", 2)], "both logins")
     code = net.cli(OFFICER, "audit", "employee", "何示例")["employee"]["code"]
     check(of_his(AUDITOR, code[:8], "--institution", "hospital-a") == [("his", "copied", 1)], "by the code in a person's list")
-    send(net, example("his.csv") + f"7007,{yesterday(15)},hesl,{person(9900)},浏览,,BA-01\n", "--now")
+    net.cli(OFFICER, "access", "patients", write(net, "more.csv", example("patients.csv") + f"ZY9900,{person(9900)}\n"))
+    send(net, example("his.csv") + f"7007,{yesterday(15)},hesl,ZY9900,浏览,,BA-01\n", "--now")
     net.cli(OFFICER, "access", "staff", write(net, "second.csv", "member,name,department,login\n,何示例,病案室,0952 hesl\n"))
     check(of_his(OFFICER, "何示例") == [("his", "copied", 1), ("his", "opened", 1)], "the hospital knows the second login")
     answer = net.cli(AUDITOR, "audit", "reports", "--prove", net.root / "systems.json")
