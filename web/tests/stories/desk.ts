@@ -100,6 +100,7 @@ async function postLetters(page: Page, claim: string, person: string) {
   await button(page, 'All of this day').click();
   await button(page, 'Record and print').click();
   await button(page, 'Print again').waitFor();
+  await page.evaluate(() => dispatchEvent(new Event('afterprint')));
   await page.keyboard.press('Escape');
   await search(page, person);
   await found(page)
