@@ -36,7 +36,6 @@ test('a fault names its field', () => {
 
 test('amounts of classes and groups follow their liabilities', () => {
   const design = example('full-indemnity');
-  for (const one of design.liabilities) one.not_covered = [];
   addLiability(design, false);
   addLiability(design, true);
   const takers = () => design.liabilities.map((one) => takenBy(design, one)?.id);
