@@ -321,9 +321,21 @@ def first_stay_after_death(w, patient):
     check("possible_death" in [one["code"] for one in w.home.ask(*options)["doubts"]], "the adjuster learns of the death")
 
 
+def death_after_the_report(w, patient, ended, last_day):
+    """The insurer that records the death has no consent, and so no claim."""
+    patient.day = w.days.today.isoformat()
+    expect(patient.settle(), pays_fen=[BY_TOWN], complete=True)
+    record_death(w, ended, last_day)
+    patient.until(patient.show, pays_fen=[BY_TOWN], complete=False)
+    patient.refused("payout_in_doubt", "counter", "leave", patient.stay, "--paid", text(BILL - BY_TOWN))
+
+
 def death_at_the_counter(w):
     patient, other, last_day = Patient(w, TOWN, INDEMNITY), Patient(w, TOWN), w.days.today.isoformat()
     ended, = w.home.enrol(INDEMNITY, w.products[INDEMNITY], [other.person], last_day, "2026-12-31")
+    third = Patient(w, TOWN)
+    lines = [{"person": {"value": third.person}, "from": last_day, "to": "2026-12-31"}]
+    unconfirmed, = w.home.ask(f"{INDEMNITY}-registrar", "/v1/policies", {"product": w.products[INDEMNITY], "lines": lines, **w.home.consent_terms})["policies"]
     w.pass_days(1)
     patient.day = w.days.today.isoformat()
     record_death(w, expect(patient.settle(), complete=True)["payers"][1]["policy"], last_day)
@@ -335,6 +347,7 @@ def death_at_the_counter(w):
     record_death(w, ended, last_day)
     w.home.follow(OFFICE, INDEMNITY)
     first_stay_after_death(w, other)
+    death_after_the_report(w, third, unconfirmed, last_day)
 
 
 SCENES = [story, nothing_to_send, one_region_for_each_stay, silent_at_preview, lost_bill, lost_answer, late_insurer, corrections_in_order,

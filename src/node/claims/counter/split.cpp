@@ -105,7 +105,26 @@ bool falls_again(const ledger::StateReader& state, const claims::ClaimOfStay& on
          (account.money.replays_years || may_program_read(state, one.claim));
 }
 
-/// Whether another payer has recorded a death before the discharge since this one decided.
+/// Whether an insurer without a claim on the stay has recorded a death before this day since the
+/// report. The bill then carries no warning, so only the clerk can tell the payers.
+bool has_untold_death(const Services& services, const EncounterId& id, const StayTimes& times,
+                      std::uint32_t day) {
+  const ledger::StateReader& state = services.state();
+  const auto reported = contracts::find_encounter(state, id);
+  const auto person = ClaimantIndex(services.store).find(id);
+  if (!reported || !person) return false;
+  UnfiledEncounter stay;
+  stay.person = vault::normalize_person_id(*person);
+  stay.admitted_day = contracts::civil_day(times.admitted, services.genesis.utc_offset_minutes);
+  stay.discharged_day = std::max(day, stay.admitted_day);
+  return std::ranges::any_of(policies_ended_by_death(services, stay), [&](const PolicyId& ended) {
+    return contracts::find_policy(state, ended)->life.ended_at >= reported->reported_at &&
+           std::ranges::none_of(claims::payers_of(state, id),
+                                [&](const auto& one) { return one.claim.policy == ended; });
+  });
+}
+
+/// Whether this payer may have decided without knowing of a death before the discharge.
 bool decided_before_death_record(const Services& services, const claims::ClaimOfStay& one,
                                  const StayTimes& times, const SplitPayer& payer) {
   if (payer.state != PayerState::agreed || payer.granted_fen.value_or(0) == 0) return false;
@@ -117,6 +136,7 @@ bool decided_before_death_record(const Services& services, const claims::ClaimOf
   if (!own || !decision) return false;
   const std::uint32_t day = std::min(
       own->to_day, contracts::civil_day(times.discharged, services.genesis.utc_offset_minutes));
+  if (has_untold_death(services, one.claim.encounter, times, day)) return true;
   return std::ranges::any_of(claims::payers_of(state, one.claim.encounter), [&](const auto& other) {
     const auto ended = contracts::find_policy(state, other.claim.policy);
     return ended && ended->life.ended_at >= decision->decided_at &&

@@ -257,7 +257,7 @@ std::optional<BillFault> death_fault(const Services& services,
   stay.person = vault::normalize_person_id(bill.person.value);
   stay.admitted_day = bill.admitted_day;
   stay.discharged_day = bill.discharged_day;
-  if (!is_covered_after_death(services, stay)) return std::nullopt;
+  if (policies_ended_by_death(services, stay).empty()) return std::nullopt;
   return BillFault{"possible_death",
                    "by an insurer's record, this person may have died before the discharge; check "
                    "the patient's identity and the days of the stay",

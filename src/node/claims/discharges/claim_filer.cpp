@@ -275,7 +275,8 @@ std::vector<CoveringPolicy> covering_policies(const Services& services,
   return out;
 }
 
-bool is_covered_after_death(const Services& services, const UnfiledEncounter& stay) {
+std::vector<PolicyId> policies_ended_by_death(const Services& services,
+                                              const UnfiledEncounter& stay) {
   std::map<InstitutionId, std::pair<std::uint32_t, PolicyId>> last_of_insurer;
   std::uint32_t covered_to = 0;
   for (const SubjectId& subject : person_of_stay(services, stay).lasting()) {
@@ -295,10 +296,12 @@ bool is_covered_after_death(const Services& services, const UnfiledEncounter& st
         covered_to = std::max(covered_to, policy->to_day);
     }
   }
-  return std::ranges::any_of(last_of_insurer, [&](const auto& one) {
-    return suggests_death_before(services, one.second.second,
-                                 std::min(covered_to, stay.discharged_day));
-  });
+  std::vector<PolicyId> out;
+  for (const auto& [insurer, last] : last_of_insurer) {
+    if (suggests_death_before(services, last.second, std::min(covered_to, stay.discharged_day)))
+      out.push_back(last.second);
+  }
+  return out;
 }
 
 std::vector<PolicyId> pending_policies(const Services& services, const UnfiledEncounter& stay) {

@@ -56,9 +56,10 @@ std::vector<CoveringPolicy> covering_policies(const Services& services,
                                               const UnfiledEncounter& stay);
 /// Those that would cover a day of the stay if their premium were paid.
 std::vector<PolicyId> pending_policies(const Services& services, const UnfiledEncounter& stay);
-/// Whether one insurer's last policy suggests a death before the discharge, while another policy
+/// Each insurer's last policy, if it suggests a death before the discharge while another policy
 /// covers the stay beyond that day.
-bool is_covered_after_death(const Services& services, const UnfiledEncounter& stay);
+std::vector<PolicyId> policies_ended_by_death(const Services& services,
+                                              const UnfiledEncounter& stay);
 
 class ClaimFiler {
  public:

@@ -108,6 +108,14 @@ void note_partial_refund(const Services& services, const BillTotals& totals, std
                            "correct the receipt with 'baolian counter leave --paid'");
 }
 
+/// Only this node can link the person's policies at insurers that have never shared a stay.
+void add_death_warning(const Services& services, contracts::ClaimPayload& bill) {
+  if (warns_of_death(bill) || !death_fault(services, bill)) return;
+  // Another region's hospital can send a full list.
+  if (bill.problems.size() >= contracts::kProblemsMax) bill.problems.pop_back();
+  bill.problems.push_back({contracts::ProblemCode::possible_death, 1});
+}
+
 }  // namespace
 
 /// The source bundle and the bill are two records. The report registers the bill. `amended`: the
@@ -213,9 +221,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   const std::optional<EarlierReport>& earlier = place.earlier;
   Prepared out;
   out.hashes = hashes;
-  // Only this node can link the person's policies at insurers that have never shared a stay.
-  if (death_fault(services_, payload) && !warns_of_death(payload))
-    payload.problems.push_back({contracts::ProblemCode::possible_death, 1});
+  add_death_warning(services_, payload);
   out.problems = claims::problem_texts(payload);
   out.stay = stay_without_records(contracts::encounter_id(services_.self, place.tag), payload);
   const bool is_correction = earlier && takes_corrections(services_, *earlier);
