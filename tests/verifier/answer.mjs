@@ -14,11 +14,12 @@ const Statement = struct('statement', [
   ['version', version(1)],
   ['person', fixed(32)],
   ['visits', u32],
-  ['parts', list(struct('part', [['query', text(0, 256)], ['proves', text(0, 256)]]), 1, ITEMS_MAX)],
+  ['parts', list(struct('part', [['query', text(0, 256)], ['proves', text(0, 256)]]), 0, ITEMS_MAX)],
   ['summary', Lines],
   ['rows', Lines],
   ['gaps', Lines],
 ]);
+const Question = struct('question', [['version', version(1)], ['question', text(0, 32)], ['about', text(0, 512)], ['reason', text(0, 512)]]);
 const AnswerFile = struct('file', [
   ['format', constant(text(1, 64), 'baolian-signed-answer')],
   ['statement', Statement],
@@ -36,12 +37,14 @@ function partName({ kind, question }) {
 
 // Returns the name of the authority.
 function checkSigner({ statement, signature }, state) {
-  const isQuestion = state.kind === 'operation' && state.facts[0]?.facts.some(({ name, value }) => name === 'reading' && value === 'list');
-  demand(isQuestion, 'the first part is no recorded question');
+  const id = hexToBytes(sha256(encode(Statement, statement)));
+  const recorded = sha256('salted', id, encode(Question, { version: 1, question: 'evidence-file', about: '', reason: '' }));
+  const isRecorded = state.kind === 'operation' && state.facts[0]?.facts.some(({ name, value }) => name === 'query_commitment' && value === recorded);
+  demand(isRecorded, 'the first part does not record this statement');
   const key = state.evidence.proofs.leaf.sender;
   const signer = membersOf(state).ofKey(key);
   demand(signer?.member.roles.includes('gateway'), 'no gateway sent the question');
-  const message = Buffer.concat([Buffer.from('baolian answer 1'), hexToBytes(sha256(encode(Statement, statement)))]);
+  const message = Buffer.concat([Buffer.from('baolian answer 1'), id]);
   demand(isValidSignature(key, message, signature), 'the signature of the statement is not valid');
   const later = (state.evidence.names?.institutions ?? []).map(({ id, value }) => ({ id, ...decode(InstitutionState, hexToBytes(value)) }));
   const home = [...state.genesis.institutions, ...later].find(({ id }) => id === signer.institution);
@@ -56,12 +59,12 @@ export function verifyAnswer(content, genesisBytes) {
   try {
     const file = AnswerFile.fromJson(parseJson(content), 'file');
     const { statement, person } = file;
-    demand(file.parts.length === statement.parts.length, 'a part was removed or added');
+    demand(file.parts.length === statement.parts.length + 1, 'a part was removed or added');
     for (const [i, part] of file.parts.entries()) {
       const result = verifyEvidence(Buffer.from(part, 'utf8'), genesisBytes);
       parts.push(result);
       demand(result.ok, `part ${i + 1}: ${result.checks.at(-1).problem}`);
-      demand(partName(result.state) === statement.parts[i].proves, `part ${i + 1} is not the one that was signed`);
+      demand(i === 0 || partName(result.state) === statement.parts[i - 1].proves, `part ${i + 1} is not the one that was signed`);
     }
     const authority = checkSigner(file, parts[0].state);
     const visits = parts.map(({ state }) => state.question.log).filter((log) => log?.kind === 'denials_of_subject');

@@ -4,6 +4,7 @@
 #include "contracts/facts.h"
 #include "ledger/evidence/evidence.h"
 #include "ledger/evidence/person_statement.h"
+#include "node/audit/person/answer_signer.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
@@ -111,11 +112,24 @@ Result<std::string> audit_log(const ApiCall& call) {
       {.log = log, .from = TimeMs{from}, .to = TimeMs{to}, .after = after, .limit = page});
 }
 
+/// The first part of a signed answer (docs/spec/person-answer.md).
+Result<std::string> answer_evidence(const ApiCall& call) {
+  constexpr std::uint16_t kVersion = 4;  // proves the signer's roles
+  TRY(const Hash id, api::id_member<Hash>(call.body, "id"));
+  TRY(const Signature signature, api::id_member<Signature>(call.body, "statement"));
+  TRY(const OperationOutcome recorded, record_signed_answer(call, id, signature));
+  TRY(const ledger::EvidenceDraft draft,
+      ledger::draft_operation_evidence(call.services.chain, recorded.height, recorded.leaf,
+                                       contracts::fact_reader(), kVersion));
+  return finish_when_certified(call, draft);
+}
+
 /// Evidence of a person's log that names the person. The statement comes from the response to a
 /// recorded question (audit/person_questions.cpp). It is in the body because it is too private for
 /// a URL.
 Result<std::string> person_evidence(const ApiCall& call) {
   TRY(const std::string kind, api::text(call.body, "kind"));
+  if (kind == "answer") return answer_evidence(call);
   TRY(const std::string id, api::text(call.body, "id"));
   TRY(const ledger::LogId log, log_named(kind, id));
   TRY(const std::string hex, api::text(call.body, "statement"));
@@ -186,7 +200,7 @@ std::vector<ApiRoute> evidence_routes() {
        .handler = audit_evidence},
       {.method = "POST",
        .path = "/v1/audit/evidence",
-       .summary = "Evidence of a list that names its person.",
+       .summary = "Evidence of a list that names its person, or of a signed answer.",
        .roles = kAuditRoles,
        .retry = Retry::runs_again,
        .members = api::window_fields() + Fields{required({"kind"}),

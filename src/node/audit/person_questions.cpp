@@ -138,11 +138,23 @@ Result<void> add_statements(const Services& services, const std::string& number,
 
 /// A person may be known only by reported accesses of another period.
 Result<void> check_reported(const ApiCall& call, const std::string& number,
-                            const OperationOutcome& question) {
+                            const OperationOutcome& question, const Inquiry& inquiry) {
   if (call.body.value("from_ms", std::uint64_t{0}) > 0 ||
       call.body.value("to_ms", UINT64_MAX) < question.block_time.value) {
     TRY(const auto ever, call.node.reported->find(number, {}, question.block_time, &question));
     if (ever.may_have_rows()) return ok();
+  }
+  std::string silent;
+  for (const InstitutionId& id : inquiry.asked) {
+    if (inquiry.answers.contains(id) || !active_institution(call.services, id)) continue;
+    silent += (silent.empty() ? "" : ", ") + institution_name(call.services.state(), id);
+  }
+  if (!silent.empty()) {
+    return fail(
+        Errc::not_found,
+        "the chain connects no policy, consent, record or access with this number; check it. "
+        "These institutions did not answer and may have a bill without a claim: " +
+            silent);
   }
   if (audit::is_authority(call.services)) {
     return fail(Errc::not_found,
@@ -196,8 +208,8 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
   TRY(out.inquiry, std::move(inquiry));
   TRY(const bool knows, std::move(found));
   TRY(out.reported, std::move(reported));
-  if (!knows && !out.reported.may_have_rows() && !out.inquiry.may_know_person(services)) {
-    TRY(check_reported(call, number, recorded.outcome));
+  if (!knows && !out.reported.may_have_rows() && !out.inquiry.knows_person()) {
+    TRY(check_reported(call, number, recorded.outcome, out.inquiry));
   }
   for (const Subjects* some : {&out.subjects, &out.records.visits}) {
     for (const SubjectId& subject : *some) {

@@ -215,6 +215,9 @@ def one_file(net, ask):
     net.equal_roots()
     net.kill("hospital-b")
     answer = ask.proved(AUDITOR, "person", "--number", PERSON, "--single-file", "--show-number")
+    unknown = ask.ask(AUDITOR, "person", "--number", "999999197001010025", fine=(1,))
+    away = next(one["institution_name"] for one in answer["left_out"] if one["what"] == "no_answer")
+    network.check(unknown["code"] == "not_found" and away in str(unknown), f"a mistyped number, and who is silent: {unknown}")
     net.start("hospital-b")
     silent = [one["institution"] for one in answer["left_out"] if one["what"] == "no_answer"]
     network.check(silent == [net.institution("hospital-b")], f"who did not answer: {answer['left_out']}")
@@ -226,9 +229,14 @@ def one_file(net, ask):
     whole = json.loads(pathlib.Path(file).read_text(encoding="utf-8"))
     parts, signed = whole["parts"], whole["statement"]
     changed = net.root / "changed-answer.json"
+    question = net.root / "question.json"
+    ask.ask(AUDITOR, "operation", "--height", answer["recorded"]["height"], "--leaf", answer["recorded"]["leaf"], "--prove", question)
+    refused = net.post(AUDITOR, "/v1/audit/evidence", {"kind": "answer", "id": "1" * 64, "statement": whole["signature"]})
+    network.check(refused[0] == 400, f"the node records only what it signed: {refused}")
     for change in ({}, {"parts": parts[:-1]}, {"parts": [parts[0], parts[2], *parts[2:]]},
                    {"parts": [part.replace("TREAT", "HRESCH") for part in parts]},
-                   {"parts": parts[:1], "statement": signed | {"parts": signed["parts"][:1], "visits": 0}},
+                   {"parts": [question.read_text(encoding="utf-8"), *parts[1:]]},  # the same key, but another operation
+                   {"parts": parts[:1], "statement": signed | {"parts": [], "visits": 0}},
                    {"statement": signed | {"rows": signed["rows"][1:]}}, {"statement": signed | {"gaps": []}},
                    {"person": whole["person"] | {"number": OTHER}}):
         changed.write_text(json.dumps(whole | change))

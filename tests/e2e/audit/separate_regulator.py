@@ -53,6 +53,9 @@ def test(make, _):
     shown = net.cli("regulator-officer", "audit", "claim", claim, "--recompute")
     network.check(shown["holds"] and shown["bill"]["items"][0]["amount_fen"] == 420000, f"the bill: {shown}")
     bill_without_claim(net)
+    net.cli("hospital-a-registrar", "stay", "list", "--person", PERSON)  # so the hospital states this person's bills
+    answer = net.cli("regulator-compliance", "audit", "person", "--number", PERSON)
+    network.check(answer["accesses"] and "reversed_bills" not in str(answer["left_out"]), f"they agree with the chain: {answer}")
 
 
 network.main(test)

@@ -224,6 +224,10 @@ Result<void> write_evidence(ApiClient& client, json& answer, const std::string& 
 
 Result<void> write_answer_file(ApiClient& client, json file, const std::string& path) {
   TRY(check_replaceable(path));
+  const json asked = {{"kind", "answer"}, {"id", file["id"]}, {"statement", file["signature"]}};
+  TRY(std::string recorded, client.request_text("POST", "/v1/audit/evidence", asked.dump()));
+  file.erase("id");
+  file["parts"].push_back(std::move(recorded));
   const json parts = file["statement"]["parts"];
   for (const json& part : parts) {
     TRY(std::string evidence, fetch_evidence(client, exact_text_at(part, "query")));

@@ -35,23 +35,26 @@ Result<std::string> proved_authority(const ledger::Genesis& genesis,
   return invalid_evidence("the signer is of no bureau or regulator");
 }
 
-/// The chain accepted the question from this key, so the key was valid then.
+/// The chain accepted this statement from this key, so the key was valid when it signed.
 Result<std::string> check_answer_signer(const AnswerFile& file, const ledger::Evidence& question,
                                         const ledger::Genesis& genesis) {
   const auto* const proofs = std::get_if<ledger::OperationProofs>(&question.proofs);
-  const auto is_list = [](const ledger::Fact& fact) {
-    return fact.name == "reading" && fact.value == "list";
+  const Hash id = answer_id(file.statement);
+  const KeptQuestion kept = question_for_file(id);
+  const auto recorded = crypto::commit(crypto::domain::kSalted, kept.salt, encode(kept.question));
+  const auto records_it = [&](const ledger::Fact& fact) {
+    return fact.name == "query_commitment" && fact.value == recorded.hex();
   };
   if (proofs == nullptr || question.facts.empty() ||
-      std::ranges::none_of(question.facts.front().facts, is_list)) {
-    return invalid_evidence("the first part is no recorded question");
+      std::ranges::none_of(question.facts.front().facts, records_it)) {
+    return invalid_evidence("the first part does not record this statement");
   }
   const ledger::Directory directory(genesis, question);
   const auto* const signer = directory.find_member(proofs->leaf.sender);
   if (signer == nullptr || std::ranges::count(signer->roles, ledger::Role::gateway) == 0) {
     return invalid_evidence("no gateway sent the question");
   }
-  if (!crypto::ed25519_verifier().verify(proofs->leaf.sender, answer_signed_bytes(file.statement),
+  if (!crypto::ed25519_verifier().verify(proofs->leaf.sender, answer_signed_bytes(id),
                                          file.signature)) {
     return invalid_evidence("the signature of the statement is not valid");
   }
@@ -64,7 +67,7 @@ Result<void> check_answer_file(std::string_view text, const ledger::Genesis& gen
   TRY(out.file, ledger::from_json_form<AnswerFile>(parsed));
   const AnswerFile& file = out.file;
   if (file.format != kAnswerFormat) return invalid_evidence("the file has another format");
-  if (file.parts.size() != file.statement.parts.size())
+  if (file.parts.size() != file.statement.parts.size() + 1)
     return invalid_evidence("a part was removed or added");
   std::set<Hash> visits;
   for (std::size_t i = 0; i < file.parts.size(); ++i) {
@@ -75,7 +78,7 @@ Result<void> check_answer_file(std::string_view text, const ledger::Genesis& gen
         out.whole.verdict = part.verdict;
       return invalid_evidence(fmt::format("part {}: {}", i + 1, part.steps.back().detail));
     }
-    if (part_name(part.question) != file.statement.parts[i].proves) {
+    if (i > 0 && part_name(part.question) != file.statement.parts[i - 1].proves) {
       return invalid_evidence(fmt::format("part {} is not the one that was signed", i + 1));
     }
     const auto* const list = std::get_if<ledger::LogWindowQuestion>(&part.question);
@@ -102,10 +105,16 @@ std::string part_name(const ledger::EvidenceQuestion& question) {
   return one == nullptr ? "state" : fmt::format("{}/{}", one->tx_hash.hex(), one->op_index);
 }
 
-Bytes answer_signed_bytes(const AnswerStatement& statement) {
+Hash answer_id(const AnswerStatement& statement) { return crypto::sha256(encode(statement)); }
+
+KeptQuestion question_for_file(const Hash& id) {
+  // Nobody can guess the id, because the statement has a salted commitment.
+  return {{}, {{}, "evidence-file", {}, {}}, Salt::from(id.view())};
+}
+
+Bytes answer_signed_bytes(const Hash& id) {
   Bytes out = to_bytes("baolian answer 1");
-  const Hash hash = crypto::sha256(encode(statement));
-  append(out, hash.view());
+  append(out, id.view());
   return out;
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "ledger/evidence/evidence.h"
+#include "node/runtime/store/audit_questions.h"
 
 namespace baolian::node {
 
@@ -43,7 +44,7 @@ struct AnswerStatement {
   FIELDS(AnswerStatement){
       FIELD(person, "to the number"),
       FIELD(visits, "pseudonyms of the person that have lists"),
-      FIELD(parts, between(1, kAnswerItemsMax), "the recorded question first"),
+      FIELD(parts, at_most(kAnswerItemsMax), "those of the file, without its first"),
       FIELD(summary, at_most(kAnswerItemsMax), "question, period and counts"),
       FIELD(rows, at_most(kAnswerItemsMax), "what no list proves"),
       FIELD(gaps, at_most(kAnswerItemsMax), "what the answer lacks"),
@@ -64,12 +65,15 @@ struct AnswerFile {
       FIELD(statement, "what is signed"),
       FIELD(signature, "by the sender of the first part"),
       FIELD(person, "null: the file does not name the person"),
-      FIELD(parts, kPartLimits, "texts of evidence files"),
+      FIELD(parts, kPartLimits, "texts of evidence files; the first records the statement"),
   };
 };
 
 std::string part_name(const ledger::EvidenceQuestion& question);
-Bytes answer_signed_bytes(const AnswerStatement& statement);
+Hash answer_id(const AnswerStatement& statement);
+Bytes answer_signed_bytes(const Hash& id);
+/// The question by which the chain records a statement.
+KeptQuestion question_for_file(const Hash& id);
 
 /// Whether the text claims this format, also if it is damaged.
 bool is_answer_file(std::string_view text);

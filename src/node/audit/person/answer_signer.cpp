@@ -5,10 +5,12 @@
 #include <map>
 #include <set>
 
+#include "contracts/operations.h"
 #include "ledger/evidence/evidence_texts.h"
 #include "ledger/json.h"
 #include "node/audit/ask.h"
 #include "node/audit/person/answer_file.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 namespace {
@@ -70,10 +72,7 @@ class AnswerStatementWriter {
   AnswerStatementWriter(const Services& services, const json& answer, bool only_denials)
       : services_(services), answer_(answer), only_denials_(only_denials) {}
 
-  /// Without parts if the block of a repeated question is gone.
   Result<AnswerStatement> write() {
-    add_operation(answer_.at("recorded"));
-    if (out_.parts.empty()) return out_;
     for (const json& list : answer_.at("lists")) TRY(add_list(list));
     for (const json& place : rows_of("other_refusals")) add_operation(place);
     for (const json& row : rows_of("accesses")) {
@@ -214,18 +213,42 @@ Result<void> sign_answer(const ApiCall& call, json& answer, bool only_denials) {
   AnswerFile file;
   file.format = kAnswerFormat;
   TRY(file.statement, AnswerStatementWriter(services, answer, only_denials).write());
-  if (file.statement.parts.empty()) return ok();
   TRY(const std::string number, api::known_person(services, call.body));
   TRY(const auto request, api::id_member<RequestId>(answer["recorded"], "request_id"));
   const Salt salt = services.keys.salt_of("signed answer", request);
   file.statement.person = crypto::commit(crypto::domain::kSubject, salt, as_bytes(number));
-  file.signature = services.gateway_key().sign(answer_signed_bytes(file.statement));
+  const Hash id = answer_id(file.statement);
+  file.signature = services.gateway_key().sign(answer_signed_bytes(id));
   if (call.body.value("statement", false)) file.person = ledger::PersonNumber{number, salt};
-  answer[only_denials ? "signed_denials" : "signed"] = ledger::to_json_form(file);
+  json& out = answer[only_denials ? "signed_denials" : "signed"];
+  out = ledger::to_json_form(file);
+  out["id"] = id.hex();
   return ok();
 }
 
 }  // namespace
+
+Result<OperationOutcome> record_signed_answer(const ApiCall& call, const Hash& id,
+                                              const Signature& signature) {
+  const Services& services = call.services;
+  contracts::RecordsList content;
+  TRY(content.purpose, audit::purpose_of_person_question(services, call.member));
+  if (!crypto::ed25519_verifier().verify(services.gateway_key().public_key(),
+                                         answer_signed_bytes(id), signature)) {
+    return api::bad_body(
+        "this node's present key did not sign this answer; ask the question again");
+  }
+  const KeptQuestion kept = question_for_file(id);
+  content.originator = {services.self, call.member.member.id, contracts::SignedBy::institution};
+  content.query = commitment_of(kept);
+  services.store.put(kAuditQuestions, content.query, kept);
+  Bytes asked = encode(content);
+  append(asked, signature.view());  // a new key must record the statement again
+  const Salt request = services.keys.keyed_hash("evidence file", asked);
+  TRY(const auto written,
+      api::write_once(services, content, RequestId::from(request.view().first(RequestId::kSize))));
+  return written.outcome;
+}
 
 ApiHandler with_signed_answer(ApiHandler ask) {
   return [ask = std::move(ask)](const ApiCall& call) -> Result<std::string> {

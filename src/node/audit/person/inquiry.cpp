@@ -1,9 +1,12 @@
 #include "node/audit/person/inquiry.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "contracts/membership/network.h"
 #include "crypto/oprf.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/access/corrected_reports.h"
 #include "node/records/access/record_index.h"
 #include "node/runtime/tables/person_groups.h"
 
@@ -34,6 +37,25 @@ void keep_own_statements(const Services& services, const InstitutionId& from, St
   };
   for (auto* list : {&bills.own, &bills.misfiled, &bills.in_doubt})
     std::erase_if(*list, is_foreign);
+}
+
+/// The chain's subject of a record holds, unless the chain shows a correction or reversal.
+/// A statement against it neither hides nor adds an access. It becomes a gap.
+void doubt_contradictions(const Services& services, const std::string& number, StatedBills& bills) {
+  const auto is_of_person = [&](const contracts::SubjectId& subject) {
+    const auto person = services.pseudonyms.find(number);
+    return person && std::ranges::count(person->possible_visits(), subject) > 0;
+  };
+  for (auto* list : {&bills.own, &bills.misfiled}) {
+    for (const RecordId& id : std::exchange(*list, {})) {
+      const auto record = contracts::find_record(services.state(), id);
+      const auto subject = record ? record->subject : std::nullopt;
+      const bool may_hold = !subject || is_of_reversed_stay(services, id) ||
+                            may_be_of_other_person(services, id, subject, InstitutionId{}) ||
+                            (list == &bills.own && is_of_person(*subject));
+      (may_hold ? *list : bills.in_doubt).push_back(id);
+    }
+  }
 }
 
 audit::json asked_question_json(const Services& services, const InstitutionId& at,
@@ -87,7 +109,10 @@ Result<Inquiry> ask_all_institutions(const Services& services, const std::string
   while (auto one = answers.next()) {
     if (one->second.is_answered) out.answers.insert(*std::move(one));
   }
-  for (auto& [from, reply] : out.answers) keep_own_statements(services, from, reply.bills);
+  for (auto& [from, reply] : out.answers) {
+    keep_own_statements(services, from, reply.bills);
+    doubt_contradictions(services, number, reply.bills);
+  }
   return out;
 }
 
@@ -97,15 +122,13 @@ bool Inquiry::states(std::vector<RecordId> StatedBills::*list, const RecordId& r
   });
 }
 
-bool Inquiry::may_know_person(const Services& services) const {
+bool Inquiry::knows_person() const {
   // An auditor may type the same wrong number twice.
   const auto is_of_work = [](const AskedQuestion& one) {
     return one.topic != QuestionTopic::audit;
   };
-  return std::ranges::any_of(asked, [&](const InstitutionId& id) {
-    const auto found = answers.find(id);
-    if (found == answers.end()) return active_institution(services, id);
-    const PersonAnswerReply& reply = found->second;
+  return std::ranges::any_of(answers, [&](const auto& one) {
+    const PersonAnswerReply& reply = one.second;
     return !reply.bills.own.empty() || !reply.bills.misfiled.empty() ||
            std::ranges::any_of(reply.questions, is_of_work);
   });

@@ -19,7 +19,7 @@ struct Inquiry {
   /// Whether an institution states that the record is in this list of its bills.
   bool states(std::vector<RecordId> StatedBills::*list, const RecordId& record) const;
   /// If so, the person must not be called unknown.
-  bool may_know_person(const Services& services) const;
+  bool knows_person() const;
   /// Adds "questions" and "institutions", and appends to "left_out".
   void add_to(audit::json& answer, const Services& services) const;
 };

@@ -75,7 +75,7 @@ constexpr const char* kSharedObjects[] = {
     "AskedQuestion={time_ms:int institution institution_name member? member_name? roles:[text] "
     "topic height:int|null leaf:int}",
     // with_signed_answer()
-    "AnswerFile={format signature person:{number salt}|null parts:[text] statement:{version:int "
+    "AnswerFile={id format signature person:{number salt}|null parts:[text] statement:{version:int "
     "person visits:int parts:[{query proves}] summary:[{en zh}] rows:[{en zh}] gaps:[{en zh}]}}",
     // ask_about_person(), add_coverage()
     "PersonQuestion={...Coverage question recorded:Recorded statement?:{id canonical} "

@@ -14,7 +14,9 @@ function askNode(client: Client, body: PostBody<'/v1/audit/person'>) {
   const post = (statement: boolean) =>
     client
       .post('/v1/audit/person', { body: { ...body, statement, all: true } })
-      .catch(explained('not_found', words.unknownPerson));
+      .catch((error: Problem) =>
+        error.message.includes('did not answer') ? Promise.reject(error) : explained('not_found', words.unknownPerson)(error),
+      );
   if (!isKind('medical_insurance')) return post(false);
   // A node of the bureau that has no attestor key cannot make the statement.
   return post(true).catch((error: Problem) => (error.code === 'not_authorized' ? post(false) : Promise.reject(error)));

@@ -49,11 +49,13 @@ function fetchOne(list: Proved, { from_ms, to_ms, statements }: Provable, namesP
 export async function fetchEvidence(answer: Provable, namesPerson: boolean, wrap = (text: string) => text): Promise<Files> {
   const { signed } = answer;
   if (signed) {
-    const parts: string[] = [];
+    const { id, ...file } = signed;
+    const body = { kind: 'answer', id, statement: signed.signature };
+    const parts = [await api.send({ method: 'POST', target: '/v1/audit/evidence', body })];
     for (const { query } of signed.statement.parts) {
       parts.push(await api.send({ method: 'GET', target: `/v1/audit/evidence?version=${VERSION}&${query}` }));
     }
-    return { 'person.json': utf8(JSON.stringify({ ...signed, person: namesPerson ? signed.person : null, parts }, null, 1)) };
+    return { 'person.json': utf8(JSON.stringify({ ...file, person: namesPerson ? signed.person : null, parts }, null, 1)) };
   }
   const files: Files = {};
   for (const [place, list] of answer.lists.entries()) {

@@ -19,6 +19,7 @@ export const OTHER_REFUSALS: Phrase[] = [
   ['the bill has not arrived here', '账单尚未送达。请联系医院，或重新调取。'],
   ['request it under an order', '本节点没有该账单，请依法调取。'],
   ['can state in evidence whose list it is', '只有医保局能在证据中注明身份。请向医保局申请，或不注明证件号码。'],
+  ['may have a bill without a claim: {}', '链上没有此号码的记录，请核对。$1未答复，可能存有未立案的账单，请稍后再查。'],
   ['active institution has a bill for it', '链上和各机构均没有此号码的记录，请核对。'],
   ['the chain connects no policy, consent', '链上没有此号码的记录，请核对。未产生理赔的账单请向就诊医院查询。'],
   ['another institution asked this question and keeps it: ask {}', '该查询由$1发起并保存，请向其了解。'],
