@@ -316,7 +316,8 @@ def check_share_of_limit(net):
     check([status for status, _ in answers] == [200] * 20 + [503] and answers[-1][1]["code"] == "busy", f"the portal's half: {answers}")
     other = net.post(portal, "/v1/person-keys", {"person": {"value": aged(30, 121)}, "key": Phone(net, portal).key(), "form": "1"})
     check(other[1].get("code") == "busy", f"the half holds on every route: {other}")
-    check(not ask(net, AUDITOR, person(41))["reported"], "the auditor is served after that")
+    unknown = net.cli(AUDITOR, "audit", "person", "--number", person(41), fine=(1,))
+    check(unknown["code"] == "not_found", f"the auditor is served after that: {unknown}")
 
 
 def test(make, options):

@@ -15,6 +15,7 @@ from support.network import check
 from support.region_scenes import (A, B, BILL, BY_INDEMNITY, BY_TOWN, BY_TOWN_LATER, FORM, INDEMNITY, SMALLER, TO_HOME, TOWN, Patient, World,
                                    back_up, expect, play, restore)
 from support.regions import AWAY, HOME, OFFICE
+from support.settlement_files import text
 from support.settlement_network import DAY_S, publish_examples
 
 AT_HOME, LOCAL = "hospital-home", "insurer-0"
@@ -304,8 +305,8 @@ def erasure(w):
     lapsed.refused("on paper", "stay", "send", lapsed.stay, *TO_HOME)
 
 
-def record_death(w, policy, last_day):
-    net, registrar, file = w.home.net, f"{INDEMNITY}-registrar", w.home.net.root / f"death-{policy[:8]}.json"
+def record_death(w, policy, last_day, insurer=INDEMNITY):
+    net, registrar, file = w.home.net, f"{insurer}-registrar", w.home.net.root / f"death-{policy[:8]}.json"
     net.cli(registrar, "policy", "end", policy, "--reason", "death", "--last-day", last_day, "--form", "F-1", "--output", file)
     net.cli("bureau-officer", "policy", "approve", file)
     net.cli(registrar, "policy", "send", file)
@@ -330,10 +331,21 @@ def death_after_the_report(w, patient, ended, last_day):
     patient.refused("payout_in_doubt", "counter", "leave", patient.stay, "--paid", text(BILL - BY_TOWN))
 
 
+def death_at_first_payer(w, patient, last_day):
+    """The second payer has reached its limit, so its program repeats the grant."""
+    patient.day = w.days.today.isoformat()
+    first, second = expect(patient.settle(), complete=True)["payers"]
+    record_death(w, first["policy"], last_day, TOWN)
+    w.home.wait("the second payer decides again", lambda: [(one["state"], one["pays_fen"]) for one in patient.show()["payers"]]
+                == [("agreed", 0), ("agreed", second["pays_fen"])])
+    expect(patient.show(), complete=False)
+    patient.refused("payout_in_doubt", "counter", "leave", patient.stay, "--paid", "0.00")
+
+
 def death_at_the_counter(w):
     patient, other, last_day = Patient(w, TOWN, INDEMNITY), Patient(w, TOWN), w.days.today.isoformat()
     ended, = w.home.enrol(INDEMNITY, w.products[INDEMNITY], [other.person], last_day, "2026-12-31")
-    third = Patient(w, TOWN)
+    third, fourth = Patient(w, TOWN), Patient(w, TOWN, INDEMNITY)
     lines = [{"person": {"value": third.person}, "from": last_day, "to": "2026-12-31"}]
     unconfirmed, = w.home.ask(f"{INDEMNITY}-registrar", "/v1/policies", {"product": w.products[INDEMNITY], "lines": lines, **w.home.consent_terms})["policies"]
     w.pass_days(1)
@@ -348,6 +360,7 @@ def death_at_the_counter(w):
     w.home.follow(OFFICE, INDEMNITY)
     first_stay_after_death(w, other)
     death_after_the_report(w, third, unconfirmed, last_day)
+    death_at_first_payer(w, fourth, last_day)
 
 
 SCENES = [story, nothing_to_send, one_region_for_each_stay, silent_at_preview, lost_bill, lost_answer, late_insurer, corrections_in_order,

@@ -282,7 +282,7 @@ class Person:
 
 
 def is_at_rest(split: Json) -> bool:
-    """A suspected death keeps the split open until that payer decides again."""
+    """A suspected death keeps the split open until adjusters decide."""
     reasons = [one.get("reason") or "" for one in split["payers"]]
     return split["complete"] or {"may have died" in one for one in reasons if one.startswith("not final")} == {True}
 

@@ -81,7 +81,8 @@ class SplitScreen {
     if (awaits_office()) all.push_back(region_note());
     for (const json& payer : split_["payers"]) {
       if (payer["state"] != "agreed" ||
-          (signed_at(payer, "kept_fen") > 0 && is_given(payer, "reason")))
+          (is_given(payer, "reason") &&
+           (signed_at(payer, "kept_fen") > 0 || signed_at(payer, "granted_fen") > 0)))
         all.push_back(text_at(payer, "insurer_name") + ": " + state(payer));
     }
     if (split_.value("consent_missing", false)) all.emplace_back("consent missing");

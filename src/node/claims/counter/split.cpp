@@ -130,17 +130,18 @@ bool decided_before_death_record(const Services& services, const claims::ClaimOf
   if (payer.state != PayerState::agreed || payer.granted_fen.value_or(0) == 0) return false;
   const ledger::StateReader& state = services.state();
   const auto own = contracts::find_policy(state, one.claim.policy);
-  const auto payout = contracts::find_payout(state, one.id);
-  const auto decision =
-      payout ? contracts::find_decision(state, one.id, payout->number) : std::nullopt;
-  if (!own || !decision) return false;
+  if (!own) return false;
   const std::uint32_t day = std::min(
       own->to_day, contracts::civil_day(times.discharged, services.genesis.utc_offset_minutes));
   if (has_untold_death(services, one.claim.encounter, times, day)) return true;
   return std::ranges::any_of(claims::payers_of(state, one.claim.encounter), [&](const auto& other) {
-    const auto ended = contracts::find_policy(state, other.claim.policy);
-    return ended && ended->life.ended_at >= decision->decided_at &&
-           suggests_death_before(services, other.claim.policy, day);
+    if (!suggests_death_before(services, other.claim.policy, day)) return false;
+    // A program repeats a standing grant without asking, so only adjusters end the doubt.
+    const TimeMs recorded = contracts::find_policy(state, other.claim.policy)->life.ended_at;
+    const auto posted = decisions_of(services.chain, one.id);
+    return !posted || std::ranges::none_of(*posted, [&](const PostedDecision& decision) {
+      return decision.at > recorded && !decision.adjusters.empty();
+    });
   });
 }
 

@@ -5,6 +5,7 @@ import {
   dayTime,
   type GetAnswer,
   go,
+  inLanguage,
   isKind,
   type Load,
   listed,
@@ -81,6 +82,9 @@ function openPoints(row: Row) {
     officeDelay(row),
     row.region?.state === 'rejected' && regionNote(row),
     ...payers.filter((one) => !isAgreed(one)).map((one) => `${one.insurer_name} · ${wordFor(payerWords, one.state)}`),
+    ...payers
+      .filter((one) => isAgreed(one) && one.granted_fen && one.reason)
+      .map((one) => `${one.insurer_name} · ${inLanguage([one.reason_zh ?? '', one.reason ?? ''])}`),
     consent_missing && settleWords.lacksConsent,
     lacksReceipt(row) && settleWords.receiptMissing,
     !at_counter && !lacksReceipt(row) && due !== 0 && (due < 0 ? settleWords.getsNow : settleWords.paysNow),
