@@ -356,6 +356,8 @@ json access_json(const ledger::StateReader& state, const AccessRow& row) {
   } else if (row.basis.kind == contracts::BasisKind::care) {
     out["registration"] = row.basis.id.is_zero() ? "none" : "not_checked";
   }
+  if (row.correction == PersonCorrection::to_other_person) out["corrected"] = "to_other_person";
+  if (row.correction == PersonCorrection::from_other_person) out["corrected"] = "from_other_person";
   if (row.for_unnamed) out["for_unnamed_person"] = true;
   if (!row.letter_for.is_zero()) out["letter_for_name"] = institution_name(state, row.letter_for);
   if (row.grant) out["grant"] = row.grant->hex();

@@ -30,6 +30,9 @@ constexpr auto enum_names(AccessOutcome) {
                                          "released", "received", "mismatched", "exported"};
 }
 
+/// In a list about a person: the hospital changed whose the record is.
+enum class PersonCorrection : std::uint8_t { none, to_other_person, from_other_person };
+
 struct AccessRow {
   TimeMs time;  ///< block time of the reading or request
   Height height;
@@ -53,6 +56,7 @@ struct AccessRow {
   TimeMs delivered;              ///< for a request: when the record arrived; 0: not yet
   TimeMs released{};             ///< for a request: when the custodian sent it; 0: not yet
   ChainId home{};                ///< for an export
+  PersonCorrection correction{};
 };
 
 /// An erasure or a receipt of one. The logs of accesses have it, but it counts as no access.

@@ -1,6 +1,7 @@
 #include "node/audit/person_accesses.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 #include <utility>
@@ -62,6 +63,7 @@ class PersonRecords {
   std::set<InstitutionId> left_out;
   std::set<RecordId> inherited;
   std::set<RecordId> in_doubt;
+  std::map<RecordId, SubjectId> later_persons;  ///< as far as the chain shows them
 
   PersonRecords(const Services& services, const RecordsOfVisits& person)
       : services_(services), person_(person) {}
@@ -78,6 +80,7 @@ class PersonRecords {
     TRY(add_own_reversals());
     return for_each_corrected_record(services_, [&](const CorrectedRecord& one) {
       if (person_.has(one.person)) bills.insert(one.record);
+      if (one.person) later_persons.emplace(one.record, *one.person);
       // A hospital knows its corrections, unless it has lost rows.
       if (one.person || bills.contains(one.record) || own_corrections_.contains(one.bill)) return;
       if (was_accessed(services_.chain, one.record)) left_out.insert(one.hospital);
@@ -211,6 +214,40 @@ Result<bool> is_misfiled(const Services& services, const RecordId& id, const std
   return !stay || stay->names_wrong_person;
 }
 
+/// Whether the hospital first reported this record of the person under another number.
+Result<bool> had_other_number(const Services& services, const RecordId& id,
+                              const std::string& number) {
+  const ClaimantIndex claimants(services.store);
+  TRY(const auto later, claimants.later_persons(id));
+  if (!later.contains(number)) return false;
+  auto first = claimants.find(id);
+  const auto stay = stay_of_bill(services, id);
+  if (!first && stay) first = claimants.find(*stay);
+  return first && vault::normalize_person_id(*first) != number;
+}
+
+Result<PersonCorrection> correction_of_person(const Services& services,
+                                              const RecordsOfVisits& person,
+                                              const PersonRecords& records, const Inquiry& inquiry,
+                                              const std::string& number, const RecordId& id) {
+  using enum PersonCorrection;
+  if (inquiry.states(&StatedBills::misfiled, id)) return to_other_person;
+  if (inquiry.states(&StatedBills::moved, id) || records.inherited.contains(id))
+    return from_other_person;
+  const auto record = contracts::find_record(services.state(), id);
+  if (!record) return none;
+  if (record->custodian == services.self) {
+    TRY(const bool is_wrong, is_misfiled(services, id, number));
+    TRY(const bool is_moved, had_other_number(services, id, number));
+    if (is_wrong || is_moved) return is_wrong ? to_other_person : from_other_person;
+  }
+  const auto later = records.later_persons.find(id);
+  if (later == records.later_persons.end() || !record->subject) return none;
+  const bool is_own = person.has(later->second);
+  if (is_own == person.has(record->subject)) return none;
+  return is_own ? from_other_person : to_other_person;
+}
+
 }  // namespace
 
 Result<StatedBills> stated_bills(const Services& services, const RecordsOfVisits& person,
@@ -224,6 +261,8 @@ Result<StatedBills> stated_bills(const Services& services, const RecordsOfVisits
   for (const RecordId& id : records.bills) {
     TRY(const bool is_wrong, is_misfiled(services, id, number));
     (is_wrong && !records.inherited.contains(id) ? out.misfiled : out.own).push_back(id);
+    TRY(const bool is_moved, had_other_number(services, id, number));
+    if (records.inherited.contains(id) || (is_moved && !is_wrong)) out.moved.push_back(id);
   }
   return out;
 }
@@ -290,7 +329,8 @@ Result<bool> has_record(const Services& services, const RecordsOfVisits& person)
 }
 
 Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVisits& person,
-                                     const audit::Window& window, const Inquiry& inquiry) {
+                                     const audit::Window& window, const Inquiry& inquiry,
+                                     const std::string& number) {
   PersonRecords records(services, person);
   TRY(records.find());
   for (const auto& [id, reply] : inquiry.answers) {
@@ -338,6 +378,11 @@ Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVi
   });
   for (const ErasureEntry& one : out.accesses.erasures) {
     if (!known.contains({one.height, one.leaf})) added.insert(one.record);
+  }
+  for (AccessRow& row : out.accesses.rows) {
+    if (number.empty()) break;
+    TRY(row.correction,
+        correction_of_person(services, person, records, inquiry, number, row.record.record));
   }
   for (const RecordId& record : added) {
     out.lists.push_back(log_of(LogKind::reads_of_record, record));

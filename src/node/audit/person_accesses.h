@@ -9,6 +9,7 @@
 #pragma once
 
 #include <set>
+#include <string>
 #include <vector>
 
 #include "node/audit/access_rows.h"
@@ -34,8 +35,10 @@ struct PersonAccesses {
 };
 
 /// Both functions require ClaimIndex::wait_for_records(). Returns: errors of the local store.
+/// With the normalized `number`, the rows get their `correction`.
 Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVisits& person,
-                                     const audit::Window& window, const Inquiry& inquiry = {});
+                                     const audit::Window& window, const Inquiry& inquiry = {},
+                                     const std::string& number = {});
 /// Whether the chain or this institution connects a record with the person.
 Result<bool> has_record(const Services& services, const RecordsOfVisits& person);
 /// What this institution tells an authority. Without a person: what holds for all persons who are

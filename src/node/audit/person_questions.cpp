@@ -105,6 +105,7 @@ struct PersonQuestion {
   json answer;
   ReportedLists::List reported;
   Inquiry inquiry;
+  std::string number;
 };
 
 /// Finds the person's pseudonyms, and returns whether this node knows anything about them. Without
@@ -216,6 +217,7 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
       rights.note_question(call.member.member.id, contracts::subject_log_id(subject));
     }
   }
+  out.number = vault::normalize_person_id(number);
   out.window.to = to;
   out.window.from = std::min(out.window.from, out.window.to);
   out.answer = {{"question", question}, {"recorded", audit::recorded_json(recorded)}};
@@ -254,7 +256,8 @@ void add_coverage(const Services& services, const ListRights& rights, const Pers
 
 Result<std::string> list_person_accesses(ListRights& rights, const ApiCall& call) {
   TRY(PersonQuestion asked, ask_about_person(rights, call, "person"));
-  TRY(const auto found, find_accesses(call.services, asked.records, asked.window, asked.inquiry));
+  TRY(const auto found,
+      find_accesses(call.services, asked.records, asked.window, asked.inquiry, asked.number));
   asked.answer["accesses"] = accesses_json(call.services.state(), found.accesses);
   asked.answer["erasures"] = erasure_entries_json(call.services.state(), found.accesses);
   add_coverage(call.services, rights, found, asked);
@@ -268,7 +271,7 @@ Result<std::string> list_after_revocation(ListRights& rights, const ApiCall& cal
   const Services& services = call.services;
   TRY(PersonQuestion asked, ask_about_person(rights, call, "after-revocation"));
   TRY(const PersonAccesses found,
-      find_accesses(services, asked.records, asked.window, asked.inquiry));
+      find_accesses(services, asked.records, asked.window, asked.inquiry, asked.number));
   json revocations = json::array();
   json expired = json::array();
   add_coverage(services, rights, found, asked);

@@ -38,6 +38,7 @@ std::optional<json> reader_of_claim(const Services& services, const StaffEntry& 
   row.record = claim->payload;
   json out = access_json(services.state(), row);
   out["height"] = nullptr;  // the staff log has it, not the chain
+  out["opened"] = is_letter ? "letter" : "decision";
   if (entry.evidence.starts_with(StaffEntry::kRefused)) {
     out["outcome"] = std::string(enum_name(AccessOutcome::denied));
     out["code"] = entry.evidence.substr(StaffEntry::kRefused.size());

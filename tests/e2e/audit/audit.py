@@ -110,8 +110,11 @@ def read_elsewhere(net):
     read = ["record", "read", record, "--request", "--purpose", "TREAT"]
     before = net.cli("hospital-b-doctor", *read, fine=(REFUSED,))
     network.check(before["outcome"] == "denied", f"nobody consented yet: {before}")
-    consent = net.cli(OFFICER, "consent", "give", "--form", "2026-0117", "--person", PERSON,
-                      "--grantee", net.institution("hospital-b"), "--purpose", "TREAT", "--class", "document")["consent"]
+    given = net.cli(OFFICER, "consent", "give", "--form", "2026-0117", "--person", PERSON,
+                    "--grantee", net.institution("hospital-b"), "--purpose", "TREAT", "--class", "document")
+    consent = given["consent"]
+    found = net.cli(AUDITOR, "chain", "search", given["tx_id"])["operations"]
+    network.check("consent.give" in [one["kind"] for one in found], f"the explorer finds the id of a receipt: {found}")
     network.check(net.cli("hospital-b-doctor", *read)["outcome"] in ("granted", "received"), "the consent allows it")
     net.cli(OFFICER, "consent", "revoke", consent, "--form", "2026-0118")
     after = net.cli("hospital-b-doctor", *read, fine=(REFUSED,))
@@ -207,6 +210,10 @@ def ask_about_bill(net, ask, bill):
     network.check([row["record"] for row in at_hospital["accesses"]] == [bill, bill],
                   f"the accesses to the first bill are about this person: {at_hospital}")
     network.check([row["record"] for row in ask.ask(AUDITOR, "person", "--number", RIGHT)["accesses"]] == [bill, bill], "also at the bureau")
+    for profile in (AUDITOR, "hospital-a-registrar"):
+        for number, mark in ((RIGHT, "from_other_person"), (UNINSURED, "to_other_person")):
+            rows = ask.ask(profile, "person", "--number", number)["accesses"]
+            network.check(rows and all(row.get("corrected") == (mark if row["record"] == bill else None) for row in rows), f"{mark}: {rows}")
 
 
 def one_file(net, ask):
@@ -226,6 +233,8 @@ def one_file(net, ask):
     (file,) = answer["evidence"]
     shown = net.run(net.programs.cli, "verify", file, "--genesis", net.genesis, "--language", "en").stdout
     network.check(all(text in shown for text in (PERSON, "Visits on the chain", "did not answer", "asked for the consents")), shown)
+    network.check("does not name" not in shown and "NOT for the person" not in shown, f"the parts agree with the top: {shown}")
+    network.check(ask.ask(AUDITOR, "checkpoint", file)["checkpoint"] == "same", "the file is a checkpoint")
     whole = json.loads(pathlib.Path(file).read_text(encoding="utf-8"))
     parts, signed = whole["parts"], whole["statement"]
     changed = net.root / "changed-answer.json"

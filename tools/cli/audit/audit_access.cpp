@@ -54,7 +54,14 @@ std::string outcome_words(const json& access) {
   if (outcome == "mismatched") return "another record arrived";
   if (access.contains("home_name")) return "sent to " + text_at(access, "home_name");
   if (access.contains("home")) return "sent to the region of chain " + short_id(access["home"]);
+  if (access.contains("opened")) return "read the " + text_at(access, "opened") + ", only stated";
   return outcome;
+}
+
+std::string correction_note(const json& access) {
+  if (!access.contains("corrected")) return {};
+  return access["corrected"] == "to_other_person" ? " CORRECTED: may be another person's"
+                                                  : " CORRECTED: first reported for another person";
 }
 
 input::Table access_table() {
@@ -82,7 +89,7 @@ void add_access_row(input::Table& table, const json& access) {
        : access.value("for_unnamed_person", false) ? "program, for an unnamed member"
                                                    : text_at(access, "read_by"),
        purpose_words(access), basis_words(access), outcome_words(access),
-       short_id(access.value("record", json()))});
+       short_id(access.value("record", json())) + correction_note(access)});
 }
 
 std::vector<std::string> erasure_entry_cells(const json& row) {
@@ -220,8 +227,12 @@ void print_accesses(const json& answer, const char* none) {
   add_reported_before(UINT64_MAX);
   const std::size_t opened = accesses.size() - denied;
   if (!reported.empty()) {
+    const auto stated = static_cast<std::size_t>(
+        std::count_if(accesses.begin(), accesses.end(),
+                      [](const json& one) { return one.contains("opened") && !is_denied(one); }));
     fmt::print("{}{} enforced and {} refused {}\n", table.text(),
-               counted(opened, "access", "accesses"), denied, period_text(answer));
+               counted(opened - stated, "access", "accesses"), denied, period_text(answer));
+    if (stated > 0) fmt::print("{} only stated by the staff log\n", stated);
   } else if (accesses.empty()) {
     fmt::print("{}{} {}\n", others.empty() ? "" : table.text(), empty_list_text(answer, none),
                period_text(answer));

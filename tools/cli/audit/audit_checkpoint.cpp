@@ -14,6 +14,7 @@
 #include "ledger/json.h"
 #include "ledger/merkle.h"
 #include "ledger/trail.h"
+#include "node/audit/person/answer_file.h"
 #include "node/consortium/maintenance/verify_node.h"
 
 namespace baolian::cli {
@@ -156,7 +157,13 @@ Result<Judged> judge(ApiClient& client, const Verifier& verifier, const ledger::
 }
 
 Result<json> compare(Context& context, const std::string& file) {
-  TRY(const std::string text, read_json_file(file, node::kCheckpointFileMax));
+  TRY(std::string text, read_json_file(file, node::kCheckpointFileMax));
+  if (node::is_answer_file(text)) {
+    TRY(const auto parsed, ledger::parse_json_text(text, {.bytes_max = ledger::kEvidenceBytesMax}));
+    TRY(const auto answer, ledger::from_json_form<node::AnswerFile>(parsed));
+    if (answer.parts.empty()) return fail(Errc::evidence_invalid, "the signed file has no parts");
+    text = answer.parts.front();  // records the statement, so it follows all that the others list
+  }
   TRY(const std::optional<OpenedClaim> claim, read_opened_claim(text));
   TRY(const ledger::Checkpoint saved, node::checkpoint_from_json(claim ? claim->evidence : text));
   TRY(const ledger::Genesis genesis, context.genesis());

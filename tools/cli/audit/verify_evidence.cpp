@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <cstdlib>
 #include <deque>
 #include <filesystem>
@@ -405,6 +406,34 @@ Result<void> make_room_for_page(const VerifyOptions& options) {
   return ok();
 }
 
+/// The sentences of a list assume that it is a file by itself. This changes only what is shown.
+node::VerifiedAnswer worded_as_parts(node::VerifiedAnswer answer) {
+  std::vector<ledger::Sentence> texts = {
+      {139,
+       "Complete: for one visit. The signed statement above counts the visits and names what the "
+       "whole file lacks. This part leaves out hospitals' own systems, accesses to bills without a "
+       "claim, and staff of an authority.",
+       "是否完整：就一次就诊而言完整。就诊次数及整份文件未列入的内容见上方签名声明。本部分不含院内"
+       "系统中的访问、对未立案账单的访问及医保或监管人员的查阅。"},
+      {140,
+       "Complete: for one pseudonym. The signed statement above names what the whole file lacks.",
+       "是否完整：就一个假名而言完整。整份文件未列入的内容见上方签名声明。"}};
+  if (answer.file.person) {
+    texts.push_back({70, "That this list is the person's rests on the signed statement above.",
+                     "本列表属于此人，以上方的签名声明为据。"});
+    texts.push_back({114, "About: the person whom the signed statement above names.",
+                     "涉及对象：上方签名声明所指明的个人。"});
+  }
+  for (ledger::Verification& part : answer.parts) {
+    for (const ledger::Sentence& text : texts) {
+      const auto is_same = [&](const ledger::Sentence& one) { return one.text == text.text; };
+      std::ranges::replace_if(part.shown.words, is_same, text);
+      std::ranges::replace_if(part.shown.limits, is_same, text);
+    }
+  }
+  return answer;
+}
+
 /// Each signed line is marked, so that none looks like a line of this program.
 std::vector<std::string> statement_lines(const node::VerifiedAnswer& answer, bool is_english) {
   const node::AnswerStatement& statement = answer.file.statement;
@@ -486,8 +515,8 @@ Result<void> verify(const VerifyOptions& options, Context& context) {
   TRY(const std::string file, read_text_file(options.file, kEvidenceFileMax));
   const auto in_utf8 = node::json_file_text(file);
   if (in_utf8 && node::is_answer_file(*in_utf8)) {
-    return show_answer_file(node::verify_answer(*in_utf8, genesis), file, genesis, options,
-                            context);
+    return show_answer_file(worded_as_parts(node::verify_answer(*in_utf8, genesis)), file, genesis,
+                            options, context);
   }
   TRY(const std::optional<OpenedClaim> claim, read_opened_claim(in_utf8 ? *in_utf8 : file));
   const ledger::Language language = language_of(options.language);

@@ -51,6 +51,8 @@ function attempt<T>(step: () => T): T | undefined {
 /** Evidence files have a certified header too. */
 function readCheckpoint(text: string): Checkpoint {
   const file = JSON.parse(text);
+  // The first part records the statement, so it follows all that the others list.
+  if (file.format === 'baolian-signed-answer') return readCheckpoint(file.parts[0]);
   if (typeof file.evidence === 'string') return readCheckpoint(file.evidence);
   return { header: read(Header, file.certified_header ?? file.header), certificate: read(ExecCertificate, file.certificate) };
 }

@@ -97,6 +97,31 @@ export function judge(file: GivenFile, genesis: GivenFile): Judgement {
   }
 }
 
+const OF_PART: Record<number, Texts> = {
+  139: {
+    en: "Complete: for one visit. The signed statement above counts the visits and names what the whole file lacks. This part leaves out hospitals' own systems, accesses to bills without a claim, and staff of an authority.",
+    zh: '是否完整：就一次就诊而言完整。就诊次数及整份文件未列入的内容见上方签名声明。本部分不含院内系统中的访问、对未立案账单的访问及医保或监管人员的查阅。',
+  },
+  140: {
+    en: 'Complete: for one pseudonym. The signed statement above names what the whole file lacks.',
+    zh: '是否完整：就一个假名而言完整。整份文件未列入的内容见上方签名声明。',
+  },
+};
+const OF_NAMED_PART: Record<number, Texts> = {
+  ...OF_PART,
+  70: { en: "That this list is the person's rests on the signed statement above.", zh: '本列表属于此人，以上方的签名声明为据。' },
+  114: { en: 'About: the person whom the signed statement above names.', zh: '涉及对象：上方签名声明所指明的个人。' },
+};
+
+/** The sentences of a list assume that it is a file by itself. This changes only what is shown. */
+function wordedAsPart(part: Verified, { person }: AnswerFile): Verified {
+  const reword = <T extends { text?: number }>(line: T): T => {
+    const texts = (person ? OF_NAMED_PART : OF_PART)[line.text ?? 0];
+    return texts ? { ...line, ...texts, text: 0 } : line;
+  };
+  return { ...part, summary: part.summary.map(reword), limits: part.limits.map(reword) };
+}
+
 export interface Stated {
   file: AnswerFile;
   authority: string;
@@ -108,7 +133,11 @@ export function judgeAnswer(file: GivenFile, genesis: GivenFile): { result: Judg
   const answer = verifyAnswer(file.text, Buffer.from(genesis.text));
   const [question, ...parts] = answer.parts;
   if (answer.ok && question) {
-    const stated = { file: answer.file, authority: answer.authority, parts: parts.map((one) => told(one, file, false)) };
+    const stated = {
+      file: answer.file,
+      authority: answer.authority,
+      parts: parts.map((one) => wordedAsPart(told(one, file, false), answer.file)),
+    };
     return { result: told(question, file, false), stated };
   }
   if (question && !question.ok && question.state.chainId) return { result: refusal(question) };

@@ -81,9 +81,11 @@ story('an auditor answers who accessed data about a person, and a recipient veri
   await see(recipient, 'Visits on the chain: 1.');
   await see(recipient, `The person with the number ${person}`);
   const whole = readJson(`${folder}/person.json`);
+  await see(recipient, 'The person whom the signed statement above names');
   for (const at of [1, 2]) {
-    const name = `person.json (${at})`;
+    const name = `part-${at}.json`;
     writeFileSync(`${folder}/${name}`, whole.parts[at]);
+    await recipient.locator('input').setInputFiles(`${folder}/${name}`);
     await reportOf(recipient, name).locator('.proof-full').dispatchEvent('click');
     await assertSaysAsCommand(reportOf(recipient, name), `${folder}/${name}`, net.genesis, 'en');
   }

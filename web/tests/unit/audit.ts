@@ -1,13 +1,22 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { config, language } from '../../src/core';
-import type { Access, Basis } from '../../src/pages/audit/access_words';
+import { type Access, type Basis, outcomeText } from '../../src/pages/audit/access_words';
 import { notInEvidence } from '../../src/pages/audit/evidence';
-import { personSummary } from '../../src/pages/audit/findings';
+import { accessSummary, personSummary } from '../../src/pages/audit/findings';
 import { type Gapped, gapTexts } from '../../src/pages/audit/gaps';
+import type { Reported } from '../../src/pages/audit/report_words';
 
 const access = (more: Partial<Access>) =>
   ({ reader: 'a', reader_name: 'A', outcome: 'read', time_ms: 10, height: 1, ...more }) as Access;
+
+test('a look at a decision is only stated', () => {
+  language.set('en');
+  const look = access({ height: null, opened: 'decision' });
+  const reported = [{ kind: 'opened', count: 1 } as Reported];
+  assert.match(outcomeText(look), /the decision/);
+  assert.match(accessSummary({ accesses: [access({}), look], reported }), /^1 access enforced.*2 only reported/);
+});
 
 test('each gap of an answer has its warning', () => {
   language.set('en');

@@ -29,6 +29,10 @@ AnswerLine answer_words(const std::string& code) {
       {"changed", {"reported: changed", "上报：修改"}},
       {"read", {"read a letter or decision", "查看通知书或理赔决定"}},
       {"denied", {"was refused a letter", "调取通知书被拒绝"}},
+      {"to_other_person",
+       {"record corrected: may be another person's", "记录已更正，可能属于他人"}},
+      {"from_other_person",
+       {"record corrected: first reported for another person", "记录已更正，原以他人名义上报"}},
       {"registered", {"registered a key", "登记密钥"}},
       {"removed", {"removed a key", "注销密钥"}},
       {"other", {"asked about the person", "查询此人"}},
@@ -76,8 +80,12 @@ class AnswerStatementWriter {
     for (const json& list : answer_.at("lists")) TRY(add_list(list));
     for (const json& place : rows_of("other_refusals")) add_operation(place);
     for (const json& row : rows_of("accesses")) {
-      if (!row.at("height").is_null() || (only_denials_ && row.at("outcome") != "denied")) continue;
-      add_row(row, "reader_name", "member", "outcome");
+      if (only_denials_ && row.at("outcome") != "denied") continue;
+      if (row.contains("corrected")) {
+        add_row(row, "reader_name", "member", "corrected",
+                " · " + text(row, "record").substr(0, 12));
+      }
+      if (row.at("height").is_null()) add_row(row, "reader_name", "member", "outcome");
     }
     if (!only_denials_) add_stated_rows();
     for (const auto& row : rows_) out_.rows.push_back(row.second);

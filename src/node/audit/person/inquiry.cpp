@@ -35,7 +35,7 @@ void keep_own_statements(const Services& services, const InstitutionId& from, St
       return claim && claim->reporter == from;
     });
   };
-  for (auto* list : {&bills.own, &bills.misfiled, &bills.in_doubt})
+  for (auto* list : {&bills.own, &bills.misfiled, &bills.in_doubt, &bills.moved})
     std::erase_if(*list, is_foreign);
 }
 

@@ -69,12 +69,14 @@ struct StatedBills {
   std::vector<RecordId> own{};
   std::vector<RecordId> misfiled{};
   std::vector<RecordId> in_doubt{};
+  std::vector<RecordId> moved{};
 
   FIELDS(StatedBills){
       FIELD(is_whole, "it knows the persons of all its other bills"),
       FIELD(own, at_most(kRecordsMax), "of the person"),
       FIELD(misfiled, at_most(kRecordsMax), "reported under this number, but perhaps another's"),
       FIELD(in_doubt, at_most(kRecordsMax), "reversed bills that may be the person's"),
+      FIELD(moved, at_most(kRecordsMax), "those of `own` that had another number at first"),
   };
 };
 

@@ -143,6 +143,14 @@ struct ChainSearch {
       }
       return ok();
     }
+    // A receipt has the id of the transaction's body, but a block has the hash with the signatures.
+    if (const auto place = chain.find_transaction(id_cast<TxId>(id))) {
+      TxHash hash{};
+      return in_block(place->height, [&](std::size_t i, const auto& leaf) {
+        if (i == place->first_leaf) hash = leaf.tx_hash;
+        return i >= place->first_leaf && leaf.tx_hash == hash;
+      });
+    }
     return scan(id.view());
   }
 };

@@ -47,6 +47,7 @@ constexpr const char* kSharedObjects[] = {
     "signed_by record version:int custodian? custodian_name? asked_by? asked_by_roles?:[Role] "
     "asked_by_not_in_evidence?:bool registration?:'none'|'not_checked' "
     "for_unnamed_person?:bool letter_for_name? grant? delivered_ms?:int code? why? cause? "
+    "corrected?:'to_other_person'|'from_other_person' opened?:'letter'|'decision' "
     "home? home_name?}",
     // erasure_entries_json(); a phone gets neither record nor member
     "ErasureEntry={time_ms:int height:int leaf:int step:'erased'|'destroyed'|'kept' institution "

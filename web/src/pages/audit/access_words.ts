@@ -17,6 +17,10 @@ export const chainWord = (kind: 'operation' | 'purpose' | 'overdue' | 'reason', 
   inScreenTerms(nameOf(EVIDENCE_TEXTS, `${kind}=${name}`)?.[language.value] ?? '') || otherwise;
 
 export const accessWords = defineWords({
+  to_other_person: ['已更正，可能属于他人', "Corrected: may be another person's"],
+  from_other_person: ['已更正，原以他人名义上报', 'Corrected: first reported for another person'],
+  readLetter: ['查看通知书（机构自述）', 'Read the letter (only stated)'],
+  readDecision: ['查看理赔决定（机构自述）', 'Read the decision (only stated)'],
   billWithoutClaim: ['该账单未报案，不能凭授权调阅', 'The bill has no claim, so no consent opens it'],
   time: (zone: string) => [`时间（${zone}）`, `Time (${zone})`],
   who: ['调阅人', 'Who'],
@@ -139,8 +143,10 @@ export const gapWords = defineWords({
 });
 
 export const purposeText = (access: Access) => chainWord('purpose', access.purpose);
-export const outcomeText = (access: Access) =>
-  access.home_name ? accessWords.sentTo(access.home_name) : wordFor(outcomeWords, access.outcome);
+export function outcomeText(access: Access) {
+  if (access.opened && access.outcome === 'read') return accessWords[access.opened === 'letter' ? 'readLetter' : 'readDecision'];
+  return access.home_name ? accessWords.sentTo(access.home_name) : wordFor(outcomeWords, access.outcome);
+}
 export const erasureText = ({ step, kept_until = '' }: Erasure) =>
   step === 'kept' ? accessWords.kept(kept_until) : accessWords[step];
 export const refusalText = ({ code, why, cause }: Access) =>

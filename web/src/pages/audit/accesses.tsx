@@ -119,7 +119,16 @@ function columnsOf(basis: Column<Access>['cell'], forAuditor?: boolean): Column<
     },
     {
       title: accessWords.record,
-      cell: either(record, (row) => row.system, record),
+      cell: either(
+        (row) => (
+          <>
+            {record(row)}
+            {row.corrected && <p class="small warn">{accessWords[row.corrected]}</p>}
+          </>
+        ),
+        (row) => row.system,
+        record,
+      ),
     },
     {
       title: accessWords.outcome,

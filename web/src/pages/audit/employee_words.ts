@@ -4,19 +4,19 @@ import { defineWords, plural } from '../../core';
 
 export const employeeWords = defineWords({
   question: [
-    '这名工作人员调阅了什么，为哪些授权作了证明？',
+    '这名工作人员调阅了什么，为哪些授权作了见证？',
     'What did this employee access, and which consents did they attest?',
   ],
   employee: ['姓名或成员编号', 'Name or member id'],
   accesses: ['全部调阅', 'All accesses'],
-  attested: ['经其证明的授权', 'Attested consents'],
+  attested: ['经其见证的授权', 'Attested consents'],
   unknown: [
     '未找到该人员。请输入编号的前 8 位；本机构人员也可输入姓名。',
     'No employee was found. Enter the first 8 digits of the id, or the name of your own staff.',
   ],
   several: ['符合条件的人员不止一名，请输入编号。', 'Several employees fit. Enter the id.'],
   askEmployer: ['无权查询，请向该人员所在机构查询。', 'You may not ask this here. Ask the employer.'],
-  consents: (n: number) => [`经其证明的授权共 ${n} 项。`, `${plural(n, 'consent')} attested.`],
+  consents: (n: number) => [`经其见证的授权共 ${n} 项。`, `${plural(n, 'consent')} attested.`],
   staffLog: ['工作人员日志（本机构自述，不在证据中）', 'Staff log (only stated, not in the evidence)'],
   provesLists: [
     '证据是该机构的完整清单，也含其他人员的调阅：只有完整的清单才能证明没有遗漏。',
@@ -26,7 +26,7 @@ export const employeeWords = defineWords({
     '证据证明每项操作及其时间和签名方，不证明没有其他操作。',
     'The evidence proves each operation, its time and its signers, but not that there are no others.',
   ],
-  actedQuestion: ['授权由谁证明、由谁撤回？理赔由谁撤回？', 'Who attested or revoked a consent, or withdrew a claim?'],
+  actedQuestion: ['授权由谁见证、由谁撤回？理赔由谁撤回？', 'Who attested or revoked a consent, or withdrew a claim?'],
   id: ['授权号或理赔号', 'Consent or claim'],
   unknownId: [
     '未找到该授权或理赔。请输入编号的前 8 位或更多位。',
@@ -39,7 +39,7 @@ export const employeeWords = defineWords({
   ownKey: ['本人登记的密钥', "the person's registered key"],
   notKnown: ['本节点不掌握', 'not known here'],
   stated: [
-    '* 仅为本机构自述，不在证据中。提交机构和证明机构各自只掌握本机构人员的这类情况。',
+    '* 仅为本机构自述，不在证据中。提交机构和见证机构各自只掌握本机构人员的这类情况。',
     '* Only stated by your institution, and not in the evidence. Sender and attestor each know these only of their own staff.',
   ],
   onlyRefused: ['仅看被拒绝的', 'Only refused'],

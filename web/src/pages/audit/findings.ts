@@ -19,7 +19,8 @@ export const isAfterConsent = (access: Access, bases: Basis[]) =>
 export function accessSummary({ accesses, reported = [] }: WithReported & { accesses: Access[] }): string {
   const refused = accesses.filter(isRefused).length;
   const stated = countOf(reported.filter((row) => !isListed(row)));
-  if (stated > 0) return reportWords.summary(accesses.length - refused, refused, stated);
+  const ofStaffLog = accesses.filter((row) => row.height === null && !isRefused(row)).length;
+  if (stated > 0) return reportWords.summary(accesses.length - refused - ofStaffLog, refused, stated + ofStaffLog);
   if (accesses.length === 0) return accessWords.none;
   return refused === accesses.length ? accessWords.onlyRefused(refused) : accessWords.summary(accesses.length - refused, refused);
 }

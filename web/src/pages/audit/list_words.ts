@@ -99,7 +99,7 @@ export const staffWords = defineWords({
 });
 
 export const actionWords = defineWords({
-  'audit attested': ['查询工作人员证明的授权', 'asked what an employee attested'],
+  'audit attested': ['查询工作人员见证的授权', 'asked what an employee attested'],
   'audit employee': ['查询工作人员的调阅', 'asked what an employee accessed'],
   'audit claim': ['查看理赔决定', 'opened decisions'],
   'audit log': ['查询调阅记录', 'asked for a list'],
