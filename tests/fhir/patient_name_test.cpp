@@ -21,6 +21,8 @@ TEST_CASE("patient name: the official one in the order of its language", "[fhir]
   CHECK(name_among(R"([{"family":"Doe","given":["Jane","Q"]}])") == "Jane Q Doe");
   CHECK(name_among(R"([{"use":"old","text":"Doe"}])").empty());
   CHECK(name_among(R"([{"text":"王?"},{"text":"王\ufffd"}])").empty());
+  CHECK(name_among(R"([{"text":"王？"},{"text":"null"}])").empty());
+  CHECK(name_among(R"([{"text":"Zhou Shili"},{"text":"周示例"}])") == "周示例");
   CHECK(name_among("7").empty());
 }
 

@@ -71,8 +71,21 @@ Result<std::string> usable_number(const std::string& value, const std::string& s
   return read.error();
 }
 
+/// What programs write for a missing value. "Null" is a family name.
+bool is_placeholder_name(std::string_view name) {
+  return name == "null" || name == "NULL" || name == "(null)" || name == "undefined" ||
+         name == "None" || name == "N/A";
+}
+
+/// By the first bytes of U+3000 to U+9FFF in UTF-8.
+bool has_chinese_characters(std::string_view name) {
+  return name.find_first_of("\xE3\xE4\xE5\xE6\xE7\xE8\xE9") != std::string_view::npos;
+}
+
 std::string name_part(const JsonNode* node) {
-  return node != nullptr && node->kind == JsonNode::Kind::text ? shown_name(node->text) : "";
+  if (node == nullptr || node->kind != JsonNode::Kind::text) return "";
+  const std::string part = shown_name(node->text);
+  return is_placeholder_name(part) ? "" : part;
 }
 
 std::string whole_name(const JsonNode& name) {
@@ -88,7 +101,7 @@ std::string whole_name(const JsonNode& name) {
 /// What programs write for characters that they could not convert to another encoding.
 bool has_lost_characters(std::string_view name) {
   const auto has = [&](std::string_view sign) { return name.find(sign) != std::string_view::npos; };
-  return has("?") || has("\uFFFD") || has("锟斤拷");
+  return has("?") || has("？") || has("\uFFFD") || has("锟斤拷");
 }
 
 /// Spaces, control characters and marks of direction. UTF-8 sorts as its code points do.
@@ -128,16 +141,20 @@ std::string shown_name(std::string_view written) {
 }
 
 std::string read_patient_name(const BundleEntry& patient) {
-  std::string usual;
+  std::string best;
+  int best_rank = -1;
   for (const JsonNode& one : patient.resource->items_of("name")) {
     if (member_in(one.find("period"), "end") != nullptr) continue;
     const std::string use = text_in(&one, "use");
     std::string name = whole_name(one);
-    if (has_lost_characters(name)) continue;
-    if (use == "OFFICIAL" && !name.empty()) return name;
-    if (usual.empty() && (use.empty() || use == "USUAL")) usual = std::move(name);
+    if (name.empty() || has_lost_characters(name)) continue;
+    if (!use.empty() && use != "USUAL" && use != "OFFICIAL") continue;
+    const int rank = (use == "OFFICIAL" ? 2 : 0) + (has_chinese_characters(name) ? 1 : 0);
+    if (rank <= best_rank) continue;
+    best = std::move(name);
+    best_rank = rank;
   }
-  return usual;
+  return best;
 }
 
 Result<const BundleEntry*> patient_of(const Bundle& bundle, const BundleEntry& encounter) {

@@ -192,7 +192,7 @@ def stay_with_three_insurers(net, city, copay, full):
           "the patient gets back 600.00, of which 600.00 is certain", "the hospital now pays back 600.00")
     shows(screen(net, "show"), "the hospital owes the patient 600.00")
     outdated_code = counter(net, "show", split["stay"])["sheet_code"]
-    check(counter(net, "leave", "ZY-DEMO-00001")["paid_fen"] == 1560000, "the refund is recorded")
+    refund_in_two_windows(net, split["stay"])
     check(counter(net, "show")["stays"] == [], "nothing is open")
 
     printed = counter(net, "print", "ZY-DEMO-00001", "--language", "en")
@@ -205,6 +205,18 @@ def stay_with_three_insurers(net, city, copay, full):
     check(named["number_in_evidence"], f"{named}")
     names_and_codes(net, printed, outdated_code, replaced_letter)
     corrected_name(net, file, printed)
+
+
+def refund_in_two_windows(net, stay):
+    seen = {"receipt_tag": counter(net, "show", stay)["receipt_tag"]}
+    first, second = ((CLERK, f"/v1/stays/{stay}/leave", seen | {"request_id": secrets.token_hex(16)}) for _ in range(2))
+    _, left = net.post(*first)
+    check(left["paid_fen"] == 1560000 and "unchanged" not in left, f"the refund is recorded: {left}")
+    status, refused = net.post(*second)
+    check((status, refused.get("code")) == (409, "request_conflict"), f"the second window is refused: {refused}")
+    check(net.post(*first) == (200, left | {"repeated": True}), "a retry gets its answer")
+    shows(screen(net, "leave", stay), "nothing new was recorded")
+    shows(screen(net, "show", stay), "after 600.00 paid back")
 
 
 def faults(net, city):

@@ -233,6 +233,10 @@ void print_split(const json& answer) {
   const v1::ReportedSplit reported = v1::answer_of<v1::Settle>(answer);
   const node::Split& split = reported.split;
   if (reported.repeated) fmt::print("reported before; this is how it stands\n");
+  if (answer.value("unchanged", false))
+    fmt::print(
+        "nothing new was recorded: the stay had this receipt already. Do not take or pay out the "
+        "money again\n");
   print_bill_warnings(answer);
   fmt::print("{}", split_text(answer));
   if (!reported.message.empty()) fmt::print("note: {}\n", input::printable(reported.message));

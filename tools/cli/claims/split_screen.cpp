@@ -339,7 +339,11 @@ class SplitScreen {
         (split_.value("at_counter", false) && due == signed_at(split_, "patient_pays_fen"))) {
       return "";
     }
-    const std::string paid = amount(signed_at(split_, "paid_fen"));
+    std::string paid = amount(signed_at(split_, "paid_fen"));
+    if (is_given(split_, "paid_back_fen")) {
+      paid += say({"（已退款或调减 {}）", " (after {} paid back or corrected)"},
+                  {amount(signed_at(split_, "paid_back_fen"))});
+    }
     if (due == 0 && awaits_office()) return say({"患者已付 {}\n", "paid {}\n"}, {paid});
     if (due == 0) return say({"患者已付 {}，已结清\n", "paid {}; nothing is due now\n"}, {paid});
     if (due > 0) {

@@ -119,6 +119,7 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
   await press(page, 'Open points');
   await row(page, /00311.*−600.00/).click();
   await enterOn(page, /Record: CNY 600.00 paid back/);
+  await page.getByText('Refunded or corrected').first().waitFor();
   await heading(page, /Nothing is open/);
 });
 

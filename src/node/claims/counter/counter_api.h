@@ -69,6 +69,8 @@ struct Stay {
   std::optional<std::string> sent_to = {};
   std::optional<std::string> patient_name = {};
   std::optional<std::string> sheet_code = {};
+  std::optional<std::string> receipt_tag = {};
+  std::optional<std::int64_t> paid_back_fen = {};
 
   FIELDS(Stay){
       INLINE_FIELDS(split),
@@ -86,6 +88,8 @@ struct Stay {
       OMITTED_FIELD(sent_to, "name of the region that settles it; its claims are on that chain"),
       OMITTED_FIELD(patient_name, "as on the bill, if the access is recorded; may be empty"),
       OMITTED_FIELD(sheet_code, "with a split: the verification code of its settlement sheet"),
+      OMITTED_FIELD(receipt_tag, "with the split of one stay: changes with its receipt"),
+      OMITTED_FIELD(paid_back_fen, "refunds and corrections since the receipt last rose"),
   };
 };
 
@@ -293,6 +297,7 @@ struct Leave {
     bool above_bill = false;
     bool confirm_refund = false;
     bool anyway = false;
+    std::optional<std::string> receipt_tag = {};
 
     FIELDS(In){
         INPUT(stay, "id of the stay", .place = Place::path),
@@ -303,9 +308,18 @@ struct Leave {
         INPUT(above_bill, "confirms a payment above the bill"),
         INPUT(confirm_refund, "confirms a refund above what is due for a stay of another region"),
         INPUT(anyway, "lets the patient go although the insured person may have died"),
+        INPUT(receipt_tag, "as the clerk saw it; `request_conflict` if the receipt has changed"),
     };
   };
-  using Out = Split;
+  struct Out {
+    Split split = {};
+    std::optional<bool> unchanged = {};
+
+    FIELDS(Out){
+        INLINE_FIELDS(split),
+        OMITTED_FIELD(unchanged, "true: this receipt was recorded before, so no money was booked"),
+    };
+  };
 };
 
 struct ListStays {

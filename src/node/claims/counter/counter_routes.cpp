@@ -654,7 +654,7 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
                            .warnings = outcome.warnings};
 }
 
-Result<Split> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
+Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
   TRY(check_settlement_rules(call.services));
   const EncounterId& stay = in.stay;
   std::optional<std::int64_t> paid;
@@ -682,9 +682,9 @@ Result<Split> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
   if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
   const auto reported = contracts::find_encounter(call.services.state(), stay);
   if (reported) TRY(call.begin_change(reported->payload.version));
-  if (const Result<void> left = stays_.leave(stay, paid, in.above_bill); !left) {
-    return amounts_error(left.error());
-  }
+  const Result<bool> is_new = stays_.leave(stay, paid, in.above_bill,
+                                           {in.receipt_tag, call.request_id.value_or(RequestId{})});
+  if (!is_new) return amounts_error(is_new.error());
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));
   if (locked) TRY(homes_.exchange(*locked, stay, sender));
@@ -695,7 +695,7 @@ Result<Split> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
         "the patient has left, but the split cannot be shown: " + cause_of(recorded.error()));
   }
   add_reasons(split, Steady::now() + kReasonsWaitAtLeaving);
-  return split;
+  return v1::Leave::Out{std::move(split), *is_new ? std::nullopt : std::optional(true)};
 }
 
 std::vector<ApiRoute> Counter::routes() {

@@ -57,7 +57,7 @@ class Counter {
                                           std::chrono::steady_clock::time_point end,
                                           const std::optional<Hash>& sent);
   Result<Cover> cover(const ApiCall& call, const v1::AskCover::In& in) const;
-  Result<Split> leave(const ApiCall& call, const v1::Leave::In& in);
+  Result<v1::Leave::Out> leave(const ApiCall& call, const v1::Leave::In& in);
 
  private:
   Result<v1::NamedPreview> preview(const ApiCall& call, const v1::PreviewBill::In& in) const;

@@ -105,6 +105,8 @@ std::string sheet_code_of(const Services& services, const Split& split) {
 void add_split(const Services& services, Split split, v1::Stay& row) {
   row.patient_name = name_of_split(services, split);
   row.sheet_code = sheet_code_of(services, split);
+  if (const std::int64_t back = or_throw(paid_back(services, split.stay, split.paid_fen)); back > 0)
+    row.paid_back_fen = back;
   row.split = std::move(split);
 }
 
@@ -298,6 +300,9 @@ Result<v1::Stay> show_stay(const StayParts& parts, const ApiCall& call,
   TRY(const EarlierReport report, stay_in_path(parts, call, in.stay));
   v1::Stay out = stay_row(parts, call.services, report);
   if (in.amounts && call.services.rules().has_settlement && call.member.has(Role::data_officer)) {
+    // Read first, so that the tag is never newer than the amounts. An empty tag allows no write.
+    const auto tag = receipt_tag(call.services, report.encounter);
+    out.receipt_tag = tag ? *tag : "";
     TRY(Split split, parts.counter.show(call, report.encounter));
     out.number = split.number;
     out.reversed = split.reversed;

@@ -102,7 +102,41 @@ std::mutex& receipts_mutex() {
   return mutex;
 }
 
+Result<ReceiptChange> last_receipt_change(const Services& services, const EncounterId& stay) {
+  TRY(const auto row, services.store.get(kReceiptChanges, stay));
+  return row.value_or(ReceiptChange{});
+}
+
+std::string tag_of_receipt(const Services& services, const ReceiptChange& last,
+                           const claims::PatientAccount& account) {
+  const std::string facts = std::to_string(last.number) + ' ' + std::to_string(account.paid) +
+                            (account.is_assumed ? " assumed" : "") +
+                            (account.money.is_at_counter ? " waits" : "");
+  return services.keys.keyed_hash("receipt tag", as_bytes(facts)).hex().substr(0, 16);
+}
+
+ReceiptChange next_receipt_change(const ReceiptChange& last, const claims::PatientAccount& before,
+                                  std::int64_t paid, const RequestId& request) {
+  ReceiptChange out{{}, last.number + 1, request, paid};
+  if (!before.is_assumed && before.paid > 0 && paid <= before.paid)
+    out.paid_back = before.paid - paid + (last.paid == before.paid ? last.paid_back : 0);
+  return out;
+}
+
 }  // namespace
+
+Result<std::string> receipt_tag(const Services& services, const EncounterId& stay) {
+  TRY(const ReceiptChange last, last_receipt_change(services, stay));
+  TRY(const claims::StayMoney money, read_stay_money(services, stay));
+  TRY(const claims::PatientAccount account, patient_account(services, stay, money));
+  return tag_of_receipt(services, last, account);
+}
+
+Result<std::int64_t> paid_back(const Services& services, const EncounterId& stay,
+                               std::int64_t paid) {
+  TRY(const ReceiptChange last, last_receipt_change(services, stay));
+  return last.paid == paid ? last.paid_back : 0;
+}
 
 Result<bool> has_unrecorded_statement(const Services& services, const EncounterId& stay) {
   TRY(const auto at, services.store.get(kUnrecordedStatements, stay));
@@ -335,8 +369,8 @@ void StayLedger::answered(const EncounterId& stay) {
     services_.store.erase(kCounterReceipts, stay);
 }
 
-Result<void> StayLedger::leave(const EncounterId& stay, std::optional<std::int64_t> paid,
-                               bool is_above_bill) {
+Result<bool> StayLedger::leave(const EncounterId& stay, std::optional<std::int64_t> paid,
+                               bool is_above_bill, const SeenReceipt& seen) {
   const auto locked = stays_.lock({stay});
   std::unique_lock lock(mutex_);
   std::vector<Signature> signatures;
@@ -348,7 +382,7 @@ Result<void> StayLedger::leave(const EncounterId& stay, std::optional<std::int64
     signatures.push_back({{id, claim.next_decision}, earlier_run_ends_});
   }
   wait_for(signatures);
-  return write_receipt(stay, paid, is_above_bill);
+  return write_receipt(stay, paid, is_above_bill, seen);
 }
 
 void StayLedger::wait_for(const std::vector<Signature>& signatures) const {
@@ -366,13 +400,22 @@ void StayLedger::wait_for(const std::vector<Signature>& signatures) const {
   }
 }
 
-Result<void> StayLedger::write_receipt(const EncounterId& stay, std::optional<std::int64_t> paid,
-                                       bool is_above_bill) const {
+Result<bool> StayLedger::write_receipt(const EncounterId& stay, std::optional<std::int64_t> paid,
+                                       bool is_above_bill, const SeenReceipt& seen) const {
   const std::lock_guard lock(receipts_mutex());
   TRY(const claims::StayMoney money, read_stay_money(services_, stay));
   TRY(const claims::PatientAccount account, patient_account(services_, stay, money));
   const auto reported = contracts::find_encounter(services_.state(), stay);
   if (!reported) return fail(Errc::not_found, "this hospital has no such stay");
+  TRY(const ReceiptChange last, last_receipt_change(services_, stay));
+  // The first attempt can have failed after it wrote the receipt.
+  const bool is_retry = !seen.request.is_zero() && last.request == seen.request;
+  if (seen.tag && is_retry) return true;
+  if (seen.tag && *seen.tag != tag_of_receipt(services_, last, account)) {
+    return fail(Errc::request_conflict,
+                "nothing was done. The receipt has changed since you saw it. "
+                "Look at the stay again before you take or pay out money");
+  }
   TRY(const bool is_unconfirmed, is_refund_unconfirmed(services_, stay, money));
   if (!paid &&
       (account.lacks_receipt() || is_unconfirmed || !is_open_amount_known(services_, *reported))) {
@@ -410,13 +453,18 @@ Result<void> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
   } else {
     changes.erase(kUnrecordedStatements, stay);
   }
+  const std::int64_t in_all = receipt.paid - denied;
+  const bool is_new =
+      money.is_at_counter || account.is_assumed || is_unconfirmed || in_all != account.paid;
+  if (is_new)
+    changes.put(kReceiptChanges, stay, next_receipt_change(last, account, in_all, seen.request));
   changes.erase(kShownAmounts, stay);
   changes.erase(kStatedRefunds, stay);
   changes.put(kCounterReceipts, stay, receipt);
   changes.put(kReceiptTimes, stay, {{}, at, money.versions.back().number});
   changes.put(kCounterStays, stay, Mark());
   services_.store.commit(std::move(changes));
-  return ok();
+  return is_new || is_retry;
 }
 
 }  // namespace baolian::node

@@ -10,6 +10,7 @@
 #include <map>
 #include <mutex>
 #include <set>
+#include <string>
 
 #include "claims/patient_account.h"
 #include "node/runtime/base/services.h"
@@ -72,6 +73,18 @@ Result<bool> is_refund_unconfirmed(const Services& services, const EncounterId& 
 Result<void> record_shown(const Services& services, const EncounterId& stay,
                           std::optional<std::int64_t> in_all);
 
+/// Differs after each change of the receipt. Returns: as read_stay_money().
+Result<std::string> receipt_tag(const Services& services, const EncounterId& stay);
+
+/// The refunds and corrections by which clerks have lowered the receipt to `paid`.
+Result<std::int64_t> paid_back(const Services& services, const EncounterId& stay,
+                               std::int64_t paid);
+
+struct SeenReceipt {
+  std::optional<std::string> tag{};  ///< receipt_tag() of what the clerk saw
+  RequestId request{};
+};
+
 class StayLedger {
  public:
   /// How long a signature for a payout at the counter is valid.
@@ -95,9 +108,9 @@ class StayLedger {
   /// Lets the patient go, and records what the patient has paid in all. nullopt: exactly what is
   /// due now has changed hands. Takes at most five seconds. Returns: as read_stay_money(); as
   /// check_receipt(), unless `is_above_bill`; Errc::rejected with the code receipt_missing if what
-  /// is due rests on an assumption.
-  Result<void> leave(const EncounterId& stay, std::optional<std::int64_t> paid,
-                     bool is_above_bill = false);
+  /// is due rests on an assumption; Errc::request_conflict if another request has changed the receipt that was seen; otherwise whether anything was new.
+  Result<bool> leave(const EncounterId& stay, std::optional<std::int64_t> paid,
+                     bool is_above_bill = false, const SeenReceipt& seen = {});
 
  private:
   struct Signature {
@@ -106,8 +119,8 @@ class StayLedger {
   };
 
   void wait_for(const std::vector<Signature>& signatures) const;
-  Result<void> write_receipt(const EncounterId& stay, std::optional<std::int64_t> paid,
-                             bool is_above_bill) const;
+  Result<bool> write_receipt(const EncounterId& stay, std::optional<std::int64_t> paid,
+                             bool is_above_bill, const SeenReceipt& seen) const;
 
   const Services& services_;
   /// Signatures of an earlier run are not known here, and have expired by this time.

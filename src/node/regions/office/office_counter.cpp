@@ -289,7 +289,8 @@ Result<Answer> OfficeCounter::leave(const ApiCall& call, const AdmittedMessage& 
   // A `leave` that fails may have written the receipt. From here on only its repeat is taken.
   stay.receipt_height = Height{sent.height.value - 1};
   keep_office_stay(services_, stay);
-  TRY(Split split, counter_.leave(call, in));
+  TRY(v1::Leave::Out left, counter_.leave(call, in));
+  Split split = std::move(left.split);
   stay.receipt_height = sent.height;
   keep_office_stay(services_, stay);
   TRY(call.reach_certified(services_.chain.height(), kOfficeStayWait));

@@ -28,6 +28,21 @@ struct ReceiptTime {
   FIELDS(ReceiptTime){FIELD(at, "when a clerk recorded it"), FIELD(bill_version, "at that time")};
 };
 
+struct ReceiptChange {
+  Version<1> version;
+  std::uint64_t number = 0;
+  RequestId request{};
+  std::int64_t paid = 0;
+  std::int64_t paid_back = 0;
+
+  FIELDS(ReceiptChange){
+      FIELD(number, "counts the changes that clerks made to the stay's receipt"),
+      FIELD(request, "that made the last one; zero if it had no id"),
+      FIELD(paid, "the receipt after it, minor units"),
+      FIELD(paid_back, "by how much clerks have lowered the receipt since it last rose"),
+  };
+};
+
 struct StatedRefund {
   Version<1> version;
   TimeMs at;
@@ -65,6 +80,7 @@ struct PaymentStatement {
 /// By the commitment to the record list, so that a row counts only with its version of the bill.
 inline constexpr Table<Commitment, StatedReceipt> kStatedReceipts{208, "stated_receipts"};
 inline constexpr Table<EncounterId, ReceiptTime> kReceiptTimes{209, "receipt_times"};
+inline constexpr Table<EncounterId, ReceiptChange> kReceiptChanges{211, "receipt_changes"};
 /// Of files that wait for the network, by a hash of the file under a key of this node.
 inline constexpr Table<Salt, PaymentStatement> kUnsentStatements{210, "unsent_statements"};
 /// When such a file arrived, if its receipt or refund was left out. The receipt is then missing.

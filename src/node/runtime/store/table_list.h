@@ -149,6 +149,7 @@ inline constexpr std::array kTables = {
     info_of(kCounterStays, "", false),
     info_of(kStatedReceipts, "", false),
     info_of(kReceiptTimes, "", false),
+    info_of(kReceiptChanges, "", false),
     info_of(kUnsentStatements, "", false),
     info_of(kUnrecordedStatements, "", false),
     info_of(kStatedRefunds, "", false),

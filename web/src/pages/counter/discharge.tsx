@@ -384,7 +384,9 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
         <Reported reports={reports} />
       </>
     );
-  const checked = faults ? words.hasFaults(faults) : settles ? settleWords.ready : words.readyToReport;
+  const isOtherPatient = preview.data?.notes.some(({ code }) => code === 'reverses_other_person');
+  const ready = settles ? settleWords.ready : words.readyToReport;
+  const checked = faults ? words.hasFaults(faults) : isOtherPatient ? settleWords.otherPatient : ready;
   const previewed = only?.has_payment_split ? preview.data : undefined;
   return (
     <>

@@ -1,6 +1,6 @@
 // What the patient has paid in all: a receipt that is missing or wrong.
 
-import { useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { badInput, type Client, parseAmount, useWrite } from '../../core';
 import { Checkbox, Form, TextField, WriteButton, WriteState } from '../../ui';
 import { settleWords } from './settle_words';
@@ -36,17 +36,49 @@ export function useReceiptQuestions(code: string | undefined, typed: string | un
   };
 }
 
-export function Receipt({ split, onDone }: { split: Split; onDone: () => void }) {
+export type RecordReceipt = (
+  client: Client,
+  fen: number,
+  answers: ReturnType<typeof useReceiptQuestions>['answers'],
+) => Promise<void>;
+
+/** Each write names the receipt on the screen. `hasChanged` outlives the forms, which a new receipt replaces. */
+export function useReceipt(split: Split, reload: () => void) {
+  const { stay: id, receipt_tag } = split;
+  const [hasChanged, setChanged] = useState(false);
+  const known = useRef<{ tag?: string; sentFen?: number }>({ tag: receipt_tag });
+  useEffect(() => {
+    if (known.current.tag !== receipt_tag && known.current.sentFen !== split.paid_fen) setChanged(true);
+    known.current = { tag: receipt_tag };
+  }, [receipt_tag]);
+  const record: RecordReceipt = async (client, fen, answers) => {
+    const body = { ...(fen < 0 ? { paid_out_fen: -fen } : { paid_fen: fen }), receipt_tag, ...answers };
+    known.current.sentFen = fen;
+    setChanged(false);
+    try {
+      await client.post('/v1/stays/{id}/leave', { path: { id }, body });
+    } catch (error) {
+      known.current.sentFen = undefined;
+      if (known.current.tag !== receipt_tag) setChanged(true);
+      throw error;
+    } finally {
+      // The patient has left also if the node cannot show the split.
+      reload();
+    }
+  };
+  return { record, hasChanged };
+}
+
+export function Receipt({ split, record }: { split: Split; record: RecordReceipt }) {
   const isNeeded = needsReceipt(split);
   const [typed, setTyped] = useState(isNeeded ? '' : undefined);
   const write = useWrite();
   const { answers, question } = useReceiptQuestions(write.error?.code, typed);
-  const record = async (client: Client) => {
+  const send = async (client: Client) => {
     const paid_fen = parseAmount(typed ?? '');
     if (paid_fen === null) throw badInput(settleWords.badAmount);
-    await client.post('/v1/stays/{id}/leave', { path: { id: split.stay }, body: { paid_fen, ...answers } });
+    await record(client, paid_fen, answers);
     setTyped(undefined);
-    onDone();
   };
   if (typed === undefined)
     return (
@@ -55,7 +87,7 @@ export function Receipt({ split, onDone }: { split: Split; onDone: () => void })
       </button>
     );
   return (
-    <Form onSubmit={() => write.run(record)}>
+    <Form onSubmit={() => write.run(send)}>
       {isNeeded && <p>{split.refund_unconfirmed ? settleWords.refundAdvice : settleWords.receiptAdvice}</p>}
       <TextField label={settleWords.paidInAll} inputMode="decimal" value={typed} onChange={setTyped} focus />
       <WriteState write={write} />

@@ -38,6 +38,7 @@ export const settleWords = defineWords({
   about: (sum: string) => [`约 ${sum}`, `about ${sum}`],
   expected: ['预计赔付', 'Expected'],
   ready: ['账单核对无误，可以结算', 'No fault found. Ready to settle'],
+  otherPatient: ['患者与原账单不同，请先核实身份', 'The earlier bill names another patient. Check who this is'],
   settle: ['结算', 'Settle'],
   settleAnyway: ['不更正，仍然结算', 'Settle anyway'],
   anywayAdvice: [
@@ -111,6 +112,12 @@ export const settleWords = defineWords({
   comesByBank: ['保险公司汇给患者', 'Comes back by bank'],
   paidAssumed: ['推定已付（尚未登记收款）', 'Assumed as paid (nothing is recorded)'],
   paidBefore: ['患者已付', 'Paid so far'],
+  paidEarlier: ['原实收', 'Earlier receipt'],
+  paidBack: ['已退款或调减', 'Refunded or corrected'],
+  receiptChanged: [
+    '收退款记录已有变动，可能已在其他窗口办理。请勿重复收款或退款；如已收付，请核对后更正实收金额。',
+    'The receipt has changed, perhaps in another window. Do not take or pay out the money again. If you already have, correct the amount.',
+  ],
   getsBack: ['因更正应退', 'Gets back by the correction'],
   paysMore: ['因更正应补', 'Pays more by the correction'],
   certain: ['其中已确定', 'Certain of it'],

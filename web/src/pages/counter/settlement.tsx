@@ -24,7 +24,7 @@ import { type Bill, BillHead, Faults, faultsOf, NoStay, type Step } from './bill
 import { CoverButton } from './cover';
 import { LetterSheet, SettlementFoot, SettlementHeading } from './documents';
 import { EnterClasses } from './papers';
-import { needsReceipt, Receipt, useReceiptQuestions } from './receipt';
+import { needsReceipt, Receipt, type RecordReceipt, useReceipt, useReceiptQuestions } from './receipt';
 import { Reverse } from './refund';
 import { settleWords } from './settle_words';
 import { Bar, PayerTable, unbroken } from './shares';
@@ -87,12 +87,14 @@ function Sums({ split }: { split: Split }) {
       'open',
     ]),
     [settleWords.comesByBank, byBank || null],
+    [settleWords.paidEarlier, split.paid_back_fen && split.paid_fen + split.paid_back_fen],
+    [settleWords.paidBack, split.paid_back_fen],
     [
       split.paid_is_assumed ? settleWords.paidAssumed : settleWords.paidBefore,
       split.at_counter && !split.paid_fen ? null : split.paid_fen,
     ],
     [settleWords.paysMore, split.patient_pays_more_fen],
-    [settleWords.getsBack, split.patient_gets_back_fen],
+    [settleWords.getsBack, split.patient_gets_back_fen || null],
     [settleWords.certain, split.patient_gets_back_fen ? split.certain_fen : null],
   ];
   return (
@@ -116,7 +118,7 @@ const dueTitle = ({ at_counter, due_now_fen: due }: Split) =>
   due < 0 ? settleWords.getsNow : at_counter || due ? settleWords.paysNow : settleWords.nothingDue;
 
 /** The request names the amount on the button. If a payout arrives meanwhile, the rest is then shown as due. */
-function TakePayment({ split, onDone }: { split: Split; onDone: () => void }) {
+function TakePayment({ split, record }: { split: Split; record: RecordReceipt }) {
   const [entered, setTyped] = useState<string>();
   // No amount is offered while the share can rise.
   const typed = entered ?? (split.at_counter && split.patient_pays_at_most_fen ? '' : undefined);
@@ -128,9 +130,7 @@ function TakePayment({ split, onDone }: { split: Split; onDone: () => void }) {
     if (fen === null) throw badInput(settleWords.badAmount);
     const paid_fen = split.paid_fen + (isRefund ? -fen : fen);
     if (isRefund && paid_fen < 0 && fen > -split.due_now_fen) throw badInput(settleWords.aboveReceived);
-    const body = paid_fen < 0 ? { paid_out_fen: -paid_fen, ...answers } : { paid_fen, ...answers };
-    // The patient has left also if the node cannot show the split.
-    await client.post('/v1/stays/{id}/leave', { path: { id: split.stay }, body }).finally(onDone);
+    await record(client, paid_fen, answers);
   };
   const leaves = split.at_counter && !split.interim && split.kind === 'inpatient_discharge';
   const label = isRefund ? settleWords.paidOut : leaves ? settleWords.letGo : settleWords.taken;
@@ -177,6 +177,7 @@ function Printout({ split, bill, letters, gaps }: Props & { letters: string[]; g
       <div class="sheet stack">
         <div>
           <SettlementHeading split={split} bill={bill} />
+          {split.reversed && <p class="strong">{settleWords.reversed}</p>}
           {split.region && <p class="strong">{regionWords.home(split.region.name)}</p>}
           {regionNote(split) && <p class="counter-sentence">{regionNote(split)}</p>}
         </div>
@@ -258,6 +259,7 @@ const MissingConsent = ({ split, bill }: Props) => (
 function Settled({ split, bill, remark, reload }: Props & { remark?: string; reload: () => void }) {
   const { serve } = useContext(Visit);
   const [isPrinted, setPrinted] = useState(false);
+  const { record, hasChanged } = useReceipt(split, reload);
   const isUnknown = needsReceipt(split) || split.share_is_unknown;
   const showsDue = !isUnknown && !(officeDelay(split) && split.due_now_fen === 0);
   const isDue = !isUnknown && (split.at_counter || split.due_now_fen !== 0);
@@ -291,8 +293,11 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
             {showsDue && <LargeSum fen={Math.abs(split.due_now_fen)} />}
             <Sums split={split} />
           </div>
-          {isDue && <TakePayment key={`${split.at_counter}${split.paid_fen}`} split={split} onDone={reload} />}
-          {(!split.at_counter || needsReceipt(split)) && <Receipt key={`${needsReceipt(split)}`} split={split} onDone={reload} />}
+          {hasChanged && <Notice tone="warn">{settleWords.receiptChanged}</Notice>}
+          {isDue && <TakePayment key={`${split.receipt_tag} ${split.paid_fen}`} split={split} record={record} />}
+          {(!split.at_counter || needsReceipt(split)) && (
+            <Receipt key={`${split.receipt_tag} ${needsReceipt(split)}`} split={split} record={record} />
+          )}
           <Waiting split={split} />
           {!split.at_counter && (
             <Print split={split} bill={bill} isNext={!isDue && !isUnknown} onPrinted={() => setPrinted(true)} />
@@ -327,6 +332,11 @@ export function Settlement({ id, bill: sent, preview, remark }: { id: string; bi
     const timer = isWaiting ? setInterval(load.reload, asksOffice ? ASK_OFFICE_EVERY_MS : LOOK_EVERY_MS) : undefined;
     return () => clearInterval(timer);
   }, [isWaiting, asksOffice]);
+  // A receipt from another window causes no event.
+  useEffect(() => {
+    addEventListener('focus', load.reload);
+    return () => removeEventListener('focus', load.reload);
+  }, [id]);
   return (
     <>
       {load.error && !load.data && <NoStay />}

@@ -5,7 +5,12 @@ import { payerAdvice, payerWords, settleWords } from './settle_words';
 import type { Share } from './shares';
 import { words } from './words';
 
-export type Split = PostAnswer<'/v1/stays/{id}/leave'> & { patient_name?: string; sheet_code?: string };
+export type Split = PostAnswer<'/v1/stays/{id}/leave'> & {
+  patient_name?: string;
+  sheet_code?: string;
+  receipt_tag?: string;
+  paid_back_fen?: number;
+};
 export type Preview = PostAnswer<'/v1/counter/preview'>;
 type Payer = Preview['payers'][number] | Split['payers'][number];
 

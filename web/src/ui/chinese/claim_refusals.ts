@@ -4,6 +4,7 @@ import type { Phrase } from './phrases';
 
 export const CLAIM_REFUSALS: Phrase[] = [
   // Receipts and refunds.
+  ['The receipt has changed since you saw it', '本次未办理。收退款记录已有变动，请核对最新金额，勿重复收款或退款。'],
   [
     'the hospital paid back {} more than was due…the patient has paid {} in all',
     '本次未办理。按此金额，医院多退了 $1，患者可能因此欠款。按应退金额退款后，患者累计实付应为 $2。请更正金额，或勾选确认。',
