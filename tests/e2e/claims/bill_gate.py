@@ -297,6 +297,9 @@ def drafts(net):
     seen = net.cli(CLERK, "counter", "preview", "--draft", "DR-1")
     check(seen["total"] == 900000 and seen["draft_id"] == row["id"], seen)
     newer = send_draft(net, second)
+    check([one["conflicts"] for one in net.cli(CLERK, "counter", "drafts", "DR-1")["drafts"]] == [True] * 2, "both wait")
+    is_stopped(net, second, "draft_conflict")
+    net.cli(CLERK, "counter", "discard", row["id"])
     is_outdated(net, row["id"], first)
     check(send_draft(net, second) == newer and waiting(net, "DR-1") == [900], "one draft of a stay waits")
     splits = [net.cli(CLERK, "counter", "settle", "--draft", newer) for _ in range(2)]
@@ -306,20 +309,37 @@ def drafts(net):
     readmission = stay(person, "DR-1", {"7702": 50}, first=(9, "08:00"), last=(8, "10:00"))
     later = send_draft(net, readmission)
     check(waiting(net, "DR-1") == [50, 800], "a later stay with the number replaces nothing")
-    passes(net, fourth)
+    is_stopped(net, fourth, "draft_conflict")
+    passes(net, fourth, "?anyway=1")
+    is_stopped(net, third, "draft_conflict")
+    net.cli(CLERK, "counter", "discard", overtaken)
     is_outdated(net, overtaken, third)
-    check(totals(net, "DR-1") == [700] and waiting(net, "DR-1") == [50], "a reported bill ends only the drafts of its stay")
+    check(totals(net, "DR-1") == [700] and waiting(net, "DR-1") == [50], "the later stay still waits")
     net.cli(CLERK, "counter", "discard", "DR-1")
     is_outdated(net, later, readmission)
     send_draft(net, readmission, "?anyway=1")
     check(waiting(net, "DR-1") == [50], "the sender insists")
 
 
+def corrected_draft(net):
+    person = new_person()
+    old, new = stay(person, "DR-5", {"7706": 900}), stay(person, "DR-5", {"7707": 600})
+    bundles.resources(new, "Claim")[0]["related"] = [{"claim": {"identifier": bundles.resources(old, "Claim")[0]["identifier"][1]},
+                                                      "relationship": {"coding": [{"code": "prior"}]}}]
+    replaced, corrected = send_draft(net, old), send_draft(net, new)
+    is_outdated(net, replaced, old | {"timestamp": f"{TODAY}T00:00:00+08:00"})
+    is_stopped(net, old, "draft_conflict")
+    split = ask(net, SETTLE + "?anyway=1", old)
+    check(split["draft_waits"] and not split["complete"] and waiting(net, "DR-5") == [600], f"the correction still waits: {split}")
+    split = ask(net, f"{SETTLE}?draft_id={corrected}", {})
+    check(split["total"] == 60000 and "draft_waits" not in split and not waiting(net, "DR-5"), split)
+
+
 def drafts_that_nobody_settles(net):
     wrong, right = new_person(), new_person()
-    for person in (wrong, right):
-        send_draft(net, stay(person, "DR-2", {"7703": 300}))
-    check((waiting(net, wrong), waiting(net, right)) == ([], [300]), "the right person's draft replaces the wrong one's")
+    mistaken, _ = (send_draft(net, stay(person, "DR-2", {"7703": 300})) for person in (wrong, right))
+    check((waiting(net, wrong), waiting(net, right)) == ([300], [300]), "no draft replaces another person's")
+    net.cli(CLERK, "counter", "discard", mistaken)
     for number, invoice, target in (("DR-2", "7703", "/v1/drafts"), ("DR-3", "7704", REPORT)):
         send_draft(net, stay(right, number, {invoice: 300}))
         ask(net, target, stay(right, number, {invoice: 300}, cancelled=True))
@@ -331,7 +351,7 @@ def drafts_that_nobody_settles(net):
 
 
 STORIES = [old_file, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person, honest_stays, one_file, two_windows,
-           two_resident_numbers, large_file, drafts, drafts_that_nobody_settles, kept_files]
+           two_resident_numbers, large_file, drafts, corrected_draft, drafts_that_nobody_settles, kept_files]
 
 
 def test(make_network, options):

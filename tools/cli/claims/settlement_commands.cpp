@@ -140,6 +140,7 @@ std::string draft_remarks(const json& draft) {
   if (draft.value("preview_only", false)) out.push_back("preview only");
   if (draft.value("reversed", false)) out.push_back("reversal");
   if (draft.value("replaces", false)) out.push_back("replaces an older draft");
+  if (draft.value("conflicts", false)) out.push_back("conflicts with another draft");
   return listed(out);
 }
 
@@ -418,7 +419,7 @@ void add_bill_options(CLI::App& command, SettleOptions& options) {
 void add_draft_commands(CLI::App& group, Context& context) {
   auto* send = group.add_subcommand("send", "Put a bill on the counter's list of drafts");
   send->footer(
-      "Nothing is reported. The bill replaces older drafts of its stay, and waits for 14 days.\n\n"
+      "Nothing is reported. The bill replaces drafts that it cancels, and waits for 14 days.\n\n"
       "Example:\n  baolian counter send bill.json");
   auto* options = add_action<SettleOptions>(*send, context, send_draft, print_sent_draft);
   send->add_option("file", options->file, "as for 'counter settle'")->required();

@@ -55,6 +55,10 @@ class SplitScreen {
       out += say({"另有保单尚未授权；患者授权后将自动提交理赔申请\n",
                   "consent missing: a further policy gets its claim once the person consents\n"});
     }
+    if (split_.value("draft_waits", false)) {
+      out += say({"本次就诊另有一份不同的账单待结算，金额尚未确定。请先结算或移除该账单。\n",
+                  "not final: a different draft of this stay waits; settle or discard it\n"});
+    }
     if (split_.value("premium_pending", false)) {
       out +=
           say({"另有保单保费未到账；扣费成功后将自动提交理赔申请\n",

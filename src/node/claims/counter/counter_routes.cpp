@@ -87,7 +87,7 @@ void wait_for_payers(const SplitReader& splits, const EncounterId& stay, Steady:
     // After all have agreed, one may still take back what it kept.
     const auto split = splits.read(stay);
     return !split || split->is_exported() || split->complete || split->receipt_missing ||
-           !std::ranges::all_of(split->payers, is_agreed);
+           split->draft_waits.has_value() || !std::ranges::all_of(split->payers, is_agreed);
   };
   if (Steady::now() < end) services.submitter.wait_until(have_answered, end);
 }

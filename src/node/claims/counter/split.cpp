@@ -11,6 +11,7 @@
 #include "node/claims/counter/waiting_reasons.h"
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/reported_stays.h"
+#include "node/claims/drafts/draft_conflicts.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/notice_channel.h"
@@ -179,6 +180,15 @@ void add_person_and_days(const Services& services, const std::optional<StayTimes
   out.discharged = contracts::civil_date_text(contracts::civil_day(times->discharged, offset));
 }
 
+Result<void> add_waiting_draft(const SplitReader& reader, const EncounterId& stay, Split& out) {
+  const ClaimantIndex claimants(reader.services.store);
+  const ReportedStays reported(reader.services, reader.unfiled, claimants);
+  TRY(const bool waits, has_waiting_draft(reader.services, reported, stay, out.number));
+  out.draft_waits = waits ? std::optional(true) : std::nullopt;
+  out.complete = out.complete && !waits;
+  return ok();
+}
+
 void add_correction(const claims::StayMoney& money, Split& out) {
   const std::uint32_t paid_for = money.departure ? money.departure->version : 1;
   if (money.is_at_counter || out.bill_version <= paid_for) return;
@@ -282,6 +292,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   if (!out.receipt_missing && !out.share_is_unknown) add_correction(money, out);
   TRY(out, with_home_split(services, std::move(out)));
   add_previewed(services, out);
+  TRY(add_waiting_draft(*this, stay, out));
   return out;
 }
 

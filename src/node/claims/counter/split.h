@@ -123,6 +123,7 @@ struct Split {
   std::optional<std::uint64_t> certain_fen;
   std::optional<std::uint64_t> patient_pays_at_most_fen{};
   std::optional<SplitRegion> region{};
+  std::optional<bool> draft_waits{};
 
   bool is_exported() const { return region && region->state != RegionState::not_sent; }
 
@@ -163,6 +164,7 @@ struct Split {
       FIELD(patient_pays_at_most_fen,
             "if payouts of open claims can fall; since protocol version 4"),
       OMITTED_FIELD(region, "if the patient is insured in another region"),
+      OMITTED_FIELD(draft_waits, "true if a different bill waits; the split is then not complete"),
   };
 };
 

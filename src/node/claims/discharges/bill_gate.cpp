@@ -10,6 +10,7 @@
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/discharges/claim_filer.h"
 #include "node/claims/discharges/other_stays.h"
+#include "node/claims/drafts/draft_conflicts.h"
 #include "node/runtime/store/bill_checks.h"
 #include "vault/subject_keys.h"
 
@@ -317,6 +318,8 @@ Result<BillGate::Findings> BillGate::check(const Locked&, const fhir::Discharge&
   }
   TRY(const auto of_version, version_faults(services_, reported_, discharge, place.earlier));
   out.faults.insert(out.faults.begin(), of_version.begin(), of_version.end());
+  TRY(auto of_draft, draft_fault(services_, reported_, discharge, place.earlier));
+  if (of_draft) out.faults.push_back(*std::move(of_draft));
   return out;
 }
 
@@ -361,6 +364,8 @@ Result<std::optional<BillFault>> BillGate::check_overtaken(const Locked&,
 }
 
 void BillGate::keep_cancelled(const Locked&, const fhir::Discharge& cancellation) const {
+  // After an error the drafts stay, and a clerk discards them.
+  (void)end_succeeded_drafts(services_, cancellation);
   // The calls show an older file, and the next settlement may have the same invoice number.
   if (!cancellation.calls.empty()) return;
   Changes changes;

@@ -36,7 +36,8 @@ Result<BillFile> bill_file_of(const ApiCall& call, FileUse use) {
   TRY(auto content, services.store.get(kDraftFiles, id));
   if (!content) return ended_draft_error(DraftState::outdated);
   out.draft = *std::move(content);
-  out.draft_arrived = draft.arrived;
+  // A repeated request must not undo a bill that came since. The gate judges a waiting draft.
+  out.draft_arrived = state == DraftState::waiting ? services.clock() : draft.arrived;
   if (draft.adds_base_cost) out.base_cost_item = fhir::BaseCostItem::add;
   return out;
 }

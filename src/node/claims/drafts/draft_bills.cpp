@@ -12,6 +12,7 @@
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/tag_scope.h"
 #include "node/claims/drafts/bill_file.h"
+#include "node/claims/drafts/draft_conflicts.h"
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/log_action.h"
@@ -30,24 +31,9 @@ constexpr std::uint64_t kReportedDraftStaysMs = 3'600'000;
 
 Result<KeptDraft> read_sent_draft(const ApiCall& call, const BillFile& file) {
   const Services& services = call.services;
-  KeptDraft out;
-  out.arrived = services.clock();
   TagScope tags(services);
   TRY(const fhir::Discharge read, only_bill(call, file, tags, kDraftDaysAhead));
-  const contracts::ClaimPayload& bill = read.payload;
-  const StayFacts facts = outline_of(services, bill, read.numbered_by_id);
-  out.bill = hashes_of(bill).bill;
-  out.number = bill.encounter_number;
-  out.person = facts.person;
-  out.name = read.patient_name;
-  out.admitted_day = bill.admitted_day;
-  out.discharged_day = bill.discharged_day;
-  out.times = {{}, bill.admitted, bill.discharged};
-  for (const std::string& number : facts.numbers) out.invoices.push_back({number});
-  for (const contracts::Invoice& invoice : bill.invoices) {
-    out.total += std::min(invoice.total.value_or(0), UINT64_MAX - out.total);
-  }
-  out.is_reversal = bill.invoices.empty();
+  KeptDraft out = as_draft(services, read);
   out.adds_base_cost = file.base_cost_item == fhir::BaseCostItem::add;
   // A report ignores a pre-settlement, and would send an earlier bill of the same file.
   TagScope final_tags(services);
@@ -106,11 +92,8 @@ Result<bool> DraftBills::replace_others(const DraftKey& key, const KeptDraft& dr
   bool has_waited = false;
   for (const DraftRow& row : rows) {
     if (row.key == key || !are_of_one_stay(services_, draft, row.value)) continue;
-    // A request that began later was read sooner. A time in the future shows a clock set back.
-    if (row.value.arrived > draft.arrived && row.value.arrived <= services_.clock()) {
-      return resent_draft_error();
-    }
     TRY(const DraftState state, state_of_draft(services_, reported_, row.value));
+    if (!succeeds(draft, row.value) && !has_same_content(draft, row.value)) continue;
     has_waited = has_waited || state == DraftState::waiting;
     end(row.key, state == DraftState::reported ? state : DraftState::outdated, changes);
   }
@@ -132,7 +115,11 @@ Result<v1::SendDraft::Out> DraftBills::send(const ApiCall& call, const v1::SendD
   TRY(const bool replaces, replace_others(key, draft, changes));
   const bool comes_back = store.has(kEndedDrafts, key.second) && !in.anyway &&
                           (replaces || state != DraftState::reported);
-  if (comes_back || state == DraftState::outdated) return resent_draft_error();
+  TRY(const auto rivals, conflicting_drafts(services_, reported_, draft));
+  const bool is_succeeded = !in.anyway && std::ranges::any_of(rivals, [&](const KeptDraft& one) {
+    return succeeds(one, draft);
+  });
+  if (comes_back || is_succeeded || state == DraftState::outdated) return resent_draft_error();
   TRY(const auto keys, store.keys(kDrafts, std::nullopt, kDraftsMax));
   if (keys.size() == kDraftsMax && !first && changes.size() == 0) {
     return fail(Errc::limit_exceeded, "this node keeps " + std::to_string(kDraftsMax) +
@@ -147,7 +134,8 @@ Result<v1::SendDraft::Out> DraftBills::send(const ApiCall& call, const v1::SendD
                             .number = draft.number,
                             .state = std::string(enum_name(state)),
                             .preview_only = !draft.is_final,
-                            .replaces = draft.replaces};
+                            .replaces = draft.replaces,
+                            .conflicts = !rivals.empty()};
 }
 
 Result<void> DraftBills::log_listed(const ApiCall& call, const std::string& person) {
@@ -179,6 +167,8 @@ Result<v1::FindDrafts::Out> DraftBills::find(const ApiCall& call, const v1::Find
   for (const DraftRow* row : found) {
     TRY(log_listed(call, row->value.person));
     out.drafts.push_back(listed_draft(row->key.second, row->value));
+    TRY(const auto rivals, conflicting_drafts(services_, reported_, row->value));
+    out.drafts.back().conflicts = !rivals.empty();
   }
   return out;
 }

@@ -29,7 +29,7 @@ class DraftBills {
   /// Lets a person's audit find who saw that person in the list: once a day for each clerk.
   Result<void> log_listed(const ApiCall& call, const std::string& person);
   Result<v1::DiscardDraft::Out> discard(const ApiCall& call, const v1::DiscardDraft::In& in);
-  /// Ends the other drafts of the stay. Returns whether one of them waited.
+  /// Ends the drafts that this one succeeds or repeats. Returns whether one of them waited.
   Result<bool> replace_others(const DraftKey& key, const KeptDraft& draft, Changes& changes) const;
   void end(const DraftKey& key, DraftState state, Changes& changes) const;
   Result<Next> remove_ended();

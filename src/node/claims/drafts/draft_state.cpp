@@ -39,15 +39,28 @@ bool has_expired(const Services& services, const KeptDraft& draft) {
 
 bool are_of_one_stay(const Services& services, const KeptDraft& one, const KeptDraft& other) {
   const auto is_shared = [&](const DraftInvoice& invoice) {
-    return std::ranges::count(other.invoices, invoice.number, &DraftInvoice::number) > 0;
+    return std::ranges::count(other.invoices, invoice.number, &DraftInvoice::number) > 0 ||
+           std::ranges::count(other.void_invoices, invoice.number, &DraftInvoice::number) > 0;
   };
   return is_at_one_time(person_and_days(services, one), person_and_days(services, other)) ||
-         std::ranges::any_of(one.invoices, is_shared);
+         std::ranges::any_of(one.invoices, is_shared) ||
+         std::ranges::any_of(one.void_invoices, is_shared);
+}
+
+bool is_draft_of(const Services& services, const ReportedStays& reported, const KeptDraft& draft,
+                 const EarlierReport& report) {
+  const auto is_shared = [&](const DraftInvoice& invoice) {
+    return report.bill && reported.has_invoice(*report.bill, invoice.number);
+  };
+  return report.bill == draft.bill ||
+         is_at_one_time(person_and_days(services, draft),
+                        reported.facts_of_report(report.encounter, report.state)) ||
+         std::ranges::any_of(draft.invoices, is_shared) ||
+         std::ranges::any_of(draft.void_invoices, is_shared);
 }
 
 Result<DraftState> state_of_draft(const Services& services, const ReportedStays& reported,
                                   const KeptDraft& draft) {
-  const StayFacts facts = person_and_days(services, draft);
   DraftState out = draft.is_reversal ? DraftState::cancelled : DraftState::waiting;
   bool is_reported = false;
   bool is_outdated = false;
@@ -57,15 +70,9 @@ Result<DraftState> state_of_draft(const Services& services, const ReportedStays&
     if (!report || report->state.reporter != services.self) continue;
     // A reversal has no invoice by which to find a stay whose days differ, so a clerk looks at it.
     out = DraftState::waiting;
-    const auto is_shared = [&](const DraftInvoice& invoice) {
-      return report->bill && reported.has_invoice(*report->bill, invoice.number);
-    };
+    if (!is_draft_of(services, reported, draft, *report)) continue;
     const StayFacts other = reported.facts_of_report(report->encounter, report->state);
     const bool is_same = report->bill == draft.bill;
-    if (!is_same && !is_at_one_time(facts, other) &&
-        std::ranges::none_of(draft.invoices, is_shared)) {
-      continue;
-    }
     if (other.person == draft.person &&
         contracts::is_erased(services.state(), report->state.payload.record)) {
       return DraftState::erased;
@@ -74,18 +81,22 @@ Result<DraftState> state_of_draft(const Services& services, const ReportedStays&
     const bool renames = is_same && report->arrived < draft.arrived &&
                          corrects_name(services, bill, {draft.name, draft.arrived});
     is_reported = is_reported || (is_same && !renames);
-    // A clerk who reverses the wrong person's stay makes room for this draft.
-    const bool makes_room = report->state.invoices.empty() && other.person != draft.person;
-    is_outdated = is_outdated || (report->arrived > draft.arrived && !makes_room);
+    if (report->arrived <= draft.arrived || other.person != draft.person) continue;
+    TRY(const auto totals, services.store.get(kBillTotals, report->state.record_list));
+    const bool was_reported = totals && std::ranges::count(totals->bills, draft.bill) > 0;
+    is_outdated = is_outdated || was_reported || !draft.is_final;
   }
   if (is_reported) return DraftState::reported;
-  TRY(const auto cancellations,
-      services.store.scan_of(kOtherVersions, cancelled_name(services, draft.number)));
-  for (const auto& row : cancellations) {
-    is_outdated = is_outdated || (row.value.until > draft.arrived &&
-                                  has_same_time(facts, person_and_days(services, row.value)));
-  }
   return is_outdated ? DraftState::outdated : out;
+}
+
+Result<bool> was_cancelled_since(const Services& services, const KeptDraft& draft) {
+  TRY(const auto rows,
+      services.store.scan_of(kOtherVersions, cancelled_name(services, draft.number)));
+  return std::ranges::any_of(rows, [&](const auto& row) {
+    return row.value.until > draft.arrived &&
+           has_same_time(person_and_days(services, draft), person_and_days(services, row.value));
+  });
 }
 
 Error ended_draft_error(DraftState state) {

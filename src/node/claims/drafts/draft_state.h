@@ -18,10 +18,15 @@ bool has_expired(const Services& services, const KeptDraft& draft);
 
 /// Requires: both have one stay number.
 bool are_of_one_stay(const Services& services, const KeptDraft& one, const KeptDraft& other);
+bool is_draft_of(const Services& services, const ReportedStays& reported, const KeptDraft& draft,
+                 const EarlierReport& report);
 
 /// Never DraftState::discarded. Returns: the errors of the local store.
 Result<DraftState> state_of_draft(const Services& services, const ReportedStays& reported,
                                   const KeptDraft& draft);
+
+/// Whether a file cancelled the unreported stay after the draft had arrived.
+Result<bool> was_cancelled_since(const Services& services, const KeptDraft& draft);
 
 /// Why a draft in this state cannot be used.
 Error ended_draft_error(DraftState state);

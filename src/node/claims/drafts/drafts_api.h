@@ -13,7 +13,7 @@ struct SendDraft {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/drafts",
-      /// The file has one stay, and replaces older drafts of it. A file that was replaced or
+      /// The file has one stay, and replaces the drafts that it cancels. A file that was replaced or
       /// discarded before gets `draft_outdated`.
       .summary = "Keeps a bill for the counter's list. Nothing is reported.",
       .roles = {Role::clinician, Role::data_officer},
@@ -37,6 +37,7 @@ struct SendDraft {
     std::string state = {};
     bool preview_only = false;
     bool replaces = false;
+    bool conflicts = false;
 
     FIELDS(Out){
         FIELD(id, "for `draft_id`"),
@@ -45,6 +46,7 @@ struct SendDraft {
                      "cancelled: it reverses a stay that has no report"),
         FIELD(preview_only, "a pre-settlement, or the discharge lies ahead"),
         FIELD(replaces, "it took the place of a waiting draft"),
+        FIELD(conflicts, "its stay has a different draft, so a clerk must select one"),
     };
   };
 };
@@ -61,6 +63,7 @@ struct ListedDraft {
   bool preview_only = false;
   bool reversed = false;
   bool replaces = false;
+  bool conflicts = false;
 
   FIELDS(ListedDraft){
       FIELD(id, "for `draft_id`; a newer draft has another one"),
@@ -74,6 +77,7 @@ struct ListedDraft {
       FIELD(preview_only, "a pre-settlement, or the discharge lay ahead"),
       FIELD(reversed, "all its invoices are cancelled"),
       FIELD(replaces, "it took the place of a waiting draft"),
+      FIELD(conflicts, "its stay has a different draft, so a clerk must select one"),
   };
 };
 

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/stored_bills.h"
 #include "node/runtime/store/tables.h"
 
@@ -46,6 +47,8 @@ struct KeptDraft {
   bool is_reversal = false;
   bool adds_base_cost = false;
   bool replaces = false;
+  std::vector<DraftInvoice> void_invoices;
+  std::vector<KeptCall> calls;
 
   FIELDS(KeptDraft){
       FIELD(arrived, "by this node's clock"),
@@ -62,6 +65,8 @@ struct KeptDraft {
       FIELD(is_reversal, "all its invoices are cancelled"),
       FIELD(adds_base_cost, "the option with which it was sent"),
       FIELD(replaces, "it took the place of a waiting draft"),
+      FIELD(void_invoices, at_most(65536), "those that its file cancels or replaces"),
+      FIELD(calls, at_most(65536), "of the national interface, sorted"),
   };
 };
 

@@ -25,6 +25,7 @@ export const draftWords = defineWords({
   previewOnly: ['仅供预结算', 'Preview only'],
   reversal: ['冲红', 'Reversal'],
   replaces: ['已更新', 'Updated'],
+  conflicts: ['与另一份账单不一致', 'Conflicts with another bill'],
   discard: ['移除', 'Discard'],
   confirmDiscard: ['从列表中移除', 'Remove from the list'],
   discardEffect: [
@@ -41,6 +42,7 @@ const Remarks = ({ of }: { of: SentBill }) => (
   <div class="row">
     {of.preview_only && <span class="chip warn">{draftWords.previewOnly}</span>}
     {of.reversed && <span class="chip warn">{draftWords.reversal}</span>}
+    {of.conflicts && <span class="chip warn">{draftWords.conflicts}</span>}
     {of.replaces && <span class="chip">{draftWords.replaces}</span>}
   </div>
 );

@@ -23,6 +23,11 @@ export const settleWords = defineWords({
 
   preview: ['预结算', 'Preview'],
   draft: ['仅供预结算，暂不能结算', 'Preview only: this bill is not final'],
+  draftWaits: ['另有账单待结算', 'Another bill is waiting'],
+  draftWaitsAdvice: [
+    '本次就诊另有一份不同的账单待结算，金额尚未确定。请先结算或移除该账单。',
+    'A different bill of this stay is waiting, so no amount is final. Settle or discard it first.',
+  ],
   draftAdvice: [
     '这是医保预结算（2303）数据，或出院日期未到。请在医院系统正式结算后，选择新导出的文件。',
     'This is a pre-settlement (2303), or the discharge is yet to come. Settle in your system, then select its new file.',

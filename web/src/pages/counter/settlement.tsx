@@ -46,6 +46,7 @@ const sharesOf = (split: Split) => ({ total: split.total, funds: split.public, s
 
 function headline(split: Split): string {
   const due = split.due_now_fen;
+  if (split.draft_waits) return settleWords.draftWaits;
   if (!split.complete) return officeDelay(split) || settleWords.missing(missingOf(split).length);
   if (needsReceipt(split)) return settleWords.receiptMissing;
   if (split.at_counter && due >= 0) return settleWords.patientPays(unbroken(due));
@@ -226,6 +227,7 @@ function Print({ split, bill, isNext, onPrinted }: Props & { isNext: boolean; on
 
 function Waiting({ split }: { split: Split }) {
   const { ownFen } = advancesOf(split);
+  if (split.draft_waits) return <Notice tone="warn">{settleWords.draftWaitsAdvice}</Notice>;
   if (split.complete) return null;
   const names = listed(missingOf(split).map((one) => one.insurer_name));
   return (
