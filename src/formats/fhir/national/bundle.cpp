@@ -268,11 +268,10 @@ Result<std::string> patient_json(const NationalStay& stay) {
     const std::string written = field_of(invoice.settlement, "psn_name");
     if (!written.empty() && (name.empty() || !invoice.is_cancelled)) name = written;
   }
-  return fmt::format(
-      R"({{"resourceType":"Patient","id":"patient",)"
-      R"("identifier":[{{"system":"{}","value":{}}}]{}}})",
-      kResidentNumbers, json_quoted(number),
-      name.empty() ? "" : R"(,"name":[{"text":)" + json_quoted(name) + "}]");
+  return fmt::format(R"({{"resourceType":"Patient","id":"patient",)"
+                     R"("identifier":[{{"system":"{}","value":{}}}]{}}})",
+                     kResidentNumbers, json_quoted(number),
+                     name.empty() ? "" : R"(,"name":[{"text":)" + json_quoted(name) + "}]");
 }
 
 /// `last`: the last valid invoice, else the last one.
