@@ -70,6 +70,7 @@ function Review({ draft, content, told, onBack, onDone }: Checked & { onBack: ()
   };
   return (
     <>
+      <p class="soft">{proposeWords.ifAccepted}</p>
       <Changes told={told} />
       <Facts
         rows={[

@@ -178,6 +178,7 @@ export const proposeWords = defineWords({
   review: ['预览提案', 'Review'],
   fingerprint: ['名片指纹', 'Fingerprint'],
   compare: ['签字前请与该机构电话核对指纹。', 'Compare the fingerprint with that institution by telephone before you sign.'],
+  ifAccepted: ['表决通过后，以下变更才会生效：', 'Nothing has changed yet. If the proposal passes:'],
   isVote: ['本机构如有表决权，发起提案即视为赞成。', 'If your institution has a vote, proposing counts as its approval.'],
   sign: ['签字：发起此提案', 'Sign: propose this change'],
   back: ['返回修改', 'Back'],

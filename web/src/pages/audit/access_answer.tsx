@@ -20,6 +20,7 @@ import type { Provable } from './evidence_files';
 import { type Gapped, Gaps } from './gaps';
 import { type KeyChange, KeyChanges } from './key_changes';
 import { Beside, Card, Filtered, periodText, Recorded } from './parts';
+import { Readers } from './readers';
 import { kindWords, reportWords } from './report_words';
 import { reportsOf, useReported, type WithReported } from './reported';
 import { answeredText, WhoAsked, type WithQuestions } from './who_asked';
@@ -101,7 +102,8 @@ export function AccessAnswer({ title, about, answer }: { title: string; about: s
         }
       />
       <Beside side={side}>
-        <Gaps answer={answer} />
+        {bases && <Readers accesses={accesses} reported={answer.reported} />}
+        <Gaps answer={answer} asked={answer.institutions?.asked} />
         {bases && <Chart accesses={accesses} bases={bases} />}
         {accesses.length + rows.length > ROWS_AT_A_GLANCE && <SearchField label={words.filterAccesses} onSearch={setTyped} />}
         <Filtered by={typed} />

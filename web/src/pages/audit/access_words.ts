@@ -69,6 +69,10 @@ const outcomeWords = defineWords({
 
 export const gapWords = defineWords({
   title: ['以下内容未列入', 'Not included'],
+  silent: (n: number, asked: number) => [
+    `${asked ? `${asked} 家机构中有 ${n} 家` : `${n} 家机构`}未答复，结果可能不完整。`,
+    `${asked ? `${n} of ${asked}` : n} institutions did not answer, so the lists may be incomplete.`,
+  ],
   no_answer: (names: string) => [
     `以下机构未答复，其未立案账单和查询记录不详，请稍后重新查询：${names}。`,
     `Bills and questions of those who did not answer: ${names}. Ask again later.`,

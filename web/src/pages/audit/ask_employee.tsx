@@ -59,7 +59,10 @@ function Answer({ of: { attested, accessed } }: { of: Awaited<ReturnType<typeof 
   return (
     <>
       {attested && (
-        <Head title={employeeWords.consents(attested.acts.length)} note={`${nameOf(attested)} · ${periodText(attested)}`} />
+        <Head
+          title={employeeWords.consents(attested.acts.length, attested.acts.filter((act) => act.revoked_ms).length)}
+          note={`${nameOf(attested)} · ${periodText(attested)}`}
+        />
       )}
       {attested && <Acts answer={attested} />}
       {accessed && <AccessAnswer title={accessSummary(accessed)} about={nameOf(accessed)} answer={accessed} />}

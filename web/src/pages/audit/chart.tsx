@@ -1,6 +1,6 @@
 // Accesses over the time of their legal basis: one lane for each basis of a reader.
 
-import { DAY_MS, day, dayTime, shortDay, timeOfDay, wordFor } from '../../core';
+import { DAY_MS, day, dayTime, ranked, shortDay, timeOfDay, wordFor } from '../../core';
 import { Id, Panel } from '../../ui';
 import { basisWords } from '../../verify/basis_words';
 import { type Access, type Basis, endText, outcomeText } from './access_words';
@@ -29,9 +29,13 @@ function lanesOf({ accesses, bases }: Props): Lane[] {
     lane.accesses.push(access);
     lanes.set(key, lane);
   }
-  return [...lanes.values()]
-    .filter((lane) => lane.accesses.length > 0 || lane.basis?.ended_ms)
-    .sort((a, b) => a.reader.localeCompare(b.reader));
+  const drawn = [...lanes.values()].filter((lane) => lane.accesses.length > 0 || lane.basis?.ended_ms);
+  const readers = new Set(accesses.filter((one) => !isRefused(one)).map((one) => one.reader_name));
+  return ranked(
+    drawn,
+    (lane) => lane.reader,
+    (lane) => (readers.has(lane.reader) ? 0 : 1),
+  );
 }
 
 function Track({ lane: { label, basis, accesses }, percent }: { lane: Lane; percent: (ms: number) => number }) {

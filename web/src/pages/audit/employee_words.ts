@@ -16,7 +16,10 @@ export const employeeWords = defineWords({
   ],
   several: ['符合条件的人员不止一名，请输入编号。', 'Several employees fit. Enter the id.'],
   askEmployer: ['无权查询，请向该人员所在机构查询。', 'You may not ask this here. Ask the employer.'],
-  consents: (n: number) => [`经其见证的授权共 ${n} 项。`, `${plural(n, 'consent')} attested.`],
+  consents: (n: number, revoked: number) => [
+    `经其见证的授权共 ${n} 项，其中 ${revoked} 项已撤回。`,
+    `${plural(n, 'consent')} attested, ${revoked || 'none'} revoked since.`,
+  ],
   staffLog: ['工作人员日志（本机构自述，不在证据中）', 'Staff log (only stated, not in the evidence)'],
   provesLists: [
     '证据是该机构的完整清单，也含其他人员的调阅：只有完整的清单才能证明没有遗漏。',
@@ -50,7 +53,7 @@ export const employeeWords = defineWords({
 });
 
 export const involvementWords = defineWords({
-  form: ['受理登记*', 'took it down*'],
+  form: ['受理登记*', 'recorded the form*'],
   code: ['发放一次性授权码*', 'gave the one-time code*'],
   list: ['登记授权名单*', 'entered an agreed list*'],
   signature: ['签名', 'signed'],

@@ -1,7 +1,7 @@
 // Every warning of `baolian audit` that an answer is incomplete.
 
 import { useMemo } from 'preact/hooks';
-import { answeredUpTo, dayTime, listed } from '../../core';
+import { answeredUpTo, dayTime, listed, ranked } from '../../core';
 import { Linked, Notice } from '../../ui';
 import { gapWords, type PersonAnswer } from './access_words';
 import { employeeGapWords, employeeWords } from './employee_words';
@@ -16,9 +16,13 @@ export type Gapped = Partial<Pick<PersonAnswer, 'accesses' | 'missing' | 'unread
   reported_more_from_ms?: number;
 };
 
+const UNFOLDED_MAX = 5;
+
+const name = ({ institution_name: text, standing }: LeftOut) =>
+  standing === 'suspended' || standing === 'removed' ? gapWords.mute(text ?? '') : (text ?? '');
+const namesOf = (all: LeftOut[]) => listed(ranked(all, name).map(name));
+
 function leftOutTexts(all: LeftOut[]): string[] {
-  const name = ({ institution_name: text, standing }: LeftOut) =>
-    standing === 'suspended' || standing === 'removed' ? gapWords.mute(text ?? '') : (text ?? '');
   return all.map(({ what, from_ms: from, to_ms: to, records }) => {
     switch (what) {
       case 'no_answer':
@@ -26,7 +30,7 @@ function leftOutTexts(all: LeftOut[]): string[] {
       case 'questions_cut':
       case 'bills_without_claim':
       case 'letters_and_decisions':
-        return gapWords[what](listed(all.filter((one) => one.what === what).map(name)));
+        return gapWords[what](namesOf(all.filter((one) => one.what === what)));
       case 'reversed_bills':
         return gapWords.reversed_bills(listed((records ?? []).map((id) => id.slice(0, 8))));
       case 'denials_elsewhere':
@@ -69,15 +73,23 @@ export function gapTexts(answer: Gapped): string[] {
 }
 
 /** The warning about a node that was behind stays with its answer, also when the node has caught up. */
-export function Gaps({ answer, also = [] }: { answer: Gapped; also?: (string | false)[] }) {
+export function Gaps({ answer, asked, also = [] }: { answer: Gapped; asked?: number; also?: (string | false)[] }) {
   const upToMs = useMemo(answeredUpTo, [answer]);
+  const silent = answer.left_out?.filter((one) => one.what === 'no_answer') ?? [];
+  const folded = silent.length > UNFOLDED_MAX ? gapWords.no_answer(namesOf(silent)) : undefined;
   const texts = [upToMs !== undefined && gapWords.behind(dayTime(upToMs)), ...gapTexts(answer), ...also].filter(Boolean);
   if (texts.length === 0) return null;
   return (
     <Notice tone="warn">
       <b>{gapWords.title}</b>
+      {folded && (
+        <details>
+          <summary>{gapWords.silent(silent.length, asked ?? 0)}</summary>
+          <p class="no-print">{folded}</p>
+        </details>
+      )}
       {texts.map((text) => (
-        <p key={text}>
+        <p key={text} class={text === folded ? 'only-print' : undefined}>
           <Linked text={text || ''} ids={answer.left_out?.flatMap((one) => one.records ?? [])} />
         </p>
       ))}

@@ -134,7 +134,7 @@ export const consentWords = defineWords({
   grantee: ['获授权的机构', 'Given to'],
   attestor: ['见证机构', 'Confirmed by'],
   revoked: ['撤回时间', 'Revoked'],
-  showForm: ['查看授权书与经办人', 'Show the form, and who took it down'],
+  showForm: ['查看授权书与经办人', 'Show the form, and who recorded it'],
   form: ['授权书编号', 'Form'],
   clerk: ['经办人', 'Taken down by'],
   lists: ['名单登记', 'By agreed list'],

@@ -61,7 +61,7 @@ export function noteOf(row: Row, figure: Figure): string {
   if (figure === 'insured') return words.perPolicy;
   if (!isShare(figure) && figure !== 'mean_payment_ms') return '';
   const part = isShare(figure) ? row[figure] : row.paid;
-  return part !== null && row.claims ? words.ofClaims(part, row.claims) : '';
+  return part !== null && row.claims ? words.ofClaims(part, row.claims) + (isShare(figure) ? '' : words.withZero) : '';
 }
 
 export const gapsOf = (all: Answer) =>

@@ -31,13 +31,14 @@ export const words = defineWords({
   claims: ['理赔件数', 'Claims'],
   automatic: ['自动审核率', 'Decided without a person'],
   at_counter: ['一站式结算率', 'Settled at the counter'],
-  mean_payment_ms: ['平均赔付用时', 'Mean time to payment'],
+  mean_payment_ms: ['平均结算用时', 'Mean time to settle'],
   payouts: ['已公布赔付', 'Published payouts'],
   overdue: ['当前逾期理赔', 'Claims overdue now'],
   refused: ['被拒调阅次数', 'Refused accesses'],
 
   perPolicy: ['期末数，按有效保单计', 'at the end of the period, one for each policy'],
   ofClaims: (part: number, all: number) => [`${count(all)} 件中 ${count(part)} 件`, `${count(part)} of ${count(all)} claims`],
+  withZero: ['，含无赔款的理赔', ', including those that pay nothing'],
   soFar: (month: string) => [`${month} 至今`, `${month} so far`],
   unknown: ['暂无数据', 'not known'],
   notPublished: ['尚未公布', 'not published yet'],
@@ -54,7 +55,7 @@ export const words = defineWords({
     `The node has not read all blocks up to ${month}. It cannot count decisions without a person and refused accesses for those months.`,
   ],
   about: [
-    '理赔按申请月份统计，不含已撤回和已作废的理赔。被拒调阅计入发起调阅的机构。在保人次和赔付金额不按医药机构统计。',
-    'A claim counts in the month of its filing, unless it is withdrawn or void. A refused access counts for the institution that asked. Persons and payouts are not kept by hospital.',
+    '理赔按申请月份统计，不含已撤回和已作废的理赔。被拒调阅计入发起调阅的机构。在保人次和赔付金额不按医药机构统计。链上金额已密封，因此结算用时含无赔款的理赔。',
+    'A claim counts in the month of its filing, unless it is withdrawn or void. A refused access counts for the institution that asked. Persons and payouts are not kept by hospital. Amounts are sealed, so the time to settle includes claims that pay nothing.',
   ],
 });

@@ -1,4 +1,16 @@
-import { api, DAY_MS, link, now, type PageProps, startOfDay, timeOfDay, useLoad, usePages, useReloadOn } from '../../core';
+import {
+  api,
+  DAY_MS,
+  link,
+  now,
+  type PageProps,
+  ranked,
+  startOfDay,
+  timeOfDay,
+  useLoad,
+  usePages,
+  useReloadOn,
+} from '../../core';
 import { claimStateWords, common, ErrorNote, Panel, Select, TextField } from '../../ui';
 import { ClaimExport } from './claim_export';
 import { ClaimTable, FoundClaims, ListPage, useFilters } from './claim_list';
@@ -37,7 +49,7 @@ function ClaimList() {
         <Select
           label={listWords.hospital}
           {...field('reporter')}
-          options={[['', common.all], ...hospitals.map((one) => [one.institution, one.name] as const)]}
+          options={[['', common.all], ...ranked(hospitals, (one) => one.name).map((one) => [one.institution, one.name] as const)]}
         />
         <TextField type="date" label={listWords.filedFrom} {...field('from')} />
         <TextField type="date" label={listWords.filedTo} {...field('to')} />
