@@ -124,7 +124,7 @@ void print_employee(const Context& context, const json& answer) {
 }
 
 std::string acting_employees_text(const json& act) {
-  const std::map<std::string, const char*> ways = {{"form", "took it down*"},
+  const std::map<std::string, const char*> ways = {{"form", "took the form*"},
                                                    {"code", "gave the one-time code*"},
                                                    {"list", "entered an agreed list*"},
                                                    {"signature", "signed"},

@@ -108,7 +108,8 @@ class StayLedger {
   /// Lets the patient go, and records what the patient has paid in all. nullopt: exactly what is
   /// due now has changed hands. Takes at most five seconds. Returns: as read_stay_money(); as
   /// check_receipt(), unless `is_above_bill`; Errc::rejected with the code receipt_missing if what
-  /// is due rests on an assumption; Errc::request_conflict if another request has changed the receipt that was seen; otherwise whether anything was new.
+  /// is due rests on an assumption; Errc::request_conflict if another request has changed the
+  /// receipt that was seen; otherwise whether anything was new.
   Result<bool> leave(const EncounterId& stay, std::optional<std::int64_t> paid,
                      bool is_above_bill = false, const SeenReceipt& seen = {});
 

@@ -1,4 +1,4 @@
-/// Which of two bills of a stay is the right one. Their order of arrival proves nothing, so a person
+/// Which of two bills of a stay is right. Their order of arrival proves nothing, so a person
 /// decides unless their content shows it. The functions return the errors of the local store.
 #pragma once
 

@@ -13,7 +13,7 @@ struct SendDraft {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/drafts",
-      /// The file has one stay, and replaces the drafts that it cancels. A file that was replaced or
+      /// The file has one stay, and replaces drafts that it cancels. A file that was replaced or
       /// discarded before gets `draft_outdated`.
       .summary = "Keeps a bill for the counter's list. Nothing is reported.",
       .roles = {Role::clinician, Role::data_officer},

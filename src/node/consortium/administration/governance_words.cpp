@@ -389,7 +389,7 @@ std::vector<Words> side_effects(const contracts::GovernanceChanges& changes,
     }
     if (is_of_kind(row, "hospital")) {
       out.push_back(words(
-          "only {} knows whose bills without a claim are. Its auditor cannot answer questions "
+          "only {} knows the patients of its unclaimed bills. Its auditor cannot answer questions "
           "about them afterwards: let him run 'baolian audit person' for open ones before",
           "未报案的账单属于谁，只有{}知道。此后其审计员无法再答复相关查"
           "询，请先办结",

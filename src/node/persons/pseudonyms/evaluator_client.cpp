@@ -6,7 +6,7 @@
 
 #include "contracts/parameters.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
-#include "node/runtime/base/served_member.h"
+#include "node/runtime/api/served_member.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/emergency_tables.h"
 #include "node/runtime/tables/phone_tables.h"

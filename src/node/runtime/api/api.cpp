@@ -11,7 +11,7 @@
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
-#include "node/runtime/base/served_member.h"
+#include "node/runtime/api/served_member.h"
 #include "node/runtime/base/version.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/store/local_store.h"
