@@ -27,6 +27,12 @@ bool is_given(const json& object, const char* name) {
   return object.contains(name) && !object[name].is_null();
 }
 
+/// A payer with money at stake has a reason only while its amount can still fall.
+bool is_in_doubt(const json& payer) {
+  return is_given(payer, "reason") &&
+         (signed_at(payer, "kept_fen") > 0 || signed_at(payer, "granted_fen") > 0);
+}
+
 class SplitScreen {
  public:
   SplitScreen(const json& split, std::string language)
@@ -84,11 +90,10 @@ class SplitScreen {
     if (split_.value("at_counter", false)) all.emplace_back("at the counter");
     if (awaits_office()) all.push_back(region_note());
     for (const json& payer : split_["payers"]) {
-      if (payer["state"] != "agreed" ||
-          (is_given(payer, "reason") &&
-           (signed_at(payer, "kept_fen") > 0 || signed_at(payer, "granted_fen") > 0)))
+      if (payer["state"] != "agreed" || is_in_doubt(payer))
         all.push_back(text_at(payer, "insurer_name") + ": " + state(payer));
     }
+    if (split_.value("draft_waits", false)) all.emplace_back("another bill waits");
     if (split_.value("consent_missing", false)) all.emplace_back("consent missing");
     const bool is_unconfirmed = split_.value("refund_unconfirmed", false);
     if (is_unconfirmed) all.emplace_back("refund not confirmed");
@@ -254,10 +259,11 @@ class SplitScreen {
                  {amount(signed_at(split_, "patient_pays_at_most_fen"))});
     }
     if (split_.value("complete", true)) return "";
-    if (awaits_office()) return say({"尚未确定", "not final yet"});
+    if (awaits_office() || split_.value("draft_waits", false))
+      return say({"尚未确定", "not final yet"});
     if (!split_.contains("stay")) return say({"可能更少", "or less"});
     for (const json& payer : split_["payers"]) {
-      if (is_given(payer, "granted_fen") && payer["state"] != "agreed")
+      if (is_given(payer, "granted_fen") && (payer["state"] != "agreed" || is_in_doubt(payer)))
         return say({"尚未确定", "not final yet"});
     }
     if (split_.value("at_counter", false))

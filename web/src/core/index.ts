@@ -9,6 +9,7 @@ export * from './http';
 export * from './key_worker';
 export * from './language';
 export * from './load';
+export * from './order';
 export * from './page';
 export * from './problem';
 export * from './router';

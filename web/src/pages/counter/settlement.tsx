@@ -232,7 +232,9 @@ function Waiting({ split }: { split: Split }) {
   const names = listed(missingOf(split).map((one) => one.insurer_name));
   return (
     <>
-      {split.at_counter && !officeDelay(split) && <p class="small soft">{laterAdvice(split, names)}</p>}
+      {split.at_counter && !officeDelay(split) && (names || split.patient_pays_at_most_fen) && (
+        <p class="small soft">{laterAdvice(split, names)}</p>
+      )}
       {Boolean(split.patient_gets_back_fen) && <p class="small soft">{settleWords.onlyCertain}</p>}
       <div class="counter-wait">
         {split.at_counter && ownFen < split.patient_pays_fen && (

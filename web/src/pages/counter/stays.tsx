@@ -85,6 +85,7 @@ function openPoints(row: Row) {
     ...payers
       .filter((one) => isAgreed(one) && one.granted_fen && one.reason)
       .map((one) => `${one.insurer_name} · ${inLanguage([one.reason_zh ?? '', one.reason ?? ''])}`),
+    row.draft_waits && settleWords.draftWaits,
     consent_missing && settleWords.lacksConsent,
     lacksReceipt(row) && settleWords.receiptMissing,
     !at_counter && !lacksReceipt(row) && due !== 0 && (due < 0 ? settleWords.getsNow : settleWords.paysNow),
