@@ -82,6 +82,7 @@ export const settleWords = defineWords({
   paidSoFar: (sum: string) => [`已收 ${sum}`, `${sum} paid`],
   printed: ['已打印', 'printed'],
   version: (n: number) => [`第 ${n} 版`, `version ${n}`],
+  notFinal: ['金额尚未确定', 'The amounts are not final'],
   missing: (n: number) => [`${n} 家保险公司尚未确认`, `${plural(n, 'insurer has', 'insurers have')} not agreed yet`],
   patientPays: (sum: string) => [`患者应付 ${sum}`, `The patient pays ${sum}`],
   patientPaysMore: (sum: string) => [`患者应补交 ${sum}`, `The patient pays ${sum} more`],

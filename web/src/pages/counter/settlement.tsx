@@ -47,7 +47,8 @@ const sharesOf = (split: Split) => ({ total: split.total, funds: split.public, s
 function headline(split: Split): string {
   const due = split.due_now_fen;
   if (split.draft_waits) return settleWords.draftWaits;
-  if (!split.complete) return officeDelay(split) || settleWords.missing(missingOf(split).length);
+  const missing = missingOf(split).length;
+  if (!split.complete) return officeDelay(split) || (missing ? settleWords.missing(missing) : settleWords.notFinal);
   if (needsReceipt(split)) return settleWords.receiptMissing;
   if (split.at_counter && due >= 0) return settleWords.patientPays(unbroken(due));
   if (due === 0) return split.consent_missing || split.premium_pending ? settleWords.claimMissing : settleWords.done;
