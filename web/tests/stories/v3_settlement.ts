@@ -160,7 +160,7 @@ story('an adjuster sees what was corrected, signs a payout with an overpayment, 
   await row(page, /Returned by the person.*BANK-0071.*−4,000.00/).waitFor();
 });
 
-story('a clerk picks the newest draft; the paid stay is not called settled while a policy lacks its consent', async () => {
+story('a clerk discards the wrong draft; the paid stay is not called settled while a policy lacks its consent', async () => {
   const [person, clerk] = [net.newPerson(), 'hospital-b-registrar'];
   await net.enrol([person], 'insurer-a');
   await net.enrol([person], 'insurer-b');
@@ -182,11 +182,15 @@ story('a clerk picks the newest draft; the paid stay is not called settled while
   await row(page, /00319/).click();
   await row(page, /^Patient/).waitFor();
   await send(900);
-  expectError(page, /409/);
+  expectError(page, /409|422/);
   await press(page, /^Settle/);
-  await see(page, 'this stay has a newer bill');
+  await see(page, 'has sent a different bill');
   await press(page, 'Back to the waiting bills');
-  await row(page, /00319.*900.00.*Updated/).click();
+  await row(page, /00319.*9,000.00.*Conflicts/).click();
+  await row(page, /^Patient/).waitFor();
+  await press(page, 'Discard');
+  await press(page, 'Remove from the list');
+  await row(page, /00319.*900.00/).click();
   await page.getByRole('button', { name: /^Settle/ }).click();
   await enterOn(page, /Let go: CNY 500.00 paid/);
   await heading(page, /A further policy has no claim yet/);

@@ -43,7 +43,7 @@ const Remarks = ({ of }: { of: SentBill }) => (
     {of.preview_only && <span class="chip warn">{draftWords.previewOnly}</span>}
     {of.reversed && <span class="chip warn">{draftWords.reversal}</span>}
     {of.conflicts && <span class="chip warn">{draftWords.conflicts}</span>}
-    {of.replaces && <span class="chip">{draftWords.replaces}</span>}
+    {of.replaces && !of.conflicts && <span class="chip">{draftWords.replaces}</span>}
   </div>
 );
 
