@@ -40,7 +40,7 @@ TEST_CASE("api: a member that a route does not take is named, with those that it
   CHECK(refusal(kRead, post("")).empty());
   CHECK(refusal(kRead, post(R"({"Purpose":"TREAT"})")) ==
         "unknown member 'Purpose'; allowed are emergency, person, purpose, registration, "
-        "request_id, version");
+        "request_id, treatment_of, version");
   CHECK(refusal(kConsent, post(R"({"person":{"value":"1","name":"x"}})")) ==
         "unknown member 'person.name'; allowed are system, value");
   CHECK(refusal(kPolicies, post(R"({"lines":[{"from":"2026-01-01"},{"form_":"x"}]})"))
@@ -88,9 +88,10 @@ TEST_CASE("api: parameters are checked as members are", "[node][api]") {
     return refusal(kClaims, out);
   };
   CHECK(ask({{"state", "filed"}, {"limit", "5"}, {"after", "00"}, {"min_height", "7"}}).empty());
-  CHECK(ask({{"limt", "5"}}) ==
-        "unknown parameter 'limt'; allowed are after, amounts, due_before_ms, filed_from_ms, "
-        "filed_to_ms, insurer, limit, min_height, newest, reporter, state");
+  CHECK(
+      ask({{"limt", "5"}}) ==
+      "unknown parameter 'limt'; allowed are after, amounts, count, due_before_ms, filed_from_ms, "
+      "filed_to_ms, insurer, limit, min_height, newest, reporter, state");
   CHECK(ask({{"limit", "0"}}) == "'limit' must be a whole number from 1 on");
   CHECK(ask({{"limit", "5x"}}) == "'limit' must be a number");
   CHECK(ask({{"min_height", "-1"}}) == "'min_height' must be a number");
