@@ -437,7 +437,7 @@ void add_draft_commands(CLI::App& group, Context& context) {
       ->capture_default_str()
       ->check(CLI::PositiveNumber);
 
-  auto* discard = group.add_subcommand("discard", "Remove a draft that nobody is to settle");
+  auto* discard = group.add_subcommand("discard", "Remove a wrong or unneeded draft");
   discard->footer("Example:\n  baolian counter discard ZY-2026-0311");
   options =
       add_action<SettleOptions>(*discard, context, discard_draft, "draft {id} is discarded\n");

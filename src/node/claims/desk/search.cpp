@@ -106,7 +106,7 @@ bool is_standing_letter(const Services& services, const ClaimId& id,
   return !is_outdated(services.state(), id, number);
 }
 
-/// A hit verifies the letter. So the code of one that no longer holds is an error in every list.
+/// Users take a match as proof of the letter, so the code of a replaced letter is an error.
 Result<std::optional<ClaimId>> claim_of_letter(const Services& services, const std::string& text) {
   const auto code = document_code(text);
   if (!code) return std::optional<ClaimId>();

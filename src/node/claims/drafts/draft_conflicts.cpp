@@ -78,7 +78,7 @@ bool has_same_content(const KeptDraft& one, const KeptDraft& other) {
 
 bool succeeds(const KeptDraft& next, const KeptDraft& draft) {
   if (next.person != draft.person) return false;
-  // Nobody can settle an estimate.
+  // An estimate cannot be settled, so any later bill replaces it.
   if (!draft.is_final || !next.is_final) return !draft.is_final;
   if (!next.calls.empty() && !draft.calls.empty()) {
     return next.calls.size() > draft.calls.size() &&

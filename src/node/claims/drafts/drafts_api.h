@@ -115,7 +115,7 @@ struct DiscardDraft {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/drafts/*/discard",
-      .summary = "Removes a draft that nobody is to settle.",
+      .summary = "Removes a wrong or unneeded draft.",
       .roles = {Role::clinician, Role::data_officer},
       .retry = Retry::kept_answer,
       .allows_token = true,
