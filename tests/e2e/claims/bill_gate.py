@@ -333,6 +333,11 @@ def corrected_draft(net):
     check(split["draft_waits"] and not split["complete"] and waiting(net, "DR-5") == [600], f"the correction still waits: {split}")
     split = ask(net, f"{SETTLE}?draft_id={corrected}", {})
     check(split["total"] == 60000 and "draft_waits" not in split and not waiting(net, "DR-5"), split)
+    stale = send_draft(net, stay(person, "DR-5", {"7717": 500}))
+    net.cli(CLERK, "counter", "reverse", "DR-5")
+    status, refusal = net.post(CLERK, f"{SETTLE}?draft_id={stale}", {})
+    check(status == 409 and "draft_conflict" in codes(refusal), f"a draft does not undo a reversal: {refusal}")
+    net.cli(CLERK, "counter", "discard", stale)
 
 
 def drafts_that_nobody_settles(net):

@@ -215,6 +215,13 @@ def refund_in_two_windows(net, stay):
     status, refused = net.post(*second)
     check((status, refused.get("code")) == (409, "request_conflict"), f"the second window is refused: {refused}")
     check(net.post(*first) == (200, left | {"repeated": True}), "a retry gets its answer")
+    colleague = "hospital-a-cashier"
+    files = net.profile(colleague).with_suffix("")
+    net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
+    net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
+    paid = ("--paid", "15600.00")
+    for command in (("counter", "leave", stay), ("counter", "leave", stay, *paid)):
+        shows(json.dumps(net.cli(colleague, *command, fine=(1, 2, 3))), "request_conflict", "15,600.00", "Do not hand out")
     shows(screen(net, "leave", stay), "nothing new was recorded")
     shows(screen(net, "show", stay), "after 600.00 paid back")
 

@@ -148,6 +148,13 @@ def stated_receipts(net):
     stay.report(50000, "--paid", "60000.00", "--above-bill")
     stay.expect(paid_fen=5_000_000, due_now_fen=0)  # a repetition does not undo the refund
     stay.report(50000, "--paid", "45000.00")
+    files = net.profile("hospital-a-cashier").with_suffix("")
+    net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
+    net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
+    for command in (("discharge", stay.file(50000)), ("counter", "leave", stay.id)):
+        refusal = net.cli("hospital-a-cashier", *command, "--paid", "45000.00", fine=(1, 2, 3))
+        check("Do not hand out" in str(refusal), f"a second clerk is refused: {refusal}")
+    stay.report(50000, "--paid", "45000.00")
     stay.report(40000)
     stay.expect(paid_fen=4_500_000, to_hospital_fen=-500_000, kept_fen=300_000, due_now_fen=0)
     denied.report_and_pay(50000)

@@ -682,8 +682,9 @@ Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& 
   if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
   const auto reported = contracts::find_encounter(call.services.state(), stay);
   if (reported) TRY(call.begin_change(reported->payload.version));
-  const Result<bool> is_new = stays_.leave(stay, paid, in.above_bill,
-                                           {in.receipt_tag, call.request_id.value_or(RequestId{})});
+  const Result<bool> is_new =
+      stays_.leave(stay, paid, in.above_bill,
+                   {in.receipt_tag, call.request_id.value_or(RequestId{}), call.member.member.id});
   if (!is_new) return amounts_error(is_new.error());
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));

@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 
 #include "claims/available_money.h"
 #include "claims/claim_rows.h"
 #include "contracts/adjudication/payout.h"
 #include "crypto/commitment.h"
 #include "formats/fhir/money.h"
+#include "ledger/evidence/evidence_texts.h"
 #include "node/claims/years/grant_checks.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -123,7 +125,55 @@ ReceiptChange next_receipt_change(const ReceiptChange& last, const claims::Patie
   return out;
 }
 
+/// Not the version's number: after a refund, the node may report the same bill again by itself.
+Result<Hash> bill_of_receipt(const Services& services, const contracts::EncounterState& stay) {
+  TRY(const auto hashes, services.store.get(kBills, stay.record_list));
+  return hashes ? hashes->bill : Hash{};
+}
+
+/// For a statement that leaves the receipt as it is. From another member it is no retry, so the
+/// money may be about to change hands twice. After a correction, anybody may confirm the receipt.
+Result<void> check_receipt_author(const Services& services, const ReceiptChange& last,
+                                  const claims::PatientAccount& account, const MemberId& member,
+                                  const Hash& bill) {
+  // An office only copies the receipts that a hospital has checked.
+  if (!last.author || services.config.region_office) return ok();
+  const ReceiptAuthor& author = *last.author;
+  if (author.member == member || author.paid != account.paid || account.lacks_receipt() ||
+      author.bill != bill) {
+    return ok();
+  }
+  const ledger::Genesis& genesis = services.genesis;
+  TRY(const auto name, services.store.get(kMemberNames, author.member));
+  return fail(Errc::request_conflict,
+              "this receipt is recorded already. At " +
+                  ledger::chain_time(author.at, genesis.utc_offset_minutes) + ", member " +
+                  name.value_or(author.member.hex().substr(0, 12)) +
+                  " recorded a total payment of " + (author.paid < 0 ? "-" : "") +
+                  fhir::format_money(static_cast<std::uint64_t>(std::abs(author.paid)),
+                                     genesis.minor_digits, genesis.currency) +
+                  ", less refunds. Do not hand out or collect the money again. If you already "
+                  "have, record the true total");
+}
+
 }  // namespace
+
+Result<void> note_receipt_author(const Services& services, const EncounterId& stay,
+                                 const MemberId& member, std::int64_t paid, TimeMs at) {
+  const std::lock_guard lock(receipts_mutex());
+  TRY(const claims::StayMoney money, read_stay_money(services, stay));
+  TRY(const claims::PatientAccount account, patient_account(services, stay, money));
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported || account.is_assumed || account.paid != paid) return ok();
+  TRY(ReceiptChange last, last_receipt_change(services, stay));
+  TRY(const Hash bill, bill_of_receipt(services, *reported));
+  TRY(check_receipt_author(services, last, account, member, bill));
+  TRY(const auto stated, services.store.get(kStatedReceipts, reported->record_list));
+  if (!stated || stated->at < at) return ok();
+  last.author = ReceiptAuthor{member, at, paid, bill};
+  services.store.put(kReceiptChanges, stay, last);
+  return ok();
+}
 
 Result<std::string> receipt_tag(const Services& services, const EncounterId& stay) {
   TRY(const ReceiptChange last, last_receipt_change(services, stay));
@@ -456,8 +506,11 @@ Result<bool> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
   const std::int64_t in_all = receipt.paid - denied;
   const bool is_new =
       money.is_at_counter || account.is_assumed || is_unconfirmed || in_all != account.paid;
-  if (is_new)
-    changes.put(kReceiptChanges, stay, next_receipt_change(last, account, in_all, seen.request));
+  TRY(const Hash bill, bill_of_receipt(services_, *reported));
+  if (!is_new && !seen.tag) TRY(check_receipt_author(services_, last, account, seen.member, bill));
+  ReceiptChange next = next_receipt_change(last, account, in_all, seen.request);
+  next.author = ReceiptAuthor{seen.member, at, in_all, bill};
+  if (is_new) changes.put(kReceiptChanges, stay, next);
   changes.erase(kShownAmounts, stay);
   changes.erase(kStatedRefunds, stay);
   changes.put(kCounterReceipts, stay, receipt);

@@ -80,9 +80,15 @@ Result<std::string> receipt_tag(const Services& services, const EncounterId& sta
 Result<std::int64_t> paid_back(const Services& services, const EncounterId& stay,
                                std::int64_t paid);
 
+/// After a report that arrived `at` with the receipt `paid`: keeps who recorded it. Returns:
+/// Errc::request_conflict if another member had recorded it; as read_stay_money().
+Result<void> note_receipt_author(const Services& services, const EncounterId& stay,
+                                 const MemberId& member, std::int64_t paid, TimeMs at);
+
 struct SeenReceipt {
   std::optional<std::string> tag{};  ///< receipt_tag() of what the clerk saw
   RequestId request{};
+  MemberId member{};  ///< without a tag, another member's equal receipt is a conflict
 };
 
 class StayLedger {

@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "contracts/adjudication/payout.h"
+#include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/claims/drafts/bill_file.h"
@@ -49,6 +50,23 @@ Result<PaymentStatement> read_payment_statement(const ApiCall& call) {
   return out;
 }
 
+/// If another member has recorded the receipt, a person is refused. A program only gets a note,
+/// because it would send a refused bill again and again.
+Result<void> check_second_receipt(const ApiCall& call, const PaymentStatement& statement,
+                                  DischargeOutcome& outcome) {
+  if (!statement.paid || outcome.outcome == "rejected") return ok();
+  const ledger::Member& member = call.member.member;
+  const Result<void> noted =
+      note_receipt_author(call.services, outcome.encounter, member.id,
+                          static_cast<std::int64_t>(*statement.paid), statement.at);
+  // The report counts also if the amounts of a decision have not arrived.
+  if (noted || noted.error().code != Errc::request_conflict) return ok();
+  const bool is_program = member.kind == ledger::MemberKind::system || call.key == PublicKey{};
+  if (outcome.is_repeated && !is_program) return noted.error();
+  add_to_message(outcome.message, noted.error().context);
+  return ok();
+}
+
 Result<std::string> report_discharges(const ApiCall& call) {
   TRY(const PaymentStatement statement, read_payment_statement(call));
   CounterOptions counter = options_of(statement);
@@ -61,12 +79,13 @@ Result<std::string> report_discharges(const ApiCall& call) {
   if (const auto one = call.http.query.find("anyway_for"); one != call.http.query.end()) {
     gate.anyway_for = one->second;
   }
-  TRY(const DischargeReport report,
+  TRY(DischargeReport report,
       call.node.discharges.report(file.content(), file.base_cost_item,
                                   call.node.monitor.expect_blocks(), preferred_wait_ms(call.http),
                                   counter, gate));
   json discharges = json::array();
-  for (const auto& outcome : report.outcomes) {
+  for (auto& outcome : report.outcomes) {
+    TRY(check_second_receipt(call, statement, outcome));
     json claims = json::array();
     for (const auto& claim : outcome.claims) {
       claims.push_back({{"claim", claim.claim.hex()},

@@ -28,12 +28,24 @@ struct ReceiptTime {
   FIELDS(ReceiptTime){FIELD(at, "when a clerk recorded it"), FIELD(bill_version, "at that time")};
 };
 
+struct ReceiptAuthor {
+  MemberId member{};
+  TimeMs at{};
+  std::int64_t paid = 0;
+  Hash bill{};
+
+  FIELDS(ReceiptAuthor){FIELD(member, "who recorded the receipt"), FIELD(at, "when"),
+                        FIELD(paid, "the receipt, minor units"),
+                        FIELD(bill, "hash of the bill at that time")};
+};
+
 struct ReceiptChange {
   Version<1> version;
   std::uint64_t number = 0;
   RequestId request{};
   std::int64_t paid = 0;
   std::int64_t paid_back = 0;
+  std::optional<ReceiptAuthor> author{};
 
   FIELDS(ReceiptChange){
       FIELD(number, "counts the changes that clerks made to the stay's receipt"),
@@ -41,6 +53,7 @@ struct ReceiptChange {
       FIELD(paid, "the receipt after it, minor units"),
       FIELD(paid_back, "by how much clerks have lowered the receipt since it last rose"),
   };
+  ADDED_FIELD(author, "of the last change, also if it came with a report");
 };
 
 struct StatedRefund {
