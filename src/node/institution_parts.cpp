@@ -14,6 +14,7 @@
 #include "node/claims/access/emergency_access.h"
 #include "node/claims/accounts/account_agent.h"
 #include "node/claims/accounts/account_routes.h"
+#include "node/claims/cases/death_warnings.h"
 #include "node/claims/cases/payout_checker.h"
 #include "node/claims/counter/bureau_desk.h"
 #include "node/claims/counter/counter_routes.h"
@@ -217,6 +218,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   ClaimWork work{reconciler, std::bind_front(&Readiness::since, &readiness)};
   ClaimIndex index{services};
   PayoutChecker payouts{services, *contents, index, work};
+  std::optional<DeathWarnings> death_warnings;
   std::unique_ptr<ClaimAdjudicator> adjudication;
   std::unique_ptr<DecisionCountersigner> countersign;
   regions::DirectoryInForce region_directory{services, *contents};
@@ -296,6 +298,7 @@ Result<void> InstitutionParts::State::open_discharges() {
   attestation_api = std::make_unique<AttestationApi>(services, *attestation);
   stays.emplace(*local, keys.storage(), std::bind_front(subjects_of_stay, std::cref(services)));
   filings = std::make_unique<ClaimFiler>(services, *stays, claimants, *notices);
+  death_warnings.emplace(services, *stays, payouts);
   reported.emplace(services, *stays, claimants);
   TRY(UnsentDischarges waiting,
       UnsentDischarges::open(config.data_directory + "/unsent-discharges", keys));
@@ -436,6 +439,7 @@ void InstitutionParts::State::on_event(const ChainEvent& one) {
   premium_collector->on_event(event, leaf, {one.height, LeafNumber{one.index}});
   premiums->on_event(event, leaf);
   payouts.on_event(event, leaf);
+  death_warnings->on_event(event, leaf);
   governance.on_event(event);
   if (const auto product = contracts::event_as<contracts::ProductRegistered>(event)) {
     content_exchange->on_product(*product);

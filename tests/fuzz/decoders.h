@@ -20,6 +20,7 @@
 #include "node/audit/escrow_messages.h"
 #include "node/audit/person/inquiry_messages.h"
 #include "node/claims/accounts/account_messages.h"
+#include "node/claims/cases/death_warnings.h"
 #include "node/claims/counter/counter_messages.h"
 #include "node/claims/decisions/claim_messages.h"
 #include "node/insurance/products/pre_existing_query.h"
@@ -70,7 +71,8 @@ using NodeMessages = TypeTable<
     node::SettlementRequest, node::SettlementReply, node::SettlementQuestion,
     node::SettlementAnswer, node::PreExistingRequest, node::PreExistingReply, node::HistoryAnswer,
     node::PersonListRequest, node::PersonListReply, node::PersonAnswerRequest,
-    node::PersonAnswerReply, node::NameOfBill, node::NamedPatient>;
+    node::PersonAnswerReply, node::NameOfBill, node::NamedPatient, node::DeathWarningRequest,
+    node::DeathWarningReply>;
 
 using LedgerObjects =
     TypeTable<ledger::Transaction, ledger::Header, ledger::Genesis, ledger::Evidence,

@@ -325,10 +325,19 @@ def first_stay_after_death(w, patient):
 def death_after_the_report(w, patient, ended, last_day):
     """The insurer that records the death has no consent, and so no claim."""
     patient.day = w.days.today.isoformat()
-    expect(patient.settle(), pays_fen=[BY_TOWN], complete=True)
+    payer, = expect(patient.settle(), pays_fen=[BY_TOWN], complete=True)["payers"]
+
+    def has_case():
+        return any(one["case"] == "possible_death" for one in w.home.ask(f"{TOWN}-adjuster", f"/v1/cases?claim={payer['claim']}")["cases"])
+
+    check(not has_case(), "nobody has recorded a death yet")
     record_death(w, ended, last_day)
+    w.home.wait("the payer gets a case although nobody reads the split", has_case)
     patient.until(patient.show, pays_fen=[BY_TOWN], complete=False)
     patient.refused("payout_in_doubt", "counter", "leave", patient.stay, "--paid", text(BILL - BY_TOWN))
+    record_death(w, payer["policy"], last_day, TOWN)
+    w.home.wait("the case ends with the payer's policy", lambda: not has_case())
+    patient.until(patient.show, pays_fen=[0], complete=True)
 
 
 def death_at_first_payer(w, patient, last_day):

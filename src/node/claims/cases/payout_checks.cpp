@@ -21,6 +21,7 @@
 #include "node/runtime/store/policy_life.h"
 #include "node/runtime/store/posted_openings.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/tables/death_warning_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -541,6 +542,49 @@ bool has_ruling_after(const Services& services, const ClaimId& claim, TimeMs tim
          });
 }
 
+struct GrantedStay {
+  std::uint64_t granted = 0;
+  JudgedDays days;
+};
+
+Result<GrantedStay> granted_stay(const Services& services, const ClaimId& claim,
+                                 std::uint16_t number, std::uint32_t cover_from) {
+  TRY(const KeptDecision kept, find_posted(services.store, services.state(), claim, number));
+  TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
+  JudgedDays days = judged_days(decision, CoverBasis::discharge, cover_from)
+                        .value_or(JudgedDays{.discharged = UINT32_MAX});
+  if (kept.file.settlement && kept.file.settlement->facts.grant) {
+    days.admitted = kept.file.settlement->facts.grant->admitted_day;
+    days.discharged = kept.file.settlement->facts.grant->order.discharged_day;
+  }
+  return GrantedStay{decision.granted(), days};
+}
+
+/// Asks about a standing grant after the hospital's warning, once for each claim.
+Result<std::optional<PayoutCase>> find_warned_case(const Services& services, const ClaimOfStay& own,
+                                                   const std::set<PolicyId>& others) {
+  constexpr auto kKind = PayoutCaseKind::possible_death;
+  std::optional<PayoutCase> out;
+  TRY(const auto warned_at, services.store.get(kDeathWarnings, own.id));
+  if (!warned_at) return out;
+  const Hash cause = cause_of(kKind, own.id, own.claim.encounter);
+  const auto policy = contracts::find_policy(services.state(), own.claim.policy);
+  const auto payout = contracts::find_payout(services.state(), own.id);
+  if (!policy || !payout || !policy->holds_its_days() ||
+      services.store.has(kClosedPayoutCases, cause))
+    return out;
+  TRY(const GrantedStay stay, granted_stay(services, own.id, payout->number, policy->from_day));
+  if (stay.granted == 0 || has_ruling_after(services, own.id, *warned_at)) return out;
+  const auto discharged = static_cast<std::uint32_t>(stay.days.discharged);
+  if (suggests_death_before(services, own.claim.policy, discharged)) return out;
+  // An end that this insurer sees by itself has had its own case.
+  const auto is_known = [&](const PolicyId& other) {
+    return suggests_death_before(services, other, std::min(discharged, policy->to_day));
+  };
+  if (std::ranges::none_of(others, is_known)) out = PayoutCase{kKind, cause, stay.granted};
+  return out;
+}
+
 /// Asks about a standing grant for a stay that outlasts another insurer's ended policy.
 Result<std::optional<PayoutCase>> find_death_case(const Services& services, const ClaimOfStay& own,
                                                   const std::set<PolicyId>& others) {
@@ -556,26 +600,19 @@ Result<std::optional<PayoutCase>> find_death_case(const Services& services, cons
     const auto policy = contracts::find_policy(state, own.claim.policy);
     const auto payout = contracts::find_payout(state, own.id);
     if (!policy || !payout || last > recorded || policy->to_day <= last) continue;
-    TRY(const KeptDecision kept, find_posted(services.store, state, own.id, payout->number));
-    TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
-    JudgedDays days = judged_days(decision, CoverBasis::discharge, policy->from_day)
-                          .value_or(JudgedDays{.discharged = UINT32_MAX});
-    if (kept.file.settlement && kept.file.settlement->facts.grant) {
-      days.admitted = kept.file.settlement->facts.grant->admitted_day;
-      days.discharged = kept.file.settlement->facts.grant->order.discharged_day;
-    }
-    if (decision.granted() == 0 || days.discharged <= last) continue;
+    TRY(const GrantedStay stay, granted_stay(services, own.id, payout->number, policy->from_day));
+    if (stay.granted == 0 || stay.days.discharged <= last) continue;
     // Adjusters who decide a claim are told only of an end on a past day.
     if (last < recorded && has_ruling_after(services, own.id, ended_at)) continue;
     // Persons who leave have an end on its own day too, so one answer serves all later stays.
     // A claim's answer holds for each earlier day, or a rival could hold its order again and again.
-    const Hash cause = last == recorded && days.admitted > last
+    const Hash cause = last == recorded && stay.days.admitted > last
                            ? cause_of(kKind, own.claim.policy, other, last)
                            : cause_of(kKind, own.id, other);
     if (!services.store.has(kClosedPayoutCases, cause))
-      return std::optional(PayoutCase{kKind, cause, decision.granted()});
+      return std::optional(PayoutCase{kKind, cause, stay.granted});
   }
-  return std::optional<PayoutCase>();
+  return find_warned_case(services, own, others);
 }
 
 Result<void> check_death(const PolicyYear& year, PolicyCases& out) {

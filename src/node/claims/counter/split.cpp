@@ -106,23 +106,23 @@ bool falls_again(const ledger::StateReader& state, const claims::ClaimOfStay& on
          (account.money.replays_years || may_program_read(state, one.claim));
 }
 
-/// Whether an insurer without a claim on the stay has recorded a death before this day since the
-/// report. The bill then carries no warning, so only the clerk can tell the payers.
-bool has_untold_death(const Services& services, const EncounterId& id, const StayTimes& times,
-                      std::uint32_t day) {
+/// The policies that were ended since the report for a death before this day. The bill carries no
+/// warning of them.
+std::vector<PolicyId> deaths_since_report(const Services& services, const EncounterId& id,
+                                          const StayTimes& times, std::uint32_t day) {
   const ledger::StateReader& state = services.state();
   const auto reported = contracts::find_encounter(state, id);
   const auto person = ClaimantIndex(services.store).find(id);
-  if (!reported || !person) return false;
+  if (!reported || !person) return {};
   UnfiledEncounter stay;
   stay.person = vault::normalize_person_id(*person);
   stay.admitted_day = contracts::civil_day(times.admitted, services.genesis.utc_offset_minutes);
   stay.discharged_day = std::max(day, stay.admitted_day);
-  return std::ranges::any_of(policies_ended_by_death(services, stay), [&](const PolicyId& ended) {
-    return contracts::find_policy(state, ended)->life.ended_at >= reported->reported_at &&
-           std::ranges::none_of(claims::payers_of(state, id),
-                                [&](const auto& one) { return one.claim.policy == ended; });
+  std::vector<PolicyId> out = policies_ended_by_death(services, stay);
+  std::erase_if(out, [&](const PolicyId& ended) {
+    return contracts::find_policy(state, ended)->life.ended_at < reported->reported_at;
   });
+  return out;
 }
 
 /// Whether this payer may have decided without knowing of a death before the discharge.
@@ -134,11 +134,14 @@ bool decided_before_death_record(const Services& services, const claims::ClaimOf
   if (!own) return false;
   const std::uint32_t day = std::min(
       own->to_day, contracts::civil_day(times.discharged, services.genesis.utc_offset_minutes));
-  if (has_untold_death(services, one.claim.encounter, times, day)) return true;
-  return std::ranges::any_of(claims::payers_of(state, one.claim.encounter), [&](const auto& other) {
-    if (!suggests_death_before(services, other.claim.policy, day)) return false;
+  std::vector<PolicyId> ended = deaths_since_report(services, one.claim.encounter, times, day);
+  for (const auto& other : claims::payers_of(state, one.claim.encounter)) {
+    if (suggests_death_before(services, other.claim.policy, day))
+      ended.push_back(other.claim.policy);
+  }
+  return std::ranges::any_of(ended, [&](const PolicyId& other) {
     // A program repeats a standing grant without asking, so only adjusters end the doubt.
-    const TimeMs recorded = contracts::find_policy(state, other.claim.policy)->life.ended_at;
+    const TimeMs recorded = contracts::find_policy(state, other)->life.ended_at;
     const auto posted = decisions_of(services.chain, one.id);
     return !posted || std::ranges::none_of(*posted, [&](const PostedDecision& decision) {
       return decision.at > recorded && !decision.adjusters.empty();

@@ -277,9 +277,15 @@ std::vector<CoveringPolicy> covering_policies(const Services& services,
 
 std::vector<PolicyId> policies_ended_by_death(const Services& services,
                                               const UnfiledEncounter& stay) {
+  return policies_ended_by_death(services, stay, person_of_stay(services, stay).lasting());
+}
+
+std::vector<PolicyId> policies_ended_by_death(const Services& services,
+                                              const UnfiledEncounter& stay,
+                                              const Subjects& subjects) {
   std::map<InstitutionId, std::pair<std::uint32_t, PolicyId>> last_of_insurer;
   std::uint32_t covered_to = 0;
-  for (const SubjectId& subject : person_of_stay(services, stay).lasting()) {
+  for (const SubjectId& subject : subjects) {
     if (subject.audience.is_zero()) continue;
     const auto rows = services.state().scan(keys::subject_policies(subject),
                                             keys::subject_policies_from(subject, 0),

@@ -12,6 +12,7 @@
 #include "node/claims/years/owed_grants.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/runtime/store/policy_life.h"
+#include "node/runtime/tables/death_warning_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -224,6 +225,7 @@ Result<bool> may_have_died_before(const Services& services, const ClaimId& claim
                                   std::uint32_t day) {
   const auto own = contracts::find_claim(services.state(), claim);
   if (!own || !services.rules().replays_years) return false;
+  if (services.store.has(kDeathWarnings, claim)) return true;
   const auto ends_before = [&](const PolicyId& id) {
     return suggests_death_before(services, id, day);
   };

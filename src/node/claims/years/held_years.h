@@ -67,6 +67,7 @@ bool suggests_death_before(const Services& services, const PolicyId& id, std::ui
 
 /// Whether another payer's cover was ended afterwards, on a day before this one. Only a death
 /// does that, and the person's other insurers are not told of it.
+/// True for any day if the hospital has warned of such an end.
 Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
                                   std::uint32_t day);
 

@@ -23,6 +23,8 @@ enum WrappedMessageKind : std::uint8_t {
   kPersonListReply = 0x41,
   kPersonAnswerRequest = 0x42,
   kPersonAnswerReply = 0x43,
+  kDeathWarningRequest = 0x44,
+  kDeathWarningReply = 0x45,
   kNameOfBill = 0x70,
 };
 constexpr bool is_wrapped_kind(std::uint8_t kind) { return kind >= 0x40 && kind <= 0xBF; }

@@ -19,6 +19,7 @@
 #include "node/runtime/store/store_history.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/bill_risk.h"
+#include "node/runtime/tables/death_warning_tables.h"
 #include "node/runtime/tables/emergency_tables.h"
 #include "node/runtime/tables/erasure_request_tables.h"
 #include "node/runtime/tables/export_tables.h"
@@ -136,6 +137,7 @@ inline constexpr std::array kTables = {
     info_of(kOpenDebits, "", false),
     info_of(kPayees, "", true),
     info_of(kReportedDeaths, "", false),
+    info_of(kDeathWarnings, "", true),
     info_of(kOpeningTotals, "", true),
     info_of(kBillTotals, "", true),
     info_of(kBillNotes, "", true),

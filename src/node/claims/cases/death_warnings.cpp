@@ -1,0 +1,165 @@
+#include "node/claims/cases/death_warnings.h"
+
+#include <algorithm>
+#include <functional>
+#include <string_view>
+
+#include "claims/claim_rows.h"
+#include "contracts/claims/payers.h"
+#include "contracts/events.h"
+#include "contracts/membership/membership.h"
+#include "contracts/policies/life.h"
+#include "node/claims/cases/payout_checker.h"
+#include "node/claims/discharges/claim_filer.h"
+#include "node/claims/years/held_years.h"
+#include "node/runtime/tables/death_warning_tables.h"
+
+namespace baolian::node {
+namespace {
+
+/// Payouts for the stays of a suspended hospital go on, so it may warn too.
+constexpr Call<DeathWarningRequest, DeathWarningReply> kDeathWarningCall{
+    {.callers = any_institution, .timeout_ms = 5'000}};
+constexpr std::size_t kWatchedStaysOfPage = 200;
+
+/// A collision costs only a needless check.
+std::uint64_t watch_key_of(const contracts::SubjectId& subject) {
+  const Bytes bytes = encode(subject);
+  return std::hash<std::string_view>()(as_text(bytes));
+}
+
+}  // namespace
+
+DeathWarnings::DeathWarnings(const Services& services, const UnfiledEncounters& stays,
+                             PayoutChecker& payouts)
+    : services_(services),
+      stays_(stays),
+      payouts_(payouts),
+      warnings_(services.reconciler,
+                {.name = "death_warnings",
+                 .concurrency = 2,
+                 .rescan_ms = 3'600'000,
+                 .page_pause_ms = 100},
+                std::bind_front(&DeathWarnings::scan, this),
+                std::bind_front(&DeathWarnings::reconcile, this)) {
+  services.peers.serve(kDeathWarningCall, std::bind_front(&DeathWarnings::serve, this));
+}
+
+Served<DeathWarningReply> DeathWarnings::serve(const InstitutionId& from,
+                                               const DeathWarningRequest& request) {
+  const Height height = services_.chain.height();
+  if (height < request.height) return request.height;
+  const auto claim = contracts::find_claim(services_.state(), request.claim);
+  if (!services_.rules().replays_years || !claim || claim->reporter != from ||
+      claim->insurer() != services_.self)
+    return {};
+  // Only the first warning counts, or a hospital could undo each ruling of the adjusters.
+  if (!services_.store.has(kDeathWarnings, request.claim)) {
+    services_.store.put(kDeathWarnings, request.claim, services_.chain.header(height)->timestamp);
+    payouts_.enqueue(claim->policy);
+  }
+  return DeathWarningReply{};
+}
+
+void DeathWarnings::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
+  using contracts::EventKind;
+  if (const auto ended = contracts::event_as<contracts::PoliciesEnded>(event)) {
+    for (const PolicyId& id : changed_policies(ended->insurer, event, leaf)) enqueue_stays_of(id);
+  }
+  const auto kind = static_cast<EventKind>(event.kind);
+  if (kind != EventKind::filed && kind != EventKind::discharge_amended &&
+      kind != EventKind::encounter_amended)
+    return;
+  for (const ClaimId& id : claims::claims_of(services_.state(), event)) {
+    const auto claim = contracts::find_claim(services_.state(), id);
+    if (claim && claim->reporter == services_.self) warnings_.enqueue(claim->encounter);
+  }
+}
+
+void DeathWarnings::enqueue_stays_of(const PolicyId& ended) {
+  const auto policy = contracts::find_policy(services_.state(), ended);
+  if (!policy) return;
+  const std::uint64_t key = watch_key_of(policy->subject);
+  const MutexLock lock(mutex_);
+  for (auto one = watched_.lower_bound({key, EncounterId{}});
+       one != watched_.end() && one->first.first == key; ++one) {
+    warnings_.enqueue_at(one->first.second, TimeMs{});
+  }
+}
+
+void DeathWarnings::watch(const std::vector<contracts::SubjectId>& subjects,
+                          const EncounterId& stay, TimeMs lapses_at) {
+  for (const contracts::SubjectId& subject : subjects) {
+    const Bytes policies = contracts::keys::subject_policies(subject);
+    if (services_.state().scan(policies, policies, 1).empty()) continue;
+    const MutexLock lock(mutex_);
+    watched_[{watch_key_of(subject), stay}] = lapses_at;
+  }
+}
+
+/// It reads two tables, so `after` only says whether it goes on.
+Result<KeyPage<EncounterId>> DeathWarnings::scan(const std::optional<EncounterId>& after) {
+  if (!after) {
+    is_at_filed_ = false;
+    last_waiting_.reset();
+    last_filed_.reset();
+    const TimeMs now = services_.clock();
+    const MutexLock lock(mutex_);
+    std::erase_if(watched_, [&](const auto& one) { return one.second < now; });
+  }
+  KeyPage<EncounterId> out{.next = EncounterId{}};
+  if (is_at_filed_) {
+    TRY(const auto filed, services_.store.keys(kFiledStays, last_filed_, kWatchedStaysOfPage));
+    for (const auto& key : filed) {
+      out.keys.push_back(key.second);
+      last_filed_ = key;
+    }
+    if (filed.size() < kWatchedStaysOfPage) out.next.reset();
+    return out;
+  }
+  TRY(const auto lists, services_.store.keys(kStays, last_waiting_, kWatchedStaysOfPage));
+  for (const Commitment& list : lists) {
+    // The store reports a row that cannot be read. It must not stop the round.
+    const auto stay = services_.store.get(kStays, list);
+    if (stay && *stay) out.keys.push_back((*stay)->encounter);
+    last_waiting_ = list;
+  }
+  is_at_filed_ = lists.size() < kWatchedStaysOfPage;
+  return out;
+}
+
+Next DeathWarnings::reconcile(const EncounterId& id) {
+  const ledger::StateReader& state = services_.state();
+  const auto reported = contracts::find_encounter(state, id);
+  if (!reported || reported->reporter != services_.self || reported->claims == 0 ||
+      reported->invoices.empty())
+    return Next::done();
+  const auto stay = stays_.find(reported->record_list, id, reported->lapses_at);
+  if (!stay) return Next::done();
+  const auto subjects = subjects_of_stay(services_, *stay);
+  // Before the check, so that an end during it counts; and before an upgrade to version 4.
+  watch(subjects, id, reported->lapses_at);
+  if (!services_.rules().replays_years) return Next::done();
+  // Also ends before the report: its bill may have been sealed earlier, without the problem.
+  std::vector<PolicyId> ended = policies_ended_by_death(services_, *stay, subjects);
+  if (ended.empty()) return Next::done();
+  const auto payers = claims::payers_of(state, id);
+  for (const auto& one : payers) std::erase(ended, one.claim.policy);  // payers see each other
+  Next next = Next::done();
+  for (const auto& one : payers) {
+    const InstitutionId& insurer = one.claim.insurer();
+    const auto policy = contracts::find_policy(state, one.claim.policy);
+    if (!policy || contracts::standing_of(state, insurer) == contracts::Standing::removed) continue;
+    const auto ends_earlier = [&](const PolicyId& other) {
+      return suggests_death_before(services_, other, policy->to_day);
+    };
+    if (std::ranges::none_of(ended, ends_earlier)) continue;
+    if (!services_.peers.call(kDeathWarningCall, insurer,
+                              {.height = services_.chain.height(), .claim = one.id})) {
+      next = Next::when_online(insurer, institution_name(state, insurer) + " does not answer");
+    }
+  }
+  return next;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,76 @@
+/// Warns the payers of a stay that an insurer without a claim on it has recorded a death. Only the
+/// reporting node can link the policies of both. Since protocol version 4.
+///
+/// The warnings follow from the state: a round checks all stays at the start and each hour. It also
+/// repeats them, because a payer may have been restored. An event only makes a check sooner.
+///
+/// Threads:     safe for concurrent use.
+/// Persistence: none at the hospital. The payer's row is durable before its reply.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "core/mutex.h"
+#include "node/claims/discharges/unfiled_encounters.h"
+#include "node/runtime/base/services.h"
+#include "node/runtime/mesh/institution_messages.h"
+#include "node/runtime/mesh/peers.h"
+#include "node/runtime/scheduling/controller.h"
+
+namespace baolian::node {
+
+class PayoutChecker;
+
+struct DeathWarningRequest {
+  Version<kDeathWarningRequest> version{};
+  RequestId request{};
+  Height height{};
+  ClaimId claim{};
+
+  FIELDS(DeathWarningRequest){
+      FIELD(request, "names the reply"),
+      FIELD(height, "at which the chain has the claim"),
+      FIELD(claim, "whose person may have died before the discharge"),
+  };
+};
+
+struct DeathWarningReply {
+  Version<kDeathWarningReply> version{};
+  RequestId request{};
+
+  FIELDS(DeathWarningReply){FIELD(request, "of the request")};
+};
+
+class DeathWarnings {
+ public:
+  /// All arguments outlive this object.
+  DeathWarnings(const Services& services, const UnfiledEncounters& stays, PayoutChecker& payouts);
+
+  void on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf);
+
+ private:
+  Served<DeathWarningReply> serve(const InstitutionId& from, const DeathWarningRequest& request);
+  void enqueue_stays_of(const PolicyId& ended);
+  void watch(const std::vector<contracts::SubjectId>& subjects, const EncounterId& stay,
+             TimeMs lapses_at);
+  Result<KeyPage<EncounterId>> scan(const std::optional<EncounterId>& after);
+  Next reconcile(const EncounterId& id);
+
+  const Services& services_;
+  const UnfiledEncounters& stays_;
+  PayoutChecker& payouts_;
+  // The place of the scan, which reads the waiting stays first.
+  bool is_at_filed_ = false;
+  std::optional<Commitment> last_waiting_;
+  std::optional<UnfiledEncounters::FiledKey> last_filed_;
+  Mutex mutex_;
+  /// When each stay lapses, by a short hash of each pseudonym under which its person has a policy.
+  std::map<std::pair<std::uint64_t, EncounterId>, TimeMs> watched_ GUARDED_BY(mutex_);
+  Controller<EncounterId> warnings_;
+};
+
+}  // namespace baolian::node
