@@ -298,7 +298,7 @@ Result<void> InstitutionParts::State::open_discharges() {
   attestation_api = std::make_unique<AttestationApi>(services, *attestation);
   stays.emplace(*local, keys.storage(), std::bind_front(subjects_of_stay, std::cref(services)));
   filings = std::make_unique<ClaimFiler>(services, *stays, claimants, *notices);
-  death_warnings.emplace(services, *stays, payouts);
+  death_warnings.emplace(services, payouts);
   reported.emplace(services, *stays, claimants);
   TRY(UnsentDischarges waiting,
       UnsentDischarges::open(config.data_directory + "/unsent-discharges", keys));

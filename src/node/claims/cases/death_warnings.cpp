@@ -30,10 +30,8 @@ std::uint64_t watch_key_of(const contracts::SubjectId& subject) {
 
 }  // namespace
 
-DeathWarnings::DeathWarnings(const Services& services, const UnfiledEncounters& stays,
-                             PayoutChecker& payouts)
+DeathWarnings::DeathWarnings(const Services& services, PayoutChecker& payouts)
     : services_(services),
-      stays_(stays),
       payouts_(payouts),
       warnings_(services.reconciler,
                 {.name = "death_warnings",
@@ -128,13 +126,18 @@ Result<KeyPage<EncounterId>> DeathWarnings::scan(const std::optional<EncounterId
   return out;
 }
 
-Next DeathWarnings::reconcile(const EncounterId& id) {
+Result<Next> DeathWarnings::reconcile(const EncounterId& id) {
   const ledger::StateReader& state = services_.state();
   const auto reported = contracts::find_encounter(state, id);
   if (!reported || reported->reporter != services_.self || reported->claims == 0 ||
       reported->invoices.empty())
     return Next::done();
-  const auto stay = stays_.find(reported->record_list, id, reported->lapses_at);
+  // Not by UnfiledEncounters::find(): one damaged row would end the process in each round.
+  TRY(auto stay, services_.store.get(kStays, reported->record_list));
+  if (!stay) {
+    const std::pair key{day_of_lapse(reported->lapses_at), id};
+    TRY(stay, services_.store.get(kFiledStays, key));
+  }
   if (!stay) return Next::done();
   const auto subjects = subjects_of_stay(services_, *stay);
   // Before the check, so that an end during it counts; and before an upgrade to version 4.

@@ -48,7 +48,7 @@ struct DeathWarningReply {
 class DeathWarnings {
  public:
   /// All arguments outlive this object.
-  DeathWarnings(const Services& services, const UnfiledEncounters& stays, PayoutChecker& payouts);
+  DeathWarnings(const Services& services, PayoutChecker& payouts);
 
   void on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf);
 
@@ -58,10 +58,9 @@ class DeathWarnings {
   void watch(const std::vector<contracts::SubjectId>& subjects, const EncounterId& stay,
              TimeMs lapses_at);
   Result<KeyPage<EncounterId>> scan(const std::optional<EncounterId>& after);
-  Next reconcile(const EncounterId& id);
+  Result<Next> reconcile(const EncounterId& id);
 
   const Services& services_;
-  const UnfiledEncounters& stays_;
   PayoutChecker& payouts_;
   // The place of the scan, which reads the waiting stays first.
   bool is_at_filed_ = false;
