@@ -28,7 +28,8 @@ struct PushTransactions {
   };
 };
 
-/// FETCH_TX: asks for bodies that a batch lists and the sender lacks.
+/// FETCH_TX: asks for bodies that a batch lists and the sender lacks. Without hashes it asks
+/// for the closing block: release 0.3 ignores that, but would ban the sender of a new message.
 struct FetchTransactions {
   Version<kFetchTransactions> version;
   std::vector<TxHash> hashes;

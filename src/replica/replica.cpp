@@ -514,6 +514,11 @@ void Replica::receive(ReplicaId from, MessageClass message_class, SharedBytes by
   state.inbox_wake.notify_one();
 }
 
+void Replica::request_closing_block() const {
+  State& state = *state_;
+  state.post([&state] { state.driver->request_closing_block(); });
+}
+
 void Replica::on_peer_epoch(ReplicaId peer, Epoch epoch) {
   State& state = *state_;
   state.post([&state, peer, epoch] { state.driver->on_peer_epoch(peer, epoch); });

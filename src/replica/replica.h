@@ -134,6 +134,8 @@ class Replica {
   /// that is missing has left; its number is not used again. Runs on the executor thread. Call
   /// before start().
   void on_nodes_changed(std::function<void(const std::vector<NetworkNode>&)> listener);
+  /// Asks the primary not to delay the empty block that follows the last transactions.
+  void request_closing_block() const;
   /// Waits until a height is executed and certified here. Returns false at the timeout, or if the
   /// node stops first.
   bool wait_certified(Height height, std::uint64_t timeout_ms) const;

@@ -151,8 +151,7 @@ void ReplicaDriver::on_applied(AppliedBlock block) {
     pool_.on_executed(block.transactions[i], block.bodies[i]);
   }
   pool_.drop_pinned(block.height);
-  needs_closing_block_ = !block.transactions.empty();
-  applied_at_ = now_;
+  closing_.on_block(now_, !block.transactions.empty());
   waiting_bytes_ = block.waiting_bytes;
   gather_bytes_ = std::max(config_.flush_store_bytes, block.gather_bytes);
   enqueue(consensus::AppliedInput{block.height, std::move(block.header), block.header_hash,
@@ -281,15 +280,19 @@ void ReplicaDriver::propose_empty_block() {
   if (!status.epoch_last.has_value()) {
     const bool quiet =
         status.highest_seen <= status.executed && status.certified == status.executed;
-    if (!needs_closing_block_ || !quiet ||
-        now_.value < applied_at_.value + config_.closing_block_ms)
-      return;
+    if (!quiet || !closing_.is_due(now_)) return;
   }
   if (!engines_.engine().can_propose()) return;
-  needs_closing_block_ = false;
+  closing_.on_proposed();
   consensus::Effects effects;
   static_cast<void>(engines_.engine().step(consensus::ProposeInput{wall_, {}, {}}, effects));
   for (consensus::Effect& effect : effects) handle(effect);
+}
+
+void ReplicaDriver::request_closing_block() {
+  closing_.on_request(now_);
+  broadcast(MessageClass::transaction, std::make_shared<const Bytes>(encode(FetchTransactions{})));
+  run_until_idle();
 }
 
 void ReplicaDriver::note_arrival() {

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "consensus/engine.h"
+#include "replica/closing_timer.h"
 #include "replica/epoch_engines.h"
 #include "replica/ports.h"
 #include "replica/snapshot_exchange.h"
@@ -57,7 +58,6 @@ class ReplicaDriver {
                                            ///< eighth less per operation
     std::size_t target_batch_size = 1000;  ///< operations; above it a larger block saves little
     std::size_t load_threshold = 160;      ///< load: operations executed in loaded_batch_delay_ms
-    std::uint64_t closing_block_ms = 50;   ///< idle time before an empty block follows
     std::uint64_t fetch_delay_ms = 10;     ///< before a fetch; a push usually arrives earlier
     std::uint64_t fetch_again_ms = 100;    ///< before the next validator is asked
     std::uint64_t flush_quiet_ms = 1'000;  ///< flush the store and cut the log when nothing was
@@ -88,6 +88,9 @@ class ReplicaDriver {
   /// Admits a transaction of this institution and pushes it to all validators.
   /// Returns: Errc::busy if the pool is full, Errc::already_exists if it is known.
   Result<void> submit(CheckedTransaction transaction);
+
+  /// Asks all validators not to delay the closing block.
+  void request_closing_block();
 
   /// A node that governance admitted; the transport knows it by the next free number.
   void add_node(const PublicKey& key);
@@ -242,8 +245,7 @@ class ReplicaDriver {
   std::size_t waiting_bytes_ = 0;     ///< memory of rows that are not flushed yet
   std::size_t gather_bytes_;          ///< flush at this size
   bool staggers_first_flush_ = true;  ///< flush earlier than at the full limit, see flush_at()
-  bool needs_closing_block_ = false;  ///< the newest block has transactions
-  Tick applied_at_;
+  ClosingTimer closing_;
   std::optional<Tick> crowded_at_;  ///< last arrival while a height was in flight
   Metrics figures_;
 };

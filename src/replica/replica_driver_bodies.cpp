@@ -213,6 +213,7 @@ void ReplicaDriver::on_pool_message(ReplicaId from, BytesView bytes) {
       break;
     case kFetchTransactions:
       if (const auto message = decode<FetchTransactions>(bytes)) {
+        if (message->hashes.empty()) return closing_.on_request(now_);
         return serve_fetch(from, message->hashes);
       }
       break;

@@ -9,6 +9,7 @@
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/audit_log_page.h"
+#include "replica/replica.h"
 
 namespace baolian::node {
 
@@ -80,8 +81,11 @@ Result<ledger::EvidenceDraft> draft_list(const ApiCall& call, const ledger::LogI
   const auto newest = [&chain] { return chain.header(chain.height())->timestamp; };
   const TimeMs now = newest();
   const bool has_entry_now = now < to && !chain.log_entries(log, now, to, 0, 1).empty();
-  while (has_entry_now && newest() == now) {
-    TRY(call.reach_certified(chain.height().next(), kCertificateWait));
+  while (has_entry_now) {
+    const Height height = chain.height();  // read once: the next block may be the last one
+    if (chain.header(height)->timestamp > now) break;
+    call.node.replica.request_closing_block();
+    TRY(call.reach_certified(height.next(), kCertificateWait));
   }
   if (from > newest()) {
     return fail(

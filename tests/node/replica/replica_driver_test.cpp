@@ -179,6 +179,51 @@ struct Bench final : Transport,
   std::uint64_t last_ = 1000;
 };
 
+TEST_CASE("driver: under steady traffic the closing block waits until it is wanted", "[driver]") {
+  Bench bench;
+  bench.engine->may_propose = true;
+  std::uint64_t now = 1000;
+  const auto closes_within = [&](std::uint64_t ms) {
+    bench.engine->now.certified = bench.engine->now.executed;
+    bench.tick(now += ms);
+    if (bench.engine->now.highest_seen == bench.engine->now.executed) return false;
+    bench.apply({});
+    return true;
+  };
+  const auto access = [&] { bench.apply({bench.submit_next()}); };
+  for (int second = 0; second < 30; ++second) {
+    access();
+    REQUIRE(closes_within(1000));
+  }
+  for (const unsigned gap_ms : {60U, 1900U, 333U, 900U}) {
+    access();
+    REQUIRE_FALSE(closes_within(gap_ms));
+  }
+  SECTION("nobody asks, and the traffic ends") {
+    CHECK(closes_within(1100));
+    CHECK_FALSE(closes_within(10'000));
+    access();
+    CHECK(closes_within(50));
+  }
+  SECTION("this node asks") {
+    bench.driver->request_closing_block();
+    CHECK(closes_within(0));
+  }
+  SECTION("another node asks before the block is executed here") {
+    Bench other;
+    other.driver->request_closing_block();
+    REQUIRE_FALSE(other.sent.empty());
+    const auto last = bench.submit_next();
+    bench.driver->on_message(2, other.sent.back().message_class, other.sent.back().bytes);
+    bench.tick(now += 100);
+    bench.apply({last});
+    CHECK(closes_within(50));
+    CHECK_FALSE(closes_within(1000));
+    access();
+    CHECK_FALSE(closes_within(1000));
+  }
+}
+
 TEST_CASE("driver: nothing that rides on a write is sent before the write is durable", "[driver]") {
   Bench bench;
   consensus::Persist persist;
