@@ -176,6 +176,7 @@ void Executor::store_if_own(const crypto::ExecCertificate& certificate) {
   const auto header = chain_.header(certificate.vote.height);
   if (header && ledger::header_hash(*header) == certificate.vote.header_hash) {
     chain_.put_certificate(certificate);
+    chain_.erase_covered_certificates(certificate.vote.height);
     uncertified_.erase(uncertified_.begin(), uncertified_.upper_bound(certificate.vote.height));
   }
 }

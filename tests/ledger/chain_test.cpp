@@ -290,6 +290,20 @@ TEST_CASE("chain: a store with one changed, missing or added state row is refuse
   }
 }
 
+TEST_CASE("chain: old certificates are erased only between two that stay", "[chain]") {
+  auto chain = open_chain(make_memory_store());
+  append_varied_blocks(*chain, 104);
+  for (Height height{1}; height <= chain->height(); ++height) {
+    if (height.value == 24) continue;
+    chain->put_certificate(test::certificate_of(*chain->header(height)));
+    chain->erase_covered_certificates(height);
+  }
+  for (std::uint64_t height = 1; height <= 104; ++height) {
+    const bool is_erased = (height > 8 && height < 16) || (height > 32 && height < 40);
+    CHECK(chain->certificate(Height{height}).has_value() == (!is_erased && height != 24));
+  }
+}
+
 TEST_CASE("chain: certificates may come in any order, the first one stays", "[chain]") {
   const auto disk = std::make_shared<MemoryDisk>();
   auto chain = open_chain(make_memory_store(disk));

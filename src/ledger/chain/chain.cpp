@@ -297,6 +297,32 @@ void Chain::put_certificate(const crypto::ExecCertificate& certificate) {
   s.certified = std::max(s.certified, height);
 }
 
+void Chain::erase_covered_certificates(Height certified) {
+  // A block without its own certificate is sent with the headers up to the next one.
+  constexpr std::uint64_t kKeptEvery = 8;
+  // Peers that follow the chain, and proofs of new operations, use the certificates of these.
+  constexpr std::uint64_t kNewestHeights = 64;
+  if (certified.value % kKeptEvery != 0 || certified <= base() + kNewestHeights + kKeptEvery)
+    return;
+  const Height upper{certified.value - kNewestHeights};
+  const Height lower{upper.value - kKeptEvery};
+  const crypto::EpochRecord& epoch = state_->epoch_at(certified);
+  if (lower < epoch.first_height || epoch.log_window < kKeptEvery) return;
+  const auto is_stored = [this](Height height) {
+    return decode_row<crypto::ExecCertificate>(
+               state_->store->read(Family::blocks, chain_keys::certificate(height)))
+        .has_value();
+  };
+  // With both ends, no gap becomes longer than consensus itself may leave it.
+  if (!is_stored(lower) || !is_stored(upper)) return;
+  std::vector<StoreWrite> rows;
+  for (Height height = lower.next(); height < upper; ++height) {
+    rows.push_back({Family::blocks, chain_keys::certificate(height), std::nullopt});
+  }
+  const std::unique_lock lock(state_->mutex);
+  state_->store->apply(rows);
+}
+
 Height Chain::begin_flush() {
   // Certificates come from this thread, so none is added before the store's begin_flush().
   const Height certified = state_->certified;

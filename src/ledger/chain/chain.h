@@ -168,6 +168,9 @@ class Chain {
   /// height is kept. Requires: 0 < its height <= height(), and it names the stored header of that
   /// height.
   void put_certificate(const crypto::ExecCertificate& certificate);
+  /// Erases old certificates that one of the next few covers. The writer calls it after
+  /// put_certificate() for that height. The last certificate of an epoch and that of base() stay.
+  void erase_covered_certificates(Height certified);
   void flush();
   /// flush() in two parts, so that the appending thread need not wait for the disk. That thread
   /// calls begin_flush(); any one thread then calls finish_flush() with the result while blocks are

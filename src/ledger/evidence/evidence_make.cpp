@@ -193,8 +193,9 @@ Result<std::string> finish_evidence(const Chain& chain, const EvidenceDraft& dra
   const Height at = draft.at();
   Height certified = at;
   auto certificate = chain.certificate(certified);
-  if (!certificate && chain.certified_height() > at) {
-    certified = chain.certified_height();
+  // The nearest certificate is by the validators of the block's own epoch.
+  while (!certificate && certified < chain.certified_height()) {
+    ++certified;
     certificate = chain.certificate(certified);
   }
   if (!certificate) {
