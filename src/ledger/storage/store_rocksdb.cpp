@@ -58,6 +58,8 @@ constexpr unsigned kRunsMerged = 8;
 /// merged with much larger ones again and again once there are too many.
 constexpr unsigned kRunsDiffer = 100;
 constexpr std::size_t kIndexPartBytes = 4096;
+/// Compressed together. Small blocks repeat the ids of their neighbours.
+constexpr std::size_t kBlocksPartBytes = std::size_t{16} << 10;
 constexpr int kZstdLevel = 1;
 constexpr std::uint32_t kDictionaryBytes = 16 * 1024;  ///< for each file
 constexpr std::uint32_t kDictionaryTrainBytes = 16 * kDictionaryBytes;
@@ -150,6 +152,7 @@ rocksdb::ColumnFamilyOptions family_options(Family family, Packing packing,
     table.index_type = rocksdb::BlockBasedTableOptions::kBinarySearch;
     table.partition_filters = false;
     table.cache_index_and_filter_blocks = false;
+    table.block_size = kBlocksPartBytes;
   }
   rocksdb::ColumnFamilyOptions options;
   options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
