@@ -455,6 +455,18 @@ Result<std::uint64_t> Cluster::compact() const {
   return out;
 }
 
+std::uint64_t Cluster::chain_bytes() const {
+  std::uint64_t out = 0;
+  for (const std::string& name : names_) {
+    for (const auto& file :
+         std::filesystem::directory_iterator(node_directory(name) + "/data/store")) {
+      const auto ending = file.path().extension();
+      if (ending == ".sst" || ending == ".blob") out += file.file_size();
+    }
+  }
+  return out;
+}
+
 Cluster::~Cluster() {
   if (!is_own()) return;
   stop();

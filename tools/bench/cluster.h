@@ -93,6 +93,8 @@ class Cluster {
   Result<void> run();
   /// Rewrites the stores of the stopped nodes without what is gone; bytes of all data directories.
   Result<std::uint64_t> compact() const;
+  /// Bytes of the rows in all chain stores. Requires: compact() has run since the nodes stopped.
+  std::uint64_t chain_bytes() const;
 
  private:
   struct Process {

@@ -322,6 +322,8 @@ void print_report(const json& report) {
   if (report.contains("disk_bytes_per_op_compacted")) {
     fmt::print("\n\n  {:<28} {:>12.1f} bytes", "disk an operation, compacted",
                report["disk_bytes_per_op_compacted"].get<double>());
+    fmt::print("\n  {:<28} {:>12.1f} bytes", "of it, the chain store",
+               report["chain_bytes_per_op_compacted"].get<double>());
   }
   if (report.contains("jrt0193")) print_jrt0193(report["jrt0193"]);
   if (report.contains("loads")) print_loads(report["loads"]);

@@ -376,9 +376,11 @@ Result<nlohmann::json> run(const Settings& asked) {
   Site site{.cluster = *cluster};
   TRY(const Measured prepared, prepare_all(settings, site));
   std::uint64_t bytes_before = 0;
+  double chain_before = 0;
   if (settings.compacts) {
     cluster->stop();
     TRY(bytes_before, cluster->compact());
+    chain_before = static_cast<double>(cluster->chain_bytes());
     TRY(cluster->run());
   }
   double disk_before = 0;
@@ -393,6 +395,9 @@ Result<nlohmann::json> run(const Settings& asked) {
     cluster->stop();
     TRY(const std::uint64_t bytes_after, cluster->compact());
     const auto nodes = static_cast<double>(settings.validators + settings.observers);
+    out["chain_bytes_per_op_compacted"] =
+        (static_cast<double>(cluster->chain_bytes()) - chain_before) / nodes /
+        out["applied"].get<double>();
     out["disk_bytes_per_op_compacted"] =
         (static_cast<double>(bytes_after) - static_cast<double>(bytes_before)) / nodes /
         out["applied"].get<double>();
