@@ -19,10 +19,6 @@ namespace baolian::node {
 namespace {
 
 constexpr auto kPollEvery = std::chrono::milliseconds(200);
-/// A transaction costs a sync here, a signature check at each validator, and often a block. So a
-/// key pauses after signing, for each call beyond the first that it has under way.
-constexpr std::chrono::microseconds kGatherEach{750};
-constexpr std::chrono::microseconds kGatherMax{50'000};
 constexpr std::uint64_t kSendRefusedMs = 200;
 /// InFlight::send_at_ms of a transaction that is sent only if somebody waits for its outcome.
 constexpr std::uint64_t kSendOnDemand = UINT64_MAX;
@@ -215,7 +211,12 @@ void Submitter::submit(const crypto::Signer& signer, std::vector<ledger::Operati
       waiting_operations_ += job.operations.size();
       job.arrival = next_arrival_++;
       job.done = std::move(done);
-      waiting_[signer.public_key()].push_back(std::move(job));
+      const PublicKey sender = signer.public_key();
+      auto& queue = waiting_[sender];
+      queue.push_back(std::move(job));
+      pauses_[sender].on_call(queue.size() + calls_in_flight(sender));
+      // The first call has woken the thread, which then waits for the end of the pause.
+      if (queue.size() > 1 && !pauses_[sender].has_enough(queue.size())) return;
     }
   }
   if (refused) return done(unsent_error("too many operations wait"));
@@ -371,7 +372,7 @@ const PublicKey* Submitter::next_sender(Instant now, Instant& until) {
   std::uint64_t oldest = 0;
   for (const auto& [sender, jobs] : waiting_) {
     if (jobs.empty() || !may_sign(sender)) continue;
-    const Instant pause_end = pause_ends_[sender];
+    const Instant pause_end = pauses_[sender].end(jobs.size());
     if (pause_end > now) until = std::min(until, pause_end);
     if (pause_end > now || (out != nullptr && jobs.front().arrival > oldest)) continue;
     out = &sender;
@@ -402,15 +403,18 @@ std::vector<Submitter::Job> Submitter::take_jobs(const PublicKey& sender) {
     jobs.push_back(std::move(next));
     queue.pop_front();
   }
-  std::size_t calls = jobs.size() - 1;
+  pauses_[sender].on_signed(
+      std::chrono::steady_clock::now(),
+      {jobs.size(), operations, calls_in_flight(sender), /*is_full=*/!queue.empty()});
+  return jobs;
+}
+
+std::size_t Submitter::calls_in_flight(const PublicKey& sender) const {
+  std::size_t calls = 0;
   for (const auto& [id, flight] : in_flight_) {
     if (flight.record.sender == sender) calls += flight.parts.size();
   }
-  // If calls are left, the transaction is full.
-  const auto pause =
-      std::min(kGatherMax, kGatherEach * static_cast<int>(queue.empty() ? calls : 0));
-  pause_ends_[sender] = std::chrono::steady_clock::now() + pause;
-  return jobs;
+  return calls;
 }
 
 /// Empty if no sender may sign for a while; nullopt when the node stops.

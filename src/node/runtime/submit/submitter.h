@@ -26,6 +26,7 @@
 #include "ledger/chain/chain.h"
 #include "ledger/transaction.h"
 #include "node/runtime/submit/outbox_record.h"
+#include "node/runtime/submit/signing_pause.h"
 #include "replica/chain_clock.h"
 
 namespace baolian::node {
@@ -184,6 +185,7 @@ class Submitter {
   std::optional<std::vector<Job>> wait_for_jobs();
   const PublicKey* next_sender(Instant now, Instant& until) REQUIRES(mutex_);
   bool may_sign(const PublicKey& sender) REQUIRES(mutex_);
+  std::size_t calls_in_flight(const PublicKey& sender) const REQUIRES(mutex_);
   std::vector<Job> take_jobs(const PublicKey& sender) REQUIRES(mutex_);
   void send_jobs(std::vector<Job> jobs) EXCLUDES(mutex_);
   void add_flight(InFlight flight) REQUIRES(mutex_);
@@ -226,7 +228,7 @@ class Submitter {
   std::map<TxId, InFlight> in_flight_ GUARDED_BY(mutex_);
   std::map<PublicKey, std::set<Nonce>> unresolved_ GUARDED_BY(mutex_);
   std::map<PublicKey, Nonce> nonces_ GUARDED_BY(mutex_);
-  std::map<PublicKey, Instant> pause_ends_ GUARDED_BY(mutex_);
+  std::map<PublicKey, SigningPause> pauses_ GUARDED_BY(mutex_);
   Counts counts_ GUARDED_BY(mutex_);
   Height reported_ GUARDED_BY(mutex_);  // outcomes up to this height are reported
   ChainClock chain_clock_;
