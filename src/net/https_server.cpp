@@ -39,6 +39,10 @@ namespace http = beast::http;
 using boost::system::error_code;
 using tcp = asio::ip::tcp;
 
+/// Asio's default executor hides the type of a strand, and allocates for that in each operation.
+using ServerStrand = asio::strand<asio::io_context::executor_type>;
+using ServerTcp = beast::basic_stream<tcp, ServerStrand>;
+
 namespace {
 
 constexpr std::uint32_t kAcceptRetryMs = 100;
@@ -97,16 +101,16 @@ bool is_sendable(const HttpResponse& response) {
 /// A connection with or without TLS, as one type for Beast's operations.
 class ServerStream {
  public:
-  using executor_type = beast::tcp_stream::executor_type;
-  using Tls = beast::ssl_stream<beast::tcp_stream&>;
+  using executor_type = ServerTcp::executor_type;
+  using Tls = beast::ssl_stream<ServerTcp&>;
 
-  ServerStream(tcp::socket socket, std::optional<asio::ssl::context>& context)
+  ServerStream(ServerTcp::socket_type socket, std::optional<asio::ssl::context>& context)
       : plain_(std::move(socket)) {
     if (context) tls_.emplace(plain_, *context);
   }
 
   executor_type get_executor() { return plain_.get_executor(); }
-  beast::tcp_stream& plain() { return plain_; }
+  ServerTcp& plain() { return plain_; }
   Tls* tls() { return tls_ ? &*tls_ : nullptr; }
 
   template <typename Buffers, typename Done>
@@ -122,7 +126,7 @@ class ServerStream {
   }
 
  private:
-  beast::tcp_stream plain_;
+  ServerTcp plain_;
   std::optional<Tls> tls_;
 };
 
@@ -155,7 +159,7 @@ struct HttpsServer::Core : std::enable_shared_from_this<HttpsServer::Core> {
 
   Result<void> listen();
   void accept_next();
-  void on_accept(const error_code& failed, tcp::socket socket);
+  void on_accept(const error_code& failed, ServerTcp::socket_type socket);
   bool make_room();
   void forget(std::uint64_t id);
   void stop();
@@ -193,7 +197,7 @@ struct HttpsServer::Core : std::enable_shared_from_this<HttpsServer::Core> {
 /// Runs on the connection's strand only. Lives as long as Core lists it.
 class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer::Connection> {
  public:
-  Connection(Core& core, std::uint64_t id, tcp::socket socket)
+  Connection(Core& core, std::uint64_t id, ServerTcp::socket_type socket)
       : core_(core), id_(id), stream_(std::move(socket), core.tls) {
     error_code ec;
     lowest().socket().set_option(tcp::no_delay(true), ec);
@@ -218,7 +222,7 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
   }
 
  private:
-  beast::tcp_stream& lowest() { return stream_.plain(); }
+  ServerTcp& lowest() { return stream_.plain(); }
 
   void handshake() {
     if (stream_.tls() == nullptr) return read_header();
@@ -302,7 +306,9 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
     lowest().expires_never();
     buffer_.reserve(kTlsRecordBytes);
     body_clock_.emplace(limits(core_.config.read_timeout_ms), steady_clock::now());
-    watch_body();
+    // A small body arrives with its header, so reading it cannot wait.
+    const auto length = parser_->content_length();
+    if (!length || *length > buffer_.size()) watch_body();
     read_body();
   }
 
@@ -540,12 +546,12 @@ Result<void> HttpsServer::Core::listen() {
 
 void HttpsServer::Core::accept_next() {
   acceptor.async_accept(asio::make_strand(io),
-                        [this](const error_code& failed, tcp::socket socket) {
+                        [this](const error_code& failed, ServerTcp::socket_type socket) {
                           on_accept(failed, std::move(socket));
                         });
 }
 
-void HttpsServer::Core::on_accept(const error_code& failed, tcp::socket socket) {
+void HttpsServer::Core::on_accept(const error_code& failed, ServerTcp::socket_type socket) {
   if (is_stopping || failed == asio::error::operation_aborted) return;
   if (failed) {  // for example, no file descriptors: try again later
     accept_timer.expires_after(milliseconds(kAcceptRetryMs));
