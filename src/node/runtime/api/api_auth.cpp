@@ -133,7 +133,7 @@ Result<PublicKey> ApiAuthenticator::check(std::string_view authorization, std::s
                                           TimeMs now, const Admission* admission) {
   if (method.size() > 16 || target.size() > 4096) return refuse("the request line is too long");
   TRY(const Header header, current_header(authorization, admission ? admission->at : now));
-  TRY(check_key(header.key));
+  if (admission == nullptr || admission->key != header.key) TRY(check_key(header.key));
   const ApiRequest request{std::string(method), std::string(target), crypto::sha256(as_bytes(body)),
                            header.time,         header.nonce,        options_.server};
   if (!verifier_.verify_object(header.key, crypto::ObjectType::api_request, chain_, Epoch{},

@@ -62,11 +62,13 @@ std::string must_be(std::string_view name, Field::Kind kind) {
 
 /// `place` is the prefix for error messages: "" for the body itself, otherwise for example
 /// "person." or "lines[2].".
-Result<void> check_object(const json& object, const Fields& known, const std::string& place) {
+Result<void> check_object(const json& object, const Fields& known, const std::string& place,
+                          const Fields& also_known = {}) {
   for (const auto& [name, value] : object.items()) {
-    const Field* const field = find_field(known, name);
+    const Field* field = find_field(known, name);
+    if (field == nullptr) field = find_field(also_known, name);
     const std::string path = place + name;
-    if (field == nullptr) return unknown_field("member", path, known);
+    if (field == nullptr) return unknown_field("member", path, known + also_known);
     if (!is_kind(value, field->kind)) return bad_body(must_be(path, field->kind));
     if (field->members.empty()) continue;
     if (field->kind == Field::object) TRY(check_object(value, field->members, path + "."));
@@ -110,7 +112,7 @@ Result<json> check_fields(const ApiRoute& route, const net::HttpRequest& request
   if (is_question && !request.body.empty()) return bad_body("a GET has no body; use parameters");
   if (is_question || route.takes_file) return json::object();
   TRY(json body, body_object(request));
-  TRY(check_object(body, route.members + Fields{{"request_id"}}, ""));
+  TRY(check_object(body, route.members, "", Fields{{"request_id"}}));
   return body;
 }
 

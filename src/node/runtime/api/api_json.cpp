@@ -258,9 +258,11 @@ Result<std::uint32_t> civil_day_or(const json& object, const char* name,
 }
 
 Result<RequestId> request_id(const ApiCall& call, const json& body) {
-  RequestId id = crypto::random_id<RequestId>();
+  RequestId id;
   if (body.contains("request_id")) {
     TRY(id, id_member<RequestId>(body, "request_id"));
+  } else {
+    id = crypto::random_id<RequestId>();
   }
   call.request_id = id;
   TRY(call.bind(id, asked_content(call.http, body)));
