@@ -614,7 +614,10 @@ Node::Sync Node::sync() const {
   return out;
 }
 
-std::string Node::openapi() const { return state_->api ? state_->api->openapi() : std::string(); }
+Result<std::string> Node::openapi() const {
+  if (!state_->api) return std::string();
+  return state_->api->openapi();
+}
 std::uint16_t Node::api_port() const { return state_->server ? state_->server->bound_port() : 0; }
 std::uint16_t Node::mesh_port() const { return state_->mesh->bound_port(); }
 

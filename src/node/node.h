@@ -49,7 +49,7 @@ class Node {
   /// can.
   std::optional<std::string> exclusion() const;
   /// Empty while the node only receives blocks.
-  std::string openapi() const;
+  Result<std::string> openapi() const;
   std::uint16_t api_port() const;
   std::uint16_t mesh_port() const;
 

@@ -240,28 +240,38 @@ void append_misfits(const Schemas& schemas, const std::string& file, const ApiRo
   }
 }
 
-}  // namespace
-
-Result<ApiDescription> describe_routes(const std::vector<ApiRoute>& routes) {
-  const std::vector<ApiRoute> all = joined({routes, unsigned_routes()});
+Result<Schemas> schemas_of_routes(const std::vector<ApiRoute>& all) {
   std::vector<Shape> shapes = {shared_shapes()};
   for (const ApiRoute& route : all) {
     // First, so that a route's own member of this name replaces it.
     const char* const repeated = route.retry == Retry::kept_answer ? "repeated?:bool " : "";
     shapes.push_back({route_name(route), repeated + route.answer});
   }
-  TRY(Schemas schemas, Schemas::read(shapes));
+  return Schemas::read(shapes);
+}
+
+Result<std::string> openapi_document(const std::vector<ApiRoute>& all) {
+  TRY(Schemas schemas, schemas_of_routes(all));
   json document = json::parse(kOpenApiFrame);
   for (const ApiRoute& route : all) add_openapi_operation(route, schemas, document["paths"]);
   json used = json::object();
   add_used_schemas(document, schemas.by_name, used);
   document["components"]["schemas"] = std::move(used);
+  std::string out;
+  write_openapi(document, 0, out);
+  return out + '\n';
+}
+
+}  // namespace
+
+Result<ApiDescription> describe_routes(const std::vector<ApiRoute>& routes) {
+  std::vector<ApiRoute> all = joined({routes, unsigned_routes()});
   ApiDescription out;
-  write_openapi(document, 0, out.openapi);
-  out.openapi += '\n';
   if (const char* const file = std::getenv("BAOLIAN_MISFITS")) {
+    TRY(Schemas schemas, schemas_of_routes(all));
     out.check_answer = std::bind_front(append_misfits, std::move(schemas), std::string(file));
   }
+  out.openapi = std::bind_front(openapi_document, std::move(all));
   return out;
 }
 

@@ -455,10 +455,19 @@ Result<void> Api::reach_min_height(const net::HttpRequest& request) {
   return reach_certified(Height{wanted}, kHeightWait);
 }
 
+Result<std::string> Api::openapi() const {
+  std::call_once(openapi_made_, [this] { openapi_ = description_.openapi(); });
+  return openapi_;
+}
+
 /// Answers requests that need no signature.
 net::HttpResponse Api::answer_open(const net::HttpRequest& request) const {
   if (routed_method(request) != "GET") return api::method_response("GET, HEAD");
-  if (request.path == "/openapi.json") return {.body = description_.openapi};
+  if (request.path == "/openapi.json") {
+    auto document = openapi();
+    if (!document) return error_response(document.error());
+    return {.body = *std::move(document)};
+  }
   net::HttpResponse out;
   if (request.path == "/version") {
     out.body = json{{"version", version_number()}, {"commit", commit_id()}}.dump();

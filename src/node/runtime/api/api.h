@@ -29,7 +29,8 @@ std::vector<ApiRoute> resource_routes();
 std::vector<ApiRoute> with_list_of_routes(const std::vector<ApiRoute>& routes);
 
 struct ApiDescription {
-  std::string openapi;
+  /// Makes the document, which is slow.
+  std::function<Result<std::string>()> openapi;
   /// Sees each answer of a handler. Empty outside of tests.
   std::function<void(const ApiRoute&, const std::string& answer)> check_answer;
 };
@@ -57,7 +58,7 @@ class Api {
   /// valid signature.
   net::HttpHeaderCheck header_check();
   void stop();
-  const std::string& openapi() const { return description_.openapi; }
+  Result<std::string> openapi() const;
 
  private:
   struct Job {
@@ -107,6 +108,8 @@ class Api {
   ApiAuthenticator authenticator_;
   const std::vector<ApiRoute> routes_;
   const ApiDescription description_;
+  mutable std::once_flag openapi_made_;
+  mutable Result<std::string> openapi_ = std::string();
   const TokenCheck check_token_;
   const OpenRoute open_route_;
   KeptRequests kept_{services_};
