@@ -517,6 +517,11 @@ def one_entry_for_a_decision(world):
     claim = report["claims"][0]["claim"]
     world.wait(claim, "waiting_paper")
     reads = f"/v1/audit/log?kind=reads_of_record&id={report['record']}"
+    steps = [(entry["operation"], entry["height"]) for entry in world.net.cli(ADJUSTER, "claim", "timeline", claim)["entries"]]
+    received, decided = dict(steps)["records.receive"], dict(steps)["claims.decide"]
+    further = [entry for entry in world.ask(COMPLIANCE, "GET", reads)["entries"]
+               if received < entry["height"] < decided and not world.names("insurer-a", entry, ADJUSTER)]
+    network.check(("records.read", received) in steps and not further, f"the program's only access comes with the receipt: {steps}")
     world.net.kill("hospital-a")
     paper = world.net.root / "class.txt"
     paper.write_text("the item is of class A")

@@ -1,9 +1,12 @@
 #include "node/records/access/claim_records.h"
 
+#include "contracts/claims/payers.h"
+#include "contracts/consent/consent.h"
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "crypto/hash.h"
 #include "node/records/access/record_access.h"
+#include "node/runtime/store/store_history.h"
 #include "node/runtime/submit/idempotent_submission.h"
 
 namespace baolian::node {
@@ -31,6 +34,18 @@ IdempotentSubmission step_of(const Services& services, const ClaimId& claim,
           },
           // A grant ends after two minutes, so the custodian's node must be able to answer now.
           facts ? facts->record.custodian : InstitutionId{}};
+}
+
+/// Whether the first decision waits for nothing but the bill: no paper, other payer or adjuster.
+bool waits_only_for_bill(const Services& services, const contracts::ClaimState& claim) {
+  if (claim.phase != contracts::ClaimPhase::filed || claim.next_decision != 1) return false;
+  if (!claim.supplements.empty() || are_payouts_paused(services.store)) return false;
+  const ledger::StateReader& state = services.state();
+  const auto consent = contracts::find_consent(state, claim.consent);
+  const auto product = contracts::find_product(state, claim.product, claim.product_version);
+  return consent && consent->terms.automatic != contracts::AutomaticReading::refused && product &&
+         !product->content.is_zero() &&
+         contracts::claims_of_stay(state, claim.encounter).size() == 1;
 }
 
 }  // namespace
@@ -62,6 +77,22 @@ std::optional<GrantId> granted_claim_record(const Services& services, const Clai
   const auto receipt = step_receipt(services, step_of(services, claim, record));
   const auto granted = receipt ? contracts::find_event<contracts::Granted>(*receipt) : std::nullopt;
   return granted ? std::optional(granted->grant) : std::nullopt;
+}
+
+std::optional<ledger::Operation> reading_with_receipt(const Services& services, const GrantId& id) {
+  // After a receipt that comes too late, the person's list would show a refused access.
+  constexpr std::uint64_t kMarginMs = 60'000;
+  const auto grant = contracts::find_grant(services.state(), id);
+  if (!grant || grant->basis.kind != contracts::BasisKind::claim) return std::nullopt;
+  if (grant->phase != contracts::GrantPhase::released ||
+      grant->recipient != services.vault_member || grant->ends_at < services.clock() + kMarginMs)
+    return std::nullopt;
+  const auto claim_id = contracts::id_cast<ClaimId>(grant->basis.id);
+  const auto claim = contracts::find_claim(services.state(), claim_id);
+  if (!claim || claim->insurer() != services.self || claim->payload != grant->record)
+    return std::nullopt;
+  if (!waits_only_for_bill(services, *claim)) return std::nullopt;
+  return services.access.first_reading(claim_id, grant->record);
 }
 
 }  // namespace baolian::node

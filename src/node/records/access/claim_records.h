@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "ledger/transaction.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node {
@@ -20,5 +21,9 @@ bool is_claim_record_refused(const Services& services, const ClaimId& claim,
 /// executed the request yet, or refused it.
 std::optional<GrantId> granted_claim_record(const Services& services, const ClaimId& claim,
                                             const contracts::RecordRef& record);
+
+/// The program's access to the bill of this grant, if it will decide as soon as the chain has the
+/// receipt. Sent with the receipt, it needs no block of its own.
+std::optional<ledger::Operation> reading_with_receipt(const Services& services, const GrantId& id);
 
 }  // namespace baolian::node

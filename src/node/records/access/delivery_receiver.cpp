@@ -9,6 +9,7 @@
 #include "contracts/operations.h"
 #include "core/clock.h"
 #include "node/persons/correspondence/patient_names.h"
+#include "node/records/access/claim_records.h"
 #include "node/runtime/base/disk_space.h"
 #include "node/runtime/mesh/institution_messages.h"
 #include "node/runtime/mesh/peers.h"
@@ -167,7 +168,12 @@ void DeliveryReceiver::accept(const InstitutionId& from, const GrantId& grant, c
 
 /// No retry here: the custodian sends the delivery, or its first part, again until it is confirmed.
 void DeliveryReceiver::confirm(const GrantId& grant) {
-  submit_once(services_, {"receive", contracts::id_cast<Hash>(grant)}, accepted_.at(grant));
+  const contracts::RecordsReceive& content = accepted_.at(grant);
+  IdempotentSubmission step{"receive", contracts::id_cast<Hash>(grant)};
+  if (content.result == contracts::ReceiveResult::ok) {
+    step.followed_by = reading_with_receipt(services_, grant);
+  }
+  submit_once(services_, step, content);
 }
 
 void DeliveryReceiver::on_received(const contracts::Received& event) {

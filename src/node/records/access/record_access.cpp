@@ -1,12 +1,14 @@
 #include "node/records/access/record_access.h"
 
 #include <algorithm>
+#include <chrono>
 
 #include "contracts/calendar.h"
 #include "contracts/claims/state.h"
 #include "contracts/consent/consent.h"
 #include "contracts/membership/membership.h"
 #include "core/clock.h"
+#include "crypto/hash.h"
 #include "crypto/random.h"
 #include "ledger/evidence/evidence_facts.h"
 #include "ledger/members.h"
@@ -349,6 +351,49 @@ Result<void> RecordAccess::record_claim(const ClaimId& claim, const std::vector<
   return ok();
 }
 
+/// Secret, so that no client can use it for another access.
+RequestId RecordAccess::first_reading_id(const ClaimId& claim, const RecordRef& bill) const {
+  const Hash both = crypto::hash_in_domain("step", {claim.view(), encode(bill)});
+  const Salt secret =
+      parts_.keys.salt_of("first-reading", RequestId::from(both.view().first(RequestId::kSize)));
+  return RequestId::from(secret.view().first(RequestId::kSize));
+}
+
+std::optional<ledger::Operation> RecordAccess::first_reading(const ClaimId& claim,
+                                                             const RecordRef& bill) const {
+  const RequestId id = first_reading_id(claim, bill);
+  const auto earlier = parts_.submitter.outcome_of(id);
+  const auto agent = program();
+  if (!agent || earlier || earlier.error().code != Errc::not_found) return std::nullopt;
+  contracts::RecordsRead reading;
+  reading.record = bill;
+  reading.purpose = contracts::Purpose::hpaymt;
+  reading.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(claim)};
+  reading.vault = parts_.vault_member;
+  reading.originator = {parts_.self, *agent, contracts::SignedBy::member};
+  reading.mode = contracts::ReadMode::automatic;
+  reading.trigger = contracts::Trigger::claim_filed;
+  return contracts::make_operation(reading, id);
+}
+
+/// An entry must show when the bill was opened, so an old one is not taken.
+void RecordAccess::keep_first_reading(const ClaimId& claim, const RecordRef& bill,
+                                      const MemberId& agent) {
+  constexpr std::uint64_t kFreshMs = 10 * 60'000;
+  const RequestId id = first_reading_id(claim, bill);
+  // The state shows the opened claim a moment before its block is certified.
+  const auto is_known = [&] {
+    const auto sent = parts_.submitter.outcome_of(id);
+    return sent || sent.error().code != Errc::not_certified;
+  };
+  parts_.submitter.wait_until(is_known, std::chrono::steady_clock::now() + std::chrono::seconds(5));
+  const auto outcome = parts_.submitter.outcome_of(id);
+  if (!outcome || !contracts::find_event<contracts::RecordWasRead>(outcome->receipt)) return;
+  if (outcome->block_time + kFreshMs < wall_clock()) return;
+  const auto access = certified_operation(parts_.chain, outcome->height, outcome->leaf);
+  if (access) keep(claim, agent, 1, {{bill, *access}});
+}
+
 contracts::ReadMode mode_of(const contracts::MemberState& member) {
   return member.member.kind == ledger::MemberKind::system ? contracts::ReadMode::automatic
                                                           : contracts::ReadMode::human;
@@ -392,6 +437,9 @@ Result<std::vector<crypto::Secret>> RecordAccess::open_claim(const ClaimId& clai
   // auditor is recorded.
   const bool may_reuse = person == nullptr || !is_overseer(*person);
   const std::uint16_t decision = may_reuse ? open_decision(claim).value_or(0) : 0;
+  if (person == nullptr && decision == 1 && records.size() == 1) {
+    keep_first_reading(claim, records.front(), agent);
+  }
   Accesses accesses = decision != 0 ? kept_accesses(claim, reader, decision, since) : Accesses{};
   std::vector<RecordRef> unrecorded;
   std::copy_if(records.begin(), records.end(), std::back_inserter(unrecorded),

@@ -87,6 +87,11 @@ class RecordAccess {
                                                  const contracts::MemberState* person,
                                                  Height look = {});
 
+  /// The program's access for the first decision of a claim, to be sent with the receipt of the
+  /// bill. open_claim() uses it if the chain has just allowed it. nullopt: it was sent before.
+  std::optional<ledger::Operation> first_reading(const ClaimId& claim,
+                                                 const contracts::RecordRef& bill) const;
+
   /// Returns: Errc::not_found, with the day of the erasure, if this node has destroyed its copy.
   Result<void> check_not_destroyed(const contracts::RecordRef& record) const;
   /// The same if the custodian has stated that it destroyed the original.
@@ -149,6 +154,9 @@ class RecordAccess {
   };
 
   Result<MemberId> program() const;
+  RequestId first_reading_id(const ClaimId& claim, const contracts::RecordRef& bill) const;
+  void keep_first_reading(const ClaimId& claim, const contracts::RecordRef& bill,
+                          const MemberId& agent);
   TimeMs consent_end(const ClaimId& id, TimeMs now) const;
   Result<ledger::Operation> question_operation(const contracts::MemberState& member,
                                                std::string question, std::string about) const;

@@ -1,5 +1,6 @@
 #include "node/runtime/submit/idempotent_submission.h"
 
+#include "contracts/parameters.h"
 #include "crypto/hash.h"
 #include "node/runtime/scheduling/backoff.h"
 #include "node/runtime/submit/readiness.h"
@@ -64,6 +65,13 @@ std::optional<TimeMs> waits_until(const Services& services, const IdempotentSubm
   return end;
 }
 
+/// A vote can set weights with which only each operation alone fits into a transaction.
+bool fit_together(const crypto::EpochRecord& epoch, const ledger::Operation& first,
+                  const ledger::Operation& second) {
+  return contracts::declared_weight(epoch, first) + contracts::declared_weight(epoch, second) <
+         contracts::parameter(epoch, contracts::ParameterId::transaction_weight_max);
+}
+
 }  // namespace
 
 RequestId step_request_id(std::string_view name, const Hash& of, std::uint32_t attempt) {
@@ -83,7 +91,11 @@ TimeMs submit_once(const Services& services, const IdempotentSubmission& step,
   if (!progress.due) return now + kWithoutEffect.first_ms;
   if (const auto until = waits_until(services, step, *progress.due)) return *until;
   operation.request_id = progress.due->id;
-  services.submitter.submit(services.agent_key(), {std::move(operation)}, [](const auto&) {});
+  std::vector<ledger::Operation> operations = {std::move(operation)};
+  if (step.followed_by && fit_together(services.epoch(), operations.front(), *step.followed_by)) {
+    operations.push_back(*step.followed_by);
+  }
+  services.submitter.submit(services.agent_key(), std::move(operations), [](const auto&) {});
   return now + kWithoutEffect.pause_ms(progress.due->number + 1);
 }
 

@@ -26,6 +26,8 @@ struct IdempotentSubmission {
   /// The institution whose node must act on the operation; zeros: none. While it has no node that
   /// can answer (readiness.h), nothing is sent. The caller asks again when one is back.
   InstitutionId answered_by = {};
+  /// Comes next in the same transaction, if it fits. Requires: its request id is unused.
+  std::optional<ledger::Operation> followed_by = {};
 };
 
 /// Submits the operation under the request id of the next attempt, signed by the agent key. Does
