@@ -486,6 +486,9 @@ class Engine {
   /// False if step() would refuse this message for its window, its view or a filled place, whatever
   /// its signature. The caller then skips the signature check (M2).
   virtual bool wants(const Unverified& message) const = 0;
+  /// True for a vote whose quorum is complete without it once the own vote, which is being written,
+  /// is durable. The caller may drop it (N8).
+  virtual bool is_surplus(const Unverified& message) const = 0;
   virtual Status status() const = 0;
   /// Evidence against validators that contradicted themselves, at most one entry per signer and
   /// type (N8).

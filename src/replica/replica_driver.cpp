@@ -106,7 +106,7 @@ void ReplicaDriver::on_message(ReplicaId from, MessageClass message_class, Share
   auto message =
       consensus::read_envelope(engines_.replica_of(from), std::move(bytes), engines_.epoch());
   if (!message) return refuse(from, message.error());
-  if (!engines_.engine().wants(*message)) {
+  if (!engines_.engine().wants(*message) || engines_.engine().is_surplus(*message)) {
     ++figures_.unwanted;
     return;
   }

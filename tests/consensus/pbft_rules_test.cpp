@@ -213,6 +213,45 @@ TEST_CASE("pbft M2: where a quorum has voted, one more signature for the same is
   }
 }
 
+TEST_CASE("pbft N8: a vote is surplus only if the own one will complete its quorum", "[pbft]") {
+  Bench bench;
+  const auto is_surplus = [&](MessageKind kind, const Bytes& body) {
+    const auto read =
+        read_envelope(3, unsigned_message(bench.epoch(), kind, 3, body), bench.epoch());
+    REQUIRE(read.has_value());
+    return bench.engine().is_surplus(*read);
+  };
+  const auto proposal = bench.proposal(1);
+  const Bytes vote = encode(proposal.vote);
+  REQUIRE(bench.propose(proposal) == RejectReason::none);
+  REQUIRE(bench.give_bodies(proposal).accepted);
+  bench.prepare(0, proposal.vote);
+  CHECK_FALSE(is_surplus(MessageKind::prepare, vote));
+  bench.prepare(2, proposal.vote);
+  CHECK(is_surplus(MessageKind::prepare, vote));
+  CHECK_FALSE(
+      is_surplus(MessageKind::prepare, encode(crypto::Vote{{1}, {1}, proposal.vote.digest})));
+
+  for (const ValidatorIndex other : bench.others(2)) bench.commit(other, proposal.vote);
+  CHECK_FALSE(is_surplus(MessageKind::commit, vote));  // the own one is not signed yet
+  bench.persist_one();
+  CHECK(is_surplus(MessageKind::commit, vote));
+  CHECK(bench.executing().empty());
+  bench.persist_all();
+
+  const Hash own = bench.apply(1, proposal.vote.digest);
+  SECTION("the others have the same header") {
+    for (const ValidatorIndex other : bench.others(2)) bench.exec(other, 1, own);
+    CHECK(is_surplus(MessageKind::exec, encode(crypto::ExecVote{{1}, own})));
+    bench.persist_all();
+    CHECK(bench.status().certified == Height{1});
+  }
+  SECTION("the last vote would show a divergence") {
+    for (const ValidatorIndex other : bench.others(2)) bench.exec(other, 1, Hash{});
+    CHECK_FALSE(is_surplus(MessageKind::exec, encode(crypto::ExecVote{{1}, {}})));
+  }
+}
+
 TEST_CASE("pbft M3: more than 2 MiB of bodies are invalid for everybody", "[pbft]") {
   Bench bench;
   Bench::Proposal big;

@@ -151,6 +151,28 @@ bool ReplicaEngine::wants(const Unverified& message) const {
   return envelope.kind == MessageKind::exec ? wants_exec(envelope) : wants_message(envelope);
 }
 
+bool ReplicaEngine::is_surplus(const Unverified& message) const {
+  const Envelope& envelope = message.envelope();
+  const auto completes = [&](const OwnMessage& own, const VoteTable& votes, const Hash& digest) {
+    return own.bytes != nullptr && !own.durable && votes.vote_of(config_.self) == nullptr &&
+           votes.vote_of(envelope.sender) == nullptr && votes.count(digest) + 1 >= quorum_;
+  };
+  if (envelope.kind == MessageKind::exec) {
+    const auto vote = decode<crypto::ExecVote>(envelope.body);
+    const Slot* slot = vote ? slots_.find(vote->height) : nullptr;
+    return slot != nullptr && slot->execution.header_hash == vote->header_hash &&
+           completes(slot->execution.exec, slot->execs, vote->header_hash);
+  }
+  if (envelope.kind != MessageKind::prepare && envelope.kind != MessageKind::commit) return false;
+  const auto vote = decode<crypto::Vote>(envelope.body);
+  const Slot* slot = vote && vote->view == at_.view ? slots_.find(vote->height) : nullptr;
+  if (slot == nullptr || !slot->proposal || slot->proposal->vote.digest != vote->digest)
+    return false;
+  return envelope.kind == MessageKind::prepare
+             ? completes(slot->own_prepare, slot->prepares[0], vote->digest)
+             : completes(slot->own_commit, slot->commits[0], vote->digest);
+}
+
 CheckResult ReplicaEngine::on_persisted(const PersistedInput& input) {
   const auto found = persisting_.find(input.id);
   if (found == persisting_.end()) return CheckResult::reject(RejectReason::duplicate);

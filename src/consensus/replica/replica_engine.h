@@ -118,6 +118,7 @@ class ReplicaEngine : public Engine {
  public:
   CheckResult step(Input input, Effects& effects) final;
   bool wants(const Unverified& message) const final;
+  bool is_surplus(const Unverified& message) const final;
   Status status() const override;
   const std::vector<Equivocation>& evidence() const final { return evidence_; }
   const ProbeCounts& coverage_counters() const final { return probes_; }
