@@ -593,7 +593,7 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
     TRY(complete(out));
     return out;
   }
-  claimants_.keep(id, out.file.payload.person.value);
+  claimants_.keep_later(id, out.file.payload.person.value);  // complete() syncs
   TRY(contracts::Accumulators accumulators, open_all(out));
   out.kept.file.ruling = ruling;
   TRY(ruling ? add_choice(out, accumulators, diagnoses) : add_history(out));

@@ -51,7 +51,9 @@ Result<std::vector<contracts::InvoiceLine>> invoice_lines(const Services& servic
   }
   std::sort(lines.begin(), lines.end());
   // This node countersigns payouts later and then needs the openings of these balances.
-  services.openings.keep(balances);
+  Changes changes;
+  put_openings(changes, balances);
+  services.store.commit_later(std::move(changes));  // seal() syncs
   return lines;
 }
 
@@ -282,14 +284,14 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   if (receipt) changes.put(kStatedReceipts, out.stay.list(), *receipt);
   if (out.amends || payload.details.is_at_counter || receipt || of_calls.is_in_doubt)
     changes.put(kCounterStays, out.stay.encounter, Mark());
-  if (out.totals) services_.store.commit_later(std::move(changes));  // durable with the next line
+  if (out.totals) services_.store.commit_later(std::move(changes));
   stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, source.arrived);
-  stores_.stays.keep(out.stay);
+  if (!earlier) stores_.claimants.keep_later(out.stay.encounter, out.stay.person);
+  stores_.stays.keep(out.stay);  // its sync makes the rows above durable
   if (out.corrects) TRY(keep_earlier(*earlier, out.stay.person));
   // The chain refuses this report if it corrects nothing, and the stay remains the first person's.
-  if (!earlier || is_correction || !stores_.claimants.find(out.stay.encounter)) {
+  if (is_correction || !stores_.claimants.find(out.stay.encounter))
     stores_.claimants.keep(out.stay.encounter, out.stay.person);
-  }
   return out;
 }
 

@@ -316,7 +316,7 @@ void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPa
   put_copy_name(bill, hashes.stripped, stay, changes);
   index_stay_number(services_, bill.encounter_number,
                     contracts::encounter_id(services_.self, stay));
-  services_.store.commit(std::move(changes));
+  services_.store.commit_later(std::move(changes));
 }
 
 void ReportedStays::forget_refused(const Hash& stripped, const EncounterId& stay) const {

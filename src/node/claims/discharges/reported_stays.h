@@ -110,7 +110,7 @@ class ReportedStays {
   bool has_invoice_of_another(const std::vector<InvoiceTag>& invoices, const EncounterId& own,
                               const StaysOfFile& file) const;
 
-  /// Keeps what the functions above need. Durable when this returns.
+  /// Keeps what the functions above need. Durable with the next LocalStore::commit().
   void keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
             const BillHashes& hashes, const Place& place, const std::vector<InvoiceTag>& invoices,
             TimeMs arrived) const;

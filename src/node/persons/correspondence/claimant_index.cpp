@@ -24,10 +24,13 @@ Result<std::set<std::string>> lines(const LocalStore& store, const Table<Id, std
 
 }  // namespace
 
-void ClaimantIndex::keep_number(const Hash& of, const std::string& person) const {
+void ClaimantIndex::keep_number(const Hash& of, const std::string& person, bool is_synced) const {
   const std::string number = vault::normalize_person_id(person);
   if (const auto known = find_number(of); known && *known == number) return;
-  store_.put(kPersons, of, number);
+  if (is_synced) return store_.put(kPersons, of, number);
+  Changes changes;
+  changes.put(kPersons, of, number);
+  store_.commit_later(std::move(changes));
 }
 
 Result<std::string> ClaimantIndex::find_number(const Hash& of) const {

@@ -22,7 +22,12 @@ class ClaimantIndex {
   /// hospital may correct whose stay it was.
   template <typename Id>
   void keep(const Id& of, const std::string& person) const {
-    keep_number(contracts::id_cast<Hash>(of), person);
+    keep_number(contracts::id_cast<Hash>(of), person, /*is_synced=*/true);
+  }
+  /// The same, but durable only with the next LocalStore::commit().
+  template <typename Id>
+  void keep_later(const Id& of, const std::string& person) const {
+    keep_number(contracts::id_cast<Hash>(of), person, /*is_synced=*/false);
   }
   /// Returns: Errc::not_found, and the errors of LocalStore::get().
   template <typename Id>
@@ -50,7 +55,7 @@ class ClaimantIndex {
   Result<std::map<RecordId, std::set<std::string>>> corrected() const;
 
  private:
-  void keep_number(const Hash& of, const std::string& person) const;
+  void keep_number(const Hash& of, const std::string& person, bool is_synced) const;
   Result<std::string> find_number(const Hash& of) const;
 
   const LocalStore& store_;
