@@ -175,6 +175,7 @@ EpochEngines::Names EpochEngines::names_in(const crypto::EpochRecord& epoch) con
   }
   std::sort(observers.begin(), observers.end());
   for (const auto& [key, node] : observers) {
+    if (node == config_.self) out.observer_rank = out.node_of.size() - epoch.validators.size();
     out.replica_of[node] = static_cast<ReplicaId>(out.node_of.size());
     out.node_of.push_back(node);
   }
@@ -186,6 +187,7 @@ consensus::EngineConfig EpochEngines::config_of(const Names& names,
   consensus::EngineConfig out = config_.engine;
   out.epoch = epoch;
   out.self = names.self;
+  out.observer_rank = names.observer_rank;
   out.silent = true;
   out.observer_count = names.node_of.size() - epoch.validators.size();
   return out;

@@ -31,8 +31,8 @@ inline constexpr ReplicaId kNoNode = 0xFFFF;
 class EpochEngines {
  public:
   struct Config {
-    /// Settings of every epoch. This class fills in epoch, self, signer, observer_count, start and
-    /// next_epoch.
+    /// Settings of every epoch. This class fills in epoch, self, signer, observer_count,
+    /// observer_rank, start and next_epoch.
     consensus::EngineConfig engine;
     std::vector<PublicKey> nodes;            ///< consensus keys by node number
     ReplicaId self = 0;                      ///< node number of this node
@@ -112,6 +112,7 @@ class EpochEngines {
     std::vector<ReplicaId> replica_of;
     std::vector<ReplicaId> node_of;
     ValidatorIndex self = consensus::kObserver;
+    std::optional<std::size_t> observer_rank;
   };
   struct EpochLog {
     std::optional<consensus::EpochStart> start;

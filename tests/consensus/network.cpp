@@ -102,6 +102,8 @@ Network::Network(std::size_t validators, std::size_t observers, std::uint16_t wi
     if (i < validators) {
       config.self = static_cast<ValidatorIndex>(i);
       config.signer = &toy_signer(i);
+    } else {
+      config.observer_rank = i - validators;
     }
   }
 }

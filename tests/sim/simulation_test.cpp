@@ -55,6 +55,16 @@ TEST_CASE("sim: other sizes of network keep every invariant", "[sim]") {
   }
 }
 
+TEST_CASE("sim J3: observers that pass blocks on keep every invariant", "[sim]") {
+  for (const auto kind : {crypto::ConsensusKind::pbft, crypto::ConsensusKind::raft}) {
+    SimulationConfig config = short_life(121);
+    config.safety_ms = 10'000;
+    config.consensus = kind;
+    config.observers = 16;
+    require_clean(config);
+  }
+}
+
 TEST_CASE("sim: institutions change the validators by votes", "[sim]") {
   std::uint64_t epochs = 0;
   for (std::uint64_t seed = 301; seed < 301 + 2 * kSeedsOfStrategy; ++seed) {

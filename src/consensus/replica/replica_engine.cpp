@@ -17,6 +17,7 @@ ReplicaEngine::ReplicaEngine(const EngineConfig& config, HeaderReader header_rea
   ASSERT(is_validator() == (config_.signer != nullptr));
   ASSERT(!is_validator() || config_.self < validator_count());
   peers_.resize(validator_count() + config_.observer_count);
+  tree_ = BlockTree::of(config_, quorum_);
   at_.executed = executed;
   at_.executed_hash = executed_header_hash;
   at_.delivered = executed;
@@ -110,6 +111,7 @@ CheckResult ReplicaEngine::on_tick(const TickInput& input) {
   }
   pass_time(input.now);
   fetch_bodies_if_due();
+  watch_tree();
   fetch_blocks_if_due();
   on_time();
   send_status_if_due();
