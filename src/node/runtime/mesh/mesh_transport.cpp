@@ -13,6 +13,7 @@
 #include "node/runtime/base/config.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/mesh/institution_messages.h"
+#include "node/runtime/mesh/report_pace.h"
 #include "replica/snapshot_messages.h"
 
 namespace baolian::node {
@@ -254,8 +255,13 @@ net::MeshCallbacks MeshTransport::callbacks(OnProblem on_problem) {
 /// would vote twice, or take over payments of an institution that only observes.
 Result<void> MeshTransport::judge(ReplicaId peer, const net::Hello& hello) {
   const auto link = links_.find(peer);
+  // All nodes ask a validator often. Two observers of a large network may be quiet for longer.
+  const auto nodes = known();
+  const bool talks_rarely =
+      nodes->size() > kFewNodes && !(*nodes)[peer].votes && !replica_.is_validator();
+  const std::uint64_t quiet_ms = kAnswersMs + (talks_rarely ? kAskRarelyMs : 0);
   const bool is_second = link != links_.end() && link->second.process != hello.process_id &&
-                         steady_ms() < link->second.heard_at_ms + kAnswersMs;
+                         steady_ms() < link->second.heard_at_ms + quiet_ms;
   if (is_second) {
     return fail(Errc::peer_unknown,
                 "another process with its key is connected: a copy of a node must not run");

@@ -11,6 +11,7 @@
 #include "core/clock.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/base/version.h"
+#include "node/runtime/mesh/report_pace.h"
 
 namespace baolian::node {
 namespace {
@@ -101,10 +102,15 @@ std::map<ReplicaId, NetworkNode> Monitor::nodes() const {
 void Monitor::watch() {
   disk_.look();
   const auto known = nodes();
+  const auto is_needed = [this](const NetworkNode& one) {
+    const std::lock_guard lock(mutex_);
+    return one.votes || needs_->duties.contains(one.institution);
+  };
   for (const MeshTransport::Peer& peer : parts_.mesh.peers()) {
     if (!known.contains(peer.id)) continue;
     if (peer.connected) {
-      reports_.ask_if_due(peer.id);
+      const bool is_rare = known.size() > kFewNodes && !is_needed(known.at(peer.id));
+      reports_.ask_if_due(peer.id, is_rare ? kAskRarelyMs : PeerReports::kAskEveryMs);
     } else {
       reports_.forget(peer.id);
     }
