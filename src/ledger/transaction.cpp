@@ -83,6 +83,12 @@ bool check_cosignature(const Operation& operation, const Cosignature& cosignatur
 
 Result<Transaction> check_transaction(BytesView canonical_transaction, const ChainId& chain,
                                       const crypto::Verifier& verifier) {
+  TxId id;
+  return check_transaction(canonical_transaction, chain, verifier, id);
+}
+
+Result<Transaction> check_transaction(BytesView canonical_transaction, const ChainId& chain,
+                                      const crypto::Verifier& verifier, TxId& id) {
   if (canonical_transaction.size() > kTransactionBytesMax) {
     return fail(Errc::limit_exceeded, "a transaction has at most " +
                                           std::to_string(kTransactionBytesMax) +
@@ -97,9 +103,9 @@ Result<Transaction> check_transaction(BytesView canonical_transaction, const Cha
     return fail(Errc::bad_signature, "the sender's key is of an algorithm that cannot sign");
   }
   // Strict decoding accepts only canonical bytes, so the body need not be encoded again.
-  const Hash body_hash = hash_of(tx_id_of_canonical(canonical_transaction));
+  id = tx_id_of_canonical(canonical_transaction);
   if (!verifier.verify_object(transaction.body.sender, crypto::ObjectType::transaction, chain,
-                              Epoch{0}, body_hash, transaction.signature)) {
+                              Epoch{0}, hash_of(id), transaction.signature)) {
     return fail(Errc::bad_signature,
                 "the transaction's signature is not by the sender key it carries");
   }

@@ -134,6 +134,9 @@ bool check_cosignature(const Operation& operation, const Cosignature& cosignatur
 /// Errc::limit_exceeded.
 Result<Transaction> check_transaction(BytesView canonical_transaction, const ChainId& chain,
                                       const crypto::Verifier& verifier);
+/// Also sets `id`, which the check computes anyway.
+Result<Transaction> check_transaction(BytesView canonical_transaction, const ChainId& chain,
+                                      const crypto::Verifier& verifier, TxId& id);
 
 // ------------------------------------------------------------------ receipts
 

@@ -22,11 +22,19 @@ Result<CheckedTransaction> check_body(SharedBytes bytes, const ChainId& chain,
                                       const crypto::EpochRecord& epoch,
                                       const crypto::Verifier& verifier) {
   ASSERT(bytes != nullptr);
-  TRY(const ledger::Transaction transaction, ledger::check_transaction(*bytes, chain, verifier));
+  const TxHash hash = ledger::tx_hash(*bytes);
+  return check_body(hash, std::move(bytes), chain, epoch, verifier);
+}
+
+Result<CheckedTransaction> check_body(const TxHash& hash, SharedBytes bytes, const ChainId& chain,
+                                      const crypto::EpochRecord& epoch,
+                                      const crypto::Verifier& verifier) {
+  ASSERT(bytes != nullptr);
   CheckedTransaction out;
+  TRY(const ledger::Transaction transaction,
+      ledger::check_transaction(*bytes, chain, verifier, out.id_));
   out.set_weight(epoch, contracts::declared_weight(epoch, transaction.body));
-  out.hash_ = ledger::tx_hash(*bytes);
-  out.id_ = ledger::tx_id_of_canonical(*bytes);
+  out.hash_ = hash;
   out.operation_count_ = transaction.body.operations.size();
   out.bytes_ = std::move(bytes);
   return out;

@@ -99,7 +99,7 @@ class CheckedTransaction {
   void weigh_again(const crypto::EpochRecord& epoch);
 
  private:
-  friend Result<CheckedTransaction> check_body(SharedBytes, const ChainId&,
+  friend Result<CheckedTransaction> check_body(const TxHash&, SharedBytes, const ChainId&,
                                                const crypto::EpochRecord&, const crypto::Verifier&);
   CheckedTransaction() = default;
   void set_weight(const crypto::EpochRecord& epoch, std::uint64_t weight);
@@ -116,6 +116,10 @@ class CheckedTransaction {
 /// under the key that the transaction carries. Weighs it in this epoch. Thread-safe.
 /// Returns: the errors of ledger::check_transaction.
 Result<CheckedTransaction> check_body(SharedBytes bytes, const ChainId& chain,
+                                      const crypto::EpochRecord& epoch,
+                                      const crypto::Verifier& verifier);
+/// Requires: `hash` is tx_hash(*bytes), computed by this node.
+Result<CheckedTransaction> check_body(const TxHash& hash, SharedBytes bytes, const ChainId& chain,
                                       const crypto::EpochRecord& epoch,
                                       const crypto::Verifier& verifier);
 

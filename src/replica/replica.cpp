@@ -473,8 +473,8 @@ void Replica::State::publish_certified() {
 
 void Replica::State::verify(TxHash hash, SharedBytes bytes) {
   verifying->post([this, hash, bytes = std::move(bytes)] {
-    auto verdict = std::make_shared<BodyVerdict>(
-        BodyVerdict{hash, check_body(bytes, chain->chain_id(), epoch(), *config.verifier), false});
+    auto verdict = std::make_shared<BodyVerdict>(BodyVerdict{
+        hash, check_body(hash, bytes, chain->chain_id(), epoch(), *config.verifier), false});
     if (verdict->transaction) {
       verdict->executed = chain->find_transaction(verdict->transaction->id()).has_value();
     }

@@ -44,6 +44,7 @@ void ReplicaDriver::handle(consensus::NeedBodies& need) {
   Wanted& wanted = wanted_.at(need.digest);
   wanted.is_decided = need.is_decided;
   for (SharedBytes& body : need.inline_bodies) {
+    if (wanted.missing.empty()) break;
     const TxHash hash = ledger::tx_hash(*body);
     if (wanted.missing.contains(hash)) unchecked.emplace_back(hash, std::move(body));
   }
@@ -73,8 +74,8 @@ std::vector<std::pair<TxHash, SharedBytes>> ReplicaDriver::begin_wanting(
     if (const CheckedTransaction* here = pool_.find_waiting(hash)) {
       fill(wanted, *here);
       pool_.mark_in_slot(hash, need.height);
-    } else if (SharedBytes recent = pool_.find(hash)) {
-      unchecked.emplace_back(hash, std::move(recent));
+    } else if (const SharedBytes recent = pool_.find(hash)) {
+      unchecked.emplace_back(ledger::tx_hash(*recent), recent);  // the check trusts this hash
     }
   }
   return unchecked;
