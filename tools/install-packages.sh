@@ -13,6 +13,8 @@ while read -r package; do
   # Node.js and npm may come from another source than Debian.
   if [[ $package == nodejs ]] && command -v node >/dev/null; then continue; fi
   if [[ $package == npm ]] && command -v npm >/dev/null; then continue; fi
+  # Debian has this optional library only for x86-64.
+  if [[ $package == libipsec-mb-dev && $(uname -m) != x86_64 ]]; then continue; fi
   status=$(dpkg-query -W -f='${Status}' "$package" 2>/dev/null || true)
   [[ $status == "install ok installed" ]] || missing+=("$package")
 done < <(cat "${lists[@]}")

@@ -111,8 +111,6 @@ Sha256& Sha256::update(BytesView bytes) {
 
 Hash Sha256::finish() { return state_->context.finish(); }
 
-// A library that hashes several messages at once, with our own padding, saved only 6 of 82 ns. That
-// does not justify another dependency.
 Hash sha256(std::initializer_list<BytesView> parts) { return hash_in_domain({}, parts); }
 
 Hash hash_in_domain(std::string_view domain, std::initializer_list<BytesView> parts) {

@@ -41,6 +41,7 @@ FILES_MAX = 38  # in one folder of src, so that a newcomer finds his way
 # Outside library -> folders that may include it.
 LIBRARIES = {
     "sodium": ["crypto"],
+    "intel-ipsec-mb": ["crypto"],
     "openssl/": ["crypto", "net"],
     "rocksdb/": ["ledger"],
     "boost/": ["net", "tools"],  # tools: the bench makes connections slow
