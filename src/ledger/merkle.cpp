@@ -4,14 +4,12 @@
 
 #include <algorithm>
 #include <bit>
+#include <utility>
 
 #include "crypto/hash.h"
 
 namespace baolian::ledger {
 namespace {
-
-constexpr std::uint8_t kLeafPrefix = 0x00;
-constexpr std::uint8_t kNodePrefix = 0x01;
 
 /// The largest power of two below `size`. Requires: size >= 2.
 std::uint64_t split_of(std::uint64_t size) {
@@ -90,17 +88,25 @@ Hash merkle_node_hash(const Hash& left, const Hash& right) {
   return crypto::sha256(bytes);
 }
 
+std::vector<Hash> merkle_parents(std::span<const Hash> level) {
+  std::vector<Hash> out(level.size() / 2);
+  crypto::HashBatch batch;
+  for (std::size_t i = 0; i < out.size(); ++i) {
+    batch.add({{&kNodePrefix, 1}, level[2 * i].view(), level[2 * i + 1].view()}, out[i]);
+  }
+  batch.finish();
+  return out;
+}
+
 Hash merkle_root(std::span<const Hash> leaf_hashes) {
   if (leaf_hashes.empty()) return empty_merkle_root();
   // Combine pairs level by level; a last odd node moves up unchanged. The result is the tree of the
   // RFC, because every left subtree is perfect.
   std::vector<Hash> level(leaf_hashes.begin(), leaf_hashes.end());
   while (level.size() > 1) {
-    std::size_t out = 0;
-    for (std::size_t i = 0; i < level.size(); i += 2) {
-      level[out++] = i + 1 < level.size() ? merkle_node_hash(level[i], level[i + 1]) : level[i];
-    }
-    level.resize(out);
+    std::vector<Hash> above = merkle_parents(level);
+    if (level.size() % 2 != 0) above.push_back(level.back());
+    level = std::move(above);
   }
   return level.front();
 }

@@ -10,8 +10,12 @@
 #include "core/codec.h"
 #include "core/ids.h"
 #include "core/result.h"
+#include "crypto/hash_batch.h"
 
 namespace baolian::ledger {
+
+inline constexpr std::uint8_t kLeafPrefix = 0x00;
+inline constexpr std::uint8_t kNodePrefix = 0x01;
 
 /// Makes an Errc::bad_proof, for proofs of this tree, the state tree and logs.
 Error bad_proof(const char* what);
@@ -24,12 +28,18 @@ Hash merkle_node_hash(const Hash& left, const Hash& right);
 /// The leaf hashes of the canonical encodings.
 template <typename T>
 std::vector<Hash> leaf_hashes_of(const std::vector<T>& leaves) {
-  std::vector<Hash> out;
-  out.reserve(leaves.size());
+  std::vector<Hash> out(leaves.size());
+  crypto::HashBatch batch;
   Bytes encoded;
-  for (const T& leaf : leaves) out.push_back(merkle_leaf_hash(encode_into(encoded, leaf)));
+  for (std::size_t i = 0; i < leaves.size(); ++i) {
+    batch.add({{&kLeafPrefix, 1}, encode_into(encoded, leaves[i])}, out[i]);
+  }
+  batch.finish();
   return out;
 }
+
+/// The nodes over adjacent pairs. A last hash without a partner is left out.
+std::vector<Hash> merkle_parents(std::span<const Hash> level);
 
 /// The root over leaf hashes in their order.
 Hash merkle_root(std::span<const Hash> leaf_hashes);

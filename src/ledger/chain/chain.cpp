@@ -38,6 +38,7 @@
 #include <cstdlib>
 #include <mutex>
 
+#include "crypto/hash_batch.h"
 #include "ledger/chain/chain_state.h"
 #include "ledger/chain/index_rows.h"
 #include "ledger/chain/log_appender.h"
@@ -58,13 +59,16 @@ Error damaged_store(const std::string& what) {
 
 std::vector<StateTree::Change> tree_changes(const std::vector<RowView>& rows) {
   std::vector<StateTree::Change> changes;
-  changes.reserve(rows.size());
+  changes.reserve(rows.size());  // the jobs point into it
+  std::vector<crypto::HashJob> jobs;
+  jobs.reserve(2 * rows.size());
   for (const RowView& row : rows) {
     ASSERT(row.family == Family::state);
     StateTree::Change& change = changes.emplace_back();
-    change.key_hash = crypto::sha256(row.key);
-    if (row.value) change.value_hash = crypto::sha256(*row.value);
+    jobs.push_back({row.key, &change.key_hash});
+    if (row.value) jobs.push_back({*row.value, &change.value_hash.emplace()});
   }
+  crypto::sha256_many(jobs);
   return changes;
 }
 

@@ -146,13 +146,7 @@ Error not_here(std::string what, Height base) {
 std::vector<std::vector<Hash>> levels_over(const std::vector<OperationLeaf>& leaves) {
   std::vector<std::vector<Hash>> out;
   out.push_back(leaf_hashes_of(leaves));
-  while (out.back().size() > 1) {
-    std::vector<Hash> above;
-    for (std::size_t i = 1; i < out.back().size(); i += 2) {
-      above.push_back(merkle_node_hash(out.back()[i - 1], out.back()[i]));
-    }
-    out.push_back(std::move(above));
-  }
+  while (out.back().size() > 1) out.push_back(merkle_parents(out.back()));
   return out;
 }
 

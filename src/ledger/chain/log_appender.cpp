@@ -1,15 +1,19 @@
 #include "ledger/chain/log_appender.h"
 
 #include <algorithm>
+#include <bit>
 #include <span>
+#include <utility>
 
+#include "crypto/hash_batch.h"
 #include "ledger/chain/chain_state.h"
 #include "ledger/chain/index_rows.h"
+#include "ledger/tree_hasher.h"
 
 namespace baolian::ledger {
 namespace {
 
-/// A block appends to about a thousand logs. Frontier, run and entry buffer are members, so that
+/// A block appends to about a thousand logs. Frontier and run are members, so that
 /// their memory is allocated once and reused for each log.
 class LogAppender {
  public:
@@ -18,16 +22,19 @@ class LogAppender {
       : block_(block), leaf_hashes_(leaf_hashes), state_rows_(state_rows), rows_(rows) {
     run_.time = block.timestamp;
     run_.height = block.height;
-    entry_hashes_.resize(leaf_hashes.size());
   }
 
   void append(const StateCache& state, const KeyValueStore* joined_store) {
     find_heads();
     read_frontiers(state);
-    for (const Head& head : heads_) {
+    hash_entries();
+    for (Head& head : heads_) {
       if (joined_store != nullptr) keep_base(*joined_store, head);
       append(head);
     }
+    hasher_.finish();
+    for (const auto& [key, root] : subtrees_) rows_.put(Family::index, key, root->view());
+    write_frontiers();
   }
 
  private:
@@ -37,7 +44,8 @@ class LogAppender {
     LogStateKey state_key;
     std::size_t first = 0;
     std::size_t count = 0;
-    BytesView frontier;  ///< as stored; empty for a new log
+    BytesView frontier;      ///< as stored; empty for a new log
+    std::uint64_t size = 0;  ///< entries of the log
   };
   struct Wish {
     std::uint64_t begin = 0;  ///< first bytes of the log's key
@@ -91,44 +99,76 @@ class LogAppender {
     });
   }
 
-  void append(const Head& head) {
-    if (head.frontier.empty()) {
-      frontier_.count = 0;
-      frontier_.peaks.clear();
-    } else {
+  /// An operation has the same entry in several logs, which is hashed once.
+  void hash_entries() {
+    std::vector<const Hash*> of_line_0(leaf_hashes_.size());
+    crypto::HashBatch batch;
+    Bytes encoded;
+    entry_hashes_.reserve(block_.appends.size());
+    for (const ExecutedBlock::Append& wish : block_.appends) {
+      ASSERT(wish.leaf_index < leaf_hashes_.size());
+      const Hash*& known = of_line_0[wish.leaf_index];
+      if (wish.append.line == 0 && known != nullptr) {
+        entry_hashes_.push_back(known);
+        continue;
+      }
+      const LogEntry entry{.time = block_.timestamp,
+                           .height = block_.height,
+                           .operation = wish.leaf_index,
+                           .line = wish.append.line,
+                           .leaf_hash = leaf_hashes_[wish.leaf_index]};
+      Hash& hash = hasher_.temporary();
+      batch.add({{&kLeafPrefix, 1}, encode_into(encoded, entry)}, hash);
+      entry_hashes_.push_back(&hash);
+      if (wish.append.line == 0) known = &hash;
+    }
+    batch.finish();
+  }
+
+  void append(Head& head) {
+    if (!head.frontier.empty()) {
       Decoder decoder(head.frontier);
       const bool is_whole = decoder.value(frontier_) && decoder.finish();
-      ASSERT(is_whole);
+      ASSERT(is_whole && frontier_.is_well_formed());
+      head.size = frontier_.count;
+      for (const Hash& peak : frontier_.peaks) peaks_.push_back({&(hasher_.temporary() = peak)});
     }
-    const Frontier::SubtreeSink completed = [&](unsigned level, std::uint64_t first,
-                                                const Hash& root) {
-      if (level < kSubtreeLevelMin) return;
-      rows_.put(Family::index, chain_keys::log_subtree(head.log, level, first), root.view());
-    };
     for (std::size_t i = head.first; i < head.first + head.count; ++i) {
       const ExecutedBlock::Append& wish = block_.appends[order_[i].number];
-      ASSERT(wish.leaf_index < leaf_hashes_.size());
       run_.items.push_back({.operation = wish.leaf_index, .line = wish.append.line});
-      frontier_.append(last_entry_hash(), completed);
-      if (run_.items.size() == kRunEntriesMax) write_run(head.log);
+      add_peak(head, {entry_hashes_[order_[i].number]});
+      if (run_.items.size() == kRunEntriesMax) write_run(head);
     }
-    if (!run_.items.empty()) write_run(head.log);
-    state_rows_.put_as(Family::state, head.state_key, frontier_);
+    if (!run_.items.empty()) write_run(head);
   }
 
-  /// An operation has the same entry in several logs, so its hash is cached.
-  Hash last_entry_hash() {
-    const RunItem& item = run_.items.back();
-    Hash& known = entry_hashes_[item.operation];
-    if (item.line == 0 && !known.is_zero()) return known;
-    const LogEntry entry = run_.entry(run_.items.size() - 1, leaf_hashes_[item.operation]);
-    const Hash hash = merkle_leaf_hash(encode_into(entry_, entry));
-    if (item.line == 0) known = hash;
-    return hash;
+  /// As Frontier::append(), but the nodes of all logs are hashed together.
+  void add_peak(Head& head, TreeHasher::Node root) {
+    ASSERT(head.size < UINT64_MAX);
+    unsigned level = 0;
+    for (std::uint64_t rest = head.size; (rest & 1) != 0; rest >>= 1) {
+      root = hasher_.add(kNodePrefix, peaks_.back(), root, hasher_.temporary());
+      peaks_.pop_back();
+      if (++level < kSubtreeLevelMin) continue;
+      Bytes key = chain_keys::log_subtree(head.log, level, (head.size >> level) << level);
+      subtrees_.emplace_back(std::move(key), root.hash);
+    }
+    peaks_.push_back(root);
+    ++head.size;
   }
 
-  void write_run(const LogId& log) {
-    rows_.put_as(Family::index, chain_keys::log_run(log, frontier_.count - 1), run_);
+  void write_frontiers() {
+    std::size_t next = 0;
+    for (const Head& head : heads_) {
+      frontier_.count = head.size;
+      frontier_.peaks.resize(static_cast<std::size_t>(std::popcount(head.size)));
+      for (Hash& peak : frontier_.peaks) peak = *peaks_[next++].hash;
+      state_rows_.put_as(Family::state, head.state_key, frontier_);
+    }
+  }
+
+  void write_run(const Head& head) {
+    rows_.put_as(Family::index, chain_keys::log_run(head.log, head.size - 1), run_);
     run_.items.clear();
   }
 
@@ -153,8 +193,10 @@ class LogAppender {
   ByteStack stored_;  ///< frontiers before this block
   Frontier frontier_;
   LogRun run_;
-  Bytes entry_;
-  std::vector<Hash> entry_hashes_;  ///< by operation, for line 0; zeros: not computed
+  TreeHasher hasher_;
+  std::vector<const Hash*> entry_hashes_;                ///< in the order of block_.appends
+  std::vector<TreeHasher::Node> peaks_;                  ///< of all logs, in the order of heads_
+  std::vector<std::pair<Bytes, const Hash*>> subtrees_;  ///< rows that wait for hasher_
 };
 
 }  // namespace

@@ -25,7 +25,9 @@
 #include "crypto/hash.h"
 #include "ledger/merkle.h"
 #include "ledger/storage/row_batch.h"
+#include "ledger/storage/slot_arena.h"
 #include "ledger/storage/sort_by_begin.h"
+#include "ledger/tree_hasher.h"
 
 namespace baolian::ledger {
 namespace {
@@ -75,7 +77,7 @@ Bytes journal_key(std::uint64_t number) {
 
 Hash leaf_hash_of(const Hash& key_hash, const Hash& value_hash) {
   std::array<std::uint8_t, 1 + 2 * Hash::kSize> bytes;
-  bytes[0] = 0x00;
+  bytes[0] = kLeafPrefix;
   std::copy(key_hash.bytes.begin(), key_hash.bytes.end(), bytes.begin() + 1);
   std::copy(value_hash.bytes.begin(), value_hash.bytes.end(), bytes.begin() + 1 + Hash::kSize);
   return crypto::sha256(bytes);
@@ -141,8 +143,6 @@ using Leaf = StateLeaf;
 using Leaves = std::span<const Leaf>;
 static_assert(sizeof(Leaf) == 2 * Hash::kSize, "pages contain leaves as they are in memory");
 
-Hash hash_of(const Leaf& leaf) { return leaf_hash_of(leaf.key_hash, leaf.value_hash); }
-
 /// The number of ascending items on the left side at this depth.
 template <typename Item>
 std::size_t split_at(std::span<const Item> items, unsigned depth) {
@@ -154,51 +154,25 @@ std::size_t split_at(std::span<const Item> items, unsigned depth) {
 }
 
 /// The hash of the subtree over ascending leaves whose keys have the first `depth` bits in common.
-Hash subtree_hash(Leaves leaves, unsigned depth) {
-  if (leaves.empty()) return Hash{};
-  if (leaves.size() == 1) return hash_of(leaves.front());
+/// Requires: `out` is zeros.
+TreeHasher::Node hash_leaves(Leaves leaves, unsigned depth, Hash& out, TreeHasher& hasher) {
+  if (leaves.empty()) return {&out};
+  if (leaves.size() == 1) {
+    return hasher.add(kLeafPrefix, {&leaves[0].key_hash}, {&leaves[0].value_hash}, out);
+  }
   const std::size_t middle = split_at(leaves, depth);
-  return merkle_node_hash(subtree_hash(leaves.first(middle), depth + 1),
-                          subtree_hash(leaves.subspan(middle), depth + 1));
+  const auto left = hash_leaves(leaves.first(middle), depth + 1, hasher.temporary(), hasher);
+  const auto right = hash_leaves(leaves.subspan(middle), depth + 1, hasher.temporary(), hasher);
+  return hasher.add(kNodePrefix, left, right, out);
 }
 
-/// Slots of `stride` items, addressed by number. They never move, and freed slots are reused.
-template <typename Item>
-class Arena {
- public:
-  explicit Arena(std::size_t stride) : stride_(stride) {}
-
-  std::uint32_t take() {
-    if (!free_.empty()) {
-      const std::uint32_t slot = free_.back();
-      free_.pop_back();
-      return slot;
-    }
-    if (size_ % kChunkSlots == 0) {
-      chunks_.push_back(std::make_unique<Item[]>(kChunkSlots * stride_));
-    }
-    return size_++;
-  }
-  void give_back(std::uint32_t slot) { free_.push_back(slot); }
-
-  Item* at(std::uint32_t slot) {
-    return chunks_[slot / kChunkSlots].get() + slot % kChunkSlots * stride_;
-  }
-  const Item* at(std::uint32_t slot) const {
-    return chunks_[slot / kChunkSlots].get() + slot % kChunkSlots * stride_;
-  }
-  std::size_t memory_bytes() const {
-    return chunks_.size() * (kChunkSlots * stride_ * sizeof(Item) + sizeof(void*)) +
-           free_.capacity() * sizeof(std::uint32_t);
-  }
-
- private:
-  static constexpr std::uint32_t kChunkSlots = 64;
-  std::size_t stride_;
-  std::vector<std::unique_ptr<Item[]>> chunks_;
-  std::vector<std::uint32_t> free_;
-  std::uint32_t size_ = 0;
-};
+Hash subtree_hash(Leaves leaves, unsigned depth) {
+  Hash out;
+  TreeHasher hasher;
+  hash_leaves(leaves, depth, out, hasher);
+  hasher.finish();
+  return out;
+}
 
 /// What a proof is for: all keys whose kh begins with the first `bits` bits of `path`.
 struct Sought {
@@ -231,9 +205,11 @@ class Subtree {
   std::size_t unsaved_bytes() const { return unsaved_bytes_; }
 
   /// Requires: `changes` are ascending and belong to this subtree.
-  void update(Changes changes) {
+  /// The caller finishes `hasher` before any other use of the subtree.
+  void update(Changes changes, TreeHasher& hasher) {
     expect(changes);
     root_ = apply(root_, changes, kTopBits);
+    rehash(root_.ref, kTopBits, root_.hash, hasher);
   }
   const Hash& hash() const { return root_.hash; }
   /// The number of leaves, or 2 if there are more.
@@ -244,7 +220,7 @@ class Subtree {
 
   std::size_t memory_bytes() const {
     std::size_t bytes = inners_.memory_bytes();
-    for (const Arena<Leaf>& arena : buckets_) bytes += arena.memory_bytes();
+    for (const SlotArena<Leaf>& arena : buckets_) bytes += arena.memory_bytes();
     return bytes;
   }
 
@@ -266,7 +242,7 @@ class Subtree {
   };
   struct Child {
     Ref ref = kEmpty;
-    Hash hash;  ///< zeros when empty
+    Hash hash;  ///< zeros when empty, and from a change until rehash()
   };
 
   static bool is_bucket(Ref ref) { return (ref & kBucketBit) != 0; }
@@ -283,13 +259,13 @@ class Subtree {
     return {buckets_[size - 1].at(ref & kSlotMask), size};
   }
 
-  Child new_bucket(Leaves leaves, const Hash& hash) {
-    Arena<Leaf>& arena = buckets_[leaves.size() - 1];
+  Child new_bucket(Leaves leaves) {
+    SlotArena<Leaf>& arena = buckets_[leaves.size() - 1];
     const std::uint32_t slot = arena.take();
     ASSERT(slot <= kSlotMask);
     std::copy(leaves.begin(), leaves.end(), arena.at(slot));
     return {.ref = kBucketBit | static_cast<Ref>(leaves.size() - 1) << kSizeShift | slot,
-            .hash = hash};
+            .hash = {}};
   }
   void release(Ref ref) {
     if (ref == kEmpty) return;
@@ -302,6 +278,7 @@ class Subtree {
 
   Child build(Leaves leaves, unsigned depth);
   Child join(Ref ref, const Child& left, const Child& right);
+  TreeHasher::Node rehash(Ref ref, unsigned depth, Hash& hash, TreeHasher& hasher);
   void expect(Changes changes) const;
   bool merge(Leaves old, Changes changes);
   Child apply_to_bucket(const Child& at, Changes changes, unsigned depth);
@@ -313,9 +290,9 @@ class Subtree {
 
   const KeyValueStore* store_;
   Hash path_;
-  Arena<Inner> inners_{1};
-  std::vector<Arena<Leaf>> buckets_;  ///< by number of leaves, minus one
-  std::vector<Leaf> merged_;          ///< result of merge(); a member to reuse its memory
+  SlotArena<Inner> inners_{1};
+  std::vector<SlotArena<Leaf>> buckets_;  ///< by number of leaves, minus one
+  std::vector<Leaf> merged_;              ///< result of merge(); a member to reuse its memory
   Child root_;
   std::size_t unsaved_bytes_ = 1;
 };
@@ -323,7 +300,7 @@ class Subtree {
 /// Builds a subtree from ascending leaves.
 Subtree::Child Subtree::build(Leaves leaves, unsigned depth) {
   if (leaves.empty()) return {};
-  if (leaves.size() <= kBucketLeavesMax) return new_bucket(leaves, subtree_hash(leaves, depth));
+  if (leaves.size() <= kBucketLeavesMax) return new_bucket(leaves);
   const std::size_t middle = split_at(leaves, depth);
   const Child left = build(leaves.first(middle), depth + 1);
   const Child right = build(leaves.subspan(middle), depth + 1);
@@ -345,7 +322,17 @@ Subtree::Child Subtree::join(Ref ref, const Child& left, const Child& right) {
   Inner& node = *inners_.at(ref - 1);
   if (node.is_page && !node.is_changed) unsaved_bytes_ += kPageBytesMax;
   node = {{left.ref, right.ref}, {left.hash, right.hash}, node.is_page, true};
-  return {.ref = ref, .hash = merkle_node_hash(left.hash, right.hash)};
+  return {.ref = ref, .hash = {}};
+}
+
+/// Gives `hasher` the node `ref` and its descendants, as far as they lack their hashes.
+TreeHasher::Node Subtree::rehash(Ref ref, unsigned depth, Hash& hash, TreeHasher& hasher) {
+  if (ref == kStored || hash != Hash{}) return {&hash};
+  if (!is_inner(ref)) return hash_leaves(leaves_of(ref), depth, hash, hasher);
+  Inner& node = *inners_.at(ref - 1);
+  const auto left = rehash(node.refs[0], depth + 1, node.hashes[0], hasher);
+  const auto right = rehash(node.refs[1], depth + 1, node.hashes[1], hasher);
+  return hasher.add(kNodePrefix, left, right, hash);
 }
 
 /// Removes a node with its descendants from the front of `page`. nullopt: the page is damaged.
@@ -370,14 +357,18 @@ std::optional<Subtree::Child> Subtree::parse(BytesView& page, unsigned depth) {
     if (!is_next || !shares_prefix(all[0].key_hash, all[i].key_hash, depth)) return std::nullopt;
   }
   const Leaves leaves = Leaves(all).first(tag);
-  return new_bucket(leaves, subtree_hash(leaves, depth));
+  return new_bucket(leaves);
 }
 
 std::optional<Subtree::Child> Subtree::read_page(const Hash& path, unsigned depth) {
   const Bytes row = store_->read(Family::meta, page_key(path, depth)).value_or(Bytes());
   BytesView page = row;
-  const std::optional<Child> top = parse(page, depth);
-  return page.empty() && top && top->ref != kStored ? top : std::nullopt;
+  std::optional<Child> top = parse(page, depth);
+  if (!page.empty() || !top || top->ref == kStored) return std::nullopt;
+  TreeHasher hasher;
+  rehash(top->ref, depth, top->hash, hasher);
+  hasher.finish();
+  return top;
 }
 
 Subtree::Ref Subtree::read_child(const Hash& hash, const Hash& path, unsigned depth) {
@@ -483,7 +474,7 @@ Subtree::Child Subtree::apply_to_bucket(const Child& at, Changes changes, unsign
   unsaved_bytes_ += 1 + (std::max(merged_.size(), old.size()) - old.size()) * sizeof(Leaf);
   if (merged_.size() == old.size()) {
     std::copy(merged_.begin(), merged_.end(), buckets_[old.size() - 1].at(at.ref & kSlotMask));
-    return {.ref = at.ref, .hash = subtree_hash(merged_, depth)};
+    return {.ref = at.ref, .hash = {}};
   }
   release(at.ref);
   return build(merged_, depth);
@@ -583,8 +574,17 @@ struct StateTree::Nodes {
       parts[s] = {from, to};
       from = to;
     }
-    for_each_subtree(changes.size() >= kParallelChangesMin ? threads : 1,
-                     [&](std::size_t s) { subtrees[s].update(parts[s]); });
+    if (changes.size() >= kParallelChangesMin) {
+      for_each_subtree(threads, [&](std::size_t s) {
+        TreeHasher hasher;
+        subtrees[s].update(parts[s], hasher);
+        hasher.finish();
+      });
+    } else {
+      TreeHasher hasher;  // one subtree alone has too few changed nodes on a level
+      for (std::size_t s = 0; s < kSubtrees; ++s) subtrees[s].update(parts[s], hasher);
+      hasher.finish();
+    }
     hash_top();
   }
 
@@ -767,7 +767,7 @@ Result<void> check_prefix_proof(const Hash& root, const Hash& prefix, unsigned b
     if (!shares_prefix(other.key_hash, prefix, depth)) {
       return bad_proof("the other leaf does not stand on the prefix's path");
     }
-    hash = hash_of(other);
+    hash = leaf_hash_of(other.key_hash, other.value_hash);
   }
   if (leaves.size() <= 1) TRY(check_compact(proof));
   return climb(root, prefix, hash, proof);
