@@ -1,8 +1,10 @@
 #include "ledger/transaction.h"
 
+#include <algorithm>
 #include <array>
 
 #include "crypto/hash.h"
+#include "crypto/hash_batch.h"
 
 namespace baolian::ledger {
 namespace {
@@ -41,6 +43,25 @@ TxId tx_id_of_canonical(BytesView canonical_transaction) {
 TxHash tx_hash(BytesView canonical_transaction) {
   return TxHash::from(
       crypto::hash_in_domain(crypto::domain::kTransaction, {canonical_transaction}).view());
+}
+
+std::pair<std::vector<TxHash>, std::vector<TxId>> tx_hashes_and_ids(
+    const std::vector<Bytes>& transactions) {
+  std::vector<Hash> hashes(2 * transactions.size());
+  crypto::HashBatch batch;
+  for (std::size_t i = 0; i < transactions.size(); ++i) {
+    const BytesView bytes = transactions[i];
+    const std::size_t body_size = bytes.size() - std::min(bytes.size(), Signature::kSize);
+    batch.add({as_bytes(crypto::domain::kTransaction), bytes}, hashes[2 * i]);
+    batch.add({bytes.first(body_size)}, hashes[2 * i + 1]);
+  }
+  batch.finish();
+  std::pair<std::vector<TxHash>, std::vector<TxId>> out;
+  for (std::size_t i = 0; i < transactions.size(); ++i) {
+    out.first.push_back(TxHash::from(hashes[2 * i].view()));
+    out.second.push_back(TxId::from(hashes[2 * i + 1].view()));
+  }
+  return out;
 }
 
 Hash operation_hash(const Operation& operation) {

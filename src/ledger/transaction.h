@@ -3,6 +3,7 @@
 #pragma once
 
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "core/codec.h"
@@ -114,6 +115,10 @@ TxId tx_id(const TransactionBody& body);
 TxId tx_id_of_canonical(BytesView canonical_transaction);
 /// H("tx" || canonical transaction). Batches list this hash, and caches use it as their key.
 TxHash tx_hash(BytesView canonical_transaction);
+/// tx_hash() and tx_id_of_canonical() of many transactions at once. Bytes that are too short for a
+/// transaction get the id of an empty body.
+std::pair<std::vector<TxHash>, std::vector<TxId>> tx_hashes_and_ids(
+    const std::vector<Bytes>& transactions);
 /// H("operation" || u16 kind || content).
 Hash operation_hash(const Operation& operation);
 

@@ -60,12 +60,13 @@ Result<consensus::Batch> decided_batch(const ExecuteRequest& request) {
 
 /// Decodes the bodies and checks their hashes. Requires: as many bodies as the batch lists.
 Result<std::vector<ledger::Transaction>> decode_bodies(const ExecuteRequest& request,
-                                                       const std::vector<TxHash>& listed) {
+                                                       const std::vector<TxHash>& listed,
+                                                       const std::vector<TxHash>& computed) {
   std::vector<ledger::Transaction> out;
   out.reserve(listed.size());
   for (std::size_t i = 0; i < listed.size(); ++i) {
     const Bytes& body = *request.bodies[i];
-    if (ledger::tx_hash(body) != listed[i]) {
+    if (computed[i] != listed[i]) {
       return bad_block(request.height, "a body does not have the hash that the batch lists");
     }
     auto transaction = decode<ledger::Transaction>(body);
@@ -99,11 +100,10 @@ Result<ledger::ExecutedBlock> Executor::run(const ExecuteRequest& request,
     is_emergency = batch.proposer == consensus::kObserver;
     transactions = std::move(batch.transactions);
   }
-  TRY(const std::vector<ledger::Transaction> decoded, decode_bodies(request, transactions));
-  for (const SharedBytes& body : request.bodies) {
-    out.transactions.push_back(*body);
-    out.ids.push_back(ledger::tx_id_of_canonical(*body));
-  }
+  for (const SharedBytes& body : request.bodies) out.transactions.push_back(*body);
+  auto [hashes, ids] = ledger::tx_hashes_and_ids(out.transactions);
+  out.ids = std::move(ids);
+  TRY(const std::vector<ledger::Transaction> decoded, decode_bodies(request, transactions, hashes));
   times.end(ledger::Stage::decode);
 
   const contracts::BlockContext context{
