@@ -97,6 +97,30 @@ TEST_CASE("store: reads what a batch wrote, families apart, erasures gone", "[st
   CHECK(store->read(Family::index, as_bytes("k")) == bytes("index"));
 }
 
+TEST_CASE("store: finds rows that it was often asked for in vain", "[store]") {
+  OnDisk kind;
+  auto store = kind.open();
+  const auto prefix = [](char person) {
+    return bytes("t/" + std::string(kStatePrefixBytes, person));
+  };
+  const auto key = [](char person) {
+    return bytes("t/" + std::string(kStatePrefixBytes + 9, person));
+  };
+  store->apply({{Family::state, key('a'), bytes("before the start")}});
+  store.reset();
+  store = kind.open();
+  for (int i = 0; i < 1'000; ++i) REQUIRE_FALSE(store->read(Family::state, key('b')).has_value());
+  store->apply({{Family::state, key('b'), bytes("through the log")}});
+  store->apply_and_flush(views({{Family::state, key('c'), Bytes(std::size_t{1} << 20)}}));
+  for (const char person : {'a', 'b', 'c'}) {
+    CHECK(store->read(Family::state, key(person)).has_value());
+    CHECK(store->scan(Family::state, prefix(person), {}, 9).size() == 1);
+    const auto both = store->read_many(Family::state, {key('A'), key(person)});
+    CHECK((!both[0] && both[1]));
+  }
+  CHECK(store->scan(Family::state, as_bytes("t/"), {}, 9).size() == 3);
+}
+
 TEST_CASE("store: a range goes with its batch, and its space can be reclaimed", "[store]") {
   const std::string name = GENERATE("memory", "rocksdb", "behind memory", "behind rocksdb");
   CAPTURE(name);

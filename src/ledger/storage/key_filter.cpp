@@ -67,6 +67,10 @@ bool KeyFilter::may_have(std::uint64_t number) const {
   });
 }
 
+std::size_t KeyFilter::growth_bytes() const {
+  return parts_.back().count < parts_.back().room ? 0 : next_room() * kBitsOfNumber / 8;
+}
+
 std::size_t KeyFilter::memory_bytes() const {
   std::size_t out = 0;
   for (const Part& part : parts_) out += part.words.size() * sizeof(std::uint64_t);

@@ -26,6 +26,8 @@ class KeyFilter {
   bool may_have(std::uint64_t number) const;
 
   std::size_t memory_bytes() const;
+  /// The memory that the next add() may take.
+  std::size_t growth_bytes() const;
 
  private:
   struct Part {

@@ -27,6 +27,7 @@
 #include "ledger/storage/merge_pace.h"
 #include "ledger/storage/rocksdb_rows.h"
 #include "ledger/storage/store.h"
+#include "ledger/storage/stored_keys.h"
 
 namespace baolian::ledger {
 namespace {
@@ -293,18 +294,25 @@ class RocksdbStore final : public KeyValueStore {
   }
 
   std::optional<Bytes> read(Family family, BytesView key) const override {
+    const bool is_state = family == Family::state;
+    if (is_state && state_keys_.lacks(key)) return std::nullopt;
     rocksdb::ReadOptions options;
     options.fill_cache = family != Family::blocks;  // a block would evict a thousand rows
-    return read_row(*database_, handle(family), options, key);
+    auto value = read_row(*database_, handle(family), options, key);
+    if (is_state && !value) state_keys_.note_miss(key);
+    return value;
   }
 
   std::vector<KeyValue> scan(Family family, const KeyRange& range,
                              std::size_t limit) const override {
     const bool has_bloom = family == Family::state && range.prefix.size() >= kStatePrefixBytes;
+    if (has_bloom && state_keys_.lacks(range.prefix)) return {};
     rocksdb::ReadOptions options;
     options.prefix_same_as_start = has_bloom;
     options.total_order_seek = !has_bloom;
-    return scan_rows(*database_, handle(family), options, range, limit);
+    auto rows = scan_rows(*database_, handle(family), options, range, limit);
+    if (has_bloom && rows.empty()) state_keys_.note_miss(range.prefix);
+    return rows;
   }
 
   void visit(Family family, BytesView first, BytesView end,
@@ -328,18 +336,27 @@ class RocksdbStore final : public KeyValueStore {
                                               const std::vector<Bytes>& keys) const override {
     // One call for all keys: for adjacent ones RocksDB reads each file and block once.
     std::vector<rocksdb::Slice> slices;
-    slices.reserve(keys.size());
-    for (const Bytes& key : keys) slices.push_back(slice(key));
-    std::vector<rocksdb::PinnableSlice> values(keys.size());
-    std::vector<rocksdb::Status> statuses(keys.size());
-    const bool is_sorted = std::is_sorted(keys.begin(), keys.end());
-    database_->MultiGet(rocksdb::ReadOptions(), handle(family), keys.size(), slices.data(),
-                        values.data(), statuses.data(), is_sorted);
-    std::vector<std::optional<Bytes>> out(keys.size());
+    std::vector<std::size_t> places;
+    const bool is_state = family == Family::state;
     for (std::size_t i = 0; i < keys.size(); ++i) {
-      if (statuses[i].IsNotFound()) continue;
+      if (is_state && state_keys_.lacks(keys[i])) continue;
+      slices.push_back(slice(keys[i]));
+      places.push_back(i);
+    }
+    std::vector<std::optional<Bytes>> out(keys.size());
+    if (slices.empty()) return out;
+    std::vector<rocksdb::PinnableSlice> values(slices.size());
+    std::vector<rocksdb::Status> statuses(slices.size());
+    const bool is_sorted = std::is_sorted(keys.begin(), keys.end());
+    database_->MultiGet(rocksdb::ReadOptions(), handle(family), slices.size(), slices.data(),
+                        values.data(), statuses.data(), is_sorted);
+    for (std::size_t i = 0; i < slices.size(); ++i) {
+      if (statuses[i].IsNotFound()) {
+        if (is_state) state_keys_.note_miss(keys[places[i]]);
+        continue;
+      }
       require(statuses[i], "read");
-      out[i] = to_bytes(view(values[i]));
+      out[places[i]] = to_bytes(view(values[i]));
     }
     return out;
   }
@@ -365,7 +382,8 @@ class RocksdbStore final : public KeyValueStore {
       families.push_back(write_files(family, {from, to}));
       from = to;
     }
-    require(database_->IngestExternalFiles(families), "taking files");
+    state_keys_.write(rows,
+                      [&] { require(database_->IngestExternalFiles(families), "taking files"); });
     pace_merging();
   }
 
@@ -479,7 +497,8 @@ class RocksdbStore final : public KeyValueStore {
                         : writes.Delete(handle(row.family), slice(row.key)),
               "write batch");
     }
-    require(database_->Write(rocksdb::WriteOptions(), &writes), "write");
+    state_keys_.write(
+        rows, [&] { require(database_->Write(rocksdb::WriteOptions(), &writes), "write"); });
   }
 
   /// Empty if the family has no rows.
@@ -498,6 +517,12 @@ class RocksdbStore final : public KeyValueStore {
 
   std::unique_ptr<rocksdb::DB> database_;
   Handles handles_;
+  mutable StoredKeys state_keys_{[this](const KeyRange& range, std::size_t limit) {
+    rocksdb::ReadOptions options;
+    options.total_order_seek = true;
+    options.fill_cache = false;
+    return scan_rows(*database_, handle(Family::state), options, range, limit);
+  }};
 };
 
 Error open_failed(const rocksdb::Status& status, const std::string& directory) {
