@@ -54,8 +54,9 @@ std::optional<AttestorAddress> find_bureau(const Services& services) {
 /// The attestor that issued a code; nullopt if there is none.
 std::optional<AttestorAddress> giver_of(const Services& services, const std::string& code) {
   const auto read = read_code(code);
+  if (!read) return std::nullopt;
   const auto places = contracts::institution_places(services.genesis, services.state());
-  if (!read || read->attestor >= places.size()) return std::nullopt;
+  if (read->attestor >= places.size()) return std::nullopt;
   const auto giver = services.members().institution(places[read->attestor]);
   return giver ? attestor_at(services, *giver) : std::nullopt;
 }

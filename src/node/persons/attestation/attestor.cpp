@@ -409,10 +409,11 @@ std::vector<PersonEvidence> Attestor::evidence_without_code(const InstitutionId&
   for (PersonEvidence& one : out) one.giver = line.giver;
   const FormReference reference = read_reference(shown.kept.form);
   const bool names_giver = (line.giver == Giver::guardian) == reference.guardian.has_value();
+  if (!names_giver || reference.paper.empty()) return out;
   // The chain names the attestor of a key, and what the key may do depends on that counter.
   const bool takes_form =
       line.act == AttestedAct::register_key ? from == services_.self : has_counter(from);
-  if (takes_form && names_giver && !reference.paper.empty()) {
+  if (takes_form) {
     out.push_back(
         {EvidenceKind::form, line.act, line.subject, line.giver, from, line.scope, newest_block()});
   }
