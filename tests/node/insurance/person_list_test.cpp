@@ -221,6 +221,36 @@ TEST_CASE("refused lines come back as a workbook that can be imported") {
         std::string::npos);
 }
 
+TEST_CASE("several parts are under way, unless they debit one account") {
+  std::string file = "身份证号,缴费方式,缴费人证件号\n";
+  for (int i = 0; i < 3'002; ++i) {
+    file += checked(fmt::format("999999{}{}", 19600101 + i / 500, 101 + i % 500));
+    file += i == 2'999 || i == 3'000 ? ",家庭共济," + kAdult + "\n" : ",现金\n";
+    if (i == 999) file += "123,现金\n";
+  }
+  const auto list =
+      PersonList::check(std::bind_front(&Sheet::of_bytes, std::string_view(file), "list"),
+                        options_2027(), [](const SheetRow&, unsigned) { return ok(); });
+  REQUIRE(list);
+  std::string steps;
+  json answer = json::parse(R"({"refused": [{"line": 2, "code": "ended"}], "skipped": []})");
+  answer["lines"] = std::vector<json>(999, json::object({{"state", "confirmed"}}));
+  const auto receive = [&]() -> Result<json> {
+    steps += 'r';
+    return answer;
+  };
+  std::size_t shown = 0;
+  std::vector<std::size_t> refused;
+  const auto show = [&](const ListLine& line) {
+    REQUIRE(line.row.line == ++shown);
+    if (line.result == LineResult::refused) refused.push_back(shown);
+  };
+  REQUIRE(list->run_with(
+      {[&](const json&) { steps += 's'; }, receive, [] { return std::size_t{2}; }}, show));
+  CHECK(steps == "ssrsrrsr");
+  CHECK(refused == std::vector<std::size_t>{3, 1'002, 1'004, 2'004, 3'004});
+}
+
 TEST_CASE("the node's answer is told line by line") {
   const std::string list = "姓名,身份证号,缴费方式,缴费人证件号\n甲," + kAdult + ",现金\n无,\n乙," +
                            kOther + ",现金\n丙," + kChild + ",家庭共济," + kAdult + "\n";

@@ -3,8 +3,11 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <cstdio>
+#include <deque>
+#include <future>
 #include <map>
 #include <optional>
 #include <thread>
@@ -33,6 +36,11 @@ using nlohmann::json;
 constexpr std::size_t kRefusedLinesShown = 20;
 /// Longer than a transaction of an interrupted run can wait for its block.
 constexpr std::uint64_t kBusyPatienceMs = 120'000;
+/// An attestor answers so many requests of one institution at a time.
+constexpr std::size_t kPartsUnderWayMax = 4;
+/// After a slower part, fewer are sent at a time: a node waits only 20 s for the attestor.
+constexpr std::uint64_t kSlowPartMs = 8'000;
+constexpr std::uint32_t kPartPatienceMs = 40'000;
 
 struct ImportOptions {
   std::string file;
@@ -127,11 +135,12 @@ Result<input::ListOptions> list_options(const Context& context, ImportOptions& o
   return out;
 }
 
-/// Sends the parts of a list and shows the progress.
+/// Sends the parts of a list and shows the progress. Insurer, evaluators, validators and attestor
+/// work on a part one after the other, so several parts are under way.
 class PartSender {
  public:
-  PartSender(ApiClient client, const ImportOptions& options, std::size_t persons)
-      : client_(std::move(client)), persons_(persons) {
+  PartSender(std::vector<ApiClient> clients, const ImportOptions& options, std::size_t persons)
+      : clients_(std::move(clients)), persons_(persons) {
     v1::Enrol::In in;
     node::api::read_json(input::PersonList::request_without_lines(), in);
     in.enrolment.product = options.product;
@@ -143,24 +152,44 @@ class PartSender {
     request_ = v1::request_of(v1::Enrol::kRoute, in);
   }
 
-  Result<json> send(json lines) {
-    const std::size_t count = lines.size();
-    request_.body["lines"] = std::move(lines);
-    request_.body["request_id"] = crypto::random_id<RequestId>().hex();
-    const std::string text = request_.body.dump();
-    auto answer = client_.request_text("POST", request_.target, text);
-    for (const Stopwatch waited;
-         !answer && answer.error().code == Errc::busy && waited.ms() < kBusyPatienceMs;) {
-      std::this_thread::sleep_for(std::chrono::milliseconds(500));
-      answer = client_.request_text("POST", request_.target, text);
+  ~PartSender() { is_ending_ = true; }
+  PartSender(const PartSender&) = delete;
+  PartSender& operator=(const PartSender&) = delete;
+
+  std::size_t parts_max() const { return is_one_by_one_ ? 1 : parts_max_; }
+
+  /// Requires: fewer than parts_max() are under way.
+  void send(json lines) {
+    Part& part = parts_.emplace_back();
+    part.client = &clients_[parts_sent_++ % clients_.size()];
+    part.persons = lines.size();
+    part.body = request_.body;
+    part.body["lines"] = std::move(lines);
+    for (Part& one : parts_) one.was_alone = parts_.size() == 1;
+    part.answer = std::async(std::launch::async, [this, &part] { return post(part); });
+    sent_ += part.persons;
+  }
+
+  /// The answer for the oldest part.
+  Result<json> receive() {
+    Part& part = parts_.front();
+    Result<std::string> answer = part.answer.get();
+    if (!answer && answer.error().code == Errc::http_status && !part.was_alone) {
+      // The parts together may have exceeded a limit, such as pseudonyms_ahead.
+      for (std::size_t i = 1; i < parts_.size(); ++i) parts_[i].answer.wait();
+      is_one_by_one_ = true;
+      answer = post(part);
     }
     if (!answer) {
       return fail(answer.error().code,
                   fmt::format("{}; {} of {} persons are done, and the next {} may be. The same "
                               "command goes on from there, and insures nobody twice",
-                              answer.error().context, done_, persons_, count));
+                              answer.error().context, done_, persons_, sent_ - done_));
     }
-    done_ += count;
+    parts_max_ = std::clamp<std::size_t>(
+        part.took_ms < kSlowPartMs ? parts_max_ + 1 : parts_max_ - 1, 1, clients_.size());
+    done_ += part.persons;
+    parts_.pop_front();
     if (tools::ProgressBar::is_wanted()) {
       const std::uint64_t rate = std::max<std::uint64_t>(1, done_ * 1000 / (watch_.ms() + 1));
       const std::uint64_t left = (persons_ - std::min(done_, persons_)) / rate;
@@ -171,11 +200,40 @@ class PartSender {
   }
 
  private:
-  ApiClient client_;
+  struct Part {
+    ApiClient* client = nullptr;
+    std::size_t persons = 0;
+    json body;
+    bool was_alone = true;
+    std::uint64_t took_ms = 0;
+    std::future<Result<std::string>> answer;  ///< last, because its end waits for post()
+  };
+
+  Result<std::string> post(Part& part) const {
+    const Stopwatch took;
+    part.body["request_id"] = crypto::random_id<RequestId>().hex();
+    const std::string text = part.body.dump();
+    auto answer = part.client->request_text("POST", request_.target, text);
+    for (const Stopwatch waited; !answer && answer.error().code == Errc::busy &&
+                                 waited.ms() < kBusyPatienceMs && !is_ending_;) {
+      std::this_thread::sleep_for(std::chrono::milliseconds(500));
+      answer = part.client->request_text("POST", request_.target, text);
+    }
+    part.took_ms = took.ms();
+    return answer;
+  }
+
+  std::vector<ApiClient> clients_;
   v1::Request request_;
   std::size_t persons_;
+  std::size_t sent_ = 0;
   std::size_t done_ = 0;
+  std::size_t parts_sent_ = 0;
+  std::size_t parts_max_ = 1;
+  bool is_one_by_one_ = false;
   Stopwatch watch_;
+  std::atomic<bool> is_ending_ = false;
+  std::deque<Part> parts_;  ///< last, because their threads use the other members
 };
 
 /// Why new consents have no effect, and what to do by when.
@@ -298,14 +356,22 @@ Result<input::ListOutcome> run_list(const Context& context, ImportOptions& optio
     advice.add_line(line);
   };
   if (options.is_check) return list.run(nullptr, show_line);
-  TRY(ApiClient client, context.connect());
-  PartSender sender(std::move(client), options, list.lines_to_enrol());
-  const auto send = [&](json lines) {
-    auto answer = sender.send(std::move(lines));
+  std::vector<ApiClient> clients;
+  while (clients.size() < kPartsUnderWayMax) {
+    TRY(ApiClient client, context.connect());
+    client.use_patience(kPartPatienceMs);
+    clients.push_back(std::move(client));
+  }
+  PartSender sender(std::move(clients), options, list.lines_to_enrol());
+  const auto receive = [&] {
+    auto answer = sender.receive();
     if (answer) advice.add_answer(*answer);
     return answer;
   };
-  return list.run(send, show_line);
+  return list.run_with({.send = [&](json lines) { sender.send(std::move(lines)); },
+                        .receive = receive,
+                        .parts_max = [&] { return sender.parts_max(); }},
+                       show_line);
 }
 
 Result<void> import_list(Context& context, ImportOptions options) {

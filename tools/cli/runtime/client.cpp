@@ -90,8 +90,8 @@ std::string for_people(const Error& error) {
 /// than a minute.
 class PatienceNote {
  public:
-  PatienceNote() {
-    if (::isatty(STDERR_FILENO) == 1) thread_ = std::thread([this] { run(); });
+  explicit PatienceNote(std::uint32_t after_ms) {
+    if (::isatty(STDERR_FILENO) == 1) thread_ = std::thread([this, after_ms] { run(after_ms); });
   }
   ~PatienceNote() {
     {
@@ -105,9 +105,10 @@ class PatienceNote {
   PatienceNote& operator=(const PatienceNote&) = delete;
 
  private:
-  void run() {
+  void run(std::uint32_t after_ms) {
     std::unique_lock lock(mutex_);
-    if (wake_.wait_for(lock, std::chrono::seconds(5), [this] { return is_over_; })) return;
+    if (wake_.wait_for(lock, std::chrono::milliseconds(after_ms), [this] { return is_over_; }))
+      return;
     fmt::print(stderr,
                "still waiting: too few institutions may be connected to confirm this; the node "
                "answers after 70 s at the latest\n");
@@ -130,6 +131,8 @@ std::atomic<std::uint64_t> block_time_ms{0};
 std::string behind_because;
 
 void learn_from(const net::HttpHeaders& headers) {
+  static std::mutex mutex;  // an import has several requests under way
+  const std::lock_guard lock(mutex);
   const auto text = net::find_header(headers, "baolian-block-time");
   std::uint64_t told = 0;
   if (text) std::from_chars(text->data(), text->data() + text->size(), told);
@@ -291,7 +294,7 @@ Result<std::string> ApiClient::request_text(const std::string& method, const std
   headers.emplace_back("Authorization", node::sign_api_request(method, target, body, wall_clock(),
                                                                chain_, *signer_, server_));
   if (!body.empty()) headers.emplace_back("Content-Type", content_type);
-  const PatienceNote note;
+  const PatienceNote note(patience_ms_);
   TRY(net::HttpResponse response, http_.request(method, target, std::move(body), headers));
   learn_from(response.headers);
   if (response.status / 100 != 2) return api_error(response.status, response.body);

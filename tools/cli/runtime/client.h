@@ -61,6 +61,8 @@ class ApiClient {
 
   /// The request id of the next writes; without it each has a new one.
   void use_request_id(std::string id) { request_id_ = std::move(id); }
+  /// After this time without an answer, a terminal shows a possible cause.
+  void use_patience(std::uint32_t ms) { patience_ms_ = ms; }
   /// The version in which evidence is asked for; 0: the newest that the node knows.
   void use_evidence_version(std::uint16_t version) { evidence_version_ = version; }
   std::uint16_t evidence_version() const { return evidence_version_; }
@@ -101,6 +103,7 @@ class ApiClient {
   std::unique_ptr<crypto::Signer> signer_;
   ChainId chain_;
   std::string request_id_;
+  std::uint32_t patience_ms_ = 5'000;
   std::uint16_t evidence_version_ = 0;
   Hash server_;  ///< the node's certificate: a request signed for it is of no use elsewhere
 };

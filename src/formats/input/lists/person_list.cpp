@@ -6,6 +6,7 @@
 #include <charconv>
 #include <chrono>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <span>
 #include <utility>
 
@@ -119,6 +120,86 @@ void count_line(const ListLine& line, ListCounts& counts) {
      : line.result == LineResult::guardian  ? counts.guardian
                                             : counts.insured);
 }
+
+/// The lines of one request, and the rows among and behind them.
+struct ListPart {
+  std::vector<ListLine> rows;
+  std::size_t persons = 0;
+  std::set<std::string> payers;
+};
+
+/// Divides the rows into parts, and passes them on in order when their results are known. The
+/// division depends only on the file, because a node recognizes a repeated part by its lines.
+class ListParts {
+ public:
+  using Request = std::function<nlohmann::json(const ListLine&)>;
+  using Done = std::function<void(ListLine&)>;
+  ListParts(const PersonList::Sender& sender, ListCounts& counts, Request request, Done done)
+      : sender_(sender), counts_(counts), request_(std::move(request)), done_(std::move(done)) {}
+
+  Result<void> add(ListLine line) {
+    if (sender_.send && line.is_to_enrol()) {
+      ++next_.persons;
+      if (!line.payer.empty()) next_.payers.insert(line.payer);
+    }
+    if (next_.persons > 0) {
+      next_.rows.push_back(std::move(line));
+      return next_.persons < kPersonsOfPart && next_.rows.size() < kRowsOfPart ? ok() : send();
+    }
+    // Rows wait only for the answer about a person before them.
+    if (sent_.empty()) {
+      done_(line);
+      return ok();
+    }
+    sent_.back().rows.push_back(std::move(line));
+    return sent_.back().rows.size() < kRowsOfPart ? ok() : finish();
+  }
+
+  Result<void> finish() {
+    if (next_.persons > 0) TRY(send());
+    while (!sent_.empty()) TRY(receive());
+    return ok();
+  }
+
+ private:
+  Result<void> send() {
+    auto lines = nlohmann::json::array();
+    for (const ListLine& line : next_.rows) {
+      if (line.is_to_enrol()) lines.push_back(request_(line));
+    }
+    // If an account has too little for a whole family, the earlier part must come first.
+    const auto shares_payer = [&](const ListPart& part) {
+      return std::ranges::any_of(next_.payers,
+                                 [&](const auto& one) { return part.payers.contains(one); });
+    };
+    while (sent_.size() >= sender_.parts_max() || std::ranges::any_of(sent_, shares_payer)) {
+      TRY(receive());
+    }
+    sender_.send(std::move(lines));
+    sent_.push_back(std::exchange(next_, {}));
+    while (sent_.size() >= sender_.parts_max()) TRY(receive());
+    return ok();
+  }
+
+  Result<void> receive() {
+    TRY(const nlohmann::json answer, sender_.receive());
+    std::vector<ListLine*> persons;
+    for (ListLine& line : sent_.front().rows) {
+      if (line.is_to_enrol()) persons.push_back(&line);
+    }
+    TRY(take_answer(answer, std::move(persons), counts_));
+    for (ListLine& line : sent_.front().rows) done_(line);
+    sent_.pop_front();
+    return ok();
+  }
+
+  const PersonList::Sender& sender_;
+  ListCounts& counts_;
+  const Request request_;
+  const Done done_;
+  ListPart next_;
+  std::deque<ListPart> sent_;
+};
 
 /// Doubts an unread column that may give the line another class than it gets.
 void look_for_class(TableNotes& notes, const ListLine& line, const EnrolmentTerms& terms) {
@@ -340,44 +421,38 @@ Cells PersonList::refused_heading() const {
 }
 
 Result<ListOutcome> PersonList::run(const Enrol& enrol, const Show& show) const {
+  if (!enrol) return run_with({}, show);
+  nlohmann::json part;
+  return run_with({.send = [&](nlohmann::json lines) { part = std::move(lines); },
+                   .receive = [&] { return enrol(std::exchange(part, nullptr)); },
+                   .parts_max = [] { return std::size_t{1}; }},
+                  show);
+}
+
+Result<ListOutcome> PersonList::run_with(const Sender& sender, const Show& show) const {
   ListOutcome out;
   out.left_out = notes_.left_out();
-  std::deque<ListLine> part;
-  std::vector<ListLine*> sent;
-  const auto finish_part = [&](const AddRow& add_refused) -> Result<void> {
-    if (enrol && !sent.empty()) {
-      auto lines = nlohmann::json::array();
-      for (const ListLine* line : sent) lines.push_back(request_line(*line, heading_, options_.to));
-      TRY(const nlohmann::json answer, enrol(std::move(lines)));
-      TRY(take_answer(answer, sent, out.counts));
-    }
-    for (ListLine& line : part) {
+  const auto request = [&](const ListLine& line) {
+    return request_line(line, heading_, options_.to);
+  };
+  const auto fill = [&](const AddRow& add_refused) -> Result<void> {
+    ListParts parts(sender, out.counts, request, [&](ListLine& line) {
       count_line(line, out.counts);
       show(line);
-      if (line.result != LineResult::refused) continue;
+      if (line.result != LineResult::refused) return;
       Cells cells = std::move(line.row.cells);
       cells.resize(width_);
       cells.insert(cells.end(),
                    {std::to_string(line.row.line), line.note.reason_zh(), line.note.reason()});
       add_refused(cells);
-    }
-    part.clear();
-    sent.clear();
-    return ok();
-  };
-  const auto fill = [&](const AddRow& add_refused) -> Result<void> {
+    });
     TRY(Sheet sheet, open(open_));
     const auto take = [&](ListLine line) -> Result<void> {
       TRY(judge_in_list(line));
-      part.push_back(std::move(line));
-      if (part.back().is_to_enrol()) sent.push_back(&part.back());
-      // Rows wait only for the answer about a person before them.
-      if (enrol && !sent.empty() && sent.size() < kPersonsOfPart && part.size() < kRowsOfPart)
-        return ok();
-      return finish_part(add_refused);
+      return parts.add(std::move(line));
     };
     TRY(read(sheet, take));
-    return finish_part(add_refused);
+    return parts.finish();
   };
   TRY(out.refused_workbook, make_workbook(refused_heading(), fill));
   if (out.counts.refused == 0) out.refused_workbook.clear();

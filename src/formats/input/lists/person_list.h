@@ -45,6 +45,12 @@ class PersonList {
   using Watch = std::function<Result<void>(const SheetRow& row, unsigned percent)>;
   /// Takes the `lines` of POST /v1/policies and returns its answer.
   using Enrol = std::function<Result<nlohmann::json>(nlohmann::json lines)>;
+  /// Enrol in two steps, so that several parts can be under way.
+  struct Sender {
+    std::function<void(nlohmann::json lines)> send;
+    std::function<Result<nlohmann::json>()> receive;  ///< waits for the oldest part's answer
+    std::function<std::size_t()> parts_max;           ///< that may be under way now; at least 1
+  };
   using Show = std::function<void(const ListLine& line)>;
 
   /// The first reading. Returns: the errors of Sheet::open(); Errc::bad_argument if it has no
@@ -53,6 +59,8 @@ class PersonList {
 
   /// The second reading. Without `enrol` nothing is sent. Shows every row, in order.
   Result<ListOutcome> run(const Enrol& enrol, const Show& show) const;
+  /// The same. Parts that debit the same account are never under way together.
+  Result<ListOutcome> run_with(const Sender& sender, const Show& show) const;
 
   /// What each part of a list asks of POST /v1/policies, besides product and lines.
   static nlohmann::json request_without_lines();
