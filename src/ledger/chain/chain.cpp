@@ -217,7 +217,8 @@ void Chain::State::keep_recent(Height height, std::vector<OperationLeaf> leaves)
 }
 
 std::size_t Chain::State::bytes_beside_tree() const {
-  return kTreeAndRowsBytes - std::min(kTreeBytesMax, tree.memory_bytes());
+  // A large state also fills the store's filters and caches, which take about half as much again.
+  return kTreeAndRowsBytes - std::min(kTreeBytesMax, tree.memory_bytes()) * 3 / 2;
 }
 
 std::size_t Chain::State::gather_bytes() const {
