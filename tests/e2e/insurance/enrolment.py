@@ -129,14 +129,16 @@ def enrol_by_requests(net, persons):
     network.check(summary["confirmed"] == persons, "persons of both lists are confirmed")
 
 
-def run_watched(net, answer, *arguments):
-    """Runs a command of the registrar on a terminal, and prints its progress bar now and then. Returns its exit code and usage."""
+def run_watched(net, answer, progress, *arguments):
+    """Runs a command of the registrar on a terminal, and prints its progress bar now and then. Returns its exit code and usage.
+    Adds to `progress` the persons that are done, with the time."""
     terminal, other_end = pty.openpty()
     command = subprocess.Popen([net.programs.cli, "--profile", net.profile("insurer-a-registrar"), "--json", *arguments], stdout=answer, stderr=other_end)
     os.close(other_end)
     began = told = time.monotonic()
     try:
         while said := os.read(terminal, 4096).decode(errors="replace"):
+            progress += [(int(done), time.monotonic()) for done in re.findall(r"% +(\d+)  \d+/s", said)]
             if "\033[K" not in said:
                 print(said.strip(), flush=True)
             elif time.monotonic() > told + PROGRESS_S:
@@ -151,12 +153,20 @@ def run_watched(net, answer, *arguments):
     return os.waitstatus_to_exitcode(status), usage
 
 
+def show_tenths(progress, persons):
+    """The first tenth counts from the first answer, because the command checks the whole file before."""
+    marks = [next(one for one in progress if one[0] >= persons * tenth // 10) for tenth in range(11)]
+    rates = [round((end[0] - start[0]) / (end[1] - start[1])) for start, end in zip(marks, marks[1:]) if end[1] > start[1]]
+    if len(rates) == 10:
+        print(f"first tenth {rates[0]}/s, last tenth {rates[-1]}/s; all tenths: {rates}", flush=True)
+
+
 def import_file(net, persons, what, *arguments):
     """Repeats an import that stops, as its user would; the time is that of all runs."""
-    began, usages = time.monotonic(), []
+    began, usages, progress = time.monotonic(), [], []
     for _ in range(IMPORT_TRIES):
         with (net.root / "answer.json").open("w+", encoding="utf-8") as answer:
-            code, usage = run_watched(net, answer, "policy", "import", *arguments)
+            code, usage = run_watched(net, answer, progress, "policy", "import", *arguments)
             usages.append(usage)
             answer.seek(0)
             head = answer.readline()
@@ -168,6 +178,8 @@ def import_file(net, persons, what, *arguments):
     seconds, counts = time.monotonic() - began, json.loads(head + "]}")["counts"]
     print(f"{what} {persons} persons in {seconds:.1f} s, {persons / seconds:.0f}/s, runs: {len(usages)}; the command used at most "
           f"{max(one.ru_maxrss for one in usages) // 1024} MiB and {sum(one.ru_utime + one.ru_stime for one in usages):.1f} s of processor time; {counts}", flush=True)
+    if len(usages) == 1 and progress and progress[-1][0] == persons:
+        show_tenths(progress, persons)
     return counts
 
 
