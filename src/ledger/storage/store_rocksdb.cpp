@@ -167,6 +167,8 @@ rocksdb::ColumnFamilyOptions family_options(Family family, Packing packing,
   options.level0_stop_writes_trigger = kSortedRunsStop;
   const bool is_rewritten = family != Family::blocks;
   if (!is_rewritten || packing == Packing::dense) pack_densely(options);
+  // Training costs more than compressing a small file. Without it, samples are the dictionary.
+  options.bottommost_compression_opts.use_zstd_dict_trainer = packing == Packing::dense;
   if (is_rewritten) {
     // Merges runs of similar size with each other. Compaction by levels would merge each small run
     // with all older rows.
