@@ -52,6 +52,9 @@ bool is_expressible(const Content& content, const Rules& rules) {
   if constexpr (std::same_as<Content, CatalogPublish>) {
     if (content.kind == CatalogKind::file && !rules.has_public_files) return false;
   }
+  if constexpr (std::same_as<Content, MembershipPropose>) {
+    if (content.changes.admits_many() && !rules.admits_many_institutions) return false;
+  }
   if (rules.has_added_fields) return true;
   if constexpr (std::same_as<Content, ClaimsDecide>) {
     if (content.accumulators.size() > kAccumulatorsMax) return false;

@@ -359,6 +359,11 @@ std::uint64_t parameter(const crypto::EpochRecord& epoch, ParameterId id) {
   return look_up(epoch, number(id));
 }
 
+std::uint64_t admission_weight(const crypto::EpochRecord& epoch) {
+  constexpr std::uint64_t kAdmissionWeight = 3'000;
+  return std::min(kAdmissionWeight, parameter(epoch, ParameterId::transaction_weight_max) / 2);
+}
+
 std::uint64_t transaction_life_ms(const crypto::EpochRecord& epoch, std::uint64_t wanted_ms) {
   return std::min(wanted_ms, parameter(epoch, ParameterId::transaction_expiry_max_ms) / 2);
 }
@@ -372,7 +377,10 @@ std::uint64_t declared_weight(const crypto::EpochRecord& epoch,
   const std::uint64_t weight = look_up(epoch, weight_id(kWeightBase, kind)) +
                                look_up(epoch, weight_id(kWeightLine, kind)) * lines->lines +
                                look_up(epoch, weight_id(kWeightFiling, kind)) * lines->filings;
-  return std::max<std::uint64_t>(weight, 1);
+  const bool may_admit_many =
+      (kind == OperationKind::membership_propose || kind == OperationKind::membership_approve) &&
+      Rules{epoch.protocol_version}.admits_many_institutions;
+  return std::max<std::uint64_t>({weight, may_admit_many ? admission_weight(epoch) : 0, 1});
 }
 
 std::uint64_t declared_weight(const crypto::EpochRecord& epoch,

@@ -160,4 +160,8 @@ std::uint64_t declared_weight(const crypto::EpochRecord& epoch, const ledger::Op
 std::uint64_t declared_weight(const crypto::EpochRecord& epoch,
                               const ledger::TransactionBody& body);
 
+/// The keys that a proposal with many institutions may write. It follows transaction_weight_max,
+/// because a fixed weight above that limit would prevent every further vote.
+std::uint64_t admission_weight(const crypto::EpochRecord& epoch);
+
 }  // namespace baolian::contracts

@@ -119,6 +119,8 @@ struct Rules {
   bool has_erasure = version >= 4;
   /// A stay can go to another region, and then gets no claim on this chain.
   bool has_exports = version >= 4;
+  /// One proposal admits many institutions whose nodes do not vote.
+  bool admits_many_institutions = version >= 4;
 };
 
 }  // namespace baolian::contracts

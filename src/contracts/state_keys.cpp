@@ -43,6 +43,9 @@ Bytes institution_standing(const InstitutionId& id) {
 Bytes subject_key(const InstitutionId& audience) { return make("subject_key", {audience.view()}); }
 Bytes proposals() { return make("proposal", {}); }
 Bytes proposal(const ProposalId& id) { return make("proposal", {id.view()}); }
+Bytes proposal_part(const ProposalId& id, std::uint8_t number) {
+  return make("proposal_part", {id.view(), big_endian(number, 1)});
+}
 Bytes proposals_of(const InstitutionId& institution) {
   return make("proposals_of", {institution.view()});
 }

@@ -17,6 +17,7 @@
 /// | institution_standing/ institution | StandingState; none = active |
 /// | subject_key/ audience | KeyCheckState |
 /// | proposal/ proposal | ProposalState |
+/// | proposal_part/ proposal, u8 number | a part of encoded GovernanceChanges |
 /// | proposals_of/ institution | RecentProposals |
 /// | evaluators/ | EvaluatorsState |
 /// | evaluator_place/ institution, u8 place | empty; it has or had this place |
@@ -138,6 +139,7 @@ Bytes institution_standing(const InstitutionId& id);
 Bytes subject_key(const InstitutionId& audience);
 Bytes proposals();  ///< prefix of all proposals
 Bytes proposal(const ProposalId& id);
+Bytes proposal_part(const ProposalId& id, std::uint8_t number);
 Bytes proposals_of(const InstitutionId& institution);
 Bytes evaluators();
 Bytes evaluator_place(const InstitutionId& institution, std::uint8_t place);

@@ -225,7 +225,9 @@ std::string parameters() {
       "policies.set_balances, count_max of system.sweep. Content that does not decode, and kinds "
       "without "
       "a row, declare 1. Where protocol version 2 has another default, it stands behind the one of "
-      "version 1. A weight of version 3 or 4 also holds if the EpochRecord has a lower one.\n\n| "
+      "version 1. A weight of version 3 or 4 also holds if the EpochRecord has a lower one. "
+      "On version 4, membership.propose and membership.approve declare at least 3,000, or half of "
+      "transaction_weight_max if that is less.\n\n| "
       "kind | "
       "name | base | a line | a filing |\n|---|---|---|---|---|\n";
   const auto value_in = [](std::uint16_t version, unsigned id) -> std::uint64_t {

@@ -7,6 +7,7 @@
 #include "contracts/fixture.h"
 #include "contracts/membership/membership.h"
 #include "contracts/membership/network.h"
+#include "contracts/membership/proposal_rows.h"
 
 using namespace baolian;
 using namespace baolian::contracts;
@@ -103,6 +104,15 @@ ledger::Institution newcomer(std::uint64_t n, bool votes) {
 ledger::Member doctor(std::uint64_t n) {
   ledger::Member out = newcomer(n, false).members[0];
   out.roles = {Role::clinician};
+  return out;
+}
+
+GovernanceChanges admission(std::uint64_t institutions, std::uint64_t members = 1) {
+  GovernanceChanges out;
+  for (std::uint64_t n = 1'000'000; out.added.size() < institutions; n += 100) {
+    ledger::Institution& one = out.added.emplace_back(newcomer(n, false));
+    for (std::uint64_t i = 1; i < members; ++i) one.members.push_back(doctor(n + 2 + i));
+  }
   return out;
 }
 
@@ -639,4 +649,67 @@ TEST_CASE("governance: in version 3 an emergency plan replaces a pending epoch",
     CHECK(world.read<NodeState>(keys::node(chain.validator(2))).value().duty == NodeDuty::votes);
     CHECK_FALSE(world.state().read(keys::node(chain.validator(3))).has_value());
   }
+}
+
+TEST_CASE("governance: one proposal admits 100 institutions", "[governance]") {
+  Consortium chain(4);
+  const GovernanceChanges city = admission(kInstitutionsAddedMax, 12);
+  REQUIRE(encode(city).size() > 2 * ledger::kStateValueBytesMax);
+  const ProposalId withdrawn = chain.proposed(city);
+  REQUIRE(chain.world.run("A.second", MembershipWithdraw{{}, withdrawn}).applied());
+  const ProposalId id = chain.proposed(city);
+  CHECK_FALSE(find_proposal(chain.world.state(), withdrawn));
+  CHECK_FALSE(chain.world.state().read(keys::proposal_part(withdrawn, 2)));
+  REQUIRE(chain.approve(id, "B").applied());
+  CHECK_FALSE(find_institution(chain.world.state(), city.added[0].id));
+  // It does not wait for the pending epoch.
+  REQUIRE(chain.decide(with_parameter(ParameterId::insurer_pay_ms, kDay)).applied());
+  REQUIRE(chain.approve(id, "X").applied());
+  for (const ledger::Institution& one : city.added) {
+    CHECK(find_member(chain.world.state(), one.members.back().signing_key));
+  }
+  chain.proposed(with_parameter(ParameterId::insurer_pay_ms, 2 * kDay));
+  CHECK((find_proposal(chain.world.state(), id).value().changes == city));
+}
+
+TEST_CASE("governance: many institutions join together or not at all", "[governance]") {
+  Consortium chain(4);
+  const GovernanceChanges both = admission(2);
+  const auto code_after = [&](const auto& change) {
+    GovernanceChanges changed = both;
+    change(changed.added[1], changed);
+    return chain.propose(changed).code();
+  };
+  const ledger::Institution& first = both.added[0];
+  CHECK(code_after([&](auto& last, auto&) { last.id = first.id; }) == Code::institution_exists);
+  CHECK(code_after([&](auto& last, auto&) { last.members = first.members; }) == Code::key_taken);
+  CHECK(code_after([&](auto& last, auto&) { last.nodes[0].tls_pin = first.nodes[0].tls_pin; }) ==
+        Code::key_taken);
+  CHECK(code_after([](auto& last, auto&) { last.nodes[0].votes = true; }) == Code::change_invalid);
+  CHECK(code_after([&](auto&, auto& all) { all.attestor_kinds = first.kinds; }) ==
+        Code::change_invalid);
+  CHECK(chain.propose(admission(kInstitutionsAddedMax, 14)).code() == Code::proposal_too_large);
+
+  const ProposalId id = chain.proposed(both);
+  REQUIRE(chain.approve(id, "B").applied());
+  GovernanceChanges earlier;
+  earlier.added = {both.added[1]};
+  REQUIRE(chain.decide(earlier).applied());
+  CHECK(chain.approve(id, "X").code() == Code::institution_exists);
+  CHECK_FALSE(find_institution(chain.world.state(), first.id));
+}
+
+TEST_CASE("governance: many institutions need version 4, which a low weight limit does not stop",
+          "[governance]") {
+  Consortium chain(3);
+  CHECK(chain.propose(admission(2)).code() == Code::content_malformed);
+  GovernanceChanges checks;
+  checks.key_checks = {{{}, {}}, {make_id<InstitutionId>(1), {}}};
+  CHECK(chain.propose(checks).code() == Code::content_malformed);
+  GovernanceChanges next = with_parameter(ParameterId::transaction_weight_max, 1'000);
+  next.protocol_version = 4;
+  REQUIRE(chain.decide(next).applied());
+  chain.begin_epoch();
+  CHECK(chain.propose(admission(kInstitutionsAddedMax, 10)).code() == Code::proposal_too_large);
+  CHECK(chain.decide(admission(2)).applied());
 }

@@ -6,6 +6,7 @@
 #include "contracts/membership/evaluators.h"
 #include "contracts/membership/membership.h"
 #include "contracts/membership/proposal_guards.h"
+#include "contracts/membership/proposal_rows.h"
 #include "core/seeded_bug.h"
 
 namespace baolian::contracts {
@@ -48,6 +49,7 @@ Code apply_all(const OperationContext& context, ledger::StateOverlay& trial,
                const GovernanceChanges& changes, const PseudonymChange& pseudonyms,
                std::vector<ledger::Event>& events) {
   const Rules rules = context.rules();
+  if (changes.admits_many()) TRY_CODE(guard_admission(context.block.epoch, changes, pseudonyms));
   if (rules.guards_proposals) TRY_CODE(guard_changes(trial, changes));
   const Code code = apply_changes(context.block, trial, changes, events);
   if (code != Code::applied && code != Code::change_pending) return code;
@@ -64,16 +66,21 @@ Code admit_proposal(OperationContext& context, const ProposalId& id) {
   RecentProposals recent;
   std::vector<ProposalId> ended;
   for (const ProposalId& earlier : before.proposals) {
-    const auto proposal = context.state.read_as<ProposalState>(keys::proposal(earlier));
+    const auto proposal = find_proposal(context.state, earlier);
     ASSERT(proposal.has_value());
     const ProposalOutcome outcome = proposal->outcome;
     if (outcome == ProposalOutcome::approved || outcome == ProposalOutcome::applied) continue;
+    const bool has_ended = check_open(context, *proposal) != Code::applied;
+    if (has_ended && proposal->changes.admits_many()) {  // too large to keep
+      erase_proposal(context.state, earlier);
+      continue;
+    }
     recent.proposals.push_back(earlier);
-    if (check_open(context, *proposal) != Code::applied) ended.push_back(earlier);
+    if (has_ended) ended.push_back(earlier);
   }
   if (recent.proposals.size() - ended.size() >= kOpenProposalsMax) return Code::too_many_proposals;
   if (recent.proposals.size() == kRecentProposalsMax) {
-    context.state.erase(keys::proposal(ended.front()));
+    erase_proposal(context.state, ended.front());
     std::erase(recent.proposals, ended.front());
   }
   recent.proposals.push_back(id);
@@ -120,7 +127,7 @@ Code count_votes(OperationContext& context, const ProposalId& id, ProposalState&
 
 Code vote(OperationContext& context, const ProposalId& id, bool approves) {
   TRY_CODE(require_role(context, {Role::security_admin}));
-  auto proposal = context.state.read_as<ProposalState>(keys::proposal(id));
+  auto proposal = find_proposal(context.state, id);
   if (!proposal) return Code::proposal_unknown;
   TRY_CODE(check_open(context, *proposal));
   const auto voters = voting_institutions(context.block, context.state);
@@ -129,7 +136,7 @@ Code vote(OperationContext& context, const ProposalId& id, bool approves) {
   if (has(proposal->approvals, own) || has(proposal->rejections, own)) return Code::already_voted;
   insert(approves ? proposal->approvals : proposal->rejections, own);
   TRY_CODE(count_votes(context, id, *proposal, voters, approves));
-  context.state.write_as(keys::proposal(id), *proposal);
+  write_proposal(context.state, id, *proposal);
   return Code::applied;
 }
 
@@ -197,7 +204,9 @@ Code propose_changes(OperationContext& context, const MembershipPropose& content
   if (content.changes == GovernanceChanges{} && !has_added_field(content)) {
     return Code::change_empty;
   }
-  if (encode(content.changes).size() > kChangesBytesMax) return Code::proposal_too_large;
+  if (!content.changes.admits_many() && encode(content.changes).size() > kChangesBytesMax) {
+    return Code::proposal_too_large;
+  }
   {
     // Voters should not be asked about changes that cannot be made.
     ledger::StateOverlay trial = ledger::StateOverlay::over(context.state);
@@ -225,7 +234,7 @@ Code propose_changes(OperationContext& context, const MembershipPropose& content
     proposal.approvals = {proposal.by};
     TRY_CODE(count_votes(context, id, proposal, voters, true));
   }
-  context.state.write_as(keys::proposal(id), proposal);
+  write_proposal(context.state, id, proposal);
   return Code::applied;
 }
 
@@ -239,18 +248,18 @@ Code reject_proposal(OperationContext& context, const MembershipReject& content)
 
 Code withdraw_proposal(OperationContext& context, const MembershipWithdraw& content) {
   TRY_CODE(require_role(context, {Role::security_admin}));
-  auto proposal = context.state.read_as<ProposalState>(keys::proposal(content.proposal));
+  auto proposal = find_proposal(context.state, content.proposal);
   if (!proposal) return Code::proposal_unknown;
   if (proposal->by != context.sender.institution) return Code::proposal_not_yours;
   TRY_CODE(check_open(context, *proposal));
   close(context, content.proposal, *proposal, ProposalOutcome::withdrawn);
-  context.state.write_as(keys::proposal(content.proposal), *proposal);
+  write_proposal(context.state, content.proposal, *proposal);
   return Code::applied;
 }
 
 Code apply_proposal(OperationContext& context, const MembershipApply& content) {
   TRY_CODE(require_role(context, {Role::security_admin, Role::agent}));
-  auto proposal = context.state.read_as<ProposalState>(keys::proposal(content.proposal));
+  auto proposal = find_proposal(context.state, content.proposal);
   if (!proposal) return Code::proposal_unknown;
   const bool may_apply =
       proposal->outcome == ProposalOutcome::approved ||
@@ -260,7 +269,7 @@ Code apply_proposal(OperationContext& context, const MembershipApply& content) {
   if (code == Code::change_pending) return code;
   // A change before this one made it impossible. It ends, so that the proposals behind it go on.
   if (code != Code::applied) close(context, content.proposal, *proposal, ProposalOutcome::failed);
-  context.state.write_as(keys::proposal(content.proposal), *proposal);
+  write_proposal(context.state, content.proposal, *proposal);
   return Code::applied;
 }
 

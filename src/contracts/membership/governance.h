@@ -13,6 +13,7 @@ namespace baolian::contracts {
 /// Limits of one proposal, so that its effect on the state is bounded.
 inline constexpr std::size_t kMembersAddedMax = 64;
 inline constexpr std::size_t kChangesBytesMax = 48 * 1024;
+inline constexpr std::size_t kAdmissionBytesMax = 224 * 1024;  ///< with several institutions
 inline constexpr std::uint64_t kProposalLifeMs = 14ULL * 24 * 3'600'000;
 /// A replaced signing key stays valid for this time.
 inline constexpr std::uint64_t kOldKeyMs = 10ULL * 60'000;

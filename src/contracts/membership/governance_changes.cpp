@@ -31,14 +31,13 @@ Code check_new_node(const Change& change, const ledger::Institution& owner) {
   }
   for (const ledger::Node& node : owner.nodes) {
     if (is_key_taken(change.state, node.consensus_key)) return Code::key_taken;
-    const bool has_pin = ledger::find_row(change.state, keys::nodes(), [&](const auto& row) {
-      const auto other = decode<NodeState>(row.value);
-      ASSERT(other.has_value());
-      return other->node.tls_pin == node.tls_pin;
-    });
-    if (has_pin) return Code::key_taken;
   }
-  return Code::applied;
+  const bool has_pin = ledger::find_row(change.state, keys::nodes(), [&](const auto& row) {
+    const auto other = decode<NodeState>(row.value);
+    ASSERT(other.has_value());
+    return std::ranges::count(owner.nodes, other->node.tls_pin, &ledger::Node::tls_pin) > 0;
+  });
+  return has_pin ? Code::key_taken : Code::applied;
 }
 
 /// A node that shall vote first observes until it has all blocks.

@@ -87,6 +87,8 @@ struct MemberKeyChange {
   };
 };
 
+inline constexpr std::uint32_t kInstitutionsAddedMax = 100;
+
 /// A set of changes that takes effect together or not at all.
 struct GovernanceChanges {
   std::vector<ledger::Institution> added;  ///< with first members and nodes
@@ -101,9 +103,13 @@ struct GovernanceChanges {
   std::vector<ledger::InstitutionKind> attestor_kinds;  ///< empty: unchanged
   std::uint16_t protocol_version = 0;                   ///< 0: unchanged
 
+  /// Such changes need Rules::admits_many_institutions.
+  bool admits_many() const { return added.size() > 1 || key_checks.size() > 1; }
+
   FIELDS(GovernanceChanges){
-      FIELD(added, at_most(1), "new institution"),
-      FIELD(key_checks, set_of(1), "check value of a new insurer's pseudonym key"),
+      FIELD(added, at_most(kInstitutionsAddedMax), "new institutions; at most 1 before version 4"),
+      FIELD(key_checks, set_of(kInstitutionsAddedMax),
+            "check values of new insurers' pseudonym keys; at most 1 before version 4"),
       FIELD(changed, at_most(8), "names, kinds, regions"),
       FIELD(standings, at_most(8),
             "institutions that leave, are suspended, removed or active again"),

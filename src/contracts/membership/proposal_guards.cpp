@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <set>
 
+#include "contracts/membership/governance.h"
 #include "contracts/membership/membership.h"
+#include "contracts/parameters.h"
 
 namespace baolian::contracts {
 namespace {
@@ -65,6 +67,27 @@ Code guard_changes(const ledger::StateReader& state, const GovernanceChanges& ch
   const bool is_safe =
       has_usable_hosts(changes) && names_each_once(changes) && !replaces_again(state, changes);
   return is_safe ? Code::applied : Code::change_invalid;
+}
+
+Code guard_admission(const crypto::EpochRecord& epoch, const GovernanceChanges& changes,
+                     const PseudonymChange& pseudonyms) {
+  // Voters would overlook another change among a hundred institutions.
+  GovernanceChanges others = changes;
+  others.added.clear();
+  std::erase_if(others.key_checks, [&](const ledger::KeyCheck& check) {
+    return std::ranges::count(changes.added, check.audience, &ledger::Institution::id) > 0;
+  });
+  if (others != GovernanceChanges{} || pseudonyms != PseudonymChange{}) return Code::change_invalid;
+  // Up to 6 rows of this proposal and of each of the 8 that it can erase, and their list.
+  constexpr std::size_t kProposalWrites = 6 * (1 + kOpenProposalsMax) + 1;
+  std::size_t writes = kProposalWrites + changes.key_checks.size();
+  for (const ledger::Institution& one : changes.added) {
+    if (std::ranges::any_of(one.nodes, &ledger::Node::votes)) return Code::change_invalid;
+    writes += 1 + one.nodes.size() + 2 * one.members.size();
+  }
+  const bool fits =
+      writes <= admission_weight(epoch) && encode(changes).size() <= kAdmissionBytesMax;
+  return fits ? Code::applied : Code::proposal_too_large;
 }
 
 Code guard_voters(const BlockContext& block, const ledger::StateReader& state) {

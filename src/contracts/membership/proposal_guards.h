@@ -11,4 +11,8 @@ Code guard_changes(const ledger::StateReader& state, const GovernanceChanges& ch
 /// in the pending epoch.
 Code guard_voters(const BlockContext& block, const ledger::StateReader& state);
 
+/// For changes that admit many institutions. Returns: applied, change_invalid, proposal_too_large.
+Code guard_admission(const crypto::EpochRecord& epoch, const GovernanceChanges& changes,
+                     const PseudonymChange& pseudonyms);
+
 }  // namespace baolian::contracts

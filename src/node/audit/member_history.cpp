@@ -5,6 +5,7 @@
 
 #include "contracts/events.h"
 #include "contracts/membership/governance_state.h"
+#include "contracts/membership/proposal_rows.h"
 #include "contracts/state_keys.h"
 #include "node/audit/operation_search.h"
 #include "node/runtime/store/tables.h"
@@ -32,8 +33,7 @@ void MemberHistory::read_block(Height height) {
     if (!receipt) continue;
     const auto closed = contracts::find_event<contracts::ProposalClosed>(*receipt);
     if (closed && closed->outcome == contracts::ProposalOutcome::applied) {
-      const auto proposal = ledger::read_as<contracts::ProposalState>(
-          chain_.state(), contracts::keys::proposal(closed->proposal));
+      const auto proposal = contracts::find_proposal(chain_.state(), closed->proposal);
       if (!proposal) continue;
       for (const auto& added : proposal->changes.added) {
         joined_.emplace(added.id, header->timestamp);

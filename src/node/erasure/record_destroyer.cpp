@@ -13,6 +13,7 @@
 #include "contracts/codes.h"
 #include "contracts/events.h"
 #include "contracts/membership/governance_state.h"
+#include "contracts/membership/proposal_rows.h"
 #include "crypto/hash.h"
 #include "ledger/members.h"
 #include "node/claims/decisions/claim_index.h"
@@ -78,7 +79,8 @@ bool has_one_vault(const Services& services) {
   std::ranges::for_each(first.institutions(), add_first_nodes);
   ledger::for_each_row(services.state(), contracts::keys::proposals(),
                        [&](const ledger::KeyValue& row) {
-                         const auto proposal = decode<contracts::ProposalState>(row.value);
+                         const auto proposal = contracts::find_proposal(
+                             services.state(), contracts::keys::last_id<ProposalId>(row.key));
                          if (!proposal || proposal->outcome != contracts::ProposalOutcome::applied)
                            return;
                          std::ranges::for_each(proposal->changes.added, add_first_nodes);

@@ -223,6 +223,8 @@ class OperationGenerator {
   void propose_evaluators();
   void confirm_keys();
   contracts::GovernanceChanges draw_changes();
+  contracts::GovernanceChanges draw_admission();
+  std::vector<contracts::NodeState> acting_nodes() const;
   void change_one(contracts::GovernanceChanges& changes,
                   const std::optional<contracts::NodeState>& node);
   crypto::Parameter draw_parameter();

@@ -83,9 +83,40 @@ void OperationGenerator::change_one(GovernanceChanges& changes,
   }
 }
 
+/// Without the nodes of draw_admission(), whose institutions have no actors.
+std::vector<NodeState> OperationGenerator::acting_nodes() const {
+  auto out = contracts::read_nodes(chain_.genesis(), chain_.state());
+  std::erase_if(out, [&](const NodeState& one) {
+    return std::ranges::count(world_.institutions, one.institution) == 0;
+  });
+  return out;
+}
+
+/// Pharmacies that join together and never act. Some of these proposals break a rule.
+GovernanceChanges OperationGenerator::draw_admission() {
+  GovernanceChanges out;
+  for (std::uint64_t i = prng_.between(2, 4); i > 0; --i) {
+    ledger::Institution& one = out.added.emplace_back();
+    one.id = draw_id<InstitutionId>(prng_);
+    one.name = "pharmacy";
+    one.kinds = {ledger::InstitutionKind::pharmacy};
+    const auto signer = new_signer();
+    const auto member = draw_id<MemberId>(prng_);
+    one.members = {make_member(prng_, ledger::MemberKind::person, {Role::security_admin}, {},
+                               *signer, member)};
+    one.nodes = {
+        {new_signer()->public_key(), draw_id<Hash>(prng_), "host:3", prng_.chance_percent(5)}};
+  }
+  if (prng_.chance_percent(10)) out.added.back().id = out.added.front().id;
+  if (prng_.chance_percent(10)) out.added.back().nodes = out.added.front().nodes;
+  if (prng_.chance_percent(10)) change_one(out, std::nullopt);
+  return out;
+}
+
 GovernanceChanges OperationGenerator::draw_changes() {
+  if (world_.reaches_version_4 && prng_.chance_percent(15)) return draw_admission();
   std::optional<NodeState> node;
-  const auto nodes = contracts::read_nodes(chain_.genesis(), chain_.state());
+  const auto nodes = acting_nodes();
   if (!nodes.empty()) node = one_of(nodes);
   GovernanceChanges out;
   for (std::uint64_t i = prng_.between(1, 3); i > 0; --i) change_one(out, node);
@@ -170,7 +201,7 @@ void OperationGenerator::apply_proposal() {
 }
 
 void OperationGenerator::report_synced() {
-  for (const NodeState& one : contracts::read_nodes(chain_.genesis(), chain_.state())) {
+  for (const NodeState& one : acting_nodes()) {
     if (one.duty != contracts::NodeDuty::syncs && prng_.chance_percent(90)) continue;
     add(actor(one.institution, Role::agent),
         contracts::MembershipNodeSynced{{}, one.node.consensus_key, chain_.next_height()});

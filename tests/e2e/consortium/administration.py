@@ -4,10 +4,12 @@ import base64
 import json
 import os
 import pathlib
+import shutil
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import network
+from support import ports
 from support.network import bundles, check
 
 EXAMPLES = pathlib.Path(__file__).resolve().parents[3] / "examples"
@@ -130,13 +132,42 @@ def administrators(net):
     check(net.post(SECURITY, f"/v1/members/{gateway}/name", {"name": "a\nb"})[0] == 400, "a name is one line")
 
 
+def many_join(net):
+    folder, port = net.root / "cards", ports.free_range()
+    folder.mkdir()
+
+    def new_card(number, name, *options):
+        return net.cli(SECURITY, "keys", "new", net.root / f"new-{number}", "--short-name", f"new-{number}", "--name", name, "--kind", "insurer",
+                       "--host", "127.0.0.1", "--mesh-port", port + 2 * number, "--api-port", port + 2 * number + 1, "--joins", net.genesis,
+                       "--test-keystores", *options)["card"]
+
+    names = ["East", "West", "North"]
+    cards = [shutil.copy(new_card(number, name, "--observer"), folder) for number, name in enumerate(names)]
+    published = net.cli(SECURITY, "keys", "show", folder, "--own", cards[1])["fingerprint"]
+    namesake = new_card(3, "West", "--observer")
+    check("lacks your card" in net.cli(SECURITY, "keys", "show", folder, "--own", namesake, fine=(2,))["message"], "a replaced card is noticed")
+    for more, why in (([namesake], "are called West"), ([cards[0]], "of one institution"), ([new_card(4, "South")], "South would vote"),
+                      (["--leave", "insurer-b"], "nothing else")):
+        refused = net.cli(SECURITY, "gov", "propose", "--add", folder, *more, fine=(2,))
+        check(why in refused["message"], f"{why}: {refused}")
+    net.cli(SECURITY, "gov", "propose", "--add", *reversed(cards), "--reason", "join")
+    [proposal] = [one["proposal"] for one in net.cli(SECURITY, "gov", "list")["proposals"] if one["reason"] == "join"]
+    told = str(get(net, SECURITY, f"/v1/governance/{proposal}")["changes"])
+    check(published in told and all(f"{name} joins" in told for name in names), f"voters see what they admit: {told}")
+    net.equal_roots()
+    for voter in ("hospital-a", "hospital-b"):
+        net.cli(f"{voter}-security", "gov", "approve", proposal)
+    check(set(names) <= {one["name"] for one in net.cli("hospital-b-security", "gov", "nodes")["institutions"]}, "one vote admits all")
+
+
 def test(make, _options):
-    net = make()
+    net = make(protocol_version=4)
     net.start()
     files(net)
     enrolment(net, products(net))
     backups(net)
     administrators(net)
+    many_join(net)
 
 
 network.main(test)

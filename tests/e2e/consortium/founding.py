@@ -73,6 +73,7 @@ def make_keys(net):
 def build_genesis(net):
     """Each institution builds it from the cards, in an order of its own."""
     cards = sorted(net.mail.glob("*.card.json"))
+    published = net.tool("genesis", "build", net.mail, "--name", "Founded", "--output", net.root / "published.json")["fingerprint"]
     built = set()
     for seed, name in enumerate(KINDS):
         random.Random(seed).shuffle(cards)
@@ -80,7 +81,9 @@ def build_genesis(net):
         shown = net.tool("genesis", "build", *cards, "--name", "Founded", "--output", file)
         network.check(shown["warnings"] == [], f"nothing is missing: {shown}")
         network.check(shown["protocol_version"] == 2, "a card with shared keys is one for `keys pass`")
-        adopted = net.tool("genesis", "adopt", file, net.root / name)
+        net.tool("genesis", "adopt", file, net.root / name, "--fingerprint", published[::-1], fine=(2,))
+        network.check(not (net.root / name / "genesis.json").exists(), "a genesis with another fingerprint is not installed")
+        adopted = net.tool("genesis", "adopt", file, net.root / name, "--fingerprint", published.lower())
         network.check(adopted["fingerprint"] == shown["fingerprint"], f"{adopted} {shown}")
         built.add(file.read_bytes())
     network.check(len(built) == 1, f"{len(built)} different genesis files")

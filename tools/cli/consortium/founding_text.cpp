@@ -1,10 +1,13 @@
 #include "cli/consortium/founding_text.h"
 
+#include <cctype>
 #include <charconv>
+#include <filesystem>
 
 #include "cli/runtime/client.h"
 #include "cli/runtime/output.h"
 #include "contracts/parameters.h"
+#include "core/file.h"
 
 namespace baolian::cli {
 
@@ -13,6 +16,29 @@ Result<node::InstitutionCard> load_card(const std::string& file) {
   auto card = node::read_card(text);
   if (!card) return fail(card.error().code, file + ": " + card.error().context);
   return card;
+}
+
+Result<std::vector<node::InstitutionCard>> load_cards(const std::vector<std::string>& paths) {
+  std::vector<node::InstitutionCard> out;
+  for (const std::string& path : paths) {
+    if (std::error_code error; !std::filesystem::is_directory(path, error)) {
+      TRY(out.emplace_back(), load_card(path));
+      continue;
+    }
+    TRY(const std::vector<std::string> names, files::names_in(path, ".card.json"));
+    if (names.empty()) return fail(Errc::bad_argument, path + " has no file NAME.card.json");
+    for (const std::string& name : names) {
+      TRY(out.emplace_back(), load_card(std::filesystem::path(path) / (name + ".card.json")));
+    }
+  }
+  return out;
+}
+
+bool is_same_fingerprint(std::string typed, std::string fingerprint) {
+  std::erase(typed, ' ');
+  std::erase(fingerprint, ' ');
+  for (char& c : typed) c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+  return typed == fingerprint;
 }
 
 Result<std::vector<ledger::InstitutionKind>> parse_kinds(const std::string& text) {

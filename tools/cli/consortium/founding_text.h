@@ -13,6 +13,10 @@ namespace baolian::cli {
 
 /// Returns: the errors of reading a card, with the file's name.
 Result<node::InstitutionCard> load_card(const std::string& file);
+/// The same for several paths. A folder stands for its files NAME.card.json, and must have one.
+Result<std::vector<node::InstitutionCard>> load_cards(const std::vector<std::string>& paths);
+/// Ignores the spaces and the case of what a person typed.
+bool is_same_fingerprint(std::string typed, std::string fingerprint);
 /// "hospital+regulator". Returns: Errc::bad_argument with all names.
 Result<std::vector<ledger::InstitutionKind>> parse_kinds(const std::string& text);
 std::string kinds_text(const ledger::Institution& institution);

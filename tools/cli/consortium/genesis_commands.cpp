@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <optional>
 
 #include "cli/consortium/founding_text.h"
 #include "cli/runtime/commands.h"
@@ -43,6 +44,10 @@ json changed_parameters(const crypto::EpochRecord& epoch) {
   return out;
 }
 
+std::string genesis_fingerprint(const ledger::Genesis& genesis) {
+  return node::spoken_fingerprint(Hash::from(ledger::chain_id_of(genesis).view()));
+}
+
 json genesis_json(const ledger::Genesis& genesis) {
   const ledger::Members members = ledger::first_members(genesis);
   const ChainId chain = ledger::chain_id_of(genesis);
@@ -64,7 +69,7 @@ json genesis_json(const ledger::Genesis& genesis) {
   return {{"name", genesis.name},
           {"evaluators", evaluators},
           {"chain_id", chain.hex()},
-          {"fingerprint", node::spoken_fingerprint(Hash::from(chain.view()))},
+          {"fingerprint", genesis_fingerprint(genesis)},
           {"created", genesis.created.value},
           {"currency", genesis.currency},
           {"utc_offset_minutes", genesis.utc_offset_minutes},
@@ -104,10 +109,7 @@ void print_genesis(const json& shown) {
 // ------------------------------------------------------------------ genesis build
 
 Result<json> build(const BuildOptions& options) {
-  std::vector<node::InstitutionCard> cards;
-  for (const std::string& path : options.cards) {
-    TRY(cards.emplace_back(), load_card(path));
-  }
+  TRY(std::vector<node::InstitutionCard> cards, load_cards(options.cards));
   node::GenesisTerms terms = options.terms;
   // Only versions 1 and 2 have shared keys. Who made them goes on with `keys pass`.
   const bool has_shared_keys =
@@ -134,15 +136,17 @@ Result<json> build(const BuildOptions& options) {
 void add_build_command(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("build", "Make the genesis from the cards of all");
   command->footer(
-      "Every institution builds it itself, with the same cards and options, in any order. All get\n"
-      "the same file. Compare the fingerprint by telephone before a node starts.\n\n"
-      "These options cannot be changed later without a vote: all must use the same.\n\n"
+      "One institution builds it and publishes its fingerprint. The same cards and options, in "
+      "any\n"
+      "order, give the same file.\n\n"
+      "These options cannot be changed later without a vote: agree on them first.\n\n"
       "Examples:\n"
       "  baolian genesis build cards/*.card.json --name 'Health claims'\n"
       "  baolian genesis build cards/*.card.json --name 'Health claims' --currency USD \\\n"
       "    --voters hospital-a hospital-b insurer-a insurer-b");
   auto options = std::make_shared<BuildOptions>();
-  command->add_option("card", options->cards, "cards of all institutions")->required();
+  command->add_option("card", options->cards, "cards of all institutions, or their folder")
+      ->required();
   command->add_option("--output", options->output, "file to write; default: genesis.json");
   command->add_option("--name", options->terms.chain_name, "name of the chain; default: baolian");
   command->add_option("--currency", options->terms.currency, "ISO 4217 code; default: CNY");
@@ -164,8 +168,8 @@ void add_build_command(CLI::App& group, Context& context) {
     show(context, build(*options), [](const json& built) {
       print_genesis(built);
       print_filled(built,
-                   "\nwritten to {genesis}. Compare the fingerprint with every institution by "
-                   "telephone, then\nrun `baolian genesis adopt`.\n");
+                   "\nwritten to {genesis}. Publish the fingerprint. Each institution then runs\n"
+                   "`baolian genesis adopt` with --fingerprint.\n");
     });
   });
 }
@@ -183,8 +187,17 @@ void add_genesis_show_command(CLI::App& group, Context& context) {
   });
 }
 
-Result<json> adopt(const std::string& file, const std::string& directory) {
+Result<json> adopt(const std::string& file, const std::string& directory,
+                   const std::optional<std::string>& published) {
   TRY(const std::string text, read_json_file(file, ledger::kGenesisJsonBytesMax));
+  if (published) {
+    TRY(const ledger::Genesis given, ledger::genesis_from_json(text));
+    if (!is_same_fingerprint(*published, genesis_fingerprint(given))) {
+      return fail(Errc::bad_argument, file +
+                                          " has another fingerprint. Check what you typed; if it "
+                                          "is right, tell the publisher and do not use the file");
+    }
+  }
   TRY(const ledger::Genesis genesis, node::adopt_genesis(directory, text));
   json out = genesis_json(genesis);
   out["directory"] = directory;
@@ -196,12 +209,16 @@ void add_adopt_command(CLI::App& group, Context& context) {
       group.add_subcommand("adopt", "Put the genesis into the directory that `keys new` made");
   command->footer(
       "Copies the genesis and completes the profiles of the institution's persons. The node can\n"
-      "then start.\n\n"
+      "then start. Refuses a genesis that lacks or changes the card of this institution.\n\n"
       "Example:\n  baolian genesis adopt genesis.json hospital-a");
   const auto file = add_required(*command, "file", "genesis file");
   const auto directory = add_required(*command, "directory", "directory of the institution");
-  command->callback([file, directory, &context] {
-    show(context, adopt(*file, *directory),
+  const auto published = std::make_shared<std::string>();
+  const CLI::Option* const option = command->add_option(
+      "--fingerprint", *published, "the published one; refuses another genesis");
+  command->callback([file, directory, published, option, &context] {
+    show(context,
+         adopt(*file, *directory, option->count() > 0 ? std::optional(*published) : std::nullopt),
          "{directory} belongs to the chain {name}\nfingerprint {fingerprint}\n");
   });
 }

@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <map>
@@ -20,6 +21,7 @@
 #include "node/runtime/base/node_keys.h"
 #include "node/runtime/base/start_check.h"
 #include "node/runtime/base/stored_members.h"
+#include "node/runtime/founding/admission.h"
 #include "node/runtime/founding/institution_directory.h"
 #include "node/runtime/founding/key_files.h"
 #include "node/runtime/founding/pseudonym_keys.h"
@@ -253,18 +255,52 @@ void print_keys_file(const json& shown) {
   fmt::print("{}", table.text());
 }
 
+/// `own`: the card that must be among them; may be empty.
+Result<json> show_cards(const std::string& path, const std::string& own) {
+  TRY(const auto cards, load_cards({path}));
+  TRY(const std::string fingerprint, node::cards_fingerprint(cards));
+  json out = {{"file", "cards"}, {"fingerprint", fingerprint}, {"own", nullptr}};
+  for (const node::InstitutionCard& card : cards) out["cards"].push_back(card_json(card));
+  if (own.empty()) return out;
+  TRY(const node::InstitutionCard card, load_card(own));
+  if (std::ranges::count(cards, node::card_hash(card), node::card_hash) == 0) {
+    return fail(Errc::bad_argument,
+                path + " lacks your card of " + card.institution.name +
+                    ", or has another one in its place. Tell the publisher before the vote");
+  }
+  out["own"] = card.institution.name;
+  return out;
+}
+
+void print_cards(const json& shown) {
+  input::Table table({{"institution"}, {"kinds"}, {"node"}});
+  for (const json& card : shown["cards"]) {
+    for (const json& one : card["nodes"]) {
+      table.add_row({text_at(card, "name"), text_at(card, "kinds"), text_at(one, "address")});
+    }
+  }
+  fmt::print("{}\ncards       {}\nfingerprint {}\n", table.text(), shown["cards"].size(),
+             text_at(shown, "fingerprint"));
+  if (!shown["own"].is_null()) print_filled(shown, "the card of {own} is among them, unchanged\n");
+}
+
 void add_show_command(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("show", "Describe a card or a keystore in words");
   command->footer(
       "A card is checked first. Its fingerprint is for comparison by telephone: it proves that\n"
-      "both have the same card.\n\n"
+      "both have the same card. A folder of cards has the fingerprint that voters see.\n\n"
       "Examples:\n"
       "  baolian keys show hospital-a.card.json\n"
+      "  baolian keys show cards --own /etc/baolian/hospital-a.card.json\n"
       "  baolian keys show nodes/hospital-a/node.keystore");
-  const auto file = add_required(*command, "file", "card or keystore");
+  const auto file = add_required(*command, "file", "card, folder of cards, or keystore");
   const auto passphrase =
       add_optional(*command, "--passphrase-file", "of a keystore; default: beside it");
-  command->callback([file, passphrase, &context] {
+  const auto own = add_optional(*command, "--own", "your card: fails unless the folder has it");
+  command->callback([file, passphrase, own, &context] {
+    if (std::error_code error; !own->empty() || std::filesystem::is_directory(*file, error)) {
+      return show(context, show_cards(*file, *own), print_cards);
+    }
     show(context, show_keys_file(*file, *passphrase), print_keys_file);
   });
 }

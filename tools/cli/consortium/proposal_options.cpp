@@ -14,6 +14,7 @@
 #include "contracts/membership/pseudonym_state.h"
 #include "contracts/parameters.h"
 #include "contracts/rules.h"
+#include "node/runtime/founding/admission.h"
 #include "node/runtime/founding/institution_card.h"
 
 namespace baolian::cli {
@@ -24,18 +25,6 @@ using contracts::Standing;
 using nlohmann::json;
 
 constexpr std::size_t kProposalJsonBytesMax = 1024 * 1024;
-
-Result<void> add_institutions(const ProposalOptions& options, GovernanceChanges& changes) {
-  for (const std::string& file : options.add) {
-    TRY(const node::InstitutionCard card, load_card(file));
-    changes.added.push_back(card.institution);
-    for (const ledger::KeyCheck& check : card.subject_key_checks) {
-      // The network already has keys for care, invoices and days.
-      if (check.audience == card.institution.id) changes.key_checks.push_back(check);
-    }
-  }
-  return ok();
-}
 
 Result<void> add_nodes(const ProposalOptions& options, const GovernanceView& view,
                        GovernanceChanges& changes) {
@@ -222,9 +211,9 @@ Result<void> check_lengths(const GovernanceChanges& changes) {
     const auto& list = changes.*(field.member);
     if constexpr (kIsVector<std::remove_cvref_t<decltype(list)>>) {
       if (list.size() <= field.limits.max || !problem.empty()) return;
-      problem = fmt::format(
-          "a proposal has room for {} of '{}' ({}), not for {}: make a proposal for each",
-          field.limits.max, field.name, field.meaning, list.size());
+      problem =
+          fmt::format("a proposal has room for {} of '{}' ({}), not for {}: make several proposals",
+                      field.limits.max, field.name, field.meaning, list.size());
     }
   };
   visit_fields<GovernanceChanges>([&](const auto&... fields) { (look(fields), ...); });
@@ -237,7 +226,9 @@ std::shared_ptr<ProposalOptions> add_proposal_options(CLI::App& command) {
   auto out = std::make_shared<ProposalOptions>();
   command.add_option("--reason", out->reason,
                      "why, for the other institutions; everybody in the network can read it");
-  command.add_option("--add", out->add, "card of an institution that joins (baolian keys new)");
+  command.add_option("--add", out->add,
+                     "card of an institution that joins (baolian keys new); or up to 100 cards of "
+                     "observers, or their folder");
   command.add_option("--add-node", out->add_node, "card with a new node of an institution");
   command.add_option("--replace", out->replace, "node that the added one replaces");
   command.add_option("--remove-node", out->remove_node, "node that leaves");
@@ -281,7 +272,8 @@ Result<contracts::MembershipPropose> read_proposal(const ProposalOptions& option
   if (!options.file.empty()) {
     TRY(changes, read_form<GovernanceChanges>(options.file, kProposalJsonBytesMax));
   }
-  TRY(add_institutions(options, changes));
+  TRY(const auto cards, load_cards(options.add));
+  node::admit_cards(cards, changes);
   TRY(add_nodes(options, view, changes));
   TRY(change_nodes(options, view, changes));
   TRY(change_names(options, view, changes));

@@ -109,16 +109,29 @@ export function Tabs<T extends string>({ value, onChange, options }: Valued<T> &
 }
 
 /** A file can also be dropped on it. */
-export function FileButton({ label, onFile, class: look = '' }: { label: string; onFile: (file: File) => void; class?: string }) {
+export function FileButton({
+  label,
+  onFile,
+  onFiles,
+  class: look = '',
+}: {
+  label: string;
+  onFile?: (file: File) => void;
+  onFiles?: (files: File[]) => void;
+  class?: string;
+}) {
   const take = (input: HTMLInputElement) => {
-    if (input.files?.[0]) onFile(input.files[0]);
+    if (input.files?.[0]) {
+      onFile?.(input.files[0]);
+      onFiles?.(Array.from(input.files));
+    }
     // Lets the user select the same file again after correcting it.
     input.value = '';
   };
   return (
     <label class={`button file-button ${look}`}>
       {label}
-      <input type="file" onChange={(event) => take(event.currentTarget)} />
+      <input type="file" multiple={Boolean(onFiles)} onChange={(event) => take(event.currentTarget)} />
     </label>
   );
 }

@@ -8,7 +8,7 @@ import { type Key, toHex } from './key';
 const { bool, encode, enumeration, fixed, list, struct, text, u8, u16, version } = codec;
 
 export type Change =
-  | { card: string }
+  | { cards: string[] }
   | { changed: [{ id: string; name: string; kinds: string[]; region: string }] }
   | { standings: [{ id: string; standing: string }] }
   | { nodes_changed: [{ node: string; address: string; votes: boolean }] }
@@ -20,8 +20,8 @@ export type Draft = { reason: string; change: Change };
 const one = (fields: object) => list(struct('Change', Object.entries(fields)), 0, 1);
 const none = list(u8, 0, 0);
 const LISTS = {
-  added: list(Institution, 0, 1),
-  key_checks: list(KeyCheck, 0, 1),
+  added: list(Institution, 0, 100),
+  key_checks: list(KeyCheck, 0, 100),
   changed: one(Object.fromEntries(Institution.fields.slice(0, 4))),
   standings: one({
     id: fixed(32),
@@ -40,19 +40,25 @@ const Propose = struct(
 );
 const UNCHANGED = { version: 1, ...Object.fromEntries(Object.keys(LISTS).map((name) => [name, []])), protocol_version: 0 };
 
-function joining(card: string) {
-  const { institution, subject_key_checks } = JSON.parse(card);
+type Card = { institution: { id: string }; subject_key_checks: { audience: string }[] };
+
+function joining(texts: string[]) {
+  const cards = texts.map((card): Card => JSON.parse(card));
   // The network already has the keys that institutions share.
+  const checks = cards.flatMap((card) => card.subject_key_checks.filter((check) => check.audience === card.institution.id));
   return {
-    added: [institution],
-    key_checks: subject_key_checks.filter((check: { audience: string }) => check.audience === institution.id),
+    added: cards.map((card) => card.institution),
+    // A set on the chain. If a card is selected twice, the node names it.
+    key_checks: [...new Map(checks.map((check) => [check.audience, check])).values()].sort((a, b) =>
+      a.audience < b.audience ? -1 : 1,
+    ),
   };
 }
 
 /** Null if a value does not fit. The encoder alone would cut a number that is too large. */
 export function proposalContent(_: Key, { reason, change }: Draft): string | null {
   try {
-    const form = { ...UNCHANGED, reason, ...('card' in change ? joining(change.card) : change) };
+    const form = { ...UNCHANGED, reason, ...('cards' in change ? joining(change.cards) : change) };
     return toHex(encode(Propose, Propose.fromJson(parseJson(JSON.stringify(form)), 'proposal')));
   } catch {
     return null;

@@ -32,7 +32,19 @@ test('a proposal is signed only as it was shown', () => {
   assert.throws(() => sign({ ...draft, reason: 'b' }), { code: 'not_as_selected' });
   for (const value of ['-1', '1.5', '', String(2n ** 64n)])
     assert.equal(proposalContent(key, { reason: '', change: { parameters: [{ id: 1, value }] } }), null);
-  assert.equal(proposalContent(key, { reason: '', change: { card: '{}' } }), null);
+  assert.equal(proposalContent(key, { reason: '', change: { cards: ['{}'] } }), null);
+});
+
+test('a proposal has the institutions of all cards, and their key checks ascend', () => {
+  const [low, high, check] = ['01', '02', '03'].map((byte) => byte.repeat(32));
+  const cards = [high, low].map((audience) =>
+    JSON.stringify({
+      institution: { id: audience, name: 'a', kinds: ['insurer'], region: '', members: [], nodes: [] },
+      subject_key_checks: [{ audience, check }],
+    }),
+  );
+  const content = proposalContent(key, { reason: '', change: { cards } }) ?? '';
+  assert.match(content, new RegExp(`^010000000002000000${high}.+${low}.+02000000${low}${check}${high}${check}0+$`));
 });
 
 test("a new member's request has the key of the login file", () => {

@@ -1,6 +1,7 @@
 // Findings about the node, its backups, proposals in words, and names of members.
 #include <algorithm>
 
+#include "contracts/membership/proposal_rows.h"
 #include "core/clock.h"
 #include "formats/input/table.h"
 #include "node/consortium/administration/backup_list.h"
@@ -10,6 +11,7 @@
 #include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
+#include "node/runtime/founding/admission.h"
 #include "node/runtime/founding/institution_card.h"
 #include "node/runtime/store/tables.h"
 
@@ -105,8 +107,7 @@ Result<ProposalInWords> explain_changes(const std::vector<ApiRoute>& governance,
 Result<ProposalInWords> explain_proposal(const std::vector<ApiRoute>& governance,
                                          const ApiCall& call) {
   TRY(const ProposalId id, api::id_from<ProposalId>(call.path[2], "the proposal"));
-  const auto proposal = ledger::read_as<contracts::ProposalState>(call.services.state(),
-                                                                  contracts::keys::proposal(id));
+  const auto proposal = contracts::find_proposal(call.services.state(), id);
   if (!proposal) return fail(Errc::not_found, "no such proposal");
   const InstitutionId& self = call.services.self;
   const auto votes = std::ranges::count(proposal->approvals, self) +
@@ -117,6 +118,22 @@ Result<ProposalInWords> explain_proposal(const std::vector<ApiRoute>& governance
   return out;
 }
 
+Result<std::vector<InstitutionCard>> cards_in_request(const CheckNewProposal::In& in) {
+  if (in.cards.size() > contracts::kInstitutionsAddedMax) {
+    return api::bad_body("'cards' has more than 100 cards");
+  }
+  std::vector<InstitutionCard> out;
+  const auto add = [&](const std::string& text, const std::string& place) -> Result<void> {
+    auto card = read_card(text);
+    if (!card) return api::bad_body(place + ": " + card.error().context);
+    out.push_back(*std::move(card));
+    return ok();
+  };
+  if (in.card) TRY(add(*in.card, "'card'"));
+  for (const std::string& text : in.cards) TRY(add(text, "card " + std::to_string(out.size() + 1)));
+  return out;
+}
+
 Result<CheckNewProposal::Out> check_new_proposal(const std::vector<ApiRoute>& governance,
                                                  const ApiCall& call,
                                                  const CheckNewProposal::In& in) {
@@ -124,13 +141,14 @@ Result<CheckNewProposal::Out> check_new_proposal(const std::vector<ApiRoute>& go
   const auto proposal = decode<contracts::MembershipPropose>(content);
   if (!proposal) return api::bad_body("'content' is no encoded MembershipPropose");
   CheckNewProposal::Out out;
-  if (in.card) {
-    const auto card = read_card(*in.card);
-    if (!card) return api::bad_body("'card': " + card.error().context);
-    if (proposal->changes.added != std::vector{card->institution}) {
-      return api::bad_body("'content' does not add the institution of 'card'");
+  TRY(const std::vector<InstitutionCard> cards, cards_in_request(in));
+  if (!cards.empty()) {
+    if (!std::ranges::equal(proposal->changes.added, cards, {}, {},
+                            &InstitutionCard::institution)) {
+      return api::bad_body("'content' does not add the institution of each card");
     }
-    out.fingerprint = spoken_fingerprint(card_hash(*card));
+    // If the cards cannot be admitted together, the objection says why.
+    if (const auto fingerprint = cards_fingerprint(cards)) out.fingerprint = *fingerprint;
   }
   TRY(out.told, explain_changes(governance, call, proposal->changes, proposal->pseudonyms));
   return out;

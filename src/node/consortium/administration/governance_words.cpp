@@ -14,6 +14,7 @@
 #include "crypto/validator_set.h"
 #include "ledger/json.h"
 #include "node/consortium/administration/answer_members.h"
+#include "node/runtime/founding/admission.h"
 
 namespace baolian::node {
 namespace {
@@ -255,6 +256,11 @@ std::vector<PublicKey> GovernanceView::successors(const PublicKey& validator) co
 std::vector<Words> words_of(const contracts::GovernanceChanges& changes,
                             const GovernanceView& view) {
   std::vector<Words> out;
+  if (changes.admits_many()) {
+    out.push_back(words("{} institutions join; compare with the published fingerprint: {}",
+                        "{} 家机构加入网络，请与公布的指纹核对：{}", changes.added.size(),
+                        admission_fingerprint(changes)));
+  }
   for (const auto& one : changes.added) {
     out.push_back(words("{} joins ({}), with {} members", "{}（{}）加入网络，成员 {} 名", one.name,
                         kind_words(one.kinds), one.members.size()));

@@ -18,9 +18,9 @@ struct ProposalInWords {
   bool has_voted = false;
 
   FIELDS(ProposalInWords){
-      FIELD(changes, at_most(1000), "a sentence for each"),
+      FIELD(changes, v1::kAnyLength, "a sentence for each"),
       FIELD(tolerates, "validators and failures, now and afterwards"),
-      FIELD(warnings, at_most(1000), "effects that are easily overlooked"),
+      FIELD(warnings, v1::kAnyLength, "effects that are easily overlooked"),
       FIELD(objection, "against this institution's approval"),
       FIELD(has_voted, "this institution"),
   };
@@ -36,16 +36,18 @@ struct CheckNewProposal {
   struct In {
     std::string content = {};
     std::optional<std::string> card = {};
+    std::vector<std::string> cards = {};
     FIELDS(In){
         INPUT(content, "an encoded MembershipPropose, hexadecimal", .is_required = true),
         INPUT(card, "the text of the card of the institution that it adds"),
+        INPUT(cards, "the same for several institutions, in the order of the content"),
     };
   };
   struct Out {
     ProposalInWords told{};
     std::string fingerprint{};
     FIELDS(Out){INLINE_FIELDS(told), FIELD(fingerprint, v1::kAnyLength,
-                                           "of the card, to compare by telephone; or empty")};
+                                           "of the card or of all cards, to compare; or empty")};
   };
 };
 

@@ -8,6 +8,7 @@
 #include "contracts/membership/governance.h"
 #include "contracts/membership/membership.h"
 #include "contracts/membership/network.h"
+#include "contracts/membership/proposal_rows.h"
 #include "contracts/membership/pseudonym_state.h"
 #include "contracts/parameters.h"
 #include "contracts/policies/state.h"
@@ -197,7 +198,7 @@ void add_proposals(const Services& services, json& out) {
     for (const auto& [time, id] : proposals) shown.insert(id);
   }
   for (const ProposalId& id : shown) {
-    const auto proposal = ledger::read_as<ProposalState>(services.state(), keys::proposal(id));
+    const auto proposal = contracts::find_proposal(services.state(), id);
     if (proposal) out["proposals"].push_back(proposal_json(services, id, *proposal));
   }
   out["proposals_left_out"] = count - shown.size();

@@ -2,8 +2,11 @@
 
 #include <set>
 
+#include "contracts/membership/proposal_guards.h"
 #include "contracts/parameters.h"
+#include "contracts/rules.h"
 #include "node/runtime/base/parameter_limits.h"
+#include "node/runtime/founding/admission.h"
 #include "node/runtime/founding/institution_card.h"
 
 namespace baolian::node {
@@ -69,6 +72,22 @@ Result<void> check_parameters(const GovernanceChanges& changes, crypto::EpochRec
   return check_parameter_limits(changes.parameters, next);
 }
 
+Result<void> check_admission(const GovernanceChanges& changes, const crypto::EpochRecord& epoch) {
+  if (!changes.admits_many()) return ok();
+  if (!contracts::Rules{epoch.protocol_version}.admits_many_institutions) {
+    return fail(
+        Errc::bad_argument,
+        "before protocol version 4 a proposal admits one institution: make a proposal for each");
+  }
+  TRY(check_admitted_together(changes.added));
+  const contracts::Code code = contracts::guard_admission(epoch, changes, {});
+  if (code == contracts::Code::applied) return ok();
+  return fail(Errc::bad_argument,
+              code == contracts::Code::proposal_too_large
+                  ? "these institutions have too many members for one proposal; divide the cards"
+                  : "a proposal that admits several institutions can change nothing else");
+}
+
 }  // namespace
 
 Result<void> check_proposal(const GovernanceChanges& changes, const crypto::EpochRecord& present) {
@@ -78,6 +97,7 @@ Result<void> check_proposal(const GovernanceChanges& changes, const crypto::Epoc
                                         "; update all nodes and programs first");
   }
   TRY(check_addresses(changes));
+  TRY(check_admission(changes, present));
   TRY(check_nodes_named_once(changes));
   TRY(check_institutions_named_once(changes));
   return check_parameters(changes, present);

@@ -1,7 +1,6 @@
 #include "node/runtime/founding/first_genesis.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
 
 #include "contracts/membership/pseudonym_state.h"
@@ -10,6 +9,7 @@
 #include "crypto/hash.h"
 #include "ledger/members.h"
 #include "node/runtime/base/parameter_limits.h"
+#include "node/runtime/founding/admission.h"
 
 namespace baolian::node {
 namespace {
@@ -17,32 +17,6 @@ namespace {
 using ledger::InstitutionKind;
 
 constexpr std::size_t kValidatorsWanted = 4;  // the fewest of which one may be dishonest
-
-/// Institutions must differ in id and in name: people tell them apart by the name. Of two nodes
-/// with one address, the others would reach only one.
-Result<void> check_different(const std::vector<InstitutionCard>& cards) {
-  std::set<InstitutionId> ids;
-  std::set<std::string> names;
-  std::map<std::string, std::string> owners;  // by address
-  for (const InstitutionCard& card : cards) {
-    if (!ids.insert(card.institution.id).second) {
-      return fail(Errc::bad_argument, "two cards are of one institution, " + card.institution.name +
-                                          "; keep the one that it uses");
-    }
-    if (!names.insert(card.institution.name).second) {
-      return fail(Errc::bad_argument, "two institutions are called " + card.institution.name +
-                                          "; ask whether one of them made its keys twice");
-    }
-    for (const ledger::Node& node : card.institution.nodes) {
-      const auto [owner, is_new] = owners.emplace(node.address, card.institution.name);
-      if (is_new) continue;
-      return fail(Errc::bad_argument, "the nodes of " + owner->second + " and " +
-                                          card.institution.name + " both have the address " +
-                                          node.address + "; one of them must make its keys again");
-    }
-  }
-  return ok();
-}
 
 /// Gives votes to the named institutions only. Without names, the cards decide.
 Result<void> set_votes(std::vector<InstitutionCard>& cards,
@@ -185,7 +159,9 @@ Result<ledger::Genesis> build_genesis(std::vector<InstitutionCard> cards,
   if (cards.empty()) return fail(Errc::bad_argument, "name the cards of all institutions");
   for (const InstitutionCard& card : cards) TRY(check_card(card));
   TRY(check_parameters(terms));
-  TRY(check_different(cards));
+  contracts::GovernanceChanges founders;
+  admit_cards(cards, founders);
+  TRY(check_different(founders.added));
   TRY(set_votes(cards, terms.voters));
   std::vector<NamedInstitution> named;
   for (const InstitutionCard& card : cards) named.emplace_back(card.short_name, &card.institution);

@@ -9,10 +9,11 @@ import { changeWords, proposeWords, words } from './words';
 
 type Network = GetAnswer<'/v1/governance'>;
 type Kind = keyof typeof changeWords;
-type Entered = { kind: Kind; target: string; value: string; card?: File };
+type Entered = { kind: Kind; target: string; value: string; cards?: File[] };
 type Checked = Awaited<ReturnType<typeof check>>;
 
 const REASON_BYTES_MAX = 200;
+const CARDS_MAX = 100;
 
 function targetsOf(kind: Kind, network: Network): [label: string, options: [string, string][]] | null {
   if (kind === 'add' || kind === 'version') return null;
@@ -34,9 +35,10 @@ function targetsOf(kind: Kind, network: Network): [label: string, options: [stri
   ];
 }
 
-async function changeOf({ kind, target, value, card }: Entered, network: Network): Promise<Change> {
+async function changeOf({ kind, target, value, cards }: Entered, network: Network): Promise<Change> {
   if (kind === 'version') return { protocol_version: network.protocol_version + 1 };
-  if (kind === 'add' && card) return { card: await readTextFile(card, 1) };
+  if (cards && cards.length > CARDS_MAX) throw badInput(proposeWords.manyCards);
+  if (kind === 'add' && cards) return { cards: await Promise.all(cards.map((card) => readTextFile(card, 1))) };
   if (kind === 'parameter' && target) return { parameters: [{ id: Number(target), value: value.trim() }] };
   const node = network.nodes.find((one) => one.node === target);
   if (node && kind === 'removeNode') return { nodes_removed: [target] };
@@ -54,10 +56,10 @@ async function changeOf({ kind, target, value, card }: Entered, network: Network
 async function check(reason: string, change: Change) {
   if (new TextEncoder().encode(reason).length > REASON_BYTES_MAX) throw badInput(proposeWords.longReason);
   const draft = { reason, change };
-  const card = 'card' in change ? change.card : undefined;
+  const cards = 'cards' in change ? change.cards : undefined;
   const content = await memberKey.sign('proposalContent', draft);
-  if (!content) throw badInput(card === undefined ? proposeWords.badValue : proposeWords.noCard);
-  return { draft, content, told: await api.post('/v1/governance/check', { body: { content, card } }) };
+  if (!content) throw badInput(cards === undefined ? proposeWords.badValue : proposeWords.noCard);
+  return { draft, content, told: await api.post('/v1/governance/check', { body: { content, cards } }) };
 }
 
 function Review({ draft, content, told, onBack, onDone }: Checked & { onBack: () => void; onDone: () => void }) {
@@ -78,7 +80,7 @@ function Review({ draft, content, told, onBack, onDone }: Checked & { onBack: ()
           [proposeWords.fingerprint, told.fingerprint && <span class="mono">{told.fingerprint}</span>],
         ]}
       />
-      {told.fingerprint && <p>{proposeWords.compare}</p>}
+      {'cards' in draft.change && draft.change.cards.length === 1 && <p>{proposeWords.compare}</p>}
       <p>{said(told.tolerates)}</p>
       {told.warnings.map((warning) => (
         <Notice tone="warn">
@@ -104,6 +106,9 @@ function Review({ draft, content, told, onBack, onDone }: Checked & { onBack: ()
   );
 }
 
+const cardsLabel = (cards: File[] = []) =>
+  cards.length > 1 ? proposeWords.cards(cards.length) : (cards[0]?.name ?? proposeWords.card);
+
 export function NewProposal({ network, onClose, onDone }: { network: Network; onClose: () => void; onDone: () => void }) {
   const [entered, setEntered] = useState<Entered>({ kind: 'add', target: '', value: '' });
   const [reason, setReason] = useState('');
@@ -125,7 +130,7 @@ export function NewProposal({ network, onClose, onDone }: { network: Network; on
             onChange={(chosen) => setEntered({ kind: chosen, target: '', value: '' })}
           />
           {kind === 'add' && (
-            <FileButton label={entered.card?.name ?? proposeWords.card} onFile={(card) => setEntered({ ...entered, card })} />
+            <FileButton label={cardsLabel(entered.cards)} onFiles={(cards) => setEntered({ ...entered, cards })} />
           )}
           {targets && (
             <Select<string>

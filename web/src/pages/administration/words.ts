@@ -157,7 +157,9 @@ export const changeWords = defineWords({
 export const proposeWords = defineWords({
   title: ['发起提案', 'New proposal'],
   kind: ['变更事项', 'What changes'],
-  card: ['选择机构名片文件', "Select the institution's card"],
+  card: ['选择机构名片文件（可多选）', 'Select one or more cards'],
+  cards: (count: number) => [`已选 ${count} 份名片`, `${count} cards`],
+  manyCards: ['一项提案最多接纳 100 家机构，请分批提交。', 'A proposal admits at most 100 institutions. Divide the cards.'],
   parameterName: ['参数及当前值', 'Parameter and its present value'],
   rename: ['新名称', 'New name'],
   move: ['新地址（主机:端口）', 'New address (host:port)'],
