@@ -216,6 +216,13 @@ void OperationGenerator::read_record() {
   content.basis = {contracts::BasisKind::care, draw_id<Hash>(prng_)};
   content.originator = originator(person);
   content.vault = vault_of(reader);
+  if (world_.reaches_version_4 && prng_.chance_percent(20)) {
+    const Actor program = actor(reader, Role::agent);
+    content.originator = originator(program);
+    content.mode = contracts::ReadMode::automatic;
+    content.asked_by = person.member.id;
+    return add(program, content);
+  }
   add(person, content);
 }
 
