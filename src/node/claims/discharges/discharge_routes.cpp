@@ -50,6 +50,19 @@ Result<PaymentStatement> read_payment_statement(const ApiCall& call) {
   return out;
 }
 
+/// The receipt of a file that waited has no author, and two clerks may share a login.
+Result<void> note_older_receipt(const Services& services, const PaymentStatement& statement,
+                                DischargeOutcome& outcome) {
+  const auto reported = contracts::find_encounter(services.state(), outcome.encounter);
+  if (!reported || !outcome.is_repeated) return ok();
+  TRY(const auto stated, services.store.get(kStatedReceipts, reported->record_list));
+  if (stated && stated->at < statement.at) {
+    add_to_message(outcome.message,
+                   "this receipt is recorded already; do not hand out or collect the money again");
+  }
+  return ok();
+}
+
 /// If another member has recorded the receipt, a person is refused. A program only gets a note,
 /// because it would send a refused bill again and again.
 Result<void> check_second_receipt(const ApiCall& call, const PaymentStatement& statement,
@@ -60,7 +73,8 @@ Result<void> check_second_receipt(const ApiCall& call, const PaymentStatement& s
       note_receipt_author(call.services, outcome.encounter, member.id,
                           static_cast<std::int64_t>(*statement.paid), statement.at);
   // The report counts also if the amounts of a decision have not arrived.
-  if (noted || noted.error().code != Errc::request_conflict) return ok();
+  if (noted || noted.error().code != Errc::request_conflict)
+    return note_older_receipt(call.services, statement, outcome);
   const bool is_program = member.kind == ledger::MemberKind::system || call.key == PublicKey{};
   if (outcome.is_repeated && !is_program) return noted.error();
   add_to_message(outcome.message, noted.error().context);
