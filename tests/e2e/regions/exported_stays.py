@@ -312,6 +312,10 @@ def record_death(w, policy, last_day, insurer=INDEMNITY):
     net.cli(registrar, "policy", "send", file)
 
 
+def has_death_case(w, payer):
+    return any(one["case"] == "possible_death" for one in w.home.ask(f"{TOWN}-adjuster", f"/v1/cases?claim={payer['claim']}")["cases"])
+
+
 def first_stay_after_death(w, patient):
     """The two insurers have never had a claim on one stay."""
     patient.day = w.days.today.isoformat()
@@ -326,18 +330,21 @@ def death_after_the_report(w, patient, ended, last_day):
     """The insurer that records the death has no consent, and so no claim."""
     patient.day = w.days.today.isoformat()
     payer, = expect(patient.settle(), pays_fen=[BY_TOWN], complete=True)["payers"]
-
-    def has_case():
-        return any(one["case"] == "possible_death" for one in w.home.ask(f"{TOWN}-adjuster", f"/v1/cases?claim={payer['claim']}")["cases"])
-
-    check(not has_case(), "nobody has recorded a death yet")
+    check(not has_death_case(w, payer), "nobody has recorded a death yet")
     record_death(w, ended, last_day)
-    w.home.wait("the payer gets a case although nobody reads the split", has_case)
+    w.home.wait("the payer gets a case although nobody reads the split", lambda: has_death_case(w, payer))
     patient.until(patient.show, pays_fen=[BY_TOWN], complete=False)
     patient.refused("payout_in_doubt", "counter", "leave", patient.stay, "--paid", text(BILL - BY_TOWN))
     record_death(w, payer["policy"], last_day, TOWN)
-    w.home.wait("the case ends with the payer's policy", lambda: not has_case())
+    w.home.wait("the case ends with the payer's policy", lambda: not has_death_case(w, payer))
     patient.until(patient.show, pays_fen=[0], complete=True)
+
+
+def death_recorded_on_its_day(w, patient):
+    """It looks like a person who left, so the program decides, and a case asks."""
+    patient.day = w.days.today.isoformat()
+    payer, = expect(patient.settle(), pays_fen=[BY_TOWN])["payers"]
+    w.home.wait("the payer's case", lambda: has_death_case(w, payer))
 
 
 def death_at_first_payer(w, patient, last_day):
@@ -357,7 +364,10 @@ def death_at_the_counter(w):
     third, fourth = Patient(w, TOWN), Patient(w, TOWN, INDEMNITY)
     lines = [{"person": {"value": third.person}, "from": last_day, "to": "2026-12-31"}]
     unconfirmed, = w.home.ask(f"{INDEMNITY}-registrar", "/v1/policies", {"product": w.products[INDEMNITY], "lines": lines, **w.home.consent_terms})["policies"]
+    fifth = Patient(w, TOWN)
+    record_death(w, w.home.enrol(INDEMNITY, w.products[INDEMNITY], [fifth.person], last_day, "2026-12-31")[0], last_day)
     w.pass_days(1)
+    death_recorded_on_its_day(w, fifth)
     patient.day = w.days.today.isoformat()
     record_death(w, expect(patient.settle(), complete=True)["payers"][1]["policy"], last_day)
     split = patient.until(patient.show, pays_fen=[BY_TOWN, 0], complete=False)

@@ -12,7 +12,6 @@
 #include "node/claims/cases/payout_checker.h"
 #include "node/claims/discharges/claim_filer.h"
 #include "node/claims/years/held_years.h"
-#include "node/runtime/tables/death_warning_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -21,6 +20,8 @@ namespace {
 constexpr Call<DeathWarningRequest, DeathWarningReply> kDeathWarningCall{
     {.callers = any_institution, .timeout_ms = 5'000}};
 constexpr std::size_t kWatchedStaysOfPage = 200;
+/// Without a limit, a hospital could undo each ruling of the adjusters.
+constexpr std::uint8_t kWarningChangesMax = 9;
 
 /// A collision costs only a needless check.
 std::uint64_t watch_key_of(const contracts::SubjectId& subject) {
@@ -28,7 +29,55 @@ std::uint64_t watch_key_of(const contracts::SubjectId& subject) {
   return std::hash<std::string_view>()(as_text(bytes));
 }
 
+/// Not by UnfiledEncounters::find(): one damaged row would end the process in each round.
+Result<std::optional<UnfiledEncounter>> find_watched_stay(
+    const Services& services, const EncounterId& id, const contracts::EncounterState& reported) {
+  auto waiting = services.store.get(kStays, reported.record_list);
+  if (!waiting || *waiting) return waiting;
+  return services.store.get(kFiledStays, std::pair{day_of_lapse(reported.lapses_at), id});
+}
+
+/// Also ends before the report: its bill may have been sealed earlier, without the problem.
+std::vector<PolicyId> ended_without_claim(const Services& services, const EncounterId& id,
+                                          const UnfiledEncounter& stay, const Subjects& subjects) {
+  std::vector<PolicyId> out = last_policies_ended(services, stay, subjects);
+  if (out.empty()) return out;
+  for (const auto& one : claims::payers_of(services.state(), id)) std::erase(out, one.claim.policy);
+  return out;
+}
+
+EndedCovers covers_ended_before(const Services& services, const std::vector<PolicyId>& ended,
+                                const PolicyId& payer) {
+  EndedCovers out;
+  const auto own = ended.empty() ? std::nullopt : contracts::find_policy(services.state(), payer);
+  if (!own) return out;
+  std::string facts = payer.hex();
+  for (const PolicyId& other : ended) {
+    if (!may_be_death_before(services, other, own->to_day)) continue;
+    const bool is_backdated = suggests_death_before(services, other, own->to_day);
+    ++out.all;
+    if (is_backdated) ++out.backdated;
+    facts += other.hex() + (is_backdated ? '<' : '=');
+  }
+  if (out.all > 0) out.tag = services.keys.keyed_hash("ended covers", as_bytes(facts));
+  return out;
+}
+
 }  // namespace
+
+Result<bool> has_unanswered_warning(const Services& services, const ClaimId& id,
+                                    const contracts::ClaimState& claim) {
+  const auto reported = contracts::find_encounter(services.state(), claim.encounter);
+  if (!reported) return false;
+  TRY(const auto stay, find_watched_stay(services, claim.encounter, *reported));
+  if (!stay) return false;
+  const auto policies =
+      ended_without_claim(services, claim.encounter, *stay, subjects_of_stay(services, *stay));
+  const EndedCovers ended = covers_ended_before(services, policies, claim.policy);
+  if (ended.backdated == 0) return false;
+  TRY(const auto told, services.store.get(kDeathWarnings, id));
+  return !told || told->ended != ended || !have_adjusters_decided_after(services, id, told->at);
+}
 
 DeathWarnings::DeathWarnings(const Services& services, PayoutChecker& payouts)
     : services_(services),
@@ -51,12 +100,16 @@ Served<DeathWarningReply> DeathWarnings::serve(const InstitutionId& from,
   if (!services_.rules().replays_years || !claim || claim->reporter != from ||
       claim->insurer() != services_.self)
     return {};
-  // Only the first warning counts, or a hospital could undo each ruling of the adjusters.
-  if (!services_.store.has(kDeathWarnings, request.claim)) {
-    services_.store.put(kDeathWarnings, request.claim, services_.chain.header(height)->timestamp);
+  const auto stored = services_.store.get(kDeathWarnings, request.claim);
+  DeathWarning row = stored ? stored->value_or(DeathWarning{}) : DeathWarning{};
+  if (row.ended != request.ended && row.changes < kWarningChangesMax) {
+    row.ended = request.ended;
+    row.at = services_.chain.header(height)->timestamp;
+    ++row.changes;
+    services_.store.put(kDeathWarnings, request.claim, row);
     payouts_.enqueue(claim->policy);
   }
-  return DeathWarningReply{};
+  return DeathWarningReply{.at = row.at};
 }
 
 void DeathWarnings::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
@@ -132,34 +185,27 @@ Result<Next> DeathWarnings::reconcile(const EncounterId& id) {
   if (!reported || reported->reporter != services_.self || reported->claims == 0 ||
       reported->invoices.empty())
     return Next::done();
-  // Not by UnfiledEncounters::find(): one damaged row would end the process in each round.
-  TRY(auto stay, services_.store.get(kStays, reported->record_list));
-  if (!stay) {
-    const std::pair key{day_of_lapse(reported->lapses_at), id};
-    TRY(stay, services_.store.get(kFiledStays, key));
-  }
+  TRY(const auto stay, find_watched_stay(services_, id, *reported));
   if (!stay) return Next::done();
   const auto subjects = subjects_of_stay(services_, *stay);
   // Before the check, so that an end during it counts; and before an upgrade to version 4.
   watch(subjects, id, reported->lapses_at);
   if (!services_.rules().replays_years) return Next::done();
-  // Also ends before the report: its bill may have been sealed earlier, without the problem.
-  std::vector<PolicyId> ended = policies_ended_by_death(services_, *stay, subjects);
-  if (ended.empty()) return Next::done();
-  const auto payers = claims::payers_of(state, id);
-  for (const auto& one : payers) std::erase(ended, one.claim.policy);  // payers see each other
+  const std::vector<PolicyId> policies = ended_without_claim(services_, id, *stay, subjects);
   Next next = Next::done();
-  for (const auto& one : payers) {
+  for (const auto& one : claims::payers_of(state, id)) {
     const InstitutionId& insurer = one.claim.insurer();
-    const auto policy = contracts::find_policy(state, one.claim.policy);
-    if (!policy || contracts::standing_of(state, insurer) == contracts::Standing::removed) continue;
-    const auto ends_earlier = [&](const PolicyId& other) {
-      return suggests_death_before(services_, other, policy->to_day);
-    };
-    if (std::ranges::none_of(ended, ends_earlier)) continue;
-    if (!services_.peers.call(kDeathWarningCall, insurer,
-                              {.height = services_.chain.height(), .claim = one.id})) {
+    const EndedCovers ended = covers_ended_before(services_, policies, one.claim.policy);
+    TRY(const auto told, services_.store.get(kDeathWarnings, one.id));
+    if (ended.all == 0 && (!told || told->ended.all == 0)) continue;
+    if (contracts::standing_of(state, insurer) == contracts::Standing::removed) continue;
+    const auto reply =
+        services_.peers.call(kDeathWarningCall, insurer,
+                             {.height = services_.chain.height(), .claim = one.id, .ended = ended});
+    if (!reply) {
       next = Next::when_online(insurer, institution_name(state, insurer) + " does not answer");
+    } else if (!told || told->ended != ended) {
+      services_.store.put(kDeathWarnings, one.id, DeathWarning{.ended = ended, .at = reply->at});
     }
   }
   return next;

@@ -5,7 +5,7 @@
 /// repeats them, because a payer may have been restored. An event only makes a check sooner.
 ///
 /// Threads:     safe for concurrent use.
-/// Persistence: none at the hospital. The payer's row is durable before its reply.
+/// Persistence: kDeathWarnings. The payer's row is durable before its reply.
 #pragma once
 
 #include <cstdint>
@@ -20,6 +20,7 @@
 #include "node/runtime/mesh/institution_messages.h"
 #include "node/runtime/mesh/peers.h"
 #include "node/runtime/scheduling/controller.h"
+#include "node/runtime/tables/death_warning_tables.h"
 
 namespace baolian::node {
 
@@ -30,20 +31,28 @@ struct DeathWarningRequest {
   RequestId request{};
   Height height{};
   ClaimId claim{};
+  EndedCovers ended{};
 
   FIELDS(DeathWarningRequest){
       FIELD(request, "names the reply"),
       FIELD(height, "at which the chain has the claim"),
       FIELD(claim, "whose person may have died before the discharge"),
+      FIELD(ended, "what suggests it"),
   };
 };
 
 struct DeathWarningReply {
   Version<kDeathWarningReply> version{};
   RequestId request{};
+  TimeMs at{};
 
-  FIELDS(DeathWarningReply){FIELD(request, "of the request")};
+  FIELDS(DeathWarningReply){FIELD(request, "of the request"), FIELD(at, "as in DeathWarning")};
 };
+
+/// Whether an insurer without a claim on the stay has recorded a death before the discharge, and
+/// this payer's adjusters have not decided since it confirmed the warning. For the reporter.
+Result<bool> has_unanswered_warning(const Services& services, const ClaimId& id,
+                                    const contracts::ClaimState& claim);
 
 class DeathWarnings {
  public:

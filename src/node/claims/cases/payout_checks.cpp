@@ -560,28 +560,37 @@ Result<GrantedStay> granted_stay(const Services& services, const ClaimId& claim,
   return GrantedStay{decision.granted(), days};
 }
 
-/// Asks about a standing grant after the hospital's warning, once for each claim.
+/// Asks about a standing grant after the hospital's warning, once for each set of ends.
 Result<std::optional<PayoutCase>> find_warned_case(const Services& services, const ClaimOfStay& own,
                                                    const std::set<PolicyId>& others) {
   constexpr auto kKind = PayoutCaseKind::possible_death;
   std::optional<PayoutCase> out;
-  TRY(const auto warned_at, services.store.get(kDeathWarnings, own.id));
-  if (!warned_at) return out;
-  const Hash cause = cause_of(kKind, own.id, own.claim.encounter);
+  TRY(const auto warning, services.store.get(kDeathWarnings, own.id));
+  if (!warning || warning->ended.all == 0) return out;
+  const EndedCovers& ended = warning->ended;
+  // The person may just have left, so one answer serves all stays at that hospital.
+  const Hash cause = ended.backdated == 0 ? cause_of(kKind, own.claim.policy, ended.tag)
+                                          : cause_of(kKind, own.id, ended.tag);
   const auto policy = contracts::find_policy(services.state(), own.claim.policy);
   const auto payout = contracts::find_payout(services.state(), own.id);
   if (!policy || !payout || !policy->holds_its_days() ||
       services.store.has(kClosedPayoutCases, cause))
     return out;
   TRY(const GrantedStay stay, granted_stay(services, own.id, payout->number, policy->from_day));
-  if (stay.granted == 0 || has_ruling_after(services, own.id, *warned_at)) return out;
+  if (stay.granted == 0 || (ended.backdated > 0 && has_ruling_after(services, own.id, warning->at)))
+    return out;
   const auto discharged = static_cast<std::uint32_t>(stay.days.discharged);
   if (suggests_death_before(services, own.claim.policy, discharged)) return out;
   // An end that this insurer sees by itself has had its own case.
+  const auto payers = claims::payers_of(services.state(), own.claim.encounter);
   const auto is_known = [&](const PolicyId& other) {
-    return suggests_death_before(services, other, std::min(discharged, policy->to_day));
+    // The hospital does not count the stay's payers.
+    if (std::ranges::any_of(payers, [&](const auto& one) { return one.claim.policy == other; }))
+      return false;
+    return may_be_death_before(services, other, std::min(discharged, policy->to_day));
   };
-  if (std::ranges::none_of(others, is_known)) out = PayoutCase{kKind, cause, stay.granted};
+  if (std::ranges::count_if(others, is_known) < ended.all)
+    out = PayoutCase{kKind, cause, stay.granted};
   return out;
 }
 

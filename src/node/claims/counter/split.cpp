@@ -6,6 +6,7 @@
 #include "claims/claim_rows.h"
 #include "contracts/calendar.h"
 #include "contracts/consent/consent.h"
+#include "node/claims/cases/death_warnings.h"
 #include "node/claims/counter/exported_stays.h"
 #include "node/claims/counter/kept_previews.h"
 #include "node/claims/counter/waiting_reasons.h"
@@ -134,18 +135,18 @@ bool decided_before_death_record(const Services& services, const claims::ClaimOf
   if (!own) return false;
   const std::uint32_t day = std::min(
       own->to_day, contracts::civil_day(times.discharged, services.genesis.utc_offset_minutes));
+  if (services.rules().replays_years) {
+    const Result<bool> is_open = has_unanswered_warning(services, one.id, one.claim);
+    if (!is_open || *is_open) return true;
+  }
   std::vector<PolicyId> ended = deaths_since_report(services, one.claim.encounter, times, day);
   for (const auto& other : claims::payers_of(state, one.claim.encounter)) {
     if (suggests_death_before(services, other.claim.policy, day))
       ended.push_back(other.claim.policy);
   }
   return std::ranges::any_of(ended, [&](const PolicyId& other) {
-    // A program repeats a standing grant without asking, so only adjusters end the doubt.
     const TimeMs recorded = contracts::find_policy(state, other)->life.ended_at;
-    const auto posted = decisions_of(services.chain, one.id);
-    return !posted || std::ranges::none_of(*posted, [&](const PostedDecision& decision) {
-      return decision.at > recorded && !decision.adjusters.empty();
-    });
+    return !have_adjusters_decided_after(services, one.id, recorded);
   });
 }
 

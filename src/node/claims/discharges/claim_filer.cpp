@@ -277,12 +277,15 @@ std::vector<CoveringPolicy> covering_policies(const Services& services,
 
 std::vector<PolicyId> policies_ended_by_death(const Services& services,
                                               const UnfiledEncounter& stay) {
-  return policies_ended_by_death(services, stay, person_of_stay(services, stay).lasting());
+  auto out = last_policies_ended(services, stay, person_of_stay(services, stay).lasting());
+  std::erase_if(out, [&](const PolicyId& id) {
+    return !suggests_death_before(services, id, stay.discharged_day);
+  });
+  return out;
 }
 
-std::vector<PolicyId> policies_ended_by_death(const Services& services,
-                                              const UnfiledEncounter& stay,
-                                              const Subjects& subjects) {
+std::vector<PolicyId> last_policies_ended(const Services& services, const UnfiledEncounter& stay,
+                                          const Subjects& subjects) {
   std::map<InstitutionId, std::pair<std::uint32_t, PolicyId>> last_of_insurer;
   std::uint32_t covered_to = 0;
   for (const SubjectId& subject : subjects) {
@@ -304,7 +307,7 @@ std::vector<PolicyId> policies_ended_by_death(const Services& services,
   }
   std::vector<PolicyId> out;
   for (const auto& [insurer, last] : last_of_insurer) {
-    if (suggests_death_before(services, last.second, std::min(covered_to, stay.discharged_day)))
+    if (may_be_death_before(services, last.second, std::min(covered_to, stay.discharged_day)))
       out.push_back(last.second);
   }
   return out;

@@ -60,10 +60,9 @@ std::vector<PolicyId> pending_policies(const Services& services, const UnfiledEn
 /// covers the stay beyond that day.
 std::vector<PolicyId> policies_ended_by_death(const Services& services,
                                               const UnfiledEncounter& stay);
-/// The same under these pseudonyms, so it causes no question to the evaluators.
-std::vector<PolicyId> policies_ended_by_death(const Services& services,
-                                              const UnfiledEncounter& stay,
-                                              const Subjects& subjects);
+/// The same with ends that were recorded on their last day. It asks no evaluator.
+std::vector<PolicyId> last_policies_ended(const Services& services, const UnfiledEncounter& stay,
+                                          const Subjects& subjects);
 
 class ClaimFiler {
  public:

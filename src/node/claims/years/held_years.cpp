@@ -221,11 +221,27 @@ bool suggests_death_before(const Services& services, const PolicyId& id, std::ui
   return policy->to_day < std::min(day, recorded);
 }
 
+bool may_be_death_before(const Services& services, const PolicyId& id, std::uint32_t day) {
+  const auto policy = contracts::find_policy(services.state(), id);
+  return policy && policy->life.ended_at != TimeMs{} && policy->holds_its_days() &&
+         policy->to_day < day &&
+         policy->to_day <=
+             contracts::civil_day(policy->life.ended_at, services.genesis.utc_offset_minutes);
+}
+
+bool have_adjusters_decided_after(const Services& services, const ClaimId& claim, TimeMs time) {
+  const auto posted = decisions_of(services.chain, claim);
+  return posted && std::ranges::any_of(*posted, [&](const PostedDecision& decision) {
+           return decision.at > time && !decision.adjusters.empty();
+         });
+}
+
 Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
                                   std::uint32_t day) {
   const auto own = contracts::find_claim(services.state(), claim);
   if (!own || !services.rules().replays_years) return false;
-  if (services.store.has(kDeathWarnings, claim)) return true;
+  TRY(const auto warning, services.store.get(kDeathWarnings, claim));
+  if (warning && warning->ended.backdated > 0) return true;
   const auto ends_before = [&](const PolicyId& id) {
     return suggests_death_before(services, id, day);
   };

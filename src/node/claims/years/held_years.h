@@ -64,6 +64,11 @@ Result<std::set<PolicyId>> policies_at_other_insurers(const Services& services,
 
 /// Whether the cover was ended afterwards, on a day before this one.
 bool suggests_death_before(const Services& services, const PolicyId& id, std::uint32_t day);
+/// Also true for an end that was recorded on its last day. A person who leaves looks the same.
+bool may_be_death_before(const Services& services, const PolicyId& id, std::uint32_t day);
+
+/// A program repeats a standing grant without asking, so only adjusters end a doubt.
+bool have_adjusters_decided_after(const Services& services, const ClaimId& claim, TimeMs time);
 
 /// Whether another payer's cover was ended afterwards, on a day before this one. Only a death
 /// does that, and the person's other insurers are not told of it.
