@@ -7,7 +7,7 @@ import { isRefused } from './findings';
 import { isListed, type WithReported } from './reported';
 
 const words = defineWords({
-  title: (n: number) => [`查到的调阅机构（${n} 家）`, `Institutions found to have had access (${n})`],
+  title: (n: number) => [`查到的调阅机构（${n} 家）`, `Institutions found to have read data (${n})`],
   times: (n: number) => [`${count(n)} 次`, n === 1 ? 'once' : `${count(n)} times`],
 });
 
