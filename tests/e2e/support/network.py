@@ -67,7 +67,7 @@ class Network:
         self.reached = {}  # node -> the height up to which its answers are known to be complete
         self.run(self.programs.cli, "network", "init", self.directory, "--test-keystores", "--currency", currency,
                  "--consensus", consensus or programs.consensus, "--protocol-version", self.protocol_version,
-                 "--base-port", ports.free_range(), *options,
+                 "--base-port", ports.free_range(2 * len(institutions)), *options,
                  *[part for institution in institutions for part in ("--institution", institution)],
                  *[part for parameter in parameters for part in ("--parameter", parameter)])
         self.genesis = self.directory / "genesis.json"

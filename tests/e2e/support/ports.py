@@ -1,5 +1,6 @@
 """Ports for the networks of tests that run at the same time."""
 
+import contextlib
 import fcntl
 import pathlib
 import socket
@@ -21,18 +22,16 @@ def is_free(port):
     return True
 
 
-def free_range():
+def free_range(at_least=PORTS):
     """The first port of a range that no other test uses while this process runs. A stopped node's port stays its own:
     with free ports chosen one by one, another test could take it before the node starts again."""
-    for base in range(FIRST, FIRST + RANGES * PORTS, PORTS):
-        lock = open(pathlib.Path(tempfile.gettempdir()) / f"baolian-ports-{base}.lock", "w", encoding="ascii")
-        try:
-            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except BlockingIOError:
-            lock.close()
-            continue
-        if all(is_free(port) for port in range(base, base + PORTS)):
-            held.append(lock)
-            return base
-        lock.close()
-    raise RuntimeError(f"no free range of {PORTS} ports from {FIRST} on")
+    count = max(at_least, PORTS)
+    for base in range(FIRST, FIRST + RANGES * PORTS - count + 1, PORTS):
+        with contextlib.ExitStack() as locks, contextlib.suppress(BlockingIOError):
+            for first in range(base, base + count, PORTS):
+                lock = locks.enter_context(open(pathlib.Path(tempfile.gettempdir()) / f"baolian-ports-{first}.lock", "w", encoding="ascii"))
+                fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            if all(is_free(port) for port in range(base, base + count)):
+                held.append(locks.pop_all())
+                return base
+    raise RuntimeError(f"no free range of {count} ports from {FIRST} on")
