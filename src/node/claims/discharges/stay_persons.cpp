@@ -4,6 +4,7 @@
 #include "formats/fhir/person_number.h"
 #include "node/claims/discharges/bill_versions.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/runtime/scheduling/thread_pool.h"
 
 namespace baolian::node {
 namespace {
@@ -35,9 +36,25 @@ Result<void> ask_for_stays(const Services& services, const std::vector<fhir::Dis
     admitted = std::min(admitted, one.payload.admitted_day);
     discharged = std::max(discharged, one.payload.discharged_day);
   }
-  TRY(tags.ask(/*is_own=*/true));
-  return services.pseudonyms.prefetch(std::move(numbers),
-                                      PersonScope::of_stay(admitted, discharged));
+  const auto ask_for_persons = [&] {
+    return services.pseudonyms.prefetch(numbers, PersonScope::of_stay(admitted, discharged));
+  };
+  // An evaluator answers two questions of an institution at once. A file leaves one to the counters.
+  if (discharges.size() != 1 || !services.pseudonyms.are_evaluated() ||
+      !services.pseudonyms.can_tag()) {
+    TRY(tags.ask(/*is_own=*/true));
+    return ask_for_persons();
+  }
+  Result<void> of_persons = ok();
+  Result<void> of_tags = ok();
+  in_parallel(2, [&](std::size_t job) {
+    if (job == 0) {
+      of_persons = ask_for_persons();
+    } else {
+      of_tags = tags.ask(/*is_own=*/true);
+    }
+  });
+  return of_tags ? of_persons : of_tags;
 }
 
 Result<void> settle_person(const Services& services, contracts::PersonId& person) {
