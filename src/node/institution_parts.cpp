@@ -64,6 +64,7 @@
 #include "node/records/access/delivery_receiver.h"
 #include "node/records/access/record_access.h"
 #include "node/records/access/record_index.h"
+#include "node/records/access/record_indexer.h"
 #include "node/records/access/record_sender.h"
 #include "node/records/reports/access_reports.h"
 #include "node/regions/bureau/directory_api.h"
@@ -254,6 +255,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   DeadlineSweeper deadlines{services};
   StatisticsAgent statistics{services, [this] { return dispatcher.handled(); },
                              std::bind_front(&Monitor::set_problem, &monitor, "figures")};
+  RecordIndexer record_indexer{services};
   EventDispatcher dispatcher{services, known_certified, event_handlers()};
   bool has_swept = false;
   Task old_files{reconciler,
@@ -393,6 +395,7 @@ EventDispatcher::Handlers InstitutionParts::State::event_handlers() {
     return claim ? claim->reporter : InstitutionId{};
   };
   const auto on_progress = [this](Height of_records, Height of_all) {
+    record_indexer.flush();
     index.reach_records(of_records);
     index.reach(of_all);
   };
@@ -410,7 +413,7 @@ EventDispatcher::Handlers InstitutionParts::State::event_handlers() {
 
 void InstitutionParts::State::on_record_event(const ChainEvent& one) {
   const ledger::Event& event = one.event;
-  index_records(services, event);
+  record_indexer.add(event);
   pseudonyms.evaluator().on_event(event, one.height, one.index);
   if (const auto registered = contracts::event_as<contracts::RecordRegistered>(event)) {
     if (registered->custodian == services.self) place_bill(services, registered->record);
@@ -429,6 +432,7 @@ void InstitutionParts::State::on_record_event(const ChainEvent& one) {
 void InstitutionParts::State::on_event(const ChainEvent& one) {
   const ledger::Event& event = one.event;
   const ledger::OperationLeaf& leaf = (*one.leaves)[one.index];
+  record_indexer.flush();  // the events of skipped blocks come without on_progress
   claims->on_event(event, leaf);
   claim_notices->on_event(event, one.height);
   destroyer->on_event(event);

@@ -8,6 +8,7 @@
 #include "contracts/operations.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/access/record_indexer.h"
 #include "node/runtime/store/compared_bills.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/destruction_tables.h"
@@ -41,6 +42,12 @@ void add_record(const Services& services, const RecordId& id, const RecordState&
 void add_record(const Services& services, const RecordId& id, Changes& changes) {
   const auto record = contracts::find_record(services.state(), id);
   if (record) add_record(services, id, *record, changes);
+}
+
+void add_registration(const Services& services, const contracts::RecordRegistered& event,
+                      Changes& changes) {
+  add_record(services, event.record.record, changes);
+  if (event.custodian == services.self) changes.put(kHeldRecords, event.record.record, {});
 }
 
 bool is_irregular(const ClaimState& claim) {
@@ -158,10 +165,7 @@ void index_records(const Services& services, const ledger::Event& event) {
   } else if (const auto exported = event_as<contracts::RecordExported>(event)) {
     if (exported->record) add_record(services, exported->record->record, changes);
   } else if (const auto registered = event_as<contracts::RecordRegistered>(event)) {
-    add_record(services, registered->record.record, changes);
-    if (registered->custodian == services.self) {
-      changes.put(kHeldRecords, registered->record.record, {});
-    }
+    add_registration(services, *registered, changes);
   } else if (const auto received = event_as<contracts::Received>(event)) {
     if (received->reader == services.self) changes.put(kHeldRecords, received->record.record, {});
   } else if (const auto erased = event_as<contracts::RecordErased>(event)) {
@@ -188,6 +192,18 @@ void index_records(const Services& services, const ledger::Event& event) {
     }
   }
   if (changes.size() > 0) services.store.commit_later(std::move(changes));
+}
+
+void RecordIndexer::add(const ledger::Event& event) {
+  if (const auto registered = contracts::event_as<contracts::RecordRegistered>(event)) {
+    return add_registration(services_, *registered, registrations_);
+  }
+  flush();
+  index_records(services_, event);
+}
+
+void RecordIndexer::flush() {
+  if (registrations_.size() > 0) services_.store.commit_later(std::exchange(registrations_, {}));
 }
 
 std::vector<ClaimId> claims_of_record(const Services& services, const RecordId& record) {
