@@ -39,7 +39,7 @@ Result<void> ask_for_stays(const Services& services, const std::vector<fhir::Dis
   const auto ask_for_persons = [&] {
     return services.pseudonyms.prefetch(numbers, PersonScope::of_stay(admitted, discharged));
   };
-  // An evaluator answers two questions of an institution at once. A file leaves one to the counters.
+  // An evaluator answers two questions of an institution at once. A file takes only one.
   if (discharges.size() != 1 || !services.pseudonyms.are_evaluated() ||
       !services.pseudonyms.can_tag()) {
     TRY(tags.ask(/*is_own=*/true));
