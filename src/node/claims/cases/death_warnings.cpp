@@ -57,7 +57,8 @@ EndedCovers covers_ended_before(const Services& services, const std::vector<Poli
     const bool is_backdated = suggests_death_before(services, other, own->to_day);
     ++out.all;
     if (is_backdated) ++out.backdated;
-    facts += other.hex() + (is_backdated ? '<' : '=');
+    facts +=
+        other.hex() + std::to_string(contracts::find_policy(services.state(), other)->to_day) + ' ';
   }
   if (out.all > 0) out.tag = services.keys.keyed_hash("ended covers", as_bytes(facts));
   return out;
@@ -109,7 +110,7 @@ Served<DeathWarningReply> DeathWarnings::serve(const InstitutionId& from,
     services_.store.put(kDeathWarnings, request.claim, row);
     payouts_.enqueue(claim->policy);
   }
-  return DeathWarningReply{.at = row.at};
+  return DeathWarningReply{.at = row.ended == request.ended ? row.at : TimeMs{UINT64_MAX}};
 }
 
 void DeathWarnings::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {

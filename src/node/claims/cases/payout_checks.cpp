@@ -561,8 +561,8 @@ Result<GrantedStay> granted_stay(const Services& services, const ClaimId& claim,
 }
 
 /// Asks about a standing grant after the hospital's warning, once for each set of ends.
-Result<std::optional<PayoutCase>> find_warned_case(const Services& services, const ClaimOfStay& own,
-                                                   const std::set<PolicyId>& others) {
+Result<std::optional<PayoutCase>> find_warned_case(const Services& services,
+                                                   const ClaimOfStay& own) {
   constexpr auto kKind = PayoutCaseKind::possible_death;
   std::optional<PayoutCase> out;
   TRY(const auto warning, services.store.get(kDeathWarnings, own.id));
@@ -581,17 +581,8 @@ Result<std::optional<PayoutCase>> find_warned_case(const Services& services, con
     return out;
   const auto discharged = static_cast<std::uint32_t>(stay.days.discharged);
   if (suggests_death_before(services, own.claim.policy, discharged)) return out;
-  // An end that this insurer sees by itself has had its own case.
-  const auto payers = claims::payers_of(services.state(), own.claim.encounter);
-  const auto is_known = [&](const PolicyId& other) {
-    // The hospital does not count the stay's payers.
-    if (std::ranges::any_of(payers, [&](const auto& one) { return one.claim.policy == other; }))
-      return false;
-    return may_be_death_before(services, other, std::min(discharged, policy->to_day));
-  };
-  if (std::ranges::count_if(others, is_known) < ended.all)
-    out = PayoutCase{kKind, cause, stay.granted};
-  return out;
+  // Also if this insurer sees an end by itself: it cannot know that the hospital means that one.
+  return std::optional(PayoutCase{kKind, cause, stay.granted});
 }
 
 /// Asks about a standing grant for a stay that outlasts another insurer's ended policy.
@@ -621,7 +612,7 @@ Result<std::optional<PayoutCase>> find_death_case(const Services& services, cons
     if (!services.store.has(kClosedPayoutCases, cause))
       return std::optional(PayoutCase{kKind, cause, stay.granted});
   }
-  return find_warned_case(services, own, others);
+  return find_warned_case(services, own);
 }
 
 Result<void> check_death(const PolicyYear& year, PolicyCases& out) {

@@ -232,7 +232,11 @@ bool may_be_death_before(const Services& services, const PolicyId& id, std::uint
 bool have_adjusters_decided_after(const Services& services, const ClaimId& claim, TimeMs time) {
   const auto posted = decisions_of(services.chain, claim);
   return posted && std::ranges::any_of(*posted, [&](const PostedDecision& decision) {
-           return decision.at > time && !decision.adjusters.empty();
+           if (decision.at <= time || decision.adjusters.empty()) return false;
+           // A decision that only moves money does not judge the cover.
+           const auto amounts =
+               services.openings.amounts(services.state(), claim, decision.content.number);
+           return !amounts || amounts->cause != contracts::CauseKind::money;
          });
 }
 
