@@ -1,4 +1,4 @@
-"""A network of commit 90ad32a gets today's programs node by node under load, then protocol versions 2 and 3. Nothing that was
+"""A network of commit 90ad32a gets today's programs node by node under load, then protocol versions 2 to 4. Nothing that was
 acknowledged is lost, all nodes have one chain, and the old `baolian verify` takes evidence made after the change."""
 
 import json
@@ -145,6 +145,24 @@ def upgrade_under_load(net, file):
         load.wait()
 
 
+def version4_under_load(net):
+    person, note = "999999198001010018", net.root / "note"
+    note.write_text("allergic to penicillin")
+    record = net.cli("hospital-a-doctor", "record", "put", note, "--person", person, "--level", 3)["record"]
+    load = net.load("--clients", 2, "--seconds", 600)
+    try:
+        wait_for_readings(net, "on version 3")
+        evaluators.vote(net, "--protocol-version", 4)
+        network.wait_for("all nodes have version 4", 60,
+                         lambda: all(net.cli(f"{node}-security", "gov", "nodes")["protocol_version"] == 4 for node in network.NODES))
+        wait_for_readings(net, "on version 4")
+    finally:
+        load.terminate()
+        load.wait()
+    net.cli("bureau-officer", "record", "erase", "--person", person, "--form", "1")
+    network.wait_for("a record of version 3 is erased", 30, lambda: net.cli("bureau-compliance", "audit", "record", record).get("erasures"))
+
+
 def test(make, options):
     archive = pathlib.Path(options.data) / "release-90ad32a" / "programs.tar.zst"
     if not network.old_programs_run(archive):
@@ -159,6 +177,7 @@ def test(make, options):
     verify_with_old_program(net)
     evaluators.change_to_version3(net)
     old.check_recognized()
+    version4_under_load(net)
     print(f"{net.check_receipts()['receipts']} acknowledged readings are there", flush=True)
     check_one_chain(net)
     return 0
