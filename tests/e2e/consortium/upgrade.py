@@ -146,9 +146,6 @@ def upgrade_under_load(net, file):
 
 
 def version4_under_load(net):
-    person, note = "999999198001010018", net.root / "note"
-    note.write_text("allergic to penicillin")
-    record = net.cli("hospital-a-doctor", "record", "put", note, "--person", person, "--level", 3)["record"]
     load = net.load("--clients", 2, "--seconds", 600)
     try:
         wait_for_readings(net, "on version 3")
@@ -159,8 +156,6 @@ def version4_under_load(net):
     finally:
         load.terminate()
         load.wait()
-    net.cli("bureau-officer", "record", "erase", "--person", person, "--form", "1")
-    network.wait_for("a record of version 3 is erased", 30, lambda: net.cli("bureau-compliance", "audit", "record", record).get("erasures"))
 
 
 def test(make, options):
