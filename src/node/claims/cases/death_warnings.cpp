@@ -47,7 +47,7 @@ std::vector<PolicyId> ended_without_claim(const Services& services, const Encoun
 }
 
 EndedCovers covers_ended_before(const Services& services, const std::vector<PolicyId>& ended,
-                                const PolicyId& payer) {
+                                const PolicyId& payer, const UnfiledEncounter& stay) {
   EndedCovers out;
   const auto own = ended.empty() ? std::nullopt : contracts::find_policy(services.state(), payer);
   if (!own) return out;
@@ -57,8 +57,9 @@ EndedCovers covers_ended_before(const Services& services, const std::vector<Poli
     const bool is_backdated = suggests_death_before(services, other, own->to_day);
     ++out.all;
     if (is_backdated) ++out.backdated;
-    facts +=
-        other.hex() + std::to_string(contracts::find_policy(services.state(), other)->to_day) + ' ';
+    const std::uint32_t last = contracts::find_policy(services.state(), other)->to_day;
+    // A death during one stay does not explain a later stay.
+    facts += other.hex() + std::to_string(last) + (stay.admitted_day > last ? '>' : '=');
   }
   if (out.all > 0) out.tag = services.keys.keyed_hash("ended covers", as_bytes(facts));
   return out;
@@ -74,7 +75,7 @@ Result<bool> has_unanswered_warning(const Services& services, const ClaimId& id,
   if (!stay) return false;
   const auto policies =
       ended_without_claim(services, claim.encounter, *stay, subjects_of_stay(services, *stay));
-  const EndedCovers ended = covers_ended_before(services, policies, claim.policy);
+  const EndedCovers ended = covers_ended_before(services, policies, claim.policy, *stay);
   if (ended.backdated == 0) return false;
   TRY(const auto told, services.store.get(kDeathWarnings, id));
   return !told || told->ended != ended || !have_adjusters_decided_after(services, id, told->at);
@@ -196,7 +197,7 @@ Result<Next> DeathWarnings::reconcile(const EncounterId& id) {
   Next next = Next::done();
   for (const auto& one : claims::payers_of(state, id)) {
     const InstitutionId& insurer = one.claim.insurer();
-    const EndedCovers ended = covers_ended_before(services_, policies, one.claim.policy);
+    const EndedCovers ended = covers_ended_before(services_, policies, one.claim.policy, *stay);
     TRY(const auto told, services_.store.get(kDeathWarnings, one.id));
     if (ended.all == 0 && (!told || told->ended.all == 0)) continue;
     if (contracts::standing_of(state, insurer) == contracts::Standing::removed) continue;

@@ -568,9 +568,7 @@ Result<std::optional<PayoutCase>> find_warned_case(const Services& services,
   TRY(const auto warning, services.store.get(kDeathWarnings, own.id));
   if (!warning || warning->ended.all == 0) return out;
   const EndedCovers& ended = warning->ended;
-  // The person may just have left, so one answer serves all stays at that hospital.
-  const Hash cause = ended.backdated == 0 ? cause_of(kKind, own.claim.policy, ended.tag)
-                                          : cause_of(kKind, own.id, ended.tag);
+  const Hash cause = cause_of_warning(own.id, own.claim.policy, ended);
   const auto policy = contracts::find_policy(services.state(), own.claim.policy);
   const auto payout = contracts::find_payout(services.state(), own.id);
   if (!policy || !payout || !policy->holds_its_days() ||
@@ -705,6 +703,13 @@ Result<PolicyCases> check_policy(const Services& services, const PublicContents&
   if (services.rules().replays_years) TRY(check_holds(year, out));
   if (total_row(state, id).total == total.total) return out;
   return fail(Errc::busy, "the policy has just got a decision");
+}
+
+Hash cause_of_warning(const ClaimId& claim, const PolicyId& policy, const EndedCovers& ended) {
+  constexpr auto kKind = PayoutCaseKind::possible_death;
+  // The person may just have left, so one answer serves all later stays at that hospital.
+  return ended.backdated == 0 ? cause_of(kKind, policy, ended.tag)
+                              : cause_of(kKind, claim, ended.tag);
 }
 
 Result<bool> has_death_case(const Services& services, const ClaimId& id,
