@@ -42,6 +42,7 @@ struct ScriptedEngine final : consensus::Engine {
     return CheckResult::accept();
   }
   bool wants(const consensus::Unverified&) const override { return wants_all; }
+  bool is_surplus(const consensus::Unverified&) const override { return false; }
   consensus::Status status() const override { return now; }
   bool can_propose() const override { return may_propose; }
   void check_invariants() const override {}
