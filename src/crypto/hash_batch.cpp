@@ -27,6 +27,8 @@ using LaneManager = std::unique_ptr<IMB_MGR, decltype(&free_mb_mgr)>;
 
 /// OpenSSL is as fast as the library if it can use SHA instructions.
 bool are_lanes_faster() {
+  // The library asks only the processor, but the kernel can switch AVX off.
+  if (__builtin_cpu_supports("avx2") == 0) return false;
   const LaneManager manager(alloc_mb_mgr(0), free_mb_mgr);
   return manager && (manager->features & IMB_FEATURE_SHANI) == 0 &&
          (manager->features & IMB_CPUFLAGS_AVX2) == IMB_CPUFLAGS_AVX2;
