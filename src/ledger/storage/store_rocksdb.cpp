@@ -450,6 +450,7 @@ class RocksdbStore final : public KeyValueStore {
   /// Writes the rows of one family to files. Block rows get one file for each tag (chain.cpp).
   /// Their keys ascend with the height, so the files do not overlap older ones. RocksDB adds such
   /// files at the last level, where it does not merge them again, so a block is written once.
+  /// Only the files of certificates overlap, because they also erase older ones.
   rocksdb::IngestExternalFileArg write_files(Family family, std::span<const RowView> rows) {
     rocksdb::IngestExternalFileArg out;
     out.column_family = handle(family);

@@ -52,7 +52,7 @@ Result<v1::ListChainBlocks::Out> list_blocks(const ApiCall& call,
   return out;
 }
 
-/// A node that caught up lacks some certificates. The next one covers the blocks below it.
+/// A node does not keep every certificate. The next one covers the blocks below it.
 void add_signers(const Services& services, v1::ShowChainBlock::Out& out) {
   const ledger::Chain& chain = services.chain;
   const ledger::Members members = services.members();

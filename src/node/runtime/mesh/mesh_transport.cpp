@@ -113,7 +113,7 @@ std::vector<net::Frame> frames_of(Bytes message, std::uint64_t number) {
 }
 
 /// A process counts as running for this long after its last message. An idle observer may send
-/// nothing but its question for a report, every five seconds (PeerReports).
+/// nothing but its question for a report, at the pace of report_pace.h.
 constexpr std::uint64_t kAnswersMs = 10'000;
 
 bool is_of_consensus(MessageClass message_class) {
