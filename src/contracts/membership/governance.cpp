@@ -125,15 +125,23 @@ Code count_votes(OperationContext& context, const ProposalId& id, ProposalState&
   return Code::applied;
 }
 
+/// Without the changes that lie in parts. An operation that is refused must not cost their reading.
+std::optional<ProposalState> find_proposal_row(const OperationContext& context,
+                                               const ProposalId& id) {
+  return context.state.read_as<ProposalState>(keys::proposal(id));
+}
+
 Code vote(OperationContext& context, const ProposalId& id, bool approves) {
   TRY_CODE(require_role(context, {Role::security_admin}));
-  auto proposal = find_proposal(context.state, id);
+  auto proposal = find_proposal_row(context, id);
   if (!proposal) return Code::proposal_unknown;
   TRY_CODE(check_open(context, *proposal));
   const auto voters = voting_institutions(context.block, context.state);
   const InstitutionId& own = context.sender.institution;
   if (!has(voters, own)) return Code::no_vote;
   if (has(proposal->approvals, own) || has(proposal->rejections, own)) return Code::already_voted;
+  proposal = find_proposal(context.state, id);
+  if (!proposal) return Code::proposal_unknown;
   insert(approves ? proposal->approvals : proposal->rejections, own);
   TRY_CODE(count_votes(context, id, *proposal, voters, approves));
   write_proposal(context.state, id, *proposal);
@@ -248,7 +256,7 @@ Code reject_proposal(OperationContext& context, const MembershipReject& content)
 
 Code withdraw_proposal(OperationContext& context, const MembershipWithdraw& content) {
   TRY_CODE(require_role(context, {Role::security_admin}));
-  auto proposal = find_proposal(context.state, content.proposal);
+  auto proposal = find_proposal_row(context, content.proposal);
   if (!proposal) return Code::proposal_unknown;
   if (proposal->by != context.sender.institution) return Code::proposal_not_yours;
   TRY_CODE(check_open(context, *proposal));
@@ -259,12 +267,14 @@ Code withdraw_proposal(OperationContext& context, const MembershipWithdraw& cont
 
 Code apply_proposal(OperationContext& context, const MembershipApply& content) {
   TRY_CODE(require_role(context, {Role::security_admin, Role::agent}));
-  auto proposal = find_proposal(context.state, content.proposal);
+  auto proposal = find_proposal_row(context, content.proposal);
   if (!proposal) return Code::proposal_unknown;
   const bool may_apply =
       proposal->outcome == ProposalOutcome::approved ||
       (seeded_bug(Bug::gov_apply_without_approval) && proposal->outcome == ProposalOutcome::open);
   if (!may_apply) return Code::proposal_not_approved;
+  proposal = find_proposal(context.state, content.proposal);
+  if (!proposal) return Code::proposal_unknown;
   const Code code = carry_out(context, content.proposal, *proposal);
   if (code == Code::change_pending) return code;
   // A change before this one made it impossible. It ends, so that the proposals behind it go on.
