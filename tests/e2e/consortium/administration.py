@@ -158,6 +158,14 @@ def many_join(net):
     for voter in ("hospital-a", "hospital-b"):
         net.cli(f"{voter}-security", "gov", "approve", proposal)
     check(set(names) <= {one["name"] for one in net.cli("hospital-b-security", "gov", "nodes")["institutions"]}, "one vote admits all")
+    alone = net.root / "one-card"
+    alone.mkdir()
+    shutil.copy(new_card(5, "Centre", "--observer"), alone)
+    net.equal_roots()
+    net.cli(SECURITY, "gov", "propose", "--add", alone, "--reason", "alone")
+    [proposal] = [one["proposal"] for one in net.cli(SECURITY, "gov", "list")["proposals"] if one["reason"] == "alone"]
+    told = str(get(net, SECURITY, f"/v1/governance/{proposal}")["changes"])
+    check(net.cli(SECURITY, "keys", "show", alone)["fingerprint"] in told, f"voters can also compare a single card: {told}")
 
 
 def test(make, _options):

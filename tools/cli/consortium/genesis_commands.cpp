@@ -66,12 +66,17 @@ json genesis_json(const ledger::Genesis& genesis) {
   }
   json evaluators = json::array();
   for (const auto& id : genesis.evaluators) evaluators.push_back(members.institution(id)->name);
+  json attestors = json::array();
+  for (const auto kind : genesis.attestor_kinds) attestors.push_back(std::string(enum_name(kind)));
   return {{"name", genesis.name},
           {"evaluators", evaluators},
           {"chain_id", chain.hex()},
           {"fingerprint", genesis_fingerprint(genesis)},
           {"created", genesis.created.value},
           {"currency", genesis.currency},
+          {"minor_digits", genesis.minor_digits},
+          {"attestor_kinds", attestors},
+          {"person_id_systems", genesis.person_id_systems},
           {"utc_offset_minutes", genesis.utc_offset_minutes},
           {"protocol_version", members.epoch().protocol_version},
           {"trust", crypto::trust_words(members.epoch())},
@@ -82,12 +87,18 @@ json genesis_json(const ledger::Genesis& genesis) {
 
 void print_genesis(const json& shown) {
   print_filled(shown, "{name}\nfingerprint {fingerprint}\nchain       {chain_id}\n");
-  fmt::print("created     {}\ncurrency    {}\ndays        {}\n",
+  fmt::print("created     {}\ncurrency    {}, {} decimal places\ndays        {}\n",
              iso_time(number_at(shown, "created")), text_at(shown, "currency"),
-             zone_text(shown["utc_offset_minutes"].get<int>()));
+             number_at(shown, "minor_digits"), zone_text(shown["utc_offset_minutes"].get<int>()));
+  fmt::print("attestors   {}\nID numbers  {}\n", listed(shown["attestor_kinds"], "none"),
+             input::printable(listed(shown["person_id_systems"], "none")));
   print_filled(shown, "rules       version {protocol_version:d}\nconsensus   {trust}\n\n");
   input::Table table({{"institution"}, {"kinds"}, {"region"}, {"node"}, {"role"}});
   for (const json& one : shown["institutions"]) {
+    if (one["nodes"].empty()) {
+      table.add_row(
+          {text_at(one, "name"), text_at(one, "kinds"), text_at(one, "region"), "none", ""});
+    }
     for (const json& node : one["nodes"]) {
       table.add_row({text_at(one, "name"), text_at(one, "kinds"), text_at(one, "region"),
                      text_at(node, "address"),

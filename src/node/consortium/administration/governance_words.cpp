@@ -272,6 +272,10 @@ std::vector<Words> words_of(const contracts::GovernanceChanges& changes,
                               : Words{"observes", "只同步，不参与共识"}));
     }
   }
+  if (changes.added.size() == 1 && !changes.admits_many()) {
+    out.push_back(words("  fingerprint of a folder with its card: {}",
+                        "其机构名片所在文件夹的指纹：{}", admission_fingerprint(changes)));
+  }
   for (const auto& one : changes.key_checks) {
     const auto is_new = [&](const auto& added) { return added.id == one.audience; };
     if (std::any_of(changes.added.begin(), changes.added.end(), is_new)) continue;

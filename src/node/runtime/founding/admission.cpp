@@ -69,7 +69,6 @@ std::string admission_fingerprint(const contracts::GovernanceChanges& changes) {
 }
 
 Result<std::string> cards_fingerprint(const std::vector<InstitutionCard>& cards) {
-  if (cards.size() == 1) return spoken_fingerprint(card_hash(cards.front()));
   contracts::GovernanceChanges changes;
   admit_cards(cards, changes);
   TRY(check_admitted_together(changes.added));

@@ -22,8 +22,7 @@ Result<void> check_admitted_together(const std::vector<ledger::Institution>& ins
 /// Covers all that the chain gets from the cards, in any order. So voters compute it from the
 /// proposal, and those who join compute it from the cards.
 std::string admission_fingerprint(const contracts::GovernanceChanges& changes);
-/// The same from cards. A single card has its own fingerprint.
-/// Returns: the errors of check_admitted_together().
+/// The same from cards. Returns: the errors of check_admitted_together().
 Result<std::string> cards_fingerprint(const std::vector<InstitutionCard>& cards);
 
 }  // namespace baolian::node

@@ -13,6 +13,7 @@
 #include "node/runtime/base/config.h"
 #include "node/runtime/base/genesis_file.h"
 #include "node/runtime/base/node_keys.h"
+#include "node/runtime/founding/admission.h"
 #include "node/runtime/founding/key_files.h"
 #include "node/runtime/founding/pseudonym_keys.h"
 #include "vault/subject_keys.h"
@@ -199,6 +200,15 @@ Result<ledger::Genesis> adopt_genesis(const std::string& directory, std::string_
   if (!has_institution(genesis, card)) {
     return fail(Errc::bad_argument, "the genesis does not have " + card.institution.name +
                                         " as in its card; it was built from another card");
+  }
+  // The coordinator could have edited the file after `genesis build` checked the cards.
+  const ledger::InstitutionList founders = ledger::first_members(genesis).institutions();
+  TRY(check_different({founders.begin(), founders.end()}));
+  for (const ledger::Institution& one : founders) {
+    if (!one.nodes.empty()) continue;
+    return fail(Errc::bad_argument, "the genesis has " + one.name +
+                                        " without a node, so it was not built from cards alone. "
+                                        "Ask the coordinator, and tell the other institutions");
   }
   TRY(take_genesis(directory, genesis_json, ledger::chain_id_of(genesis)));
   return genesis;

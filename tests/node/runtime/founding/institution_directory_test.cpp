@@ -103,6 +103,23 @@ TEST_CASE("an institution adopts the genesis that has its card", "[founding]") {
   CHECK_FALSE(std::filesystem::exists(own.path("insurer-a") + "/genesis.json"));
 }
 
+TEST_CASE("an institution adopts no genesis that hides another one", "[founding]") {
+  const Founders own;
+  const auto built = build_genesis(own.cards(), {}).value();
+  const auto refusal = [&](const ledger::Genesis& genesis) {
+    const auto adopted = adopt_genesis(own.path("hospital-b"), ledger::genesis_to_json(genesis));
+    return adopted ? std::string() : adopted.error().context;
+  };
+  ledger::Genesis namesake = built;
+  namesake.institutions.front().name = own.cards()[kHospitalA].institution.name;
+  CHECK(refusal(namesake).find("two institutions are called") != std::string::npos);
+  ledger::Genesis hidden = built;
+  REQUIRE_FALSE(hidden.institutions.front().nodes.front().votes);
+  hidden.institutions.front().nodes.clear();
+  CHECK(refusal(hidden).find("without a node") != std::string::npos);
+  CHECK_FALSE(std::filesystem::exists(own.path("hospital-b") + "/genesis.json"));
+}
+
 TEST_CASE("an institution that joins a running network has its genesis at once", "[founding]") {
   const ledger::test::TemporaryDirectory directory;
   const auto genesis = build_genesis(founders().cards(), {}).value();
