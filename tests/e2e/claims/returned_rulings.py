@@ -16,7 +16,7 @@ from support.network import bundles, check
 from support.settlement_files import ROOT, Json
 from support.settlement_network import City, bill, calendar, person_number
 
-FIRST, SECOND = "insurer-0", "insurer-1"
+FIRST, SECOND, THIRD = "insurer-0", "insurer-1", "insurer-2"
 BENEFIT = "--expense=2=10000.00"
 
 
@@ -49,6 +49,16 @@ class Patient:
 
     def is_granted(self, node: str, month: int, yuan: int) -> None:
         self.city.wait(f"{node} grants {yuan} for stay {month}", lambda: self.payer(node, month).get("granted_fen") == yuan * 100)
+
+    def end(self, node: str, reason: str, last_day: str) -> None:
+        net = self.city.net
+        file = net.root / f"end-{self.policies[node][:8]}.json"
+        net.cli(f"{node}-registrar", "policy", "end", self.policies[node], "--reason", reason, "--last-day", last_day, "--form=F-1", "--output", file)
+        net.cli("bureau-officer", "policy", "approve", file)
+        net.cli(f"{node}-registrar", "policy", "send", file)
+
+    def cases(self, node: str, claim: str) -> set[str]:
+        return {one["work"] for one in self.city.ask(f"{node}-adjuster", f"/v1/cases?claim={claim}")["cases"]}
 
 
 def freed_benefit(one: Patient) -> None:
@@ -138,14 +148,48 @@ def omitted_for_year(one: Patient) -> None:
 
 def omitted_for_cover(one: Patient) -> None:
     """The cover now ends during the stay. No decision can follow while the hospital is silent."""
-    net, claim = one.city.net, one.payer(FIRST, 5)["claim"]
+    claim = one.payer(FIRST, 5)["claim"]
     one.city.pause("hospital-a")
-    file = net.root / "end.json"
-    net.cli(f"{FIRST}-registrar", "policy", "end", one.policies[FIRST], "--reason=death", "--last-day=2026-05-03", "--form=F-1", "--output", file)
-    net.cli("bureau-officer", "policy", "approve", file)
-    net.cli(f"{FIRST}-registrar", "policy", "send", file)
+    one.end(FIRST, "death", "2026-05-03")
     audit_names(one.city, claim, 2800, 0)
     one.city.resume("hospital-a")
+
+
+def death_while_ruling_waits(one: Patient, recorder: str) -> None:
+    """The insurer that records the death has no claim on this stay."""
+    one.report(6, "C", 20000)
+    claim = one.payer(SECOND, 6)["claim"]
+    one.city.wait("the claim is in review", lambda: "decision" in one.cases(SECOND, claim))
+    one.city.net.kill("hospital-a")
+    one.city.net.cli(f"{SECOND}-adjuster", "claim", "review", claim, "--reason=checked", fine=None)
+    check("waits_for_hospital" in one.cases(SECOND, claim), "the ruling is signed")
+    one.end(recorder, "death", "2026-05-08")
+    one.city.follow(SECOND, recorder)
+    one.city.start("hospital-a")
+    one.city.wait("the claim returns to the adjusters", lambda: "decision" in one.cases(SECOND, claim))
+    one.review(SECOND, 6, doubt="may have died")
+    one.review(SECOND, 6, "--anyway")
+    one.is_granted(SECOND, 6, 10000)
+
+
+def deaths_while_rulings_wait(linked: Patient, unlinked: Patient) -> None:
+    """A shared stay shows the payer the end of the first cover. Of the third, only the hospital can tell."""
+    linked.report(5, "C", 20000)
+    linked.review(SECOND, 5)
+    linked.is_granted(SECOND, 5, 8600)
+    death_while_ruling_waits(linked, FIRST)
+    death_while_ruling_waits(unlinked, THIRD)
+
+
+def death_beside_another_end(one: Patient) -> None:
+    """The person has left the first insurer. The third has no consent, so only the hospital can tell of its end."""
+    one.report(6, "C", 20000, days=("11", "12"))
+    claim = one.payer(SECOND, 6)["claim"]
+    one.city.wait("the first end opens a case", lambda: "possible_death" in one.cases(SECOND, claim))
+    one.end(THIRD, "death", "2026-06-09")
+    one.city.follow(SECOND, THIRD)
+    one.city.net.cli(f"{SECOND}-adjuster", "claim", "close-case", claim, "--case=possible_death", "--reason=has left")
+    one.city.wait("the death opens another case", lambda: "possible_death" in one.cases(SECOND, claim))
 
 
 def audited_fall(one: Patient) -> None:
@@ -172,21 +216,34 @@ def enrol(city: City) -> list[Patient]:
     for node in both:
         policies = [one.policies[node] for one in patients if node in one.policies]
         city.ask(f"{node}-adjuster", "/v1/manual-reviews", {"policies": policies, "reason": "sample"})
-    return patients
+    linked = Patient(city, 6, {FIRST: both[FIRST]}, "2026-05-10")
+    linked.policies |= Patient(city, 6, {SECOND: both[SECOND]}).policies
+    unlinked, leaving = Patient(city, 7, {SECOND: both[SECOND]}), Patient(city, 8, both)
+    city.ask(f"{SECOND}-adjuster", "/v1/manual-reviews", {"policies": [linked.policies[SECOND], unlinked.policies[SECOND]], "reason": "sample"})
+    unconfirmed = {"product": city.net.publish(json.loads(town), THIRD), **city.consent_terms,
+                   "lines": [{"person": {"value": one.number}, "from": "2026-01-01", "to": "2026-12-31"} for one in (unlinked, leaving)]}
+    unlinked.policies[THIRD], leaving.policies[THIRD] = city.ask(f"{THIRD}-registrar", "/v1/policies", unconfirmed)["policies"]
+    return [*patients, linked, unlinked, leaving]
 
 
 def test(_network: object, options: argparse.Namespace) -> None:
     with calendar(options, date(2025, 12, 31)) as days:
-        city = City(options, 2, {"hospital-a": "hospital", "hospital-b": "hospital"}, protocol_version=4)
+        city = City(options, 3, {"hospital-a": "hospital", "hospital-b": "hospital"}, protocol_version=4)
         try:
             city.start()
-            patients = enrol(city)
+            *patients, linked, unlinked, leaving = enrol(city)
             days.go_to(date(2026, 6, 10))
             plays = [freed_benefit, entered_benefit, entered_expense, refused_by_both, time_without_cover, omitted_for_year]
             with ThreadPoolExecutor(len(patients)) as threads:
                 list(threads.map(lambda play, one: play(one), plays, patients))
             audited_fall(patients[2])
             omitted_for_cover(patients[4])
+            deaths_while_rulings_wait(linked, unlinked)
+            leaving.report(5, "C", 20000)
+            leaving.is_granted(SECOND, 5, 8600)
+            leaving.end(FIRST, "request", "2026-06-10")
+            days.go_to(date(2026, 6, 13))
+            death_beside_another_end(leaving)
         finally:
             city.close(options.keep)
 

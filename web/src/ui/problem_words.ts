@@ -162,7 +162,7 @@ export const CAUSES: Phrase[] = [
     'the expenses entered include items',
     '录入的费用与其他责任的费用合计超过账单总额。请调低金额、剔除相关项目，或一并录入其他责任的费用。',
   ],
-  ['has changed since the decision was signed', '签字后，账单、票据余额或保单累计金额已有变动。请重新打开，核对后再签字。'],
+  ['has changed since the decision was signed', '签字后，账单、保障、票据余额或累计金额已有变动。请重新打开，核对后再签字。'],
   ['a returned item cannot be refused', '退费项目不能单独剔除，否则会多赔。请连同对应的收费项目一并剔除，或都保留。'],
   ['another verdict was signed since', '此后已有人签署了另一项结论。请重新打开查看。'],
   ['the claim was decided meanwhile', '该理赔刚刚已被核定。请重新打开查看。'],

@@ -28,7 +28,6 @@
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/staff_note.h"
 #include "node/runtime/store/tables.h"
-#include "node/runtime/tables/death_warning_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -393,13 +392,6 @@ Result<v1::CloseCase::Out> close_payout_case(const Staff& staff, const ApiCall& 
       changes.put(kSettledOutside, rows.claim.policy,
                   outside.value_or(0) + static_cast<std::int64_t>(*one.due) -
                       static_cast<std::int64_t>(one.paid));
-    }
-    TRY(const auto warning, staff.services.store.get(kDeathWarnings, rows.id));
-    if (one.kind == PayoutCaseKind::possible_death && warning) {
-      // The answer is about the person, so it also serves what the hospital has said until now.
-      TRY(const StaffNote note, note_of(call, in.reason));
-      changes.put(kClosedPayoutCases, cause_of_warning(rows.id, rows.claim.policy, warning->ended),
-                  note);
     }
     TRY(const bool is_replayed, is_year_replayed(staff.services, rows.claim.policy));
     if (!is_hold(one) && one.kind != PayoutCaseKind::own_stay &&

@@ -12,6 +12,8 @@
 #include "node/claims/cases/payout_checker.h"
 #include "node/claims/discharges/claim_filer.h"
 #include "node/claims/years/held_years.h"
+#include "node/runtime/base/decision_id.h"
+#include "node/runtime/submit/idempotent_submission.h"
 
 namespace baolian::node {
 namespace {
@@ -35,6 +37,14 @@ Result<std::optional<UnfiledEncounter>> find_watched_stay(
   auto waiting = services.store.get(kStays, reported.record_list);
   if (!waiting || *waiting) return waiting;
   return services.store.get(kFiledStays, std::pair{day_of_lapse(reported.lapses_at), id});
+}
+
+Result<Subjects> find_watched_subjects(const Services& services, const UnfiledEncounter& stay) {
+  try {
+    return subjects_of_stay(services, stay);
+  } catch (const UnreadableRow& row) {
+    return fail(row.code, row.what());
+  }
 }
 
 /// Also ends before the report: its bill may have been sealed earlier, without the problem.
@@ -65,20 +75,35 @@ EndedCovers covers_ended_before(const Services& services, const std::vector<Poli
   return out;
 }
 
+/// What the reporter must tell this claim's payer now.
+Result<EndedCovers> due_warning(const Services& services, const contracts::ClaimState& claim) {
+  const auto reported = contracts::find_encounter(services.state(), claim.encounter);
+  if (!reported || reported->invoices.empty()) return EndedCovers{};
+  TRY(const auto stay, find_watched_stay(services, claim.encounter, *reported));
+  if (!stay) return EndedCovers{};
+  TRY(const Subjects subjects, find_watched_subjects(services, *stay));
+  const auto policies = ended_without_claim(services, claim.encounter, *stay, subjects);
+  return covers_ended_before(services, policies, claim.policy, *stay);
+}
+
 }  // namespace
 
 Result<bool> has_unanswered_warning(const Services& services, const ClaimId& id,
                                     const contracts::ClaimState& claim) {
-  const auto reported = contracts::find_encounter(services.state(), claim.encounter);
-  if (!reported) return false;
-  TRY(const auto stay, find_watched_stay(services, claim.encounter, *reported));
-  if (!stay) return false;
-  const auto policies =
-      ended_without_claim(services, claim.encounter, *stay, subjects_of_stay(services, *stay));
-  const EndedCovers ended = covers_ended_before(services, policies, claim.policy, *stay);
+  TRY(const EndedCovers ended, due_warning(services, claim));
   if (ended.backdated == 0) return false;
   TRY(const auto told, services.store.get(kDeathWarnings, id));
   return !told || told->ended != ended || !have_adjusters_decided_after(services, id, told->at);
+}
+
+Result<void> check_payer_warned(const Services& services, const ClaimId& id,
+                                const contracts::ClaimState& claim) {
+  if (claim.reporter != services.self || !services.rules().replays_years) return ok();
+  TRY(const EndedCovers ended, due_warning(services, claim));
+  if (ended.all == 0) return ok();
+  TRY(const auto told, services.store.get(kDeathWarnings, id));
+  if (told && told->ended == ended) return ok();
+  return fail(Errc::busy, "the hospital must first warn the insurer of a possible death");
 }
 
 DeathWarnings::DeathWarnings(const Services& services, PayoutChecker& payouts)
@@ -102,9 +127,13 @@ Served<DeathWarningReply> DeathWarnings::serve(const InstitutionId& from,
   if (!services_.rules().replays_years || !claim || claim->reporter != from ||
       claim->insurer() != services_.self)
     return {};
+  const MutexLock lock(rows_mutex_);
   const auto stored = services_.store.get(kDeathWarnings, request.claim);
   DeathWarning row = stored ? stored->value_or(DeathWarning{}) : DeathWarning{};
   if (row.ended != request.ended && row.changes < kWarningChangesMax) {
+    // A ruling that is on its way would reach the chain after the warning, and seem to answer it.
+    if (!next_request_id(services_, "decide", decision_id(request.claim, claim->next_decision)))
+      return height.next();
     row.ended = request.ended;
     row.at = services_.chain.header(height)->timestamp;
     ++row.changes;
@@ -120,8 +149,9 @@ void DeathWarnings::on_event(const ledger::Event& event, const ledger::Operation
     for (const PolicyId& id : changed_policies(ended->insurer, event, leaf)) enqueue_stays_of(id);
   }
   const auto kind = static_cast<EventKind>(event.kind);
+  // An insurer asks on the chain after check_payer_warned() has refused its decision.
   if (kind != EventKind::filed && kind != EventKind::discharge_amended &&
-      kind != EventKind::encounter_amended)
+      kind != EventKind::encounter_amended && kind != EventKind::reporter_asked)
     return;
   for (const ClaimId& id : claims::claims_of(services_.state(), event)) {
     const auto claim = contracts::find_claim(services_.state(), id);
@@ -189,7 +219,7 @@ Result<Next> DeathWarnings::reconcile(const EncounterId& id) {
     return Next::done();
   TRY(const auto stay, find_watched_stay(services_, id, *reported));
   if (!stay) return Next::done();
-  const auto subjects = subjects_of_stay(services_, *stay);
+  TRY(const Subjects subjects, find_watched_subjects(services_, *stay));
   // Before the check, so that an end during it counts; and before an upgrade to version 4.
   watch(subjects, id, reported->lapses_at);
   if (!services_.rules().replays_years) return Next::done();
@@ -206,7 +236,8 @@ Result<Next> DeathWarnings::reconcile(const EncounterId& id) {
                              {.height = services_.chain.height(), .claim = one.id, .ended = ended});
     if (!reply) {
       next = Next::when_online(insurer, institution_name(state, insurer) + " does not answer");
-    } else if (!told || told->ended != ended) {
+    } else if (!told || told->ended != ended || told->at != reply->at) {
+      // A restored payer learns of the same ends anew.
       services_.store.put(kDeathWarnings, one.id, DeathWarning{.ended = ended, .at = reply->at});
     }
   }

@@ -54,6 +54,11 @@ struct DeathWarningReply {
 Result<bool> has_unanswered_warning(const Services& services, const ClaimId& id,
                                     const contracts::ClaimState& claim);
 
+/// The reporter countersigns only after the payer has confirmed the warning. Otherwise the money
+/// could leave first. Returns: Errc::busy until then; the errors of the local store.
+Result<void> check_payer_warned(const Services& services, const ClaimId& id,
+                                const contracts::ClaimState& claim);
+
 class DeathWarnings {
  public:
   /// All arguments outlive this object.
@@ -75,6 +80,7 @@ class DeathWarnings {
   bool is_at_filed_ = false;
   std::optional<Commitment> last_waiting_;
   std::optional<UnfiledEncounters::FiledKey> last_filed_;
+  Mutex rows_mutex_;  ///< one change of a payer's row at a time
   Mutex mutex_;
   /// When each stay lapses, by a short hash of each pseudonym under which its person has a policy.
   std::map<std::pair<std::uint64_t, EncounterId>, TimeMs> watched_ GUARDED_BY(mutex_);

@@ -560,15 +560,33 @@ Result<GrantedStay> granted_stay(const Services& services, const ClaimId& claim,
   return GrantedStay{decision.granted(), days};
 }
 
-/// Asks about a standing grant after the hospital's warning, once for each set of ends.
-Result<std::optional<PayoutCase>> find_warned_case(const Services& services,
-                                                   const ClaimOfStay& own) {
+/// Whether the hospital's warning counts this end too. It counts the last policy of each insurer
+/// that has no claim on the stay.
+bool is_in_warning(const ledger::StateReader& state, const ClaimOfStay& own, const PolicyId& id,
+                   const contracts::PolicyState& ended, const std::set<PolicyId>& others) {
+  const auto has_claim = [&](const auto& one) { return one.claim.policy == id; };
+  const auto is_not_earlier = [&](const PolicyId& other) {
+    const auto policy = other == id ? std::nullopt : contracts::find_policy(state, other);
+    return policy && policy->insurer() == ended.insurer() && policy->holds_its_days() &&
+           policy->to_day >= ended.to_day;
+  };
+  return std::ranges::none_of(contracts::claims_of_stay(state, own.claim.encounter), has_claim) &&
+         std::ranges::none_of(others, is_not_earlier);
+}
+
+/// Asks about a standing grant after the hospital's warning, once for each set of ends. `answered`
+/// counts those of them whose own case an adjuster has closed.
+Result<std::optional<PayoutCase>> find_warned_case(const Services& services, const ClaimOfStay& own,
+                                                   const EndedCovers& answered) {
   constexpr auto kKind = PayoutCaseKind::possible_death;
   std::optional<PayoutCase> out;
   TRY(const auto warning, services.store.get(kDeathWarnings, own.id));
-  if (!warning || warning->ended.all == 0) return out;
+  if (!warning) return out;
   const EndedCovers& ended = warning->ended;
-  const Hash cause = cause_of_warning(own.id, own.claim.policy, ended);
+  if (ended.all <= answered.all && ended.backdated <= answered.backdated) return out;
+  // The person may just have left, so one answer serves all later stays at that hospital.
+  const Hash cause = ended.backdated == 0 ? cause_of(kKind, own.claim.policy, ended.tag)
+                                          : cause_of(kKind, own.id, ended.tag);
   const auto policy = contracts::find_policy(services.state(), own.claim.policy);
   const auto payout = contracts::find_payout(services.state(), own.id);
   if (!policy || !payout || !policy->holds_its_days() ||
@@ -577,9 +595,6 @@ Result<std::optional<PayoutCase>> find_warned_case(const Services& services,
   TRY(const GrantedStay stay, granted_stay(services, own.id, payout->number, policy->from_day));
   if (stay.granted == 0 || (ended.backdated > 0 && has_ruling_after(services, own.id, warning->at)))
     return out;
-  const auto discharged = static_cast<std::uint32_t>(stay.days.discharged);
-  if (suggests_death_before(services, own.claim.policy, discharged)) return out;
-  // Also if this insurer sees an end by itself: it cannot know that the hospital means that one.
   return std::optional(PayoutCase{kKind, cause, stay.granted});
 }
 
@@ -588,6 +603,7 @@ Result<std::optional<PayoutCase>> find_death_case(const Services& services, cons
                                                   const std::set<PolicyId>& others) {
   constexpr auto kKind = PayoutCaseKind::possible_death;
   const ledger::StateReader& state = services.state();
+  EndedCovers answered;
   for (const PolicyId& other : others) {
     const auto ended = contracts::find_policy(state, other);
     if (!ended || ended->life.ended_at == TimeMs{} || !ended->holds_its_days()) continue;
@@ -609,8 +625,11 @@ Result<std::optional<PayoutCase>> find_death_case(const Services& services, cons
                            : cause_of(kKind, own.id, other);
     if (!services.store.has(kClosedPayoutCases, cause))
       return std::optional(PayoutCase{kKind, cause, stay.granted});
+    if (!is_in_warning(state, own, other, *ended, others)) continue;
+    ++answered.all;
+    if (last < recorded) ++answered.backdated;
   }
-  return find_warned_case(services, own);
+  return find_warned_case(services, own, answered);
 }
 
 Result<void> check_death(const PolicyYear& year, PolicyCases& out) {
@@ -703,13 +722,6 @@ Result<PolicyCases> check_policy(const Services& services, const PublicContents&
   if (services.rules().replays_years) TRY(check_holds(year, out));
   if (total_row(state, id).total == total.total) return out;
   return fail(Errc::busy, "the policy has just got a decision");
-}
-
-Hash cause_of_warning(const ClaimId& claim, const PolicyId& policy, const EndedCovers& ended) {
-  constexpr auto kKind = PayoutCaseKind::possible_death;
-  // The person may just have left, so one answer serves all later stays at that hospital.
-  return ended.backdated == 0 ? cause_of(kKind, policy, ended.tag)
-                              : cause_of(kKind, claim, ended.tag);
 }
 
 Result<bool> has_death_case(const Services& services, const ClaimId& id,

@@ -33,10 +33,6 @@ struct PolicyCases {
 Result<PolicyCases> check_policy(const Services& services, const PublicContents& contents,
                                  const PolicyId& id);
 
-struct EndedCovers;
-/// The cause of the case that a hospital's warning of a death opens.
-Hash cause_of_warning(const ClaimId& claim, const PolicyId& policy, const EndedCovers& ended);
-
 /// Whether the claim's payout has an open case `possible_death`, stored or not: a bank order is
 /// sent before the next check. Returns: the errors of the local store.
 Result<bool> has_death_case(const Services& services, const ClaimId& id,

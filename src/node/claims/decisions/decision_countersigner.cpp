@@ -15,6 +15,7 @@
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
 #include "crypto/sealed_box.h"
+#include "node/claims/cases/death_warnings.h"
 #include "node/claims/decisions/standing_decisions.h"
 #include "node/claims/decisions/term_facts.h"
 #include "node/claims/years/grant_checks.h"
@@ -611,6 +612,7 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   TRY(check_other_parts(services_, content, body, needs_grant));
   if (!is_on_chain) {
     TRY(check_awaited(services_, claim, content));
+    TRY(check_payer_warned(services_, content.claim, claim));
     TRY(check_escrow_size(services_, content, body.escrow.size()));
   } else if (!is_as_posted(services_, *decided, content)) {
     return fail(Errc::bad_argument, "the decision on the chain is another one");

@@ -145,6 +145,14 @@ Result<void> check_current(const Services& services, const contracts::ClaimState
   return ok();
 }
 
+/// A posted ruling answers each earlier sign of a death, so its adjusters must have seen them all.
+Result<void> check_no_new_death(const Services& services, const ClaimId& id, Height proposed) {
+  TRY(const auto learned, newest_sign_of_death(services, id, UINT32_MAX));
+  const auto header = learned ? services.chain.header(proposed) : std::nullopt;
+  if (!learned || (header && *learned < header->timestamp)) return ok();
+  return fail(Errc::request_conflict, "another payer's cover" + std::string(kChanged));
+}
+
 /// The hospital would not countersign, and the payout depends on the earlier one.
 Result<void> check_turn(const Services& services, const ClaimId& id) {
   const auto rows = claims::read_claim(services.state(), services.epoch(), id);
@@ -448,8 +456,14 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
   TRY(check_current(services_, *claim, content));
   if (content.outcome == Outcome::needs_paper) return post_applied(content, proposal.approvals);
   TRY(const KeptDecision kept, services_.openings.find(content.decision));
-  TRY(check_year(claim->policy, kept, proposal.height));
-  const auto answer = signatures_.ask(content.claim, kept, proposal.height);
+  const auto check_facts = [&]() -> Result<void> {
+    TRY(check_no_new_death(services_, content.claim, proposal.height));
+    return check_year(claim->policy, kept, proposal.height);
+  };
+  TRY(check_facts());
+  // The ruling may have waited for days, and the hospital must know what has happened since.
+  const Height height = std::max(proposal.height, services_.chain.certified_height());
+  const auto answer = signatures_.ask(content.claim, kept, height);
   if (!answer && refusal_code(answer.error()) == contracts::Code::payee_wrong) {
     return fail(Errc::request_conflict, "the payee" + std::string(kChanged));
   }
@@ -463,7 +477,7 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
                 "by a program that does not sign for this case; review the claim again");
   }
   TRY(check_current(services_, *claim, content));  // the answer can take seconds
-  TRY(check_year(claim->policy, kept, proposal.height));
+  TRY(check_facts());
   auto cosignatures = signature ? proposal.approvals : proposal.approvals_alone;
   if (signature) cosignatures.push_back(*signature);
   TRY(const ClaimsDecide form,

@@ -240,22 +240,31 @@ bool have_adjusters_decided_after(const Services& services, const ClaimId& claim
          });
 }
 
-Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
-                                  std::uint32_t day) {
+Result<std::optional<TimeMs>> newest_sign_of_death(const Services& services, const ClaimId& claim,
+                                                   std::uint32_t day) {
+  std::optional<TimeMs> out;
   const auto own = contracts::find_claim(services.state(), claim);
-  if (!own || !services.rules().replays_years) return false;
+  if (!own || !services.rules().replays_years) return out;
   TRY(const auto warning, services.store.get(kDeathWarnings, claim));
-  if (warning && warning->ended.backdated > 0) return true;
-  const auto ends_before = [&](const PolicyId& id) {
-    return suggests_death_before(services, id, day);
-  };
+  if (warning && warning->ended.backdated > 0) out = warning->at;
+  TRY(std::set<PolicyId> others, policies_at_other_insurers(services, *own));
   // An earlier payer can also be another policy of this insurer.
   for (const auto& other : claims::payers_of(services.state(), own->encounter)) {
     if (other.id == claim) break;
-    if (ends_before(other.claim.policy)) return true;
+    others.insert(other.claim.policy);
   }
-  TRY(const auto others, policies_at_other_insurers(services, *own));
-  return std::ranges::any_of(others, ends_before);
+  for (const PolicyId& id : others) {
+    if (!suggests_death_before(services, id, day)) continue;
+    out = std::max(out.value_or(TimeMs{}),
+                   contracts::find_policy(services.state(), id)->life.ended_at);
+  }
+  return out;
+}
+
+Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
+                                  std::uint32_t day) {
+  TRY(const auto sign, newest_sign_of_death(services, claim, day));
+  return sign.has_value();
 }
 
 bool warns_of_death(const contracts::ClaimPayload& bill) {

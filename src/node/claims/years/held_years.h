@@ -75,6 +75,9 @@ bool have_adjusters_decided_after(const Services& services, const ClaimId& claim
 /// True for any day if the hospital has warned of such an end.
 Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
                                   std::uint32_t day);
+/// The block time at which this node learned of the last such end.
+Result<std::optional<TimeMs>> newest_sign_of_death(const Services& services, const ClaimId& claim,
+                                                   std::uint32_t day);
 
 /// Whether the hospital's node has found such an end at any insurer of the person.
 bool warns_of_death(const contracts::ClaimPayload& bill);
