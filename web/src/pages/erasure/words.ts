@@ -71,7 +71,7 @@ export const reasonWords = defineWords({
   ],
   restore: ['节点已从备份恢复，请在此前补录撤销', 'The node was restored. Repeat lost cancellations before then'],
   doubtful: [
-    '就诊已冲正或更正，可能属于他人，须由保管机构核实',
+    '就诊已冲红或更正，可能属于他人，须由保管机构核实',
     "The stay was reversed or corrected, so it may be another person's. Its custodian checks that",
   ],
   custodian: [
