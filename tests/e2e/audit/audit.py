@@ -163,7 +163,8 @@ def ask_about_person(net, ask, record):
                       f"{profile} may not ask about a person")
     ask.ask(AUDITOR, "person", "--number", "999999199001010010", fine=(1,))
     empty = ask.text(AUDITOR, "person", "--number", PERSON, "--to", "2020-01-01")
-    network.check(re.search("none found|no access", empty) and "to 2020-01-01 (+08:00)" in empty, f"an empty answer names its period: {empty}")
+    network.check("none found" in empty and "to 2020-01-01 (+08:00)" in empty, f"an empty answer names its period: {empty}")
+    network.check("2 hospitals without an access log" in empty, f"and the systems that nobody has connected: {empty}")
     old_form = ask.ask(AUDITOR, "person", "--number", PERSON[:6] + PERSON[8:17])
     network.check(len(old_form["accesses"]) >= len(answer["accesses"]), f"the number's form until 1999: {old_form}")
     at = answer["recorded"]

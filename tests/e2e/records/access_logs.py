@@ -71,6 +71,7 @@ def check_requests(net):
         check(post(net, token, path, text)[0] == wanted, f"{path} is refused")
     answer = ask(net)
     check(brief(answer) == [("his", "opened", 2), ("emr", "changed", 1)] and answer["reported_listed"] == 1, answer)
+    check(answer["hospitals_without_log"] == 2 - len({one["institution"] for one in answer["systems"]}), f"a hospital with a log is no gap: {answer}")
     check({row["member"] for row in answer["reported"]} == {doctor}, "two logins of one member")
     check(len(ask(net, AUDITOR, PERSON, "--all")["reported"]) == 3, "--all shows the search")
     check(brief(ask(net, AUDITOR, PERSON, "--from", yesterday(10))) == [("emr", "changed", 1)], "a period")

@@ -110,15 +110,15 @@ bool is_denied(const json& access) { return text_at(access, "outcome") == "denie
 /// Accesses that are in no list of the person.
 void print_left_out(const json& answer) {
   const auto names_of = [&](const char* what) {
-    std::string names;
+    std::set<std::string> names;
     for (const json& one : answer.value("left_out", json::array())) {
       if (text_at(one, "what") != what) continue;
       const std::string standing = exact_text_at(one, "standing");
       const bool is_mute = standing == "suspended" || standing == "removed";
-      names += (names.empty() ? "" : ", ") + text_at(one, "institution_name") +
-               (is_mute ? " (" + standing + ": it cannot answer)" : "");
+      names.insert(text_at(one, "institution_name") +
+                   (is_mute ? " (" + standing + ": it cannot answer)" : ""));
     }
-    return names;
+    return fmt::format("{}", fmt::join(names, ", "));
   };
   for (const auto& [what, text] :
        {std::pair{"no_answer", "bills and questions of those who did not answer"},
@@ -194,8 +194,8 @@ void print_refused(const json& answer) {
 /// An empty list means "none" only if the node has seen everything. No node knows that of the log
 /// of a hospital's own system.
 const char* empty_list_text(const json& answer, const char* none) {
-  for (const char* gap : {"left_out", "systems", "missing", "unreadable", "consents_left_out",
-                          "more_from_ms", "reported_more_from_ms"}) {
+  for (const char* gap : {"left_out", "systems", "hospitals_without_log", "missing", "unreadable",
+                          "consents_left_out", "more_from_ms", "reported_more_from_ms"}) {
     const json value = answer.value(gap, json());
     if (!value.empty() && value != 0) return "none found in what this node can see";
   }

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "cli/audit/audit_query.h"
 #include "cli/audit/source_record.h"
 #include "cli/audit/verify_page.h"
 #include "cli/claims/opened_claim.h"
@@ -505,6 +506,13 @@ Result<void> show_answer_file(const node::VerifiedAnswer& answer, const std::str
   for (std::size_t i = 0; i < reports.size(); ++i) {
     fmt::print("\n== {} {}/{} ==\n", is_english ? "Part" : "部分", i + 1, reports.size());
     print_report(reports[i], options, language, /*is_resaved=*/false);
+  }
+  if (const std::size_t gaps = answer.file.statement.gaps.size(); gaps > 0) {
+    fmt::print("\n{}\n",
+               is_english
+                   ? fmt::format("The list may be incomplete: the statement at the top names {}.",
+                                 counted(gaps, "gap", "gaps"))
+                   : fmt::format("清单可能不完整：开头的声明列出了 {} 项未列入的内容。", gaps));
   }
   return ok();
 }

@@ -112,6 +112,10 @@ std::size_t print_reporters(const json& answer) {
     systems.erase(name);
   }
   print_unreported(answer);
+  if (const std::uint64_t count = number_at(answer, "hospitals_without_log"); count > 0) {
+    fmt::print("NOT INCLUDED: accesses in the own systems of {} without an access log\n",
+               counted(count, "hospital", "hospitals"));
+  }
   return systems.size();
 }
 

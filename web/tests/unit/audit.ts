@@ -5,7 +5,7 @@ import { type Access, type Basis, outcomeText } from '../../src/pages/audit/acce
 import { notInEvidence } from '../../src/pages/audit/evidence';
 import { accessSummary, personSummary } from '../../src/pages/audit/findings';
 import { type Gapped, gapTexts } from '../../src/pages/audit/gaps';
-import type { Reported } from '../../src/pages/audit/report_words';
+import type { Reported, System } from '../../src/pages/audit/report_words';
 
 const access = (more: Partial<Access>) =>
   ({ reader: 'a', reader_name: 'A', outcome: 'read', time_ms: 10, height: 1, ...more }) as Access;
@@ -38,6 +38,8 @@ test('each gap of an answer has its warning', () => {
     [{ left_out: [{ what: 'staff_entries_lost', from_ms: 0, to_ms: 60_000 }] }, /staff log until 1970-01-01 08:01/],
     [{ left_out: [{ what: 'of_a_newer_node' }] }, /of_a_newer_node/],
     [{ accesses: [access({ for_unnamed_person: true })] }, /For whom.*ask A/],
+    [{ hospitals_without_log: 52 }, /52 hospitals without an access log/],
+    [{ to_ms: 2, systems: [{ complete_until_ms: 1, missing: 1, unassigned: 2 } as System] }, /not reported yet.*3 log lines/],
     [{ missing: 2 }, /2 entries older/],
     [{ first_index_here: 3 }, /3 entries older/],
     [{ unreadable: 4 }, /4 entries.*archived/],

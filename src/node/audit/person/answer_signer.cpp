@@ -164,6 +164,11 @@ class AnswerStatementWriter {
       out_.gaps.push_back({fmt::format("hits of searches in hospitals' systems: {}", count),
                            fmt::format("院内系统检索命中 {} 次", count)});
     }
+    if (const std::uint64_t count = number(answer_, "hospitals_without_log"); count > 0) {
+      out_.gaps.push_back(
+          {fmt::format("the own systems of hospitals without an access log: {}", count),
+           fmt::format("{} 家医院未上报调阅日志，其院内系统的调阅", count)});
+    }
     for (const json& one : rows_of("systems")) {
       const std::string name = text(one, "institution_name") + " " + text(one, "system");
       const std::string from = time(one, "complete_from_ms");

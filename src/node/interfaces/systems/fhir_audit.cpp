@@ -245,6 +245,10 @@ void warn_of_gaps(const Services& services, const json& answer, SearchSet& out) 
             instant(services, TimeMs{until.get<std::uint64_t>()}), one.at("missing").dump(),
             one.at("unassigned").dump()));
   }
+  if (const json count = answer.value("hospitals_without_log", json(0)); count != 0) {
+    out.warn("incomplete",
+             "not included: the own systems of hospitals without an access log: " + count.dump());
+  }
   for (const json& gap : answer.value("left_out", json::array())) {
     const json& name = gap.at("institution_name");
     out.warn("incomplete", fmt::format("not included: {}{}", gap.value("what", ""),

@@ -1,5 +1,6 @@
 #include "node/records/reports/reported_lists.h"
 
+#include <algorithm>
 #include <set>
 
 #include "contracts/membership/membership.h"
@@ -186,7 +187,13 @@ void ReportedLists::add_to(json& answer, const List& list, bool with_listed) con
   answer["reported_listed"] = listed;
   if (list.found.more_from) answer["reported_more_from_ms"] = list.found.more_from->value;
   answer["systems"] = json::array();
+  std::set<InstitutionId> without_log;
+  for (const ledger::Institution& one : services_.members().institutions()) {
+    if (std::ranges::count(one.kinds, ledger::InstitutionKind::hospital) > 0)
+      without_log.insert(one.id);
+  }
   for (auto source : or_throw(known_sources(services_))) {
+    without_log.erase(source.institution);
     if (source.institution == services_.self) {
       const auto queued =
           or_throw(services_.store.scan_of(kQueuedLogParts, system_id(source.system), 1));
@@ -196,6 +203,7 @@ void ReportedLists::add_to(json& answer, const List& list, bool with_listed) con
     if (!list.has_all_reporters && source.institution != services_.self) continue;
     answer["systems"].push_back(system_json(services_, source));
   }
+  answer["hospitals_without_log"] = without_log.size();
   const auto lacks = [&](const char* what) {
     answer["left_out"].push_back(
         {{"what", what}, {"institution", nullptr}, {"institution_name", nullptr}});

@@ -15,7 +15,7 @@ struct OperationOutcome;
 /// Members of an answer with a person's list, for ApiRoute::answer.
 inline constexpr const char* kReportedMembers =
     " reported?:[ReportedRow] reported_listed?:int reported_more_from_ms?:int "
-    "systems?:[ReportingSystem]";
+    "systems?:[ReportingSystem] hospitals_without_log?:int";
 
 nlohmann::json reported_row_json(const Services& services, const FoundRow& found);
 nlohmann::json system_json(const Services& services, const contracts::AccessSourceState& source);

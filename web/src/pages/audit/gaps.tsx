@@ -5,7 +5,7 @@ import { answeredUpTo, dayTime, listed, ranked } from '../../core';
 import { Linked, Notice } from '../../ui';
 import { gapWords, type PersonAnswer } from './access_words';
 import { employeeGapWords, employeeWords } from './employee_words';
-import { reportWords } from './report_words';
+import { reportWords, type System } from './report_words';
 
 type LeftOut = Partial<Omit<PersonAnswer['left_out'][number], 'what'>> & { what: string };
 export type Gapped = Partial<Pick<PersonAnswer, 'accesses' | 'missing' | 'unreadable' | 'more_from_ms' | 'consents_left_out'>> & {
@@ -14,6 +14,9 @@ export type Gapped = Partial<Pick<PersonAnswer, 'accesses' | 'missing' | 'unread
   lacksPages?: boolean;
   first_index_here?: number;
   reported_more_from_ms?: number;
+  to_ms?: number | null;
+  systems?: System[];
+  hospitals_without_log?: number;
 };
 
 const UNFOLDED_MAX = 5;
@@ -56,11 +59,23 @@ function leftOutTexts(all: LeftOut[]): string[] {
   });
 }
 
+/** The note below the table names the logs. */
+function logGapTexts({ systems = [], hospitals_without_log: without, to_ms: to }: Gapped) {
+  const lines = systems.reduce((sum, one) => sum + (one.missing ?? 0) + (one.unassigned ?? 0), 0);
+  const behind = systems.filter((one) => one.state !== 'ended' && (!to || one.complete_until_ms < to));
+  return [
+    without && reportWords.withoutLog(without),
+    behind.length && reportWords.behind(behind.length),
+    lines && reportWords.lostLines(lines),
+  ];
+}
+
 export function gapTexts(answer: Gapped): string[] {
   const unnamed = new Set(answer.accesses?.filter((one) => one.for_unnamed_person).map((one) => one.reader_name));
   const missing = answer.missing || answer.first_index_here;
   return [
     ...new Set(leftOutTexts(answer.left_out ?? [])),
+    ...logGapTexts(answer),
     unnamed.size && gapWords.unnamed(listed([...unnamed])),
     answer.unattributed && employeeWords.unattributed(answer.unattributed),
     answer.lacksPages && gapWords.tooLong,

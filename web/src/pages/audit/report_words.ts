@@ -46,6 +46,18 @@ export const reportWords = defineWords({
     `不含尚未上报的调阅。另有 ${count} 个系统上报日志，其中进度最慢的上报至 ${until}。`,
     `Accesses that are not reported yet are not included. Of ${plural(count, 'further log')}, the earliest ends at ${until}.`,
   ],
+  withoutLog: (n: number) => [
+    `${n} 家医院未上报调阅日志，不含其院内系统中的调阅。`,
+    `Accesses in the own systems of ${plural(n, 'hospital')} without an access log.`,
+  ],
+  behind: (n: number) => [
+    `${n} 个院内系统尚未上报的最近调阅。`,
+    `The newest accesses in ${plural(n, 'system')}, which are not reported yet.`,
+  ],
+  lostLines: (n: number) => [
+    `至少 ${n} 条日志缺失或未匹配到患者，可能涉及此人。`,
+    `At least ${plural(n, 'log line')} missing or without a patient, possibly about this person.`,
+  ],
   reported_elsewhere: [
     '其他机构上报的调阅。医保局节点未响应，请稍后再查，或向医保局查询。',
     "What other institutions reported. No bureau's node answered; ask again later, or at the bureau.",

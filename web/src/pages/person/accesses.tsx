@@ -203,6 +203,7 @@ function List({ answer, person }: { answer: Answer; person: string }) {
         </section>
       )}
       {answer.reported_listed ? <p class="soft small">{words.inSearches(answer.reported_listed)}</p> : null}
+      {answer.hospitals_without_log ? <p class="soft small">{words.withoutLog(answer.hospitals_without_log)}</p> : null}
       {elsewhere.length > 0 && <p class="soft small">{words.askElsewhere(listed(elsewhere))}</p>}
       {shown.length > 0 && (
         <button type="button" class="button" onClick={() => setDisagrees(true)}>

@@ -95,6 +95,10 @@ export const words = defineWords({
   reported: ['机构上报', 'Reported'],
   onlyReported: ['来自该机构自己的日志', "From the institution's own log"],
   inSearches: (n: number) => [`另有 ${n} 次，您出现在检索结果中。`, `Searches that had you among their results: ${n}.`],
+  withoutLog: (n: number) => [
+    `${n} 家医院未上报院内系统的调阅记录，此处无法显示。`,
+    `Hospitals that do not report who reads data in their own systems: ${n}.`,
+  ],
   emergency: ['紧急调阅', 'emergency access'],
   erased: ['已删除', 'erased'],
   destroyed: ['已销毁', 'destroyed'],
