@@ -160,6 +160,7 @@ def death_while_ruling_waits(one: Patient, recorder: str) -> None:
     one.report(6, "C", 20000)
     claim = one.payer(SECOND, 6)["claim"]
     one.city.wait("the claim is in review", lambda: "decision" in one.cases(SECOND, claim))
+    one.city.net.cli("hospital-a-registrar", "counter", "leave", one.stays[6]["stay"], "--paid=20000.00", "--anyway")
     one.city.net.kill("hospital-a")
     one.city.net.cli(f"{SECOND}-adjuster", "claim", "review", claim, "--reason=checked", fine=None)
     check("waits_for_hospital" in one.cases(SECOND, claim), "the ruling is signed")
