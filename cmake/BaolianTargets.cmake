@@ -103,8 +103,8 @@ function(baolian_library name)
   baolian_unity(baolian_${name})
   baolian_precompile(baolian_${name})
   # Under sanitizers, the simulator and the engines compute for minutes: optimizing what they use costs half of the time
-  # that it saves.
-  if(BAOLIAN_SANITIZE AND name MATCHES "^(core|crypto|consensus|engine_node|sim|replica|ledger)$")
+  # that it saves. A precompiled header fits only one level of optimization.
+  if(BAOLIAN_SANITIZE AND NOT BAOLIAN_PRECOMPILE AND name MATCHES "^(core|crypto|consensus|engine_node|sim|replica|ledger)$")
     target_compile_options(baolian_${name} PRIVATE -O1)
   endif()
 endfunction()
