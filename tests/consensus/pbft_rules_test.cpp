@@ -556,9 +556,10 @@ TEST_CASE("pbft N6: EXEC leaves when EXEC_SENT is durable, and only after COMMIT
   Bench bench;
   const auto proposal = bench.commit_height(1);
   REQUIRE(bench.pending_records(RecordType::committed) == 1);
-  const Hash hash = bench.apply(1, proposal.vote.digest);  // executed before COMMITTED is durable
-  CHECK(bench.pending_records(RecordType::exec_sent) == 0);
+  const Hash hash = bench.apply(1, proposal.vote.digest);    // executed before COMMITTED is durable
+  CHECK(bench.pending_records(RecordType::exec_sent) == 1);  // so both can share a sync
   bench.persist_one();
+  REQUIRE(bench.pending_records(RecordType::committed) == 0);
   REQUIRE(bench.pending_records(RecordType::exec_sent) == 1);
   CHECK(bench.all_sent(MessageKind::exec).empty());
   bench.persist_all();

@@ -125,13 +125,15 @@ CheckResult ReplicaEngine::on_applied(AppliedInput& input) {
   return CheckResult::accept();
 }
 
-/// N6: writes EXEC_SENT and then sends EXEC, only above h and only when the decision is durable.
+/// N6: writes EXEC_SENT and then sends EXEC, only above h and only after the decision's record. A
+/// fetched block needs no EXEC once its record is durable.
 void ReplicaEngine::send_exec(Slot& slot) {
   if (!is_validator()) return;
   if (slot.height <= at_.certified || slot.height > high_mark()) return;
   if (!slot.execution.header_hash.has_value() || slot.execution.exec.bytes != nullptr) return;
   if (slot.height > at_.executed) return;
-  if (!slot.is_decided_at_least(Decision::State::durable)) return;
+  if (!slot.is_decided_at_least(slot.synced ? Decision::State::durable : Decision::State::logged))
+    return;
   const crypto::ExecVote vote{slot.height, *slot.execution.header_hash};
   slot.execution.exec = sign_message(MessageKind::exec, crypto::ObjectType::exec, encode(vote));
   ExecSent record;

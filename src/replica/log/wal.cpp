@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <atomic>
 #include <cerrno>
+#include <chrono>
 #include <condition_variable>
 #include <cstdio>
 #include <cstdlib>
@@ -99,6 +100,17 @@ struct AppendItem {
   std::vector<LogRecord> records;
 };
 using Item = std::variant<AppendItem, LogRecord>;
+
+/// No message waits for COMMITTED, and EXEC_SENT usually follows it within this time (RULES.md N6).
+constexpr std::chrono::milliseconds kDecisionWait{10};
+
+bool has_only_decisions(const std::deque<Item>& queue) {
+  return std::ranges::all_of(queue, [](const Item& item) {
+    const auto* const append = std::get_if<AppendItem>(&item);
+    return append != nullptr && append->records.size() == 1 &&
+           append->records.front().type == consensus::RecordType::committed;
+  });
+}
 
 }  // namespace
 
@@ -224,6 +236,7 @@ void LogFile::State::run() {
       std::unique_lock hold(mutex);
       wake.wait(hold, [this] { return closing || !queue.empty(); });
       if (queue.empty()) return;
+      wake.wait_for(hold, kDecisionWait, [this] { return closing || !has_only_decisions(queue); });
       work.swap(queue);
     }
     for (Item& item : work) {
