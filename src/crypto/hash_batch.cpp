@@ -8,6 +8,8 @@
 #include <intel-ipsec-mb.h>
 
 #include <memory>
+#include <mutex>
+#include <vector>
 #endif
 
 namespace baolian::crypto {
@@ -44,10 +46,32 @@ LaneManager new_lane_manager() {
   return manager;
 }
 
+/// A manager is large, and hundreds of threads hash now and then. So they share the idle ones.
+class IdleLaneManagers {
+ public:
+  LaneManager take() {
+    const std::lock_guard lock(mutex_);
+    if (idle_.empty()) return new_lane_manager();
+    LaneManager out = std::move(idle_.back());
+    idle_.pop_back();
+    return out;
+  }
+  void give_back(LaneManager manager) {
+    const std::lock_guard lock(mutex_);
+    idle_.push_back(std::move(manager));
+  }
+
+ private:
+  std::mutex mutex_;
+  std::vector<LaneManager> idle_;
+};
+
 /// Returns: whether all jobs are done.
 bool hash_in_lanes(std::span<const HashJob> jobs) {
   if (jobs.size() < kLaneJobsMin || !has_hash_lanes()) return false;
-  thread_local const LaneManager own = new_lane_manager();
+  // Never destroyed, because threads may still hash while the process exits.
+  static auto* const managers = new IdleLaneManagers;
+  LaneManager own = managers->take();
   IMB_MGR* const manager = own.get();
   if (manager == nullptr) return false;
 
@@ -76,6 +100,7 @@ bool hash_in_lanes(std::span<const HashJob> jobs) {
   while (const IMB_JOB* const done = IMB_FLUSH_JOB(manager)) {
     if (done->status == IMB_STATUS_COMPLETED) ++completed;
   }
+  managers->give_back(std::move(own));
   return completed == jobs.size();
 }
 

@@ -113,7 +113,7 @@ Result<std::shared_ptr<const ApiAuthenticator::Admission>> ApiAuthenticator::adm
     std::string_view authorization, TimeMs now) {
   TRY(const Header header, current_header(authorization, now));
   TRY(check_key(header.key));
-  const Seen id{header.key, header.nonce};
+  const Seen id{header.nonce, header.key};
   const std::lock_guard lock(mutex_);
   TRY(check_new(id, header.time, now));
   const std::lock_guard admitted_lock(admitted_->mutex);
@@ -146,11 +146,11 @@ Result<PublicKey> ApiAuthenticator::check(std::string_view authorization, std::s
     seen_.erase(by_time_.begin()->second);
     by_time_.erase(by_time_.begin());
   }
-  const Seen id{header.key, header.nonce};
+  const Seen id{header.nonce, header.key};
   if (admission == nullptr) TRY(check_new(id, header.time, now));
   if (seen_.size() >= kNoncesMax) return fail(Errc::busy, "too many requests; try again shortly");
   seen_.insert(id);
-  by_time_.emplace(header.time.value, id);
+  by_time_.emplace_hint(by_time_.end(), header.time.value, id);
   return header.key;
 }
 

@@ -84,7 +84,7 @@ class ApiAuthenticator {
                           const Admission* admission = nullptr);
 
  private:
-  using Seen = std::pair<PublicKey, ApiNonce>;
+  using Seen = std::pair<ApiNonce, PublicKey>;  // nonces differ in their first byte
   /// Nonces of accepted headers, at most one per connection. They may outlive the authenticator.
   struct Admitted {
     std::mutex mutex;
