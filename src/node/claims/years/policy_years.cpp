@@ -15,7 +15,7 @@ namespace baolian::node {
 namespace {
 
 using contracts::Accumulators;
-using ClassTerms = std::shared_ptr<const contracts::Product>;
+using SharedProduct = std::shared_ptr<const contracts::Product>;
 
 Error year_has_changed() { return fail(Errc::busy, "the policy year has just changed"); }
 
@@ -25,8 +25,8 @@ Error year_lacks_openings() {
               "of 'baolian node status'");
 }
 
-Result<ClassTerms> class_terms_of(const Services& services, const PublicContents& contents,
-                                  const PolicyId& id) {
+Result<SharedProduct> class_terms_of(const Services& services, const PublicContents& contents,
+                                     const PolicyId& id) {
   const auto policy = contracts::find_policy(services.state(), id);
   const auto row =
       policy ? contracts::find_product(services.state(), policy->product, policy->product_version)
@@ -38,7 +38,7 @@ Result<ClassTerms> class_terms_of(const Services& services, const PublicContents
 
 /// Adds the claim's standing decision to the year, if it has one.
 Result<void> add_year_bill(const Services& services, const claims::ClaimOfStay& one,
-                           const ClassTerms& terms, OpenedYear& out) {
+                           const SharedProduct& terms, OpenedYear& out) {
   const auto payout = contracts::find_payout(services.state(), one.id);
   if (!payout) return ok();
   const auto decided = contracts::find_decision(services.state(), one.id, payout->number);
@@ -142,7 +142,7 @@ Result<Accumulators> add_policy_bills(const Services& services, const PublicCont
   if (!opened) opened = open_policy_total(services, policy, total);
   if (!opened) return year_lacks_openings();
   TRY(const auto all, all_claims_under(services, policy, {total, *opened}));
-  TRY(const ClassTerms terms, class_terms_of(services, contents, policy));
+  TRY(const SharedProduct terms, class_terms_of(services, contents, policy));
   TRY(Accumulators sums, accumulators_on_chain(services, policy, *terms));
   std::uint64_t paid = opened->amount;
   for (const claims::ClaimOfStay& one : all) {
@@ -214,7 +214,7 @@ Result<std::optional<contracts::YearBill>> open_year_bill(const Services& servic
                                                           const ClaimId& id) {
   const auto claim = contracts::find_claim(services.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on the chain");
-  TRY(const ClassTerms terms, class_terms_of(services, contents, claim->policy));
+  TRY(const SharedProduct terms, class_terms_of(services, contents, claim->policy));
   OpenedYear out;
   TRY(add_year_bill(services, {id, *claim}, terms, out));
   if (out.year.bills.empty()) return std::optional<contracts::YearBill>();
