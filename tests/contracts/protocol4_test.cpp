@@ -52,6 +52,37 @@ TEST_CASE("version 4: a member with two keys is one person", "[protocol4]") {
         (version == kFaulty ? Code::applied : Code::cosignature_duplicate));
 }
 
+TEST_CASE("version 4: an officer with two keys cannot approve the own order", "[protocol4]") {
+  const std::uint16_t version = GENERATE(kFaulty, kCorrected);
+  World world([&](ledger::Genesis& first) {
+    first.epoch.protocol_version = version;
+    first.epoch.parameters = default_parameters(version);
+    auto& bureau = first.institutions.back().members;
+    bureau[0].roles = {ledger::Role::security_admin};                        // bureau.doctor
+    bureau[5].roles = {ledger::Role::auditor, ledger::Role::lawful_access};  // bureau.auditor
+  });
+  Books books(world);
+  const Stay stay = books.open(1);
+  const ledger::Member officer = member_named(world, "bureau.auditor");
+  const PersonKey next(1);
+  const MembershipRotateKey rotation{{}, officer.id, next.key(), officer.encryption_key, false};
+  REQUIRE(world.run("bureau.doctor", rotation).applied());
+
+  RecordsRequest order;
+  order.record = stay.payload;
+  order.purpose = Purpose::hlegal;
+  order.basis = {BasisKind::legal, make_id<Hash>(7)};
+  order.recipient = world.vault("bureau");
+  order.originator = {world.institution("bureau"), officer.id, SignedBy::member};
+  const std::vector signatures{
+      world.cosign("bureau.auditor", Capacity::originator, "bureau", order, Nonce{world.fresh()}),
+      ledger::cosign(make_operation(order, {}), Capacity::second_approver,
+                     world.institution("bureau"), {}, world.now + kMinute, world.chain_id(),
+                     *next.signer)};
+  CHECK(world.run_with("bureau", order, signatures).code() ==
+        (version == kFaulty ? Code::applied : Code::cosignature_duplicate));
+}
+
 TEST_CASE("version 4: a withdrawn claim leaves no rows", "[protocol4]") {
   const std::uint16_t version = GENERATE(kFaulty, kCorrected);
   VotingChain world(version);

@@ -12,7 +12,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from support import network
 from support.network import check
-from support.settlement_files import Case, Json, calculated, complete_step, differences, text, write_products
+from support.settlement_files import ROOT, Case, Json, calculated, complete_step, differences, text, write_products
 from support.settlement_histories import LAST_QUIET_S, Person, Rounds, granted, network_for
 from support.settlement_network import City
 from support.settlement_properties import money_faults
@@ -184,6 +184,14 @@ def stay_after_death(rounds: Rounds, person: Person) -> None:
     check(report["outcome"] == "rejected" and "possible_death" in [one["code"] for one in report["faults"]], f"the clerk must confirm: {report}")
 
 
+def publish_with_run_off(city: City, fine: tuple[int, ...]) -> Json:
+    terms = json.loads((ROOT / "examples/products/counter-city.json").read_text("utf-8")) | {"run_off_days": 30}
+    terms["provenance"].append({"path": "run_off_days", "kind": "assumed", "source": "for the test"})
+    file = city.net.root / "run-off.json"
+    file.write_text(json.dumps(terms), "utf-8")
+    return city.net.cli("insurer-0-adjuster", "product", "publish", file, fine=fine)
+
+
 def upgrade(rounds: Rounds) -> None:
     persons = rounds.persons
     rounds.city.start()
@@ -196,7 +204,9 @@ def upgrade(rounds: Rounds) -> None:
     decisions = [dict(person.decisions) for person in persons]
     settled = case_of(persons[1], "year_differs")
     adjuster(persons[1], "claim", "close-case", settled["claim"], "--case", "year_differs", "--reason", "collected")
+    check("needs protocol version 4" in publish_with_run_off(rounds.city, (1, 2))["message"], "version 3 knows no run_off_days")
     vote(rounds.city)
+    publish_with_run_off(rounds.city, (0,))
     rounds.quiet(LAST_QUIET_S)
     rounds.each(persons, Person.record)
     check(decisions == [person.decisions for person in persons], "the vote decides nothing")
