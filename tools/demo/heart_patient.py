@@ -1,4 +1,4 @@
-"""Two scenes with one patient: a risk rule stops his bill, and another hospital opens that bill in an emergency."""
+"""Three scenes with one patient: a risk rule stops his bill, another hospital opens it in an emergency, and he sees both."""
 from __future__ import annotations
 
 import datetime
@@ -15,7 +15,7 @@ PERSON = made_up_person(7_000_021)
 DAYS = 3
 BED_YUAN = 40.0
 DRUG = "硫酸氢氯吡格雷片"
-ADJUSTER, DOCTOR = "insurer-a-adjuster", "hospital-b-doctor"
+ADJUSTER, DOCTOR, BUREAU = "insurer-a-adjuster", "hospital-b-doctor", "bureau-officer"
 
 
 def bill(beds: int) -> Json:
@@ -80,3 +80,15 @@ class HeartPatient:
                   lambda: len(list(self.network.directory.glob("nodes/*/data/notices/*-emergency_access.txt"))) >= 2)
         self.wait("the flag", lambda: self.flags("hospital-b-compliance", "open", topic="emergency"))
         self.story.conclude("The record opened without a consent. The patient is told, and hospital B's compliance officer must review it.")
+
+    def own_view(self) -> None:
+        self.story.chapter("健康管家 After his recovery he registers a key at the bureau's counter, as a phone would, and looks at his data")
+        key, passphrase = self.network.directory / "patient.key", self.network.directory / "patient.passphrase"
+        passphrase.write_text("words of the demonstration", encoding="utf-8")
+        own = ("--person-key", str(key), "--key-passphrase-file", str(passphrase))
+        self.network.run(["consent", "new-key", *own[1:]])
+        self.network.ask(BUREAU, "consent", "register-key", "--person", PERSON, *own, "--form", "counter-0021")
+        policies, claims, accesses = (self.network.ask(BUREAU, "my", what, *own)[what] for what in ("policies", "claims", "accesses"))
+        self.expect(len(policies) == 1 and len(claims) == 1, f"one policy and one claim were expected: {policies} {claims}")
+        self.expect(any(one["basis"] == "break_glass" for one in accesses), f"the emergency is not among his accesses: {accesses}")
+        self.story.conclude(f"He sees his policy, his claim, and {len(accesses)} accesses to his data, with that of the emergency.")

@@ -143,7 +143,7 @@ class Payments:
         self.story.conclude("The policy pays at most 10,000.00 CNY a year, to the fen.")
 
     def paper(self, product):
-        self.story.chapter("补充材料 The class of an item is unknown: the claim waits for a document")
+        self.story.chapter("补充材料 The class of an item is unknown: the claim waits for a document", is_minor=True)
         person = "999999198003030035"
         self.enrol(person, product)
         report = self.report("paper", bundles.stay(4, person, [("床位费", 850.0, "A"), ("进口耗材", 9150.0, None)]))

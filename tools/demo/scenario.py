@@ -20,6 +20,7 @@ import sys
 import time
 
 import bundles
+import laboratory
 import past
 from city_product import CityProduct
 from heart_patient import RULES, HeartPatient
@@ -88,6 +89,9 @@ class Network:
                          "--protocol-version", "4", "--console-demo", *options])
         for number, config in enumerate(sorted(self.directory.glob("nodes/insurer*/node.toml")), 1):
             config.write_text(config.read_text(encoding="utf-8") + f'service_telephone = "400-000-{number:04}"\n', encoding="utf-8")
+        (self.directory / laboratory.FOLDER).mkdir()
+        with open(self.directory / "nodes/bureau/node.toml", "a", encoding="utf-8") as bureau:
+            bureau.write(f"lab_folder = {json.dumps(str(self.directory / laboratory.FOLDER), ensure_ascii=False)}\n")
         return {name: node["console"] for name, node in zip(self.nodes, json.loads(made.stdout)["nodes"])}
 
     def has_pages(self) -> bool:
@@ -308,7 +312,7 @@ class Story:
         self.conclude("Without a consent the insurer learned nothing. With the new consent, the claim was filed and paid.")
 
     def stranger(self):
-        self.chapter("A stranger: an insurer and a hospital try everything to read his bill, and he never agreed")
+        self.chapter("A stranger: an insurer and a hospital try everything to read his bill, and he never agreed", is_minor=True)
         person = person_of("stranger")
         enrolled = self.enrol_stranger(person)
         expect(enrolled["attested"] is False, "the bureau vouched for a person who did not agree")
@@ -426,6 +430,8 @@ class Story:
         patient = HeartPatient(self, expect)
         patient.stopped_bill()
         patient.emergency()
+        patient.own_view()
+        laboratory.Laboratory(self, expect).play()
         self.payments.leave_waiting(city)
 
 

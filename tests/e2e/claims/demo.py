@@ -24,6 +24,7 @@ BUILD_LINES = 7  # that tools/demo.sh prints at most while it installs and build
 def check_output(output: str, is_verbose: bool) -> None:
     network.check("\n1. 一站式结算" in output and "\n2. 惠民保" in output, f"the counter and the city product come first: {output}")
     network.check("200.00 of 320.00" in output and "diagnosis I21.900" in output, f"the stop and the emergency: {output}")
+    network.check(". 健康管家" in output and ". 大数据实验室" in output, f"the patient's own view and the laboratory: {output}")
     codes = re.findall(r"\b(?:[a-z]+_[a-z_]+|unfiled)\b", output.partition("Everything held")[0])
     network.check(not codes, f"raw codes: {codes}")
     network.check(output.count("claim filed, by") == (len(PAYABLE_FEN) if is_verbose else 1), f"the steps of claims: {output}")
