@@ -300,7 +300,10 @@ Result<void> InstitutionParts::State::open_discharges() {
   attestation_api = std::make_unique<AttestationApi>(services, *attestation);
   stays.emplace(*local, keys.storage(), std::bind_front(subjects_of_stay, std::cref(services)));
   filings = std::make_unique<ClaimFiler>(services, *stays, claimants, *notices);
-  death_warnings.emplace(services, payouts);
+  death_warnings.emplace(
+      services, payouts, index,
+      DeathWarnings::NodeProgress{std::bind_front(&Monitor::has_caught_up, &monitor),
+                                  [this] { return dispatcher.handled(); }});
   reported.emplace(services, *stays, claimants);
   TRY(UnsentDischarges waiting,
       UnsentDischarges::open(config.data_directory + "/unsent-discharges", keys));
@@ -585,7 +588,8 @@ ApiParts InstitutionParts::api_parts() const {
         const auto directory = all.region_directory.get();
         const regions::Region* const region = directory ? (*directory)->find(chain) : nullptr;
         return region != nullptr ? region->name : std::string();
-      }};
+      },
+      &*all.death_warnings};
 }
 
 std::vector<ApiRoute> InstitutionParts::routes() const {

@@ -72,7 +72,7 @@ using NodeMessages = TypeTable<
     node::SettlementAnswer, node::PreExistingRequest, node::PreExistingReply, node::HistoryAnswer,
     node::PersonListRequest, node::PersonListReply, node::PersonAnswerRequest,
     node::PersonAnswerReply, node::NameOfBill, node::NamedPatient, node::DeathWarningRequest,
-    node::DeathWarningReply>;
+    node::DeathWarningReply, node::WarningQuestion, node::WarningAnswer>;
 
 using LedgerObjects =
     TypeTable<ledger::Transaction, ledger::Header, ledger::Genesis, ledger::Evidence,

@@ -13,6 +13,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from support import network
 from support.network import bundles, check
+from support.region_scenes import back_up, restore
 from support.settlement_files import ROOT, Json
 from support.settlement_network import City, bill, calendar, person_number
 
@@ -193,6 +194,29 @@ def death_beside_another_end(one: Patient) -> None:
     one.city.wait("the death opens another case", lambda: "possible_death" in one.cases(SECOND, claim))
 
 
+def warning_lost_in_restore(one: Patient) -> None:
+    """The payer's backup is older than the warning that it confirmed."""
+    city = one.city
+    one.report(6, "C", 20000)
+    claim = one.payer(SECOND, 6)["claim"]
+    city.wait("the claim is in review", lambda: "decision" in one.cases(SECOND, claim))
+    city.net.cli("hospital-a-registrar", "counter", "leave", one.stays[6]["stay"], "--paid=20000.00", "--anyway")
+    backup = back_up(city, SECOND)
+    one.end(THIRD, "death", "2026-05-08")
+    city.wait("the warning opens a case", lambda: "possible_death" in one.cases(SECOND, claim))
+    city.pause("hospital-a")
+    restore(city, SECOND, backup)
+    refusal = city.net.cli(f"{SECOND}-adjuster", "payment", "resume", fine=(1, 2))["message"]
+    check("hospital-a" in refusal and "--anyway" in refusal, f"the pause lasts while a hospital is silent: {refusal}")
+    city.net.cli(f"{SECOND}-adjuster", "claim", "review", claim, "--reason=checked", fine=None)
+    check("waits_for_hospital" in one.cases(SECOND, claim), "a ruling is signed without the warning")
+    city.resume("hospital-a")
+    city.net.cli(f"{SECOND}-adjuster", "payment", "resume")
+    city.wait("the claim returns to the adjusters", lambda: "decision" in one.cases(SECOND, claim))
+    check(not one.payer(SECOND, 6).get("granted_fen"), "that ruling was not posted")
+    one.review(SECOND, 6, doubt="may have died")
+
+
 def audited_fall(one: Patient) -> None:
     net, claim = one.city.net, one.payer(FIRST, 6)["claim"]
     order = net.root / "order.json"
@@ -219,12 +243,12 @@ def enrol(city: City) -> list[Patient]:
         city.ask(f"{node}-adjuster", "/v1/manual-reviews", {"policies": policies, "reason": "sample"})
     linked = Patient(city, 6, {FIRST: both[FIRST]}, "2026-05-10")
     linked.policies |= Patient(city, 6, {SECOND: both[SECOND]}).policies
-    unlinked, leaving = Patient(city, 7, {SECOND: both[SECOND]}), Patient(city, 8, both)
-    city.ask(f"{SECOND}-adjuster", "/v1/manual-reviews", {"policies": [linked.policies[SECOND], unlinked.policies[SECOND]], "reason": "sample"})
+    unlinked, leaving, restored = Patient(city, 7, {SECOND: both[SECOND]}), Patient(city, 8, both), Patient(city, 9, {SECOND: both[SECOND]})
+    city.ask(f"{SECOND}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[SECOND] for one in (linked, unlinked, restored)], "reason": "sample"})
     unconfirmed = {"product": city.net.publish(json.loads(town), THIRD), **city.consent_terms,
-                   "lines": [{"person": {"value": one.number}, "from": "2026-01-01", "to": "2026-12-31"} for one in (unlinked, leaving)]}
-    unlinked.policies[THIRD], leaving.policies[THIRD] = city.ask(f"{THIRD}-registrar", "/v1/policies", unconfirmed)["policies"]
-    return [*patients, linked, unlinked, leaving]
+                   "lines": [{"person": {"value": one.number}, "from": "2026-01-01", "to": "2026-12-31"} for one in (unlinked, leaving, restored)]}
+    unlinked.policies[THIRD], leaving.policies[THIRD], restored.policies[THIRD] = city.ask(f"{THIRD}-registrar", "/v1/policies", unconfirmed)["policies"]
+    return [*patients, linked, unlinked, leaving, restored]
 
 
 def test(_network: object, options: argparse.Namespace) -> None:
@@ -232,7 +256,7 @@ def test(_network: object, options: argparse.Namespace) -> None:
         city = City(options, 3, {"hospital-a": "hospital", "hospital-b": "hospital"}, protocol_version=4)
         try:
             city.start()
-            *patients, linked, unlinked, leaving = enrol(city)
+            *patients, linked, unlinked, leaving, restored = enrol(city)
             days.go_to(date(2026, 6, 10))
             plays = [freed_benefit, entered_benefit, entered_expense, refused_by_both, time_without_cover, omitted_for_year]
             with ThreadPoolExecutor(len(patients)) as threads:
@@ -245,6 +269,7 @@ def test(_network: object, options: argparse.Namespace) -> None:
             leaving.end(FIRST, "request", "2026-06-10")
             days.go_to(date(2026, 6, 13))
             death_beside_another_end(leaving)
+            warning_lost_in_restore(restored)
         finally:
             city.close(options.keep)
 

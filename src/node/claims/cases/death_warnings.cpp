@@ -1,6 +1,7 @@
 #include "node/claims/cases/death_warnings.h"
 
 #include <algorithm>
+#include <chrono>
 #include <functional>
 #include <string_view>
 
@@ -10,9 +11,11 @@
 #include "contracts/membership/membership.h"
 #include "contracts/policies/life.h"
 #include "node/claims/cases/payout_checker.h"
+#include "node/claims/decisions/claim_index.h"
 #include "node/claims/discharges/claim_filer.h"
 #include "node/claims/years/held_years.h"
 #include "node/runtime/base/decision_id.h"
+#include "node/runtime/store/store_history.h"
 #include "node/runtime/submit/idempotent_submission.h"
 
 namespace baolian::node {
@@ -21,9 +24,27 @@ namespace {
 /// Payouts for the stays of a suspended hospital go on, so it may warn too.
 constexpr Call<DeathWarningRequest, DeathWarningReply> kDeathWarningCall{
     {.callers = any_institution, .timeout_ms = 5'000}};
+constexpr Call<WarningQuestion, WarningAnswer> kWarningQuestionCall{
+    {.callers = any_institution, .timeout_ms = 3'000, .needs_only_connection = true}};
+/// For a node that has just started: to catch up, to connect, and to ask.
+constexpr std::chrono::seconds kRecoveryWait{10};
+constexpr std::chrono::seconds kRepeatWait{2};
+constexpr std::uint64_t kRecheckMs = 100;
 constexpr std::size_t kWatchedStaysOfPage = 200;
 /// Without a limit, a hospital could undo each ruling of the adjusters.
 constexpr std::uint8_t kWarningChangesMax = 9;
+/// In a reply, in place of the time: the claim has had that many changes.
+constexpr TimeMs kWarningRefused{UINT64_MAX};
+
+/// Also for conditions that no block announces. False at `end`, and when the node stops.
+bool holds_before(const Services& services, std::chrono::steady_clock::time_point end,
+                  const std::function<bool()>& holds) {
+  const std::chrono::milliseconds pause(kRecheckMs);
+  while (!services.submitter.wait_until(holds, std::chrono::steady_clock::now() + pause)) {
+    if (std::chrono::steady_clock::now() > end || services.reconciler.stopping()) return false;
+  }
+  return true;
+}
 
 /// A collision costs only a needless check.
 std::uint64_t watch_key_of(const contracts::SubjectId& subject) {
@@ -36,7 +57,10 @@ Result<std::optional<UnfiledEncounter>> find_watched_stay(
     const Services& services, const EncounterId& id, const contracts::EncounterState& reported) {
   auto waiting = services.store.get(kStays, reported.record_list);
   if (!waiting || *waiting) return waiting;
-  return services.store.get(kFiledStays, std::pair{day_of_lapse(reported.lapses_at), id});
+  auto filed = services.store.get(kFiledStays, std::pair{day_of_lapse(reported.lapses_at), id});
+  // A restore can bring back an earlier version, with other days.
+  if (filed && *filed && (*filed)->list() != reported.record_list) filed->reset();
+  return filed;
 }
 
 Result<Subjects> find_watched_subjects(const Services& services, const UnfiledEncounter& stay) {
@@ -75,40 +99,58 @@ EndedCovers covers_ended_before(const Services& services, const std::vector<Poli
   return out;
 }
 
-/// What the reporter must tell this claim's payer now.
-Result<EndedCovers> due_warning(const Services& services, const contracts::ClaimState& claim) {
+/// What the reporter must tell this claim's payer now. nullopt: it no longer has the stay.
+Result<std::optional<EndedCovers>> due_warning(const Services& services,
+                                               const contracts::ClaimState& claim) {
   const auto reported = contracts::find_encounter(services.state(), claim.encounter);
-  if (!reported || reported->invoices.empty()) return EndedCovers{};
+  if (!reported || reported->invoices.empty()) return std::optional(EndedCovers{});
   TRY(const auto stay, find_watched_stay(services, claim.encounter, *reported));
-  if (!stay) return EndedCovers{};
+  if (!stay) return std::optional<EndedCovers>();
   TRY(const Subjects subjects, find_watched_subjects(services, *stay));
   const auto policies = ended_without_claim(services, claim.encounter, *stay, subjects);
-  return covers_ended_before(services, policies, claim.policy, *stay);
+  return std::optional(covers_ended_before(services, policies, claim.policy, *stay));
+}
+
+/// Since when the payer has this warning, by its answer now. nullopt: it lacks the warning.
+Result<std::optional<TimeMs>> warned_at(const Services& services, const ClaimId& id,
+                                        const contracts::ClaimState& claim,
+                                        const EndedCovers& ended) {
+  std::optional<TimeMs> out;
+  TRY(const auto told, services.store.get(kDeathWarnings, id));
+  if (!told || told->ended != ended) return out;
+  if (told->at == kWarningRefused) return std::optional(told->at);
+  const auto answer = services.peers.call(kWarningQuestionCall, claim.insurer(), {.claim = id});
+  if (answer && answer->ended == ended) out = answer->at;
+  return out;
 }
 
 }  // namespace
 
 Result<bool> has_unanswered_warning(const Services& services, const ClaimId& id,
                                     const contracts::ClaimState& claim) {
-  TRY(const EndedCovers ended, due_warning(services, claim));
-  if (ended.backdated == 0) return false;
-  TRY(const auto told, services.store.get(kDeathWarnings, id));
-  return !told || told->ended != ended || !have_adjusters_decided_after(services, id, told->at);
+  TRY(const auto ended, due_warning(services, claim));
+  if (!ended || ended->backdated == 0) return false;
+  if (!have_adjusters_decided_after(services, id, TimeMs{})) return true;
+  TRY(const auto at, warned_at(services, id, claim, *ended));
+  return !at || !have_adjusters_decided_after(services, id, *at);
 }
 
 Result<void> check_payer_warned(const Services& services, const ClaimId& id,
                                 const contracts::ClaimState& claim) {
   if (claim.reporter != services.self || !services.rules().replays_years) return ok();
-  TRY(const EndedCovers ended, due_warning(services, claim));
-  if (ended.all == 0) return ok();
-  TRY(const auto told, services.store.get(kDeathWarnings, id));
-  if (told && told->ended == ended) return ok();
+  TRY(const auto ended, due_warning(services, claim));
+  if (!ended || ended->all == 0) return ok();
+  TRY(const auto at, warned_at(services, id, claim, *ended));
+  if (at) return ok();
   return fail(Errc::busy, "the hospital must first warn the insurer of a possible death");
 }
 
-DeathWarnings::DeathWarnings(const Services& services, PayoutChecker& payouts)
+DeathWarnings::DeathWarnings(const Services& services, PayoutChecker& payouts,
+                             const ClaimIndex& index, NodeProgress progress)
     : services_(services),
       payouts_(payouts),
+      index_(index),
+      progress_(std::move(progress)),
       warnings_(services.reconciler,
                 {.name = "death_warnings",
                  .concurrency = 2,
@@ -117,6 +159,7 @@ DeathWarnings::DeathWarnings(const Services& services, PayoutChecker& payouts)
                 std::bind_front(&DeathWarnings::scan, this),
                 std::bind_front(&DeathWarnings::reconcile, this)) {
   services.peers.serve(kDeathWarningCall, std::bind_front(&DeathWarnings::serve, this));
+  services.peers.serve(kWarningQuestionCall, std::bind_front(&DeathWarnings::answer, this));
 }
 
 Served<DeathWarningReply> DeathWarnings::serve(const InstitutionId& from,
@@ -140,7 +183,89 @@ Served<DeathWarningReply> DeathWarnings::serve(const InstitutionId& from,
     services_.store.put(kDeathWarnings, request.claim, row);
     payouts_.enqueue(claim->policy);
   }
-  return DeathWarningReply{.at = row.ended == request.ended ? row.at : TimeMs{UINT64_MAX}};
+  return DeathWarningReply{.at = row.ended == request.ended ? row.at : kWarningRefused};
+}
+
+Served<WarningAnswer> DeathWarnings::answer(const InstitutionId& from,
+                                            const WarningQuestion& question) {
+  if (services_.chain.height() < question.height) return question.height;
+  const auto claim = contracts::find_claim(services_.state(), question.claim);
+  if (claim && claim->insurer() == services_.self && claim->reporter == from) {
+    const auto row = services_.store.get(kDeathWarnings, question.claim);
+    if (row && *row)
+      return WarningAnswer{.is_known = true, .ended = (*row)->ended, .at = (*row)->at};
+  } else if (claim && claim->reporter == services_.self && claim->insurer() == from &&
+             services_.rules().replays_years) {
+    const auto due = due_warning(services_, *claim);
+    if (!due || !*due) return WarningAnswer{};
+    if ((*due)->all > 0) warnings_.enqueue_at(claim->encounter, TimeMs{});
+    return WarningAnswer{.is_known = true, .ended = **due};
+  }
+  return WarningAnswer{};
+}
+
+/// This insurer's claims from before the loss on which it may still decide or pay, by reporter.
+Result<std::map<InstitutionId, std::set<ClaimId>>> DeathWarnings::unchecked_claims(TimeMs lost_at) {
+  TRY(index_.wait());
+  std::map<InstitutionId, std::set<ClaimId>> out;
+  const auto add = [&](const ClaimId& id) {
+    const auto claim = contracts::find_claim(services_.state(), id);
+    const MutexLock lock(mutex_);
+    if (claim && claim->insurer() == services_.self && claim->reporter != services_.self &&
+        claim->filed_at <= lost_at && !checked_.contains(id))
+      out[claim->reporter].insert(id);
+    return false;
+  };
+  TRY(services_.store.find_key(kOpenWork, std::nullopt,
+                               [&](const auto& key) { return add(key.second); }));
+  TRY(services_.store.find_key(kClaimsByPhase, std::nullopt, [&](const auto& key) {
+    return key.first > contracts::ClaimPhase::decided || add(key.second);
+  }));
+  return out;
+}
+
+/// Whether this payer has all that the reporter must tell about the claim.
+bool DeathWarnings::recover_warning(const InstitutionId& reporter, const ClaimId& id) {
+  const auto due = services_.peers.call(kWarningQuestionCall, reporter,
+                                        {.height = services_.chain.height(), .claim = id});
+  if (!due || !due->is_known) return false;
+  const auto has_warning = [&] {
+    const auto row = services_.store.get(kDeathWarnings, id);
+    return row && *row && ((*row)->ended == due->ended || (*row)->changes == kWarningChangesMax);
+  };
+  if (due->ended.all > 0 &&
+      !holds_before(services_, std::chrono::steady_clock::now() + kRepeatWait, has_warning))
+    return false;
+  const MutexLock lock(mutex_);
+  checked_.insert(id);
+  return true;
+}
+
+Result<std::set<std::string>> DeathWarnings::recover_lost_warnings() {
+  auto end = std::chrono::steady_clock::now() + kRecoveryWait;
+  // The index of claims follows the events.
+  const bool has_blocks = holds_before(services_, end, progress_.has_caught_up);
+  const Height height = services_.chain.certified_height();
+  if (!has_blocks || !holds_before(services_, end, [&] { return progress_.handled() >= height; }))
+    return fail(Errc::busy, "this node is still reading missed blocks");
+  std::set<std::string> out;
+  if (!services_.rules().replays_years) return out;
+  TRY(const TimeMs lost_at, last_loss(services_.store));
+  TRY(const auto unchecked, unchecked_claims(lost_at));
+  services_.peers.wait_connected(
+      [&](const std::set<InstitutionId>& connected) {
+        return std::ranges::all_of(unchecked,
+                                   [&](const auto& one) { return connected.contains(one.first); });
+      },
+      end);
+  end = std::chrono::steady_clock::now() + kRecoveryWait;
+  for (const auto& [reporter, ids] : unchecked) {
+    const bool has_all = std::ranges::all_of(ids, [&, &from = reporter](const ClaimId& id) {
+      return std::chrono::steady_clock::now() < end && recover_warning(from, id);
+    });
+    if (!has_all) out.insert(institution_name(services_.state(), reporter));
+  }
+  return out;
 }
 
 void DeathWarnings::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
@@ -231,6 +356,10 @@ Result<Next> DeathWarnings::reconcile(const EncounterId& id) {
     TRY(const auto told, services_.store.get(kDeathWarnings, one.id));
     if (ended.all == 0 && (!told || told->ended.all == 0)) continue;
     if (contracts::standing_of(state, insurer) == contracts::Standing::removed) continue;
+    // An older state would give an older warning, which would replace the newer one.
+    if (!progress_.has_caught_up())
+      return Next::retry("this node is still reading missed blocks",
+                         services_.clock() + kRecheckMs);
     const auto reply =
         services_.peers.call(kDeathWarningCall, insurer,
                              {.height = services_.chain.height(), .claim = one.id, .ended = ended});

@@ -2,15 +2,21 @@
 /// reporting node can link the policies of both. Since protocol version 4.
 ///
 /// The warnings follow from the state: a round checks all stays at the start and each hour. It also
-/// repeats them, because a payer may have been restored. An event only makes a check sooner.
+/// repeats them. An event only makes a check sooner.
+///
+/// Either side may have lost its rows. So whoever relies on a warning, or on its absence after a
+/// loss, first asks the other side. Only the round writes warnings.
 ///
 /// Threads:     safe for concurrent use.
 /// Persistence: kDeathWarnings. The payer's row is durable before its reply.
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
+#include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -24,6 +30,7 @@
 
 namespace baolian::node {
 
+class ClaimIndex;
 class PayoutChecker;
 
 struct DeathWarningRequest {
@@ -49,24 +56,62 @@ struct DeathWarningReply {
   FIELDS(DeathWarningReply){FIELD(request, "of the request"), FIELD(at, "as in DeathWarning")};
 };
 
+/// From a claim's insurer to its reporter, or the other way.
+struct WarningQuestion {
+  Version<kWarningQuestion> version{};
+  RequestId request{};
+  Height height{};
+  ClaimId claim{};
+
+  FIELDS(WarningQuestion){FIELD(request, "names the answer"),
+                          FIELD(height, "which the other node must have first"),
+                          FIELD(claim, "of both institutions")};
+};
+
+struct WarningAnswer {
+  Version<kWarningAnswer> version{};
+  RequestId request{};
+  bool is_known = false;
+  EndedCovers ended{};
+  TimeMs at{};
+
+  FIELDS(WarningAnswer){FIELD(request, "of the question"),
+                        FIELD(is_known, "false: this node lacks the claim or the stay"),
+                        FIELD(ended, "what the reporter must tell now, or what the insurer has"),
+                        FIELD(at, "as in DeathWarning; only from the insurer")};
+};
+
 /// Whether an insurer without a claim on the stay has recorded a death before the discharge, and
-/// this payer's adjusters have not decided since it confirmed the warning. For the reporter.
+/// this payer's adjusters have not decided since it confirmed the warning. For the reporter. It may
+/// wait for the payer's node.
 Result<bool> has_unanswered_warning(const Services& services, const ClaimId& id,
                                     const contracts::ClaimState& claim);
 
-/// The reporter countersigns only after the payer has confirmed the warning. Otherwise the money
+/// The reporter countersigns only while the payer has the warning. Otherwise the money
 /// could leave first. Returns: Errc::busy until then; the errors of the local store.
 Result<void> check_payer_warned(const Services& services, const ClaimId& id,
                                 const contracts::ClaimState& claim);
 
 class DeathWarnings {
  public:
+  struct NodeProgress {
+    std::function<bool()> has_caught_up;  ///< as Monitor's
+    std::function<Height()> handled;      ///< as EventDispatcher's
+  };
   /// All arguments outlive this object.
-  DeathWarnings(const Services& services, PayoutChecker& payouts);
+  DeathWarnings(const Services& services, PayoutChecker& payouts, const ClaimIndex& index,
+                NodeProgress progress);
 
   void on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf);
+  /// For a payer that has lost rows: lets the reporters of its open claims repeat their warnings,
+  /// and waits for seconds. Returns the names of those that did not. Errc::busy: this node does not
+  /// know all its claims yet.
+  Result<std::set<std::string>> recover_lost_warnings();
 
  private:
+  Served<WarningAnswer> answer(const InstitutionId& from, const WarningQuestion& question);
+  Result<std::map<InstitutionId, std::set<ClaimId>>> unchecked_claims(TimeMs lost_at);
+  bool recover_warning(const InstitutionId& reporter, const ClaimId& id);
   Served<DeathWarningReply> serve(const InstitutionId& from, const DeathWarningRequest& request);
   void enqueue_stays_of(const PolicyId& ended);
   void watch(const std::vector<contracts::SubjectId>& subjects, const EncounterId& stay,
@@ -76,6 +121,8 @@ class DeathWarnings {
 
   const Services& services_;
   PayoutChecker& payouts_;
+  const ClaimIndex& index_;
+  const NodeProgress progress_;
   // The place of the scan, which reads the waiting stays first.
   bool is_at_filed_ = false;
   std::optional<Commitment> last_waiting_;
@@ -84,6 +131,7 @@ class DeathWarnings {
   Mutex mutex_;
   /// When each stay lapses, by a short hash of each pseudonym under which its person has a policy.
   std::map<std::pair<std::uint64_t, EncounterId>, TimeMs> watched_ GUARDED_BY(mutex_);
+  std::set<ClaimId> checked_ GUARDED_BY(mutex_);  ///< by recover_lost_warnings()
   Controller<EncounterId> warnings_;
 };
 

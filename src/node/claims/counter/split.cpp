@@ -150,6 +150,20 @@ bool decided_before_death_record(const Services& services, const claims::ClaimOf
   });
 }
 
+/// Null if nothing suggests that the payer's amount will change.
+const CounterText* why_not_final(const Services& services, const claims::ClaimOfStay& one,
+                                 const std::optional<StayTimes>& times,
+                                 const claims::PatientAccount& account, const SplitPayer& payer) {
+  if (times && decided_before_death_record(services, one, *times, payer)) return &kMayHaveDied;
+  if (falls_again(services.state(), one, account, payer)) return &kFallsAgain;
+  if (times || !services.rules().replays_years || payer.state != PayerState::agreed ||
+      payer.granted_fen.value_or(0) == 0)
+    return nullptr;
+  // Without the bill, this node cannot see a death that another insurer has recorded.
+  const auto reported = contracts::find_encounter(services.state(), one.claim.encounter);
+  return reported && or_throw(may_have_left(services, *reported)) ? &kBillLost : nullptr;
+}
+
 /// Tells two policies of one product apart, and says why one of them pays nothing.
 void add_days_of_policy(const Services& services, const StayTimes& times, SplitPayer& payer) {
   const auto policy = contracts::find_policy(services.state(), payer.policy);
@@ -263,14 +277,9 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
     }
     add_known_reason(services, one.claim, payer);
     if (times) add_days_of_policy(services, *times, payer);
-    if (falls_again(services.state(), one, account, payer)) {
-      payer.reason = "not final, the insurer is about to take back kept money";
-      payer.reason_zh = "尚非最终金额，保险公司即将收回多付部分";
-      is_final = false;
-    }
-    if (times && decided_before_death_record(services, one, *times, payer)) {
-      payer.reason = kMayHaveDied.en;
-      payer.reason_zh = kMayHaveDied.zh;
+    if (const CounterText* const doubt = why_not_final(services, one, times, account, payer)) {
+      payer.reason = doubt->en;
+      payer.reason_zh = doubt->zh;
       is_final = false;
     }
     out.complete = out.complete && payer.state == PayerState::agreed;

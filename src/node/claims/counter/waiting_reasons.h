@@ -40,6 +40,10 @@ inline const CounterText kSelfPayPart{
 inline const CounterText kMayHaveDied{
     "尚非最终金额，被保险人可能已身故，请向该保险公司核实",
     "not final, the insured person may have died; ask this insurer"};
+inline const CounterText kFallsAgain{"尚非最终金额，保险公司即将收回多付部分",
+                                     "not final, the insurer is about to take back kept money"};
+inline const CounterText kBillLost{"尚非最终金额，本节点已丢失该账单，请重新发送",
+                                   "not final, this node has lost the bill; send it again"};
 inline const CounterText kInsurerOffline{"保险公司节点未连接",
                                          "the insurer's node is not connected"};
 

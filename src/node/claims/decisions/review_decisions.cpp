@@ -17,6 +17,7 @@
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/consent_forms.h"
+#include "node/runtime/store/store_history.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/idempotent_submission.h"
 
@@ -147,6 +148,9 @@ Result<void> check_current(const Services& services, const contracts::ClaimState
 
 /// A posted ruling answers each earlier sign of a death, so its adjusters must have seen them all.
 Result<void> check_no_new_death(const Services& services, const ClaimId& id, Height proposed) {
+  // The node may have lost a hospital's warning. It has them again when the pause ends.
+  if (services.rules().replays_years && are_payouts_paused(services.store))
+    return fail(Errc::busy, kPayoutsPaused);
   TRY(const auto learned, newest_sign_of_death(services, id, UINT32_MAX));
   const auto header = learned ? services.chain.header(proposed) : std::nullopt;
   if (!learned || (header && *learned < header->timestamp)) return ok();

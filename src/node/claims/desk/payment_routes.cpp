@@ -1,6 +1,9 @@
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <set>
 
+#include "node/claims/cases/death_warnings.h"
 #include "node/claims/decisions/held_payments.h"
 #include "node/claims/payments/decision_json.h"
 #include "node/claims/years/held_years.h"
@@ -158,9 +161,20 @@ Result<std::string> send_payments(const ApiCall& call) {
 Result<std::string> resume_payouts(const ApiCall& call) {
   const LocalStore& store = call.services.store;
   TRY(const auto pauses, open_pauses(store));
+  TRY(const bool anyway, api::flag_or(call.body, "anyway", false));
   if (!pauses.empty()) {
+    const auto silent = call.node.death_warnings->recover_lost_warnings();
+    if (!silent && !anyway) return silent.error();
+    if (silent && !silent->empty() && !anyway) {
+      return api::bad_body(fmt::format(
+          "this node may have lost warnings of deaths, and did not get them again from {}. Try "
+          "again "
+          "when their nodes are connected and have their bills. With --anyway, payouts go on "
+          "without these warnings",
+          fmt::join(*silent, ", ")));
+    }
     const api::StaffAction action{call, "payment resume", ""};
-    TRY(action.log());
+    TRY(action.log(silent && silent->empty() ? "" : "anyway"));
     Changes changes;
     for (const TimeMs at : pauses) changes.put(kEndedPauses, at, Mark());
     store.commit(std::move(changes));
@@ -225,6 +239,7 @@ std::vector<ApiRoute> payment_routes() {
        .summary = "Ends the pause of payouts that follows a restore or a repair.",
        .roles = {Role::claims_adjuster},
        .retry = Retry::kept_answer,
+       .members = {{"anyway", Field::flag}},
        .answer = "was_paused:bool",
        .handler = resume_payouts},
       {.method = "POST",

@@ -16,6 +16,7 @@ class ClaimIndex;
 class ClaimWork;
 class ConsentMatcher;
 class Counter;
+class DeathWarnings;
 class DeliveryReceiver;
 class DischargeReporter;
 class Monitor;
@@ -49,6 +50,7 @@ struct ApiParts {
   ReportedLists* reported = nullptr;
   /// The name of a chain's region; empty if the directory of regions lacks it.
   std::function<std::string(const ChainId&)> region_name = {};
+  DeathWarnings* death_warnings = nullptr;
 };
 
 std::vector<ApiRoute> status_routes();

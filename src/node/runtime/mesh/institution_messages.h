@@ -25,6 +25,8 @@ enum WrappedMessageKind : std::uint8_t {
   kPersonAnswerReply = 0x43,
   kDeathWarningRequest = 0x44,
   kDeathWarningReply = 0x45,
+  kWarningQuestion = 0x46,
+  kWarningAnswer = 0x47,
   kNameOfBill = 0x70,
 };
 constexpr bool is_wrapped_kind(std::uint8_t kind) { return kind >= 0x40 && kind <= 0xBF; }

@@ -8,14 +8,16 @@ const words = defineWords({
     'After a restore or a repair, the node lacks what staff entered since the backup. First enter payees, deaths and marks for manual review again.',
   ],
   resume: ['已补录，恢复赔付', 'All is entered; resume payouts'],
+  resumeAnyway: ['不等待上述机构，仍然恢复赔付', 'Resume without these warnings'],
   resumed: ['赔付已恢复。', 'Payouts go on.'],
 });
 
 export function PausedPayouts() {
   const status = useLoad(() => api.get('/v1/status'), []);
   const write = useWrite();
-  const resume = async (client: Client) => {
-    await client.post('/v1/payments/resume');
+  const lacksWarnings = write.error?.message.includes('--anyway') ?? false;
+  const resume = (anyway: boolean) => async (client: Client) => {
+    await client.post('/v1/payments/resume', { body: { anyway } });
   };
   if (!status.data?.warnings.some((text) => text.startsWith('payouts are paused'))) return null;
   return (
@@ -23,9 +25,14 @@ export function PausedPayouts() {
       <p>{words.advice}</p>
       {hasRole('claims_adjuster') && write.state !== 'done' && (
         <div>
-          <WriteButton write={write} onClick={() => write.run(resume)}>
+          <WriteButton write={write} onClick={() => write.run(resume(false))}>
             {words.resume}
-          </WriteButton>
+          </WriteButton>{' '}
+          {lacksWarnings && (
+            <WriteButton write={write} onClick={() => write.run(resume(true))}>
+              {words.resumeAnyway}
+            </WriteButton>
+          )}
         </div>
       )}
       <WriteState write={write} done={words.resumed} />
