@@ -49,7 +49,9 @@ class Laboratory:
         self.shown(OFFICER, question, "question")
         self.network.ask(OFFICER, "lab", "approve", question, "--class-c", str(sum(expenses)))
         table = self.shown(ACTUARY, question, "table")["table"]
-        above = sum(count for cell, count in zip(table["axes"][0]["cells"], table["counts"]) if int(cell["key"]) >= DEDUCTIBLE_YUAN)
-        exact = sum(one >= DEDUCTIBLE_YUAN for one in expenses)
-        self.expect(abs(above - exact) < 50, f"the answer is {above}, and the file has {exact}")
-        self.story.conclude(f"About {above} of {PERSONS:,} made-up patients reach {DEDUCTIBLE_YUAN:,}.00. The counts have noise, and no bill left the bureau.")
+        starts = [int(cell["key"]) for cell in table["axes"][0]["cells"]]
+        deductible = min(start for start in starts if start >= DEDUCTIBLE_YUAN)  # a count is of a whole cell
+        above = sum(count for start, count in zip(starts, table["counts"]) if start >= deductible)
+        exact = sum(one >= deductible for one in expenses)
+        self.expect(abs(above - exact) < 40, f"the answer is {above}, and the file has {exact}")
+        self.story.conclude(f"About {above} of {PERSONS:,} made-up patients reach {deductible:,}.00. The counts have noise, and no bill left the bureau.")
