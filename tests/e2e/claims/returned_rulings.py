@@ -211,7 +211,7 @@ def warning_lost_in_restore(one: Patient) -> None:
     city.net.cli(f"{SECOND}-adjuster", "claim", "review", claim, "--reason=checked", fine=None)
     check("waits_for_hospital" in one.cases(SECOND, claim), "a ruling is signed without the warning")
     city.resume("hospital-a")
-    city.net.cli(f"{SECOND}-adjuster", "payment", "resume")
+    city.wait("the hospital repeats its warning", lambda: city.net.cli(f"{SECOND}-adjuster", "payment", "resume", fine=(0, 1)).get("was_paused"))
     city.wait("the claim returns to the adjusters", lambda: "decision" in one.cases(SECOND, claim))
     check(not one.payer(SECOND, 6).get("granted_fen"), "that ruling was not posted")
     one.review(SECOND, 6, doubt="may have died")

@@ -80,7 +80,7 @@ def restore_older(net, made, passphrase):
     check(refused.returncode and "--passphrase-file" in refused.stderr and not (net.data(INSURER) / "local").exists(), refused.stderr)
     restore(net, made, *missing, "--passphrase-file", passphrase)
     net.start(INSURER)
-    net.cli(f"{INSURER}-adjuster", "payment", "resume")
+    net.cli(f"{INSURER}-adjuster", "payment", "resume", "--anyway")  # no other node runs
     finish(net, INSURER)
     net.stop()
     Verifier(net, INSURER).whole()
