@@ -116,8 +116,12 @@ def catch_up(city: City) -> int:
     return height
 
 
-def compacted_size(city: City, stopped: str) -> int:
-    data = city.net.data(stopped)
+def compacted_size(city: City, name: str) -> int:
+    """Stops the node cleanly. After a kill, its newest blocks would be only in its log."""
+    process = city.net.processes.pop(name)
+    process.terminate()
+    check(process.wait(timeout=PATIENCE_S) == 0, f"{name} stops cleanly")
+    data = city.net.data(name)
     city.net.run(city.net.programs.node, "--config", data.parent / "node.toml", "--compact", timeout=PATIENCE_S)
     return size_of(data / "store", (".sst", ".blob"))
 
@@ -147,7 +151,6 @@ def run(work: Work, pool: ThreadPoolExecutor, options: argparse.Namespace) -> li
     print(f"all nodes are ready after {time.monotonic() - begin:.0f} s", flush=True)
     work.prepare(pool, claims + 1)
     catch_up(city)
-    city.net.kill(observer)
     size = compacted_size(city, observer)
     city.start(observer)
     print(f"policies and records are made after {time.monotonic() - begin:.0f} s", flush=True)
@@ -156,10 +159,6 @@ def run(work: Work, pool: ThreadPoolExecutor, options: argparse.Namespace) -> li
                                       Load("claims, until the patient leaves", work.settle, claims, p99_max_s=10),
                                       Load("access logs, until reported", work.report, logs, p99_max_s=GIVE_UP_S)], 60 * options.minutes)
     city.net.kill(*city.nodes)
-    growth, done = compacted_size(city, observer) - size, sum(map(len, work.accesses.values()))
-    print(f"an observer's compacted chain grew by {growth / 1000:,.0f} kB"
-          + (f": {growth / done:,.0f} bytes for each single access, claims and logs included" if done else ""), flush=True)
-
     begin = time.monotonic()
     city.start()
     print(f"all nodes were killed and started at once: ready after {time.monotonic() - begin:.0f} s", flush=True)
@@ -169,6 +168,9 @@ def run(work: Work, pool: ThreadPoolExecutor, options: argparse.Namespace) -> li
     catch_up(city)
     work.check_kept()
     print(f"all nodes have the same state at block {city.net.equal_roots(PATIENCE_S)[0]:,}")
+    growth, done = compacted_size(city, observer) - size, sum(map(len, work.accesses.values()))
+    print(f"an observer's compacted chain grew by {growth / 1000:,.0f} kB"
+          + (f": {growth / done:,.0f} bytes for each single access, claims and logs included" if done else ""), flush=True)
     return shortfalls
 
 
