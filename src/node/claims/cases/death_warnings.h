@@ -4,8 +4,8 @@
 /// The warnings follow from the state: a round checks all stays at the start and each hour. It also
 /// repeats them. An event only makes a check sooner.
 ///
-/// Either side may have lost its rows. So whoever relies on a warning, or on its absence after a
-/// loss, first asks the other side. Only the round writes warnings.
+/// A restore can remove the rows of either node. So the reporter asks the payer before it relies on
+/// a warning, and a restored payer asks the reporter before it pays again.
 ///
 /// Threads:     safe for concurrent use.
 /// Persistence: kDeathWarnings. The payer's row is durable before its reply.
