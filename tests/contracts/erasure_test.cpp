@@ -220,6 +220,28 @@ TEST_CASE("erasure: no new claim lists an erased document", "[erasure]") {
   }
 }
 
+TEST_CASE("erasure: no erased document enters a claim later", "[erasure]") {
+  const bool is_closed = GENERATE(false, true);
+  Clinics world;
+  Books books(world);
+  const Stay stay = books.open(1);
+  REQUIRE(world.run("X", books.waiting(stay, Outcome::needs_paper)).applied());
+  const ClaimsSupplement brought = supplement_of(world, stay, 1);
+  const RecordRef paper = world.registered("A", Level::two).record;
+  if (is_closed) {
+    REQUIRE(world.erase(brought.records.front()).applied());
+    REQUIRE(world.erase(paper).applied());
+  }
+  CHECK(world.run("A", brought).code() == (is_closed ? Code::record_erased : Code::applied));
+
+  ClaimsAmend next = reversal_of(world, stay.report);
+  next.invoices = stay.report.invoices;
+  next.disclosure.value().records = {paper};
+  next.record_list = commit_record_list(next.disclosure->list_salt, {paper});
+  REQUIRE(world.run("A", next).code() == Code::applied);
+  CHECK(claim_state(world, stay.claim).records.size() == (is_closed ? 0U : 2U));
+}
+
 TEST_CASE("erasure: a bill with a claim waits, and its claim is still decided", "[erasure]") {
   Clinics world;
   Books books(world);

@@ -109,8 +109,11 @@ void close_left_out_invoices(OperationContext& context, const EncounterState& en
 
 /// The records of the new version, and as many earlier ones as fit. Supplements name items of the
 /// earlier bill by their position, so they stay only as records that persons can read.
-std::vector<RecordRef> further_records(const ClaimState& claim, const EncounterState& encounter) {
+std::vector<RecordRef> further_records(const ledger::StateReader& state, const ClaimState& claim,
+                                       const EncounterState& encounter) {
   std::set<RecordRef> out(encounter.records.begin(), encounter.records.end());
+  // The basis `claim` would open an erased record to an insurer that never had it.
+  std::erase_if(out, [&](const RecordRef& one) { return is_erased(state, one.record); });
   for (const auto* earlier : {&claim.supplements, &claim.records}) {
     for (const RecordRef& record : *earlier) {
       if (out.size() < kClaimRecordsMax) out.insert(record);
@@ -123,7 +126,7 @@ void file_again(OperationContext& context, LiveClaim claim, const EncounterState
   ClaimState& state = claim.state;
   if (is_decided(state.phase)) state.reviews = 0;  // a review that is not over goes on
   state.payload.version = encounter.payload.version;
-  state.records = further_records(state, encounter);
+  state.records = further_records(context.state, state, encounter);
   state.supplements.clear();
   state.phase = ClaimPhase::filed;
   state.remaining_ms = 0;

@@ -68,6 +68,7 @@ Code check_brought(const OperationContext& context, const ClaimState& claim,
   for (const RecordRef& brought : content.records) {
     TRY_CODE(check_listed_record(context, brought, context.sender.institution,
                                  *encounter->care_subject));
+    if (is_erased(context.state, brought.record)) return Code::record_erased;
     if (names_record(claim, brought)) return Code::duplicate_in_operation;
   }
   return claim.supplements.size() + content.records.size() <= kSupplementsMax
