@@ -146,6 +146,12 @@ Result<AppliedBlock> Executor::execute(const ExecuteRequest& request) {
     }
   } else if (request.height != executed.next()) {
     return bad_block(request.height, "it is not the next height");
+  } else if (const auto version = chain_.epoch_at(request.height).protocol_version;
+             version > crypto::kProtocolVersionMax) {
+    // Older rules would give another result, which no later program could take back.
+    return fail(Errc::unknown_version, "the chain has changed to protocol version " +
+                                           std::to_string(version) +
+                                           "; install a newer release and start the node");
   } else {
     const auto parent = chain_.header(executed);
     ASSERT(parent.has_value());

@@ -99,6 +99,8 @@ def run_together(net, data):
     new.prove("hospital-a-compliance", splits[0]["payers"][0]["claim"], (old.program,), "--evidence-version", 3)
     new.prove("hospital-b-compliance", splits[1]["payers"][0]["claim"], (old.program, new.program))  # an old node answers
     check(send_logs(new, 1, 3) == [(2, 0, 1), (1, 0, None), (2, 0, None)], "an old node takes the logs")
+    refusal = net.cli("hospital-a-security", "gov", "propose", "--protocol-version", 4, fine=(1, 2))["message"]
+    check("stop the chain" in refusal, f"no vote leaves the old nodes behind unasked: {refusal}")
 
     net.kill(*OLD_NODES)
     net.own_programs.clear()

@@ -141,6 +141,10 @@ def test(make, options):
         network.check(checked.get(name, 0) > 0, f"{name} were looked at: {checked}")
     shown = victim.prints()
     network.check(shown.returncode == 0 and "WHOLE" in shown.stdout, shown.stdout)
+    (victim.data / "diverged.json").write_text("{}")
+    shown = victim.prints()
+    network.check(shown.returncode != 0 and "another result" in shown.stdout, shown.stdout)
+    (victim.data / "diverged.json").unlink()
 
     net.finish_load(net.load("--clients", 4, "--count", 50, "--give-up-s", 5), 200)
     ahead = save_checkpoint(net, "hospital-a-compliance", net.root / "ahead.json")

@@ -101,6 +101,19 @@ TEST_CASE("executor: what is not the decided block is refused and changes nothin
   CHECK(executor.execute(good).has_value());
 }
 
+TEST_CASE("executor: it stops before the first block of an unknown version", "[executor]") {
+  auto chain = make_chain(world());
+  Executor executor(*chain, crypto::toy_verifier(), [](Height, crypto::EpochRecord next) {
+    next.protocol_version = crypto::kProtocolVersionMax + 1;
+    return std::optional(next);
+  });
+  const Height first = executor.execute(null_request(1)).value().next_epoch.value().first_height;
+  for (std::uint64_t height = 2; height < first.value; ++height)
+    REQUIRE(executor.execute(null_request(height)).has_value());
+  CHECK(executor.execute(make_request(first.value, {})).error().code == Errc::unknown_version);
+  CHECK(chain->height().next() == first);
+}
+
 TEST_CASE("executor: a height that is there is answered, not executed again", "[executor]") {
   auto chain = make_chain(world());
   Executor executor(*chain, crypto::toy_verifier());

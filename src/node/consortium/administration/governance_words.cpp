@@ -349,8 +349,8 @@ std::vector<Words> side_effects(const contracts::GovernanceChanges& changes,
         row.value("connected", false)
             ? Words{"has not reported a program with this version", "尚未报告其程序支持该版本"}
             : Words{"is not connected, so its program is not known", "未连接，无法得知其程序版本"};
-    out.push_back(words("the node of {} {}. An older program would stop: ask before the vote",
-                        "{}的节点{}。旧程序届时将停止运行，请在表决前向对方确认",
+    out.push_back(words("the node of {} {}. An older program cannot follow: ask before the vote",
+                        "{}的节点{}。旧程序届时将无法正常运行，请在表决前向对方确认",
                         text_at(row, "institution_name"), why));
   }
   if (changes.protocol_version != 0) {

@@ -109,6 +109,11 @@ VerifyNodeAnswer verify_node(const VerifyNodeOptions& options, ledger::AuditRepo
     return opened ? ledger::header_in(*opened->store, height) : std::nullopt;
   };
   verify_snapshots(data + "/snapshots", config, own, report);
+  if (std::error_code ignored; std::filesystem::exists(data + "/diverged.json", ignored)) {
+    report.found(
+        ledger::Damage::book, std::nullopt, "diverged.json",
+        "this node computed another result than the validators: docs/spec/troubleshooting.md");
+  }
   verify_log(data + "/log", answer.node_runs ? LogUse::in_use : LogUse::at_rest, report);
   const vault::StorageKeys* key = options.storage_keys ? &*options.storage_keys : nullptr;
   if (key == nullptr) {

@@ -229,6 +229,10 @@ Health judge(const NodeFacts& facts) {
             fmt::format("the validators have had no leader for {} s", facts.leaderless_ms / 1'000),
             "wait; if it stays so, check the connections between the validators"};
   }
+  if (facts.uncertified_ms >= kUncertifiedMaxMs) {
+    return {false, "stalled", "the validators do not agree on the result of a block",
+            "compare the releases of all nodes; docs/spec/troubleshooting.md"};
+  }
   const std::int64_t clock = own_clock_error_ms(facts).value_or(0);
   if (std::abs(clock) > kClockRefusesMs) {
     return {false, "clock", wrong_clock("this machine", clock) + ", so requests are refused",

@@ -24,6 +24,8 @@ inline constexpr std::int64_t kClockDifferenceMaxMs = 200;
 inline constexpr std::int64_t kClockRefusesMs = 60'000;
 /// The validators normally agree on another leader in less time.
 inline constexpr std::uint64_t kLeaderlessMaxMs = 5'000;
+/// Validators that compute the same result certify it in less time.
+inline constexpr std::uint64_t kUncertifiedMaxMs = 30'000;
 
 struct PeerFacts {
   std::string name;     ///< of its institution
@@ -73,8 +75,9 @@ struct NodeFacts {
   /// Why other validators do not count the votes of this one, for example "it needs a new key";
   /// empty if they do.
   std::string vote_problem{};
-  std::uint64_t leaderless_ms = 0;  ///< for how long no leader has been known
-  std::string removed_by{};         ///< "proposal ID"; empty if this node was not removed
+  std::uint64_t leaderless_ms = 0;   ///< for how long no leader has been known
+  std::uint64_t uncertified_ms = 0;  ///< for how long a quorum has certified no executed block
+  std::string removed_by{};          ///< "proposal ID"; empty if this node was not removed
   bool is_stopped = false;
   bool is_suspended = false;         ///< the institutions have voted that this one may not sign
   bool have_programs_ended = false;  ///< the chain refuses what this node's programs sign

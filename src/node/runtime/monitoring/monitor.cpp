@@ -119,6 +119,12 @@ void Monitor::watch() {
   if (has_quorum(now)) had_quorum_ = true;
   if (knows_leader(now)) had_leader_ms_ = steady_ms();
   if (can_write(now)) could_write_ms_ = steady_ms();
+  if (awaited_.exchange(now.certified) != now.certified || now.executed <= now.certified ||
+      !has_quorum(now)) {
+    awaited_since_ms_ = 0;
+  } else if (awaited_since_ms_ == 0) {
+    awaited_since_ms_ = steady_ms();
+  }
   const bool votes = now.is_validator && no_vote_because(now).empty();
   // Validators that have all left the view must not assure each other of a leader.
   reports_.set_own({{}, votes, knows_leader(now) && (now.is_active || !votes)});
@@ -217,6 +223,8 @@ NodeFacts Monitor::facts() const {
   out.highest_seen = status.consensus.highest_seen;
   out.disk = disk_.state();
   if (!knows_leader(out)) out.leaderless_ms = steady_ms() - had_leader_ms_;
+  if (const std::uint64_t since = awaited_since_ms_; since != 0 && awaited_.load() == out.certified)
+    out.uncertified_ms = steady_ms() - since;
   const std::lock_guard lock(mutex_);
   out.certificate = certificate_;
   return out;

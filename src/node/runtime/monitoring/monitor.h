@@ -98,7 +98,9 @@ class Monitor {
   std::atomic<bool> have_programs_ended_{false};
   std::atomic<bool> lacks_keys_{false};
   std::atomic<bool> had_quorum_{false};
-  std::atomic<std::uint64_t> had_leader_ms_;  // when a leader was known last
+  std::atomic<std::uint64_t> had_leader_ms_;         // when a leader was known last
+  std::atomic<Height> awaited_{};                    // the certified height at awaited_since_ms_
+  std::atomic<std::uint64_t> awaited_since_ms_ = 0;  // 0: no certificate is due
   mutable std::atomic<std::uint64_t> could_write_ms_;
   mutable std::mutex mutex_;  // guards the members below
   ChangeLog changes_;

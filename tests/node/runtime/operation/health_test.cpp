@@ -96,6 +96,14 @@ TEST_CASE("health: Raft does not judge the time of its leader", "[operation]") {
   CHECK(voting_validators(facts) == 4);
 }
 
+TEST_CASE("health: validators that certify nothing are not ready", "[operation]") {
+  NodeFacts facts = healthy();
+  facts.uncertified_ms = kUncertifiedMaxMs - 1;
+  CHECK(judge(facts).is_ready);
+  facts.uncertified_ms = kUncertifiedMaxMs;
+  CHECK(judge(facts).reason == "stalled");
+}
+
 TEST_CASE("health: without a leader the node is not ready after some seconds", "[operation]") {
   NodeFacts facts = healthy();
   facts.leader.clear();
