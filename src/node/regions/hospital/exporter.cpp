@@ -64,6 +64,9 @@ Result<std::optional<ExportTask>> Exporter::task_for(const v1::RegionInput& in,
     return refuse(Errc::rejected, contracts::Code::kind_reserved,
                   "settlement across regions needs protocol version 4");
   }
+  // An export is final, and no office would take it.
+  if (services_.epoch().consensus_kind != crypto::ConsensusKind::pbft)
+    return fail(Errc::bad_argument, "other regions take bills only from a chain with PBFT");
   if (services_.config.region_office)
     return fail(Errc::not_authorized, "an office sends no bills to other regions");
   if (in.region.empty() || in.form.find_first_not_of(' ') == std::string::npos) {
