@@ -30,6 +30,7 @@
 #include "node/persons/pseudonyms/evaluation.h"
 #include "node/persons/pseudonyms/key_parts.h"
 #include "node/records/access/consent_matcher.h"
+#include "node/records/reports/misreported_rows.h"
 #include "node/records/reports/report_messages.h"
 #include "node/runtime/mesh/institution_messages.h"
 #include "node/runtime/submit/transaction_messages.h"
@@ -72,7 +73,8 @@ using NodeMessages = TypeTable<
     node::SettlementAnswer, node::PreExistingRequest, node::PreExistingReply, node::HistoryAnswer,
     node::PersonListRequest, node::PersonListReply, node::PersonAnswerRequest,
     node::PersonAnswerReply, node::NameOfBill, node::NamedPatient, node::DeathWarningRequest,
-    node::DeathWarningReply, node::WarningQuestion, node::WarningAnswer>;
+    node::DeathWarningReply, node::WarningQuestion, node::WarningAnswer, node::MisreportedRequest,
+    node::MisreportedReply>;
 
 using LedgerObjects =
     TypeTable<ledger::Transaction, ledger::Header, ledger::Genesis, ledger::Evidence,

@@ -32,7 +32,7 @@ std::vector<ApiRoute> employee_access_routes(const KeptLogs& logs);
 std::vector<ApiRoute> act_routes();
 std::vector<ApiRoute> kept_line_routes(KeptLogs& logs);
 
-/// Adds this authority's own staff who read letters or decisions to the answer about a person or a
+/// Adds this authority's own staff who read letters or decisions to the answer about a
 /// record. It holds no bill, so the chain does not name them as readers. At every institution it
 /// adds the names of own members.
 ApiHandler with_staff(ApiHandler ask);

@@ -248,6 +248,26 @@ Result<PersonCorrection> correction_of_person(const Services& services,
   return is_own ? from_other_person : to_other_person;
 }
 
+/// A source or document is as doubtful as the bill of its claim.
+Result<void> mark_corrections(const Services& services, const RecordsOfVisits& person,
+                              const PersonRecords& records, const Inquiry& inquiry,
+                              const std::string& number, PersonAccesses& out) {
+  for (const RecordId& id : records.bills) {
+    TRY(out.corrections[id], correction_of_person(services, person, records, inquiry, number, id));
+  }
+  for (AccessRow& row : out.accesses.rows) {
+    const RecordId& id = row.record.record;
+    TRY(row.correction, correction_of_person(services, person, records, inquiry, number, id));
+    for (const ClaimId& of : claims_of_record(services, id)) {
+      const auto claim = contracts::find_claim(services.state(), of);
+      if (row.correction == PersonCorrection::none && claim &&
+          out.corrections.contains(claim->payload.record))
+        row.correction = out.corrections.at(claim->payload.record);
+    }
+  }
+  return ok();
+}
+
 }  // namespace
 
 Result<StatedBills> stated_bills(const Services& services, const RecordsOfVisits& person,
@@ -263,6 +283,11 @@ Result<StatedBills> stated_bills(const Services& services, const RecordsOfVisits
     (is_wrong && !records.inherited.contains(id) ? out.misfiled : out.own).push_back(id);
     TRY(const bool is_moved, had_other_number(services, id, number));
     if (records.inherited.contains(id) || (is_moved && !is_wrong)) out.moved.push_back(id);
+  }
+  for (const RecordId& id : person.records) {
+    if (records.bills.contains(id) || out.misfiled.size() == StatedBills::kRecordsMax) continue;
+    TRY(const bool is_wrong, is_misfiled(services, id, number));
+    if (is_wrong) out.misfiled.push_back(id);
   }
   return out;
 }
@@ -379,11 +404,7 @@ Result<PersonAccesses> find_accesses(const Services& services, const RecordsOfVi
   for (const ErasureEntry& one : out.accesses.erasures) {
     if (!known.contains({one.height, one.leaf})) added.insert(one.record);
   }
-  for (AccessRow& row : out.accesses.rows) {
-    if (number.empty()) break;
-    TRY(row.correction,
-        correction_of_person(services, person, records, inquiry, number, row.record.record));
-  }
+  if (!number.empty()) TRY(mark_corrections(services, person, records, inquiry, number, out));
   for (const RecordId& record : added) {
     out.lists.push_back(log_of(LogKind::reads_of_record, record));
   }

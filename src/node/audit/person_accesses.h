@@ -8,6 +8,7 @@
 /// found in the lists of all institutions, which name the record.
 #pragma once
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -28,6 +29,8 @@ struct PersonAccesses {
   std::set<RecordId> inherited;
   /// Bills that this hospital reversed and that may be the person's. Their accesses are left out.
   std::set<RecordId> in_doubt;
+  /// Of all bills, also those without an access in the period. Empty without the person's number.
+  std::map<RecordId, PersonCorrection> corrections;
   bool has_claim = false;
   std::size_t bills_without_claim = 0;
   /// Height and leaf of refusals that are only in lists about many persons.
@@ -57,6 +60,7 @@ void add_lost_keys(const Services& services, audit::json& left_out);
 /// "left_out" the periods that its staff log has lost.
 Result<void> add_own_staff(const Services& services,
                            const std::function<bool(const contracts::ClaimState&)>& is_asked,
-                           const audit::Window& window, audit::json& answer);
+                           const audit::Window& window, audit::json& answer,
+                           const std::map<RecordId, PersonCorrection>& corrections = {});
 
 }  // namespace baolian::node

@@ -261,6 +261,13 @@ Result<std::string> list_person_accesses(ListRights& rights, const ApiCall& call
   asked.answer["accesses"] = accesses_json(call.services.state(), found.accesses);
   asked.answer["erasures"] = erasure_entries_json(call.services.state(), found.accesses);
   add_coverage(call.services, rights, found, asked);
+  const auto is_of_person = [&](const contracts::ClaimState& claim) {
+    const auto stay = contracts::find_encounter(call.services.state(), claim.encounter);
+    return found.corrections.contains(claim.payload.record) ||
+           (stay && asked.records.has(stay->care_subject));
+  };
+  if (audit::is_authority(call.services))
+    TRY(add_own_staff(call.services, is_of_person, asked.window, asked.answer, found.corrections));
   call.node.reported->add_to(asked.answer, asked.reported, call.body.value("all", false));
   TRY(asked.answer["keys"], key_rows(call.services, asked.subjects, asked.window));
   add_bases(asked.answer, call.services, found.accesses, asked.subjects);

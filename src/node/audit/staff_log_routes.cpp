@@ -8,7 +8,6 @@
 #include "node/audit/audit_routes.h"
 #include "node/audit/employees/employees.h"
 #include "node/audit/person_accesses.h"
-#include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/resources.h"
@@ -20,11 +19,12 @@ namespace {
 using audit::json;
 
 using IsAsked = std::function<bool(const contracts::ClaimState&)>;
+using BillCorrections = std::map<RecordId, PersonCorrection>;
 
 /// The access of a member who handed a letter over or read decisions; nullopt for other entries and
 /// other claims.
 std::optional<json> reader_of_claim(const Services& services, const StaffEntry& entry,
-                                    const IsAsked& is_asked) {
+                                    const IsAsked& is_asked, const BillCorrections& corrections) {
   const auto id = ClaimId::from_hex_text(entry.about);
   const bool is_letter = entry.action == "letter deliver";
   if ((!is_letter && entry.action != "audit claim") || !id) return std::nullopt;
@@ -36,6 +36,7 @@ std::optional<json> reader_of_claim(const Services& services, const StaffEntry& 
   row.purpose = is_letter ? contracts::Purpose::patrqt : contracts::Purpose::hoperat;
   row.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(*id)};
   row.record = claim->payload;
+  if (corrections.contains(row.record.record)) row.correction = corrections.at(row.record.record);
   json out = access_json(services.state(), row);
   out["height"] = nullptr;  // the staff log has it, not the chain
   out["opened"] = is_letter ? "letter" : "decision";
@@ -47,35 +48,13 @@ std::optional<json> reader_of_claim(const Services& services, const StaffEntry& 
   return out;
 }
 
-/// The claims that a question about a record or a person concerns.
-Result<IsAsked> claims_asked(const Services& services, const ApiCall& call, const json& answer) {
-  if (answer.contains("record")) {
-    TRY(const RecordId record, RecordId::from_hex_text(answer["record"].get<std::string>()));
-    return IsAsked([record](const auto& claim) { return claim.payload.record == record; });
-  }
-  TRY(const std::string number, api::known_person(services, call.body));
-  TRY(const Person person, services.pseudonyms.find(number));
-  // Few lists have such entries, so the visits are derived for the first of them.
-  const auto has =
-      [person, visits = std::make_shared<std::set<contracts::SubjectId>>()](const auto& subject) {
-        if (visits->empty())
-          std::ranges::copy(person.possible_visits(), std::inserter(*visits, visits->end()));
-        return subject && visits->contains(*subject);
-      };
-  return IsAsked([&services, has](const contracts::ClaimState& claim) {
-    // The hospital may have corrected whose stay it was after the look.
-    const auto stay = contracts::find_encounter(services.state(), claim.encounter);
-    const auto bill = record_facts(services.state(), claim.payload);
-    return (stay && has(stay->care_subject)) || (bill && has(bill->record.subject));
-  });
-}
-
 TimeMs time_or(const json& ms, TimeMs fallback) {
   return ms.is_null() ? fallback : TimeMs{ms.get<std::uint64_t>()};
 }
 
 Result<void> add_staff(const Services& services, const IsAsked& is_asked,
-                       const audit::Window& window, json& answer) {
+                       const audit::Window& window, json& answer,
+                       const BillCorrections& corrections) {
   // A long list goes on in another answer, which has the later entries.
   const TimeMs end = time_or(answer["more_from_ms"], window.to);
   json& accesses = answer["accesses"];
@@ -84,7 +63,7 @@ Result<void> add_staff(const Services& services, const IsAsked& is_asked,
     TRY(const StaffLog::Page page,
         services.access.staff_log().read(next, window.from, end, api::kPageMax));
     for (const StaffEntry& entry : page.entries) {
-      if (auto row = reader_of_claim(services, entry, is_asked))
+      if (auto row = reader_of_claim(services, entry, is_asked, corrections))
         accesses.push_back(*std::move(row));
     }
     next = page.next;
@@ -199,8 +178,9 @@ Result<json> audit::staff_entries_json(const Services& services, const StaffLog:
 }
 
 Result<void> add_own_staff(const Services& services, const IsAsked& is_asked,
-                           const audit::Window& window, json& answer) {
-  TRY(add_staff(services, is_asked, window, answer));
+                           const audit::Window& window, json& answer,
+                           const BillCorrections& corrections) {
+  TRY(add_staff(services, is_asked, window, answer, corrections));
   return audit::add_lost_entries(services, window, answer["left_out"]);
 }
 
@@ -210,8 +190,10 @@ ApiHandler with_staff(ApiHandler ask) {
     json answer = json::parse(text);
     const audit::Window window{time_or(answer["from_ms"], {}),
                                time_or(answer["to_ms"], {UINT64_MAX})};
-    if (audit::is_authority(call.services)) {
-      TRY(const IsAsked is_asked, claims_asked(call.services, call, answer));
+    // A list about a person has its staff already, because only it knows the person's bills.
+    if (audit::is_authority(call.services) && answer.contains("record")) {
+      TRY(const RecordId record, RecordId::from_hex_text(answer["record"].get<std::string>()));
+      const auto is_asked = [&](const auto& claim) { return claim.payload.record == record; };
       TRY(add_own_staff(call.services, is_asked, window, answer));
     }
     name_own_readers(call.services, answer["accesses"]);

@@ -180,6 +180,9 @@ def check_corrected_number(net):
         report(net, "ris")
         return [sum(row["count"] for row in ask(net, number=one)["reported"]) for one in (wrong, right, person(9003))]
 
+    def marks():
+        return [{row.get("corrected") for row in ask(net, number=one)["reported"]} for one in (wrong, right, person(9003))]
+
     def log(*lines, shift=0):
         return "id,time,reader,patient,action\n" + "".join(f"{n + shift},{yesterday(n / 10)},D1,Q{1 + n % 2},R\n" for n in lines)
 
@@ -187,9 +190,11 @@ def check_corrected_number(net):
     send(net, log(2, 3), "--now", system="ris")
     send(net, log(4, 5), system="ris")
     check(assign(right) == (1, 2, 1) and counts() == [1, 2, 2], "the reported access is repeated, and the queued one moves")
+    check(marks() == [{"to_other_person"}, {None}, {None}], "only the wrong person's row is marked")
     answer = net.cli(OFFICER, "access", "check", write(net, "export.csv", log(2, 3, 4, 5, 7, shift=900)), "--system", "ris", "--send")
     check(answer["sent"] == 1 and report(net, "ris")["missing"] == 0, f"other numbers of an export open no gap: {answer}")
     check(assign(wrong) == (1, 1, 2) and counts() == [2, 2, 3], "the way back doubles nothing")
+    check(marks() == [{None}, {"to_other_person"}, {None}], "and moves the mark")
 
 
 def check_changed_lines(net):
@@ -322,7 +327,7 @@ def check_share_of_limit(net):
 
 
 def test(make, options):
-    net = make(protocol_version=3)
+    net = make()
     configure(net)
     net.start()
     check_requests(net)
@@ -341,7 +346,7 @@ def test(make, options):
     for file in [*net.directory.glob("nodes/*/data/**/*"), *net.root.glob("*.out")]:
         content = file.read_bytes() if file.is_file() else b""
         check(not any(word.encode() in content for word in (PERSON, "ZY2041", "心电图", "林示例")), f"{file} has plain text of a log")
-    check_share_of_limit(make(protocol_version=3, parameters=["pseudonyms_a_day=40"]))
+    check_share_of_limit(make(parameters=["pseudonyms_a_day=40"]))
 
 
 network.main(test, lines=50_000)

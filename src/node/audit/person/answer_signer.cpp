@@ -156,6 +156,8 @@ class AnswerStatementWriter {
       add_row(row, "reader_name", "code", "kind",
               fmt::format(" × {} · {} · {}", number(row, "count"), text(row, "system"),
                           text(row, "pseudonym")));
+      if (row.contains("corrected"))
+        add_row(row, "reader_name", "code", "corrected", " · " + text(row, "pseudonym"));
     }
     for (const json& row : rows_of("questions"))
       add_row(row, "institution_name", "member", "topic");

@@ -118,6 +118,16 @@ Whose whose_stated(const Services& services, const PhoneOwner& owner, const Inqu
   return is_added ? Whose::own : whose_record(services, owner, id);
 }
 
+/// The phone shows no employee, and nothing that may be another person's.
+void trim_reported_rows(json& rows) {
+  std::erase_if(rows.get_ref<json::array_t&>(),
+                [](const json& row) { return row.contains("corrected"); });
+  for (json& row : rows) {
+    row["member"] = row["code"] = nullptr;
+    row.erase("member_name");
+  }
+}
+
 Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const PhoneOwner& owner) {
   const Services& services = call.services;
   TRY(const audit::Window window, audit::read_window(call.http));
@@ -142,6 +152,9 @@ Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const Phone
   add_inquiry_for_owner(services, inquiry, out);
   audit::add_unrecorded_denials(services.chain, window, out["left_out"]);
   add_lost_keys(services, out["left_out"]);
+  for (const FoundRow& row : reported.found.rows) {
+    if (reported.misreported.contains(row)) corrected.insert(row.place.reporter);
+  }
   for (const InstitutionId& id : corrected) {
     out["left_out"].push_back(audit::left_out_row(services, "corrected_stays", id));
   }
@@ -152,8 +165,10 @@ Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const Phone
   if (found.has_claim) audit::add_letter_readers(services, out["left_out"]);
   const auto is_own = [&](const contracts::ClaimState& claim) {
     const auto stay = contracts::find_encounter(services.state(), claim.encounter);
-    return stay && owner.records.has(stay->care_subject) &&
-           whose_record(services, owner, claim.payload.record) == Whose::own;
+    const RecordId& bill = claim.payload.record;
+    return inquiry.states(&StatedBills::moved, bill) ||
+           (stay && owner.records.has(stay->care_subject) &&
+            whose_stated(services, owner, inquiry, bill) == Whose::own);
   };
   if (audit::is_authority(services)) TRY(add_own_staff(services, is_own, window, out));
   json folded = json::array();
@@ -180,11 +195,7 @@ Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const Phone
     row.erase("member_name");
   }
   call.node.reported->add_to(out, reported, /*with_listed=*/false);
-  if (!out.contains("reported")) return out.dump();
-  for (json& row : out["reported"]) {
-    row["member"] = row["code"] = nullptr;
-    row.erase("member_name");
-  }
+  if (out.contains("reported")) trim_reported_rows(out["reported"]);
   return out.dump();
 }
 

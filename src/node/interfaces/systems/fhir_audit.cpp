@@ -58,7 +58,8 @@ json audit_entity(json what, const char* type, const char* role) {
 }
 
 /// The place on the chain, so a repository can tell what it has. The staff log has no such place.
-std::string audit_event_id(const json& access) {
+std::string audit_event_id(json access) {
+  access.erase("corrected");
   if (access.at("height").is_null()) return crypto::sha256(as_bytes(access.dump())).hex();
   return access.at("height").dump() + "." + access.at("leaf").dump();
 }
@@ -74,8 +75,8 @@ Result<json> audit_event(const Services& services, const Addresses& addresses, c
   if (person.is_null() && record && record->subject) person = patient(*record->subject);
   if (person.is_null()) person = {{"type", "Patient"}, {"display", "known to the custodian only"}};
   json data = audit_entity(reference("DocumentReference", "record", id.hex()), "2", "4");
-  for (const char* name : {"basis", "basis_id"}) {
-    if (access.at(name).is_null()) continue;
+  for (const char* name : {"basis", "basis_id", "corrected"}) {
+    if (access.value(name, json()).is_null()) continue;
     data["detail"].push_back({{"type", name}, {"valueString", access.at(name)}});
   }
   const std::string purpose = access.at("purpose");
@@ -125,6 +126,8 @@ Result<json> reported_event(const Services& services, const json& row, const jso
   json system = audit_entity({{"display", row.at("system")}}, "2", "4");
   system["detail"].push_back({{"type", "kind"}, {"valueString", kind}});
   system["detail"].push_back({{"type", "count"}, {"valueString", row.at("count").dump()}});
+  if (row.contains("corrected"))
+    system["detail"].push_back({{"type", "corrected"}, {"valueString", row.at("corrected")}});
   std::string name;
   for (const char* part : {"pseudonym", "code", "time_ms", "kind", "read_by", "count"})
     name += row.at(part).dump();

@@ -144,6 +144,11 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
     if (decided.engine >= 5) facts.time = ledger::exact_chain_time(source.asked_at, zone);
     facts.money = way_of_money(decided, decision->settled->payee, kept.file.settlement->facts,
                                decision->payload_version);
+    const auto& grant = kept.file.settlement->facts.grant;
+    facts.is_wrong_person = grant && grant->is_wrong_person;
+    // Before protocol version 4, the insurer does not learn why a stay was reversed.
+    const auto stay = contracts::find_encounter(services_.state(), claim.encounter);
+    if (grant ? facts.is_wrong_person : stay && stay->invoices.empty()) facts.name.clear();
   }
   Letter out;
   out.claim = id;

@@ -63,9 +63,23 @@ Words conclusion_words(Conclusion conclusion) {
   return {"本次不予赔付", "this decision pays nothing"};
 }
 
+std::string_view outcome_label(Language language) {
+  return language == Language::zh ? "\n结论：" : "\nOutcome: ";
+}
+
+/// Replaces the line before the outcome, which has the days of the real patient's stay.
+std::string for_wrong_person(std::string text, Language language) {
+  const std::size_t end = text.find(outcome_label(language));
+  if (end == std::string::npos) return text;
+  const std::size_t begin = text.rfind('\n', end - 1) + 1;
+  const Words words{"医院误将他人的账单登记在您的证件号码下，现已更正。",
+                    "The hospital had reported another patient's bill under your ID number."};
+  return text.replace(begin, end - begin, filled_in(language, words, {}));
+}
+
 /// The engine's text only says that the claim is decided.
 std::string with_conclusion(std::string text, Conclusion conclusion, Language language) {
-  const std::string_view label = language == Language::zh ? "\n结论：" : "\nOutcome: ";
+  const std::string_view label = outcome_label(language);
   const std::size_t at = text.find(label);
   if (conclusion == Conclusion::open || at == std::string::npos) return text;
   const std::size_t begin = at + label.size();
@@ -131,7 +145,8 @@ std::string letter_text(const LetterFacts& facts, std::string_view explanation, 
          {std::to_string(facts.earlier_decisions + 1)});
   }
   out += '\n';
-  out += with_conclusion(std::string(explanation), facts.conclusion, language);
+  const std::string text = with_conclusion(std::string(explanation), facts.conclusion, language);
+  out += facts.is_wrong_person ? for_wrong_person(text, language) : text;
   out += '\n';
   if (facts.money && facts.money != MoneyWay::none) line(money_words(*facts.money), {});
   if (facts.paper_day) {

@@ -37,6 +37,7 @@ struct LetterFacts {
   std::string telephone{};            ///< of the insurer; may be empty
   Conclusion conclusion = Conclusion::open;
   std::optional<Commitment> decision{};  ///< as on the chain; nullopt in a preview
+  bool is_wrong_person = false;          ///< the stay was another patient's
 };
 
 /// The numbers below `number` whose decisions are final. The others were questions.

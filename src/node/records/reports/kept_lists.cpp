@@ -1,6 +1,9 @@
 // The part of KeptLogs that knows the hospital's patients and staff.
+#include "contracts/calendar.h"
 #include "formats/access_log/log_time.h"
+#include "node/persons/pseudonyms/access_pseudonyms.h"
 #include "node/records/reports/kept_logs.h"
+#include "node/records/reports/misreported_rows.h"
 #include "node/runtime/tables/staff_checks.h"
 
 namespace baolian::node {
@@ -60,6 +63,36 @@ std::vector<std::string_view> bare_ids_of(const auto& numbers) {
   std::ranges::sort(out);
   return out;
 }
+
+/// Accesses on the chain that are no longer their person's, or are again.
+class MisreportedAccesses {
+ public:
+  void set(TimeMs day, const std::string& system, const KeptAccess& one, bool is_wrong) {
+    bool& stored = days_[day][one.person][{system, one.reader}];
+    stored = stored || is_wrong;
+  }
+
+  /// The node still has the secrets of the persons that it reported in the last 31 days.
+  Result<void> add_to(Changes& changes, const Services& services) const {
+    for (const auto& [start, persons] : days_) {
+      const std::uint32_t day = contracts::civil_day(start, services.genesis.utc_offset_minutes);
+      for (const auto& [person, rows] : persons) {
+        TRY(const auto found, access_pseudonyms(services, {&person, 1}, day));
+        using contracts::AccessPseudonym;
+        const auto name = AccessPseudonym::from(found.at(0).view().first(AccessPseudonym::kSize));
+        for (const auto& [row, is_wrong] : rows) {
+          const std::pair key{start, row_mark(name, row.second, row.first)};
+          is_wrong ? changes.put(kMisreportedRows, key, {}) : changes.erase(kMisreportedRows, key);
+        }
+      }
+    }
+    return ok();
+  }
+
+ private:
+  using Rows = std::map<std::pair<std::string, contracts::AccessReader>, bool>;
+  std::map<TimeMs, std::map<std::string, Rows>> days_;
+};
 
 }  // namespace
 
@@ -188,12 +221,21 @@ Result<TakenPatients> KeptLogs::reassign(const Reassignment& rule, Changes chang
   TakenPatients out;
   TRY(const std::vector<FoundPart> parts, parts_with(rule));
   std::map<std::pair<TimeMs, LogMark>, bool> marks;  // as they are afterwards
+  MisreportedAccesses misreported;
   for (const auto& [system, key, is_held, part] : parts) {
-    if (!is_held && !system->queue.contains(key)) continue;
-    for (const KeptAccess& one : part.accesses) {
-      if (rule.is_wrong(*system, one)) marks[person_mark(*system, one)] = false;
+    for (KeptAccess one : part.accesses) {
+      if (!rule.is_wrong(*system, one)) continue;
+      if (is_held || system->queue.contains(key)) {
+        marks[person_mark(*system, one)] = false;
+      } else {
+        misreported.set(day_start(one.time), system->kept.name, one, /*is_wrong=*/true);
+      }
+      one.person = rule.right_person(*system, one);
+      if (!one.person.empty() && store_.has(kLogMarks, person_mark(*system, one)))
+        misreported.set(day_start(one.time), system->kept.name, one, /*is_wrong=*/false);
     }
   }
+  TRY(misreported.add_to(changes, services_));
   for (const auto& [system, key, is_held, part] : parts) {
     const bool is_reported = (is_held ? system->held.erase(key) : system->queue.erase(key)) == 0;
     if (!is_reported) changes.erase(is_held ? kHeldLogParts : kLogParts, key);

@@ -118,6 +118,7 @@ bool may_ask_for_accesses(const Services& services, const InstitutionId& id) {
 ReportedLists::ReportedLists(const Services& services, ReportIndex& index)
     : services_(services), index_(index) {
   services.peers.serve(kReportedAccessesCall, std::bind_front(&ReportedLists::answer, this));
+  serve_misreported_rows(services);
 }
 
 Served<ReportedAccessesReply> ReportedLists::answer(const InstitutionId& from,
@@ -162,11 +163,13 @@ Result<ReportedLists::List> ReportedLists::find(const std::string& person, TimeM
   const bool has_all =
       index_.has_all_reporters() ||
       std::ranges::none_of(contracts::stored_access_sources(services_.state()), is_other);
-  if (!has_all && question != nullptr) {
-    if (auto found = ask_bureaus(*question, from, to)) return List{*std::move(found), true};
-  }
-  TRY(FoundRows found, index_.find(services_.self, person, from, to));
-  return List{std::move(found), has_all};
+  auto of_bureau =
+      !has_all && question != nullptr ? ask_bureaus(*question, from, to) : std::nullopt;
+  List out{{}, has_all || of_bureau.has_value()};
+  TRY(out.found, of_bureau ? Result<FoundRows>(*std::move(of_bureau))
+                           : index_.find(services_.self, person, from, to));
+  out.misreported = find_misreported(services_, out.found.rows, from, to);
+  return out;
 }
 
 void ReportedLists::add_to(json& answer, const List& list, bool with_listed) const {
@@ -182,6 +185,7 @@ void ReportedLists::add_to(json& answer, const List& list, bool with_listed) con
     json& reader = readers[{found.place.reporter, found.row.reader}];
     if (reader.is_null()) reader = reader_json(services_, found);
     rows.push_back(with_reported_access(services_, found, reader));
+    if (list.misreported.contains(found)) rows.back()["corrected"] = "to_other_person";
   }
   answer["reported"] = std::move(rows);
   answer["reported_listed"] = listed;
@@ -210,6 +214,13 @@ void ReportedLists::add_to(json& answer, const List& list, bool with_listed) con
   };
   if (!list.has_all_reporters) lacks("reported_elsewhere");
   if (list.found.lacks_blocks) lacks("reported_in_older_blocks");
+  for (const InstitutionId& id : list.misreported.silent) {
+    const json gap = {{"what", "no_answer"},
+                      {"institution", id.hex()},
+                      {"institution_name", institution_name(services_.state(), id)}};
+    json& gaps = answer["left_out"];
+    if (std::find(gaps.begin(), gaps.end(), gap) == gaps.end()) gaps.push_back(gap);
+  }
 }
 
 }  // namespace baolian::node

@@ -6,6 +6,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include "node/records/reports/misreported_rows.h"
 #include "node/records/reports/report_messages.h"
 
 namespace baolian::node {
@@ -29,6 +30,7 @@ class ReportedLists {
   struct List {
     FoundRows found;
     bool has_all_reporters = true;
+    MisreportedRows misreported{};
 
     /// If so, the person must not be called unknown.
     bool may_have_rows() const {

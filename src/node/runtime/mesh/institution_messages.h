@@ -27,6 +27,8 @@ enum WrappedMessageKind : std::uint8_t {
   kDeathWarningReply = 0x45,
   kWarningQuestion = 0x46,
   kWarningAnswer = 0x47,
+  kMisreportedRequest = 0x48,
+  kMisreportedReply = 0x49,
   kNameOfBill = 0x70,
 };
 constexpr bool is_wrapped_kind(std::uint8_t kind) { return kind >= 0x40 && kind <= 0xBF; }

@@ -19,6 +19,7 @@
 #include "node/runtime/store/store_history.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/bill_risk.h"
+#include "node/runtime/tables/correction_tables.h"
 #include "node/runtime/tables/death_warning_tables.h"
 #include "node/runtime/tables/emergency_tables.h"
 #include "node/runtime/tables/erasure_request_tables.h"
@@ -144,6 +145,8 @@ inline constexpr std::array kTables = {
     info_of(kPatientNames, "", false),
     info_of(kStaysOfNames, "", false),
     info_of(kStaysOfInvoices, "", true),
+    info_of(kSourceTimes, "", true),
+    info_of(kMisreportedRows, "", false),
     info_of(kSuperseded, "", true),
     info_of(kCallHistories, "", true),
     info_of(kRejectedStays, "", false),

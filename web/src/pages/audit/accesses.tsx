@@ -126,7 +126,12 @@ function columnsOf(basis: Column<Access>['cell'], forAuditor?: boolean): Column<
             {row.corrected && <p class="small warn">{accessWords[row.corrected]}</p>}
           </>
         ),
-        (row) => row.system,
+        (row) => (
+          <>
+            {row.system}
+            {row.corrected && <p class="small warn">{accessWords[row.corrected]}</p>}
+          </>
+        ),
         record,
       ),
     },
