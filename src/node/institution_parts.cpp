@@ -329,7 +329,8 @@ Result<void> InstitutionParts::State::open_claims() {
   TRY(payment_service,
       EmbeddedPaymentService::open(reconciler, data + "/payment-service", wall_clock));
   const auto is_owed = [this](const PaymentOrder& one) {
-    return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up();
+    return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up() &&
+           death_warnings->has_asked_reporter(one.claim);
   };
   const auto check = [this](const PaymentOrder& one) { return check_order(services, one); };
   const auto on_held = [this](std::size_t count) {
@@ -556,6 +557,7 @@ void InstitutionParts::on_certified(Height height) { state_->dispatcher.on_certi
 void InstitutionParts::on_connection(const InstitutionId& institution) {
   state_->peers.on_connection(institution);
   state_->presence.on_connection(institution);
+  state_->death_warnings->on_online(institution);
 }
 
 bool InstitutionParts::watch() {

@@ -6,6 +6,7 @@ import argparse
 import json
 import re
 import sys
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 from pathlib import Path
@@ -60,6 +61,20 @@ class Patient:
 
     def cases(self, node: str, claim: str) -> set[str]:
         return {one["work"] for one in self.city.ask(f"{node}-adjuster", f"/v1/cases?claim={claim}")["cases"]}
+
+    def orders(self, claim: str, field: str) -> list[str]:
+        return [order.get(field) for order in self.city.ask(f"{SECOND}-adjuster", f"/v1/payments?amounts=0&claim={claim}")["payments"]]
+
+    def is_held(self, claim: str) -> None:
+        self.city.wait("a case holds the order", lambda: self.orders(claim, "held") == ["possible_death"] and "possible_death" in self.cases(SECOND, claim))
+
+    def leaves_in_review(self) -> str:
+        """The patient pays all, so the payout goes by bank. Returns the claim."""
+        self.report(6, "C", 20000)
+        claim = self.payer(SECOND, 6)["claim"]
+        self.city.wait("the claim is in review", lambda: "decision" in self.cases(SECOND, claim))
+        self.city.net.cli("hospital-a-registrar", "counter", "leave", self.stays[6]["stay"], "--paid=20000.00", "--anyway")
+        return claim
 
 
 def freed_benefit(one: Patient) -> None:
@@ -158,10 +173,7 @@ def omitted_for_cover(one: Patient) -> None:
 
 def death_while_ruling_waits(one: Patient, recorder: str) -> None:
     """The insurer that records the death has no claim on this stay."""
-    one.report(6, "C", 20000)
-    claim = one.payer(SECOND, 6)["claim"]
-    one.city.wait("the claim is in review", lambda: "decision" in one.cases(SECOND, claim))
-    one.city.net.cli("hospital-a-registrar", "counter", "leave", one.stays[6]["stay"], "--paid=20000.00", "--anyway")
+    claim = one.leaves_in_review()
     one.city.net.kill("hospital-a")
     one.city.net.cli(f"{SECOND}-adjuster", "claim", "review", claim, "--reason=checked", fine=None)
     check("waits_for_hospital" in one.cases(SECOND, claim), "the ruling is signed")
@@ -183,6 +195,21 @@ def deaths_while_rulings_wait(linked: Patient, unlinked: Patient) -> None:
     death_while_ruling_waits(unlinked, THIRD)
 
 
+def death_in_hospital(one: Patient) -> None:
+    """Both grants are right, but only another insurer, with or without a claim, knows that the payee is dead.
+    The payer's own cover has run out by then."""
+    net = one.city.net
+    one.report(5, "C", 20000)
+    one.is_granted(FIRST, 5, 2800)
+    claim = one.payer(SECOND, 5)["claim"]
+    net.cli("hospital-a-registrar", "counter", "leave", one.stays[5]["stay"], "--paid=17200.00")
+    one.end(THIRD if THIRD in one.policies else FIRST, "death", "2026-05-05")
+    one.review(SECOND, 5)
+    one.is_held(claim)
+    net.cli(f"{SECOND}-adjuster", "claim", "close-case", claim, "--case=possible_death", "--reason=alive", "--pay-in-full")
+    one.city.wait("the order leaves", lambda: one.orders(claim, "state") == ["posted"])
+
+
 def death_beside_another_end(one: Patient) -> None:
     """The person has left the first insurer. The third has no consent, so only the hospital can tell of its end."""
     one.report(6, "C", 20000, days=("11", "12"))
@@ -197,10 +224,7 @@ def death_beside_another_end(one: Patient) -> None:
 def warning_lost_in_restore(one: Patient) -> None:
     """The payer's backup is older than the warning that it confirmed."""
     city = one.city
-    one.report(6, "C", 20000)
-    claim = one.payer(SECOND, 6)["claim"]
-    city.wait("the claim is in review", lambda: "decision" in one.cases(SECOND, claim))
-    city.net.cli("hospital-a-registrar", "counter", "leave", one.stays[6]["stay"], "--paid=20000.00", "--anyway")
+    claim = one.leaves_in_review()
     backup = back_up(city, SECOND)
     one.end(THIRD, "death", "2026-05-08")
     city.wait("the warning opens a case", lambda: "possible_death" in one.cases(SECOND, claim))
@@ -208,13 +232,93 @@ def warning_lost_in_restore(one: Patient) -> None:
     restore(city, SECOND, backup)
     refusal = city.net.cli(f"{SECOND}-adjuster", "payment", "resume", fine=(1, 2))["message"]
     check("hospital-a" in refusal and "--anyway" in refusal, f"the pause lasts while a hospital is silent: {refusal}")
-    city.net.cli(f"{SECOND}-adjuster", "claim", "review", claim, "--reason=checked", fine=None)
+    refusal = city.net.cli(f"{SECOND}-adjuster", "claim", "review", claim, "--reason=checked", fine=(1, 2))["message"]
+    check("loss of data" in refusal, f"adjusters are asked, whoever would countersign: {refusal}")
+    city.net.cli(f"{SECOND}-adjuster", "claim", "review", claim, "--reason=checked", "--anyway", fine=None)
     check("waits_for_hospital" in one.cases(SECOND, claim), "a ruling is signed without the warning")
     city.resume("hospital-a")
     city.wait("the hospital repeats its warning", lambda: city.net.cli(f"{SECOND}-adjuster", "payment", "resume", fine=(0, 1)).get("was_paused"))
     city.wait("the claim returns to the adjusters", lambda: "decision" in one.cases(SECOND, claim))
     check(not one.payer(SECOND, 6).get("granted_fen"), "that ruling was not posted")
     one.review(SECOND, 6, doubt="may have died")
+
+
+def rise_after_lost_bills(lost: Patient, outdated: Patient) -> None:
+    """Payer and hospital lose a warning. The hospital also loses one bill, and the correction that moved another behind the death."""
+    city = lost.city
+    outdated.report(6, "C", 20000, days=("01", "02"))
+    of_hospital = back_up(city, "hospital-a")
+    for one in lost, outdated:
+        one.report(6, "C", 20000)
+        one.is_granted(SECOND, 6, 2800)
+    claims = {one: one.payer(SECOND, 6)["claim"] for one in (lost, outdated)}
+
+    def have_cases() -> bool:
+        return all("possible_death" in one.cases(SECOND, claim) for one, claim in claims.items())
+
+    of_payer = back_up(city, SECOND)
+    for one in lost, outdated:
+        one.end(THIRD, "death", "2026-06-03")
+    city.wait("the warnings open cases", have_cases)
+    restore(city, SECOND, of_payer)
+    city.wait("the hospital repeats them unasked", have_cases)
+    restore(city, "hospital-a", of_hospital)
+    restore(city, SECOND, of_payer)
+    city.net.cli(f"{SECOND}-adjuster", "payment", "resume", "--anyway")
+    for one in lost, outdated:
+        city.wait("the split names the lost bill", lambda: "lost the bill" in one.payer(SECOND, 6).get("reason", ""))
+        one.report(5, "C", 20000)  # it takes the deductible, so the later grant would rise
+        one.is_granted(SECOND, 5, 2800)
+        one.review(SECOND, 6, doubt="loss of data")
+        one.review(SECOND, 6, "--verdict=decline", doubt="loss of data")
+    lost.report(6, "C", 20000)
+    city.wait("the resent bill brings the warning", lambda: "possible_death" in lost.cases(SECOND, claims[lost]))
+    lost.review(SECOND, 6, doubt="may have died")
+    lost.review(SECOND, 6, "--anyway")
+    lost.is_granted(SECOND, 6, 16000)
+
+
+def stop_bank(city: City) -> None:
+    city.net.kill(SECOND)
+    city.net.configure(SECOND, payment_program=json.dumps([sys.executable, "-c", "exit(1)"]))
+    city.start(SECOND)
+
+
+def dead_payee_beside_another_end(one: Patient) -> None:
+    """The adjusters have answered the hospital's first warning. Its node is away when the death is recorded."""
+    one.end(FIRST, "death", "2026-05-08")
+    claim = one.leaves_in_review()
+    one.city.wait("the warning opens a case", lambda: "possible_death" in one.cases(SECOND, claim))
+    one.review(SECOND, 6, "--anyway")
+    one.city.wait("the order is free", lambda: one.orders(claim, "held") == [None])
+    one.city.net.kill("hospital-a")
+    one.end(THIRD, "death", "2026-06-08")
+    one.is_held(claim)
+    one.city.net.cli(f"{SECOND}-adjuster", "claim", "close-case", claim, "--case=possible_death", "--reason=unknown", "--pay-in-full")
+    check(one.orders(claim, "held") == [None], "a silent hospital cannot hold the order for good")
+    one.city.start("hospital-a")
+    one.is_held(claim)
+
+
+def money_after_lost_bills(ordered: Patient, signed: Patient, let_regulator_sign: Callable[[], None]) -> None:
+    """A bank order and a signed ruling wait while the hospital loses their stays, so it would warn of no death."""
+    city = ordered.city
+    backup = back_up(city, "hospital-a")
+    of_order, of_ruling = ordered.leaves_in_review(), signed.leaves_in_review()
+    ordered.review(SECOND, 6)
+    city.wait("the order is free", lambda: ordered.orders(of_order, "held") == [None])
+    city.pause("hospital-a")
+    city.net.cli(f"{SECOND}-adjuster", "claim", "review", of_ruling, "--reason=checked", fine=None)
+    check("waits_for_hospital" in signed.cases(SECOND, of_ruling), "the ruling is signed")
+    restore(city, "hospital-a", backup)
+    city.wait("the hospital's time begins", lambda: "reporter_asked" in str(city.ask(f"{SECOND}-adjuster", f"/v1/claims/{of_ruling}/timeline")))
+    let_regulator_sign()
+    ordered.is_held(of_order)
+    city.wait("the claim returns to the adjusters", lambda: "decision" in signed.cases(SECOND, of_ruling))
+    signed.review(SECOND, 6, doubt="loss of data")
+    ordered.report(6, "C", 20000)
+    ordered.review(SECOND, 6)
+    city.wait("the resent bill frees the order", lambda: ordered.orders(of_order, "held") == [None])
 
 
 def audited_fall(one: Patient) -> None:
@@ -244,11 +348,19 @@ def enrol(city: City) -> list[Patient]:
     linked = Patient(city, 6, {FIRST: both[FIRST]}, "2026-05-10")
     linked.policies |= Patient(city, 6, {SECOND: both[SECOND]}).policies
     unlinked, leaving, restored = Patient(city, 7, {SECOND: both[SECOND]}), Patient(city, 8, both), Patient(city, 9, {SECOND: both[SECOND]})
-    city.ask(f"{SECOND}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[SECOND] for one in (linked, unlinked, restored)], "reason": "sample"})
+    deceased = [Patient(city, number, {FIRST: both[FIRST]}) for number in (12, 13)]
+    for number, one in enumerate(deceased, 12):
+        one.policies |= Patient(city, number, {SECOND: both[SECOND]}, "2026-05-05").policies
+    unpaid = [Patient(city, 14, both), *(Patient(city, number, {SECOND: both[SECOND]}) for number in (15, 16))]
+    reviewed = (*deceased, *unpaid, linked, unlinked, restored)
+    city.ask(f"{SECOND}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[SECOND] for one in reviewed], "reason": "sample"})
+    with_deductible = {SECOND: city.net.publish(json.loads(town), SECOND)}
+    dying = [deceased[1], unlinked, leaving, restored, Patient(city, 10, with_deductible), Patient(city, 11, with_deductible), *unpaid]
     unconfirmed = {"product": city.net.publish(json.loads(town), THIRD), **city.consent_terms,
-                   "lines": [{"person": {"value": one.number}, "from": "2026-01-01", "to": "2026-12-31"} for one in (unlinked, leaving, restored)]}
-    unlinked.policies[THIRD], leaving.policies[THIRD], restored.policies[THIRD] = city.ask(f"{THIRD}-registrar", "/v1/policies", unconfirmed)["policies"]
-    return [*patients, linked, unlinked, leaving, restored]
+                   "lines": [{"person": {"value": one.number}, "from": "2026-01-01", "to": "2026-12-31"} for one in dying]}
+    for one, policy in zip(dying, city.ask(f"{THIRD}-registrar", "/v1/policies", unconfirmed)["policies"]):
+        one.policies[THIRD] = policy
+    return [*patients, *deceased, linked, *dying[1:]]
 
 
 def test(_network: object, options: argparse.Namespace) -> None:
@@ -256,9 +368,9 @@ def test(_network: object, options: argparse.Namespace) -> None:
         city = City(options, 3, {"hospital-a": "hospital", "hospital-b": "hospital"}, protocol_version=4)
         try:
             city.start()
-            *patients, linked, unlinked, leaving, restored = enrol(city)
+            *patients, linked, unlinked, leaving, restored, lost, outdated, moved, ordered, signed = enrol(city)
             days.go_to(date(2026, 6, 10))
-            plays = [freed_benefit, entered_benefit, entered_expense, refused_by_both, time_without_cover, omitted_for_year]
+            plays = [freed_benefit, entered_benefit, entered_expense, refused_by_both, time_without_cover, omitted_for_year, death_in_hospital, death_in_hospital]
             with ThreadPoolExecutor(len(patients)) as threads:
                 list(threads.map(lambda play, one: play(one), plays, patients))
             audited_fall(patients[2])
@@ -270,6 +382,10 @@ def test(_network: object, options: argparse.Namespace) -> None:
             days.go_to(date(2026, 6, 13))
             death_beside_another_end(leaving)
             warning_lost_in_restore(restored)
+            rise_after_lost_bills(lost, outdated)
+            stop_bank(city)
+            dead_payee_beside_another_end(moved)
+            money_after_lost_bills(ordered, signed, lambda: days.go_to(date(2026, 6, 20)))
         finally:
             city.close(options.keep)
 

@@ -89,7 +89,7 @@ class City:
     def start(self, *names: str) -> None:
         self.net.start(*(names or self.nodes))
         for name in names or self.nodes:
-            self.wait(f"{name} is ready", lambda: self.net.status(name)["ready"])
+            self.wait(f"{name} is ready", lambda: (self.net.status(name, quiet=True) or {}).get("ready"))  # a restored validator restarts
 
     def close(self, keep: bool = False) -> None:
         for name in list(self.paused):

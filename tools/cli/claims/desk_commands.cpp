@@ -300,8 +300,9 @@ void add_desk_commands(CLI::App& app, Context& context) {
       "('policy payee'), record the deaths ('policy end') and mark the policies that adjusters\n"
       "decide ('policy manual-review').\n\nExample:\n  baolian payment resume");
   const auto anyway = std::make_shared<bool>(false);
-  resume->add_flag("--anyway", *anyway,
-                   "also if a hospital has not repeated its warnings of deaths");
+  resume->add_flag(
+      "--anyway", *anyway,
+      "also if this node lacks blocks, or a hospital has not repeated its warnings of deaths");
   resume->callback([&context, anyway] {
     const json body = *anyway ? json{{"anyway", true}} : json::object();
     show(context, context.post("/v1/payments/resume", body), [](const json& answer) {

@@ -469,8 +469,8 @@ std::optional<std::string> payout_case_text(const json& one, const std::string& 
       {"second_policy", "deductibles and limits began anew in the year of an ended policy"},
       {"paid_duplicate", "a correction made the bill a probable duplicate of another one"},
       {"possible_death",
-       "another insurer ended its cover early, perhaps for a death; ask it, and if so end our "
-       "policy first"},
+       "another insurer ended its cover early, or the hospital's node cannot rule that out; if "
+       "the person has died, end our policy first"},
       {"duplicate_gone",
        "declined as a duplicate, but the other bill is gone; a review corrects it"},
       {"own_stay", "own stay under own policy: settle it outside the network"}};
@@ -566,12 +566,13 @@ void add_close_case(CLI::App& group, Context& context) {
   auto* close = group.add_subcommand("close-case", "End a case that no decision ends, with a note");
   close->footer(
       "'overpayment' ends by itself at 0. Close it if you will not ask the person for the money.\n"
-      "Later bills of the policy year still set it off.\n\n"
+      "Later bills of the policy year still set it off.\n"
+      "For 'own_stay', give the whole id that 'claim cases' shows.\n\n"
+      "The next two cases are of protocol version 3. On version 4, run 'policy recompute'.\n\n"
       "A payout that differs from the terms: settle the difference outside the network, then\n"
       "close the case. No money moves. The difference of 'year_differs' then counts as settled,\n"
       "and the case opens again if a later bill sets it off too. Tell later payers before you\n"
-      "collect an excess: they have deducted it.\n"
-      "For 'own_stay', give the whole id that 'claim cases' shows.\n\n"
+      "collect an excess: they have deducted it.\n\n"
       "Kept money: close the case if you will not ask the person for it. It stays paid. Later "
       "bills\n"
       "of the policy year pay less only under a yearly deductible or a benefit per year, not "

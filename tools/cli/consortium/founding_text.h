@@ -26,7 +26,7 @@ Result<crypto::Parameter> parse_parameter(const std::string& text);
 Result<crypto::ConsensusKind> parse_consensus(const std::string& text);
 
 inline constexpr const char* kEvaluatorsHelp =
-    "A,B,C: short names of the institutions that hold the pseudonym keys of protocol version 3; "
+    "A,B,C: short names of the institutions that hold the pseudonym keys; "
     "default: authorities first, insurers last";
 
 }  // namespace baolian::cli

@@ -75,7 +75,7 @@ void print_checked(const json& answer) {
   fmt::print("{}\n{}\ncontent hash {}\n", text_at(answer["name"], "zh"),
              text_at(answer["name"], "en"), text_at(answer, "content_hash"));
   if (answer["needs_protocol_version_3"].get<bool>()) {
-    fmt::print("only a chain of protocol version 3 takes it\n");
+    fmt::print("only a chain of protocol version 3 or later takes it\n");
   }
   for (const auto& one : answer["lists"]) {
     fmt::print("list {}: {} ({}), {} {}\n", text_at(one, "catalog"), text_at(one["name"], "zh"),
@@ -290,7 +290,7 @@ Result<std::uint16_t> engine_of(const Product& product, const fhir::DischargeFil
   const std::uint16_t lowest =
       product.needs_version_3() || std::ranges::any_of(file.discharges, needs_4) ? 4 : 3;
   if (options.engine >= lowest) return options.engine;
-  return fail(Errc::bad_argument, "this product or this kind of bill needs --engine 4");
+  return fail(Errc::bad_argument, "this product or this kind of bill needs --engine 4 or 5");
 }
 
 contracts::BillOrder place_of_discharge(const fhir::Discharge& one) {

@@ -15,8 +15,11 @@
 #include "node/claims/discharges/claim_filer.h"
 #include "node/claims/years/held_years.h"
 #include "node/runtime/base/decision_id.h"
+#include "node/runtime/store/payout_cases.h"
+#include "node/runtime/store/skipped_blocks.h"
 #include "node/runtime/store/store_history.h"
 #include "node/runtime/submit/idempotent_submission.h"
+#include "node/runtime/submit/readiness.h"
 
 namespace baolian::node {
 namespace {
@@ -30,6 +33,7 @@ constexpr Call<WarningQuestion, WarningAnswer> kWarningQuestionCall{
 constexpr std::chrono::seconds kRecoveryWait{10};
 constexpr std::chrono::seconds kRepeatWait{2};
 constexpr std::uint64_t kRecheckMs = 100;
+constexpr std::uint64_t kRepeatQuestionMs = 5'000;
 constexpr std::size_t kWatchedStaysOfPage = 200;
 /// Without a limit, a hospital could undo each ruling of the adjusters.
 constexpr std::uint8_t kWarningChangesMax = 9;
@@ -71,10 +75,11 @@ Result<Subjects> find_watched_subjects(const Services& services, const UnfiledEn
   }
 }
 
-/// Also ends before the report: its bill may have been sealed earlier, without the problem.
+/// Also ends before the report: its bill may have been sealed earlier, without the problem. Also
+/// ends after the discharge, which concern the payee.
 std::vector<PolicyId> ended_without_claim(const Services& services, const EncounterId& id,
                                           const UnfiledEncounter& stay, const Subjects& subjects) {
-  std::vector<PolicyId> out = last_policies_ended(services, stay, subjects);
+  std::vector<PolicyId> out = last_policies_ended(services, stay, subjects, /*on_any_day=*/true);
   if (out.empty()) return out;
   for (const auto& one : claims::payers_of(services.state(), id)) std::erase(out, one.claim.policy);
   return out;
@@ -87,11 +92,14 @@ EndedCovers covers_ended_before(const Services& services, const std::vector<Poli
   if (!own) return out;
   std::string facts = payer.hex();
   for (const PolicyId& other : ended) {
-    if (!may_be_death_before(services, other, own->to_day)) continue;
-    const bool is_backdated = suggests_death_before(services, other, own->to_day);
+    const bool is_backdated = suggests_death_before(services, other, UINT32_MAX);
+    const std::uint32_t last = contracts::find_policy(services.state(), other)->to_day;
+    if (last >= std::min(own->to_day, stay.discharged_day)) {
+      if (is_backdated) ++out.later;
+      continue;
+    }
     ++out.all;
     if (is_backdated) ++out.backdated;
-    const std::uint32_t last = contracts::find_policy(services.state(), other)->to_day;
     // A death during one stay does not explain a later stay.
     facts += other.hex() + std::to_string(last) + (stay.admitted_day > last ? '>' : '=');
   }
@@ -111,6 +119,14 @@ Result<std::optional<EndedCovers>> due_warning(const Services& services,
   return std::optional(covers_ended_before(services, policies, claim.policy, *stay));
 }
 
+/// Whether the reporter has lost rows while it had to watch the claim's stay.
+bool may_have_lost_stay(const Services& services, const contracts::ClaimState& claim) {
+  const auto reported = contracts::find_encounter(services.state(), claim.encounter);
+  const auto lost_at = last_loss(services.store);
+  return reported &&
+         (!lost_at || (reported->reported_at < *lost_at && *lost_at < reported->lapses_at));
+}
+
 /// Since when the payer has this warning, by its answer now. nullopt: it lacks the warning.
 Result<std::optional<TimeMs>> warned_at(const Services& services, const ClaimId& id,
                                         const contracts::ClaimState& claim,
@@ -122,6 +138,35 @@ Result<std::optional<TimeMs>> warned_at(const Services& services, const ClaimId&
   const auto answer = services.peers.call(kWarningQuestionCall, claim.insurer(), {.claim = id});
   if (answer && answer->ended == ended) out = answer->at;
   return out;
+}
+
+/// Since when the reporter can answer again, if either node was away after the filing. A restore
+/// ends the connection, so other claims need no question.
+std::optional<TimeMs> reconnected_at(const Services& services, const ClaimId& id,
+                                     const contracts::ClaimState& claim) {
+  const auto since = services.readiness.since(claim.reporter);
+  const bool was_away = since >= claim.filed_at || services.store.has(kUnconfirmedWarnings, id);
+  return was_away ? since : std::nullopt;
+}
+
+/// The reporter repeats its warning after each question, so this waits for it.
+bool has_repeated_warning(const Services& services, const ClaimId& id, const EndedCovers& due) {
+  const auto has_warning = [&] {
+    const auto row = services.store.get(kDeathWarnings, id);
+    return row && *row && ((*row)->ended == due || (*row)->changes == kWarningChangesMax);
+  };
+  return due.empty() ||
+         holds_before(services, std::chrono::steady_clock::now() + kRepeatWait, has_warning);
+}
+
+void note_end(const Services& services, const PolicyId& id) {
+  const auto policy = contracts::find_policy(services.state(), id);
+  if (!policy) return;
+  const auto last = services.store.get(kLastPolicyEnds, policy->insurer());
+  if (last && *last >= policy->life.ended_at) return;
+  Changes changes;
+  changes.put(kLastPolicyEnds, policy->insurer(), policy->life.ended_at);
+  services.store.commit_later(std::move(changes));
 }
 
 }  // namespace
@@ -139,10 +184,31 @@ Result<void> check_payer_warned(const Services& services, const ClaimId& id,
                                 const contracts::ClaimState& claim) {
   if (claim.reporter != services.self || !services.rules().replays_years) return ok();
   TRY(const auto ended, due_warning(services, claim));
-  if (!ended || ended->all == 0) return ok();
+  if (!ended || ended->empty()) return ok();
   TRY(const auto at, warned_at(services, id, claim, *ended));
   if (at) return ok();
   return fail(Errc::busy, "the hospital must first warn the insurer of a possible death");
+}
+
+Result<bool> may_lack_warning(const Services& services, const ClaimId& id,
+                              const contracts::ClaimState& claim) {
+  if (claim.reporter == services.self || !services.rules().replays_years) return false;
+  TRY(const TimeMs lost_at, last_loss(services.store));
+  const bool has_lost_rows = claim.filed_at <= lost_at;
+  const bool was_unconfirmed = services.store.has(kUnconfirmedWarnings, id);
+  if (!reconnected_at(services, id, claim)) return has_lost_rows || was_unconfirmed;
+  const Height height = services.chain.height();
+  const auto due =
+      services.peers.call(kWarningQuestionCall, claim.reporter, {.height = height, .claim = id});
+  if (!due && !services.peers.connected().contains(claim.reporter))
+    return has_lost_rows || was_unconfirmed;
+  if (due && !due->is_lost && has_repeated_warning(services, id, due->ended)) {
+    if (was_unconfirmed) services.store.erase(kUnconfirmedWarnings, id);
+    return has_lost_rows && !due->is_known;
+  }
+  if (!was_unconfirmed)
+    services.store.put(kUnconfirmedWarnings, id, services.chain.header(height)->timestamp);
+  return true;
 }
 
 DeathWarnings::DeathWarnings(const Services& services, PayoutChecker& payouts,
@@ -157,7 +223,15 @@ DeathWarnings::DeathWarnings(const Services& services, PayoutChecker& payouts,
                  .rescan_ms = 3'600'000,
                  .page_pause_ms = 100},
                 std::bind_front(&DeathWarnings::scan, this),
-                std::bind_front(&DeathWarnings::reconcile, this)) {
+                std::bind_front(&DeathWarnings::reconcile, this)),
+      returned_(
+          services.reconciler, {.name = "repeated_warnings"},
+          [](const auto&) { return KeyPage<InstitutionId>(); },
+          std::bind_front(&DeathWarnings::repeat_for, this)),
+      questions_(
+          services.reconciler, {.name = "warning_questions", .concurrency = 2},
+          [](const auto&) { return KeyPage<InstitutionId>(); },
+          std::bind_front(&DeathWarnings::ask_about_orders, this)) {
   services.peers.serve(kDeathWarningCall, std::bind_front(&DeathWarnings::serve, this));
   services.peers.serve(kWarningQuestionCall, std::bind_front(&DeathWarnings::answer, this));
 }
@@ -177,8 +251,9 @@ Served<DeathWarningReply> DeathWarnings::serve(const InstitutionId& from,
     // A ruling that is on its way would reach the chain after the warning, and seem to answer it.
     if (!next_request_id(services_, "decide", decision_id(request.claim, claim->next_decision)))
       return height.next();
+    row.ended.later = request.ended.later;  // it undoes no ruling
+    if (row.ended != request.ended) row.at = services_.chain.header(height)->timestamp;
     row.ended = request.ended;
-    row.at = services_.chain.header(height)->timestamp;
     ++row.changes;
     services_.store.put(kDeathWarnings, request.claim, row);
     payouts_.enqueue(claim->policy);
@@ -197,8 +272,9 @@ Served<WarningAnswer> DeathWarnings::answer(const InstitutionId& from,
   } else if (claim && claim->reporter == services_.self && claim->insurer() == from &&
              services_.rules().replays_years) {
     const auto due = due_warning(services_, *claim);
-    if (!due || !*due) return WarningAnswer{};
-    if ((*due)->all > 0) warnings_.enqueue_at(claim->encounter, TimeMs{});
+    if (!due || !*due)
+      return WarningAnswer{.is_lost = !due || may_have_lost_stay(services_, *claim)};
+    if (!(*due)->empty()) warnings_.enqueue_at(claim->encounter, TimeMs{});
     return WarningAnswer{.is_known = true, .ended = **due};
   }
   return WarningAnswer{};
@@ -228,14 +304,7 @@ Result<std::map<InstitutionId, std::set<ClaimId>>> DeathWarnings::unchecked_clai
 bool DeathWarnings::recover_warning(const InstitutionId& reporter, const ClaimId& id) {
   const auto due = services_.peers.call(kWarningQuestionCall, reporter,
                                         {.height = services_.chain.height(), .claim = id});
-  if (!due || !due->is_known) return false;
-  const auto has_warning = [&] {
-    const auto row = services_.store.get(kDeathWarnings, id);
-    return row && *row && ((*row)->ended == due->ended || (*row)->changes == kWarningChangesMax);
-  };
-  if (due->ended.all > 0 &&
-      !holds_before(services_, std::chrono::steady_clock::now() + kRepeatWait, has_warning))
-    return false;
+  if (!due || !due->is_known || !has_repeated_warning(services_, id, due->ended)) return false;
   const MutexLock lock(mutex_);
   checked_.insert(id);
   return true;
@@ -268,10 +337,77 @@ Result<std::set<std::string>> DeathWarnings::recover_lost_warnings() {
   return out;
 }
 
+bool DeathWarnings::has_asked_reporter(const ClaimId& id) {
+  const auto claim = contracts::find_claim(services_.state(), id);
+  if (!claim || claim->reporter == services_.self || !services_.rules().replays_years) return true;
+  if (!services_.readiness.since(claim->reporter) ||
+      !services_.peers.connected().contains(claim->reporter))
+    return has_waited_for_reporter(id, *claim);
+  const auto connection = reconnected_at(services_, id, *claim);
+  if (!connection) return true;
+  const bool is_unconfirmed = services_.store.has(kUnconfirmedWarnings, id);
+  const MutexLock lock(mutex_);
+  Questions& of = questions_of_[claim->reporter];
+  if (of.connection != *connection) of = {.connection = *connection};
+  const bool has_asked = of.asked.contains(id);
+  // The reporter does not say when it has a lost bill again.
+  if ((!has_asked || is_unconfirmed) && of.due.emplace(has_asked, id).second)
+    questions_.enqueue_at(claim->reporter, services_.clock() + (has_asked ? kRepeatQuestionMs : 0));
+  return has_asked;
+}
+
+/// Only the reporter can tell whether an end of a policy since the filing is of this person.
+bool DeathWarnings::has_waited_for_reporter(const ClaimId& id, const contracts::ClaimState& claim) {
+  if (services_.store.has(kUnconfirmedWarnings, id)) {
+    // A draft may have written that row, and opens no case.
+    if (!services_.store.has(kPayoutCases, id)) payouts_.enqueue(claim.policy);
+    return true;
+  }
+  const Height height = services_.chain.certified_height();
+  if (progress_.handled() < height) return false;
+  const auto ends = services_.store.scan(kLastPolicyEnds, std::nullopt, LocalStore::kAllRows);
+  const auto skipped = services_.store.keys(kSkippedBlocks, std::nullopt, 1);
+  if (ends && skipped && skipped->empty() &&
+      std::ranges::all_of(*ends, [&](const auto& one) { return one.value < claim.filed_at; }))
+    return true;
+  {
+    const MutexLock lock(mutex_);
+    Questions& of = questions_of_[claim.reporter];
+    if (!of.missed_at) of = {.missed_at = std::chrono::steady_clock::now()};
+    if (std::chrono::steady_clock::now() < *of.missed_at + kRecoveryWait) return false;
+  }
+  services_.store.put(kUnconfirmedWarnings, id, services_.chain.header(height)->timestamp);
+  payouts_.enqueue(claim.policy);
+  return true;
+}
+
+/// One key for each reporter, so that a slow one does not delay the orders for other hospitals.
+Result<Next> DeathWarnings::ask_about_orders(const InstitutionId& reporter) {
+  std::set<std::pair<bool, ClaimId>> due;
+  TimeMs connection;
+  {
+    const MutexLock lock(mutex_);
+    due.swap(questions_of_[reporter].due);
+    connection = questions_of_[reporter].connection;
+  }
+  for (const auto& [is_repeated, id] : due) {
+    const auto claim = contracts::find_claim(services_.state(), id);
+    if (!claim || services_.reconciler.stopping()) break;
+    (void)may_lack_warning(services_, id, *claim);  // an unreadable row holds its own order
+    payouts_.enqueue(claim->policy);
+    const MutexLock lock(mutex_);
+    if (Questions& of = questions_of_[reporter]; of.connection == connection) of.asked.insert(id);
+  }
+  return Next::done();
+}
+
 void DeathWarnings::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
   using contracts::EventKind;
   if (const auto ended = contracts::event_as<contracts::PoliciesEnded>(event)) {
-    for (const PolicyId& id : changed_policies(ended->insurer, event, leaf)) enqueue_stays_of(id);
+    const std::vector<PolicyId> policies = changed_policies(ended->insurer, event, leaf);
+    for (const PolicyId& id : policies) enqueue_stays_of(id);
+    if (ended->insurer != services_.self && !policies.empty())
+      note_end(services_, policies.front());
   }
   const auto kind = static_cast<EventKind>(event.kind);
   // An insurer asks on the chain after check_payer_warned() has refused its decision.
@@ -336,6 +472,15 @@ Result<KeyPage<EncounterId>> DeathWarnings::scan(const std::optional<EncounterId
   return out;
 }
 
+Result<Next> DeathWarnings::repeat_for(const InstitutionId& payer) {
+  TRY(services_.store.find_key(kDeathWarnings, std::nullopt, [&](const ClaimId& id) {
+    const auto claim = contracts::find_claim(services_.state(), id);
+    if (claim && claim->insurer() == payer) warnings_.enqueue(claim->encounter);
+    return false;
+  }));
+  return Next::done();
+}
+
 Result<Next> DeathWarnings::reconcile(const EncounterId& id) {
   const ledger::StateReader& state = services_.state();
   const auto reported = contracts::find_encounter(state, id);
@@ -354,7 +499,7 @@ Result<Next> DeathWarnings::reconcile(const EncounterId& id) {
     const InstitutionId& insurer = one.claim.insurer();
     const EndedCovers ended = covers_ended_before(services_, policies, one.claim.policy, *stay);
     TRY(const auto told, services_.store.get(kDeathWarnings, one.id));
-    if (ended.all == 0 && (!told || told->ended.all == 0)) continue;
+    if (ended.empty() && (!told || told->ended.empty())) continue;
     if (contracts::standing_of(state, insurer) == contracts::Standing::removed) continue;
     // An older state would give an older warning, which would replace the newer one.
     if (!progress_.has_caught_up())

@@ -5,12 +5,14 @@
 /// repeats them. An event only makes a check sooner.
 ///
 /// A restore can remove the rows of either node. So the reporter asks the payer before it relies on
-/// a warning, and a restored payer asks the reporter before it pays again.
+/// a warning. After any interruption, the payer asks the reporter before each step that commits
+/// money: a draft, the posting of a ruling, a bank order. A missing answer counts as a warning.
 ///
 /// Threads:     safe for concurrent use.
-/// Persistence: kDeathWarnings. The payer's row is durable before its reply.
+/// Persistence: death_warning_tables.h. A warning is durable before its reply.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -74,11 +76,13 @@ struct WarningAnswer {
   bool is_known = false;
   EndedCovers ended{};
   TimeMs at{};
+  bool is_lost = false;
 
   FIELDS(WarningAnswer){FIELD(request, "of the question"),
                         FIELD(is_known, "false: this node lacks the claim or the stay"),
                         FIELD(ended, "what the reporter must tell now, or what the insurer has"),
-                        FIELD(at, "as in DeathWarning; only from the insurer")};
+                        FIELD(at, "as in DeathWarning; only from the insurer"),
+                        FIELD(is_lost, "the reporter should have the stay, but lacks it")};
 };
 
 /// Whether an insurer without a claim on the stay has recorded a death before the discharge, and
@@ -92,6 +96,12 @@ Result<bool> has_unanswered_warning(const Services& services, const ClaimId& id,
 Result<void> check_payer_warned(const Services& services, const ClaimId& id,
                                 const contracts::ClaimState& claim);
 
+/// For the payer: whether a loss of data at either node may hide a warning about this claim. Only
+/// adjusters make or raise a grant then, whoever countersigns. It may wait for the reporter's node,
+/// and updates kUnconfirmedWarnings.
+Result<bool> may_lack_warning(const Services& services, const ClaimId& id,
+                              const contracts::ClaimState& claim);
+
 class DeathWarnings {
  public:
   struct NodeProgress {
@@ -103,6 +113,10 @@ class DeathWarnings {
                 NodeProgress progress);
 
   void on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf);
+  /// That node may come from a backup, so it gets its warnings again.
+  void on_online(const InstitutionId& payer) const { returned_.enqueue(payer); }
+  /// Whether the claim's cases are current enough for a bank order. If not, it starts the question.
+  bool has_asked_reporter(const ClaimId& id);
   /// For a payer that has lost rows: lets the reporters of its open claims repeat their warnings,
   /// and waits for seconds. Returns the names of those that did not. Errc::busy: this node does not
   /// know all its claims yet.
@@ -118,6 +132,16 @@ class DeathWarnings {
              TimeMs lapses_at);
   Result<KeyPage<EncounterId>> scan(const std::optional<EncounterId>& after);
   Result<Next> reconcile(const EncounterId& id);
+  Result<Next> repeat_for(const InstitutionId& payer);
+  bool has_waited_for_reporter(const ClaimId& id, const contracts::ClaimState& claim);
+  Result<Next> ask_about_orders(const InstitutionId& reporter);
+
+  struct Questions {
+    TimeMs connection{};
+    std::optional<std::chrono::steady_clock::time_point> missed_at{};  ///< while it is away
+    std::set<ClaimId> asked{};
+    std::set<std::pair<bool, ClaimId>> due{};  ///< repeated ones come last
+  };
 
   const Services& services_;
   PayoutChecker& payouts_;
@@ -132,7 +156,10 @@ class DeathWarnings {
   /// When each stay lapses, by a short hash of each pseudonym under which its person has a policy.
   std::map<std::pair<std::uint64_t, EncounterId>, TimeMs> watched_ GUARDED_BY(mutex_);
   std::set<ClaimId> checked_ GUARDED_BY(mutex_);  ///< by recover_lost_warnings()
+  std::map<InstitutionId, Questions> questions_of_ GUARDED_BY(mutex_);
   Controller<EncounterId> warnings_;
+  Controller<InstitutionId> returned_;
+  Controller<InstitutionId> questions_;
 };
 
 }  // namespace baolian::node

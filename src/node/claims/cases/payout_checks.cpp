@@ -13,8 +13,10 @@
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/decisions/term_facts.h"
 #include "node/claims/duplicates/duplicate_check.h"
+#include "node/claims/payments/payee.h"
 #include "node/claims/years/held_years.h"
 #include "node/claims/years/policy_years.h"
+#include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/compared_bills.h"
@@ -598,12 +600,39 @@ Result<std::optional<PayoutCase>> find_warned_case(const Services& services, con
   return std::optional(PayoutCase{kKind, cause, stay.granted});
 }
 
-/// Asks about a standing grant for a stay that outlasts another insurer's ended policy.
+/// After a death from the discharge on, the grant is right, but an heir must get an unpaid order.
+/// Nor does an order leave while the reporter cannot say whether there was a death.
+Result<std::optional<PayoutCase>> find_order_case(const Services& services, const ClaimOfStay& own,
+                                                  std::uint32_t later_ends) {
+  constexpr auto kKind = PayoutCaseKind::possible_death;
+  std::optional<PayoutCase> out;
+  TRY(const auto since, services.store.get(kUnconfirmedWarnings, own.id));
+  TimeMs unconfirmed;
+  if (since && !has_ruling_after(services, own.id, *since)) unconfirmed = *since;
+  if (later_ends == 0 && unconfirmed == TimeMs{}) return out;
+  if (const auto insured = ClaimantIndex(services.store).find(own.id)) {
+    TRY(const bool is_recorded, is_dead(services, *insured));
+    if (is_recorded) return out;
+  }
+  for (std::uint16_t number = 1; number < own.claim.next_decision; ++number) {
+    const auto decided = contracts::find_decision(services.state(), own.id, number);
+    if (!decided || decided->paid_at != TimeMs{}) continue;
+    const auto amounts = services.openings.amounts(services.state(), own.id, number);
+    const Hash cause = cause_of(kKind, own.id, decided->decision, later_ends, unconfirmed);
+    if (amounts && amounts->by_bank() > 0 && !services.store.has(kClosedPayoutCases, cause))
+      return std::optional(PayoutCase{kKind, cause, amounts->by_bank()});
+  }
+  return out;
+}
+
+/// Asks about a standing grant whose stay or bank order outlasts another insurer's ended policy.
 Result<std::optional<PayoutCase>> find_death_case(const Services& services, const ClaimOfStay& own,
                                                   const std::set<PolicyId>& others) {
   constexpr auto kKind = PayoutCaseKind::possible_death;
   const ledger::StateReader& state = services.state();
   EndedCovers answered;
+  TRY(const auto warning, services.store.get(kDeathWarnings, own.id));
+  std::uint32_t later_ends = warning ? warning->ended.later : 0U;
   for (const PolicyId& other : others) {
     const auto ended = contracts::find_policy(state, other);
     if (!ended || ended->life.ended_at == TimeMs{} || !ended->holds_its_days()) continue;
@@ -613,9 +642,11 @@ Result<std::optional<PayoutCase>> find_death_case(const Services& services, cons
         contracts::civil_day(ended_at, services.genesis.utc_offset_minutes);
     const auto policy = contracts::find_policy(state, own.claim.policy);
     const auto payout = contracts::find_payout(state, own.id);
-    if (!policy || !payout || last > recorded || policy->to_day <= last) continue;
+    if (!policy || !payout || last > recorded) continue;
     TRY(const GrantedStay stay, granted_stay(services, own.id, payout->number, policy->from_day));
-    if (stay.granted == 0 || stay.days.discharged <= last) continue;
+    const bool is_later = policy->to_day <= last || stay.days.discharged <= last;
+    if (is_later && last < recorded) ++later_ends;
+    if (is_later || stay.granted == 0) continue;
     // Adjusters who decide a claim are told only of an end on a past day.
     if (last < recorded && has_ruling_after(services, own.id, ended_at)) continue;
     // Persons who leave have an end on its own day too, so one answer serves all later stays.
@@ -629,7 +660,9 @@ Result<std::optional<PayoutCase>> find_death_case(const Services& services, cons
     ++answered.all;
     if (last < recorded) ++answered.backdated;
   }
-  return find_warned_case(services, own, answered);
+  TRY(const auto warned, find_warned_case(services, own, answered));
+  if (warned) return warned;
+  return find_order_case(services, own, later_ends);
 }
 
 Result<void> check_death(const PolicyYear& year, PolicyCases& out) {

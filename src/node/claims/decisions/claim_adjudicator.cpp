@@ -259,7 +259,8 @@ Result<bool> rises_after_death(const Services& services, const CaseFile& file,
   if (decision.outcome != Outcome::payable ||
       decision.granted() <= (standing ? standing->granted() : 0))
     return false;
-  return may_have_died_before(services, file.id, file.payload);
+  TRY(const auto doubt, doubt_of_death(services, file));
+  return doubt.has_value();
 }
 
 }  // namespace
@@ -649,7 +650,7 @@ Result<void> ClaimAdjudicator::open_sums(CaseLook& look, const contracts::Member
   TRY(add_history(drafted));
   look.file = drafted.file;
   look.earlier_ruling = earlier_ruling(drafted, adjuster);
-  TRY(look.may_have_died, may_have_died_before(services_, look.file.id, look.file.payload));
+  TRY(look.death, doubt_of_death(services_, look.file));
   look.against_bureau = drafted.against_bureau;
   look.is_at_counter = drafted.is_at_counter;
   look.is_hospital_silent = drafted.is_hospital_silent;

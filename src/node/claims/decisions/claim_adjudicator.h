@@ -77,7 +77,7 @@ struct CaseLook {
   std::optional<Error> obstacle;                    ///< why a claim in review has no verdicts
   bool is_at_counter = false;
   bool is_hospital_silent = false;
-  bool may_have_died = false;
+  std::optional<BillDoubt> death;
   std::optional<HistoryRuling> against_bureau{};
   std::optional<EarlierRuling> earlier_ruling{};
   Comparison comparison{};  ///< with the person's other bills; only while the claim is in review
@@ -120,6 +120,10 @@ struct Approval {
   bool needs_person = false;                ///< another adjuster must sign
   std::string waits_for;                    ///< why it is not posted yet, as text
 };
+
+/// Why adjusters must check that the person was alive at the discharge. It may wait for the
+/// hospital's node.
+Result<std::optional<BillDoubt>> doubt_of_death(const Services& services, const CaseFile& file);
 
 class ClaimAdjudicator {
  public:

@@ -9,6 +9,7 @@
 #include "contracts/codes.h"
 #include "contracts/operations.h"
 #include "formats/fhir/dates.h"
+#include "node/claims/cases/death_warnings.h"
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/term_facts.h"
@@ -157,6 +158,17 @@ Result<void> check_no_new_death(const Services& services, const ClaimId& id, Hei
   return fail(Errc::request_conflict, "another payer's cover" + std::string(kChanged));
 }
 
+/// The hospital may have come back from a backup while the ruling waited for it.
+Result<void> check_no_new_loss(const Services& services, const ClaimId& id,
+                               const contracts::ClaimState& claim, Height proposed) {
+  const bool was_known = services.store.has(kUnconfirmedWarnings, id);
+  TRY(may_lack_warning(services, id, claim));
+  TRY(const auto since, services.store.get(kUnconfirmedWarnings, id));
+  const auto header = since ? services.chain.header(proposed) : std::nullopt;
+  if (!since || (was_known && header && *since <= header->timestamp)) return ok();
+  return fail(Errc::request_conflict, "the hospital's data" + std::string(kChanged));
+}
+
 /// The hospital would not countersign, and the payout depends on the earlier one.
 Result<void> check_turn(const Services& services, const ClaimId& id) {
   const auto rows = claims::read_claim(services.state(), services.epoch(), id);
@@ -206,6 +218,14 @@ bool is_current(const Services& services, const contracts::ClaimState& claim,
   return static_cast<bool>(check_current(services, claim, content));
 }
 
+Result<std::optional<BillDoubt>> doubt_of_death(const Services& services, const CaseFile& file) {
+  // In this order, because a warning can arrive between the two checks.
+  TRY(const bool is_unchecked, may_lack_warning(services, file.id, file.claim));
+  TRY(const bool may_have_died, may_have_died_before(services, file.id, file.payload));
+  if (may_have_died) return std::optional(death_doubt());
+  return is_unchecked ? std::optional(unchecked_death_doubt()) : std::nullopt;
+}
+
 std::uint16_t persons_needed(const CaseFile& file, const contracts::Decision& decision) {
   const auto& person_above = file.product.additions.person_above;
   const bool is_large = person_above && amount_to_approve(decision) > *person_above;
@@ -243,9 +263,13 @@ Result<bool> ClaimAdjudicator::has_bill_doubt(const Draft& draft,
 /// An adjuster who signs for another reason must not pay a duplicate unawares.
 Result<Proposal> ClaimAdjudicator::with_doubts(Proposal proposal, const CaseFile& file,
                                                const std::optional<contracts::Ruling>& ruling) {
-  if (!ruling || ruling->verdict != contracts::ReviewDecision::accept) return proposal;
-  TRY(const bool may_have_died, may_have_died_before(services_, file.id, file.payload));
-  if (may_have_died) proposal.doubts.push_back(death_doubt());
+  const bool accepts = ruling && ruling->verdict == contracts::ReviewDecision::accept;
+  // Also a verdict that upholds a grant can raise it, and counts as the answer to a warning.
+  if (accepts || proposal.decision.granted() > 0) {
+    TRY(const auto death, doubt_of_death(services_, file));
+    if (death) proposal.doubts.push_back(*death);
+  }
+  if (!accepts) return proposal;
   TRY(const Comparison comparison, compare_bill(file, /*for_program=*/false));
   if (comparison.similar.empty()) return proposal;
   std::ranges::move(duplicate_doubts(comparison), std::back_inserter(proposal.doubts));
@@ -314,6 +338,7 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
     TRY(check_undecided(services_, id, *claim));
   }
   if (ruling.verdict != contracts::ReviewDecision::ask_paper) TRY(check_turn(services_, id));
+  TRY(may_lack_warning(services_, id, *claim));  // its finding must be older than the proposal
   TRY(const LockedPolicy locked, lock_policy(claim->policy));
   TRY(Draft drafted, draft(id, ruling, &adjuster, look, diagnoses));
   const contracts::Ruling ruled = drafted.kept.file.ruling.value_or(ruling);
@@ -480,6 +505,7 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
                 "neither the reporter nor a regulator countersigned, and the decision was signed "
                 "by a program that does not sign for this case; review the claim again");
   }
+  TRY(check_no_new_loss(services_, content.claim, *claim, proposal.height));
   TRY(check_current(services_, *claim, content));  // the answer can take seconds
   TRY(check_facts());
   auto cosignatures = signature ? proposal.approvals : proposal.approvals_alone;

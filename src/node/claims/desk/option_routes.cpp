@@ -246,7 +246,7 @@ json doubts_json(const CaseLook& look) {
   const DecisionInput accepted = input_of(look, Ruling{ReviewDecision::accept, "…"});
   std::ranges::move(ruling_doubts(accepted, look.earlier_ruling), std::back_inserter(of_node));
   std::ranges::move(self_pay_doubts(accepted), std::back_inserter(of_node));
-  if (look.may_have_died) of_node.push_back(death_doubt());
+  if (look.death) of_node.push_back(*look.death);
   json out = bill_doubts_json(of_node);
   if (const auto& ruled = look.against_bureau) {
     const std::string claim = ruled->claim.hex().substr(0, 8);

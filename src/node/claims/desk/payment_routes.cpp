@@ -168,8 +168,7 @@ Result<std::string> resume_payouts(const ApiCall& call) {
     if (silent && !silent->empty() && !anyway) {
       return api::bad_body(fmt::format(
           "this node may have lost warnings of deaths, and did not get them again from {}. Try "
-          "again "
-          "when their nodes are connected and have their bills. With --anyway, payouts go on "
+          "again when their nodes are connected and have their bills. With --anyway, payouts go on "
           "without these warnings",
           fmt::join(*silent, ", ")));
     }

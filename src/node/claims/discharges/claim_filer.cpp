@@ -285,7 +285,7 @@ std::vector<PolicyId> policies_ended_by_death(const Services& services,
 }
 
 std::vector<PolicyId> last_policies_ended(const Services& services, const UnfiledEncounter& stay,
-                                          const Subjects& subjects) {
+                                          const Subjects& subjects, bool on_any_day) {
   std::map<InstitutionId, std::pair<std::uint32_t, PolicyId>> last_of_insurer;
   std::uint32_t covered_to = 0;
   for (const SubjectId& subject : subjects) {
@@ -298,17 +298,17 @@ std::vector<PolicyId> last_policies_ended(const Services& services, const Unfile
       const auto policy = contracts::find_policy(services.state(), id);
       if (!policy || !policy->holds_its_days()) continue;
       auto& last = last_of_insurer[subject.audience];
-      if (policy->to_day > last.first || (policy->to_day == last.first &&
-                                          suggests_death_before(services, id, stay.discharged_day)))
+      if (policy->to_day > last.first ||
+          (policy->to_day == last.first && suggests_death_before(services, id, UINT32_MAX)))
         last = {policy->to_day, id};
       if (policy->from_day <= stay.discharged_day && policy->to_day >= stay.admitted_day)
         covered_to = std::max(covered_to, policy->to_day);
     }
   }
   std::vector<PolicyId> out;
+  const std::uint32_t day = on_any_day ? UINT32_MAX : std::min(covered_to, stay.discharged_day);
   for (const auto& [insurer, last] : last_of_insurer) {
-    if (may_be_death_before(services, last.second, std::min(covered_to, stay.discharged_day)))
-      out.push_back(last.second);
+    if (may_be_death_before(services, last.second, day)) out.push_back(last.second);
   }
   return out;
 }

@@ -60,9 +60,10 @@ std::vector<PolicyId> pending_policies(const Services& services, const UnfiledEn
 /// covers the stay beyond that day.
 std::vector<PolicyId> policies_ended_by_death(const Services& services,
                                               const UnfiledEncounter& stay);
-/// The same with ends that were recorded on their last day. It asks no evaluator.
+/// The same with ends that were recorded on their last day. `on_any_day`: also after the discharge
+/// or the cover. It asks no evaluator.
 std::vector<PolicyId> last_policies_ended(const Services& services, const UnfiledEncounter& stay,
-                                          const Subjects& subjects);
+                                          const Subjects& subjects, bool on_any_day = false);
 
 class ClaimFiler {
  public:

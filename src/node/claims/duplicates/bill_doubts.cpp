@@ -83,6 +83,15 @@ BillDoubt death_doubt() {
           "cover on a past day"};
 }
 
+BillDoubt unchecked_death_doubt() {
+  return {"death_unchecked",
+          "因节点离线或数据丢失，无法排除其他保险公司已登记身故。"
+          "请核实被保险人出院时是否在世，或请医院重新发送账单",
+          "after an outage or a loss of data, the hospital's node cannot rule out that another "
+          "insurer has recorded a death; check that the person was alive, or ask the hospital to "
+          "send the bill again"};
+}
+
 std::vector<BillDoubt> ruling_doubts(const contracts::DecisionInput& input,
                                      const std::optional<EarlierRuling>& earlier) {
   using contracts::ReviewDecision;

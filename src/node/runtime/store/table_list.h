@@ -139,6 +139,8 @@ inline constexpr std::array kTables = {
     info_of(kPayees, "", true),
     info_of(kReportedDeaths, "", false),
     info_of(kDeathWarnings, "", true),
+    info_of(kUnconfirmedWarnings, "", false),
+    info_of(kLastPolicyEnds, "", true),
     info_of(kOpeningTotals, "", true),
     info_of(kBillTotals, "", true),
     info_of(kBillNotes, "", true),

@@ -7,15 +7,19 @@
 
 namespace baolian::node {
 
-/// Other insurers' policies that ended before a discharge. All zeros: there is none.
+/// Other insurers' policies that ended before a discharge and within the payer's cover.
 struct EndedCovers {
   Salt tag{};
   std::uint16_t all = 0;
   std::uint16_t backdated = 0;
+  std::uint16_t later = 0;
 
-  FIELDS(EndedCovers){FIELD(tag, "the hospital's keyed hash of them and of the payer's policy"),
-                      FIELD(all, "their number"),
-                      FIELD(backdated, "those that were ended after their last day")};
+  bool empty() const { return all == 0 && later == 0; }
+
+  FIELDS(EndedCovers){
+      FIELD(tag, "the hospital's keyed hash of them and of the payer's policy"),
+      FIELD(all, "their number"), FIELD(backdated, "those that were ended after their last day"),
+      FIELD(later, "the number of other backdated ends, which concern only the payee")};
 };
 
 struct DeathWarning {
@@ -31,5 +35,9 @@ struct DeathWarning {
 
 /// The payer writes its row first, and the hospital after the reply.
 inline constexpr Table<ClaimId, DeathWarning> kDeathWarnings{153, "death_warnings"};
+/// At the payer: the block time since which the reporter does not confirm the claim's warnings.
+inline constexpr Table<ClaimId, TimeMs> kUnconfirmedWarnings{159, "unconfirmed_warnings"};
+/// When each other insurer last ended any policy.
+inline constexpr Table<InstitutionId, TimeMs> kLastPolicyEnds{176, "last_policy_ends"};
 
 }  // namespace baolian::node

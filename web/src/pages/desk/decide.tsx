@@ -21,6 +21,8 @@ import {
 import { More } from './more';
 import { Questions } from './questions';
 
+const DEATH_DOUBTS = ['possible_death', 'death_unchecked'];
+
 export type OnSigned = (signed: { outcome: string; payout: Payout }) => void;
 
 /** Has the node compute each selection. All requests name the first one's access, so that they are one look. */
@@ -123,7 +125,7 @@ export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }
       throw badInput(words.sumChanged);
     }
     const doubts = proposal.doubts
-      .filter((one) => ['earlier_ruling', 'refusal_after_payer', 'possible_death'].includes(one.code))
+      .filter((one) => ['earlier_ruling', 'refusal_after_payer', ...DEATH_DOUBTS].includes(one.code))
       .map((one) => inLanguage([`${one.text_zh}。`, `${one.text_en}. `]))
       .join('');
     if (doubts && doubts !== shownDoubts.current) {
@@ -200,7 +202,7 @@ export function SignedProposal({
   const sign = async (client: Client) => {
     const body = { content_hash: proposal.content_hash, access: trial.access.current };
     const prepared = await api.post('/v1/claims/{id}/proposal', { path: { id: look.claim }, body });
-    const death = prepared.doubts.find((one) => one.code === 'possible_death');
+    const death = prepared.doubts.find((one) => DEATH_DOUBTS.includes(one.code));
     if (death && !isWarned.current) {
       isWarned.current = true;
       throw badInput(words.signInSpiteOf(inLanguage([`${death.text_zh}。`, `${death.text_en}. `])));
