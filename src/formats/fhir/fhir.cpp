@@ -310,7 +310,7 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   sources.insert(stay.named_by.begin(), stay.named_by.end());
   sources.insert(stay.encounters.begin(), stay.encounters.end());
   TRY(const auto entries, source_entries(bundle, *patient, std::move(sources)));
-  discharge.source_bundle = Bundle::extract(entries, source);
+  discharge.source_bundle = bundle.extract(entries, source);
   discharge.source_bundle.shrink_to_fit();
   discharge.has_bill = stay.has_bill;
   discharge.is_reversed = stay.is_reversed;

@@ -222,8 +222,14 @@ const BundleEntry* Bundle::resolve(const BundleEntry& from, const JsonNode* refe
 }
 
 std::string Bundle::extract(const std::vector<const BundleEntry*>& entries,
-                            std::string_view source) {
-  std::string out = R"({"resourceType":"Bundle","type":"collection","entry":[)";
+                            std::string_view source) const {
+  constexpr std::size_t kInstantBytesMax = 40;
+  std::string out = R"({"resourceType":"Bundle","type":"collection",)";
+  const JsonNode* const time = root_.front().find("timestamp");
+  if (time != nullptr && time->kind == JsonNode::Kind::text &&
+      time->text.size() <= kInstantBytesMax)
+    out += "\"timestamp\":" + json_quoted(time->text) + ',';
+  out += "\"entry\":[";
   for (const BundleEntry* entry : entries) {
     const JsonNode& resource = *entry->resource;
     ASSERT(resource.end <= source.size() && resource.begin < resource.end);

@@ -59,10 +59,10 @@ class Bundle {
     return resolve(from, from.resource->find(key));
   }
 
-  /// A Bundle of type collection with these entries in this order. The bytes of each resource are
+  /// A Bundle of type collection with this timestamp and these entries. Each resource stays
   /// unchanged. Requires: `source` is the text from which this Bundle was parsed.
-  static std::string extract(const std::vector<const BundleEntry*>& entries,
-                             std::string_view source);
+  std::string extract(const std::vector<const BundleEntry*>& entries,
+                      std::string_view source) const;
 
  private:
   Bundle() = default;

@@ -108,6 +108,24 @@ def old_file(net):
     check(accepted["corrected"] and codes(accepted) == ["earlier_version"] and totals(net, "A") == [9000], f"a person insists: {accepted}")
 
 
+def facts_of_source(net):
+    def version(field, hour):
+        bundle, time = stay(person, f"SF-{field}", {f"881{len(field)}": 100 * hour}), f"{TODAY}T0{hour}:00:00+08:00"
+        holder = bundle if field == "timestamp" else bundles.resources(bundle, "Claim")[0]
+        holder[field] = {"lastUpdated": time} if field == "meta" else time
+        return bundle
+
+    for field in "meta", "timestamp", "created":
+        person = new_person()
+        passes(net, version(field, 2))
+        is_stopped(net, version(field, 1), "earlier_version")
+        check(passes(net, version(field, 3))["corrected"], "a newer version corrects the bill")
+    example = stay("11010519491231002X", "SF-2", {"8802": 100})  # the example of GB 11643: test numbers need no true date
+    is_stopped(net, example, "birth_date_differs")
+    bundles.resources(example, "Patient")[0]["birthDate"] = "1950-01-01"
+    passes(net, example)
+
+
 def interim_bills(net):
     person = new_person()
     passes(net, stay(person, "B", {"201": 300}, last=(18, "10:00"), interim=True))
@@ -355,7 +373,7 @@ def drafts_that_nobody_settles(net):
     check(status == 400 and "only for a preview" in answer["message"], answer)
 
 
-STORIES = [old_file, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person, honest_stays, one_file, two_windows,
+STORIES = [old_file, facts_of_source, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person, honest_stays, one_file, two_windows,
            two_resident_numbers, large_file, drafts, corrected_draft, drafts_that_nobody_settles, kept_files]
 
 

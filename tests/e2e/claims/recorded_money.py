@@ -155,6 +155,8 @@ def stated_receipts(net):
         refusal = net.cli("hospital-a-cashier", *command, "--paid", "45000.00", fine=(1, 2, 3))
         check("Do not hand out" in str(refusal), f"a second clerk is refused: {refusal}")
     stay.report(50000, "--paid", "45000.00")
+    refusal = net.cli(CLERK, "discharge", stay.file(50000), "--paid", "60000.00", "--above-bill", fine=None)
+    check("may be older" in str(refusal), f"a late retry brings no replaced receipt back: {refusal}")
     stay.report(40000)
     stay.expect(paid_fen=4_500_000, to_hospital_fen=-500_000, kept_fen=300_000, due_now_fen=0)
     denied.report_and_pay(50000)
@@ -243,6 +245,8 @@ def interim_receipts(net):
         stay.leave()
         refusal = net.cli(CLERK, "discharge", stay.file(30000), "--paid", "30000.00", fine=None)
         check("lower receipt" in str(refusal), f"the open amount does not replace what the counter took: {refusal}")
+        refusal = net.cli(CLERK, "discharge", stay.file(30000), "--paid", "10000.00", fine=None)
+        check("may be older" in str(refusal), f"nor does a deposit: {refusal}")
         stay.expect(at_counter=False, paid_fen=2_200_000, due_now_fen=0)
 
 

@@ -192,6 +192,11 @@ Result<std::string> give_consent(const ApiCall& call) {
 }
 
 Result<v1::WrittenOrToSign> revoke_consent(const ApiCall& call, const v1::RevokeConsent::In& in) {
+  const auto consent = contracts::find_consent(call.services.state(), in.consent);
+  // A form is only the employee's word, and a lost consent costs the person a payout.
+  if (consent && consent->terms.grantee != call.services.self &&
+      !in.evidence.form.value_or("").empty())
+    TRY((Roles{Role::claims_adjuster, Role::data_officer}.require(call.member)));
   ConsentRevoke content;
   content.consent = in.consent;
   return api::write_request(call, in.evidence, content, contracts::id_cast<Hash>(content.consent),

@@ -151,6 +151,12 @@ BillFault region_note(const char* code, const contracts::Words& words) {
   return {code, std::string(words.en), std::string(words.zh)};
 }
 
+/// A correction or a late consent can change even a final split before the clerk records it.
+std::optional<std::int64_t> open_total_of(const Split& split) {
+  if (split.complete && !split.at_counter && split.due_now_fen == 0) return std::nullopt;
+  return split.paid_fen + split.due_now_fen;
+}
+
 /// Only the clerk knows whether such a receipt is true. `paid`: the new receipt.
 Result<void> check_excess_refund(const Split& before, std::int64_t paid) {
   const std::int64_t least = before.paid_fen + std::min<std::int64_t>(before.due_now_fen, 0);
@@ -177,7 +183,9 @@ Result<void> check_excess_refund(const Split& before, std::int64_t paid) {
 Result<void> check_possible_death(const Split& before) {
   const auto payer = std::ranges::find_if(
       before.payers, [](const SplitPayer& one) { return one.reason == kMayHaveDied.en; });
-  if (!before.at_counter || payer == before.payers.end()) return ok();
+  // After a restore, the node only assumes that the patient has left.
+  const bool may_be_here = before.at_counter || before.receipt_missing || before.paid_is_assumed;
+  if (!may_be_here || payer == before.payers.end()) return ok();
   return refuse(
       ApiCode::payout_in_doubt,
       "nothing was done. By another insurer's record, the insured person may have died "
@@ -313,8 +321,11 @@ Result<Split> Counter::certified_split(const ApiCall& call, const EncounterId& s
   if (!out) return amounts_error(out.error());
   TRY(call.reach_certified(call.services.chain.height(), std::chrono::seconds(2)));
   add_reasons(*out, Steady::now() + kReasonsWait);
-  const std::int64_t in_all = out->paid_fen + out->due_now_fen;
-  TRY(record_shown(call.services, stay, out->complete ? std::nullopt : std::optional(in_all)));
+  Changes shown;
+  // The second row is for a clerk who reads the amount in the hospital's system.
+  for (const MemberId& member : {call.member.member.id, MemberId{}})
+    TRY(record_shown(call.services, stay, member, open_total_of(*out), shown));
+  if (shown.size() > 0) call.services.store.commit(std::move(shown));
   return out;
 }
 
@@ -365,6 +376,9 @@ Result<v1::ListStays::Out> Counter::list_open(const ApiCall& call,
     out.next = stay.hex();
     return true;
   }));
+  for (const auto& one : out.stays)
+    TRY(record_shown(services, one.split->stay, call.member.member.id, open_total_of(*one.split),
+                     done));
   services.store.commit_later(std::move(done));
   return out;
 }

@@ -359,12 +359,12 @@ Result<bool> is_refund_unconfirmed(const Services& services, const EncounterId& 
   return (!stated || stated->at <= refund->at) && money.versions.back().open < refund->open_before;
 }
 
-Result<void> record_shown(const Services& services, const EncounterId& stay,
-                          std::optional<std::int64_t> in_all) {
-  TRY(const auto before, services.store.get(kShownAmounts, stay));
-  if (before && !in_all) services.store.erase(kShownAmounts, stay);
+Result<void> record_shown(const Services& services, const EncounterId& stay, const MemberId& member,
+                          std::optional<std::int64_t> in_all, Changes& changes) {
+  TRY(const auto before, services.store.get(kShownAmounts, {stay, member}));
+  if (before && !in_all) changes.erase(kShownAmounts, {stay, member});
   if (in_all && (!before || before->in_all != *in_all)) {
-    services.store.put(kShownAmounts, stay, ShownAmount{{}, *in_all});
+    changes.put(kShownAmounts, {stay, member}, ShownAmount{{}, *in_all});
   }
   return ok();
 }
@@ -496,7 +496,9 @@ Result<bool> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
   const TimeMs at = std::max(services_.clock(), stated ? stated->at : TimeMs{});
   // A clerk who names no amount has taken the one that was shown. If an insurer has changed it
   // since, the receipt is not known.
-  TRY(const auto shown, services_.store.get(kShownAmounts, stay));
+  const bool has_looked = services_.store.has(kShownAmounts, {stay, seen.member});
+  TRY(const auto shown,
+      services_.store.get(kShownAmounts, {stay, has_looked ? seen.member : MemberId{}}));
   Changes changes;
   if (!paid && shown && shown->in_all != receipt.paid - denied) {
     changes.put(kUnrecordedStatements, stay, services_.clock());
@@ -511,7 +513,7 @@ Result<bool> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
   ReceiptChange next = next_receipt_change(last, account, in_all, seen.request);
   next.author = ReceiptAuthor{seen.member, at, in_all, bill};
   if (is_new) changes.put(kReceiptChanges, stay, next);
-  changes.erase(kShownAmounts, stay);
+  for (const MemberId& one : {seen.member, MemberId{}}) changes.erase(kShownAmounts, {stay, one});
   changes.erase(kStatedRefunds, stay);
   changes.put(kCounterReceipts, stay, receipt);
   changes.put(kReceiptTimes, stay, {{}, at, money.versions.back().number});

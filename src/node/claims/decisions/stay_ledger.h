@@ -19,6 +19,8 @@
 
 namespace baolian::node {
 
+class Changes;
+
 /// The versions of a bill that this hospital reported, the newest last.
 std::vector<claims::BillVersion> bill_versions(const Services& services,
                                                const contracts::EncounterState& stay);
@@ -69,9 +71,9 @@ void watch_stay(const Services& services, const EncounterId& stay);
 Result<bool> is_refund_unconfirmed(const Services& services, const EncounterId& stay,
                                    const claims::StayMoney& money);
 
-/// Keeps what the counter was told that the patient pays in all; nullopt: the split was final.
-Result<void> record_shown(const Services& services, const EncounterId& stay,
-                          std::optional<std::int64_t> in_all);
+/// Keeps what a member was told that the patient pays in all; nullopt: nothing was open.
+Result<void> record_shown(const Services& services, const EncounterId& stay, const MemberId& member,
+                          std::optional<std::int64_t> in_all, Changes& changes);
 
 /// Differs after each change of the receipt. Returns: as read_stay_money().
 Result<std::string> receipt_tag(const Services& services, const EncounterId& stay);

@@ -11,6 +11,7 @@
 #include "node/claims/discharges/claim_filer.h"
 #include "node/claims/discharges/other_stays.h"
 #include "node/claims/drafts/draft_conflicts.h"
+#include "node/claims/duplicates/source_checks.h"
 #include "node/runtime/store/bill_checks.h"
 #include "vault/subject_keys.h"
 
@@ -225,7 +226,14 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
         are_calls_replaced(services, discharge, earlier->state.record_list));
     if (is_replaced) outdated = earlier_version_fault();
   }
+  TRY(const SourceFindings source, check_source(services, discharge));
+  if (!outdated && earlier && source.is_older) outdated = earlier_version_fault();
   if (outdated) out.push_back(*std::move(outdated));
+  if (source.contradicts_number) {
+    out.push_back({"birth_date_differs",
+                   "the patient's birthDate is not that of the ID number; check the identity",
+                   "患者出生日期与证件号码不符；请核实患者身份"});
+  }
   if (!stay || !stay->totals) return out;
   for (const std::string& number : dropped_invoices(*stay->totals, discharge)) {
     out.push_back(

@@ -233,7 +233,8 @@ std::string wrong_person_note(bool is_at_counter) {
   return std::string(
              "the stay was reported for another person before, and that bill is now reversed") +
          (is_at_counter
-              ? " ('baolian counter show' says what is to be paid or paid back for it)"
+              ? " (do not collect twice: 'baolian counter show' says what is to be paid or paid "
+                "back for it)"
               : " (if 'baolian counter show' lists a refund for it, set that off against the new "
                 "stay)");
 }

@@ -17,6 +17,7 @@
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/discharges/other_stays.h"
 #include "node/claims/discharges/stated_receipts.h"
+#include "node/claims/duplicates/source_checks.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -75,6 +76,7 @@ Changes rows_of_version(const Services& services, const fhir::Discharge& dischar
   Changes out;
   add_reported_calls(services, discharge, stay.list(), out);
   index_invoices(services, discharge, stay.encounter, out);
+  keep_source_time(services, discharge, out);
   index_charges(services, discharge.payload, totals.bills.back(), out);
   out.put(kBillTotals, stay.list(), totals);
   return out;

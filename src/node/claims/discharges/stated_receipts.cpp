@@ -4,7 +4,9 @@
 #include <span>
 
 #include "node/claims/decisions/stay_ledger.h"
+#include "node/claims/discharges/reported_stays.h"
 #include "node/runtime/base/refusal.h"
+#include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -54,6 +56,10 @@ Result<claims::ReceiptMark> mark_of_statement(const Services& services,
 }
 
 bool is_settlement_call(const std::string& call) { return call.starts_with("2304"); }
+
+Salt replaced_receipt_name(const Services& services, const Commitment& list, std::int64_t paid) {
+  return name_of(services, "", "receipt\n" + list.hex() + std::to_string(paid));
+}
 
 }  // namespace
 
@@ -166,7 +172,23 @@ Result<void> restate_receipt(const Services& services, const EarlierReport& repo
                   "nothing was done. The counter has recorded a lower receipt for this bill. Leave "
                   "out --paid, or confirm it with --above-bill (above_bill in a request)");
   }
+  // Messages have no order: this may be a late retry, or a deposit from before the clerk's receipt.
+  TRY(const auto of_clerk, services.store.get(kReceiptTimes, report.encounter));
+  const bool lowers_clerks = recorded && !recorded->is_assumed && receipt->paid < recorded->paid &&
+                             of_clerk && of_clerk->bill_version == report.state.payload.version &&
+                             (!before || totals->was_at_counter);
+  const bool was_replaced =
+      services.store.has(kSuperseded, replaced_receipt_name(services, list, receipt->paid));
+  if (receipt != before &&
+      (lowers_clerks || (was_replaced && recorded && recorded->paid != receipt->paid))) {
+    return fail(
+        Errc::request_conflict,
+        "nothing was done. This receipt may be older than the recorded one. If it is right, "
+        "record it with 'baolian counter leave --paid'");
+  }
   Changes changes;
+  if (before && before->paid != receipt->paid)
+    changes.put(kSuperseded, replaced_receipt_name(services, list, before->paid), Mark());
   changes.put(kStatedReceipts, list, *receipt);
   changes.put(kCounterStays, report.encounter, Mark());
   services.store.commit(std::move(changes));

@@ -14,8 +14,8 @@ namespace baolian::node {
 /// says that the stays of earlier programs are entered too.
 inline constexpr Table<std::pair<Salt, EncounterId>, Mark> kStaysOfInvoices{190,
                                                                             "stays_of_invoices"};
-/// Bills and invoices that a newer file replaced or cancelled before they were reported, and the
-/// charges of each version.
+/// Bills and invoices that a newer file replaced or cancelled before they were reported, the
+/// charges of each version, and receipts that a later one replaced.
 inline constexpr Table<Salt, Mark> kSuperseded{191, "superseded"};
 
 struct KeptCall {

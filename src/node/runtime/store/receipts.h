@@ -100,7 +100,8 @@ inline constexpr Table<Salt, PaymentStatement> kUnsentStatements{210, "unsent_st
 inline constexpr Table<EncounterId, TimeMs> kUnrecordedStatements{195, "unrecorded_statements"};
 /// Cancelled settlements of the national interface, until a clerk records what was paid.
 inline constexpr Table<EncounterId, StatedRefund> kStatedRefunds{171, "stated_refunds"};
-/// From the last split that the counter saw, if that was not final.
-inline constexpr Table<EncounterId, ShownAmount> kShownAmounts{172, "shown_amounts"};
+/// From the last split that a member saw, if money was still open. Member zero: anybody.
+inline constexpr Table<std::pair<EncounterId, MemberId>, ShownAmount> kShownAmounts{
+    175, "shown_amounts"};
 
 }  // namespace baolian::node

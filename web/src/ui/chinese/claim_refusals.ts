@@ -37,6 +37,7 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ['was reported with another refund', '这一版账单已按另一退款金额上报，保险公司已据此核算。'],
   ['the patient is still at the counter. Send', '患者尚未办完结算。请先上报账单，再登记收款。'],
   ['a receipt or refund is for one stay', '文件含有多次就诊。登记收款或退款时，请逐次上报。'],
+  ['receipt may be older than the recorded one', '本次未办理。此收款金额可能已过时；如确属正确，请在窗口登记实收金额。'],
   ['has recorded a lower receipt for this bill', '本次未办理。该账单已登记的收款低于此金额，请核对后确认。'],
 
   // Stays.

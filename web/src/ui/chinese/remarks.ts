@@ -35,7 +35,10 @@ export const REMARKS: Phrase[] = [
     'the stay was reported for another person before, and that bill is now reversed',
     '这次就诊曾上报在另一人名下，原账单现已冲红。',
   ],
-  ["('baolian counter show' says what is to be paid or paid back for it)", '请打开原就诊，查看应补收或应退还的金额。'],
+  [
+    "(do not collect twice: 'baolian counter show' says what is to be paid or paid back for it)",
+    '请勿重复收费；请打开原就诊，查看应补收或应退还的金额。',
+  ],
   [
     "(if 'baolian counter show' lists a refund for it, set that off against the new stay)",
     '原就诊如有应退款项，请在本次结算中抵扣。',

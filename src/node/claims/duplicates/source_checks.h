@@ -1,0 +1,17 @@
+/// Faults that only the hospital's FHIR resources show, because the bill does not keep these facts.
+#pragma once
+
+#include "node/claims/discharges/bill_gate.h"
+
+namespace baolian::node {
+
+struct SourceFindings {
+  bool is_older = false;  ///< than the resources of a bill that was reported for this stay
+  bool contradicts_number = false;  ///< the patient's birth date is another person's
+};
+Result<SourceFindings> check_source(const Services& services, const fhir::Discharge& discharge);
+
+/// For a bill that is being reported.
+void keep_source_time(const Services& services, const fhir::Discharge& discharge, Changes& changes);
+
+}  // namespace baolian::node
