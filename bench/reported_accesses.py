@@ -114,7 +114,7 @@ def measure_list(net: network.Network, clock: shifted_clock.Clock, years: int) -
 def measure(make: Callable[..., network.Network], options: argparse.Namespace) -> None:
     del os.environ["BAOLIAN_MISFITS"]  # nodes would check each of their answers
     if options.days:
-        net = make(protocol_version=3, options=["--departments", "4"])
+        net = make(options=["--departments", "4"])
         net.start()
         measure_load(net, options.days, options.vault)
         net.stop()
@@ -122,7 +122,7 @@ def measure(make: Callable[..., network.Network], options: argparse.Namespace) -
         with tempfile.TemporaryDirectory() as root:
             clock = shifted_clock.install(options, pathlib.Path(root))
             clock.move(-2 * options.years * 183 * 86_400)
-            net = make(protocol_version=3)
+            net = make()
             net.start()
             measure_list(net, clock, options.years)
 

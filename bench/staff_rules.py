@@ -65,7 +65,7 @@ def measure(make: Callable[..., network.Network], options: argparse.Namespace) -
     del os.environ["BAOLIAN_MISFITS"]  # nodes would check each of their answers
     with tempfile.TemporaryDirectory() as root:
         clock = shifted_clock.install(options, pathlib.Path(root))
-        net = make(protocol_version=3)
+        net = make()
         net.start()
         staff = [(f"D{n}", f"赵{n}", f"科室{n % DEPARTMENTS}", log_senders.person(10**7 + n)) for n in range(READERS)]
         send_table(net, "staff", "login name department number", staff)

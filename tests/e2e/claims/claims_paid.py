@@ -201,10 +201,10 @@ def check_policies(net, insurer, policies, amounts, policy_of, books):
         paid = sum(amount for claim, amount in amounts.items() if policy_of[claim] == policy)
         network.check(shown["paid_fen"] == paid == payouts.minor(books.paid.get(policy, payouts.NOTHING)),
                       f"policy {policy} shows {shown['paid_fen']}, {paid} was paid")
-        # Accumulators: the year's expense of group 1, what that group has granted, and what liability 1 has paid.
+        # Accumulators: the year's expense of group 1, and what liability 1 has paid.
         values = {one["id"]: one["amount_fen"] for one in shown["accumulators"]}
         expense = payouts.minor(books.expense.get(policy, payouts.NOTHING))
-        network.check(values.pop(0x4001, 0) >= paid, f"policy {policy} has paid more than it granted: {shown}")
+        network.check(shown["year"]["granted_fen"] == paid, f"policy {policy} has not paid what it granted: {shown}")
         network.check(values in ({1: expense, 0x8001: paid}, {} if not paid else None),
                       f"policy {policy} has accumulators {values}; {expense} and {paid} were computed")
 

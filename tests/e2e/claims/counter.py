@@ -482,7 +482,7 @@ def preview_that_differs(net, full):
     file = bill(net, 4, ZHAO, [("surgery", 8000, "A")])
     check(payers(counter(net, "preview", file)) == agreed(8000), "the limit is untouched")
     net.cli("hospital-b-registrar", "counter", "settle", bill(net, 5, ZHAO, [("surgery", 5000, "A")]), "--wait-ms", 30000)
-    shows(screen(net, "settle", file, "--wait-ms", 30000), "5,000.00 agreed; the preview said 8,000.00")
+    shows(screen(net, "settle", file, "--wait-ms", 30000), "5,000.00 agreed;", "; the preview said 8,000.00")
 
 
 def bureau(net, table, confirmed):

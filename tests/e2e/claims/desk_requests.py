@@ -2,6 +2,7 @@
 
 import json
 import pathlib
+import re
 import sys
 import time
 
@@ -92,7 +93,8 @@ def mailing(net, declined, paper, preview):
     check(post(net, "/v1/mailings", {"letters": [{"claim": paper, "decision": 9}]})["failed"], "a letter that does not exist")
     for name, more in (("letters", ()), ("copies", ("--again", network.bundles.today()))):
         sent = net.cli(REGISTRAR, "letter", "send", "--output", net.root / name, *more)
-        check(sent["sent"] == 2 and preview in (net.root / name).read_text(encoding="utf-8"), f"as previewed: {sent}")
+        letters = re.sub(r"(日期：\S+) .*", r"\1", (net.root / name).read_text(encoding="utf-8"))  # a preview has no time of the decision
+        check(sent["sent"] == 2 and preview in letters, f"as previewed: {sent} {preview} {letters}")
     wait(net, declined, "closed")
     check(not get(net, "/v1/letters")["letters"] and not get(net, "/v1/mailings")["letters"], "no letter waits")
     check(get(net, f"/v1/mailings?claim={declined}")["letters"][0]["printed_ms"], "a claim's letter that was sent")

@@ -47,8 +47,8 @@ def request_elsewhere(net, claim):
     """Staff of a hospital where the person never was can end nothing of his without his one-time code, and is named."""
     stranger, before = "hospital-b-doctor", state(net, claim)
     consent = net.cli(stranger, "consent", "list", "--person", PERSON)["consents"][0]
-    for evidence in ([], ["--form", "none"]):
-        refused = net.cli(stranger, "consent", "revoke", consent["consent"], *evidence, fine=(1, 2, 3))
+    for profile, evidence in ((stranger, []), ("hospital-b-registrar", ["--form", "none"])):
+        refused = net.cli(profile, "consent", "revoke", consent["consent"], *evidence, fine=(1, 2, 3))
         network.check("nothing shows that the person wants this" in refused["message"], f"no evidence: {refused}")
     for request in ("withdraw", "request-review"):
         refused = net.cli(stranger, "claim", request, claim, "--reference", "R-0009", fine=(1, 2, 3))
@@ -114,7 +114,7 @@ def test(make, _):
     network.check(state(net, claim) == "in_review", "a requested review opens the claim again")
     proposal = net.root / "proposal.json"
     proposal.write_text(json.dumps(net.cli(ADJUSTER, "claim", "review", claim, "--verdict", "decline", "--reason", "by mistake")))
-    first = net.cli(ADJUSTER, "claim", "review", claim, "--verdict", "accept", "--reason", "the record says which")
+    first = net.cli(ADJUSTER, "claim", "review", claim, "--verdict", "accept", "--reason", "the record says which", "--anyway")
     refused = net.cli(REVIEWER, "claim", "review", claim, "--proposal", proposal, fine=(1, 2, 3))
     network.check("no such proposal" in refused["message"], f"the later verdict took the first one back: {refused}")
     network.check(first["outcome"] == "another_person_must_sign", f"one person is not enough: {first}")

@@ -42,7 +42,8 @@ def vote(city: City) -> None:
         for one in net.cli(f"{voter}-security", "gov", "list")["proposals"]:
             if one["outcome"] == "open":
                 net.cli(f"{voter}-security", "gov", "approve", one["proposal"])
-    city.wait("version 4 begins", lambda: net.cli("bureau-compliance", "gov", "nodes")["protocol_version"] == 4)
+    for asker in ("bureau-compliance", "insurer-0-adjuster"):
+        city.wait("version 4 begins", lambda: net.cli(asker, "gov", "nodes")["protocol_version"] == 4)
     net.protocol_version = 4
 
 

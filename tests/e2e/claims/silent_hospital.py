@@ -49,7 +49,7 @@ def confirm(net, claim):
     proposal.write_text(json.dumps(first))
     second = net.cli("insurer-b-reviewer", "claim", "review", claim, "--proposal", proposal)
     network.check(second["outcome"] in ("decided", "signed"), f"two persons signed: {second}")
-    wait(net, "insurer-b", claim, "closed", 180)  # the openings may still be on their way to the hospital
+    wait(net, "insurer-b", claim, "paid", 180)  # a letter is due; the openings may still be on their way to the hospital
     network.check(payable(net, "insurer-b", claim) == [500_000, 500_000], "the review has a decision of its own")
 
 

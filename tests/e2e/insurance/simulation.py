@@ -278,7 +278,7 @@ def on_a_node(net, actuary, classes, terms):
 
 
 def test(make, programs):
-    net = make(protocol_version=3)
+    net = make()
     actuary = Actuary(programs.cli, net.root / "actuary")
     actuary.folder.mkdir()
     published_sums(actuary, programs.data)

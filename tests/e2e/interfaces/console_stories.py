@@ -123,11 +123,11 @@ def test(make, options):
     # A story waits for nodes much of its time. Some stop nodes, so each part has its own network.
     parts = 1 if {"BAOLIAN_STORIES", "BAOLIAN_STORY"} & os.environ.keys() else 2
     areas = os.environ.get("BAOLIAN_STORIES", "").split(",")
-    versions = {}  # by part; None: that of new networks
+    versions = {}  # by part; None: the newest
     if not all(area.startswith(("v3", "v4")) for area in areas):
         versions = {f"{n}/{parts}/usual": None for n in range(parts)} | {"0/1/old": 2}
     if parts > 1 or any(area.startswith("v3") for area in areas):
-        versions["0/1/v3"] = None
+        versions["0/1/v3"] = 3
     if parts > 1 or any(area.startswith("v4") for area in areas):
         versions["0/1/v4"] = 4
     setting = {"chromium": chromium, "build": str(build)}

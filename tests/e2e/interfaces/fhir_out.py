@@ -42,12 +42,12 @@ def check_claims(net, paid, waiting):
     payout = net.cli(ADJUSTER, "claim", "explain", paid)["decisions"][0]["payable_fen"] / 100
     for profile in (HOSPITAL, ADJUSTER):
         second, first = fetch(net, profile, "claim-response", "--person", PERSON)
-        check((first["id"], first["outcome"], totals(first)) == (paid, "complete", {"benefit": payout}), f"{first}")
+        check((first["id"], first["outcome"], totals(first)) == (paid, "complete", {"benefit": payout, "granted": payout}), f"{first}")
         check(first["payment"]["amount"] == {"value": payout, "currency": "CNY"}, f"the payment: {first}")
         check(first["patient"]["identifier"]["value"] == PERSON, f"the person: {first}")
         check(second["outcome"] == "partial" and not totals(second), f"no sum before a decision: {second}")
     [benefit] = fetch(net, ADJUSTER, "explanation", "--claim", paid[:8])
-    check(totals(benefit) == {"benefit": payout, "submitted": 38000.17}, f"the sums: {benefit}")
+    check(totals(benefit) == {"benefit": payout, "granted": payout, "submitted": 38000.17}, f"the sums: {benefit}")
     check([(one["productOrService"]["text"], one["net"]["value"]) for one in benefit["item"]] ==
           [("手术费", 30000.1), ("drug", 8000.07)], f"the items: {benefit}")
     check(round(sum(one["amount"]["value"] for one in benefit["adjudication"]), 2) == payout, f"by liability: {benefit}")

@@ -298,7 +298,7 @@ def lines_after_a_restore(net):
 
 
 def test(make, _options):
-    net = make(protocol_version=3)
+    net = make()
     net.start()
     net.enrol([PERSON, OTHER], product=insured_stays.publish(net, "tyynb-demo-2026"))
     claim = insured_stays.report(net, 1, PERSON, [("drug", 500.0, None)])["claims"][0]["claim"]

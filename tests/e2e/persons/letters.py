@@ -205,7 +205,7 @@ def check_declined(net):
     net.cli(ADJUSTER, "claim", "review", claim, "--verdict", "decline", "--reason", REASON)
     wait(net, claim, "paid")
     letter = net.cli(OFFICER, "letter", "deliver", claim)["letter"]
-    network.check(REASON in letter and "本决定已生效" in letter, f"the person reads why: {letter}")
+    network.check(REASON in letter and "本次不予赔付" in letter, f"the person reads why: {letter}")
     wait(net, claim, "closed")
 
 

@@ -123,7 +123,7 @@ def exceed_limit(net):
 
 
 def test(make, _options):
-    net = make(protocol_version=3, parameters=[f"pseudonyms_a_day={LIMIT}"], options=["--evaluators", ",".join(EVALUATORS)])
+    net = make(parameters=[f"pseudonyms_a_day={LIMIT}"], options=["--evaluators", ",".join(EVALUATORS)])
     operator_view.give_metrics(net, *network.NODES)
     net.start()
     serve_patients(net)

@@ -41,7 +41,7 @@ def keep_sending(net, token, system, done):
 
 
 def test(make, options):
-    net = make(protocol_version=3)
+    net = make()
     net.configure("hospital-a", access_report_every='"1s"')
     net.start()
     token = log_senders.new_token(net)

@@ -99,7 +99,7 @@ def test(make, options):
     with tempfile.TemporaryDirectory() as root:
         clock = shifted_clock.install(options, pathlib.Path(root))
         clock.move(int(datetime.datetime.fromisoformat(AT).timestamp() - time.time()))
-        net = make(protocol_version=3)
+        net = make()
         check_trials(net, files)
         net.configure("hospital-a", access_keep_days=40)
         net.start()

@@ -148,7 +148,7 @@ def check_workbook(net: Network) -> None:
 
 
 def test(make: Callable[..., Network], _options: argparse.Namespace) -> None:
-    net = make(protocol_version=3)
+    net = make()
     net.run("openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=sender",
             "-keyout", net.root / "sender.key", "-out", net.root / "sender.pem")
     net.configure("hospital-a", access_syslog=json.dumps([f"127.0.0.1:{operator_view.port_of(net, 9)}", str(net.root / "sender.pem")]))

@@ -197,7 +197,7 @@ def reach_limit(net):
 
 
 def test(make, _options):
-    net = make(protocol_version=3, institutions=INSTITUTIONS, parameters=[f"pseudonyms_a_day={LIMIT}"],
+    net = make(institutions=INSTITUTIONS, parameters=[f"pseudonyms_a_day={LIMIT}"],
                options=["--evaluators", "bureau,hospital-a,hospital-b"])
     view.give_metrics(net, *network.NODES)
     net.start("hospital-a", "bureau")

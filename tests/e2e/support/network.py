@@ -9,7 +9,6 @@ import datetime
 import json
 import os
 import pathlib
-import re
 import secrets
 import shutil
 import signal
@@ -343,11 +342,6 @@ def check_answers(misfits, collected):
     return not found
 
 
-def version_of_new_networks(cli):
-    shown = subprocess.run([cli, "network", "init", "--help"], capture_output=True, text=True, check=True).stdout
-    return int(re.search(r"--protocol-version.*?(\d+) \(default\)", shown, re.DOTALL)[1])
-
-
 def main(test, **numbers):
     """Runs test(network factory, options) with the programs of the command line. `numbers`: more options, with their defaults."""
     parser = argparse.ArgumentParser()
@@ -358,10 +352,9 @@ def main(test, **numbers):
     parser.add_argument("--load", required=True, help="baolian-load")
     parser.add_argument("--data", default="", help="folder of the shared test data")
     parser.add_argument("--consensus", choices=["pbft", "raft"], default="pbft")
-    parser.add_argument("--protocol-version", type=int, help="default: that of `network init`")
+    parser.add_argument("--protocol-version", type=int, default=4)
     parser.add_argument("--keep", action="store_true", help="keep the network's directory")
     options = parser.parse_args()
-    options.protocol_version = options.protocol_version or version_of_new_networks(options.cli)
     networks = []
     collected = os.environ.get("BAOLIAN_MISFITS")
     misfits = tempfile.NamedTemporaryFile("r", encoding="utf-8", prefix="baolian-misfits-")
