@@ -1,3 +1,4 @@
 baolian_e2e(consortium/release_version3)
+baolian_e2e(consortium/release_version4)
 baolian_e2e(consortium/release_b37aa018)
 set_tests_properties(e2e_release_b37aa018 PROPERTIES COST 100)

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
-"""Writes a network of protocol version 3 that later programs must open completely (tests/e2e/consortium/release_version3.py).
+"""Writes a network of protocol version 4 that later programs must open completely (tests/e2e/consortium/release_version4.py).
 
-    python3 tests/golden/make_release.py --programs build/release/bin --consensus pbft --out tests/golden/release-version3
+    python3 tests/golden/make_release.py --programs build/release/bin --consensus pbft --out tests/golden/release-version4
 
-The PBFT network begins with version 3; the Raft network begins with version 2 and changes by vote. A released network never
-changes: adapt this script for the next release."""
+The PBFT network begins with version 4; the Raft network begins with version 3, has claims, and changes by vote. A released network
+never changes: adapt this script for the next release."""
 
 import argparse
 import ctypes
@@ -26,10 +26,12 @@ from support import evaluators  # noqa: E402
 from support import network  # noqa: E402
 from support import ports  # noqa: E402
 import release_steps as steps  # noqa: E402
+import release_steps_version4 as version4  # noqa: E402
 from support import settlement_network  # noqa: E402
 from support.network import bundles, check  # noqa: E402
 
-PORTS = {"pbft": 18680, "raft": 18720}  # stand in the genesis; no other test or stored network uses them
+PORTS = {"pbft": 18840, "raft": 18880}  # stand in the genesis; no other test or stored network uses them
+JOINING_PORTS, HOME_PORTS = 20, 30  # within that range, because the stored nodes go on calling these addresses
 FIRST_DAY = datetime.date(2026, 10, 27)  # five days before a month ends
 # The chain must have applied these: kind, and the version of the content, which is 2 with a field of protocol version 3.
 OPERATIONS = {
@@ -38,7 +40,8 @@ OPERATIONS = {
     "product.report": (302, 1), "policies.enrol with a guardian": (311, 2), "policies.end": (312, 1), "policies.set_balances": (315, 1),
     "policies.premium": (316, 1), "catalog.publish of a list": (321, 2), "claims.report with the bureau": (401, 2),
     "claims.decide that replaces": (403, 2), "claims.withdraw by an employee": (406, 2), "claims.request_review by an employee": (407, 2),
-    "claims.amend": (417, 1), "accounts.settle": (501, 1)}
+    "claims.amend": (417, 1), "accounts.settle": (501, 1), "records.export": (207, 1), "records.erase": (211, 1),
+    "records.erase_receipt": (212, 1)}
 # Some node must have these files or folders in `data`, and rows of these tables in `local`.
 FILES = ["agents.cursor", "agreed-lists", "archive", "contents", "enrolled", "key-evidence", "local", "log", "log.key", "notices",
          "outbox.log", "payment-service", "peers.bin", "personal-accounts/debits.csv", "report-index", "snapshots", "staff-log", "store",
@@ -48,11 +51,13 @@ TABLES = ["secrets", "persons_of_pseudonyms", "key_parts", "question_counts", "l
           "bill_totals", "counter_receipts", "counter_stays", "previews", "money_back", "account_receipts",
           "history_answers", "enrolled_policies", "policies_of_holders", "bureau_errands", "premium_refusals", "payees", "opening_totals",
           "reported_deaths", "member_names", "persons", "bills", "stays", "filed_stays", "held_policies", "audit_questions", "decisions",
-          "sums", "accumulators", "signed_proposals", "forms", "codes", "used_codes", "wrong_codes", "posted_payments", "waiting_letters",
-          "given_letters", "waiting_notices", "notice_receipts", "tokens"]
+          "sums", "signed_proposals", "forms", "codes", "used_codes", "wrong_codes", "posted_payments", "waiting_letters",
+          "given_letters", "waiting_notices", "notice_receipts", "tokens", "death_warnings", "erased_records", "erasure_tasks",
+          "export_tasks", "export_homes", "home_accounts", "flags", "risk_rules", "screened_bills", "stopped_stays"]
+ONLY_PBFT = {"records.export", "export_tasks", "export_homes", "home_accounts"}  # an office takes no stays from a Raft network
 
 
-def play(net, clock):
+def play(net, clock, consensus):
     """Returns what the test needs to go on, and the questions whose answers must stay: profile, command, member of the answer."""
     def go_to(days):
         evaluators.go_to(clock, FIRST_DAY + datetime.timedelta(days=days))
@@ -61,26 +66,36 @@ def play(net, clock):
         print(function.__name__, flush=True)
         return function(net, *arguments)
 
-    if net.protocol_version == 2:
-        step(evaluators.change_to_version3)
     go_to(1)
     evaluators.wait_for_keys(net, 1)
     full = step(steps.claims_of_every_state)
     shared = step(steps.shared_product)
     policies = step(steps.policies, shared) + step(steps.premiums, shared)
     step(steps.products_of_second_insurer)
+    ending = step(version4.before_the_change, full)
+    earlier_bill = version4.bill_for_two_payers(60, 7000.0)  # made now, since a correction keeps the day of its stay
+    if net.protocol_version == 3:
+        step(version4.change_by_vote)
+    step(version4.ask_for_erasure, version4.ERASED)
     keys = len(evaluators.key_states(net))
     step(evaluators.vote, "--new-pseudonym-keys")
     evaluators.wait_for_keys(net, keys + 1)
     go_to(3)
-    known = {"month": f"{FIRST_DAY:%Y-%m}", "bill": step(steps.two_insurers), "insured": steps.STARTER}
+    known = {"month": f"{FIRST_DAY:%Y-%m}", "bill": step(steps.two_insurers), "insured": steps.STARTER,
+             "earlier_bill": earlier_bill, "overpaid": version4.OVERPAID, "to_erase": version4.TO_ERASE}
     for function in (steps.confirmed_by_bureau, steps.money_back, steps.stays_of_a_month):
         step(function)
+    questions = step(version4.reopened_payer, earlier_bill) + step(version4.set_off, full) + step(version4.second_end_and_warning, ending)
     go_to(5)
     step(steps.end_of_month, shared, known["month"])
     known["unused_code"] = step(steps.counters, full)
     reader = step(steps.reported_accesses)
-    questions = [(steps.ADJUSTER, ["policy", "show", policy], None) for policy in policies]
+    for function in (version4.erasures, version4.emergency_access, version4.risk_flags, version4.laboratory):
+        questions += step(function)
+    if consensus == "pbft":
+        questions += step(version4.exported_stay)
+    questions += step(version4.several_join, PORTS[consensus] + JOINING_PORTS)
+    questions += [(steps.ADJUSTER, ["policy", "show", policy], None) for policy in policies]
     questions += [(profile, ["account", "list", "--month", known["month"]], "accounts") for profile in (steps.CLERK, steps.ADJUSTER)]
     questions += [("insurer-b-adjuster", ["product", "statistics", shared], None),
                   (steps.CLERK, ["counter", "show", "ZY-INJURY"], None),
@@ -88,10 +103,15 @@ def play(net, clock):
     return known, questions, step(steps.undelivered_notices, full)
 
 
+def without_letters(fields: dict) -> dict:
+    """Later programs may word them better."""
+    return {name: value for name, value in fields.items() if not name.startswith("explanation_")}
+
+
 def answers(net, questions):
     out = []
     for profile, command, member in questions:
-        answer = net.cli(profile, *command)
+        answer = json.loads(json.dumps(net.cli(profile, *command)), object_hook=without_letters)
         answer.pop("access_height", None)
         check(answer[member] if member else answer, f"{command[:2]} has an empty answer")
         out.append({"profile": profile, "command": command, "answer": {member: answer[member]} if member else answer})
@@ -99,7 +119,7 @@ def answers(net, questions):
 
 
 def applied_operations(net):
-    """Kind and version of the content of each; docs/formats.md has the bytes of Operation and Receipt."""
+    """Kind and version of the content of each; docs/spec/formats.md has the bytes of Operation and Receipt."""
     found = set()
     for height in range(1, net.equal_roots()[0] + 1):
         for leaf in itertools.count():
@@ -140,7 +160,7 @@ def kinds_missing(net):
     def has(place):
         return place.is_file() or any(file.is_file() for file in place.rglob("*"))
 
-    declared = {name: int(number) for header in (ROOT / "src/node/runtime/store").glob("*.h")
+    declared = {name: int(number) for header in (ROOT / "src/node/runtime").rglob("*.h")
                 for number, name in re.findall(r'\{\s*(\d+),\s*"(\w+)"\};', header.read_text(encoding="utf-8"))}
     stored = set().union(*(table_numbers(net.data(node) / "local") for node in network.NODES))
     print("tables without a row:", *sorted(name for name, number in declared.items() if number not in stored))
@@ -168,10 +188,10 @@ def pack(net, consensus, out, known, own_settings):
 
 
 def write_network(net, clock, options):
-    own_settings = steps.configure(net)
+    own_settings = steps.configure(net) + version4.configure(net)
     net.configure("hospital-a", retention='"2s"', archive_span=20, snapshot_heights=200, snapshot_gap_s=0)
     net.start()
-    known, questions, mend_folders = play(net, clock)
+    known, questions, mend_folders = play(net, clock, options.consensus)
     known["answers"] = answers(net, questions)
     applied = applied_operations(net)
     missing = [name for name, operation in OPERATIONS.items() if operation not in applied]
@@ -181,7 +201,7 @@ def write_network(net, clock, options):
     codes = net.stop()
     mend_folders()
     check(set(codes.values()) == {0}, f"the nodes end with {codes}")
-    missing += kinds_missing(net)
+    missing = [name for name in missing + kinds_missing(net) if options.consensus == "pbft" or name not in ONLY_PBFT]
     check(not missing, f"the network has none of these: {missing}")
     pack(net, options.consensus, options.out, known, own_settings)
 
@@ -193,10 +213,11 @@ def main():
     parser.add_argument("--out", type=pathlib.Path, required=True)
     options = parser.parse_args()
     programs = settlement_network.programs_in(options.programs)
-    ports.free_range = lambda: PORTS[options.consensus]
+    ranges = iter((PORTS[options.consensus], PORTS[options.consensus] + HOME_PORTS))
+    ports.free_range = lambda _count: next(ranges)
     bundles.today = lambda: FIRST_DAY
     with settlement_network.calendar(programs, FIRST_DAY) as days:
-        net = network.Network(programs, consensus=options.consensus, protocol_version=3 if options.consensus == "pbft" else 2)
+        net = network.Network(programs, consensus=options.consensus, protocol_version=4 if options.consensus == "pbft" else 3)
         try:
             write_network(net, days.clock, options)
         except network.Failed as failed:
@@ -206,4 +227,5 @@ def main():
     shutil.rmtree(net.root)
 
 
-main()
+if __name__ == "__main__":
+    main()

@@ -211,7 +211,7 @@ def money_back(net):
     """The bank has paid too much, and the person returns a part of it."""
     claim = wait(net, report(net, 34, OVERPAID, [("surgery", 900.0, "A")]), "paid", "closed")
     accounts.post(net, CLERK, "/v1/counter/settle?refund=0", bundles.stay(34, OVERPAID, [("surgery", 600.0, "A")]))
-    wait_for("the money is kept", 90, lambda: "money_kept" in [one["case"] for one in net.cli(ADJUSTER, "claim", "cases")["cases"]], every=0.5)
+    wait_for("the money is kept", 90, lambda: "overpayment" in [one["case"] for one in net.cli(ADJUSTER, "claim", "cases")["cases"]], every=0.5)
     net.cli(ADJUSTER, "claim", "money-back", claim, "--amount", "100.00", "--reference", "B-1")
 
 

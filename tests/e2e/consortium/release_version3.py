@@ -7,7 +7,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from claims import accounts
-from support import network
+from support import network, shifted_clock
 from consortium import release
 from support.dashboard import counted
 from support.network import check
@@ -30,6 +30,15 @@ def same_answers(net, known):
         check(found == one["answer"], f"{one['command']} answers {found}, it was {one['answer']}")
 
 
+def open_stored(net: network.Network, name: str, consensus: str) -> tuple[dict, shifted_clock.Clock]:
+    """Leaves the nodes running. Returns what was written down, and their clock."""
+    known = release.written_down(name, consensus)
+    clock = release.return_to_network(net, name, consensus, known)
+    release.open_network(net, f"{name} {consensus}", known)
+    same_answers(net, known)
+    return known, clock
+
+
 def correct_old_stay(net, known):
     """The bill falls by 500.00, of which the second insurer had paid 90 %. Its benefit stays."""
     accounts.settle(net, json.loads(json.dumps(known["bill"]).replace("11500.0", "11000.0")))
@@ -40,7 +49,7 @@ def correct_old_stay(net, known):
 
 
 def count_old_claims(net, known):
-    """The older program kept no totals, so the dashboard begins with the state."""
+    """The program of version 3 kept no totals, so there the dashboard begins with the state."""
     year = int(known["month"][:4])
     total = counted(net, "insurer-b-adjuster", f"?from={year - 1}-01&to={year + 1}-12")["total"]
     claims = [one for one in net.cli("insurer-b-adjuster", "claim", "list")["claims"] if one["state"] not in ("withdrawn", "void")]
@@ -60,10 +69,7 @@ def go_on(net, known):
 def test(make, _options):
     for consensus in ("pbft", "raft"):
         net = make()
-        known = release.written_down("version3", consensus)
-        release.return_to_network(net, "version3", consensus, known)
-        release.open_network(net, f"version3 {consensus}", known)
-        same_answers(net, known)
+        known, _ = open_stored(net, "version3", consensus)
         if consensus == "pbft":
             go_on(net, known)
         release.stop_cleanly(net)

@@ -15,6 +15,8 @@ import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import command_options
+from support import evaluators
+from support import flagged
 from support import network
 from support.network import bundles
 
@@ -260,6 +262,42 @@ def collect_version3(net, cli):
     return ask.found
 
 
+def emergency_and_erasure(ask: Answers, net: network.Network) -> None:
+    record, person = evaluators.put_record(net, PERSONS[1])["record"], ["--person", PERSONS[1]]
+    net.equal_roots()
+    ask("hospital-b-doctor", "record", "find", *person, "--emergency", "x")
+    ask("hospital-b-doctor", "record", "request", record, *person, "--emergency", "x")
+    net.equal_roots()
+    ask("bureau-auditor", "audit", "emergencies")
+    ask(OFFICER, "record", "erase", *person, "--check")
+    ask(OFFICER, "record", "erase", *person, "--form", "1")
+    network.wait_for("the notice is sent", 30, lambda: ask(OFFICER, "audit", "erasure", *person)["records"][0]["reason"] != "notice")
+
+
+def risk_flags(ask: Answers, net: network.Network) -> None:
+    ask("insurer-a-compliance", "risk", "publish", flagged.write_rules(net))
+    ask(ADJUSTER, "risk", "rules", net.root / "rules")
+    flagged.report(net, 2, PERSONS[0], flagged.MARKED)
+    flag = ask(ADJUSTER, "risk", "list")["flags"][0]["flag"]
+    ask(ADJUSTER, "risk", "show", flag)
+    ask(ADJUSTER, "risk", "close", flag, "--result", "unfounded", "--reason", "x")
+    ask("insurer-a-compliance", "risk", "report")
+
+
+def collect_version4(net: network.Network, cli: str | pathlib.Path) -> dict[str, dict[str, list[str]]]:
+    """The fields of commands that came with protocol version 4, or answer more in it. Those of regions would need a second network."""
+    ask = Answers(net, cli)
+    net.start()
+    _, claim = counter_and_accounts(ask, net)
+    ask(ADJUSTER, "policy", "recompute", ask(ADJUSTER, "claim", "show", claim)["policy"])
+    question = ask(ADJUSTER, "lab", "ask", "--year", 2024, "--by", "age")["question"]
+    emergency_and_erasure(ask, net)
+    risk_flags(ask, net)
+    ask(ADJUSTER, "lab", "list")
+    ask(ADJUSTER, "lab", "show", question)
+    return ask.found
+
+
 def collect(net, cli):
     """The fields of every command of 90ad32a that answers in JSON."""
     ask = Answers(net, cli)
@@ -308,8 +346,8 @@ def routes(net):
     return sorted(f"{one['method']} {one['path']}" for one in json.loads(json.loads(asked.stdout)["body"])["routes"])
 
 
-# By commit: the protocol version whose networks it makes, and what collects the fields of its answers.
-RELEASES = {"90ad32a": (1, collect), "91201db": (2, collect_newer), "b37aa018": (3, collect_version3)}
+# By release: the protocol version whose networks it makes, and what collects the fields of its answers.
+RELEASES = {"90ad32a": (1, collect), "91201db": (2, collect_newer), "b37aa018": (3, collect_version3), "version4": (4, collect_version4)}
 
 
 def record(make, commit, programs):
