@@ -238,7 +238,7 @@ def warning_lost_in_restore(one: Patient) -> None:
     check("waits_for_hospital" in one.cases(SECOND, claim), "a ruling is signed without the warning")
     city.resume("hospital-a")
     city.wait("the hospital repeats its warning", lambda: city.net.cli(f"{SECOND}-adjuster", "payment", "resume", fine=(0, 1)).get("was_paused"))
-    city.wait("the claim returns to the adjusters", lambda: "decision" in one.cases(SECOND, claim))
+    city.wait("the restored payer's ruling returns to the adjusters", lambda: "decision" in one.cases(SECOND, claim))
     check(not one.payer(SECOND, 6).get("granted_fen"), "that ruling was not posted")
     one.review(SECOND, 6, doubt="may have died")
 
@@ -284,7 +284,7 @@ def stop_bank(city: City) -> None:
     city.start(SECOND)
 
 
-def dead_payee_beside_another_end(one: Patient) -> None:
+def dead_payee_beside_another_end(one: Patient, stranger: Patient) -> None:
     """The adjusters have answered the hospital's first warning. Its node is away when the death is recorded."""
     one.end(FIRST, "death", "2026-05-08")
     claim = one.leaves_in_review()
@@ -292,10 +292,11 @@ def dead_payee_beside_another_end(one: Patient) -> None:
     one.review(SECOND, 6, "--anyway")
     one.city.wait("the order is free", lambda: one.orders(claim, "held") == [None])
     one.city.net.kill("hospital-a")
-    one.end(THIRD, "death", "2026-06-08")
-    one.is_held(claim)
-    one.city.net.cli(f"{SECOND}-adjuster", "claim", "close-case", claim, "--case=possible_death", "--reason=unknown", "--pay-in-full")
-    check(one.orders(claim, "held") == [None], "a silent hospital cannot hold the order for good")
+    for dead, insurer in (stranger, FIRST), (one, THIRD):
+        dead.end(insurer, "death", "2026-06-08")
+        one.is_held(claim)
+        one.city.net.cli(f"{SECOND}-adjuster", "claim", "close-case", claim, "--case=possible_death", "--reason=unknown", "--pay-in-full")
+        check(one.orders(claim, "held") == [None], "a silent hospital cannot hold the order for good")
     one.city.start("hospital-a")
     one.is_held(claim)
 
@@ -312,9 +313,9 @@ def money_after_lost_bills(ordered: Patient, signed: Patient, let_regulator_sign
     check("waits_for_hospital" in signed.cases(SECOND, of_ruling), "the ruling is signed")
     restore(city, "hospital-a", backup)
     city.wait("the hospital's time begins", lambda: "reporter_asked" in str(city.ask(f"{SECOND}-adjuster", f"/v1/claims/{of_ruling}/timeline")))
-    let_regulator_sign()
     ordered.is_held(of_order)
-    city.wait("the claim returns to the adjusters", lambda: "decision" in signed.cases(SECOND, of_ruling))
+    let_regulator_sign()
+    city.wait("the ruling on the lost stay returns to the adjusters", lambda: "decision" in signed.cases(SECOND, of_ruling))
     signed.review(SECOND, 6, doubt="loss of data")
     ordered.report(6, "C", 20000)
     ordered.review(SECOND, 6)
@@ -384,7 +385,7 @@ def test(_network: object, options: argparse.Namespace) -> None:
             warning_lost_in_restore(restored)
             rise_after_lost_bills(lost, outdated)
             stop_bank(city)
-            dead_payee_beside_another_end(moved)
+            dead_payee_beside_another_end(moved, patients[0])
             money_after_lost_bills(ordered, signed, lambda: days.go_to(date(2026, 6, 20)))
         finally:
             city.close(options.keep)

@@ -169,6 +169,24 @@ void note_end(const Services& services, const PolicyId& id) {
   services.store.commit_later(std::move(changes));
 }
 
+Result<TimeMs> last_policy_end(const Services& services) {
+  TRY(const auto ends, services.store.scan(kLastPolicyEnds, std::nullopt, LocalStore::kAllRows));
+  TimeMs out;
+  for (const auto& one : ends) out = std::max(out, one.value);
+  return out;
+}
+
+/// An adjuster's answer covers only earlier ends of policies. Returns whether there is a newer one.
+bool renew_doubt(const Services& services, const ClaimId& id) {
+  const auto since = services.store.get(kUnconfirmedWarnings, id);
+  const Result<TimeMs> last = last_policy_end(services);
+  if (!since || !*since || !last || *last <= **since) return false;
+  Changes changes;
+  changes.put(kUnconfirmedWarnings, id, *last);
+  services.store.commit_later(std::move(changes));
+  return true;
+}
+
 }  // namespace
 
 Result<bool> has_unanswered_warning(const Services& services, const ClaimId& id,
@@ -340,12 +358,17 @@ Result<std::set<std::string>> DeathWarnings::recover_lost_warnings() {
 bool DeathWarnings::has_asked_reporter(const ClaimId& id) {
   const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim || claim->reporter == services_.self || !services_.rules().replays_years) return true;
-  if (!services_.readiness.since(claim->reporter) ||
-      !services_.peers.connected().contains(claim->reporter))
-    return has_waited_for_reporter(id, *claim);
+  const bool is_away = !services_.readiness.since(claim->reporter) ||
+                       !services_.peers.connected().contains(claim->reporter);
+  const bool is_unconfirmed = services_.store.has(kUnconfirmedWarnings, id);
+  if ((is_away || is_unconfirmed) && progress_.handled() < services_.chain.certified_height())
+    return false;
+  // A draft may have written the row, and opens no case.
+  if (is_unconfirmed && (renew_doubt(services_, id) || !services_.store.has(kPayoutCases, id)))
+    payouts_.enqueue(claim->policy);
+  if (is_away) return is_unconfirmed || has_waited_for_reporter(id, *claim);
   const auto connection = reconnected_at(services_, id, *claim);
   if (!connection) return true;
-  const bool is_unconfirmed = services_.store.has(kUnconfirmedWarnings, id);
   const MutexLock lock(mutex_);
   Questions& of = questions_of_[claim->reporter];
   if (of.connection != *connection) of = {.connection = *connection};
@@ -358,18 +381,10 @@ bool DeathWarnings::has_asked_reporter(const ClaimId& id) {
 
 /// Only the reporter can tell whether an end of a policy since the filing is of this person.
 bool DeathWarnings::has_waited_for_reporter(const ClaimId& id, const contracts::ClaimState& claim) {
-  if (services_.store.has(kUnconfirmedWarnings, id)) {
-    // A draft may have written that row, and opens no case.
-    if (!services_.store.has(kPayoutCases, id)) payouts_.enqueue(claim.policy);
-    return true;
-  }
   const Height height = services_.chain.certified_height();
-  if (progress_.handled() < height) return false;
-  const auto ends = services_.store.scan(kLastPolicyEnds, std::nullopt, LocalStore::kAllRows);
+  const Result<TimeMs> last = last_policy_end(services_);
   const auto skipped = services_.store.keys(kSkippedBlocks, std::nullopt, 1);
-  if (ends && skipped && skipped->empty() &&
-      std::ranges::all_of(*ends, [&](const auto& one) { return one.value < claim.filed_at; }))
-    return true;
+  if (last && *last < claim.filed_at && skipped && skipped->empty()) return true;
   {
     const MutexLock lock(mutex_);
     Questions& of = questions_of_[claim.reporter];
