@@ -120,6 +120,9 @@ def facts_of_source(net):
         passes(net, version(field, 2))
         is_stopped(net, version(field, 1), "earlier_version")
         check(passes(net, version(field, 3))["corrected"], "a newer version corrects the bill")
+    passes(net, version("created", 3) | {"timestamp": f"{TODAY}T05:00:00+08:00"})  # the same bill
+    for created, exported in (4, 4), (1, 6):
+        is_stopped(net, version("created", created) | {"timestamp": f"{TODAY}T0{exported}:00:00+08:00"}, "earlier_version")
     example = stay("11010519491231002X", "SF-2", {"8802": 100})  # the example of GB 11643: test numbers need no true date
     is_stopped(net, example, "birth_date_differs")
     bundles.resources(example, "Patient")[0]["birthDate"] = "1950-01-01"

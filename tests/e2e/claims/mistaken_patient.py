@@ -8,6 +8,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from support import network
 from support.network import bundles, check, wait_for
+from support.settlement_network import person_number
 
 CLERK, AUDITOR = "hospital-a-registrar", "bureau-auditor"
 WRONG, RIGHT = "999999198504040046", "999999198806150011"
@@ -60,8 +61,14 @@ def test(make, _options):
     net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
     net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
     net.cli("hospital-a-cashier", "counter", "show", second["stay"])
+    net.cli(CLERK, "counter", "show")
     left = net.cli(CLERK, "counter", "leave", second["stay"], fine=None)
     check(left.get("receipt_missing"), f"no amount is recorded that the clerk has not seen: {left}")
+
+    net.cli(CLERK, "counter", "leave", second["stay"], "--paid=3000.00")
+    net.cli(CLERK, "discharge", bill_file(net, person_number(7), 3000.0), "--anyway")
+    third, = (one for one in net.cli(CLERK, "counter", "show")["stays"] if not one["reversed"])
+    check(third["receipt_missing"], f"no receipt is assumed for a patient who has paid under another number: {third}")
 
 
 if __name__ == "__main__":

@@ -157,6 +157,15 @@ std::optional<std::int64_t> open_total_of(const Split& split) {
   return split.paid_fen + split.due_now_fen;
 }
 
+/// A clerk may act on a list, or overlook a change in it. So it replaces no earlier amount.
+Result<void> record_listed(const ApiCall& call, const Split& split, Changes& changes) {
+  const MemberId& member = call.member.member.id;
+  if (call.services.store.has(kShownAmounts, {split.stay, member})) return ok();
+  TRY(const auto earlier, call.services.store.get(kShownAmounts, {split.stay, MemberId{}}));
+  return record_shown(call.services, split.stay, member,
+                      earlier ? earlier->in_all : open_total_of(split), changes);
+}
+
 /// Only the clerk knows whether such a receipt is true. `paid`: the new receipt.
 Result<void> check_excess_refund(const Split& before, std::int64_t paid) {
   const std::int64_t least = before.paid_fen + std::min<std::int64_t>(before.due_now_fen, 0);
@@ -376,9 +385,7 @@ Result<v1::ListStays::Out> Counter::list_open(const ApiCall& call,
     out.next = stay.hex();
     return true;
   }));
-  for (const auto& one : out.stays)
-    TRY(record_shown(services, one.split->stay, call.member.member.id, open_total_of(*one.split),
-                     done));
+  for (const auto& one : out.stays) TRY(record_listed(call, *one.split, done));
   services.store.commit_later(std::move(done));
   return out;
 }

@@ -227,7 +227,12 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
     if (is_replaced) outdated = earlier_version_fault();
   }
   TRY(const SourceFindings source, check_source(services, discharge));
-  if (!outdated && earlier && source.is_older) outdated = earlier_version_fault();
+  if (!outdated && earlier && source.is_older) {
+    outdated = BillFault{
+        "earlier_version",
+        "by its timestamp, lastUpdated or invoice date, this file is older than the reported bill",
+        "按文件中的导出、更新或开票时间，该账单早于已上报的账单"};
+  }
   if (outdated) out.push_back(*std::move(outdated));
   if (source.contradicts_number) {
     out.push_back({"birth_date_differs",

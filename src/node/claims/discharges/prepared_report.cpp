@@ -23,6 +23,7 @@
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/base/refusal.h"
+#include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/tables.h"
@@ -110,6 +111,38 @@ void note_partial_refund(const Services& services, const BillTotals& totals, std
                            " below the fall of the bill, so that much counts as never paid. A "
                            "refund includes the insurers' part. If the patient did pay it, "
                            "correct the receipt with 'baolian counter leave --paid'");
+}
+
+/// A patient who has paid under another person's number has not paid the new stay's open amount.
+/// Marks the reversal of such a stay, and returns whether `bill` follows one.
+Result<bool> follows_paid_stay(const Services& services,
+                               const std::optional<EarlierReport>& earlier,
+                               const CounterOptions& counter, const contracts::ClaimPayload& bill) {
+  const Salt name = name_of(services, bill.encounter_number,
+                            "paid as another person " + std::to_string(bill.admitted_day));
+  if (!earlier) return services.store.has(kSuperseded, name);
+  if (!counter.is_of_other_person) return false;
+  TRY(const auto receipt, find_receipt(services, earlier->encounter));
+  if (receipt && !receipt->is_assumed) services.store.put(kSuperseded, name, Mark());
+  return false;
+}
+
+/// What the calls and an earlier stay say about a receipt that the sender has not stated.
+Result<ReceiptOfCalls> implied_receipt(const Services& services,
+                                       const std::optional<EarlierReport>& amended,
+                                       const BillTotals& totals, const fhir::Discharge& discharge,
+                                       const CounterOptions& counter) {
+  ReceiptOfCalls out;
+  TRY(const bool has_paid, follows_paid_stay(services, amended, counter, discharge.payload));
+  if (counter.paid) return out;
+  if (!discharge.calls.empty() && !counter.is_present) {
+    TRY(out, receipt_of_calls(services, amended, totals, discharge));
+  } else if (amended && !discharge.calls.empty()) {
+    out = refund_at_counter(services, amended->encounter, totals, discharge);
+  }
+  if (has_paid && !out.paid && !counter.is_present && !services.config.region_office)
+    out.is_in_doubt = true;
+  return out;
 }
 
 /// Only this node can link the person's policies at insurers that have never shared a stay.
@@ -244,12 +277,10 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
     if (source.was_kept && !out.amends) counter.refund.reset();
     TRY(out.totals, add_version(services_, out.amends, counter, payload));
     out.totals->bills.push_back(hashes.bill);
+    TRY(of_calls, implied_receipt(services_, out.amends, *out.totals, discharge, counter));
     if (!discharge.calls.empty() && !counter.paid && !counter.is_present) {
-      TRY(of_calls, receipt_of_calls(services_, out.amends, *out.totals, discharge));
       counter.paid = of_calls.paid;
       counter.paid_at = source.arrived;
-    } else if (out.amends && !discharge.calls.empty() && !counter.paid) {
-      of_calls = refund_at_counter(services_, out.amends->encounter, *out.totals, discharge);
     }
     TRY(receipt, next_receipt(services_, out.amends, *out.totals, counter, source.was_kept));
   }

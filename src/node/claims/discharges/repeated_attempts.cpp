@@ -11,6 +11,7 @@
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/claims/discharges/stay_persons.h"
 #include "node/claims/discharges/tag_scope.h"
+#include "node/claims/duplicates/source_checks.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/runtime/scheduling/freed_memory.h"
 #include "node/runtime/tables/office_tables.h"
@@ -107,6 +108,7 @@ Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
                              {discharge.patient_name, source.arrived, source.gate.anyway});
     if (!note.empty()) add_to_message(out.message, note);
   }
+  if (is_same && services_.rules().has_settlement) TRY(raise_source_times(services_, discharge));
   if (is_same) return out;
   out.message = "a newer file has this stay; this is its result";
   out.problems.clear();

@@ -22,7 +22,7 @@ fhir::JsonNode source_tree(const fhir::Discharge& discharge) {
   return parsed ? *std::move(parsed) : fhir::JsonNode{};
 }
 
-/// The times by which a file dates itself, with their keys in kSourceTimes; the surest one first.
+/// The times by which a file dates itself, with their keys in kSourceTimes.
 std::vector<std::pair<Salt, TimeMs>> source_times(const Services& services,
                                                   const fhir::Discharge& discharge,
                                                   const fhir::JsonNode& source) {
@@ -87,9 +87,7 @@ Result<SourceFindings> check_source(const Services& services, const fhir::Discha
       !discharge.payload.invoices.empty() && contradicts_number(discharge, source);
   for (const auto& [name, time] : source_times(services, discharge, source)) {
     TRY(const auto reported, services.store.get(kSourceTimes, name));
-    if (!reported || *reported == time) continue;
-    out.is_older = time < *reported;
-    break;
+    if (reported && time < *reported) out.is_older = true;
   }
   return out;
 }
@@ -98,6 +96,16 @@ void keep_source_time(const Services& services, const fhir::Discharge& discharge
                       Changes& changes) {
   for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge)))
     changes.put(kSourceTimes, name, time);
+}
+
+Result<void> raise_source_times(const Services& services, const fhir::Discharge& discharge) {
+  Changes changes;
+  for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge))) {
+    TRY(const auto reported, services.store.get(kSourceTimes, name));
+    if (!reported || *reported < time) changes.put(kSourceTimes, name, time);
+  }
+  if (changes.size() > 0) services.store.commit(std::move(changes));
+  return ok();
 }
 
 }  // namespace baolian::node

@@ -13,5 +13,7 @@ Result<SourceFindings> check_source(const Services& services, const fhir::Discha
 
 /// For a bill that is being reported.
 void keep_source_time(const Services& services, const fhir::Discharge& discharge, Changes& changes);
+/// For a file that repeats the reported bill, which was still valid at the file's times.
+Result<void> raise_source_times(const Services& services, const fhir::Discharge& discharge);
 
 }  // namespace baolian::node
