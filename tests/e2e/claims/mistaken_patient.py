@@ -8,7 +8,6 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from support import network
 from support.network import bundles, check, wait_for
-from support.settlement_network import person_number
 
 CLERK, AUDITOR = "hospital-a-registrar", "bureau-auditor"
 WRONG, RIGHT = "999999198504040046", "999999198806150011"
@@ -66,7 +65,7 @@ def test(make, _options):
     check(left.get("receipt_missing"), f"no amount is recorded that the clerk has not seen: {left}")
 
     net.cli(CLERK, "counter", "leave", second["stay"], "--paid=3000.00")
-    net.cli(CLERK, "discharge", bill_file(net, person_number(7), 3000.0), "--anyway")
+    net.cli(CLERK, "discharge", bill_file(net, "999999198001010070", 3000.0), "--anyway")
     third, = (one for one in net.cli(CLERK, "counter", "show")["stays"] if not one["reversed"])
     check(third["receipt_missing"], f"no receipt is assumed for a patient who has paid under another number: {third}")
 

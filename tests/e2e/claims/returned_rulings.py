@@ -39,7 +39,8 @@ class Patient:
         self.stays[month] = self.city.settle("hospital-a", bundle, anyway=True)
 
     def payer(self, node: str, month: int) -> Json:
-        split = self.city.ask("hospital-a-registrar", f"/v1/stays/{self.stays[month]['stay']}")
+        # A restored hospital answers "busy" until the insurers have sent their amounts again.
+        split = self.city.wait("the split", lambda: self.city.try_to_ask("hospital-a-registrar", f"/v1/stays/{self.stays[month]['stay']}")[0])
         return next(one for one in split["payers"] if one["policy"] == self.policies[node])
 
     def review(self, node: str, month: int, *entries: str, doubt: str = "") -> None:

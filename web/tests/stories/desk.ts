@@ -278,7 +278,8 @@ story('two adjusters decide a claim with a doubt, with one access each, as on th
         ...route.request().postDataJSON(),
         expenses: [],
       });
-      await route.fulfill({ json: { ...other, payable_fen: 5943000, payouts: [{ ...other.payouts[0], amount_fen: 5943000 }] } });
+      const payouts = [{ ...other.payouts[0], amount_fen: 5943000 }];
+      await route.fulfill({ json: { ...other, payable_fen: 5943000, granted_fen: 5943000, payouts } });
     },
     { times: 1 },
   );
