@@ -97,8 +97,8 @@ Result<void> check_payer_warned(const Services& services, const ClaimId& id,
                                 const contracts::ClaimState& claim);
 
 /// For the payer: whether a loss of data at either node may hide a warning about this claim. Only
-/// adjusters make or raise a grant then, whoever countersigns. It may wait for the reporter's node,
-/// and updates kUnconfirmedWarnings.
+/// adjusters make or raise a grant then, also if the regulator countersigns. The call may wait for
+/// the reporter's node, and updates kUnconfirmedWarnings.
 Result<bool> may_lack_warning(const Services& services, const ClaimId& id,
                               const contracts::ClaimState& claim);
 

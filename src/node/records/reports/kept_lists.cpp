@@ -64,7 +64,7 @@ std::vector<std::string_view> bare_ids_of(const auto& numbers) {
   return out;
 }
 
-/// Accesses on the chain that are no longer their person's, or are again.
+/// Accesses on the chain that a correction assigns to another person, or back to the first one.
 class MisreportedAccesses {
  public:
   void set(TimeMs day, const std::string& system, const KeptAccess& one, bool is_wrong) {

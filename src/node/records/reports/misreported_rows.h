@@ -1,6 +1,6 @@
 /// Rows of access reports that their hospital has since given to another person. The chain keeps
-/// them, so whoever lists a person's rows asks their reporters. The question names no person, and
-/// the answer only points to rows that every node has.
+/// them, so a node that lists a person's rows asks their reporters. The question names no person,
+/// and the answer only points to rows that every node has.
 #pragma once
 
 #include <map>
