@@ -78,7 +78,8 @@ std::int64_t balance_of_others(const PolicyYear& year, const YearReplay& replaye
   for (const YearBill* const one : other_bills(year, claim)) {
     std::uint64_t granted = one->decision.granted();
     if (const auto step = replayed.steps.find(one->claim); step != replayed.steps.end()) {
-      granted = std::min(granted, step->second.granted());
+      // A set-off against money that the replay grants would be released seconds later.
+      granted = std::min(std::max(granted, one->decision.payable), step->second.granted());
     }
     out = limited_balance(out + signed_amount(one->decision.payable) - signed_amount(granted));
   }

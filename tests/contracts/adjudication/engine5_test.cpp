@@ -104,6 +104,18 @@ TEST_CASE("engine 5: an overpayment is set off once, against the next bill") {
   CHECK(year.says("you do not owe that part"));
 }
 
+TEST_CASE("engine 5: a bill sets off no overpayment that it ends itself") {
+  Year year;
+  year.decide(1, 10'000);
+  year.decide(3, 10'000);
+  year.decide(1, 0, CauseKind::bill, 10'000);
+  CHECK(year.decide(3, 10'000, CauseKind::year).kept() == 1'200 * kYuan);
+  const Decision earlier = year.decide(2, 10'000);
+  CHECK(earlier.payable == 800 * kYuan);
+  CHECK(earlier.set_off() == 0);
+  CHECK(year.decide(3, 10'000, CauseKind::year).year_balance() == 0);
+}
+
 TEST_CASE("engine 5: bills get the same grants in each order of arrival") {
   std::array<std::uint8_t, 3> order{1, 2, 3};
   do {

@@ -77,32 +77,34 @@ Result<bool> has_closed_case(const Services& services, const OpenedYear& year,
   return false;
 }
 
-/// Such a claim is not decided again. The year's balance counts a lower replayed grant, but no
-/// higher one.
+/// Such a claim is not decided again. The year's balance counts a lower replayed grant, and a
+/// higher one only as far as it is paid.
 void add_destroyed_bills(const Services& services, const OpenedYear& year,
                          std::vector<YearHold>& out) {
   for (const contracts::YearBill& bill : year.year.bills) {
     if (!contracts::has_other_grant(bill, year.replayed)) continue;
     const auto claim = contracts::find_claim(services.state(), bill.claim);
     if (!claim || !keeps_grant(services, *claim)) continue;
-    const Hash key = cause_of(HoldKind::bill_destroyed, bill.claim,
-                              year.replayed.steps.at(bill.claim).granted());
+    const std::uint64_t standing = bill.decision.granted();
+    const std::uint64_t replayed = year.replayed.steps.at(bill.claim).granted();
+    const std::uint64_t counted = std::min(std::max(standing, bill.decision.payable), replayed);
+    const Hash key = cause_of(HoldKind::bill_destroyed, bill.claim, replayed, counted);
     if (services.store.has(kClosedPayoutCases, key)) continue;
     const auto money = [&](std::uint64_t amount) {
       return fhir::format_money(amount, services.genesis.minor_digits, services.genesis.currency);
     };
-    const std::uint64_t standing = bill.decision.granted();
-    const std::uint64_t replayed = year.replayed.steps.at(bill.claim).granted();
     const std::string fact = "the bill of claim " + bill.claim.hex().substr(0, 12) +
                              " is destroyed, so it keeps its grant of " + money(standing) +
                              "; the year gives it " + money(replayed);
-    if (replayed > standing) {
+    if (replayed > counted) {
       out.push_back({"destroyed_bill_underpaid", key,
-                     fact + ". The insurer owes " + money(replayed - standing) +
+                     fact + ". The insurer owes " + money(replayed - counted) +
                          ", which no recomputation pays: have the claim reviewed, or pay outside "
                          "the network if its hospital has no bill either"});
     } else {
-      out.push_back({"bill_destroyed", key, fact + ". New decisions can set off the difference"});
+      out.push_back({"bill_destroyed", key,
+                     fact + (replayed > standing ? ". That much is paid, so do not ask for it back"
+                                                 : ". New decisions can set off the difference")});
     }
   }
 }
