@@ -404,6 +404,9 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::adjudicate(const ClaimId& id, 
   const bool is_again = may_pay_otherwise(services_, *rows);
   if (rows->claim.phase != ClaimPhase::opened && !is_again) return Stage::done;
   if (are_payouts_paused(services_.store)) return fail(Errc::busy, kPayoutsPaused);
+  if (rows->rules.replays_years && !index_.is_complete()) TRY(index_.wait());
+  if (grants_.awaits_correction(*rows))
+    return fail(Errc::busy, "a corrected bill of this policy year is decided first");
   TRY(const PolicyId key, lock_key(rows->claim.policy));
   auto locked = policies_.try_lock(key, [this, id] { consider(id); });
   if (!locked) return Stage::waits;

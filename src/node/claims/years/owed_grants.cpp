@@ -7,6 +7,7 @@
 #include "node/claims/years/held_years.h"
 #include "node/persons/pseudonyms/policy_days.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/submit/readiness.h"
 
 namespace baolian::node {
 namespace {
@@ -200,6 +201,25 @@ Result<bool> OwedGrants::is_held(const PolicyId& policy) const {
   TRY(const auto holds, holds_of_year(services_, *year));
   *year->had_no_hold = holds.empty();
   return !std::ranges::all_of(holds, &YearHold::awaits_booking);
+}
+
+bool OwedGrants::awaits_correction(const claims::ClaimRows& rows) const {
+  constexpr std::uint64_t kWaitMs = 10'000;
+  if (!rows.rules.replays_years || rows.payout) return false;
+  const TimeMs now = services_.clock();
+  const TimeMs connected = services_.readiness.since(rows.claim.reporter).value_or(TimeMs{});
+  if (now > std::max(rows.claim.opened_at, connected) + kWaitMs) return false;
+  const auto year = year_of(rows.claim.policy);
+  return year && std::ranges::any_of((*year)->year.bills, [&](const YearBill& one) {
+           using contracts::ClaimPhase;
+           const auto claim = contracts::find_claim(services_.state(), one.claim);
+           if (!claim || claim->encounter == rows.claim.encounter ||
+               (claim->phase != ClaimPhase::filed && claim->phase != ClaimPhase::opened))
+             return false;
+           const auto other = claims::read_claim(services_.state(), services_.epoch(), one.claim);
+           return other && other->may_program_read && other->earlier_payer_until <= now &&
+                  services_.readiness.since(claim->reporter).has_value();
+         });
 }
 
 Result<std::vector<ClaimId>> OwedGrants::candidates(const PolicyId& policy) const {

@@ -51,6 +51,9 @@ class OwedGrants {
   /// is_held() before a decision. Returns: as year_of().
   Result<OwedDecision> owed(const claims::ClaimRows& rows) const;
   Result<bool> is_held(const PolicyId& policy) const;
+  /// Whether a first decision should wait, because the program is about to decide a corrected bill
+  /// of its year. True for a few seconds at most.
+  bool awaits_correction(const claims::ClaimRows& rows) const;
   /// The claims of the year for which something may be owed, the oldest bill first.
   Result<std::vector<ClaimId>> candidates(const PolicyId& policy) const;
   /// Durable when it returns. Requires: the lock of the year.
