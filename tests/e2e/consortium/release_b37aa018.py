@@ -86,6 +86,20 @@ def send_logs(client: Client, *numbers: int) -> list[tuple[int, int, int | None]
     return [(one["accesses"] + one["unassigned"], one["repeated"], one["missing"]) for one in answers]
 
 
+def vote_beside_old_node(net):
+    net.kill("insurer-b")
+    net.own_programs = {"insurer-b": net.root / "baoliand"}
+    release.start_stored(net, "insurer-b")
+    check("lacks the chain's protocol" not in str(net.status("hospital-a")["warnings"]), "the old release has version 3")
+    net.cli("hospital-a-security", "gov", "propose", "--protocol-version", 4, "--confirm")
+    for voter in ("hospital-b", "insurer-a"):
+        net.equal_roots()
+        proposal, = (one["proposal"] for one in net.cli(f"{voter}-security", "gov", "list")["proposals"] if one["outcome"] == "open")
+        net.cli(f"{voter}-security", "gov", "approve", proposal, "--confirm")
+    network.wait_for("the warning", 60, lambda: "lacks the chain's protocol" in str(net.status("hospital-a")["warnings"]))
+    release.stop_cleanly(net)
+
+
 def run_together(net, data):
     release.unpack(net, data / "programs.tar.zst")
     net.own_programs = {node: net.root / "baoliand" for node in OLD_NODES}
@@ -112,7 +126,7 @@ def run_together(net, data):
     check([one["code"] for one in report["faults"]] == ["earlier_version"], f"the old program has corrected these amounts: {report}")
     for payer, insurer in zip(new.settle("hospital-b", 13_000)["payers"], ("insurer-a", "insurer-b")):
         check(new(f"{insurer}-compliance", "audit", "payout", payer["claim"], "--open")["holds"], "old and new decisions recompute")
-    release.stop_cleanly(net)
+    vote_beside_old_node(net)
 
 
 def test(make, options):

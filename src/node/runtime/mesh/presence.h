@@ -17,4 +17,7 @@ class Presence {
   Task update_;
 };
 
+/// Names the connected institutions whose program lacks the chain's protocol version.
+std::optional<std::string> old_release_warning(const Services& services);
+
 }  // namespace baolian::node

@@ -217,6 +217,11 @@ Health judge(const NodeFacts& facts) {
     return {false, "behind", fmt::format("this node is {} blocks behind the others", behind),
             "wait; if the number does not fall, see the node's log"};
   }
+  if (facts.uncertified_ms >= kUncertifiedMaxMs) {
+    return {false, "stalled", "the validators do not agree on the result of a block",
+            "validators that ran it with an older release count as lost, also after their upgrade; "
+            "docs/spec/troubleshooting.md"};
+  }
   if (!has_quorum(facts)) {
     return {false, "no_quorum", quorum_words(facts),
             reachable_validators(facts) < facts.quorum
@@ -228,10 +233,6 @@ Health judge(const NodeFacts& facts) {
     return {false, "no_leader",
             fmt::format("the validators have had no leader for {} s", facts.leaderless_ms / 1'000),
             "wait; if it stays so, check the connections between the validators"};
-  }
-  if (facts.uncertified_ms >= kUncertifiedMaxMs) {
-    return {false, "stalled", "the validators do not agree on the result of a block",
-            "compare the releases of all nodes; docs/spec/troubleshooting.md"};
   }
   const std::int64_t clock = own_clock_error_ms(facts).value_or(0);
   if (std::abs(clock) > kClockRefusesMs) {

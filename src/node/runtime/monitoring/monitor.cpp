@@ -119,15 +119,18 @@ void Monitor::watch() {
   if (has_quorum(now)) had_quorum_ = true;
   if (knows_leader(now)) had_leader_ms_ = steady_ms();
   if (can_write(now)) could_write_ms_ = steady_ms();
+  // Observers get no uncertified block. They learn of a stall from validators that cannot vote.
+  const bool is_stalled =
+      now.uncertified_ms >= kUncertifiedMaxMs && reachable_validators(now) >= now.quorum;
   if (awaited_.exchange(now.certified) != now.certified || now.executed <= now.certified ||
-      !has_quorum(now)) {
+      (!has_quorum(now) && !is_stalled)) {
     awaited_since_ms_ = 0;
   } else if (awaited_since_ms_ == 0) {
     awaited_since_ms_ = steady_ms();
   }
   const bool votes = now.is_validator && no_vote_because(now).empty();
   // Validators that have all left the view must not assure each other of a leader.
-  reports_.set_own({{}, votes, knows_leader(now) && (now.is_active || !votes)});
+  reports_.set_own({{}, votes && !is_stalled, knows_leader(now) && (now.is_active || !votes)});
   std::vector<std::string> lines;
   {
     const std::lock_guard lock(mutex_);
