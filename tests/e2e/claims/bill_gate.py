@@ -106,6 +106,12 @@ def old_file(net):
     is_stopped(net, stay(person, "A", {"0101": 800}, **today), "invoice_reversed")
     accepted, = net.cli(CLERK, "discharge", file, "--anyway")["discharges"]
     check(accepted["corrected"] and codes(accepted) == ["earlier_version"] and totals(net, "A") == [9000], f"a person insists: {accepted}")
+    check("no timestamp" in passes(net, stay(person, "A", {"101": 7000}, **today))["message"], "an unknown order is named")
+    for _ in range(2):
+        repeated, = ask(net, REPORT + "?anyway_for=A", first)["discharges"]
+        check("confirmed before" in repeated["message"] and totals(net, "A") == [7000], f"a late retry undoes no correction: {repeated}")
+    is_stopped(net, first, "earlier_version")
+    check(passes(net, first, "?anyway_for=A")["corrected"], "a new confirmation counts")
 
 
 def facts_of_source(net):
@@ -119,7 +125,8 @@ def facts_of_source(net):
         person = new_person()
         passes(net, version(field, 2))
         is_stopped(net, version(field, 1), "earlier_version")
-        check(passes(net, version(field, 3))["corrected"], "a newer version corrects the bill")
+        newer = passes(net, version(field, 3))
+        check(newer["corrected"] and "no timestamp" not in newer["message"], "a newer version corrects the bill")
     passes(net, version("created", 3) | {"timestamp": f"{TODAY}T05:00:00+08:00"})  # the same bill
     for created, exported in (4, 4), (1, 6):
         is_stopped(net, version("created", created) | {"timestamp": f"{TODAY}T0{exported}:00:00+08:00"}, "earlier_version")
@@ -376,6 +383,22 @@ def drafts_that_nobody_settles(net):
     check(status == 400 and "only for a preview" in answer["message"], answer)
 
 
+def reversal_in_backlog(net):
+    """A returning insurer does not count a bill that is already reversed."""
+    net.start()
+    person = new_person()
+    net.enrol([person], product=net.publish(bundles.product("tyynb-demo-2026")))
+    first, second = (stay(person, f"BL{n}", {f"66550{n}": 20000 - n}, (0, f"00:0{2 * n}"), (0, f"00:0{2 * n + 1}")) for n in (0, 1))
+    reversed_stay = ask(net, SETTLE + "?wait_ms=30000&anyway=1", first)["stay"]
+    evaluators.stop(net, "insurer-a")
+    passes(net, second, "?anyway=1")
+    ask(net, f"/v1/stays/{reversed_stay}/reverse?wait_ms=0", {})
+    net.start("insurer-a")
+    network.wait_for("the decision", 60, lambda: net.cli(CLERK, "counter", "show", "BL1")["complete"], 0.3)
+    payer, = net.cli(CLERK, "counter", "show", "BL1")["payers"]
+    check(payer["by_bank_fen"] == 279_980, f"it bears the deductible: {payer}")
+
+
 STORIES = [old_file, facts_of_source, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person, honest_stays, one_file, two_windows,
            two_resident_numbers, large_file, drafts, corrected_draft, drafts_that_nobody_settles, kept_files]
 
@@ -386,6 +409,8 @@ def test(make_network, options):
     for story in STORIES[options.first:]:
         story(net)
         print(f"{story.__name__}: ok", flush=True)
+    net.stop()
+    reversal_in_backlog(make_network(protocol_version=4))
 
 
 if __name__ == "__main__":

@@ -504,7 +504,7 @@ def bureau(net, table, confirmed):
     check(payers(split) == [("person_decides", None)] and "class_c" in split["message"], f"unsigned, it goes to a person: {split}")
     shows(split["payers"][0]["reason"], "no bureau has confirmed")
     split = settle(net, with_class("B"))
-    check(payers(split) == agreed(2000) and not split["message"], f"the bureau signs the right bill: {split}")
+    check(payers(split) == agreed(2000) and "bureau" not in split["message"], f"the bureau signs the right bill: {split}")
     split = settle(net, bill(net, 7, SUN, [("drug", 700, "C")], settlement="JS-7"), "--anyway")
     check(payers(split) == [("person_decides", None)] and "knows no settlement" in split["message"], f"{split}")
 

@@ -147,7 +147,9 @@ def stated_receipts(net):
     stay.leave()
     stay.report(50000, "--paid", "60000.00", "--above-bill")
     stay.expect(paid_fen=5_000_000, due_now_fen=0)  # a repetition does not undo the refund
-    stay.report(50000, "--paid", "45000.00")
+    refusal = net.cli(CLERK, "discharge", stay.file(50000), "--paid", "45000.00", fine=(3,))
+    check("refund_differs" in str(refusal), f"a late deposit would make the patient pay again: {refusal}")
+    stay.report(50000, "--paid", "45000.00", "--confirm-refund")
     files = net.profile("hospital-a-cashier").with_suffix("")
     net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
     net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
@@ -162,6 +164,32 @@ def stated_receipts(net):
     denied.report_and_pay(50000)
     denied.report(10000, "--refund", "0.00")
     denied.expect(to_hospital_fen=0, kept_fen=2_600_000, due_now_fen=0, receipt_missing=False)
+
+
+def unseen_refund(net):
+    stay = Stay(net)
+    stay.id = net.cli(CLERK, "counter", "settle", stay.file(50000), "--anyway")["stay"]
+    stay.expect(due_now_fen=2_320_000)
+    stay.leave()
+    net.cli(CLERK, "discharge", stay.file(40000))
+    wait_for("a colleague sees the refund", 60, lambda: net.cli("hospital-a-cashier", "counter", "show", stay.id)["due_now_fen"] == -200_000, 0.2)
+    check("not seen" in str(stay.leave(fine=(3,))), "a repeated command records no refund")
+    stay.expect(paid_fen=2_320_000, due_now_fen=-200_000, receipt_missing=False)
+    check(stay.leave()["paid_fen"] == 2_120_000, "the refund counts after a look")
+    refusal = net.cli("hospital-a-cashier", "counter", "leave", stay.id, "--paid", "23200.00", fine=(1, 2, 3))
+    check("changed since you saw" in str(refusal), f"an outdated screen does not undo it: {refusal}")
+    refusal = net.cli(CLERK, "discharge", stay.file(30000), "--paid", "23200.00", fine=(3,))
+    check("A clerk has recorded" in str(refusal), f"nor does the next bill: {refusal}")
+    net.cli("hospital-a-cashier", "counter", "settle", stay.file(30000), "--anyway", "--wait-ms", 30000)
+    net.cli("hospital-a-cashier", "counter", "leave", stay.id, "--paid", "19200.00")
+    check("changed since you saw" in str(stay.leave("--paid", "21200.00", fine=(1, 2, 3))), "a clerk's repeated receipt undoes no later one")
+    check("confirmed before" in str(net.cli(CLERK, "counter", "settle", stay.file(50000), "--anyway", fine=(3,))), "nor does a repeated bill")
+    net.cli(CLERK, "discharge", stay.file(25000), "--paid", "18200.00", "--confirm-refund")
+    refusal = net.cli("hospital-a-cashier", "counter", "leave", stay.id, "--paid", "19200.00", fine=(1, 2, 3))
+    check("changed since you saw" in str(refusal), f"the same after a receipt that came with a bill: {refusal}")
+    net.cli(CLERK, "counter", "reverse", stay.id)
+    net.cli("hospital-a-cashier", "counter", "settle", stay.file(30000), "--anyway")
+    check("reversed before" in str(net.cli(CLERK, "counter", "reverse", stay.id, fine=(1, 2, 3))), "or a repeated reversal")
 
 
 def wrong_person(net):
@@ -258,6 +286,7 @@ def kept_files(net):
     wait_for("no quorum", 60, lambda: not net.status("hospital-a")["ready"])
     for file, *options in ((new.file(50000), "--paid", "30000.00"), (corrected.file(10000), "--refund", "5000.00")):
         check("keeps the file" in net.cli(CLERK, "discharge", file, *options, fine=None)["message"], "the file is kept")
+    check("another receipt" in net.cli(CLERK, "discharge", new.file(50000), "--paid", "100.00", fine=None)["message"], "the order of two is unknown")
     for yuan, *options in ((10000, "--paid", "10000.00"), (6000,)):
         net.cli(CLERK, "discharge", overtaken.file(yuan), *options, fine=(1,))
     confirmed = json.loads(new.file(40000).read_text(encoding="utf-8"))
@@ -386,11 +415,11 @@ def test(make, _options):
     net.configure("hospital-b", refund_assumed_receipts=1)
     net.start()
     net.insured = {}
-    for insurer, serials in (("insurer-a", range(22)), ("insurer-b", range(22, 25))):
+    for insurer, serials in (("insurer-a", range(23)), ("insurer-b", range(23, 26))):
         persons = [person_number(one) for one in serials]
         net.insured[insurer] = list(zip(persons, net.enrol(persons, insurer, insured_stays.publish(net, "tyynb-demo-2026", insurer))))
-    for story in (assumed_receipts, funds_stated_later, stated_receipts, interim_receipts, wrong_person, inquiries, dead_payee, order_without_cover,
-                  kept_files, restored_hospital, restored_insurer, death_after_a_restore):
+    for story in (assumed_receipts, funds_stated_later, stated_receipts, unseen_refund, interim_receipts, wrong_person, inquiries, dead_payee,
+                  order_without_cover, kept_files, restored_hospital, restored_insurer, death_after_a_restore):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

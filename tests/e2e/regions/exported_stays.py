@@ -155,7 +155,9 @@ def corrections_in_order(w):
     patient = Patient(w, TOWN)
     patient.settle_and_leave()
     w.proxy.set("cut")
-    for amount in (SMALLER, BILL, SMALLER):
+    patient.discharge(SMALLER)
+    for amount in (BILL, SMALLER):
+        patient.run("discharge", patient.file(amount), fine=(3,))  # the clerk sees that it is an earlier version
         patient.discharge(amount)
     expect(patient.show(), office="waiting", complete=False, due_now_fen=0)
     w.reconnect()

@@ -40,12 +40,12 @@ def keep_order_across_restart(net):
     clerk, away = "hospital-a-registrar", ("hospital-b", "insurer-b")
     right, wrong = (network.bundles.stay(1, PERSON, [("surgery", amount, "A")]) for amount in (420.0, 4200.0))
 
-    def report():
-        status, body = net.post(clerk, "/v1/discharges?anyway=1", right)
+    def report(anyway=1):
+        status, body = net.post(clerk, f"/v1/discharges?anyway={anyway}", right)
         network.check(status in (200, 503), f"{status} {body}")
         return body["discharges"][0] if status == 200 else None
 
-    network.check(report()["outcome"] == "unfiled", "the first bill")
+    network.check(report(anyway=0)["outcome"] == "unfiled", "the first bill")
     net.kill(*away)
     unanswered = net.begin_post(clerk, "/v1/discharges", wrong)
     time.sleep(2)  # the node has signed it

@@ -150,7 +150,15 @@ class City:
 
     def settle(self, reporter: str, bundle: Json, wait_ms: int = 0, refund: int | None = None, anyway: bool = False) -> Json:
         query = f"wait_ms={wait_ms}&anyway={anyway:d}" + ("" if refund is None else f"&refund={refund}&confirm_refund=1")
-        return self.ask(f"{reporter}-registrar", f"/v1/counter/settle?{query}", bundle)
+        clerk, target = f"{reporter}-registrar", f"/v1/counter/settle?{query}"
+        try:
+            return self.ask(clerk, target, bundle)
+        except Failed as refusal:
+            if "confirmed before" not in str(refusal):
+                raise
+        # A history can return to an earlier bill on purpose.
+        self.ask(clerk, "/v1/discharges/check", bundle)
+        return self.ask(clerk, target, bundle)
 
     def claim(self, node: str, claim: str) -> Json:
         """Empty while the node does not have it."""

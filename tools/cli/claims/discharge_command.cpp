@@ -180,7 +180,7 @@ void add_payment_options(CLI::App& command, DischargeOptions& options) {
                      "for one corrected stay: what goes back to patient and insurers together;\n"
                      "0.00 if only the report was wrong");
   command.add_flag("--confirm-refund", options.confirm_refund,
-                   "confirm a refund that lowers the recorded receipt");
+                   "confirm that --refund or --paid lowers the recorded receipt");
   command.add_flag("--above-bill", options.above_bill, "confirm a receipt above the bill");
 }
 

@@ -295,7 +295,13 @@ Result<json> let_leave(Context& context, const SettleOptions& options) {
         counter_amount(context, options.paid.substr(is_paid_out ? 1 : 0), "--paid"));
   }
   TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
-  return context.call<v1::Leave>(id, in);
+  TRY(json out, context.call<v1::Leave>(id, in));
+  if (options.paid.empty() && out.value("receipt_missing", false)) {
+    fmt::print(stderr,
+               "warning: the amount due has changed since you saw it, so the node does not know "
+               "what changed hands. Check your cash records\n");
+  }
+  return out;
 }
 
 Result<json> reverse_bill(Context& context, const SettleOptions& options) {

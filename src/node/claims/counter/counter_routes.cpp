@@ -153,8 +153,17 @@ BillFault region_note(const char* code, const contracts::Words& words) {
 
 /// A correction or a late consent can change even a final split before the clerk records it.
 std::optional<std::int64_t> open_total_of(const Split& split) {
-  if (split.complete && !split.at_counter && split.due_now_fen == 0) return std::nullopt;
+  if (!split.at_counter && split.due_now_fen == 0) return std::nullopt;
   return split.paid_fen + split.due_now_fen;
+}
+
+Result<void> record_opened(const ApiCall& call, const Split& split,
+                           std::initializer_list<MemberId> members) {
+  Changes shown;
+  for (const MemberId& member : members)
+    TRY(record_shown(call.services, split.stay, member, open_total_of(split), shown));
+  if (shown.size() > 0) call.services.store.commit(std::move(shown));
+  return ok();
 }
 
 /// A clerk may act on a list, or overlook a change in it. So it replaces no earlier amount.
@@ -202,6 +211,19 @@ Result<void> check_possible_death(const Split& before) {
           payer->insurer_name +
           " can fall. Check the patient's identity and ask that insurer. To let the patient "
           "go all the same, use --anyway (anyway in a request)");
+}
+
+/// For a member who has not seen this bill: a repeated command may mean an earlier one.
+Result<void> check_unseen_reversal(const Services& services,
+                                   const contracts::EncounterState& stay) {
+  const auto is_reversal = [](const claims::BillVersion& one) { return one.total == 0; };
+  const std::vector<claims::BillVersion> versions = bill_versions(services, stay);
+  if (stay.invoices.empty() || services.config.region_office ||
+      std::none_of(versions.begin(), versions.end() - 1, is_reversal))
+    return ok();
+  return fail(Errc::request_conflict,
+              "nothing was done. This stay was reversed before, and has a new bill since. To "
+              "reverse that too, first open it with 'baolian counter show'");
 }
 
 /// Whether the stay has a claim on this chain, or gets one with this bill.
@@ -330,11 +352,8 @@ Result<Split> Counter::certified_split(const ApiCall& call, const EncounterId& s
   if (!out) return amounts_error(out.error());
   TRY(call.reach_certified(call.services.chain.height(), std::chrono::seconds(2)));
   add_reasons(*out, Steady::now() + kReasonsWait);
-  Changes shown;
   // The second row is for a clerk who reads the amount in the hospital's system.
-  for (const MemberId& member : {call.member.member.id, MemberId{}})
-    TRY(record_shown(call.services, stay, member, open_total_of(*out), shown));
-  if (shown.size() > 0) call.services.store.commit(std::move(shown));
+  TRY(record_opened(call, *out, {call.member.member.id, MemberId{}}));
   return out;
 }
 
@@ -616,6 +635,8 @@ Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Revers
   const Result<void> begun = call.begin_change(record.version);
   if (!reported->invoices.empty()) TRY(begun);
   TRY(ready);
+  if (!note_look(call, reported->payload.commitment, false))
+    TRY(check_unseen_reversal(services, *reported));
   TRY(const RecordReading read, read_own_bill(call, stay, *reported));
   note_look(call, reported->payload.commitment, true);
   place_bill(services, record);  // after a crash, the vault may not have this version yet
@@ -717,6 +738,7 @@ Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& 
         "the patient has left, but the split cannot be shown: " + cause_of(recorded.error()));
   }
   add_reasons(split, Steady::now() + kReasonsWaitAtLeaving);
+  TRY(record_opened(call, split, {call.member.member.id}));
   return v1::Leave::Out{std::move(split), *is_new ? std::nullopt : std::optional(true)};
 }
 

@@ -131,29 +131,96 @@ Result<Hash> bill_of_receipt(const Services& services, const contracts::Encounte
   return hashes ? hashes->bill : Hash{};
 }
 
-/// For a statement that leaves the receipt as it is. From another member it is no retry, so the
-/// money may be about to change hands twice. After a correction, anybody may confirm the receipt.
-Result<void> check_receipt_author(const Services& services, const ReceiptChange& last,
-                                  const claims::PatientAccount& account, const MemberId& member,
-                                  const Hash& bill) {
-  // An office only copies the receipts that a hospital has checked.
-  if (!last.author || services.config.region_office) return ok();
-  const ReceiptAuthor& author = *last.author;
-  if (author.member == member || author.paid != account.paid || account.lacks_receipt() ||
-      author.bill != bill) {
-    return ok();
-  }
+Error receipt_conflict(const Services& services, const char* what, const ReceiptAuthor& author) {
   const ledger::Genesis& genesis = services.genesis;
-  TRY(const auto name, services.store.get(kMemberNames, author.member));
+  const auto name = services.store.get(kMemberNames, author.member);
+  if (!name) return name.error();
   return fail(Errc::request_conflict,
-              "this receipt is recorded already. At " +
+              std::string(what) + ". At " +
                   ledger::chain_time(author.at, genesis.utc_offset_minutes) + ", member " +
-                  name.value_or(author.member.hex().substr(0, 12)) +
+                  name->value_or(author.member.hex().substr(0, 12)) +
                   " recorded a total payment of " + (author.paid < 0 ? "-" : "") +
                   fhir::format_money(static_cast<std::uint64_t>(std::abs(author.paid)),
                                      genesis.minor_digits, genesis.currency) +
                   ", less refunds. Do not hand out or collect the money again. If you already "
                   "have, record the true total");
+}
+
+bool is_of_colleague(const Services& services, const ReceiptChange& last,
+                     const claims::PatientAccount& account, const MemberId& member) {
+  // An office only copies the receipts that a hospital has checked.
+  return last.author && !services.config.region_office && last.author->member != member &&
+         last.author->paid == account.paid && !account.lacks_receipt();
+}
+
+/// For a statement that leaves the receipt as it is. From another member it is no retry, so the
+/// money may be about to change hands twice. After a correction, anybody may confirm the receipt.
+Result<void> check_receipt_author(const Services& services, const ReceiptChange& last,
+                                  const claims::PatientAccount& account, const MemberId& member,
+                                  const Hash& bill) {
+  if (!is_of_colleague(services, last, account, member) || last.author->bill != bill) return ok();
+  return receipt_conflict(services, "this receipt is recorded already", *last.author);
+}
+
+/// The author of a replaced receipt saw that one last, and may repeat it.
+Result<void> keep_replaced_screen(const Services& services, const EncounterId& stay,
+                                  const ReceiptChange& last, const ReceiptAuthor& next,
+                                  Changes& changes) {
+  if (!last.author || last.author->member == next.member || last.author->paid == next.paid ||
+      services.store.has(kShownAmounts, {stay, last.author->member}))
+    return ok();
+  return record_shown(services, stay, last.author->member, last.author->paid, changes);
+}
+
+/// A total from an outdated screen would undo what a colleague has recorded since.
+Result<void> check_screen_is_current(const Services& services, const EncounterId& stay,
+                                     const claims::PatientAccount& account,
+                                     const ReceiptChange& last, const MemberId& member) {
+  if (account.money.is_at_counter || !is_of_colleague(services, last, account, member)) return ok();
+  TRY(const auto shown, services.store.get(kShownAmounts, {stay, member}));
+  if (!shown || (account.due_now() != 0 && shown->in_all == account.paid + account.due_now()))
+    return ok();
+  return receipt_conflict(services,
+                          "the stay has changed since you saw it, so first open it with 'baolian "
+                          "counter show'",
+                          *last.author);
+}
+
+Result<void> check_due_is_known(const Services& services, const contracts::EncounterState& reported,
+                                const claims::PatientAccount& account, bool is_unconfirmed) {
+  if (account.lacks_receipt() || is_unconfirmed || !is_open_amount_known(services, reported)) {
+    return refuse(
+        ApiCode::receipt_missing,
+        "nothing was done. This node does not know what is due for this "
+        "stay. Record what the patient has paid in all with --paid (paid_fen in a request)");
+  }
+  if (const auto most = claims::highest_share(account.money); most && account.money.is_at_counter) {
+    return refuse(
+        ApiCode::receipt_missing,
+        "nothing was done. An insurer must decide again, so the patient's share can rise to " +
+            fhir::format_money(*most, services.genesis.minor_digits, services.genesis.currency) +
+            ". Wait, or take a deposit and record what the patient has paid in all with --paid "
+            "(paid_fen in a request). A patient who pays less may owe the insurer the rest");
+  }
+  return ok();
+}
+
+/// A clerk who names no amount has handled the one that was shown. False: that was another one.
+/// Returns: Errc::rejected if none was shown, so that no money can have changed hands.
+Result<bool> was_due_amount_shown(const Services& services, const EncounterId& stay,
+                                  const claims::PatientAccount& account, const ReceiptChange& last,
+                                  const MemberId& member) {
+  // The author of the last receipt may only be repeating it, whatever others have seen since.
+  const bool needs_own_look = (last.author && last.author->member == member) ||
+                              services.store.has(kShownAmounts, {stay, member});
+  TRY(const auto shown,
+      services.store.get(kShownAmounts, {stay, needs_own_look ? member : MemberId{}}));
+  if (shown) return shown->in_all == account.paid + account.due_now();
+  if (account.due_now() == 0 || (account.money.is_at_counter && !last.author)) return true;
+  return refuse(ApiCode::receipt_missing,
+                "nothing was done. Money has become due that you have not seen. Open the stay with "
+                "'baolian counter show', or record what the patient has paid in all with --paid "
+                "(paid_fen in a request)");
 }
 
 }  // namespace
@@ -170,8 +237,12 @@ Result<void> note_receipt_author(const Services& services, const EncounterId& st
   TRY(check_receipt_author(services, last, account, member, bill));
   TRY(const auto stated, services.store.get(kStatedReceipts, reported->record_list));
   if (!stated || stated->at < at) return ok();
-  last.author = ReceiptAuthor{member, at, paid, bill};
-  services.store.put(kReceiptChanges, stay, last);
+  const ReceiptAuthor author{member, at, paid, bill};
+  Changes changes;
+  TRY(keep_replaced_screen(services, stay, last, author, changes));
+  last.author = author;
+  changes.put(kReceiptChanges, stay, last);
+  services.store.commit(std::move(changes));
   return ok();
 }
 
@@ -467,21 +538,7 @@ Result<bool> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
                 "Look at the stay again before you take or pay out money");
   }
   TRY(const bool is_unconfirmed, is_refund_unconfirmed(services_, stay, money));
-  if (!paid &&
-      (account.lacks_receipt() || is_unconfirmed || !is_open_amount_known(services_, *reported))) {
-    return refuse(
-        ApiCode::receipt_missing,
-        "nothing was done. This node does not know what is due for this "
-        "stay. Record what the patient has paid in all with --paid (paid_fen in a request)");
-  }
-  if (const auto most = claims::highest_share(money); most && !paid && money.is_at_counter) {
-    return refuse(
-        ApiCode::receipt_missing,
-        "nothing was done. An insurer must decide again, so the patient's share can rise to " +
-            fhir::format_money(*most, services_.genesis.minor_digits, services_.genesis.currency) +
-            ". Wait, or take a deposit and record what the patient has paid in all with --paid "
-            "(paid_fen in a request). A patient who pays less may owe the insurer the rest");
-  }
+  if (!paid) TRY(check_due_is_known(services_, *reported, account, is_unconfirmed));
   if (paid && !is_above_bill) TRY(check_receipt(services_, account, *paid));
   TRY(const std::int64_t denied, never_paid(services_, stay));
   CounterReceipt receipt{
@@ -494,13 +551,14 @@ Result<bool> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
   // It replaces a stated receipt also if the clock was set back.
   TRY(const auto stated, services_.store.get(kStatedReceipts, reported->record_list));
   const TimeMs at = std::max(services_.clock(), stated ? stated->at : TimeMs{});
-  // A clerk who names no amount has taken the one that was shown. If an insurer has changed it
-  // since, the receipt is not known.
-  const bool has_looked = services_.store.has(kShownAmounts, {stay, seen.member});
-  TRY(const auto shown,
-      services_.store.get(kShownAmounts, {stay, has_looked ? seen.member : MemberId{}}));
+  bool is_known = true;
+  if (!paid) {
+    TRY(is_known, was_due_amount_shown(services_, stay, account, last, seen.member));
+  } else if (!seen.tag && *paid != account.paid) {
+    TRY(check_screen_is_current(services_, stay, account, last, seen.member));
+  }
   Changes changes;
-  if (!paid && shown && shown->in_all != receipt.paid - denied) {
+  if (!is_known) {
     changes.put(kUnrecordedStatements, stay, services_.clock());
   } else {
     changes.erase(kUnrecordedStatements, stay);
@@ -513,6 +571,7 @@ Result<bool> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
   ReceiptChange next = next_receipt_change(last, account, in_all, seen.request);
   next.author = ReceiptAuthor{seen.member, at, in_all, bill};
   if (is_new) changes.put(kReceiptChanges, stay, next);
+  if (is_new) TRY(keep_replaced_screen(services_, stay, last, *next.author, changes));
   for (const MemberId& one : {seen.member, MemberId{}}) changes.erase(kShownAmounts, {stay, one});
   changes.erase(kStatedRefunds, stay);
   changes.put(kCounterReceipts, stay, receipt);

@@ -17,6 +17,7 @@
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/discharges/other_stays.h"
 #include "node/claims/discharges/stated_receipts.h"
+#include "node/claims/duplicates/late_files.h"
 #include "node/claims/duplicates/source_checks.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/patient_names.h"
@@ -153,6 +154,30 @@ void add_death_warning(const Services& services, contracts::ClaimPayload& bill) 
   bill.problems.push_back({contracts::ProblemCode::possible_death, 1});
 }
 
+void state_implied_receipt(const ReceiptOfCalls& of_calls, TimeMs arrived,
+                           CounterOptions& counter) {
+  if (counter.paid || counter.is_present) return;
+  counter.paid = of_calls.paid;
+  counter.paid_at = arrived;
+  counter.is_above_bill = true;  // receipt_of_calls() has compared it with the recorded one
+}
+
+void keep_doubts(const ReceiptOfCalls& of_calls, const EncounterId& stay, TimeMs seen,
+                 Changes& changes) {
+  if (of_calls.is_in_doubt) changes.put(kUnrecordedStatements, stay, seen);
+  if (of_calls.fell_from) changes.put(kStatedRefunds, stay, {{}, seen, *of_calls.fell_from});
+}
+
+void begin_receipt(const EncounterId& stay, const contracts::ClaimPayload& bill,
+                   const BillTotals& totals, Changes& changes) {
+  if (bill.details.is_at_counter) {
+    changes.put(kCounterReceipts, stay,
+                receipt_without_answer(totals.versions.back(), /*is_waiting=*/true));
+  } else {
+    changes.erase(kCounterReceipts, stay);  // of an attempt that never arrived
+  }
+}
+
 }  // namespace
 
 /// The source bundle and the bill are two records. The report registers the bill. `amended`: the
@@ -278,10 +303,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
     TRY(out.totals, add_version(services_, out.amends, counter, payload));
     out.totals->bills.push_back(hashes.bill);
     TRY(of_calls, implied_receipt(services_, out.amends, *out.totals, discharge, counter));
-    if (!discharge.calls.empty() && !counter.paid && !counter.is_present) {
-      counter.paid = of_calls.paid;
-      counter.paid_at = source.arrived;
-    }
+    if (!discharge.calls.empty()) state_implied_receipt(of_calls, source.arrived, counter);
     TRY(receipt, next_receipt(services_, out.amends, *out.totals, counter, source.was_kept));
   }
   TRY(out.report, unsealed_report(services_, place.tag, tags, payload));
@@ -296,23 +318,17 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   if (out.corrects) out.take_back(*earlier);
   add_report(payload, out.amends.has_value(), out);
   if (amended != nullptr) note_correction(services_, *amended, discharge, out.note);
+  if (amended != nullptr && !amended->invoices.empty() && !source.relayed)
+    TRY(note_unknown_order(services_, discharge, out.note));
   if (out.totals) note_partial_refund(services_, *out.totals, out.note);
 
   Changes changes =
       out.totals ? rows_of_version(services_, discharge, out.stay, *out.totals) : Changes();
-  if (of_calls.is_in_doubt) changes.put(kUnrecordedStatements, out.stay.encounter, source.seen());
-  if (of_calls.fell_from)
-    changes.put(kStatedRefunds, out.stay.encounter, {{}, source.seen(), *of_calls.fell_from});
+  keep_doubts(of_calls, out.stay.encounter, source.seen(), changes);
   if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
-  if (!earlier && payload.details.is_at_counter) {
-    changes.put(kCounterReceipts, out.stay.encounter,
-                receipt_without_answer(out.totals->versions.back(), /*is_waiting=*/true));
-  } else if (!earlier && out.totals) {
-    changes.erase(kCounterReceipts, out.stay.encounter);  // of an attempt that never arrived
-  }
-  if (amended != nullptr && payload.details.is_at_counter) {
+  if (!earlier && out.totals) begin_receipt(out.stay.encounter, payload, *out.totals, changes);
+  if (amended != nullptr && payload.details.is_at_counter)
     TRY(keep_assumed_receipt(services_, *out.amends, changes));
-  }
   if (source.relayed) changes.put(kRelayedVersions, out.stay.list(), *source.relayed);
   if (receipt) changes.put(kStatedReceipts, out.stay.list(), *receipt);
   if (out.amends || payload.details.is_at_counter || receipt || of_calls.is_in_doubt)

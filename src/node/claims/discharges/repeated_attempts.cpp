@@ -184,7 +184,16 @@ Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
   }
   if (source.counter.is_present && source.counter.refund) return out;
   // A kept file does not record this confirmation.
-  if (source.counter.is_refund_confirmed && source.counter.refund) return out;
+  if (source.counter.is_refund_confirmed && (source.counter.refund || source.counter.paid))
+    return out;
+  // A file waits with one statement. Whether another one may replace it depends on the bill.
+  TRY(const CounterOptions waiting, kept_statement(services_, source.content));
+  if ((waiting.paid || waiting.refund) && (source.counter.paid || source.counter.refund) &&
+      (waiting.paid != source.counter.paid || waiting.refund != source.counter.refund)) {
+    return fail(Errc::busy,
+                "nothing was done. This file waits for the network with another receipt or refund. "
+                "Send it again when the node is ready");
+  }
   // Only the counter finds these faults, so they would not stop the kept file.
   if (!gate.found.empty()) return out;
   // A kept file does not record the confirmed stay, so that stay would be rejected unnoticed.

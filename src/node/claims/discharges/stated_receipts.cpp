@@ -42,6 +42,22 @@ Result<void> check_stated_receipt(const Services& services,
   return check_receipt(services, {money, before}, static_cast<std::int64_t>(*counter.paid));
 }
 
+/// For a corrected bill: a hospital's system may not know what the counter has collected or paid
+/// back. Requires: counter.paid.
+Result<void> check_against_clerk(const Services& services, const EarlierReport& earlier,
+                                 const BillTotals& totals, const CounterOptions& counter) {
+  TRY(const auto recorded, find_receipt(services, earlier.encounter));
+  if (!recorded || recorded->is_assumed || services.config.region_office) return ok();
+  const std::int64_t rise =
+      static_cast<std::int64_t>(*counter.paid) + totals.never_paid - recorded->paid;
+  if (rise == 0 || (rise > 0 ? counter.is_above_bill : counter.is_refund_confirmed)) return ok();
+  return refuse(rise > 0 ? ApiCode::receipt_above_bill : ApiCode::refund_differs,
+                std::string("nothing was done. A clerk has recorded another receipt for this stay. "
+                            "Leave out --paid, or confirm it with ") +
+                    (rise > 0 ? "--above-bill (above_bill" : "--confirm-refund (confirm_refund") +
+                    " in a request)");
+}
+
 Result<claims::ReceiptMark> mark_of_statement(const Services& services,
                                               const std::optional<EarlierReport>& earlier,
                                               const BillTotals& totals, std::int64_t paid) {
@@ -59,6 +75,31 @@ bool is_settlement_call(const std::string& call) { return call.starts_with("2304
 
 Salt replaced_receipt_name(const Services& services, const Commitment& list, std::int64_t paid) {
   return name_of(services, "", "receipt\n" + list.hex() + std::to_string(paid));
+}
+
+/// Messages have no order. One that moves the receipt away from the patient's share may be an older
+/// one, and the counter would collect or pay out the difference again. Requires: counter.paid.
+Result<void> check_direction(const Services& services, const EncounterId& stay,
+                             const CounterOptions& counter) {
+  const auto money = read_stay_money(services, stay);
+  if (!money) return rewrap(money.error(), Errc::busy, money.error().context);
+  TRY(const claims::PatientAccount account, patient_account(services, stay, *money));
+  if (account.is_assumed) return ok();
+  const auto paid = static_cast<std::int64_t>(*counter.paid);
+  const std::int64_t share = money->due_to_hospital();
+  if (paid < std::min(account.paid, share) && !counter.is_refund_confirmed) {
+    return refuse(ApiCode::refund_differs,
+                  "nothing was done. This bill has a higher receipt, and the patient would owe "
+                  "money again. If this receipt is the newer one, confirm it with --confirm-refund "
+                  "(confirm_refund in a request)");
+  }
+  if (paid > account.paid && account.paid >= share && !counter.is_above_bill) {
+    return refuse(ApiCode::receipt_above_bill,
+                  "nothing was done. By a lower receipt, the patient owes nothing for this bill. "
+                  "If this receipt is the newer one, confirm it with --above-bill (above_bill in a "
+                  "request)");
+  }
+  return ok();
 }
 
 }  // namespace
@@ -85,14 +126,19 @@ Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
                                                   const CounterOptions& counter, bool was_kept) {
   std::optional<StatedReceipt> before;
   TimeMs last;
+  bool is_of_clerk = false;
   if (earlier) {
     TRY(before, services.store.get(kStatedReceipts, earlier->state.record_list));
     TRY(const auto recorded, services.store.get(kReceiptTimes, earlier->encounter));
     last = std::max(before ? before->at : TimeMs{}, recorded ? recorded->at : TimeMs{});
+    is_of_clerk = recorded && recorded->at == last;
   }
   // A clerk or a newer report may have recorded the receipt while the file waited.
   if (!counter.paid || (was_kept && counter.paid_at <= last)) return before;
-  if (const auto checked = check_stated_receipt(services, earlier, totals, counter); !checked) {
+  Result<void> checked = check_stated_receipt(services, earlier, totals, counter);
+  if (checked && is_of_clerk && totals.versions.back().number > earlier->state.payload.version)
+    checked = check_against_clerk(services, *earlier, totals, counter);
+  if (!checked) {
     if (!was_kept) return checked.error();
     return before;
   }
@@ -186,6 +232,9 @@ Result<void> restate_receipt(const Services& services, const EarlierReport& repo
         "nothing was done. This receipt may be older than the recorded one. If it is right, "
         "record it with 'baolian counter leave --paid'");
   }
+  // An office only copies the receipts that a hospital has checked.
+  if (receipt != before && recorded && !services.config.region_office)
+    TRY(check_direction(services, report.encounter, counter));
   Changes changes;
   if (before && before->paid != receipt->paid)
     changes.put(kSuperseded, replaced_receipt_name(services, list, before->paid), Mark());

@@ -88,6 +88,7 @@ Result<SourceFindings> check_source(const Services& services, const fhir::Discha
   for (const auto& [name, time] : source_times(services, discharge, source)) {
     TRY(const auto reported, services.store.get(kSourceTimes, name));
     if (reported && time < *reported) out.is_older = true;
+    if (reported && time > *reported) out.is_newer = true;
   }
   return out;
 }

@@ -7,6 +7,7 @@ namespace baolian::node {
 
 struct SourceFindings {
   bool is_older = false;  ///< than the resources of a bill that was reported for this stay
+  bool is_newer = false;  ///< by one of its times
   bool contradicts_number = false;  ///< the patient's birth date is another person's
 };
 Result<SourceFindings> check_source(const Services& services, const fhir::Discharge& discharge);
