@@ -81,6 +81,11 @@ Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
     TRY(const TakenLog taken,
         logs.take(system.name, take_lines_of(log, lacking, 10'000), sender_of_request(call)));
     out["sent"] = sent += taken.counts.accesses + taken.counts.unassigned + taken.counts.waiting;
+    if (taken.with_other_patient > 0) {
+      out["notes"].push_back(
+          "some lines came before with another patient, and now count for both. If the first "
+          "patient was wrong: baolian access send --replace");
+    }
     fills_gaps = fills_gaps && taken.counts.too_old == 0;
   }
   if (fills_gaps) logs.fill_gaps(system.name, log, intake.numbers);
@@ -100,7 +105,8 @@ Result<audit::RecordedQuestion> record_look(const ApiCall& call, const char* que
                                 contracts::Purpose::hoperat);
 }
 
-json kept_line_json(const KeptLogs& logs, const LogPart& part, const KeptAccess& access) {
+json kept_line_json(const KeptLogs& logs, const std::string& system, const LogPart& part,
+                    const KeptAccess& access) {
   const LoginHolder reader = logs.reader_of(access.login).at(access.time);
   return {{"time_ms", access.time.value},
           {"patient", access_log::first_id(access.patient)},
@@ -113,6 +119,7 @@ json kept_line_json(const KeptLogs& logs, const LogPart& part, const KeptAccess&
           {"heading", part.heading},
           {"text", part.lines.at(access.line)},
           {"received_ms", part.received.value},
+          {"corrected", logs.is_withdrawn(system, access)},
           {"sender", part.sender}};
 }
 
@@ -140,7 +147,7 @@ Result<std::string> find_kept_lines(const KeptLogs& logs, const ApiCall& call) {
                             one.time.value >= to_ms)
                           continue;
                         if (found.size() < api::kPageMax)
-                          found.emplace(one.time, kept_line_json(logs, part, one));
+                          found.emplace(one.time, kept_line_json(logs, system.name, part, one));
                       }
                       return found.size() < api::kPageMax;
                     }));
@@ -209,7 +216,7 @@ std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
        .records_access = true,
        .answer = "lines:[{time_ms:int patient ids login code name department kind:AccessKind "
                  "heading text "
-                 "received_ms:int sender}] more:bool",
+                 "received_ms:int corrected:bool sender}] more:bool",
        .handler = std::bind_front(find_kept_lines, std::cref(logs))},
       {.method = "POST",
        .path = "/v1/accesses/*/original",

@@ -169,6 +169,39 @@ def check_export(net, count):
     check(sum(row["count"] for row in ask(net, number=person(gone // 100))["reported"]) == 100, "the person's list is whole")
 
 
+def check_replaced_lines(net):
+    wrong, right = person(9111), person(9112)
+
+    def log(number, *lines):
+        return HEADING + "".join(f"{n},{yesterday(hour)},D1,{number},R\n" for n, hour in lines)
+
+    def marks():
+        return [[row.get("corrected") for row in ask(net, number=one)["reported"]] for one in (wrong, right)]
+
+    mistyped = ((1, 1.1), (2, 2.1))
+    check("with_other_patient" not in send(net, log(wrong, *mistyped, (3, 2.2), (4, 3.1)), "--now", system="endo"), "new lines")
+    check(send(net, log(right, *mistyped), "--now", system="endo")["with_other_patient"] == 2, "the sender is asked")
+    check(send(net, log(right, *mistyped), "--now", "--replace", system="endo")["misreported"] == 2, "and answers")
+    check(marks() == [["to_other_person", "in_part", None], [None, None]], f"one row also counts a true access: {marks()}")
+    export = write(net, "export.csv", log(right, *mistyped) + log(wrong, (5, 1.5)).removeprefix(HEADING))
+    check(net.cli(OFFICER, "access", "check", export, "--system", "endo", "--send")["sent"] == 1, "a replaced line stands for no other")
+    report(net, "endo")
+    check(marks()[0] == ["to_other_person", None, "in_part", None], f"a later row of that hour is true: {marks()}")
+    lines = net.cli(OFFICER, "access", "lines", "--system", "endo", "--number", wrong)["lines"]
+    check([one["corrected"] for one in lines] == [True, False, True, False, False], lines)
+    rows = net.cli("hospital-a-compliance", "audit", "employee", lines[0]["code"], "--institution", net.institution("hospital-a"))["reported"]
+    check([row["corrected"] for row in rows if row["system"] == "endo" and "corrected" in row].count("in_part") == 1, "the employee's list has the marks")
+    shown = net.run(net.programs.cli, "--profile", net.profile("bureau-compliance"), "audit", "person", "--number", wrong, "--prove", net.root / "endo.json")
+    check("NOT IN THE EVIDENCE: that 2 of these rows were corrected" in shown.stdout, shown.stdout)
+    send(net, log(wrong, *mistyped), "--now", system="endo")
+    check(marks()[0][0] == "to_other_person", "the old file undoes nothing")
+    send(net, log(wrong, *mistyped), "--now", "--replace", system="endo")
+    check(marks() == [[None] * 4, ["to_other_person"] * 2], f"a wrong correction can be replaced: {marks()}")
+    send(net, log(person(9113), (4, 3.1)), "--now", system="endo")
+    refusal = net.cli(OFFICER, "access", "send", write(net, "one.csv", log(right, (4, 3.1))), "--system", "endo", "--replace", fine=None)
+    check("several patients" in refusal["message"] and marks()[0] == [None] * 4, f"one of the two may be right: {refusal}")
+
+
 def check_corrected_number(net):
     wrong, right = person(9001), person(9002)
 
@@ -337,6 +370,7 @@ def test(make, options):
     check_employees(net)
     check_export(net, options.lines)
     check_corrected_number(net)
+    check_replaced_lines(net)
     check_changed_lines(net)
     check_old_lines(net)
     check_passed_login(net)

@@ -121,7 +121,7 @@ void print_left_out(const json& answer) {
     return fmt::format("{}", fmt::join(names, ", "));
   };
   for (const auto& [what, text] :
-       {std::pair{"no_answer", "bills and questions of those who did not answer"},
+       {std::pair{"no_answer", "corrections, bills and questions of those who did not answer"},
         std::pair{"questions_lost", "questions that these institutions no longer know"},
         std::pair{"questions_cut", "further questions; ask for shorter periods"}}) {
     const std::string names = names_of(what);

@@ -88,6 +88,7 @@ void print_employee_gaps(const json& answer) {
       {"unlinked_logins",
        "accesses in the employer's own systems that it has not reported, or under a login\nthat "
        "its list of staff did not give to this employee"},
+      {"no_answer", "which reported accesses the employer has corrected; its node does not answer"},
       {"no_member", "accesses to vaults. No member has this id, so it was read as a reader code"},
       {"staff_log_elsewhere",
        "the staff log, with letters and refusals that are not on the chain; ask the employer"},

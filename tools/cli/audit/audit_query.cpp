@@ -280,6 +280,16 @@ void print_evidence(const Context& context, const json& answer) {
         "\nbaolian audit denials --institution NAME --prove FILE, at the bureau\n",
         missing);
   }
+  std::size_t corrected = 0;
+  for (const char* rows : {"accesses", "reported"}) {
+    for (const json& row : answer.value(rows, json::array())) corrected += row.count("corrected");
+  }
+  if (corrected > 0) {
+    fmt::print(
+        "NOT IN THE EVIDENCE: that {} of these rows were corrected. Tell the recipient, or add\n"
+        "baolian audit person --prove FILE --single-file\n",
+        corrected);
+  }
   const bool names_askers = number_at(answer, "evidence_version") >= 4;
   std::size_t in_staff_log = 0;
   std::size_t for_persons = 0;

@@ -34,6 +34,7 @@ struct LogOptions {
   std::vector<std::string> issuers;
   bool reports_now = false;
   bool sends = false;
+  bool replaces = false;
   bool wants_unassigned = false;
   std::uint64_t report = 0;
   NumberOptions person;
@@ -53,6 +54,7 @@ struct LogOptions {
     add("rows", table.rows);
     add("sheet", table.sheet);
     add("send", sends ? "1" : "");
+    add("replace", replaces ? "1" : "");
     return out;
   }
 };
@@ -118,6 +120,9 @@ Result<json> send_log(Context& context, const LogOptions& options) {
   }
   const std::string target = sent.target("") + sent.query();
   std::vector<std::string> parts = is_whole ? std::vector{bytes} : split_log(log, kLogPartBytes);
+  // The patients of one line could fall into two parts, and replace each other.
+  if (options.replaces && parts.size() > 1)
+    return fail(Errc::bad_argument, "--replace takes up to 900 KiB; send only the corrected lines");
   // The node gets the unreadable lines too, and counts them as missing.
   if (const auto is_readable = access_log::check_readable(log); !is_readable) {
     for (std::string& part : parts) (void)post_parts(context, target, {std::move(part)});
@@ -279,6 +284,18 @@ void print_system(const json& system) {
 
 void print_sent_log(const json& answer) {
   print_log_counts(answer);
+  if (answer.contains("with_other_patient")) {
+    print_filled(answer,
+                 "CHECK: lines that came before with another patient: {with_other_patient:d}. They "
+                 "now count for both. If the first patient was wrong, send them with --replace\n");
+  }
+  if (answer.contains("replaced")) {
+    print_filled(answer, answer["replaced"] == 0
+                             ? "NOTHING REPLACED: no earlier line matches. Without log numbers, "
+                               "all cells but the patient's id must be as before\n"
+                             : "lines replaced: {replaced:d}; accesses that the chain has for the "
+                               "wrong person: {misreported:d}\n");
+  }
   if (answer.contains("reported")) return print_system(answer["reported"]);
   fmt::print(
       "stored; the node sends them with its next report, or at once with 'baolian access "
@@ -332,6 +349,7 @@ void print_kept_lines(const json& answer) {
     print_filled(line,
                  "{time_ms:time}  {kind}  patient {patient}  reader {code}: {login} {name} "
                  "{department}\n  {text}\n");
+    if (line.value("corrected", false)) fmt::print("  CORRECTED: another person's access\n");
   }
   fmt::print("{}{}\n", counted(answer["lines"].size(), "line", "lines"),
              answer.value("more", false) ? "; INCOMPLETE: name a shorter period" : "");
@@ -484,6 +502,9 @@ void add_access_log_commands(CLI::App& app, Context& context) {
                         .with_log();
   send.command->add_flag("--now", send.options->reports_now,
                          "report at once and wait for the chain");
+  send.command->add_flag(
+      "--replace", send.options->replaces,
+      "these lines came before with a wrong patient; the file names all right ones");
   add("report", "Report the queued accesses at once", " --system his", report_system, print_system)
       .with_system();
   const auto check = add("check", "Name the lines of an export that the node did not get",

@@ -62,7 +62,9 @@ std::vector<std::string> key_cells(const json& row) {
 std::string reported_outcome(const json& row) {
   const std::uint64_t count = number_at(row, "count");
   return "REPORTED: " + text_at(row, "kind") + (count > 1 ? fmt::format(", {} times", count) : "") +
-         (row.contains("corrected") ? " CORRECTED: may be another person's" : "");
+         (!row.contains("corrected")      ? ""
+          : row["corrected"] == "in_part" ? " CORRECTED: some are another person's"
+                                          : " CORRECTED: may be another person's");
 }
 
 std::vector<std::string> reported_cells(const json& row) {

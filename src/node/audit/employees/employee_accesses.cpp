@@ -51,9 +51,10 @@ class EmployeeSearch {
       const bool is_full = out_.accesses.size() + out_.reported.size() >= audit::kEmployeePageRows;
       if (at < last && (is_full || watch.ms() >= audit::kEmployeePageMs)) {
         out_.page.next = at.value;
-        return;
+        break;
       }
     }
+    mark_corrected();
   }
 
  private:
@@ -143,6 +144,16 @@ class EmployeeSearch {
       one.erase("member_name");
     }
     add_named(out_.reported, std::move(one));
+    reported_.push_back(found);
+  }
+
+  void mark_corrected() {
+    const MisreportedRows wrong = find_misreported(services_, reported_, window_.from, window_.to);
+    for (std::size_t i = 0; i < reported_.size(); ++i) {
+      if (const char* how = wrong.correction_of(reported_[i])) out_.reported[i]["corrected"] = how;
+    }
+    for (const InstitutionId& id : wrong.silent)
+      out_.page.left_out.push_back(audit::left_out_row(services_, "no_answer", id));
   }
 
   void add_reports(TimeMs from, TimeMs to) {
@@ -167,6 +178,7 @@ class EmployeeSearch {
   const v1::Employee& who_;
   const std::vector<ledger::LogId> logs_;
   v1::EmployeeAccesses::Out& out_;
+  std::vector<FoundRow> reported_;  ///< as in `out_`
   std::map<std::pair<std::string, TimeMs>, Readers> readers_;
   std::map<std::string, KeptReader> logins_;
 };

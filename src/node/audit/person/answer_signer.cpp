@@ -31,6 +31,7 @@ AnswerLine answer_words(const std::string& code) {
       {"denied", {"was refused a letter", "调取通知书被拒绝"}},
       {"to_other_person",
        {"record corrected: may be another person's", "记录已更正，可能属于他人"}},
+      {"in_part", {"corrected: some are another person's", "已更正，其中部分属于他人"}},
       {"from_other_person",
        {"record corrected: first reported for another person", "记录已更正，原以他人名义上报"}},
       {"registered", {"registered a key", "登记密钥"}},

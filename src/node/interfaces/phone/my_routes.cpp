@@ -121,7 +121,7 @@ Whose whose_stated(const Services& services, const PhoneOwner& owner, const Inqu
 /// The phone shows no employee, and nothing that may be another person's.
 void trim_reported_rows(json& rows) {
   std::erase_if(rows.get_ref<json::array_t&>(),
-                [](const json& row) { return row.contains("corrected"); });
+                [](const json& row) { return row.value("corrected", "") == "to_other_person"; });
   for (json& row : rows) {
     row["member"] = row["code"] = nullptr;
     row.erase("member_name");

@@ -62,7 +62,7 @@ constexpr const char* kSharedObjects[] = {
     "ReportedRow={time_ms:int before_ms:int reader reader_name code:text|null member:text|null "
     "member_name? "
     "roles:[Role] read_by:'person'|'program' kind:AccessKind count:int pseudonym system report:int "
-    "height:int leaf:int corrected?:'to_other_person'}",
+    "height:int leaf:int corrected?:'to_other_person'|'in_part'}",
     // key_rows(); the height is null if this node lacks the block
     "KeyChange={time_ms:int height:int|null leaf:int change:'registered'|'removed' key:text|null "
     "institution institution_name audience_name member? member_name?}",

@@ -52,15 +52,18 @@ Result<std::map<LogMark, KeptAccess>> others_on_day(const LocalStore& store, con
   std::map<LogMark, KeptAccess> out;
   // In this order, a part that is released meanwhile is not missed.
   for (const auto* table : {&kHeldLogParts, &kLogParts}) {
-    TRY(each_log_part(
-        store, *table, system, day, day + access_log::kDayMs, [&](const LogPart& part) {
-          for (const KeptAccess& one : part.accesses) {
-            if (mark_as_kept(one.identity) || out.try_emplace(one.identity, one).second) continue;
-            // It was reported again after a correction of the patient's number.
-            if (logs.person_of(system, one.patient) == one.person) out[one.identity] = one;
-          }
-          return true;
-        }));
+    TRY(each_log_part(store, *table, system, day, day + access_log::kDayMs,
+                      [&](const LogPart& part) {
+                        for (const KeptAccess& one : part.accesses) {
+                          if (mark_as_kept(one.identity) || logs.is_withdrawn(system, one))
+                            continue;
+                          if (out.try_emplace(one.identity, one).second) continue;
+                          // It was reported again after a correction of the patient's number.
+                          if (logs.person_of(system, one.patient) == one.person)
+                            out[one.identity] = one;
+                        }
+                        return true;
+                      }));
   }
   std::erase_if(exported, [](const Exported& one) { return one.is_kept; });
   std::ranges::sort(exported, {},

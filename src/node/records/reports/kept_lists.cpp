@@ -64,25 +64,34 @@ std::vector<std::string_view> bare_ids_of(const auto& numbers) {
   return out;
 }
 
-/// Accesses on the chain that a correction assigns to another person, or back to the first one.
-class MisreportedAccesses {
+/// Marks the rows of one hour in reports that were made together.
+class CorrectedRows {
  public:
-  void set(TimeMs day, const std::string& system, const KeptAccess& one, bool is_wrong) {
-    bool& stored = days_[day][one.person][{system, one.reader}];
-    stored = stored || is_wrong;
+  void add(const KeptAccess& one, bool is_withdrawn, bool has_changed) {
+    Row& row = rows_[{one.person, one.reader, one.kind}];
+    (is_withdrawn ? row.has_wrong : row.has_right) = true;
+    row.has_changed = row.has_changed || has_changed;
   }
 
   /// The node still has the secrets of the persons that it reported in the last 31 days.
-  Result<void> add_to(Changes& changes, const Services& services) const {
-    for (const auto& [start, persons] : days_) {
-      const std::uint32_t day = contracts::civil_day(start, services.genesis.utc_offset_minutes);
-      for (const auto& [person, rows] : persons) {
-        TRY(const auto found, access_pseudonyms(services, {&person, 1}, day));
-        using contracts::AccessPseudonym;
-        const auto name = AccessPseudonym::from(found.at(0).view().first(AccessPseudonym::kSize));
-        for (const auto& [row, is_wrong] : rows) {
-          const std::pair key{start, row_mark(name, row.second, row.first)};
-          is_wrong ? changes.put(kMisreportedRows, key, {}) : changes.erase(kMisreportedRows, key);
+  Result<void> add_to(Changes& changes, const Services& services, TimeMs hour,
+                      const ReportPlace& first, std::uint64_t last_report) const {
+    const std::int16_t zone = services.genesis.utc_offset_minutes;
+    const TimeMs day = access_log::start_of(access_log::kDayMs, hour, zone);
+    for (const auto& [of, row] : rows_) {
+      if (!row.has_changed) continue;
+      std::string person;
+      contracts::ReportedAccess reported;
+      std::tie(person, reported.reader, reported.kind) = of;
+      TRY(const auto found,
+          access_pseudonyms(services, {&person, 1}, contracts::civil_day(hour, zone)));
+      using contracts::AccessPseudonym;
+      reported.person = AccessPseudonym::from(found.at(0).view().first(AccessPseudonym::kSize));
+      for (ReportPlace place = first; place.number <= last_report; ++place.number) {
+        for (const bool is_partial : {false, true}) {
+          const std::pair key{day, row_mark(reported, hour, place, is_partial)};
+          row.has_wrong&& row.has_right == is_partial ? changes.put(kMisreportedRows, key, {})
+                                                      : changes.erase(kMisreportedRows, key);
         }
       }
     }
@@ -90,9 +99,37 @@ class MisreportedAccesses {
   }
 
  private:
-  using Rows = std::map<std::pair<std::string, contracts::AccessReader>, bool>;
-  std::map<TimeMs, std::map<std::string, Rows>> days_;
+  struct Row {
+    bool has_wrong = false;
+    bool has_right = false;
+    bool has_changed = false;
+  };
+  std::map<std::tuple<std::string, contracts::AccessReader, access_log::Kind>, Row> rows_;
 };
+
+/// Writes the marks of a system's rows in these hours. `add` judges each of their accesses.
+Result<void> mark_rows(const Services& services, const std::string& system,
+                       const std::set<TimeMs>& hours,
+                       const std::function<void(const KeptAccess&, CorrectedRows&)>& add,
+                       Changes& changes) {
+  const SystemId id = system_id(system);
+  TRY(const auto keys, services.store.keys_of(kLogOpenings, {id}));
+  for (const auto& key : keys) {
+    TRY(const auto opening, services.store.get(kLogOpenings, {id, key.second}));
+    if (!opening) continue;
+    std::map<TimeMs, CorrectedRows> rows;
+    for (const PartName& name : opening->parts) {
+      if (!hours.contains(name.hour)) continue;
+      TRY(const auto part, services.store.get(kLogParts, part_key(id, name.hour, name.id)));
+      if (!part) continue;
+      for (const KeptAccess& one : part->accesses) add(one, rows[name.hour]);
+    }
+    const ReportPlace first{services.self, system, opening->first_report, {}, 0};
+    for (const auto& [hour, of_hour] : rows)
+      TRY(of_hour.add_to(changes, services, hour, first, key.second.value));
+  }
+  return ok();
+}
 
 }  // namespace
 
@@ -134,7 +171,7 @@ Result<TakenPatients> KeptLogs::replace_issuers(const std::string& name,
     return !one.person.empty() &&
            std::ranges::any_of(access_log::ids_of(one.patient), gave_person) &&
            person_mark(system, one).second != one.identity &&
-           right_person(system, one) != one.person;
+           right_person(system, one) != one.person && !is_withdrawn(system.kept.name, one);
   };
   Changes changes;
   changes.put(kLogIssuers, system_id(name), issuers);
@@ -203,7 +240,8 @@ Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
     const bool is_from_list =
         one.person ==
         (listed.empty() ? before(std::string(access_log::first_id(one.patient))) : listed);
-    return is_from_list && !right.empty() && right != one.person;
+    return is_from_list && !right.empty() && right != one.person &&
+           !is_withdrawn(system.kept.name, one);
   };
   const auto right_person = [&](const System& system, const KeptAccess& one) {
     return system.issuers.person_of(one.patient, after);
@@ -216,26 +254,112 @@ Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
   return reassign({all, is_wrong, right_person}, std::move(changes));
 }
 
+Result<TakenPatients> KeptLogs::replace_lines(const std::string& name, const access_log::Log& log) {
+  std::map<Hash, std::set<std::string>> persons;  // by line
+  std::set<TimeMs> hours;
+  access_log::LineOfAccess line_of;
+  const access_log::Intake intake = read_anew(name, log);
+  for (const access_log::Access& one : intake.accesses) {
+    const access_log::Line& line = line_of(one);
+    if (one.person.empty()) {
+      return fail(Errc::bad_argument,
+                  "the lines are stored, but replace nothing: the patient of line " +
+                      std::to_string(line.place) +
+                      " has no ID number. Add it to the list of patients, and send the file again");
+    }
+    persons[line.event].insert(one.person);
+    hours.insert(access_log::start_of(access_log::kHourMs, *line.time, zone_));
+  }
+  const auto covers = [&](const System& system, const LogPartKey& key) {
+    return system.kept.name == name && hours.contains(hour_of(key));
+  };
+  const auto is_named = [&](const KeptAccess& one) {
+    return persons.at(one.event).contains(one.person);
+  };
+  // A withdrawn access that the log names returns to its person.
+  const auto is_wrong = [&](const System& system, const KeptAccess& one) {
+    return persons.contains(one.event) && is_named(one) == is_withdrawn(system.kept.name, one);
+  };
+  const auto right_person = [&](const System&, const KeptAccess& one) {
+    return is_named(one) ? one.person : *persons.at(one.event).begin();
+  };
+  const Reassignment rule{covers, is_wrong, right_person};
+  const MutexLock lock(mutex_);
+  TRY(const std::vector<FoundPart> parts, parts_with(rule));
+  std::map<Hash, std::set<std::string>> lost;
+  for (const FoundPart& found : parts) {
+    for (const KeptAccess& one : found.part.accesses) {
+      if (!is_wrong(*found.system, one)) continue;
+      std::set<std::string>& of_line = lost[one.event];
+      if (!is_named(one)) of_line.insert(one.person.empty() ? one.patient : one.person);
+      if (of_line.size() <= 1) continue;
+      return fail(
+          Errc::bad_argument,
+          "the lines are stored, but replace nothing: one of them would lose several "
+          "patients. Add the reader's other rows of the same time, and send the file again");
+    }
+  }
+  TRY(TakenPatients out, reassign(rule, {}));
+  out.corrected = lost.size();
+  return out;
+}
+
+std::pair<TimeMs, LogMark> KeptLogs::withdrawal_mark(const std::string& system,
+                                                     const KeptAccess& access) const {
+  return {
+      day_start(access.time),
+      mark_of("#withdrawn " + system, access_log::identity_of(access.event, access.person).view())};
+}
+
+bool KeptLogs::is_withdrawn(const std::string& system, const KeptAccess& access) const {
+  return store_.has(kMisreportedRows, withdrawal_mark(system, access));
+}
+
+Result<void> KeptLogs::mark_misreported(const Reassignment& rule,
+                                        const std::vector<FoundPart>& parts,
+                                        Changes& changes) const {
+  std::map<std::pair<TimeMs, LogMark>, bool> withdrawn;  // as they are afterwards
+  std::map<const System*, std::set<TimeMs>> hours;
+  for (const auto& [system, key, is_held, part] : parts) {
+    const std::string& name = system->kept.name;
+    hours[system].insert(hour_of(key));
+    for (KeptAccess one : part.accesses) {
+      if (!rule.is_wrong(*system, one)) continue;
+      if (!is_held && !system->queue.contains(key))
+        withdrawn.try_emplace(withdrawal_mark(name, one), true);
+      one.person = rule.right_person(*system, one);
+      withdrawn[withdrawal_mark(name, one)] = false;
+    }
+  }
+  for (const auto& of_system : hours) {
+    const System& system = *of_system.first;
+    const auto add = [&](const KeptAccess& one, CorrectedRows& rows) {
+      const auto found = withdrawn.find(withdrawal_mark(system.kept.name, one));
+      if (found == withdrawn.end())
+        return rows.add(one, is_withdrawn(system.kept.name, one), false);
+      // A line can name a mother, and her newborn under the same ID number.
+      if (!rule.is_wrong(system, one)) found->second = false;
+      rows.add(one, found->second, true);
+    };
+    TRY(mark_rows(services_, system.kept.name, of_system.second, add, changes));
+  }
+  for (const auto& [key, is_set] : withdrawn)
+    is_set ? changes.put(kMisreportedRows, key, {}) : changes.erase(kMisreportedRows, key);
+  return ok();
+}
+
 /// A reported part stays, because it opens the hash of its report. Its accesses are queued again.
 Result<TakenPatients> KeptLogs::reassign(const Reassignment& rule, Changes changes) {
   TakenPatients out;
   TRY(const std::vector<FoundPart> parts, parts_with(rule));
   std::map<std::pair<TimeMs, LogMark>, bool> marks;  // as they are afterwards
-  MisreportedAccesses misreported;
   for (const auto& [system, key, is_held, part] : parts) {
-    for (KeptAccess one : part.accesses) {
-      if (!rule.is_wrong(*system, one)) continue;
-      if (is_held || system->queue.contains(key)) {
-        marks[person_mark(*system, one)] = false;
-      } else {
-        misreported.set(day_start(one.time), system->kept.name, one, /*is_wrong=*/true);
-      }
-      one.person = rule.right_person(*system, one);
-      if (!one.person.empty() && store_.has(kLogMarks, person_mark(*system, one)))
-        misreported.set(day_start(one.time), system->kept.name, one, /*is_wrong=*/false);
+    if (!is_held && !system->queue.contains(key)) continue;
+    for (const KeptAccess& one : part.accesses) {
+      if (rule.is_wrong(*system, one)) marks[person_mark(*system, one)] = false;
     }
   }
-  TRY(misreported.add_to(changes, services_));
+  TRY(mark_misreported(rule, parts, changes));
   for (const auto& [system, key, is_held, part] : parts) {
     const bool is_reported = (is_held ? system->held.erase(key) : system->queue.erase(key)) == 0;
     if (!is_reported) changes.erase(is_held ? kHeldLogParts : kLogParts, key);
@@ -244,13 +368,16 @@ Result<TakenPatients> KeptLogs::reassign(const Reassignment& rule, Changes chang
     for (KeptAccess one : part.accesses) {
       const bool is_wrong = rule.is_wrong(*system, one);
       if (is_reported && !is_wrong) continue;
-      if (is_reported) ++out.misreported;
-      if (is_wrong) one.person = rule.right_person(*system, one);
+      const std::string person = is_wrong ? rule.right_person(*system, one) : one.person;
+      if (std::exchange(one.person, person) != person && is_reported) ++out.misreported;
       if (is_wrong && !one.person.empty()) {
         // The right person may have it already, as after a correction that undoes another.
         const auto mark = person_mark(*system, one);
-        if (std::exchange(marks.try_emplace(mark, store_.has(kLogMarks, mark)).first->second, true))
+        if (std::exchange(marks.try_emplace(mark, store_.has(kLogMarks, mark)).first->second,
+                          true)) {
+          if (!is_reported) marks.try_emplace({mark.first, one.identity}, false);
           continue;
+        }
         ++out.moved;
       }
       again.add(one, part.lines.at(one.line));
@@ -427,6 +554,7 @@ Result<void> KeptLogs::for_each_access(TimeMs from, TimeMs to,
     if (!part) return fail(Errc::busy, "a list is correcting these accesses; try again");
     for (KeptAccess& one : part->accesses) {
       if (one.time < from || one.time >= to) continue;
+      if (is_withdrawn(system.kept.name, one)) continue;
       const auto [listed, is_new] = persons.try_emplace(one.patient);
       if (is_new) listed->second = system.issuers.person_of(one.patient, list);
       // The two marks are equal if the line itself has the person's number.

@@ -236,17 +236,22 @@ Result<void> KeptLogs::check_system(const std::string& name) const {
   return ok();
 }
 
-void KeptLogs::keep(System& system, const std::vector<access_log::Access>& accesses,
-                    const LogPart& empty, Changes& changes) const {
+std::uint64_t KeptLogs::keep(System& system, const std::vector<access_log::Access>& accesses,
+                             const LogPart& empty, Changes& changes) const {
   const TimeMs now = empty.received;
   std::map<TimeMs, LogPart> hours;
   std::map<std::string, KeptReader> readers;
   access_log::LineOfAccess line_of;
+  const TimeMs known_until = system.kept.complete_until;
+  std::uint64_t in_known_lines = 0;
   for (const access_log::Access& access : accesses) {
     KeptAccess one = kept_form(system.kept.name, access, line_of(access));
     if (!readers.contains(one.login)) readers[one.login] = reader_of(one.login);
     one.reader = readers[one.login].at(one.time).code;
     changes.put(kLogMarks, {day_start(one.time), one.identity}, {});
+    const std::pair of_line{day_start(one.time), mark_of(system.kept.name, one.event.view())};
+    if (one.time <= known_until && store_.has(kLogMarks, of_line)) ++in_known_lines;
+    changes.put(kLogMarks, of_line, {});
     const auto of_person = person_mark(system, one);
     if (!one.person.empty() && of_person.second != one.identity)
       changes.put(kLogMarks, of_person, {});
@@ -257,6 +262,7 @@ void KeptLogs::keep(System& system, const std::vector<access_log::Access>& acces
     part.add(std::move(one), line_of(access).text);
   }
   for (auto& [hour, part] : hours) place(system, std::exchange(part, empty), now, changes);
+  return in_known_lines;
 }
 
 Result<TakenLog> KeptLogs::take_locked(const std::string& name, const access_log::Log& log,
@@ -287,6 +293,7 @@ Result<TakenLog> KeptLogs::take_locked(const std::string& name, const access_log
   Changes changes;
   if (is_new) changes.put(kLogSystems, system_id(name), kept);
   bool has_new = false;
+  std::uint64_t in_known_lines = 0;
   // Only the last commit says how far the log goes.
   for (std::size_t next = 0; next < log.lines.size();) {
     if (next > 0) {
@@ -294,7 +301,7 @@ Result<TakenLog> KeptLogs::take_locked(const std::string& name, const access_log
       return_freed_memory(intake.accesses.size() * sizeof(KeptAccess));
     }
     next = take_in_part(log, next, around, intake);
-    keep(system, intake.accesses, empty, changes);
+    in_known_lines += keep(system, intake.accesses, empty, changes);
     has_new = has_new || !intake.accesses.empty();
   }
   kept.numbers.add(intake.numbers);
@@ -306,7 +313,7 @@ Result<TakenLog> KeptLogs::take_locked(const std::string& name, const access_log
   note_lines(system, log, empty, !has_new && intake.counts.repeated > 0, changes);
   changes.put(kLogSystems, system_id(name), kept);
   store_.commit(std::move(changes));
-  return TakenLog{intake.counts, gaps_of(system), std::move(intake.notes)};
+  return TakenLog{intake.counts, gaps_of(system), std::move(intake.notes), in_known_lines};
 }
 
 Result<TakenLog> KeptLogs::take(const std::string& name, const access_log::Log& log,

@@ -28,6 +28,7 @@ struct TakenLog {
   access_log::Counts counts;
   std::optional<std::uint64_t> missing;
   std::vector<std::string> notes;
+  std::uint64_t with_other_patient = 0;  ///< new accesses in lines that came before
 };
 
 struct TakenPatients {
@@ -70,7 +71,7 @@ class KeptLogs {
   /// Call it first. Returns: errors of the local store.
   Result<void> load();
 
-  /// All five are durable when they return. Returns: Errc::rejected before protocol version 3;
+  /// All six are durable when they return. Returns: Errc::rejected before protocol version 3;
   /// Errc::bad_argument; errors of the local store.
   Result<TakenLog> take(const std::string& system, const access_log::Log& log,
                         const std::string& sender);
@@ -82,6 +83,9 @@ class KeptLogs {
   /// Another number for a known id corrects the accesses that the chain still takes.
   Result<TakenPatients> add_patients(const access_log::PatientList& list,
                                      std::vector<std::string>& notes);
+  /// After take(): the log names all patients of its lines, so other persons' accesses in the same
+  /// lines were wrong.
+  Result<TakenPatients> replace_lines(const std::string& system, const access_log::Log& log);
   /// Returns notes about members that the institution does not have, and logins that change hands.
   Result<std::vector<std::string>> add_staff(const std::vector<access_log::StaffLogin>& list);
   /// Returns: Errc::not_found.
@@ -120,6 +124,8 @@ class KeptLogs {
   }
   /// Empty if it is not known.
   std::string person_of(const std::string& system, const std::string& patient) const;
+  /// Whether a correction has taken this reported access from its person.
+  bool is_withdrawn(const std::string& system, const KeptAccess& access) const;
   KeptReader reader_of(const std::string& login) const;
   /// In any system. Known for 31 days.
   bool has_access(const std::string& person, TimeMs day_start) const;
@@ -174,6 +180,8 @@ class KeptLogs {
   };
 
   Result<std::vector<FoundPart>> parts_with(const Reassignment& rule) REQUIRES(mutex_);
+  Result<void> mark_misreported(const Reassignment& rule, const std::vector<FoundPart>& parts,
+                                Changes& changes) const;
   /// Commits `changes`, its cause, with it.
   Result<TakenPatients> reassign(const Reassignment& rule, Changes changes) REQUIRES(mutex_);
   Result<TakenPatients> replace_issuers(const std::string& name, const access_log::Issuers& issuers)
@@ -183,6 +191,9 @@ class KeptLogs {
                          contracts::AccessReader code) const;
   /// The key of kLogMarks which says that the access is kept for its present person.
   std::pair<TimeMs, LogMark> person_mark(const System& system, const KeptAccess& access) const;
+  /// The key of kMisreportedRows for is_withdrawn().
+  std::pair<TimeMs, LogMark> withdrawal_mark(const std::string& system,
+                                             const KeptAccess& access) const;
   LogMark mark_of(std::string_view kind, BytesView of) const;
   TimeMs day_start(TimeMs time) const;
   TimeMs safe_now() const;
@@ -197,8 +208,9 @@ class KeptLogs {
   access_log::Surroundings surroundings(const access_log::Issuers& issuers, TimeMs now) const;
   Result<TakenLog> take_locked(const std::string& name, const access_log::Log& log,
                                const std::string& sender) REQUIRES(mutex_);
-  void keep(System& system, const std::vector<access_log::Access>& accesses, const LogPart& empty,
-            Changes& changes) const;
+  /// Returns TakenLog::with_other_patient.
+  std::uint64_t keep(System& system, const std::vector<access_log::Access>& accesses,
+                     const LogPart& empty, Changes& changes) const;
   // kept_senders.cpp
   Result<void> load_senders() REQUIRES(mutex_);
   Result<void> check_senders(const access_log::SenderNumbers& numbers) const REQUIRES(mutex_);

@@ -14,9 +14,11 @@ constexpr Call<MisreportedRequest, MisreportedReply> kMisreportedCall{
 
 }  // namespace
 
-LogMark row_mark(const contracts::AccessPseudonym& person, const contracts::AccessReader& reader,
-                 std::string_view system) {
-  const Hash hash = crypto::sha256({person.view(), reader.view(), as_bytes(system)});
+LogMark row_mark(const contracts::ReportedAccess& row, TimeMs hour, const ReportPlace& place,
+                 bool is_partial) {
+  const Hash hash =
+      crypto::sha256({row.person.view(), row.reader.view(), encode(row.kind), encode(hour),
+                      encode(place.number), encode(is_partial), as_bytes(place.system)});
   return LogMark::from(hash.view().first(LogMark::kSize));
 }
 
@@ -37,15 +39,22 @@ void serve_misreported_rows(const Services& services) {
       });
 }
 
-bool MisreportedRows::contains(const FoundRow& one) const {
+bool MisreportedRows::contains(const FoundRow& one, bool is_partial) const {
   const auto found = marks.find(one.place.reporter);
+  const TimeMs hour = access_log::start_of(access_log::kHourMs, one.time, utc_offset_minutes);
   return found != marks.end() && !found->second.empty() &&
-         found->second.contains(row_mark(one.row.person, one.row.reader, one.place.system));
+         found->second.contains(row_mark(one.row, hour, one.place, is_partial));
+}
+
+const char* MisreportedRows::correction_of(const FoundRow& one) const {
+  if (contains(one)) return "to_other_person";
+  return contains(one, /*is_partial=*/true) ? "in_part" : nullptr;
 }
 
 MisreportedRows find_misreported(const Services& services, const std::vector<FoundRow>& rows,
                                  TimeMs from, TimeMs to) {
   MisreportedRows out;
+  out.utc_offset_minutes = services.genesis.utc_offset_minutes;
   for (const FoundRow& one : rows) out.silent.insert(one.place.reporter);
   // Release 0.3 keeps no marks, and would let the call time out.
   std::erase_if(out.silent, [&](const InstitutionId& id) {

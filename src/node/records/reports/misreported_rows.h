@@ -34,17 +34,20 @@ struct MisreportedReply {
                            FIELD(rows, at_most(kRowsMax), "as row_mark() names them")};
 };
 
-/// Names the rows of one person, day, reader and system.
-LogMark row_mark(const contracts::AccessPseudonym& person, const contracts::AccessReader& reader,
-                 std::string_view system);
+/// Names a row of a report. `is_partial`: the row also counts true accesses.
+LogMark row_mark(const contracts::ReportedAccess& row, TimeMs hour, const ReportPlace& place,
+                 bool is_partial);
 
 void serve_misreported_rows(const Services& services);
 
 struct MisreportedRows {
   std::map<InstitutionId, std::set<LogMark>> marks;
   std::set<InstitutionId> silent;  ///< reporters that have not named all of theirs
+  std::int16_t utc_offset_minutes = 0;
 
-  bool contains(const FoundRow& one) const;
+  bool contains(const FoundRow& one, bool is_partial = false) const;
+  /// The value of `corrected` in an answer; null if the row is right.
+  const char* correction_of(const FoundRow& one) const;
 };
 
 /// Asks the reporters of these rows. Not for the event loop.

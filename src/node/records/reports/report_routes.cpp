@@ -43,11 +43,25 @@ Result<std::string> take_lines(KeptLogs& logs, const ApiCall& call, const access
   // The lines of a known system count as missing, although the file is refused.
   if (!is_readable && !system_of_request(logs, call)) return is_readable.error();
   return_freed_memory(call.http.body.size());
+  TRY(const std::uint64_t replaces, api::query_number(call.http, "replace", 0));
   TRY(const TakenLog taken, logs.take(call.path[2], log, sender_of_request(call)));
   TRY(is_readable);
   json out = api::answer_json(taken.counts);
   out["missing"] = api::answer_json(taken.missing);
   out["notes"] = taken.notes;
+  if (replaces == 1) {
+    if (taken.counts.unreadable + taken.counts.too_old > 0) {
+      return api::bad_body(
+          "the readable lines are stored, but replace nothing. Correct the unreadable lines, leave "
+          "out those older than 31 days, and send the file again");
+    }
+    TRY(api::log_action(call.services, call.member, "access send", call.path[2], "--replace"));
+    TRY(const TakenPatients replaced, logs.replace_lines(call.path[2], log));
+    out["replaced"] = replaced.corrected;
+    out["misreported"] = replaced.misreported;
+  } else if (taken.with_other_patient > 0) {
+    out["with_other_patient"] = taken.with_other_patient;
+  }
   if (!log.left_out.empty()) out["left_out"] = log.left_out;
   return out.dump();
 }
@@ -232,11 +246,12 @@ std::vector<ApiRoute> file_routes(KeptLogs& logs) {
                     .answer = std::move(answer),
                     .handler = std::bind_front(handler, std::ref(logs))};
   };
-  ApiRoute log = route(
-      "/v1/accesses/*", "Takes lines of a system's access log.",
-      api::members_of<access_log::Counts>() + "missing:int|null notes:[text] left_out?:[text]",
-      take_log);
-  log.parameters = log.parameters + fhir_client_parameters();
+  ApiRoute log = route("/v1/accesses/*", "Takes lines of a system's access log.",
+                       api::members_of<access_log::Counts>() +
+                           "missing:int|null notes:[text] left_out?:[text] "
+                           "with_other_patient?:int replaced?:int misreported?:int",
+                       take_log);
+  log.parameters = log.parameters + Fields{{"replace", Field::flag}} + fhir_client_parameters();
   ApiRoute event = route("/v1/accesses/*/AuditEvent", "The same, for a FHIR client.",
                          "resourceType id? issue:[{severity code diagnostics}]", take_audit_event);
   event.parameters = fhir_client_parameters();

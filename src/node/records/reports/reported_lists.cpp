@@ -185,7 +185,7 @@ void ReportedLists::add_to(json& answer, const List& list, bool with_listed) con
     json& reader = readers[{found.place.reporter, found.row.reader}];
     if (reader.is_null()) reader = reader_json(services_, found);
     rows.push_back(with_reported_access(services_, found, reader));
-    if (list.misreported.contains(found)) rows.back()["corrected"] = "to_other_person";
+    if (const char* how = list.misreported.correction_of(found)) rows.back()["corrected"] = how;
   }
   answer["reported"] = std::move(rows);
   answer["reported_listed"] = listed;

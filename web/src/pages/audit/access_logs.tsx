@@ -38,7 +38,7 @@ import { completeFrom, completeUntil } from './reported';
 const FILE_MIB_MAX = 32;
 
 type Checked = PostAnswer<'/v1/accesses/{system}/check'>;
-type Done = Partial<Checked> & { text: () => string; sendLacking?: () => void };
+type Done = Partial<Checked> & { text: () => string; sendLacking?: () => void; replacing?: () => Reading };
 type Reading = { meanings: Readonly<Record<string, string>>; task: (client: Client, choices: Choices) => Promise<Done> };
 
 async function postFile<T>(client: Client, path: string, file: File, choices: Choices, more = {}): Promise<T> {
@@ -95,12 +95,16 @@ function useTask(onDone: () => void) {
   return { write, done, run, read, result, forgetFile: () => setReading(undefined) };
 }
 
-const sending = (system: string, file: File): Reading => ({
+const sending = (system: string, file: File, more = {}): Reading => ({
   meanings: logColumnWords,
   async task(client, choices) {
     if (!/^(?!patients$|staff$|\.)[\w.-]{1,32}$/.test(system)) throw badInput(words.systemHint);
-    const log = await postFile<PostAnswer<'/v1/accesses/{system}'>>(client, `accesses/${system}`, file, choices);
-    return { ...log, text: () => words.taken(log.accesses, log.repeated, log.unassigned, log.too_old, log.waiting) };
+    const log = await postFile<PostAnswer<'/v1/accesses/{system}'>>(client, `accesses/${system}`, file, choices, more);
+    const { replaced, with_other_patient } = log;
+    if (replaced !== undefined) return { ...log, text: () => words.replaced(replaced) };
+    const text = () => words.taken(log.accesses, log.repeated, log.unassigned, log.too_old, log.waiting);
+    if (!with_other_patient) return { ...log, text };
+    return { ...log, text, replacing: () => sending(system, file, { ...givenChoices(choices), replace: '1' }) };
   },
 });
 
@@ -220,6 +224,14 @@ function SystemDialog({
         </>
       )}
       {result}
+      {done?.replacing && (
+        <>
+          <Notice tone="warn">{words.otherPatient}</Notice>
+          <WriteButton write={write} onClick={() => done.replacing && read(done.replacing())}>
+            {words.replace}
+          </WriteButton>
+        </>
+      )}
       {done?.lines?.[0] && !done.sent && (
         <>
           <Table rows={done.lines} rowKey={(row) => row.line} columns={columns} empty="" />

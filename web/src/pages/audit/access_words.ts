@@ -18,6 +18,7 @@ export const chainWord = (kind: 'operation' | 'purpose' | 'overdue' | 'reason', 
 
 export const accessWords = defineWords({
   to_other_person: ['已更正，可能属于他人', "Corrected: may be another person's"],
+  in_part: ['已更正，其中部分属于他人', "Corrected: some are another person's"],
   from_other_person: ['已更正，原以他人名义上报', 'Corrected: first reported for another person'],
   readLetter: ['查看通知书（机构自述）', 'Read the letter (only stated)'],
   readDecision: ['查看理赔决定（机构自述）', 'Read the decision (only stated)'],
@@ -74,8 +75,8 @@ export const gapWords = defineWords({
     `${asked ? `${n} of ${asked}` : n} institutions did not answer, so the lists may be incomplete.`,
   ],
   no_answer: (names: string) => [
-    `以下机构未答复，其未立案账单和查询记录不详，请稍后重新查询：${names}。`,
-    `Bills and questions of those who did not answer: ${names}. Ask again later.`,
+    `以下机构未答复，其更正情况、未立案账单和查询记录不详，请稍后重新查询：${names}。`,
+    `Corrections, bills and questions of those who did not answer: ${names}. Ask again later.`,
   ],
   questions_lost: (names: string) => [
     `以下机构已无法查明的部分查询记录：${names}。`,

@@ -66,6 +66,7 @@ export const employeeGapWords = defineWords({
     '院内系统中尚未上报的调阅，以及人员名单未归到此人名下的账号所作的调阅。',
     "Accesses in the employer's own systems that it has not reported, or under a login that its list of staff did not give to this employee.",
   ],
+  no_answer: ['所在机构对上报记录的更正（其节点未应答）。', "The employer's corrections: its node does not answer."],
   no_member: [
     '经本平台的调阅。没有此编号的成员，因此按院内系统的调阅人代码查询。',
     'Accesses to vaults. No member has this id, so it was read as a reader code.',

@@ -36,7 +36,7 @@ function AsRecipient({ getFiles, onClose }: { getFiles: () => Promise<Files>; on
 }
 
 /** `open` puts a claim's amounts into its file. */
-type Props = { answer: Provable & Gapped; says?: string; open?: (evidence: string) => string };
+type Props = { answer: Provable & Gapped & { reported?: object[] }; says?: string; open?: (evidence: string) => string };
 
 export function TakeEvidence({ answer, says = words.provesList, open }: Props) {
   const [reveals, setReveals] = useState(false);
@@ -56,6 +56,8 @@ export function TakeEvidence({ answer, says = words.provesList, open }: Props) {
   const lacks = notInEvidence(
     answer.signed ? { lists: [], accesses: answer.accesses?.filter((one) => one.height !== null) } : answer,
   );
+  const corrected = [...(answer.accesses ?? []), ...(answer.reported ?? [])].filter((one) => 'corrected' in one).length;
+  if (corrected > 0 && !answer.signed) lacks.push(words.lacksCorrections(corrected));
   const getFiles = () => fetchEvidence(answer, reveals, reveals ? open : undefined);
   const save = async () => {
     const notes = [...gapTexts(answer), ...lacks].map(words.notInEvidence);

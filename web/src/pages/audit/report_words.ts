@@ -121,6 +121,12 @@ export const reportWords = defineWords({
   ],
   line: ['行号', 'Line'],
   login: ['账号', 'Login'],
+  otherPatient: [
+    '部分记录此前已按其他患者上传，目前同时计入两人名下。',
+    'Some lines came before with another patient. They now count for both.',
+  ],
+  replace: ['原患者有误，以本文件为准', 'The first patient was wrong'],
+  replaced: (lines: number) => [`已更正 ${lines} 条记录。`, `Lines replaced: ${lines}.`],
   sendLacking: ['补传这些记录', 'Send these lines'],
   end: ['停用系统', 'End the system'],
   endNote: ['停用后不再要求该系统上报，所有机构均可看到。', 'All institutions will see that this system owes no further report.'],

@@ -122,6 +122,10 @@ export const words = defineWords({
     `${n} 次被拒绝的调阅。医保局可按机构查询并导出。`,
     `${plural(n, 'refused access', 'refused accesses')}. The bureau can prove them by institution.`,
   ],
+  lacksCorrections: (n: number) => [
+    `医院事后对其中 ${n} 条记录所作的更正。`,
+    `that hospitals have corrected ${n} of these rows.`,
+  ],
   lacksStaff: (n: number) => [`来自本机构工作人员日志的 ${n} 条记录。`, `${plural(n, 'row')} of this institution's staff log.`],
   lacksPersons: (n: number) => [`程序是代谁调阅的（${n} 条）。`, `the persons for whom a program read, ${plural(n, 'row')}.`],
   lacksBill: (name: string) => [

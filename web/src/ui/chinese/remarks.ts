@@ -47,6 +47,11 @@ export const REMARKS: Phrase[] = [
     "another person's stay has this number on these days…counter reverse {} --wrong-person'",
     '同期另一人的就诊也使用了此住院号。如那次就诊登记错人，请将其冲红：baolian counter reverse $1 --wrong-person。',
   ],
+  ['no timestamp shows that this file is newer…the right one', '文件中没有可判断先后的时间，请核对本次账单是否为最新版本。'],
+  [
+    'some lines came before with another patient…--replace',
+    '部分记录此前已按其他患者上传。如原患者有误，请运行 baolian access send --replace。',
+  ],
   ['another request has replaced this bill meanwhile…the right one', '该账单刚被另一次上报替换，请核对页面上的账单是否正确。'],
   ['the earlier report of this stay and its claims are void', '原上报及其理赔已作废。'],
   ['the earlier bill of this stay is reversed', '原账单已冲红。'],
