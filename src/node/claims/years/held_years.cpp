@@ -11,6 +11,7 @@
 #include "node/claims/decisions/term_facts.h"
 #include "node/claims/years/owed_grants.h"
 #include "node/persons/pseudonyms/person_policies.h"
+#include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/policy_life.h"
 #include "node/runtime/tables/death_warning_tables.h"
 

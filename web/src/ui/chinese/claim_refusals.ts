@@ -5,7 +5,7 @@ import type { Phrase } from './phrases';
 export const CLAIM_REFUSALS: Phrase[] = [
   // Receipts and refunds.
   [
-    'this receipt is recorded already. At {}, member {} recorded a total payment of {}, less refunds',
+    '. At {}, member {} recorded a total payment of {}, less refunds',
     '该笔款项已由 $2 于 $1 登记，患者累计实付 $3。请勿重复收款或退款；如已重复办理，请登记实际累计金额。',
   ],
   ['The receipt has changed since you saw it', '本次未办理。收退款记录已有变动，请核对最新金额，勿重复收款或退款。'],
