@@ -43,7 +43,7 @@ Result<YearReplay> replay(const PolicyYear& year);
 /// without it, all other claims on the stay come first.
 Result<Accumulators> sums_before_bill(const PolicyYear& year, const ClaimId& claim,
                                       const BillOrder& order, std::uint32_t from_day = UINT32_MAX);
-/// Paid less granted of the other claims, each with the lower of its standing and replayed grant.
+/// Paid less granted of the other claims, by rule 4 of docs/spec/payouts.md.
 std::int64_t balance_of_others(const PolicyYear& year, const YearReplay& replayed,
                                const ClaimId& claim);
 /// What the decision has counted for deductibles of scope claim: GrantFacts::stay_expenses of the

@@ -9,7 +9,7 @@ namespace baolian::node {
 void note_shown_faults(const Services& services, const contracts::ClaimPayload& bill,
                        const std::optional<EarlierReport>& earlier);
 
-/// False if the confirmation was given for an earlier version, and would now undo a later one.
+/// False if the bill is confirmed only against another version than the reported one.
 bool use_confirmation(const Services& services, const contracts::ClaimPayload& bill,
                       const std::optional<EarlierReport>& earlier);
 inline constexpr const char* kConfirmationUsed =
