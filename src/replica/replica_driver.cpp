@@ -129,7 +129,7 @@ Result<void> ReplicaDriver::submit(CheckedTransaction transaction) {
   const SharedBytes body = transaction.bytes();
   TRY(pool_.admit(std::move(transaction), kOwnOrigin, now_,
                   engines_.engine().status().request_clock));
-  note_arrival();
+  note_arrival(kOwnOrigin);
   push({body});
   run_until_idle();
   return ok();
@@ -295,9 +295,11 @@ void ReplicaDriver::request_closing_block() {
   run_until_idle();
 }
 
-void ReplicaDriver::note_arrival() {
+void ReplicaDriver::note_arrival(Origin origin) {
+  if (std::exchange(last_origin_, origin) != origin) mixed_at_ = now_;
   const consensus::Status status = engines_.engine().status();
   if (status.highest_seen > status.executed) crowded_at_ = now_;
+  if (crowded_at_ == now_ || pool_.proposable_origins() > 1) overlapped_at_ = now_;
 }
 
 /// True under load: transactions overlap, and there are many. A single client waits for its reply
@@ -308,6 +310,18 @@ bool ReplicaDriver::is_crowded() const {
   const std::uint64_t window_ms = config_.engine.timers.request_ms / 2;
   return pool_.executed_lately().operations * config_.loaded_batch_delay_ms >=
          config_.load_threshold * window_ms;
+}
+
+/// Busy gateways fall into turns, each with a block of its own. Sharing one halves the votes.
+bool ReplicaDriver::awaits_other_node() const {
+  const std::uint64_t delay_ms = config_.loaded_batch_delay_ms;
+  const std::uint64_t window_ms = config_.engine.timers.request_ms / 2;
+  const auto is_recent = [&](const std::optional<Tick>& at, std::uint64_t ms) {
+    return at.has_value() && now_.value - at->value <= ms;
+  };
+  return pool_.proposable_origins() == 1 && is_recent(mixed_at_, 3 * delay_ms) &&
+         is_recent(overlapped_at_, window_ms) && !is_crowded() &&
+         8 * pool_.executed_lately().operations * delay_ms >= config_.load_threshold * window_ms;
 }
 
 /// Estimated latency of a transaction: waiting operations divided by the rate of execution
@@ -322,6 +336,7 @@ bool ReplicaDriver::is_batch_due() const {
   if (pool_.has_full_batch(config_.batch)) return true;
   const consensus::Status status = engines_.engine().status();
   const std::uint64_t waited_ms = now_.value - pool_.oldest_proposable()->value;
+  if (waited_ms < config_.loaded_batch_delay_ms && awaits_other_node()) return false;
   // While latency is high, blocks fill for longer: this adds little latency, and fuller blocks
   // reduce it.
   if (status.highest_seen <= status.executed) {

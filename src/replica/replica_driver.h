@@ -30,7 +30,8 @@ namespace baolian::node {
 ///              an eighth of the estimated latency of a transaction if that is longer. Under load
 ///              and with no height in flight, a batch closes at target_batch_size operations or
 ///              after one to two times loaded_batch_delay_ms: larger blocks cost less per
-///              operation.
+///              operation. From an eighth of that load on, if several nodes are sending, the
+///              transactions of one wait up to loaded_batch_delay_ms for those of another.
 /// Epochs:      when an epoch ends, the next engine takes over (epoch_engines.h). Writes of the
 ///              previous engine may still become durable; the messages that depend on them are sent
 ///              then.
@@ -195,7 +196,8 @@ class ReplicaDriver {
   void fetch_missing();
   ReplicaId fetch_target(Wanted& wanted) const;
   void push(const std::vector<SharedBytes>& bodies);
-  void note_arrival();
+  void note_arrival(Origin origin);
+  bool awaits_other_node() const;
   bool is_crowded() const;
   std::uint64_t under_way_ms() const;
   bool is_batch_due() const;
@@ -246,7 +248,10 @@ class ReplicaDriver {
   std::size_t gather_bytes_;          ///< flush at this size
   bool staggers_first_flush_ = true;  ///< flush earlier than at the full limit, see flush_at()
   ClosingTimer closing_;
-  std::optional<Tick> crowded_at_;  ///< last arrival while a height was in flight
+  std::optional<Tick> crowded_at_;     ///< last arrival while a height was in flight
+  std::optional<Tick> overlapped_at_;  ///< or while another node's transaction waited
+  Origin last_origin_ = kOwnOrigin;
+  std::optional<Tick> mixed_at_;  ///< last arrival from another node than the one before
   Metrics figures_;
 };
 

@@ -124,6 +124,8 @@ class TransactionPool {
   bool has_full_batch(const BatchLimits& limits) const;
   std::size_t proposable_operations() const { return proposable_load_.operations; }
   bool has_proposable() const { return proposable_load_.transactions > 0; }
+  /// The number of nodes from which they came.
+  std::size_t proposable_origins() const { return proposable_.size(); }
   /// When the oldest proposable transaction arrived.
   std::optional<Tick> oldest_proposable() const;
   /// A new engine starts its own request clock: every transaction waits since `now` on it.

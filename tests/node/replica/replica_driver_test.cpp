@@ -333,6 +333,30 @@ TEST_CASE("driver: an idle network under load waits for a crowd, and for no sing
   CHECK(bench.proposals() == 63);
 }
 
+TEST_CASE("driver: two busy nodes share a block", "[driver]") {
+  Bench bench({.loaded_batch_delay_ms = 20, .load_threshold = 16});
+  bench.engine->may_propose = true;
+  const auto push_next = [&] {
+    const PushTransactions push{{}, {*make_checked(world(), ++bench.submitted).bytes()}};
+    bench.driver->on_message(2, MessageClass::transaction,
+                             std::make_shared<const Bytes>(encode(push)));
+  };
+  for (int i = 0; i < 60; ++i) bench.apply({bench.submit_next()});
+  const auto first = bench.submit_next();
+  push_next();
+  bench.apply({first});
+  CHECK(bench.proposals() == 61);
+  const auto second = bench.submit_next();
+  CHECK(bench.proposals() == 62);
+  bench.apply({second});
+  // The other node has stopped sending.
+  bench.submit_next();
+  bench.tick(1019);
+  CHECK(bench.proposals() == 62);
+  bench.tick(1020);
+  CHECK(bench.proposals() == 63);
+}
+
 TEST_CASE("driver: the longer transactions are under way, the longer a block fills", "[driver]") {
   Bench bench({.loaded_batch_delay_ms = 2, .load_threshold = 0});
   bench.engine->may_propose = true;
