@@ -561,7 +561,7 @@ void InstitutionParts::on_connection(const InstitutionId& institution) {
 }
 
 bool InstitutionParts::watch() {
-  state_->monitor.set_problem("old releases", old_release_warning(state_->services));
+  state_->monitor.set_old_releases(institutions_with_old_release(state_->services));
   if (!is_store_lost(state_->config.data_directory)) return true;
   // Rows would go to files that have no name any more.
   spdlog::error("local/ was removed, so the node stops: run `baolian restore BACKUP --missing`");

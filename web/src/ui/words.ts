@@ -64,6 +64,7 @@ export const claimStateWords = defineWords({
 export const readinessWords = defineWords({
   offline: ['无法连接节点。', 'The node cannot be reached.'],
   no_quorum: ['在线的验证节点不足，正在等待恢复。', 'The network waits for a quorum of validators.'],
+  old_releases: ['支持当前协议版本的验证节点不足。', "Too few validators run a release with the chain's protocol version."],
   stalled: ['验证节点对区块的执行结果未达成一致。', 'The validators do not agree on the result of a block.'],
   no_leader: ['验证节点正在选举主节点。', 'The validators are choosing a leader.'],
   behind: ['本节点正在同步，数据可能不是最新的。', 'This node is catching up and lacks the newest data.'],

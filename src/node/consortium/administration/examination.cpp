@@ -37,6 +37,7 @@ constexpr ChineseReason kChineseReasons[] = {
     {"removed", "本节点已被表决移出网络", "请停止本节点；原因见其他节点的表决记录"},
     {"behind", "本节点的区块落后于其他节点", "请稍候；如差距不缩小，请查看节点日志"},
     {"no_quorum", "参与共识的节点不足", "请检查本节点的网络，再联系缺席的机构"},
+    {"old_releases", "支持当前协议版本的验证节点不足", "请立即通知仍使用旧版程序的机构升级"},
     {"stalled", "验证节点对区块的执行结果未达成一致", "请核对各节点的程序版本，并查阅故障排查手册"},
     {"no_leader", "验证节点尚未选出主节点", "请稍候；如持续如此，请检查节点间的连接"},
     {"clock", "本机时钟偏差过大，请求被拒绝", "请校准时钟（NTP）"},
@@ -203,7 +204,7 @@ Finding examine_quorum(const json& status) {
               "运维手册启动应急方案"}};
   }
   if (const auto reason = exact_text_at(status, "reason");
-      reason == "no_leader" || reason == "stalled") {
+      reason == "no_leader" || reason == "stalled" || reason == "old_releases") {
     const Finding verdict = not_ready("quorum", status);
     return {"quorum", words("{}; {}", "{}；{}", found, verdict.found), verdict.advice};
   }

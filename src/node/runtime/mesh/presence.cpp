@@ -33,18 +33,15 @@ void Presence::on_connection(const InstitutionId& institution) const {
   }
 }
 
-std::optional<std::string> old_release_warning(const Services& services) {
+std::vector<std::string> institutions_with_old_release(const Services& services) {
   const std::uint16_t version = services.epoch().protocol_version;
-  std::string names;
+  std::vector<std::string> names;
   for (const InstitutionId& id : services.peers.connected()) {
     // A node that has not answered yet counts as one of version 1.
     const std::uint16_t known = services.readiness.protocol_version_max(id);
-    if (known > 1 && known < version)
-      names += (names.empty() ? "" : ", ") + institution_name(services.state(), id);
+    if (known > 1 && known < version) names.push_back(institution_name(services.state(), id));
   }
-  if (names.empty()) return std::nullopt;
-  return "these nodes run a release that lacks the chain's protocol version: " + names +
-         ". Have them upgraded at once, or they compute other results and can stop the chain";
+  return names;
 }
 
 }  // namespace baolian::node

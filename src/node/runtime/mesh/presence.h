@@ -18,6 +18,6 @@ class Presence {
 };
 
 /// Names the connected institutions whose program lacks the chain's protocol version.
-std::optional<std::string> old_release_warning(const Services& services);
+std::vector<std::string> institutions_with_old_release(const Services& services);
 
 }  // namespace baolian::node

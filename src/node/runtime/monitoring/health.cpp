@@ -111,6 +111,14 @@ Health without_pseudonyms(const EvaluatorFacts& evaluators) {
           "`baolian node status` names the missing evaluators; inform those institutions"};
 }
 
+/// Their votes match only until a block needs a new rule.
+bool needs_old_releases(const NodeFacts& facts) {
+  const auto old = std::ranges::count_if(facts.peers, [&](const PeerFacts& peer) {
+    return peer.votes && peer.has_old_release && no_vote_because(facts, peer).empty();
+  });
+  return static_cast<std::size_t>(old) > reserve(facts);
+}
+
 }  // namespace
 
 std::size_t reachable_validators(const NodeFacts& facts) {
@@ -233,6 +241,11 @@ Health judge(const NodeFacts& facts) {
     return {false, "no_leader",
             fmt::format("the validators have had no leader for {} s", facts.leaderless_ms / 1'000),
             "wait; if it stays so, check the connections between the validators"};
+  }
+  if (needs_old_releases(facts)) {
+    return {false, "old_releases",
+            "too few validators run a release with the chain's protocol version",
+            "`baolian node status` names the others; have them upgraded before the chain stops"};
   }
   const std::int64_t clock = own_clock_error_ms(facts).value_or(0);
   if (std::abs(clock) > kClockRefusesMs) {

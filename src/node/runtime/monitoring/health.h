@@ -25,7 +25,7 @@ inline constexpr std::int64_t kClockRefusesMs = 60'000;
 /// The validators normally agree on another leader in less time.
 inline constexpr std::uint64_t kLeaderlessMaxMs = 5'000;
 /// Validators that compute the same result certify it in less time.
-inline constexpr std::uint64_t kUncertifiedMaxMs = 30'000;
+inline constexpr std::uint64_t kUncertifiedMaxMs = 10'000;
 
 struct PeerFacts {
   std::string name;     ///< of its institution
@@ -43,6 +43,7 @@ struct PeerFacts {
   std::string version{};                   ///< empty: not known
   std::string problem{};                   ///< why the last connection or attempt ended
   std::string_view duty{};  ///< "evaluator", "authority", "partner" (of an open claim), or empty
+  bool has_old_release = false;  ///< its program lacks the chain's protocol version
 
   bool is_reachable() const { return is_connected && !is_silent; }
   /// Why this node needs it. Empty: its problems are no alarm here.
@@ -130,7 +131,7 @@ Health judge(const NodeFacts& facts);
 inline bool follows_chain(const Health& health) {
   return health.is_ready || health.reason == "disk_full" || health.reason == "replaced_keys" ||
          health.reason == "clock" || health.reason == "no_keys" || health.reason == "suspended" ||
-         health.reason == "no_evaluators";
+         health.reason == "no_evaluators" || health.reason == "old_releases";
 }
 
 /// Notices when a node has caught up. On a busy chain a node is nearly always a block behind, so

@@ -1,5 +1,6 @@
 #include "node/runtime/monitoring/monitor.h"
 
+#include <fmt/ranges.h>
 #include <spdlog/spdlog.h>
 
 #include <algorithm>
@@ -160,6 +161,7 @@ PeerFacts Monitor::peer_facts(const MeshTransport::Peer& peer,
     out.version = report->program;
   }
   const std::lock_guard lock(mutex_);
+  out.has_old_release = std::ranges::count(old_releases_, peer.institution) > 0;
   const auto problem = problems_.find(peer.institution);
   if (problem != problems_.end() && !peer.connected) out.problem = problem->second;
   return out;
@@ -254,6 +256,12 @@ std::vector<std::string> Monitor::approaching() const {
   }
   const std::lock_guard lock(mutex_);
   for (const auto& [subject, text] : found_) out.push_back(text);
+  if (!old_releases_.empty()) {
+    out.push_back(
+        fmt::format("these nodes run a release that lacks the chain's protocol version: {}. Have "
+                    "them upgraded at once, or they compute other results and can stop the chain",
+                    fmt::join(old_releases_, ", ")));
+  }
   return out;
 }
 
@@ -277,6 +285,11 @@ void Monitor::set_problem(const std::string& subject, std::optional<std::string>
   const std::lock_guard lock(mutex_);
   found_.erase(subject);
   if (text) found_.emplace(subject, *std::move(text));
+}
+
+void Monitor::set_old_releases(std::vector<std::string> names) {
+  const std::lock_guard lock(mutex_);
+  old_releases_ = std::move(names);
 }
 
 void Monitor::set_needs(Needs needs) {

@@ -79,6 +79,8 @@ class Monitor {
   void set_needs(Needs needs);
   /// A problem that another part has found, as a warning for the operator; nullopt: it is over.
   void set_problem(const std::string& subject, std::optional<std::string> text);
+  /// The names of the institutions whose program lacks the chain's protocol version.
+  void set_old_releases(std::vector<std::string> names);
   /// The certificate of the public listener, if there is one.
   void set_certificate(const net::CertificateDates& dates);
 
@@ -108,6 +110,7 @@ class Monitor {
   std::shared_ptr<const Needs> needs_ = std::make_shared<const Needs>();
   std::map<std::string, std::string> problems_;  // newest, by institution
   std::map<std::string, std::string> found_;     // by set_problem()
+  std::vector<std::string> old_releases_;
   std::optional<net::CertificateDates> certificate_;
 };
 

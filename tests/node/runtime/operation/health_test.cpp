@@ -104,6 +104,14 @@ TEST_CASE("health: validators that certify nothing are not ready", "[operation]"
   CHECK(judge(facts).reason == "stalled");
 }
 
+TEST_CASE("health: a quorum that needs an old release is not ready", "[operation]") {
+  NodeFacts facts = healthy();
+  facts.peers[0].has_old_release = true;
+  CHECK(judge(facts).is_ready);
+  facts.peers[1].has_old_release = true;
+  CHECK(judge(facts).reason == "old_releases");
+}
+
 TEST_CASE("health: without a leader the node is not ready after some seconds", "[operation]") {
   NodeFacts facts = healthy();
   facts.leader.clear();
