@@ -118,10 +118,12 @@ std::uint64_t net_charges_before(const CoverHistory& history, const AuditedDecis
 
 /// The money that the rules move for the decision's own grant.
 Decision money_by_rules(const CoverHistory& history, const AuditedDecision& audited,
-                        const AuditedDecision* replaced, std::int64_t others_balance) {
+                        const AuditedDecision* replaced, std::int64_t others_balance,
+                        std::uint64_t paid_rise) {
   contracts::SettlementFacts facts = audited.stated;
   facts.year.reset();
   facts.others_balance = others_balance;
+  facts.paid_rise = paid_rise;
   facts.standing = audited.bill.decision;
   facts.standing->payable = replaced == nullptr ? 0 : replaced->bill.decision.payable;
   // What the person has returned is never charged to the hospital.
@@ -180,11 +182,13 @@ Result<YearVerdict> audit_decision(const CoverHistory& history, const AuditedDec
                              : !contracts::has_other_grant(bill, replayed) &&
                                    (!audited.stated.grant->has_other_cover ||
                                     had_other_cover(periods, audited));
-  const Decision right = money_by_rules(history, audited, replaced,
-                                        contracts::balance_of_others(year, replayed, claim));
+  const Decision right = money_by_rules(
+      history, audited, replaced, contracts::balance_of_others(year, replayed, claim),
+      is_about_money ? contracts::paid_rise_of(bill, replayed) : 0);
   out.set_off = decision.payable == right.payable;
-  out.overpayment =
-      decision.kept() == right.kept() && decision.year_balance() == right.year_balance();
+  out.overpayment = decision.kept() == right.kept() &&
+                    decision.year_balance() == right.year_balance() &&
+                    decision.paid_rise() == right.paid_rise();
   out.cause = has_true_cause(history, audited, replaced);
   return out;
 }
@@ -205,11 +209,17 @@ Result<std::vector<OutdatedGrant>> outdated_grants(const CoverHistory& history,
   for (const auto& [claim, step] : replayed.steps) {
     const Decision& decision = standing.at(claim)->bill.decision;
     if (decision.granted() != step.granted()) {
-      out.push_back({claim, decision.granted(), step.granted()});
-    } else if (decision.set_off() > 0) {
+      out.push_back({.claim = claim,
+                     .standing = decision.granted(),
+                     .replayed = step.granted(),
+                     .is_rise_paid = decision.payable - decision.kept() >= step.granted()});
+    }
+    const std::uint64_t due = std::min(decision.granted(), step.granted());
+    if (due > decision.payable) {
       const auto overpaid = static_cast<std::uint64_t>(
           std::max<std::int64_t>(contracts::balance_of_others(year, replayed, claim), 0));
-      if (decision.set_off() > overpaid) out.push_back({claim, decision.set_off(), overpaid, true});
+      if (due - decision.payable > overpaid)
+        out.push_back({claim, due - decision.payable, overpaid, true});
     }
   }
   return out;

@@ -66,7 +66,8 @@ struct OutdatedGrant {
   ClaimId claim;
   std::uint64_t standing = 0;
   std::uint64_t replayed = 0;
-  bool is_set_off = false;  ///< the grant is right, and the amounts are what is withheld of it
+  bool is_set_off = false;    ///< the grant is right, and the amounts are what is withheld of it
+  bool is_rise_paid = false;  ///< the person has the replayed grant, and is not asked to return it
 };
 
 /// The standing grants and set-offs of the policy's year that differ from today's replay. A stay

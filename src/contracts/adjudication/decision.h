@@ -285,6 +285,9 @@ struct Decision {
   CauseKind cause() const;
   /// Engine 5: SettlementFacts::others_balance, for a recomputation.
   std::int64_t others_balance() const;
+  /// Engine 5, cause `money`: the part of the paid amount that the replay grants and the lines do
+  /// not. It is no overpayment. The lines lag behind the replay if the bill is destroyed.
+  std::uint64_t paid_rise() const;
   /// Engine 5: a review would have lowered the expense, so the standing one stayed. Later decisions
   /// must carry the ruling of the newest decision for which this is false.
   bool ignores_ruling() const;
@@ -380,6 +383,7 @@ struct SettlementFacts {
   /// computes the balance of the others. Null: `others_balance` counts, as in a recomputation.
   std::shared_ptr<const PolicyYear> year{};
   std::int64_t others_balance = 0;
+  std::uint64_t paid_rise = 0;  ///< Decision::paid_rise(); it too counts only without `year`
 
   FIELDS(SettlementFacts){
       FIELD(earlier, at_most(64), "in the order of payers"),

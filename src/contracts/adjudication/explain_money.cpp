@@ -73,8 +73,8 @@ class MoneyLines {
          {money(now), money(before)});
     if (decision_.set_off() == 0) return;
     line({"其中 {} 用于抵扣本保单年度其他账单多付的赔款，不再另行支付。",
-          "{} of it is set off: other bills of this policy year were overpaid, so you already have "
-          "that money."},
+          "{} of it is set off: other bills of this policy year were overpaid, so that part is not "
+          "paid again."},
          {money(decision_.set_off())});
   }
 
@@ -107,11 +107,17 @@ class MoneyLines {
     if (excess > 0) {
       line({"本案实付比应赔多 {}。", "That is {} more than is granted."}, {money(excess)});
     }
-    if (excess > decision_.kept()) {
+    const std::uint64_t rise = decision_.paid_rise();
+    if (rise > 0) {
+      line({"因本保单年度其他账单变动，其中 {} 应归您所有，无需退回。",
+            "{} of it is yours, because other bills of this policy year have changed."},
+           {money(rise)});
+    }
+    if (excess > decision_.kept() + rise) {
       line({"其中 {} 已与本保单年度其他账单的赔款相抵，您无需退回。",
             "{} of it is set off against other bills of this policy year; you do not owe that "
             "part."},
-           {money(excess - decision_.kept())});
+           {money(excess - decision_.kept() - rise)});
     }
     if (decision_.year_balance() <= 0) return;
     line({"截至本决定作出时，本保单年度共多付 "
@@ -130,6 +136,9 @@ class MoneyLines {
          "款。",
          "To return it, first ask the insurer how much is still open. Then transfer that to the "
          "insurer, or pay it at the counter of the hospital whose bill was overpaid."});
+    line({"以上金额包括尚未到账的转账；未到账的部分无需退回。",
+          "These figures include bank transfers that have not reached you. Return only money that "
+          "you have received."});
   }
 
   const Product& product_;

@@ -72,6 +72,13 @@ Result<Accumulators> sums_before_bill(const PolicyYear& year, const ClaimId& cla
   return std::move(replayed.sums);
 }
 
+std::uint64_t paid_rise_of(const YearBill& bill, const YearReplay& replayed) {
+  const auto step = replayed.steps.find(bill.claim);
+  if (step == replayed.steps.end()) return 0;
+  const std::uint64_t paid = std::min(bill.decision.payable, step->second.granted());
+  return paid - std::min(paid, bill.decision.granted());
+}
+
 std::int64_t balance_of_others(const PolicyYear& year, const YearReplay& replayed,
                                const ClaimId& claim) {
   std::int64_t out = 0;
@@ -79,7 +86,7 @@ std::int64_t balance_of_others(const PolicyYear& year, const YearReplay& replaye
     std::uint64_t granted = one->decision.granted();
     if (const auto step = replayed.steps.find(one->claim); step != replayed.steps.end()) {
       // A set-off against money that the replay grants would be released seconds later.
-      granted = std::min(std::max(granted, one->decision.payable), step->second.granted());
+      granted = std::min(granted, step->second.granted()) + paid_rise_of(*one, replayed);
     }
     out = limited_balance(out + signed_amount(one->decision.payable) - signed_amount(granted));
   }

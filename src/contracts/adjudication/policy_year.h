@@ -46,6 +46,8 @@ Result<Accumulators> sums_before_bill(const PolicyYear& year, const ClaimId& cla
 /// Paid less granted of the other claims, by rule 4 of docs/spec/payouts.md.
 std::int64_t balance_of_others(const PolicyYear& year, const YearReplay& replayed,
                                const ClaimId& claim);
+/// By how much the replay raises the bill's grant, as far as that is paid.
+std::uint64_t paid_rise_of(const YearBill& bill, const YearReplay& replayed);
 /// What the decision has counted for deductibles of scope claim: GrantFacts::stay_expenses of the
 /// product's next policy.
 Accumulators stay_expenses_after(const YearBill& bill);

@@ -13,7 +13,7 @@ constexpr std::uint16_t kMoneyRule = 16;
 std::int64_t above_zero(std::int64_t amount) { return std::max<std::int64_t>(amount, 0); }
 
 std::int64_t excess_of(const Decision& decision) {
-  return signed_amount(decision.payable) - signed_amount(decision.granted());
+  return signed_amount(decision.payable) - signed_amount(decision.granted() + decision.paid_rise());
 }
 
 std::int64_t paid_after(const SettlementFacts& facts, std::int64_t granted, std::int64_t others) {
@@ -40,9 +40,23 @@ bool needs_letter(const SettlementFacts& facts, const Decision& decision) {
          (facts.grant && facts.grant->owes_letter);
 }
 
+std::uint64_t at_most_excess(std::uint64_t amount, const Decision& decision) {
+  return std::min(amount, decision.payable - std::min(decision.payable, decision.granted()));
+}
+
+std::uint64_t standing_paid_rise(const SettlementFacts& facts) {
+  if (!facts.year || !facts.grant) return at_most_excess(facts.paid_rise, *facts.standing);
+  const auto own = std::ranges::find(facts.year->bills, facts.grant->claim, &YearBill::claim);
+  if (own == facts.year->bills.end() || own->decision.payable <= own->decision.granted()) return 0;
+  const auto replayed = replay(*facts.year);
+  return replayed ? at_most_excess(paid_rise_of(*own, *replayed), *facts.standing) : 0;
+}
+
 void move_money(const SettlementFacts& facts, CauseKind cause, std::int64_t others,
                 bool ignores_ruling, Decision& out) {
-  const std::int64_t granted = signed_amount(out.granted());
+  const bool keeps_lines = cause == CauseKind::money && facts.standing;
+  const std::uint64_t rise = keeps_lines ? standing_paid_rise(facts) : 0;
+  const std::int64_t granted = signed_amount(out.granted() + rise);
   const std::int64_t paid = paid_after(facts, granted, others);
   const std::int64_t balance = others + paid - granted;
   out.payable = static_cast<std::uint64_t>(paid);
@@ -57,6 +71,7 @@ void move_money(const SettlementFacts& facts, CauseKind cause, std::int64_t othe
     step.inputs.push_back({"granted_before", signed_amount(facts.standing->granted())});
     if (facts.restored > 0) step.inputs.push_back({"restored", signed_amount(facts.restored)});
   }
+  if (rise > 0) step.inputs.push_back({"paid_rise", signed_amount(rise)});
   if (ignores_ruling) step.inputs.push_back({"ignores_ruling", 1});
   std::erase_if(out.trace, [](const TraceStep& one) { return one.rule == kMoneyRule; });
   if (out.trace.size() >= kTraceStepsMax) out.trace.resize(kTraceStepsMax - 1);
@@ -143,6 +158,10 @@ std::int64_t Decision::year_balance() const {
 }
 
 std::int64_t Decision::others_balance() const { return year_balance() - excess_of(*this); }
+
+std::uint64_t Decision::paid_rise() const {
+  return at_most_excess(traced_money(*this, "paid_rise").value_or(0), *this);
+}
 
 CauseKind Decision::cause() const {
   const std::uint64_t number = traced_money(*this, "cause").value_or(0);

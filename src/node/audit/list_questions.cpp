@@ -15,6 +15,7 @@
 #include "node/audit/audit_routes.h"
 #include "node/audit/deadline_rows.h"
 #include "node/audit/legal_bases.h"
+#include "node/claims/decisions/held_payments.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/base/audit_log_page.h"
@@ -87,8 +88,10 @@ std::optional<contracts::ClaimPaid> add_payout(const Services& services,
 void add_amount(const Services& services, const contracts::ClaimPaid& paid, json& row) {
   const auto amounts = services.openings.amounts(services.state(), paid.claim, paid.number);
   if (!amounts) return;
-  row["amount_fen"] = amounts->difference;
-  row["nothing_paid"] = amounts->difference == 0;
+  const auto moved = moved_amount(services, paid.claim, paid.number, amounts->difference);
+  if (!moved) return;
+  row["amount_fen"] = *moved;
+  row["nothing_paid"] = *moved == 0;
 }
 
 /// Adds payouts to the rows. Amounts come from bills, so the access is recorded first.

@@ -63,6 +63,7 @@ struct Year {
     CHECK(letters.find("{}") == std::string::npos);
     one.settlement.year.reset();
     one.settlement.others_balance = out.others_balance();
+    one.settlement.paid_rise = out.paid_rise();
     one.accumulators = out.before;
     CHECK(decode<Decision>(encode(one.decide())).value() == out);
     return out;
@@ -114,6 +115,24 @@ TEST_CASE("engine 5: a bill sets off no overpayment that it ends itself") {
   CHECK(earlier.payable == 800 * kYuan);
   CHECK(earlier.set_off() == 0);
   CHECK(year.decide(3, 10'000, CauseKind::year).year_balance() == 0);
+}
+
+TEST_CASE("engine 5: without its bill, a claim owes nothing that the replay grants") {
+  for (const std::uint64_t available : {0U, 20'000U}) {
+    Year year;
+    year.decide(1, 20'000);
+    year.decide(3, 20'000);
+    year.decide(1, 0, CauseKind::bill, 20'000);
+    CHECK(year.decide(3, 20'000, CauseKind::year).kept() == 13'200 * kYuan);
+    // The year now grants the last bill 10,000, so 6,000 are too much.
+    CHECK(year.decide(2, 10'000).set_off() == 800 * kYuan);
+    const Decision money = year.decide(3, 20'000, CauseKind::money, available);
+    CHECK(money.paid_rise() == 7'200 * kYuan);
+    CHECK(money.kept() == (available == 0 ? 5'200 * kYuan : 0));
+    CHECK(money.payable - money.kept() == 10'800 * kYuan);
+    CHECK(year.says("7,200.00 CNY of it is yours"));
+    CHECK(year.decide(3, 20'000, CauseKind::money, available).payable == money.payable);
+  }
 }
 
 TEST_CASE("engine 5: bills get the same grants in each order of arrival") {

@@ -334,7 +334,7 @@ def benefit_above_bill(net):
     left = counter(net, "leave", stay, "--paid=-150.00")
     check((left["paid_fen"], left["due_now_fen"]) == (-15000, -1000000), f"a part is handed out: {left}")
     shows(screen(net, "print", stay, "--language", "en"), "the counter pays you the rest")
-    counter(net, "leave", stay, "--paid", "0.00")
+    counter(net, "leave", stay, "--paid", "0.00", "--receipt-tag", counter(net, "show", stay)["receipt_tag"])
     split = counter(net, "reverse", stay, "--wait-ms", 30000)
     check(payers(split) == agreed(0) and split["due_now_fen"] == 0 and not split["patient_pays_more_fen"], f"nothing is kept: {split}")
 

@@ -188,8 +188,30 @@ def unseen_refund(net):
     refusal = net.cli("hospital-a-cashier", "counter", "leave", stay.id, "--paid", "19200.00", fine=(1, 2, 3))
     check("changed since you saw" in str(refusal), f"the same after a receipt that came with a bill: {refusal}")
     net.cli(CLERK, "counter", "reverse", stay.id)
+    net.cli("hospital-a-cashier", "counter", "preview", stay.file(30000), fine=None)
     net.cli("hospital-a-cashier", "counter", "settle", stay.file(30000), "--anyway")
     check("reversed before" in str(net.cli(CLERK, "counter", "reverse", stay.id, fine=(1, 2, 3))), "or a repeated reversal")
+    net.cli(CLERK, "counter", "show", stay.id)
+    net.cli(CLERK, "counter", "reverse", stay.id)
+    net.cli(CLERK, "counter", "preview", stay.file(30000), fine=None)
+    refusal = net.cli("hospital-a-cashier", "counter", "settle", stay.file(30000), "--anyway", fine=(3,))
+    check("confirmed before" in str(refusal), f"a repeated bill undoes no colleague's reversal: {refusal}")
+    check("was reversed" in net.cli(CLERK, "counter", "settle", stay.file(30000), "--anyway")["message"], "who has seen it can confirm it")
+
+
+def own_late_receipt(net):
+    stay = Stay(net)
+    stay.id = net.cli(CLERK, "counter", "settle", stay.file(50000))["stay"]
+    stay.expect(due_now_fen=2_320_000)
+    stay.leave("--paid", "30000.00")
+    stay.leave()
+    stay.expect(paid_fen=2_320_000, due_now_fen=0)
+    refusal = stay.leave("--paid", "30000.00", fine=(1, 2, 3))["message"]
+    check("may be older" in refusal, f"the deposit is not paid back twice: {refusal}")
+    confirmed = ("--paid", "30000.00", "--receipt-tag", refusal.split("--receipt-tag ")[1].split()[0])
+    check(stay.leave(*confirmed)["due_now_fen"] == -680_000, "a wrong refund can be undone")
+    stay.leave()
+    check("changed since you saw" in str(stay.leave(*confirmed, fine=None)), "a confirmation counts once")
 
 
 def wrong_person(net):
@@ -202,6 +224,9 @@ def wrong_person(net):
     (net.root / "modes" / stay.person).unlink()
     stay.adjuster("payment", "send")
     wait_for("the warning", 30, lambda: "payment orders are held: 1" in str(net.status(stay.insurer)["warnings"]))
+    stay.expect(kept_fen=2_680_000, untransferred_fen=2_680_000)
+    shown = screen(net, "counter", "show", stay.id)
+    check("26,800.00 of that transfer is not due" in shown and "no longer due" not in shown, f"the person has received nothing: {shown}")
     check("payment outcome" in stay.adjuster("claim", "lower-payment", stay.claim, fine=(1, 2))["message"], "it may have been paid")
     outcome = ("payment", "outcome", stay.claim, "--decision", 1)
     check("either" in stay.adjuster(*outcome, fine=(1, 2))["message"], "an outcome is needed")
@@ -415,13 +440,14 @@ def test(make, _options):
     net.configure("hospital-b", refund_assumed_receipts=1)
     net.start()
     net.insured = {}
-    for insurer, serials in (("insurer-a", range(23)), ("insurer-b", range(23, 26))):
+    for insurer, serials in (("insurer-a", range(24)), ("insurer-b", range(24, 27))):
         persons = [person_number(one) for one in serials]
         net.insured[insurer] = list(zip(persons, net.enrol(persons, insurer, insured_stays.publish(net, "tyynb-demo-2026", insurer))))
-    for story in (assumed_receipts, funds_stated_later, stated_receipts, unseen_refund, interim_receipts, wrong_person, inquiries, dead_payee,
-                  order_without_cover, kept_files, restored_hospital, restored_insurer, death_after_a_restore):
+    for story in (assumed_receipts, funds_stated_later, stated_receipts, unseen_refund, own_late_receipt, interim_receipts, wrong_person, inquiries,
+                  dead_payee, order_without_cover, kept_files, restored_hospital, restored_insurer, death_after_a_restore):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 
 
-network.main(test)
+if __name__ == "__main__":
+    network.main(test)

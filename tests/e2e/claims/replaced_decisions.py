@@ -249,6 +249,8 @@ def held_order(net):
     check((lowered["payable_fen"], lowered["kept_fen"]) == (80000, 0), f"the payout of the right bill: {lowered}")
     wait(net, claim, 2)
     check(payments(net, claim) == [80000], f"the bank pays only that: {payments(net, claim)}")
+    moved = [one["amount_fen"] for one in net.cli(ADJUSTER, "audit", "payouts", "--insurer", "insurer-a")["entries"] if one["claim"] == claim]
+    check(sorted(moved) == [0, 0, 80000], f"the audit lists no money that never moved: {moved}")
     check(net.cli(ADJUSTER, "claim", "lower-payment", claim)["decision"] == lowered["decision"], "a repetition books nothing")
 
     claim = hold(net, 18, 1000.0)

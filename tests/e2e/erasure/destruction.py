@@ -296,4 +296,5 @@ def test(make, _):
         w.program("audit", "verify-node", "--config", w.net.data(node).parent / "node.toml")
 
 
-network.main(test)
+if __name__ == "__main__":
+    network.main(test)

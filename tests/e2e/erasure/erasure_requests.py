@@ -181,7 +181,8 @@ def open_money(w):
     w.clock.move(DAY_S)
     w.expect(CLERK, OWES, "erased")
     due = w.owes["due_now_fen"] - 100
-    check(net.cli(CLERK, "counter", "leave", stay, "--paid", "1.00")["due_now_fen"] == due, "the books of an erased bill take a receipt")
+    tag = net.cli(CLERK, "counter", "show", stay)["receipt_tag"]
+    check(net.cli(CLERK, "counter", "leave", stay, "--paid", "1.00", "--receipt-tag", tag)["due_now_fen"] == due, "the books of an erased bill take a receipt")
     row = next(row for row in net.cli(CLERK, "counter", "show")["stays"] if row["id"] == stay)
     check((row["erased"], row["waits_for"], row["due_now_fen"]) == (True, "nothing", due), row)
     check(all(row["id"] != stay for row in net.cli(CLERK, "stay", "list", "--waiting")["stays"]), "it waits for no claim")

@@ -205,8 +205,8 @@ def check_replaced_lines(net):
 def check_corrected_number(net):
     wrong, right = person(9001), person(9002)
 
-    def assign(number):
-        answer = net.cli(OFFICER, "access", "patients", write(net, "patients.csv", f"patient,number\nQ1,{number}\nQ2,{person(9003)}"))
+    def assign(number, *options, code=0):
+        answer = net.cli(OFFICER, "access", "patients", write(net, "patients.csv", f"patient,number\nQ1,{number}\nQ2,{person(9003)}"), *options, fine=(code,))
         return answer["corrected"], answer["moved"], answer["misreported"]
 
     def counts():
@@ -226,7 +226,8 @@ def check_corrected_number(net):
     check(marks() == [{"to_other_person"}, {None}, {None}], "only the wrong person's row is marked")
     answer = net.cli(OFFICER, "access", "check", write(net, "export.csv", log(2, 3, 4, 5, 7, shift=900)), "--system", "ris", "--send")
     check(answer["sent"] == 1 and report(net, "ris")["missing"] == 0, f"other numbers of an export open no gap: {answer}")
-    check(assign(wrong) == (1, 1, 2) and counts() == [2, 2, 3], "the way back doubles nothing")
+    check(assign(wrong, code=1) == (0, 0, 0) and counts() == [1, 2, 3], "an old list undoes no correction")
+    check(assign(wrong, "--replace") == (1, 1, 2) and counts() == [2, 2, 3], "the way back doubles nothing")
     check(marks() == [{None}, {"to_other_person"}, {None}], "and moves the mark")
 
 

@@ -100,8 +100,8 @@ def reversal_after_payout_by_bank(w):
     leave = ("counter", "leave", patient.stay, "--paid")
     patient.refused("6,000.00 more than was due", *leave, "0")
     expect(patient.show(), paid_fen=BILL)
-    expect(patient.run(*leave, "0", "--confirm-refund"), paid_fen=0)
-    patient.run(*leave, text(BY_TOWN), "--above-bill")
+    expect(patient.run(*leave, "0", "--confirm-refund", "--receipt-tag", patient.show()["receipt_tag"]), paid_fen=0)
+    patient.run(*leave, text(BY_TOWN), "--above-bill", "--receipt-tag", patient.show()["receipt_tag"])
     patient.until(patient.show, complete=True, paid_fen=BY_TOWN, due_now_fen=0, kept_fen=[0])
 
 

@@ -55,8 +55,11 @@ def keep_order_across_restart(net):
     early = net.begin_post(clerk, "/v1/discharges?anyway=1", right)  # a clerk goes back to the first bill
     time.sleep(1)
     net.start(*away)
-    if net.answer_of(early)[0] != 200:
-        network.wait_for("the newer file has a result", 90, report, every=1)
+    status, body = net.answer_of(early)
+    result = body["discharges"][0] if status == 200 else network.wait_for("the newer file has a result", 90, report, every=1)
+    if result["outcome"] == "rejected":  # the clerk has not seen the bill that it would replace
+        for anyway in (0, 1):
+            network.wait_for("a new confirmation", 90, lambda: report(anyway), every=1)
     network.wait_for("blocks are made again", 90, every=1,
                      probe=lambda: net.post("hospital-a-doctor", "/v1/records", record(0, secrets.token_hex(16)))[0] == 200)
     last = report()

@@ -161,7 +161,7 @@ class Person:
 
         def receipt(paid: int) -> Json:
             return self.city.ask(clerk, target, {"paid_fen": max(paid, 0), "paid_out_fen": max(-paid, 0), "above_bill": True, "confirm_refund": True,
-                                                 "anyway": True})
+                                                 "anyway": True, "receipt_tag": self.split(step["stay"])["receipt_tag"]})
 
         if "paid" in step:
             receipt(fen(step["paid"]))

@@ -261,7 +261,8 @@ std::string grant_text(const json& decision, const std::string& currency) {
     if (granted > paid)
       out += "; set off " + money(granted - paid, currency) + " that other bills paid too much";
     if (paid > granted + overpaid)
-      out += "; other bills have set off " + money(paid - granted - overpaid, currency);
+      out += "; not owed because of the year's other bills: " +
+             money(paid - granted - overpaid, currency);
     if (overpaid > 0) out += "; overpaid " + money(overpaid, currency);
     out += "\n";
   }
@@ -283,7 +284,7 @@ std::string payout_change_text(const json& decision, const std::string& currency
   if (difference != 0) {
     out += is_for_hospital  ? ", settled with the hospital"
            : difference > 0 ? ", to the person by bank"
-                            : ", returned by the person";
+                            : ", returned by the person or taken off an order";
   }
   if (number_at(decision, "kept_fen") > 0 && !decision.contains("granted_fen"))
     out += "; kept " + money_at(decision, "kept_fen", currency);

@@ -36,6 +36,8 @@ struct SettleOptions {
   std::string stay;
   std::string refund;
   std::string paid;
+  std::string receipt_tag;
+  std::optional<std::uint64_t> bill_version;
   std::string language = "zh";
   std::string reference;
   v1::RegionInput home;
@@ -295,6 +297,7 @@ Result<json> let_leave(Context& context, const SettleOptions& options) {
         counter_amount(context, options.paid.substr(is_paid_out ? 1 : 0), "--paid"));
   }
   TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
+  if (!options.receipt_tag.empty()) in.receipt_tag = options.receipt_tag;
   TRY(json out, context.call<v1::Leave>(id, in));
   if (options.paid.empty() && out.value("receipt_missing", false)) {
     fmt::print(stderr,
@@ -307,7 +310,8 @@ Result<json> let_leave(Context& context, const SettleOptions& options) {
 Result<json> reverse_bill(Context& context, const SettleOptions& options) {
   v1::Reverse::In in{.wait_ms = options.wait_ms,
                      .wrong_person = options.wrong_person,
-                     .confirm_refund = options.confirm_refund};
+                     .confirm_refund = options.confirm_refund,
+                     .bill_version = options.bill_version};
   if (!options.refund.empty()) {
     TRY(in.refund_fen, counter_amount(context, options.refund, "--refund"));
   }
@@ -508,6 +512,8 @@ void add_commands_that_report(CLI::App& group, Context& context) {
   options = add_action<SettleOptions>(*reverse, context, reverse_bill, print_split);
   reverse->add_option("stay", options->stay, "its number or id")->required();
   add_report_options(*reverse, *options);
+  reverse->add_option("--bill-version", options->bill_version,
+                      "do nothing unless this is the newest version of the bill");
   reverse->add_flag("--wrong-person", options->wrong_person,
                     "the bill was not this person's, who then owes what came by bank.\n"
                     "Also for a stay that is reversed already");
@@ -539,6 +545,9 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
                    "Negative, as in --paid=-150.00, if the hospital has paid out more than it took")
       ->check(
           [](const std::string& amount) { return amount.empty() ? "the amount is empty" : ""; });
+  leave->add_option("--receipt-tag", options->receipt_tag,
+                    "do nothing if the receipt has changed since a refusal or 'counter show "
+                    "--json' gave this tag");
   leave->add_flag("--above-bill", options->above_bill,
                   "confirm an amount above the bill, such as a deposit");
   leave->add_flag("--confirm-refund", options->confirm_refund,

@@ -234,7 +234,10 @@ class SplitScreen {
     add(difference < 0, -difference, {"比更正前少 {}", "{} less than before"});
     const std::int64_t by_bank = signed_at(payer, "by_bank_fen");
     add(by_bank > 0, by_bank,
-        {has_grant ? "累计向患者转账 {}" : "其中 {} 转账给患者", "{} by bank to the patient"});
+        {has_grant ? "累计应向患者转账 {}" : "其中 {} 转账给患者", "{} by bank to the patient"});
+    const std::int64_t untransferred = signed_at(payer, "untransferred_fen");
+    add(untransferred > 0, untransferred,
+        {"其中 {} 尚未确认转出", "{} of it not confirmed as transferred"});
     add(has_grant && by_bank > pays, by_bank - pays,
         {"已向医院扣回 {}", "{} charged to the hospital"});
     add(by_bank < 0, -by_bank, {"患者已退回保险公司 {}", "the patient returned {} to the insurer"});
@@ -245,9 +248,14 @@ class SplitScreen {
     const std::int64_t set_off = signed_at(payer, "set_off_fen");
     add(has_grant && granted != pays, granted, {"应赔 {}", "{} granted"});
     add(set_off > 0, set_off, {"已抵扣此前多付的 {}", "{} set off against an overpayment"});
-    add(kept != 0 && has_grant, kept,
+    const std::int64_t deductible = std::min(kept, untransferred);
+    add(deductible > 0, deductible,
+        {"该笔转账多出 {}，向患者收取前请先向保险公司核实",
+         "{} of that transfer is not due: ask the insurer before you collect it"});
+    add(kept > deductible && has_grant, kept - deductible,
         {"多付 {}，应退回保险公司", "{} overpaid, owed to the insurer"});
-    add(kept != 0 && !has_grant, kept, {"其中 {} 为多付未收回", "{} kept, though no longer due"});
+    add(kept > deductible && !has_grant, kept - deductible,
+        {"其中 {} 为多付未收回", "{} kept, though no longer due"});
     add(is_given(payer, "previewed_fen"), signed_at(payer, "previewed_fen"),
         {"预结算为 {}", "the preview said {}"});
     return out;
@@ -301,8 +309,9 @@ class SplitScreen {
       by_bank += signed_at(payer, "by_bank_fen");
       has_grant = has_grant || is_given(payer, "granted_fen");
     }
-    if (!has_grant || deducts_nothing() || by_bank <= 0 || signed_at(split_, "due_now_fen") <= 0)
-      return "";
+    const bool may_collect =
+        signed_at(split_, "due_now_fen") > 0 || split_.value("paid_is_assumed", false);
+    if (!has_grant || deducts_nothing() || by_bank <= 0 || !may_collect) return "";
     return say({"保险公司转账给患者的 {} 不在窗口抵扣，因此应交医院的总额可能高于自付金额\n",
                 "the counter does not deduct the {} that insurers pay the patient by bank, so it "
                 "can take more than the patient's share\n"},

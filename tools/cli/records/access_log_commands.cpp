@@ -165,12 +165,15 @@ Result<json> send_patients(Context& context, const LogOptions& options) {
     }
     parts.back() += fmt::format("{}\t{}\n", fmt::join(cells, "\t"), number);
   }
-  TRY(json out, post_parts(context, "/v1/accesses/patients", std::move(parts)));
+  TRY(json out,
+      post_parts(context,
+                 std::string("/v1/accesses/patients") + (options.replaces ? "?replace=1" : ""),
+                 std::move(parts)));
   out.update({{"without_number", list.without_number},
               {"unreadable", list.unreadable},
               {"left_out", list.left_out}});
   put_notes_first(list.notes, out);
-  if (list.unreadable > 0) context.exit = Exit::failed;
+  if (list.unreadable + number_at(out, "outdated") > 0) context.exit = Exit::failed;
   return out;
 }
 
@@ -311,6 +314,11 @@ void print_sent_patients(const json& answer) {
         answer,
         "numbers corrected: {corrected:d}; accesses of the last 31 days that go to the right "
         "person: {moved:d}; that stay in the wrong person's list: {misreported:d}\n");
+  }
+  if (number_at(answer, "outdated") > 0) {
+    print_filled(answer,
+                 "CHECK: numbers that were corrected before: {outdated:d}. The list may be an old "
+                 "one. If they are right, send it with --replace\n");
   }
   print_log_notes(answer);
 }
@@ -479,10 +487,12 @@ void add_access_log_commands(CLI::App& app, Context& context) {
     command->footer(fmt::format("Example:\n  baolian {} {}{}", group->get_name(), name, example));
     return LogCommand{command, add_action<LogOptions>(*command, context, ask, print)};
   };
-  add("patients", "Tell the node the persons' numbers of patient ids", " patients.csv",
-      send_patients, print_sent_patients)
-      .with_file("CSV or .xlsx with the columns patient and number",
-                 {"patient", "number", "issuer"});
+  const auto patients = add("patients", "Tell the node the persons' numbers of patient ids",
+                            " patients.csv", send_patients, print_sent_patients)
+                            .with_file("CSV or .xlsx with the columns patient and number",
+                                       {"patient", "number", "issuer"});
+  patients.command->add_flag("--replace", patients.options->replaces,
+                             "also take numbers that a later list has corrected");
   add("staff", "Tell the node whose the logins are", " staff.csv", send_staff, print_sent_staff)
       .with_file("CSV or .xlsx with the columns member, name, department and login",
                  {"member", "name", "department", "login", "since", "number"});

@@ -9,6 +9,7 @@
 #include "node/claims/decisions/public_contents.h"
 #include "node/claims/discharges/reported_stays.h"
 #include "node/claims/discharges/tag_scope.h"
+#include "node/claims/duplicates/reference_numbers.h"
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/attestation/shown_persons.h"
@@ -160,6 +161,33 @@ json form_json(const Services& services, const KeptForms& operation, const Commi
   return out;
 }
 
+std::string bare_paper_number(const ConsentForm& form) {
+  return bare_reference(read_reference(form).paper);
+}
+
+/// A request that comes again must not undo the person's revocation.
+Result<void> check_form_is_new(const Services& services, const ConsentRequest& request) {
+  const ShownForm& shown = request.forms.forms.front();
+  const std::string paper = bare_paper_number(shown.kept.form);
+  if (paper.empty() || !shown.code.empty() || !services.rules().replays_years) return ok();
+  bool is_revoked = false;
+  ledger::for_each_row(services.state(), contracts::keys::subject_consents(request.terms.subject),
+                       [&](const ledger::KeyValue& row) {
+                         const auto earlier = contracts::find_consent(
+                             services.state(), contracts::keys::last_id<ConsentId>(row.key));
+                         if (!earlier || earlier->revoked_at == TimeMs{} ||
+                             earlier->terms.grantee != request.terms.grantee)
+                           return;
+                         const auto kept = services.forms.find(earlier->terms.evidence);
+                         is_revoked =
+                             is_revoked || (kept && bare_paper_number(kept->form) == paper);
+                       });
+  if (!is_revoked) return ok();
+  return fail(Errc::request_conflict,
+              "nothing was done: the person has revoked the consent of this form. A new consent "
+              "needs a newly signed form with its own number");
+}
+
 Result<std::string> give_consent(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
@@ -168,6 +196,7 @@ Result<std::string> give_consent(const ApiCall& call) {
   if (!written) {
     TRY(const ConsentRequest request,
         read_consent(call.services, call.body, id, call.member.member.signing_key));
+    TRY(check_form_is_new(call.services, request));
     const ConsentGive content{{}, request.terms};
     call.services.forms.keep(request.kept);
     ledger::Operation operation = contracts::make_operation(content, id);

@@ -264,6 +264,7 @@ struct Reverse {
     std::optional<std::uint64_t> refund_fen = {};
     bool wrong_person = false;
     bool confirm_refund = false;
+    std::optional<std::uint64_t> bill_version = {};
 
     FIELDS(In){
         INPUT(stay, "id of the stay", .place = Place::path),
@@ -272,6 +273,7 @@ struct Reverse {
         INPUT(refund_fen, "what the hospital pays back in all", .max = contracts::kExpenseMax),
         INPUT(wrong_person, "the bill was reported for the wrong person"),
         INPUT(confirm_refund, "confirms a refund that lowers the recorded receipt"),
+        INPUT(bill_version, "as the clerk saw it; `request_conflict` if the stay has another bill"),
     };
   };
   using Out = ReportedSplit;

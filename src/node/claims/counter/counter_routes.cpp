@@ -20,6 +20,7 @@
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/tag_scope.h"
 #include "node/claims/drafts/bill_file.h"
+#include "node/claims/duplicates/late_files.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -162,6 +163,9 @@ Result<void> record_opened(const ApiCall& call, const Split& split,
   Changes shown;
   for (const MemberId& member : members)
     TRY(record_shown(call.services, split.stay, member, open_total_of(split), shown));
+  if (!split.paid_is_assumed)
+    TRY(record_seen_receipt(call.services, split.stay, call.member.member.id, split.paid_fen,
+                            shown));
   if (shown.size() > 0) call.services.store.commit(std::move(shown));
   return ok();
 }
@@ -169,6 +173,7 @@ Result<void> record_opened(const ApiCall& call, const Split& split,
 /// A clerk may act on a list, or overlook a change in it. So it replaces no earlier amount.
 Result<void> record_listed(const ApiCall& call, const Split& split, Changes& changes) {
   const MemberId& member = call.member.member.id;
+  if (!split.at_counter && needs_present_state(call.services)) return ok();
   if (call.services.store.has(kShownAmounts, {split.stay, member})) return ok();
   TRY(const auto earlier, call.services.store.get(kShownAmounts, {split.stay, MemberId{}}));
   return record_shown(call.services, split.stay, member,
@@ -211,19 +216,6 @@ Result<void> check_possible_death(const Split& before) {
           payer->insurer_name +
           " can fall. Check the patient's identity and ask that insurer. To let the patient "
           "go all the same, use --anyway (anyway in a request)");
-}
-
-/// For a member who has not seen this bill: a repeated command may mean an earlier one.
-Result<void> check_unseen_reversal(const Services& services,
-                                   const contracts::EncounterState& stay) {
-  const auto is_reversal = [](const claims::BillVersion& one) { return one.total == 0; };
-  const std::vector<claims::BillVersion> versions = bill_versions(services, stay);
-  if (stay.invoices.empty() || services.config.region_office ||
-      std::none_of(versions.begin(), versions.end() - 1, is_reversal))
-    return ok();
-  return fail(Errc::request_conflict,
-              "nothing was done. This stay was reversed before, and has a new bill since. To "
-              "reverse that too, first open it with 'baolian counter show'");
 }
 
 /// Whether the stay has a claim on this chain, or gets one with this bill.
@@ -354,6 +346,7 @@ Result<Split> Counter::certified_split(const ApiCall& call, const EncounterId& s
   add_reasons(*out, Steady::now() + kReasonsWait);
   // The second row is for a clerk who reads the amount in the hospital's system.
   TRY(record_opened(call, *out, {call.member.member.id, MemberId{}}));
+  note_known_version(call.services, stay, out->bill_version, call.member.member.id);
   return out;
 }
 
@@ -465,6 +458,7 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
   const bool corrects = examined.place.earlier.has_value();
   if (!goes_home) out = previews_.preview(bill, checked, recorded, corrects ? stay : EncounterId{});
   out.faults = checked.faults;
+  note_shown_faults(services, bill, examined.place.earlier, call.member.member.id);
   if (task && !goes_home)
     out.notes.push_back(
         region_note("not_sent", is_new_person ? kNewStayHasNoPreview : kSettledHere));
@@ -554,6 +548,7 @@ Result<void> Counter::check_bill(const ApiCall& call, const v1::Settle::In& in,
   // A client that got no answer sends the same bill again.
   out.is_repeated = place.earlier && is_repetition(*place.earlier, bill);
   out.gate.anyway = in.anyway;
+  out.gate.member = call.member.member.id;
   TRY(const auto task, find_export(services, out.stay));
   bool is_checked = false;
   if (task || in.home.is_given()) {
@@ -635,8 +630,7 @@ Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Revers
   const Result<void> begun = call.begin_change(record.version);
   if (!reported->invoices.empty()) TRY(begun);
   TRY(ready);
-  if (!note_look(call, reported->payload.commitment, false))
-    TRY(check_unseen_reversal(services, *reported));
+  TRY(check_reversal_is_current(services, stay, *reported, call.member.member.id, in.bill_version));
   TRY(const RecordReading read, read_own_bill(call, stay, *reported));
   note_look(call, reported->payload.commitment, true);
   place_bill(services, record);  // after a crash, the vault may not have this version yet
@@ -682,8 +676,8 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
   wait_for_payers(splits_, outcome.encounter, end);
   stays_.answered(outcome.encounter);
   TRY(const Split split, certified_split(call, outcome.encounter));
-  std::string message = outcome.message;
   const auto newest = sent ? reported_.report_of(outcome.encounter) : std::nullopt;
+  std::string message = outcome.message;
   if (newest && !newest->has_decision && newest->bill != sent) {
     add_to_message(message,
                    "another request has replaced this bill meanwhile, so check whether the split "
@@ -724,9 +718,12 @@ Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& 
   if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
   const auto reported = contracts::find_encounter(call.services.state(), stay);
   if (reported) TRY(call.begin_change(reported->payload.version));
-  const Result<bool> is_new =
-      stays_.leave(stay, paid, in.above_bill,
-                   {in.receipt_tag, call.request_id.value_or(RequestId{}), call.member.member.id});
+  SeenReceipt seen{in.receipt_tag, call.request_id.value_or(RequestId{}), call.member.member.id};
+  if (before && before->is_exported()) seen.due_at_home = before->paid_fen + before->due_now_fen;
+  seen.returns_overpayment =
+      before && in.above_bill &&
+      std::ranges::any_of(before->payers, [](const auto& one) { return one.kept_fen > 0; });
+  const Result<bool> is_new = stays_.leave(stay, paid, in.above_bill, seen);
   if (!is_new) return amounts_error(is_new.error());
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));

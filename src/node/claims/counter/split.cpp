@@ -16,6 +16,7 @@
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/notice_channel.h"
+#include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/stored_bills.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/readiness.h"
@@ -53,6 +54,20 @@ PayerState state_of(const ledger::StateReader& state, const claims::ClaimOfStay&
   return one.claim.phase == ClaimPhase::in_review || !may_program_read(state, one.claim)
              ? PayerState::person_decides
              : PayerState::no_answer;
+}
+
+/// An overpayment or a charge counts on the claim's transfers, which the patient may not have yet.
+std::optional<std::uint64_t> untransferred_part(const Services& services,
+                                                const claims::ClaimOfStay& one,
+                                                std::int64_t by_bank) {
+  std::uint64_t sum = 0;
+  for (std::uint16_t number = 1; number < one.claim.next_decision; ++number) {
+    if (!is_unpaid(services.state(), one.id, number)) continue;
+    if (const auto amounts = services.openings.amounts(services.state(), one.id, number))
+      sum += amounts->by_bank();
+  }
+  if (sum == 0 || by_bank <= 0) return std::nullopt;
+  return std::min(sum, static_cast<std::uint64_t>(by_bank));
 }
 
 SplitPayer split_payer(const SplitReader& reader, const claims::ClaimOfStay& one,
@@ -96,6 +111,8 @@ SplitPayer split_payer(const SplitReader& reader, const claims::ClaimOfStay& one
         payout.difference;
     if (newest > 1 && payout.version == newest) out.difference_fen += payout.difference;
   }
+  if (out.kept_fen > 0 || out.to_hospital_fen < 0)
+    out.untransferred_fen = untransferred_part(reader.services, one, out.by_bank_fen);
   return out;
 }
 

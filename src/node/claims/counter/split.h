@@ -41,6 +41,7 @@ struct SplitPayer {
   std::optional<std::string> reason_zh;
   std::optional<std::uint64_t> granted_fen{};
   std::optional<std::uint64_t> set_off_fen{};
+  std::optional<std::uint64_t> untransferred_fen{};
 
   FIELDS(SplitPayer){
       FIELD(claim, "its claim"),
@@ -60,6 +61,9 @@ struct SplitPayer {
       FIELD(reason_zh, at_most(4096), "the same in Chinese"),
       FIELD(granted_fen, "what the terms give; since protocol version 4"),
       FIELD(set_off_fen, "the part of it that is withheld for an overpayment on other stays"),
+      OMITTED_FIELD(
+          untransferred_fen,
+          "after an overpayment or charge: the part of by_bank_fen not confirmed as paid"),
   };
 };
 

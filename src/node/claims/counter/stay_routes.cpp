@@ -19,6 +19,7 @@
 #include "node/claims/discharges/reported_numbers.h"
 #include "node/claims/discharges/tag_scope.h"
 #include "node/claims/drafts/bill_file.h"
+#include "node/claims/duplicates/late_files.h"
 #include "node/persons/correspondence/letter_figures.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -387,6 +388,7 @@ Result<std::string> check_discharges(const ApiCall& call) {
   for (std::size_t i = 0; i < examined.size(); ++i) {
     const fhir::Discharge& one = file.discharges[i];
     const std::optional<EarlierReport>& earlier = examined[i].place.earlier;
+    note_shown_faults(call.services, one.payload, earlier, call.member.member.id);
     json bill = api::answer_json(bill_summary(one.payload));
     bill["patient_name"] = one.patient_name;
     bill["faults"] = api::answer_json(examined[i].faults);

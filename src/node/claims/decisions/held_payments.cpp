@@ -29,19 +29,37 @@ bool is_open_order(const PaymentOrder& order) {
   return order.state == PaymentState::ordered || order.state == PaymentState::refused;
 }
 
-/// What was taken off the claim's orders. It reads their rows, because the outbox may be locked.
+/// It reads the order's row, because the outbox may be locked.
+Result<std::uint64_t> taken_off_order(const Services& services, const ClaimId& claim,
+                                      std::uint16_t number) {
+  const auto decided = services.openings.amounts(services.state(), claim, number);
+  const Hash decision = decision_id(claim, number);
+  TRY(auto order, services.store.get(kOpenPayments, decision));
+  if (!order) {
+    TRY(order, services.store.get(kPostedPayments, decision));
+  }
+  if (!decided || !order) return std::uint64_t{0};
+  return decided->by_bank() - std::min(decided->by_bank(), order->instruction.amount);
+}
+
 Result<std::uint64_t> taken_off_orders(const Services& services, const claims::ClaimRows& rows) {
   std::uint64_t out = 0;
   for (const claims::DecisionRow& one : rows.decisions) {
-    const auto decided = services.openings.amounts(services.state(), rows.id, one.number);
-    const Hash decision = decision_id(rows.id, one.number);
-    TRY(auto order, services.store.get(kOpenPayments, decision));
-    if (!order) {
-      TRY(order, services.store.get(kPostedPayments, decision));
-    }
-    if (decided && order) {
-      out += decided->by_bank() - std::min(decided->by_bank(), order->instruction.amount);
-    }
+    TRY(const std::uint64_t part, taken_off_order(services, rows.id, one.number));
+    out += part;
+  }
+  return out;
+}
+
+/// What the decisions from `first` to `last` say was taken off orders.
+Result<std::uint64_t> booked_lowerings(const Services& services, const claims::ClaimRows& rows,
+                                       int first, int last = UINT16_MAX) {
+  std::uint64_t out = 0;
+  for (const claims::DecisionRow& one : rows.decisions) {
+    if (!one.payable || one.number < first || one.number > last) continue;
+    TRY(const KeptDecision kept, services.openings.find(one.payable->decision));
+    const auto& settlement = kept.file.settlement;
+    if (settlement && settlement->reference.empty()) out += settlement->facts.returned;
   }
   return out;
 }
@@ -50,13 +68,7 @@ Result<std::uint64_t> taken_off_orders(const Services& services, const claims::C
 /// order back with its first amount.
 Result<bool> lacks_lowering(const Services& services, const claims::ClaimRows& rows,
                             const PaymentOrder& order) {
-  std::uint64_t booked = 0;
-  for (const claims::DecisionRow& one : rows.decisions) {
-    if (!one.payable || one.number <= order.number) continue;
-    TRY(const KeptDecision kept, services.openings.find(one.payable->decision));
-    const auto& settlement = kept.file.settlement;
-    if (settlement && settlement->reference.empty()) booked += settlement->facts.returned;
-  }
+  TRY(const std::uint64_t booked, booked_lowerings(services, rows, order.number + 1));
   if (booked == 0) return false;
   TRY(const std::uint64_t taken_off, taken_off_orders(services, rows));
   return taken_off < booked;
@@ -163,6 +175,22 @@ bool has_held_order(const Services& services, const PaymentOutbox& payments,
 
 bool has_open_order(const PaymentOutbox& payments, const claims::ClaimRows& rows) {
   return std::ranges::any_of(orders_of(payments, rows), is_open_order);
+}
+
+Result<std::int64_t> moved_amount(const Services& services, const ClaimId& claim,
+                                  std::uint16_t number, std::int64_t difference) {
+  if (difference >= 0) {
+    TRY(const std::uint64_t taken_off, taken_off_order(services, claim, number));
+    return difference - static_cast<std::int64_t>(taken_off);
+  }
+  const auto rows = claims::read_claim(services.state(), services.epoch(), claim);
+  if (!rows) return difference;
+  TRY(const std::uint64_t taken_off, taken_off_orders(services, *rows));
+  if (taken_off == 0) return difference;
+  TRY(const std::uint64_t before, booked_lowerings(services, *rows, 1, number - 1));
+  TRY(const std::uint64_t own, booked_lowerings(services, *rows, number, number));
+  return difference +
+         static_cast<std::int64_t>(std::min(own, taken_off - std::min(taken_off, before)));
 }
 
 Result<std::uint64_t> lower_held_orders(const Services& services, PaymentOutbox& payments,

@@ -20,6 +20,11 @@ bool has_held_order(const Services& services, const PaymentOutbox& payments,
 
 bool has_open_order(const PaymentOutbox& payments, const claims::ClaimRows& rows);
 
+/// The money that a decision of this insurer moves. What was taken off an order counts with that
+/// order, not with the decision that booked it. Returns: the errors of LocalStore::get().
+Result<std::int64_t> moved_amount(const Services& services, const ClaimId& claim,
+                                  std::uint16_t number, std::int64_t difference);
+
 /// Lowers held orders that are known to be unpaid until the claim's orders are together `limit`
 /// below its decisions, as far as they reach. Returns by how much they are below.
 Result<std::uint64_t> lower_held_orders(const Services& services, PaymentOutbox& payments,

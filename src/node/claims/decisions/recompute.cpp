@@ -201,6 +201,7 @@ Result<contracts::Decision> decide_again(const CaseFile& file, const KeptDecisio
   if (decided.replacement) input.settlement.falls_last = decided.replacement->kept;
   // check_policy_year() compares this, like the sums before, with the year's other decisions.
   if (decided.engine >= 5) input.settlement.others_balance = decided.others_balance();
+  input.settlement.paid_rise = decided.paid_rise();
   // The insurer wrote these, and the engine relies on them.
   if (input.settlement.standing && !fits_product(*input.settlement.standing, file.product)) {
     return fail(Errc::bad_argument,

@@ -15,6 +15,7 @@
 #include "node/claims/decisions/held_payments.h"
 #include "node/claims/decisions/standing_decisions.h"
 #include "node/claims/decisions/term_facts.h"
+#include "node/claims/duplicates/reference_numbers.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -99,6 +100,23 @@ std::map<std::uint16_t, SettlementFile> bookings_of(const Services& services,
     }
   }
   return out;
+}
+
+/// A year's case moves on to its next claim, where the same transfer could be booked again.
+Result<void> check_reference_is_new(const Services& services, const std::string& reference) {
+  const std::string bare = bare_reference(reference, "/");
+  TRY(const auto rows, services.store.scan(kMoneyBack, std::nullopt, LocalStore::kAllRows));
+  for (const auto& [key, booked] : rows) {
+    const auto kept = find_posted(services.store, services.state(), key.second, booked.number);
+    if (!kept || !kept->file.settlement ||
+        bare_reference(kept->file.settlement->reference, "/") != bare)
+      continue;
+    return fail(
+        Errc::request_conflict,
+        "this reference is already booked on claim " + key.second.hex().substr(0, 12) +
+            ". For a further part of the same transfer, add the part's number, as in BANK-71/2");
+  }
+  return ok();
 }
 
 Result<claims::ClaimRows> decided_claim(const Services& services, const ClaimId& id) {
@@ -649,11 +667,14 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id, std::
   TRY(const LockedPolicy locked, lock_policy(policy));
   const auto known = claims::read_claim(services_.state(), services_.epoch(), id);
   for (const auto& [number, booking] : bookings_of(services_, *known)) {
-    if (booking.reference != reference) continue;
+    if (!same_normalized(booking.reference, reference)) continue;
     if (booking.facts.returned == amount) return number;
     return fail(Errc::request_conflict,
                 "another amount was booked for this claim under this reference");
   }
+  static std::mutex bookings;  // another policy's claim could take the reference meanwhile
+  const std::lock_guard one_at_a_time(bookings);
+  if (known->rules.replays_years) TRY(check_reference_is_new(services_, reference));
   TRY(const std::uint64_t kept, returnable(*known));
   if (known->rules.replays_years && (amount == 0 || amount > kept)) {
     return fail(Errc::bad_argument,

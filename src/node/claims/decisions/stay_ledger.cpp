@@ -12,6 +12,7 @@
 #include "ledger/evidence/evidence_texts.h"
 #include "node/claims/years/grant_checks.h"
 #include "node/runtime/base/refusal.h"
+#include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/receipts.h"
 #include "node/runtime/store/store_history.h"
@@ -24,6 +25,9 @@ namespace {
 
 /// A block with an earlier time may still be on its way.
 constexpr std::uint64_t kLastBlockMs = 800;
+
+constexpr const char* kStayHasChanged =
+    "the stay has changed since you saw it, so first open it with 'baolian counter show'";
 
 const Salt& this_run() {
   static const Salt run = crypto::new_salt();
@@ -131,6 +135,12 @@ Result<Hash> bill_of_receipt(const Services& services, const contracts::Encounte
   return hashes ? hashes->bill : Hash{};
 }
 
+std::string receipt_text(const Services& services, std::int64_t paid) {
+  return (paid < 0 ? "-" : "") + fhir::format_money(static_cast<std::uint64_t>(std::abs(paid)),
+                                                    services.genesis.minor_digits,
+                                                    services.genesis.currency);
+}
+
 Error receipt_conflict(const Services& services, const char* what, const ReceiptAuthor& author) {
   const ledger::Genesis& genesis = services.genesis;
   const auto name = services.store.get(kMemberNames, author.member);
@@ -139,9 +149,7 @@ Error receipt_conflict(const Services& services, const char* what, const Receipt
               std::string(what) + ". At " +
                   ledger::chain_time(author.at, genesis.utc_offset_minutes) + ", member " +
                   name->value_or(author.member.hex().substr(0, 12)) +
-                  " recorded a total payment of " + (author.paid < 0 ? "-" : "") +
-                  fhir::format_money(static_cast<std::uint64_t>(std::abs(author.paid)),
-                                     genesis.minor_digits, genesis.currency) +
+                  " recorded a total payment of " + receipt_text(services, author.paid) +
                   ", less refunds. Do not hand out or collect the money again. If you already "
                   "have, record the true total");
 }
@@ -180,15 +188,85 @@ Result<void> check_screen_is_current(const Services& services, const EncounterId
   TRY(const auto shown, services.store.get(kShownAmounts, {stay, member}));
   if (!shown || (account.due_now() != 0 && shown->in_all == account.paid + account.due_now()))
     return ok();
-  return receipt_conflict(services,
-                          "the stay has changed since you saw it, so first open it with 'baolian "
-                          "counter show'",
-                          *last.author);
+  return receipt_conflict(services, kStayHasChanged, *last.author);
+}
+
+/// In kSuperseded. Member zero: the stay has had this total. Otherwise that member has named it.
+Salt total_name(const Services& services, const EncounterId& stay, std::int64_t paid,
+                const MemberId& member = {}) {
+  return services.keys.keyed_hash("receipt total",
+                                  as_bytes(stay.hex() + member.hex() + std::to_string(paid)));
+}
+
+Salt seen_receipt_name(const Services& services, const EncounterId& stay, const MemberId& member,
+                       const ReceiptChange& last, std::int64_t paid) {
+  return services.keys.keyed_hash(
+      "seen receipt", as_bytes(stay.hex() + member.hex() + std::to_string(last.number) + ' ' +
+                               std::to_string(paid)));
+}
+
+bool knows_receipt(const Services& services, const EncounterId& stay, const MemberId& member,
+                   const ReceiptChange& last, std::int64_t paid) {
+  return (last.author && last.author->member == member && last.author->paid == paid) ||
+         services.store.has(kSuperseded, seen_receipt_name(services, stay, member, last, paid));
+}
+
+bool pays_open_money(const claims::PatientAccount& account, const SeenReceipt& seen,
+                     std::int64_t total) {
+  if (total > account.paid && (account.money.is_at_counter || seen.returns_overpayment))
+    return true;
+  const std::int64_t due = seen.due_at_home.value_or(account.paid + account.due_now());
+  // A partial refund looks like an earlier deposit that arrives late.
+  return total == due || (account.paid < total && total < due);
+}
+
+/// Without a tag, a receipt only moves from a total that the sender knows towards what is due. It
+/// returns to an earlier total only if a correction has made that due again.
+Result<void> check_total_is_current(const Services& services, const EncounterId& stay,
+                                    const claims::PatientAccount& account,
+                                    const ReceiptChange& last, const ReceiptAuthor& next,
+                                    const SeenReceipt& seen) {
+  const bool is_first = account.is_assumed || (account.money.is_at_counter && account.paid == 0);
+  if (is_first || next.paid == account.paid || services.config.region_office) return ok();
+  TRY(const auto shown, services.store.get(kShownAmounts, {stay, next.member}));
+  const bool is_strict = needs_present_state(services);
+  const bool is_earlier = services.store.has(
+      kSuperseded, total_name(services, stay, next.paid, is_strict ? MemberId{} : next.member));
+  const bool is_due_again =
+      shown && shown->in_all == next.paid && last.author && last.author->bill != next.bill;
+  const bool is_expected =
+      !is_strict || (knows_receipt(services, stay, next.member, last, account.paid) &&
+                     pays_open_money(account, seen, next.paid));
+  if (is_expected && (!is_earlier || is_due_again)) return ok();
+  if (is_strict && last.author && last.author->paid == account.paid &&
+      !knows_receipt(services, stay, next.member, last, account.paid))
+    return receipt_conflict(services, kStayHasChanged, *last.author);
+  return fail(Errc::request_conflict,
+              "nothing was done. This total may be older than the recorded one of " +
+                  receipt_text(services, account.paid) +
+                  ". If yours is right, repeat it with --receipt-tag " +
+                  tag_of_receipt(services, last, account) + " (receipt_tag in a request)");
+}
+
+/// A bare request that comes twice would record whatever has become due in between.
+Result<void> check_request_is_unique(const Services& services,
+                                     const claims::PatientAccount& account,
+                                     const ReceiptChange& last, const SeenReceipt& seen) {
+  if (seen.tag || !seen.request.is_zero() || !last.author || account.due_now() == 0 ||
+      !needs_present_state(services))
+    return ok();
+  return refuse(ApiCode::receipt_missing,
+                "nothing was done. This stay has a receipt, so a further one needs paid_fen, "
+                "receipt_tag or request_id");
 }
 
 Result<void> check_due_is_known(const Services& services, const contracts::EncounterState& reported,
                                 const claims::PatientAccount& account, bool is_unconfirmed) {
-  if (account.lacks_receipt() || is_unconfirmed || !is_open_amount_known(services, reported)) {
+  // After a settlement without an answer, the clerk may have taken the open amount or the share.
+  const bool is_guess =
+      account.is_assumed && account.money.departure && needs_present_state(services);
+  if (account.lacks_receipt() || is_unconfirmed || is_guess ||
+      !is_open_amount_known(services, reported)) {
     return refuse(
         ApiCode::receipt_missing,
         "nothing was done. This node does not know what is due for this "
@@ -211,8 +289,10 @@ Result<bool> was_due_amount_shown(const Services& services, const EncounterId& s
                                   const claims::PatientAccount& account, const ReceiptChange& last,
                                   const MemberId& member) {
   // The author of the last receipt may only be repeating it, whatever others have seen since.
-  const bool needs_own_look = (last.author && last.author->member == member) ||
-                              services.store.has(kShownAmounts, {stay, member});
+  const bool needs_own_look =
+      (last.author && last.author->member == member) ||
+      (needs_present_state(services) && (last.author || !account.money.is_at_counter)) ||
+      services.store.has(kShownAmounts, {stay, member});
   TRY(const auto shown,
       services.store.get(kShownAmounts, {stay, needs_own_look ? member : MemberId{}}));
   if (shown) return shown->in_all == account.paid + account.due_now();
@@ -224,6 +304,11 @@ Result<bool> was_due_amount_shown(const Services& services, const EncounterId& s
 }
 
 }  // namespace
+
+bool needs_present_state(const Services& services) {
+  // An office gets numbered messages, so none can be late.
+  return services.rules().replays_years && !services.config.region_office;
+}
 
 Result<void> note_receipt_author(const Services& services, const EncounterId& stay,
                                  const MemberId& member, std::int64_t paid, TimeMs at) {
@@ -241,6 +326,7 @@ Result<void> note_receipt_author(const Services& services, const EncounterId& st
   Changes changes;
   TRY(keep_replaced_screen(services, stay, last, author, changes));
   last.author = author;
+  changes.put(kSuperseded, total_name(services, stay, paid), Mark());
   changes.put(kReceiptChanges, stay, last);
   services.store.commit(std::move(changes));
   return ok();
@@ -440,6 +526,14 @@ Result<void> record_shown(const Services& services, const EncounterId& stay, con
   return ok();
 }
 
+Result<void> record_seen_receipt(const Services& services, const EncounterId& stay,
+                                 const MemberId& member, std::int64_t paid, Changes& changes) {
+  TRY(const ReceiptChange last, last_receipt_change(services, stay));
+  if (needs_present_state(services) && !knows_receipt(services, stay, member, last, paid))
+    changes.put(kSuperseded, seen_receipt_name(services, stay, member, last, paid), Mark());
+  return ok();
+}
+
 void watch_stay(const Services& services, const EncounterId& stay) {
   Changes changes;
   changes.put(kCounterStays, stay, Mark());
@@ -551,25 +645,33 @@ Result<bool> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
   // It replaces a stated receipt also if the clock was set back.
   TRY(const auto stated, services_.store.get(kStatedReceipts, reported->record_list));
   const TimeMs at = std::max(services_.clock(), stated ? stated->at : TimeMs{});
+  TRY(const Hash bill, bill_of_receipt(services_, *reported));
   bool is_known = true;
   if (!paid) {
+    TRY(check_request_is_unique(services_, account, last, seen));
     TRY(is_known, was_due_amount_shown(services_, stay, account, last, seen.member));
   } else if (!seen.tag && *paid != account.paid) {
     TRY(check_screen_is_current(services_, stay, account, last, seen.member));
   }
+  const std::int64_t in_all = receipt.paid - denied;
+  const ReceiptAuthor author{seen.member, at, in_all, bill};
+  if (!seen.tag && (paid || needs_present_state(services_)))
+    TRY(check_total_is_current(services_, stay, account, last, author, seen));
   Changes changes;
+  if (paid) changes.put(kSuperseded, total_name(services_, stay, *paid, seen.member), Mark());
   if (!is_known) {
     changes.put(kUnrecordedStatements, stay, services_.clock());
   } else {
     changes.erase(kUnrecordedStatements, stay);
   }
-  const std::int64_t in_all = receipt.paid - denied;
+  changes.put(kSuperseded, total_name(services_, stay, in_all), Mark());
+  if (!account.is_assumed && !money.is_at_counter)
+    changes.put(kSuperseded, total_name(services_, stay, account.paid), Mark());
   const bool is_new =
       money.is_at_counter || account.is_assumed || is_unconfirmed || in_all != account.paid;
-  TRY(const Hash bill, bill_of_receipt(services_, *reported));
   if (!is_new && !seen.tag) TRY(check_receipt_author(services_, last, account, seen.member, bill));
   ReceiptChange next = next_receipt_change(last, account, in_all, seen.request);
-  next.author = ReceiptAuthor{seen.member, at, in_all, bill};
+  next.author = author;
   if (is_new) changes.put(kReceiptChanges, stay, next);
   if (is_new) TRY(keep_replaced_screen(services_, stay, last, *next.author, changes));
   for (const MemberId& one : {seen.member, MemberId{}}) changes.erase(kShownAmounts, {stay, one});

@@ -21,6 +21,10 @@ namespace baolian::node {
 
 class Changes;
 
+/// Whether each change of a stay must show that its sender knows the present state
+/// (docs/spec/counter.md, Repeated requests). Scripts for released protocol versions do not.
+bool needs_present_state(const Services& services);
+
 /// The versions of a bill that this hospital reported, the newest last.
 std::vector<claims::BillVersion> bill_versions(const Services& services,
                                                const contracts::EncounterState& stay);
@@ -75,6 +79,10 @@ Result<bool> is_refund_unconfirmed(const Services& services, const EncounterId& 
 Result<void> record_shown(const Services& services, const EncounterId& stay, const MemberId& member,
                           std::optional<std::int64_t> in_all, Changes& changes);
 
+/// Keeps that the member was shown the present receipt, `paid`.
+Result<void> record_seen_receipt(const Services& services, const EncounterId& stay,
+                                 const MemberId& member, std::int64_t paid, Changes& changes);
+
 /// Differs after each change of the receipt. Returns: as read_stay_money().
 Result<std::string> receipt_tag(const Services& services, const EncounterId& stay);
 
@@ -91,6 +99,8 @@ struct SeenReceipt {
   std::optional<std::string> tag{};  ///< receipt_tag() of what the clerk saw
   RequestId request{};
   MemberId member{};  ///< without a tag, another member's equal receipt is a conflict
+  std::optional<std::int64_t> due_at_home{};  ///< in all, if another region settles the stay
+  bool returns_overpayment = false;  ///< the stay has one, and the receipt may exceed the bill
 };
 
 class StayLedger {

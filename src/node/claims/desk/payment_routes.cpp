@@ -169,8 +169,7 @@ Result<std::string> resume_payouts(const ApiCall& call) {
       return api::bad_body(fmt::format(
           "this node may have lost warnings of deaths, and did not get them again from {}. Try "
           "again when their nodes are connected and have their bills. With --anyway, the pause "
-          "ends "
-          "without these warnings, and a case holds each bank order that may need one",
+          "ends without these warnings, and a case holds each bank order that may need one",
           fmt::join(*silent, ", ")));
     }
     const api::StaffAction action{call, "payment resume", ""};

@@ -338,14 +338,13 @@ Result<bool> DischargeReporter::pass_gate(const Locked& locked, const fhir::Disc
   const bool is_named = !options.anyway_for.empty() &&
                         same_normalized(options.anyway_for, discharge.payload.encounter_number);
   const bool is_confirmed = options.anyway || is_named;
-  // Clerks often reverse a bill and settle it again. An office gets numbered versions.
-  const bool is_reversed = place.earlier && place.earlier->state.invoices.empty();
-  const bool may_be_late = !(source.counter.is_present && is_reversed) && !source.relayed;
+  // An office gets numbered versions, so none can be late.
   if (is_confirmed &&
-      (use_confirmation(services_, discharge.payload, place.earlier) || !may_be_late))
+      (source.relayed || use_confirmation(services_, discharge.payload, place.earlier, faults,
+                                          options.member, source.counter.is_present)))
     return true;
   if (faults.empty()) return true;
-  if (!is_confirmed) note_shown_faults(services_, discharge.payload, place.earlier);
+  if (!is_confirmed) note_shown_faults(services_, discharge.payload, place.earlier, options.member);
   out.outcome.outcome = "rejected";
   out.outcome.code = kBillHasFaults;
   out.outcome.message = is_confirmed ? kConfirmationUsed : faults_message(faults);
@@ -602,7 +601,6 @@ Result<std::vector<ExaminedBill>> DischargeReporter::examine(
     if (one.place.is_ambiguous || (earlier && is_repetition(*earlier, bill))) continue;
     TRY(BillGate::Findings found, gate_.check(locked, discharges[i], one.place, others));
     one.faults = std::move(found.faults);
-    if (!one.faults.empty()) note_shown_faults(services_, bill, earlier);
     const EncounterId stay = contracts::encounter_id(services_.self, one.place.tag);
     if (earlier && one.faults.empty()) others.corrected.insert(stay);
     if (bill.invoices.empty() || !services_.rules().has_settlement) continue;

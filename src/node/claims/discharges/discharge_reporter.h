@@ -74,6 +74,7 @@ struct GateOptions {
   std::vector<BillFault> found{};  ///< by the counter, in its one bill
   /// Of a draft. It counts as a file of that time, so it cannot undo a bill that came since.
   std::optional<TimeMs> draft_arrived{};
+  MemberId member{};  ///< the sender; zero for a file that was queued
 };
 
 /// What a report of a bill would meet now.

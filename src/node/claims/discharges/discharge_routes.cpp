@@ -7,6 +7,7 @@
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/claims/drafts/bill_file.h"
+#include "node/claims/duplicates/late_files.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"
@@ -81,13 +82,20 @@ Result<void> check_second_receipt(const ApiCall& call, const PaymentStatement& s
   return ok();
 }
 
+void note_own_correction(const ApiCall& call, const DischargeOutcome& outcome) {
+  if (!outcome.is_corrected || outcome.is_repeated) return;
+  if (const auto stay = contracts::find_encounter(call.services.state(), outcome.encounter))
+    note_known_version(call.services, outcome.encounter, stay->payload.version,
+                       call.member.member.id);
+}
+
 Result<std::string> report_discharges(const ApiCall& call) {
   TRY(const PaymentStatement statement, read_payment_statement(call));
   CounterOptions counter = options_of(statement);
   TRY(const std::uint64_t is_confirmed, api::query_number(call.http, "confirm_refund", 0));
   counter.is_refund_confirmed = is_confirmed == 1;
   TRY(const BillFile file, bill_file_of(call, FileUse::report));
-  GateOptions gate{.draft_arrived = file.draft_arrived};
+  GateOptions gate{.draft_arrived = file.draft_arrived, .member = call.member.member.id};
   TRY(const std::uint64_t anyway, api::query_number(call.http, "anyway", 0));
   gate.anyway = anyway == 1;
   if (const auto one = call.http.query.find("anyway_for"); one != call.http.query.end()) {
@@ -100,6 +108,7 @@ Result<std::string> report_discharges(const ApiCall& call) {
   json discharges = json::array();
   for (auto& outcome : report.outcomes) {
     TRY(check_second_receipt(call, statement, outcome));
+    note_own_correction(call, outcome);
     json claims = json::array();
     for (const auto& claim : outcome.claims) {
       claims.push_back({{"claim", claim.claim.hex()},

@@ -320,6 +320,9 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   if (amended != nullptr) note_correction(services_, *amended, discharge, out.note);
   if (amended != nullptr && !amended->invoices.empty() && !source.relayed)
     TRY(note_unknown_order(services_, discharge, out.note));
+  if (amended != nullptr && amended->invoices.empty() && !payload.invoices.empty() &&
+      source.gate.anyway && !source.relayed)
+    add_to_message(out.note, "this stay was reversed, and insurers now decide on it again");
   if (out.totals) note_partial_refund(services_, *out.totals, out.note);
 
   Changes changes =

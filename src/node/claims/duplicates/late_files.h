@@ -5,16 +5,29 @@
 
 namespace baolian::node {
 
-/// A person is shown that this bill has faults against the reported version.
+/// The member is shown that this bill has faults against the reported version.
 void note_shown_faults(const Services& services, const contracts::ClaimPayload& bill,
-                       const std::optional<EarlierReport>& earlier);
+                       const std::optional<EarlierReport>& earlier, const MemberId& member);
 
-/// False if the bill is confirmed only against another version than the reported one.
+/// The member has sent or opened this version of the stay's bill.
+void note_known_version(const Services& services, const EncounterId& stay, std::uint32_t version,
+                        const MemberId& member);
+
+/// Returns: Errc::request_conflict if the member may mean an earlier bill of the stay. `named`: the
+/// version that the request names.
+Result<void> check_reversal_is_current(const Services& services, const EncounterId& id,
+                                       const contracts::EncounterState& stay,
+                                       const MemberId& member, std::optional<std::uint64_t> named);
+
+/// False if the member may have confirmed the bill against another version than the reported one.
 bool use_confirmation(const Services& services, const contracts::ClaimPayload& bill,
-                      const std::optional<EarlierReport>& earlier);
+                      const std::optional<EarlierReport>& earlier,
+                      const std::vector<BillFault>& faults, const MemberId& member,
+                      bool is_at_counter);
 inline constexpr const char* kConfirmationUsed =
-    "nothing was reported. This bill was confirmed before, and has been corrected or reversed "
-    "since. If it is right again, send it without --anyway, check the faults, and confirm it anew";
+    "nothing was reported. This bill may have been confirmed before the stay was corrected or "
+    "reversed. "
+    "If it is right again, send it without --anyway, check the faults, and confirm it anew";
 
 /// For a correction: warns unless the file shows that it is newer than the reported bill.
 Result<void> note_unknown_order(const Services& services, const fhir::Discharge& discharge,

@@ -89,6 +89,12 @@ void add_destroyed_bills(const Services& services, const OpenedYear& year,
     const std::uint64_t standing = bill.decision.granted();
     const std::uint64_t replayed = year.replayed.steps.at(bill.claim).granted();
     const std::uint64_t counted = std::min(std::max(standing, bill.decision.payable), replayed);
+    // A decision about money ends the overpayment. But it would not lower a later payer's grant.
+    const auto payers = claims::payers_of(services.state(), claim->encounter);
+    const bool is_paid_rise = replayed > standing && replayed == counted;
+    if (is_paid_rise && bill.decision.engine >= 5 && !payers.empty() &&
+        payers.back().id == bill.claim)
+      continue;
     const Hash key = cause_of(HoldKind::bill_destroyed, bill.claim, replayed, counted);
     if (services.store.has(kClosedPayoutCases, key)) continue;
     const auto money = [&](std::uint64_t amount) {
@@ -104,8 +110,9 @@ void add_destroyed_bills(const Services& services, const OpenedYear& year,
                          "the network if its hospital has no bill either"});
     } else {
       out.push_back({"bill_destroyed", key,
-                     fact + (replayed > standing ? ". That much is paid, so do not ask for it back"
-                                                 : ". New decisions can set off the difference")});
+                     fact + (is_paid_rise ? ". That much is paid, so do not ask for it back. Tell "
+                                            "any later payer of the stay, whose share can fall"
+                                          : ". New decisions can set off the difference")});
     }
   }
 }

@@ -138,6 +138,7 @@ contracts::Decision YearView::without_hospital(const ClaimId& claim) const {
   facts.available = 0;
   facts.grant = contracts::GrantFacts{.claim = claim, .cause = {.kind = CauseKind::money}};
   facts.others_balance = contracts::balance_of_others(year, replayed, claim);
+  facts.paid_rise = contracts::paid_rise_of(*find(claim), replayed);
   return contracts::decide_money(facts);
 }
 

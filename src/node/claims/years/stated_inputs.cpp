@@ -21,8 +21,8 @@ namespace {
                                 ruling, engine, settlement] = input;
   [[maybe_unused]] const auto& [from_day, to_day, enrolled_day] = policy;
   [[maybe_unused]] const auto& [earlier, standing, is_corrected, available, returned, is_confirmed,
-                                restored, terms, falls_last, grant, year, others_balance] =
-      settlement;
+                                restored, terms, falls_last, grant, year, others_balance,
+                                paid_rise] = settlement;
   [[maybe_unused]] const auto& [premium_class, unbroken_from_day, earlier_policies, is_pre_existing,
                                 lists, reporter, reporter_name] = terms;
   [[maybe_unused]] const auto& [claim, cause, order, admitted_day, policies, stay_expenses,

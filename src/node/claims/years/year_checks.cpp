@@ -84,7 +84,7 @@ void add_outdated(const Services& services, const std::vector<claims::OutdatedGr
     }
     out.push_back({name + ": " + one.claim.hex().substr(0, 12) + ", " + money(one.standing) +
                        " → " + money(one.replayed),
-                   is_final && is_higher});
+                   is_final && (is_higher || one.is_rise_paid)});
   }
 }
 

@@ -42,6 +42,7 @@ struct Settlement {
 Settlement settlement_of(const ApiCall& call, const ClaimOfStay& one) {
   Settlement out;
   const auto payout = contracts::find_payout(call.services.state(), one.id);
+  std::int64_t unpaid = 0;
   for (std::uint16_t number = 1; number < one.claim.next_decision; ++number) {
     const auto decision = contracts::find_decision(call.services.state(), one.id, number);
     if (!decision) continue;
@@ -59,8 +60,15 @@ Settlement settlement_of(const ApiCall& call, const ClaimOfStay& one) {
     out.payable = amounts->payout + (decision->settled ? 0 : out.payable);
     out.kept_part = amounts->kept;
     out.granted = amounts->granted;
-    if (decision->paid_at == TimeMs{} || amounts->difference == 0) continue;
-    out.paid += amounts->difference;
+    std::int64_t moved = amounts->difference;
+    if (decision->paid_at == TimeMs{} || (amounts->payee == PayeeKind::person && moved < 0)) {
+      // Lowering an unpaid order moves no money.
+      const std::int64_t rest = unpaid + moved;
+      unpaid = std::max<std::int64_t>(rest, 0);
+      moved = rest - unpaid;
+    }
+    if (decision->paid_at == TimeMs{} || moved == 0) continue;
+    out.paid += moved;
     out.is_for_hospital = amounts->payee == PayeeKind::institution;
     out.paid_at = std::max(out.paid_at, decision->paid_at);
     const auto order = call.node.payments.find(decision_id(one.id, number));

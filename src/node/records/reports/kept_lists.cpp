@@ -9,6 +9,8 @@
 namespace baolian::node {
 namespace {
 
+constexpr std::uint64_t kOutdatedNotesMax = 10;
+
 contracts::AccessReader reader_code(BytesView id) {
   return contracts::AccessReader::from(id.first(contracts::AccessReader::kSize));
 }
@@ -248,6 +250,9 @@ Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
   };
   Changes changes;
   for (const auto& [patient, number] : corrections) {
+    if (const std::string wrong = before(patient); !wrong.empty())
+      changes.put(kPatientNumbers,
+                  mark_of("#corrected " + wrong, as_bytes(access_log::first_id(patient))), "yes");
     changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), number);
   }
   const auto all = [](const System&, const LogPartKey&) { return true; };
@@ -396,7 +401,7 @@ Result<TakenPatients> KeptLogs::reassign(const Reassignment& rule, Changes chang
   return out;
 }
 
-Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list,
+Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list, bool replaces,
                                              std::vector<std::string>& notes) {
   TRY(check_reporter());
   const MutexLock lock(mutex_);
@@ -404,6 +409,7 @@ Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list
   Corrections corrections;
   std::set<std::string_view> corrected;
   bool has_namesake = false;
+  std::uint64_t outdated = 0;
   const access_log::ListedPerson listed = patient_list();
   for (const auto& entry : list.numbers) {
     const std::string patient(entry.first);
@@ -413,7 +419,16 @@ Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list
     // Until now, the same id with another issuer, or with none, may have stood for this one.
     const std::string other =
         access_log::Issuers().person_of(std::string(access_log::first_id(patient)), listed);
-    if (before.empty() && (other.empty() || other == number)) {
+    const bool is_new = before.empty() && (other.empty() || other == number);
+    if (!is_new && !replaces &&
+        store_.has(kPatientNumbers,
+                   mark_of("#corrected " + number, as_bytes(access_log::first_id(patient))))) {
+      if (++outdated <= kOutdatedNotesMax)
+        notes.push_back("patient " + patient +
+                        " is left out: a correction has replaced this number");
+      continue;
+    }
+    if (is_new) {
       changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), number);
     } else {
       corrections[patient] = number;
@@ -430,6 +445,7 @@ Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list
   if (list.has_plain_digits)
     store_.put(kPatientNumbers, mark_of("#patient", as_bytes(access_log::kPlainDigits)), "yes");
   out.corrected = corrected.size();
+  out.outdated = outdated;
   if (has_namesake) {
     notes.emplace_back(
         "some ids stay in the list for another person, with another issuer or none; if that is "

@@ -36,12 +36,15 @@ struct TakenPatients {
   std::uint64_t corrected = 0;
   std::uint64_t moved = 0;
   std::uint64_t misreported = 0;
+  std::uint64_t outdated = 0;
 
   FIELDS(TakenPatients){
       FIELD(assigned, "accesses that got their person"),
       FIELD(corrected, "patient ids that had another number"),
       FIELD(moved, "their accesses that go to the right person"),
       FIELD(misreported, "their accesses that the chain has for the wrong person"),
+      FIELD(outdated,
+            "patient ids that were left out, because a correction has replaced their number"),
   };
 };
 
@@ -80,8 +83,9 @@ class KeptLogs {
   Result<void> take_syslog(const std::map<std::string, access_log::Log>& logs);
   /// Also corrects the accesses of issuers that no longer count.
   Result<TakenPatients> set_issuers(const std::string& system, const access_log::Issuers& issuers);
-  /// Another number for a known id corrects the accesses that the chain still takes.
-  Result<TakenPatients> add_patients(const access_log::PatientList& list,
+  /// Another number for a known id corrects the accesses that the chain still takes. A number
+  /// that was corrected comes back only with `replaces`, because the list may be an old one.
+  Result<TakenPatients> add_patients(const access_log::PatientList& list, bool replaces,
                                      std::vector<std::string>& notes);
   /// After take(): the log names all patients of its lines, so other persons' accesses in the same
   /// lines were wrong.

@@ -95,7 +95,8 @@ Result<std::string> take_patients(KeptLogs& logs, const ApiCall& call) {
   TRY(auto list, access_log::read_patients(call.http.body, call.services.genesis.person_id_systems,
                                            choices_of_log_request(call)));
   return_freed_memory(call.http.body.size());
-  TRY(const TakenPatients taken, logs.add_patients(list, list.notes));
+  TRY(const std::uint64_t replaces, api::query_number(call.http, "replace", 0));
+  TRY(const TakenPatients taken, logs.add_patients(list, replaces == 1, list.notes));
   if (taken.corrected > 0 || taken.moved > 0) {
     TRY(api::log_action(call.services, call.member, "access patients",
                         std::to_string(taken.corrected) + " numbers corrected", ""));
@@ -255,15 +256,17 @@ std::vector<ApiRoute> file_routes(KeptLogs& logs) {
   ApiRoute event = route("/v1/accesses/*/AuditEvent", "The same, for a FHIR client.",
                          "resourceType id? issue:[{severity code diagnostics}]", take_audit_event);
   event.parameters = fhir_client_parameters();
-  // The first route that matches counts.
-  return {
+  ApiRoute patients =
       route("/v1/accesses/patients", "Takes the persons' numbers of the hospital's patient ids.",
             api::members_of<TakenPatients>() +
                 "patients:int without_number:int unreadable:int notes:[text] left_out:[text]",
-            take_patients),
-      route("/v1/accesses/staff", "Takes the logins of the staff.",
-            "logins:int notes:[text] left_out:[text]", take_staff),
-      log, event};
+            take_patients);
+  patients.parameters = patients.parameters + Fields{{"replace", Field::flag}};
+  // The first route that matches counts.
+  return {patients,
+          route("/v1/accesses/staff", "Takes the logins of the staff.",
+                "logins:int notes:[text] left_out:[text]", take_staff),
+          log, event};
 }
 
 }  // namespace

@@ -108,15 +108,16 @@ const sending = (system: string, file: File, more = {}): Reading => ({
   },
 });
 
-const storing = (path: 'patients' | 'staff', file: File): Reading => ({
+const storing = (path: 'patients' | 'staff', file: File, more = {}): Reading => ({
   meanings: path === 'staff' ? staffColumnWords : patientColumnWords,
   async task(client, choices) {
     type Stored = PostAnswer<'/v1/accesses/patients' | '/v1/accesses/staff'>;
-    const answer = await postFile<Stored>(client, `accesses/${path}`, file, choices);
+    const answer = await postFile<Stored>(client, `accesses/${path}`, file, choices, more);
     if ('logins' in answer) return { ...answer, text: () => words.stored(answer.logins) };
     const { patients, corrected, moved, misreported } = answer;
     return {
       ...answer,
+      ...(answer.outdated > 0 && { replacing: () => storing(path, file, { ...givenChoices(choices), replace: '1' }) }),
       text: () => words.stored(patients) + (corrected || moved ? words.corrected(corrected, moved, misreported) : ''),
     };
   },
@@ -226,9 +227,9 @@ function SystemDialog({
       {result}
       {done?.replacing && (
         <>
-          <Notice tone="warn">{words.otherPatient}</Notice>
+          <Notice tone="warn">{'outdated' in done ? words.oldNumbers : words.otherPatient}</Notice>
           <WriteButton write={write} onClick={() => done.replacing && read(done.replacing())}>
-            {words.replace}
+            {'outdated' in done ? words.takeOldNumbers : words.replace}
           </WriteButton>
         </>
       )}

@@ -121,6 +121,11 @@ export const reportWords = defineWords({
   ],
   line: ['行号', 'Line'],
   login: ['账号', 'Login'],
+  oldNumbers: [
+    '部分证件号码此前已被更正，本次未导入。请核实是否误传了旧名单。',
+    'Some numbers were corrected before, and are left out. Check whether this is an old list.',
+  ],
+  takeOldNumbers: ['此前更正有误，以本文件为准', 'The correction was wrong'],
   otherPatient: [
     '部分记录此前已按其他患者上传，目前同时计入两人名下。',
     'Some lines came before with another patient. They now count for both.',

@@ -5,6 +5,7 @@ import { badInput, parseAmount } from '../../core';
 import { Checkbox, TextField } from '../../ui';
 import { useConfirmation } from './receipt';
 import { settleWords } from './settle_words';
+import type { Split } from './split';
 import { FormAction } from './visit';
 
 /** The field for a refund. It asks for a confirmation if the node refuses the request in `send`. */
@@ -31,7 +32,8 @@ export function useRefund() {
   return { send, field };
 }
 
-export function Reverse({ id, number, onDone }: { id: string; number: string; onDone: () => void }) {
+export function Reverse({ split, onDone }: { split: Split; onDone: () => void }) {
+  const { stay: id, number, bill_version } = split;
   const refund = useRefund();
   const [wrong_person, setWrongPerson] = useState(false);
   return (
@@ -41,7 +43,10 @@ export function Reverse({ id, number, onDone }: { id: string; number: string; on
       needsNoForm
       act={async (client) => {
         await refund.send((refund_fen, confirm_refund) =>
-          client.post('/v1/stays/{id}/reverse', { path: { id }, body: { refund_fen, wrong_person, confirm_refund } }),
+          client.post('/v1/stays/{id}/reverse', {
+            path: { id },
+            body: { refund_fen, wrong_person, confirm_refund, bill_version },
+          }),
         );
         onDone();
       }}

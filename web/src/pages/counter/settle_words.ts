@@ -102,11 +102,16 @@ export const settleWords = defineWords({
     `保险公司尚须重新核定，个人承担最多可能增至 ${sum}。请等待答复，或先收取押金；少付的部分日后须退还保险公司。`,
     `An insurer must decide again, so the share can rise to ${sum}. Wait, or take a deposit. A patient who pays less than the final share owes the insurer the difference.`,
   ],
-  byBankInAll: (sum: string) => [`累计汇给患者 ${sum}，不在窗口抵扣`, `${sum} by bank to the patient, not deducted here`],
+  byBankInAll: (sum: string) => [`累计应汇给患者 ${sum}，不在窗口抵扣`, `${sum} by bank to the patient, not deducted here`],
   difference: (sum: string) => [`比更正前 ${sum}`, `${sum} by the correction`],
   byBank: (sum: string) => [`其中 ${sum} 汇给患者，不在窗口抵扣`, `${sum} of it go to the patient by bank`],
   granted: (sum: string) => [`应赔 ${sum}`, `${sum} granted`],
   setOff: (sum: string) => [`已抵扣此前多付的 ${sum}`, `${sum} set off against an overpayment`],
+  untransferred: (sum: string) => [`${sum} 尚未确认汇出`, `${sum} is not confirmed as transferred`],
+  excessInTransfer: (sum: string) => [
+    `该笔汇款多出 ${sum}，向患者收取前请先向保险公司核实`,
+    `${sum} of that transfer is not due: ask the insurer before you collect it`,
+  ],
   kept: (sum: string) => [`其中 ${sum} 为多付款`, `${sum} of it is an overpayment`],
   previewed: (sum: string) => [`预结算为 ${sum}`, `The preview said ${sum}`],
 

@@ -285,7 +285,7 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
       {split.premium_pending && <Notice tone="warn">{settleWords.lacksPremium}</Notice>}
       {split.consent_missing && <MissingConsent split={split} bill={bill} />}
       <div class="counter-columns">
-        <Bar {...sharesOf(split)} aside={!split.reversed && <Reverse id={split.stay} number={split.number} onDone={reload} />} />
+        <Bar {...sharesOf(split)} aside={!split.reversed && <Reverse key={split.bill_version} split={split} onDone={reload} />} />
         <div class="stack">
           <PayerTable bill={bill} {...sharesOf(split)} />
           {waiting.length > 0 && !isExported(split) && bill.items_without_class.length > 0 && (

@@ -53,6 +53,7 @@ export function advancesOf({ payers, patient_pays_fen }: Pick<Split, 'payers' | 
 export function splitShares(split: Split): Share[] {
   const { advances, ownFen } = advancesOf(split);
   const shares = split.payers.map((one, at) => {
+    const { kept_fen: kept, untransferred_fen: untransferred = 0 } = one;
     const share = shareOf(one, at, [
       !isAgreed(one) &&
         one.pays_fen !== null &&
@@ -61,7 +62,9 @@ export function splitShares(split: Split): Share[] {
       one.by_bank_fen > 0 && (one.granted_fen == null ? settleWords.byBank : settleWords.byBankInAll)(amount(one.by_bank_fen)),
       one.granted_fen != null && one.granted_fen !== one.pays_fen && settleWords.granted(amount(one.granted_fen)),
       one.set_off_fen ? settleWords.setOff(amount(one.set_off_fen)) : false,
-      one.kept_fen > 0 && settleWords.kept(amount(one.kept_fen)),
+      untransferred > 0 && settleWords.untransferred(amount(untransferred)),
+      untransferred > 0 && kept > 0 && settleWords.excessInTransfer(amount(Math.min(kept, untransferred))),
+      kept > untransferred && settleWords.kept(amount(kept - untransferred)),
       isAgreed(one) && one.previewed_fen !== null && settleWords.previewed(amount(one.previewed_fen)),
     ]);
     const fen = advances[at];

@@ -17,7 +17,7 @@ export const correctionWords = defineWords({
   granted: ['应赔金额', 'Granted'],
   paid: ['实付金额', 'Paid'],
   setOff: ['抵扣此前多付款', 'Set off against an overpayment'],
-  setOffElsewhere: ['已从其他账单的赔款中抵扣', 'Set off against other bills'],
+  setOffElsewhere: ['与本年度其他账单合并计算后无需退回', 'Not owed because of other bills'],
   overpaid: ['多付金额', 'Overpaid'],
   yearOverpaid: ['本保单年度多付合计', 'Overpaid in the policy year'],
   cause: ['重新核定原因', 'Decided again because'],

@@ -160,7 +160,7 @@ export const words = defineWords({
   payment: ['付款', 'Payment'],
   granted: ['应赔金额', 'Granted'],
   setOff: ['抵扣此前多付给您的赔款', 'Set off: you got too much for another bill'],
-  paidAbove: ['此前多付', 'Paid above that'],
+  paidAbove: ['此前另已赔付', 'Paid above that'],
   allSetOff: ['赔款已全部用于抵扣此前的多付款', 'All of it was set off against an overpayment'],
   overpaid: (sum: string) => [
     `多付的 ${sum} 尚待退回，退回方式见通知书。`,

@@ -8,6 +8,8 @@ export const CLAIM_REFUSALS: Phrase[] = [
     '. At {}, member {} recorded a total payment of {}, less refunds',
     '该笔款项已由 $2 于 $1 登记，患者累计实付 $3。请勿重复收款或退款；如已重复办理，请登记实际累计金额。',
   ],
+  ['This stay was corrected or reversed before', '本次未办理。账单已有新版本，请刷新并核对后再冲红。'],
+  ['the person has revoked the consent of this form', '本次未办理。该授权书对应的授权已被本人撤回，请其重新签署授权书。'],
   ['The receipt has changed since you saw it', '本次未办理。收退款记录已有变动，请核对最新金额，勿重复收款或退款。'],
   [
     'the hospital paid back {} more than was due…the patient has paid {} in all',
@@ -74,6 +76,10 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ['the bill of this stay is erased', '该账单已删除。'],
   ['this node has lost the bill', '本节点的账单已丢失，请重新上报。'],
   ['the office does not have the newest bill', '参保地尚未收到最新账单，原通知书已失效。请稍后再取。'],
+  [
+    'this reference is already booked on claim {}. For',
+    '该流水号已登记在理赔 $1。如同一笔转账分案登记，请在流水号后加序号，如 /2。',
+  ],
   ['the sum has changed since you saw it', '尚未登记：合计金额已变动。请刷新后核对本月到账总额。'],
   ['nothing was noted, because the sum is not known', '尚未登记：暂时无法取得合计金额。请稍后重试。'],
   ['this record was replaced by another one', '患者档案已被合并，新档案不在文件中。请一并导出。'],

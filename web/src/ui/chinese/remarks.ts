@@ -48,6 +48,8 @@ export const REMARKS: Phrase[] = [
     '同期另一人的就诊也使用了此住院号。如那次就诊登记错人，请将其冲红：baolian counter reverse $1 --wrong-person。',
   ],
   ['no timestamp shows that this file is newer…the right one', '文件中没有可判断先后的时间，请核对本次账单是否为最新版本。'],
+  ['this stay was reversed, and insurers now decide on it again', '本次就诊此前已冲红，现已恢复，保险公司将重新核定。'],
+  ['patient {} is left out: a correction has replaced this number', '患者 $1 的该证件号码此前已被更正，本次未导入。'],
   [
     'some lines came before with another patient…--replace',
     '部分记录此前已按其他患者上传。如原患者有误，请运行 baolian access send --replace。',

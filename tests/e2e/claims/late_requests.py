@@ -1,0 +1,111 @@
+"""Protocol version 4: a late or repeated request undoes nothing (docs/spec/counter.md, Repeated requests)."""
+
+import pathlib
+import sys
+from concurrent.futures import ThreadPoolExecutor
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from claims.recorded_money import CLERK, Stay
+from support import insured_stays
+from support import network
+from support.network import check
+from support.settlement_network import person_number
+
+CASHIER = "hospital-a-cashier"
+
+
+def refused(net, text, member, *command):
+    message = net.cli(member, *command, fine=(1, 2, 3))["message"]
+    check(text in message, f"{command}: {message}")
+    return message
+
+
+def tag_in(refusal):
+    return "--receipt-tag", refusal.split("--receipt-tag ")[1].split()[0]
+
+
+def corrected_stay(net):
+    """The patient has paid 23,200.00, and gets 2,000.00 back."""
+    stay = Stay(net)
+    stay.id = net.cli(CLERK, "counter", "settle", stay.file(50000), "--wait-ms", 30000)["stay"]
+    stay.leave()
+    net.cli(CLERK, "counter", "settle", stay.file(40000), "--anyway")
+    stay.expect(due_now_fen=-200_000)
+    net.cli(CASHIER, "counter", "show")  # the list does not count as a look
+    return stay
+
+
+def receipts(net):
+    stay = corrected_stay(net)
+    leave = ("counter", "leave", stay.id)
+    refused(net, "not seen", CASHIER, *leave)
+    net.cli(CASHIER, "counter", "show", stay.id)
+    check("request_id" in net.post(CLERK, f"/v1/stays/{stay.id}/leave", {})[1]["message"], "a bare request may be the first one again")
+    stay.leave("--paid", "22600.00", *tag_in(refused(net, "may be older", CLERK, *leave, "--paid", "22600.00")))
+    refused(net, "total payment of 22,600.00", CASHIER, *leave)  # its screen has the whole refund
+    stay.leave()
+    for total in ("5000.00", "22000.00"):
+        refused(net, "may be older", CLERK, *leave, "--paid", total)
+    for member in (CLERK, CASHIER):
+        net.cli(member, "counter", "show", stay.id)
+        message = refused(net, "recorded one of 21,200.00", member, *leave, "--paid", "23200.00")
+    stay.expect(paid_fen=2_120_000, due_now_fen=0)
+    net.cli(CASHIER, *leave, "--paid", "23200.00", *tag_in(message))
+    stay.expect(due_now_fen=-200_000)
+    refused(net, "may be older", CLERK, *leave)
+    refused(net, "confirmed before", CLERK, "counter", "settle", stay.file(50000), "--anyway")
+
+
+def reversals(net):
+    stay = corrected_stay(net)
+    reverse, settle = ("counter", "reverse", stay.id), ("counter", "settle", stay.file(40000), "--anyway")
+    refused(net, "--bill-version 2", CASHIER, *reverse)
+    check(net.cli(CLERK, *reverse)["reversed"], "its sender knows the bill")
+    refused(net, "confirmed before", CLERK, *settle)
+    net.cli(CLERK, "counter", "preview", stay.file(40000), fine=None)
+    net.cli(CLERK, *settle)
+    for options in ((), ("--bill-version", 2)):
+        refused(net, "--bill-version 4", CLERK, *reverse, *options)
+    check(net.cli(CASHIER, *reverse, "--bill-version", 4)["reversed"], "a named bill is reversed")
+
+
+def repayments(net):
+    first, second = Stay(net), Stay(net)
+    for stay in (first, second):
+        stay.report_and_pay(50000)
+        stay.report(10000, "--refund", "0.00")
+        stay.expect(kept_fen=2_600_000)
+    book = ("claim", "money-back", "--amount", "1000.00", "--reference")
+    for spelling in ("BANK-71", "bank-71 "):
+        check(first.adjuster(*book, spelling, first.claim)["kept_fen"] == 2_500_000, "a transfer counts once")
+    for spelling in ("BANK 71", "BANK－71", "BANK—071。"):
+        refused(net, first.claim[:12], "insurer-a-adjuster", *book, spelling, second.claim)
+    check(second.adjuster(*book, "BANK-71/2", second.claim)["kept_fen"] == 2_500_000, "a further part is booked")
+    with ThreadPoolExecutor() as pool:
+        answers = list(pool.map(lambda stay: stay.adjuster(*book, "BANK-72", stay.claim, fine=None), (first, second)))
+    check(sum("kept_fen" in one for one in answers) == 1, f"one of two at the same time: {answers}")
+
+
+def consents(net):
+    give = ("consent", "give", "--person", person_number(9), "--grantee", net.institution("insurer-a"), "--purpose", "HPAYMT", "--class", "bill", "--form")
+    consent = net.cli(CLERK, *give, "F-1")["consent"]
+    net.cli(CLERK, "consent", "revoke", consent, "--form", "R-1")
+    refused(net, "has revoked", CLERK, *give, "f—01")
+    check(net.cli(CLERK, *give, "F-2")["attestation"] == "attested", "a new form counts")
+
+
+def test(make, _options):
+    net = make(protocol_version=4)
+    net.start()
+    persons = [person_number(one) for one in range(4)]
+    net.insured = {"insurer-a": list(zip(persons, net.enrol(persons, product=insured_stays.publish(net, "tyynb-demo-2026"))))}
+    files = net.profile(CASHIER).with_suffix("")
+    net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
+    net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
+    for story in (receipts, reversals, repayments, consents):
+        story(net)
+        print(f"{story.__name__}: ok", flush=True)
+
+
+if __name__ == "__main__":
+    network.main(test)

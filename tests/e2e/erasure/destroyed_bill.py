@@ -1,0 +1,53 @@
+"""A claim whose bill is destroyed keeps its grant, but not an overpayment that its year has ended."""
+
+import json
+import pathlib
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from erasure.destruction import ADJUSTER, OFFICER, PAID, World
+from support import insured_stays
+from support import network
+from support.network import check, wait_for
+
+CLERK = "hospital-a-registrar"
+
+
+def test(make, _options):
+    w = World(make)
+    net = w.net
+    net.enrol([PAID], product=insured_stays.publish(net, "tyynb-demo-2026"))
+    stays = []
+    files = [net.root / f"bill-{number}.json" for number in (1, 2, 3)]  # the year's first bill arrives last
+    for number, file in enumerate(files, 1):
+        items = [(f"implant {number}", 23000 - 1000 * number, "C", f"X{number}")]
+        file.write_text(json.dumps(insured_stays.settled_bundle(net, number, PAID, items, {"basic-pool": 0})))
+    for file in files[1:]:
+        before = w.files("insurer-a")
+        stays.append(net.cli(CLERK, "counter", "settle", file, "--anyway", "--wait-ms", 30000)["stay"])
+        net.cli(CLERK, "counter", "leave", stays[-1])
+    bill = min(w.files("insurer-a") - before).split(".")[0]
+
+    def payer():
+        return net.cli(CLERK, "counter", "show", stays[1])["payers"][0]
+
+    net.cli(CLERK, "counter", "reverse", stays[0])
+    wait_for("the second bill bears the deductible", 60, lambda: payer()["kept_fen"] == 1_320_000, 0.3)
+    claim = payer()["claim"]
+    w.wait_state(claim, "closed")
+    net.cli(OFFICER, "record", "erase", "--person", PAID, "--record", bill, "--form", "E-1")
+    wait_for("the notice", 30, lambda: all(row["reason"] != "notice" for row in net.cli(OFFICER, "audit", "erasure", "--person", PAID)["records"]))
+    w.move(4)
+    wait_for("the insurer destroys the bill", 60, lambda: w.answers(PAID, bill).get("insurer-a") == "destroyed", 0.5)
+    first, = net.cli(CLERK, "counter", "settle", files[0], "--anyway", "--wait-ms", 30000)["payers"]
+    # Nobody can compare it with the destroyed bill of the same day.
+    net.cli(ADJUSTER, "claim", "review", first["claim"], "--verdict", "accept", "--reason", "another stay", "--anyway")
+    wait_for("the overpayment ends", 60, lambda: payer()["kept_fen"] == 0, 0.3)
+    check((payer()["granted_fen"], payer()["pays_fen"]) == (280_000, 1_600_000), payer())
+    wait_for("no case is left", 60, lambda: not net.cli(ADJUSTER, "claim", "cases")["cases"], 0.3)
+    letter = net.cli(ADJUSTER, "letter", "deliver", claim)["letter"]
+    check("13,200.00 元应归您所有" in letter, letter)
+
+
+if __name__ == "__main__":
+    network.main(test)
