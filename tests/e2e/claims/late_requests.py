@@ -56,6 +56,13 @@ def receipts(net):
     refused(net, "confirmed before", CLERK, "counter", "settle", stay.file(50000), "--anyway")
 
 
+def deposits(net):
+    stay = Stay(net)
+    stay.report_and_pay(50000, "--paid", "70000.00", "--above-bill")
+    refused(net, "earlier deposit", CLERK, "discharge", stay.file(50000), "--paid", "60000.00", "--above-bill")
+    stay.expect(due_now_fen=-2_000_000)
+
+
 def reversals(net):
     stay = corrected_stay(net)
     reverse, settle = ("counter", "reverse", stay.id), ("counter", "settle", stay.file(40000), "--anyway")
@@ -97,12 +104,12 @@ def consents(net):
 def test(make, _options):
     net = make(protocol_version=4)
     net.start()
-    persons = [person_number(one) for one in range(4)]
+    persons = [person_number(one) for one in range(5)]
     net.insured = {"insurer-a": list(zip(persons, net.enrol(persons, product=insured_stays.publish(net, "tyynb-demo-2026"))))}
     files = net.profile(CASHIER).with_suffix("")
     net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
     net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
-    for story in (receipts, reversals, repayments, consents):
+    for story in (receipts, deposits, reversals, repayments, consents):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

@@ -93,6 +93,13 @@ Result<void> check_direction(const Services& services, const EncounterId& stay,
                   "money again. If this receipt is the newer one, confirm it with --confirm-refund "
                   "(confirm_refund in a request)");
   }
+  if (share < paid && paid < account.paid && !counter.is_refund_confirmed &&
+      needs_present_state(services)) {
+    return refuse(
+        ApiCode::refund_differs,
+        "nothing was done. This bill has a higher receipt, so this one may be an earlier deposit. "
+        "If a part was paid back, confirm it with --confirm-refund (confirm_refund in a request)");
+  }
   if (paid > account.paid && account.paid >= share && !counter.is_above_bill) {
     return refuse(ApiCode::receipt_above_bill,
                   "nothing was done. By a lower receipt, the patient owes nothing for this bill. "
