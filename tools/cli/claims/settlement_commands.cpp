@@ -235,7 +235,10 @@ std::string receipt_options(const node::Split& split) {
 void print_split(const json& answer) {
   const v1::ReportedSplit reported = v1::answer_of<v1::Settle>(answer);
   const node::Split& split = reported.split;
-  if (reported.repeated) fmt::print("reported before; this is how it stands\n");
+  if (reported.repeated)
+    fmt::print(
+        "reported before. These amounts may be those of the first answer: run 'baolian counter "
+        "show' before you take or pay out money\n");
   if (answer.value("unchanged", false))
     fmt::print(
         "nothing new was recorded: the stay had this receipt already. Do not take or pay out the "

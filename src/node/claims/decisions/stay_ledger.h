@@ -22,7 +22,7 @@ namespace baolian::node {
 class Changes;
 
 /// Whether each change of a stay must show that its sender knows the present state
-/// (docs/spec/counter.md, Repeated requests). Scripts for released protocol versions do not.
+/// (docs/spec/counter.md, Repeated requests). Versions 1 to 3 do not require that.
 bool needs_present_state(const Services& services);
 
 /// The versions of a bill that this hospital reported, the newest last.

@@ -25,7 +25,7 @@ Salt known_version_name(const Services& services, const EncounterId& stay, std::
   return name_of(services, "", "known\n" + stay.hex() + member.hex() + std::to_string(version));
 }
 
-/// Nobody can mean an earlier version than the first.
+/// Version 1 counts as known, because a request cannot refer to any other bill of that stay.
 bool knows_version(const Services& services, const EncounterId& stay, std::uint32_t version,
                    const MemberId& member) {
   return version == 1 ||
