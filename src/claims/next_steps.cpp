@@ -20,8 +20,10 @@ void request_records(const ClaimRows& c, const LocalFacts& f, Steps& out) {
   const bool is_filed = c.claim.phase == ClaimPhase::filed;
   for (std::uint16_t i = 0; i < c.records.size(); ++i) {
     if (is_filed ? i > 0 : f.records.at(i) == RecordFact::here) continue;
-    out.push_back(
-        {.kind = StepKind::request_record, .number = i, .when_back = c.records[i].custodian});
+    out.push_back({.kind = StepKind::request_record,
+                   .number = i,
+                   .when_back = c.records[i].custodian,
+                   .version = c.records[i].record.version});
   }
 }
 
@@ -39,7 +41,8 @@ void report_missing(const ClaimRows& c, const LocalFacts& f, Steps& out) {
 void decide(const ClaimRows& c, const LocalFacts& f, Steps& out) {
   const bool is_again = contracts::is_decided(c.claim.phase) && f.may_pay_otherwise;
   if ((c.claim.phase != ClaimPhase::opened && !is_again) || !c.has_product) return;
-  Step step{.kind = StepKind::decide, .when_back = c.claim.reporter};
+  Step step{
+      .kind = StepKind::decide, .when_back = c.claim.reporter, .version = c.claim.payload.version};
   if (!c.may_program_read && !goes_on_unread(c)) {
     // Each attempt would add a refused access to the person's list.
     step.from = kNever;

@@ -110,6 +110,8 @@ struct Step {
   /// The step needs this institution's node. Its return ends a pause between attempts. Zeros: none.
   InstitutionId when_back = {};
   TimeMs due = kNever;  ///< for staff: the chain's deadline
+  /// Of the record or bill. With another one the step is new, and the pauses begin again.
+  std::uint32_t version = 0;
 };
 
 /// The program may not read a bill that is decided and unchanged. It still moves money, and passes

@@ -78,6 +78,18 @@ TEST_CASE("a step that is owed again begins anew", "[node][steps]") {
   CHECK(worker.begins());
 }
 
+TEST_CASE("a corrected bill does not inherit the pause of the earlier one", "[node][steps]") {
+  Worker worker;
+  REQUIRE(worker.begins());
+  ++worker.steps[0].version;
+  CHECK_FALSE(worker.begins());
+  worker.work.end({worker.claim, StepKind::decide}, ok(), claims::kNever);
+  REQUIRE(worker.turn() == 1);
+  worker.fails();
+  CHECK(worker.turn(999) == 0);
+  CHECK(worker.turn(1) == 1);
+}
+
 TEST_CASE("a step waits for its time and says why", "[node][steps]") {
   Worker worker;
   worker.steps[0].from = worker.now + 5'000;

@@ -139,6 +139,10 @@ bool ClaimWork::is_due(const ClaimId& claim, const Step& step, TimeMs now) {
   Attempts& attempts = attempts_of(id);
   attempts.needs_node = !step.when_back.is_zero();
   if (attempts.running > 0) return false;
+  if (std::exchange(attempts.version, step.version) != step.version) {
+    attempts.count = 0;
+    attempts.again = now;
+  }
   if (now < step.from) {
     attempts.failures = 0;
     if (!step.waits_for.empty()) note(id, attempts, std::string(step.waits_for));

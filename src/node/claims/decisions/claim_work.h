@@ -79,6 +79,7 @@ class ClaimWork {
     std::uint32_t count = 0;
     std::uint32_t running = 0;
     std::uint32_t failures = 0;  ///< in a row
+    std::uint32_t version = 0;   ///< of the step that they were for
     TimeMs ended;
     TimeMs again;
     std::optional<TimeMs> ready_since;  ///< of the node that it needs, when the last one began

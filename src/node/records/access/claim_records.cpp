@@ -12,6 +12,9 @@
 namespace baolian::node {
 namespace {
 
+/// A block from before the end of a grant may still be on its way.
+constexpr std::uint64_t kLateBlockMs = 5'000;
+
 /// Whether the request was denied or its grant can still bring the record. A grant that ended, or
 /// that brought another record, needs another request: the custodian may have corrected the cause.
 /// So does a record that was lost with the disk.
@@ -20,9 +23,10 @@ bool is_answered(const Services& services, const contracts::RecordRef& record,
   const auto granted = contracts::find_event<contracts::Granted>(receipt);
   if (!granted) return true;
   const auto grant = contracts::find_grant(services.state(), granted->grant);
-  const bool is_lost = grant && grant->phase == contracts::GrantPhase::received &&
-                       !services.records.contains(record);
-  return grant && grant->phase != contracts::GrantPhase::mismatched && !is_lost;
+  if (!grant || grant->phase == contracts::GrantPhase::mismatched) return false;
+  if (grant->phase == contracts::GrantPhase::received) return services.records.contains(record);
+  // Only later operations erase a grant that has ended, so a quiet chain keeps its row.
+  return services.clock() <= grant->ends_at + kLateBlockMs;
 }
 
 IdempotentSubmission step_of(const Services& services, const ClaimId& claim,

@@ -23,7 +23,8 @@ constexpr TimeMs kNotByTime{UINT64_MAX};
 struct Attempt {
   RequestId id;
   std::uint32_t number = 0;
-  TimeMs executed_before;  ///< block time of the last one without result; 0: none
+  TimeMs executed_before;      ///< block time of the last one without result; 0: none
+  std::uint32_t executed = 0;  ///< earlier attempts without result
 };
 
 /// State of a step. Neither member is set while an attempt is sent and its outcome is not known.
@@ -34,6 +35,7 @@ struct SubmissionState {
 
 SubmissionState progress_of(const Submitter& submitter, const IdempotentSubmission& step) {
   TimeMs executed_before;
+  std::uint32_t executed = 0;
   for (std::uint32_t number = 0;; ++number) {
     const RequestId id = step_request_id(step.name, step.of, number);
     const auto earlier = submitter.outcome_of(id);
@@ -41,10 +43,11 @@ SubmissionState progress_of(const Submitter& submitter, const IdempotentSubmissi
       if (earlier->receipt.status == ledger::ReceiptStatus::transaction_rejected) continue;
       if (!step.is_done || step.is_done(earlier->receipt)) return {.done = earlier->receipt};
       executed_before = earlier->block_time;
+      ++executed;
       continue;
     }
     const Errc code = earlier.error().code;
-    if (code == Errc::not_found) return {.due = Attempt{id, number, executed_before}};
+    if (code == Errc::not_found) return {.due = Attempt{id, number, executed_before, executed}};
     // Pruned: the attempt may have been executed before this node joined. Sending another one is
     // safe: the caller checks the state first, and a contract refuses what is already done.
     const bool is_over = code == Errc::timed_out || code == Errc::pruned;
@@ -59,7 +62,7 @@ std::optional<TimeMs> waits_until(const Services& services, const IdempotentSubm
       step.answered_by.is_zero() ? TimeMs{} : services.readiness.since(step.answered_by);
   if (!ready_since) return kNotByTime;
   if (due.executed_before == TimeMs{} || *ready_since > due.executed_before) return std::nullopt;
-  const std::uint64_t pause = kWithoutResult.pause_ms(due.number);
+  const std::uint64_t pause = kWithoutResult.pause_ms(due.executed);
   const TimeMs end = due.executed_before + pause;
   if (Backoff::is_due(end.value, services.clock().value, pause)) return std::nullopt;
   return end;
