@@ -10,10 +10,12 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <future>
 #include <string_view>
 
 #include "core/clock.h"
 #include "core/is_zero.h"
+#include "core/staged_files.h"
 
 namespace baolian::files {
 namespace {
@@ -64,6 +66,19 @@ bool give_new_name(const std::string& from, const std::string& to) {
   if (errno != EINVAL && errno != ENOSYS) return false;
   // The file system does not support RENAME_NOREPLACE. link() also fails if the name exists.
   return ::link(from.c_str(), to.c_str()) == 0 && ::unlink(from.c_str()) == 0;
+}
+
+Result<void> name_new_file(const std::string& temporary, const std::string& path) {
+  if (!give_new_name(temporary, path)) {
+    const int error = errno;
+    ::unlink(temporary.c_str());
+    if (error == EEXIST) {
+      return fail(Errc::already_exists, "this name is taken and stays as it is: " + path);
+    }
+    errno = error;
+    return io_error("cannot name", path);
+  }
+  return sync_directory(directory_of(path));
 }
 
 Result<std::size_t> size_of(int fd, const std::string& path) {
@@ -174,16 +189,34 @@ Result<void> sweep_temporaries(const std::string& directory) {
 
 Result<void> create_file(const std::string& path, BytesView bytes) {
   TRY(const std::string temporary, write_temporary(path, bytes));
-  if (!give_new_name(temporary, path)) {
-    const int error = errno;
-    ::unlink(temporary.c_str());
-    if (error == EEXIST) {
-      return fail(Errc::already_exists, "this name is taken and stays as it is: " + path);
-    }
-    errno = error;
-    return io_error("cannot name", path);
+  return name_new_file(temporary, path);
+}
+
+StagedFiles::StagedFiles(const std::vector<File>& files) {
+  std::vector<std::future<Result<std::string>>> written;
+  for (const File& one : files) {
+    // This thread writes the first file, and any for which no thread can be started.
+    const auto policy =
+        written.empty() ? std::launch::deferred : std::launch::async | std::launch::deferred;
+    written.push_back(std::async(policy, write_temporary, one.path, one.content));
   }
-  return sync_directory(directory_of(path));
+  for (std::size_t i = 0; i < files.size(); ++i)
+    staged_.push_back({files[i].path, written[i].get()});
+}
+
+StagedFiles::~StagedFiles() {
+  for (const Staged& one : staged_) {
+    if (one.temporary) ::unlink(one.temporary->c_str());
+  }
+}
+
+Result<void> StagedFiles::create() {
+  for (const Staged& one : staged_) {
+    if (!one.temporary) return one.temporary.error();
+  }
+  for (const Staged& one : staged_) TRY(name_new_file(*one.temporary, one.path));
+  staged_.clear();
+  return ok();
 }
 
 Result<void> replace_file(const std::string& path, BytesView bytes) {

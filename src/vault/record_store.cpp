@@ -8,6 +8,7 @@
 
 #include "contracts/events.h"
 #include "core/file.h"
+#include "core/staged_files.h"
 #include "crypto/hash.h"
 #include "crypto/sealed_box.h"
 
@@ -39,6 +40,32 @@ Result<void> check_access(const contracts::RecordRef& record, const RecordedAcce
   }
   return ok();
 }
+
+/// The two files of a record. `stem`: their path up to the version.
+class NewRecord {
+ public:
+  NewRecord(const StorageKeys& keys, const std::string& stem, const contracts::RecordRef& record,
+            BytesView ciphertext, BytesView wrap_content)
+      : keys_(keys),
+        key_path_(stem + ".key"),
+        files_({{key_path_,
+                 keys.encrypt(StorageKeys::Form::key_file, associated_data(record), wrap_content)},
+                {stem + ".sealed", ciphertext}}) {}
+
+  /// The ciphertext comes last: a record exists if its ciphertext exists. A key without ciphertext
+  /// is left from a crash and may be removed. Requires: the store's lock, so that it is not the key
+  /// of another writer.
+  Result<void> create() {
+    const auto lock = keys_.lock_file(key_path_);
+    TRY(files::remove_file(key_path_));
+    return files_.create();
+  }
+
+ private:
+  const StorageKeys& keys_;
+  std::string key_path_;
+  files::StagedFiles files_;
+};
 
 }  // namespace
 
@@ -83,23 +110,18 @@ std::string RecordStore::outgoing_path(const GrantId& grant) const {
 
 Result<void> RecordStore::put_files(const contracts::RecordRef& record, BytesView ciphertext,
                                     BytesView wrap_content) {
-  const Bytes key_file =
-      keys_.encrypt(StorageKeys::Form::key_file, associated_data(record), wrap_content);
-  const auto lock = keys_.lock_file(path_of(record, ".key"));
-  // Write the ciphertext last: a record exists if its ciphertext exists. A key without ciphertext
-  // is left from a crash and may be removed. The lock prevents removing the key of another writer
-  // that has not written its ciphertext yet.
-  TRY(files::remove_file(path_of(record, ".key")));
-  TRY(files::create_file(path_of(record, ".key"), key_file));
-  return files::create_file(path_of(record, ".sealed"), ciphertext);
+  return NewRecord(keys_, path_of(record, ""), record, ciphertext, wrap_content).create();
 }
 
 Result<void> RecordStore::put(const SealedRecord& record) {
+  // Before the lock, so that the syncs of several writers overlap.
+  NewRecord staged(keys_, path_of(record.record, ""), record.record, record.ciphertext,
+                   record.wrap_content.view());
   const std::lock_guard lock(*writing_);
   if (contains(record.record) || is_destroyed(record.record)) {
     return fail(Errc::already_exists, "vault: this record version is here and stays as it is");
   }
-  return put_files(record.record, record.ciphertext, record.wrap_content.view());
+  return staged.create();
 }
 
 Result<void> RecordStore::put_received(const contracts::RecordRef& record, BytesView ciphertext,

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "core/staged_files.h"
 #include "support/catch.h"
 
 namespace baolian {
@@ -60,6 +61,23 @@ TEST_CASE("file: a file of zeros, an empty and a missing one", "[file]") {
   CHECK(nothing->bytes().empty());
   CHECK(nothing->zeros_from() == 0);
   CHECK(files::read_zero_padded(empty.path() + "-none").error().code == Errc::not_found);
+}
+
+TEST_CASE("file: staged files get their names in order, and leave nothing else", "[file]") {
+  const File old(as_bytes("old"));
+  const std::string folder = files::directory_of(old.path());
+  const auto create = [&](const std::string& first, const std::string& second) {
+    files::StagedFiles staged({{folder + first, as_bytes("1")}, {folder + second, as_bytes("2")}});
+    CHECK_FALSE(fs::exists(folder + second));
+    return staged.create();
+  };
+  CHECK(create("content", "b").error().code == Errc::already_exists);
+  CHECK(create("a", "no folder/b").error().code == Errc::io_failed);
+  CHECK(files::names_in(folder, "").value() == std::vector<std::string>{"content"});
+  REQUIRE(create("a", "b").has_value());
+  CHECK(files::names_in(folder, "").value() == std::vector<std::string>{"a", "b", "content"});
+  CHECK(files::read_file(folder + "b").value() == to_bytes("2"));
+  CHECK(files::read_file(old.path()).value() == to_bytes("old"));
 }
 
 }  // namespace

@@ -60,7 +60,8 @@ LIBRARIES = {
 PURE = ["consensus", "contracts", "claims", "risk"]
 PURE_BANNED = [
     "<chrono>", "<thread>", "<mutex>", "<atomic>", "<random>", "<fstream>", "<iostream>", "<filesystem>",
-    "<unordered_map>", "<unordered_set>", "<ctime>", "<cstdlib>", "crypto/random.h", "core/file.h", "core/clock.h", "core/mutex.h", "float ", "double ", "rand(",
+    "<unordered_map>", "<unordered_set>", "<ctime>", "<cstdlib>", "crypto/random.h", "core/file.h", "core/staged_files.h",
+    "core/clock.h", "core/mutex.h", "float ", "double ", "rand(",
     "time(nullptr", "getenv",
 ]
 

@@ -103,6 +103,7 @@ using Item = std::variant<AppendItem, LogRecord>;
 
 /// No message waits for COMMITTED, and EXEC_SENT usually follows it within this time (RULES.md N6).
 constexpr std::chrono::milliseconds kDecisionWait{10};
+constexpr std::size_t kZerosAheadBytes = 64 * 1024;
 
 bool has_only_decisions(const std::deque<Item>& queue) {
   return std::ranges::all_of(queue, [](const Item& item) {
@@ -131,6 +132,7 @@ struct LogFile::State {
   files::Descriptor file;
   std::size_t file_bytes = 0;
   std::size_t offset = 0;
+  std::size_t written_end = 0;  ///< of the file's blocks that have been written once
   std::uint64_t last_seq = 0;
   std::uint64_t synced_upto = 0;
   BootRecord boot;
@@ -166,7 +168,7 @@ void LogFile::State::open_segment(std::size_t content_bytes) {
   finish_file(file, next.path);
   sync_directory(config.directory);
   segments.push_back(next);
-  offset = 0;
+  offset = written_end = 0;
 }
 
 void LogFile::State::put(const LogRecord& record) {
@@ -183,6 +185,11 @@ void LogFile::State::put(const LogRecord& record) {
 void LogFile::State::sync() {
   if (!buffer.empty()) write_at(file.value(), buffer, offset, segments.back().path);
   offset += buffer.size();
+  // The first write to a preallocated block also costs a sync of the file system's metadata.
+  if (!buffer.empty() && buffer.size() < kZerosAheadBytes / 8 && offset > written_end) {
+    written_end = std::min(offset + kZerosAheadBytes, file_bytes);
+    write_at(file.value(), Bytes(written_end - offset), offset, segments.back().path);
+  }
   buffer.clear();
   if (!segments.empty() && ::fdatasync(file.value()) != 0) {
     die("fdatasync of", segments.back().path);

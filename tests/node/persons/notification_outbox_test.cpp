@@ -141,6 +141,22 @@ TEST_CASE("notice: delivered once, however often it is posted and whatever resta
   CHECK_FALSE(sender.store->has(kWaitingNotices, notice_of(1).id));
 }
 
+TEST_CASE("notice: gathered ones leave within half a second, or after a restart", "[notice]") {
+  ScriptedChannel channel;
+  Sender sender(channel);
+  REQUIRE(sender.outbox->post_later(notice_of(1)).has_value());
+  sender.work_at(499);
+  REQUIRE(sender.outbox->post_later(notice_of(2)).has_value());
+  CHECK(channel.calls == 0);
+  sender.work_at(500);
+  CHECK(channel.calls == 2);
+  for (const std::uint64_t about : {2U, 3U})
+    REQUIRE(sender.outbox->post_later(notice_of(about)).has_value());
+  sender.restart();
+  sender.work_at(500);
+  CHECK(channel.calls == 3);
+}
+
 TEST_CASE("notice: a channel that fails twice is asked again after 1 and 2 s", "[notice]") {
   ScriptedChannel channel;
   channel.failures = 2;

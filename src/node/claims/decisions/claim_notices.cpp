@@ -174,7 +174,7 @@ void ClaimNotices::post(NoticeKind kind, const Hash& about, std::uint32_t number
   places.amount = amount;
   const std::string text =
       notice_text(kind, institution_name(services_.state(), services_.self), places);
-  const auto posted = notices_.post({{}, notice_id(kind, about, number), kind, person, text});
+  const auto posted = notices_.post_later({{}, notice_id(kind, about, number), kind, person, text});
   if (!posted) spdlog::error("a person gets no notice: {}", posted.error().context);
 }
 

@@ -24,6 +24,7 @@
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/base/refusal.h"
+#include "node/runtime/scheduling/thread_pool.h"
 #include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/deletion_time.h"
@@ -178,6 +179,15 @@ void begin_receipt(const EncounterId& stay, const contracts::ClaimPayload& bill,
   }
 }
 
+/// A patient may wait, so the syncs of the two records overlap.
+Result<void> put_together(const Services& services,
+                          const std::array<const vault::SealedRecord*, 2>& records) {
+  std::array<Result<void>, 2> stored = {ok(), ok()};
+  in_parallel(records.size(),
+              [&](std::size_t i) { stored[i] = services.records.put(*records[i]); });
+  return stored[0] ? stored[1] : stored[0];
+}
+
 }  // namespace
 
 /// The source bundle and the bill are two records. The report registers the bill. `amended`: the
@@ -229,8 +239,8 @@ Result<void> DischargeReporter::seal(fhir::Discharge& discharge,
   keep_patient_name(services_, out.stay.encounter, bill, sealed->commitment,
                     {{}, out.stay.person, discharge.patient_name}, notes);
   services_.store.commit(std::move(notes));
+  if (amended == nullptr) return put_together(services_, {&sealed_bundle, &*sealed});
   TRY(services_.records.put(sealed_bundle));
-  if (amended == nullptr) return services_.records.put(*sealed);
   keep_unplaced(services_, *sealed);
   return ok();
 }

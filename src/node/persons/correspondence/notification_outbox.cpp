@@ -23,24 +23,57 @@ NotificationOutbox::NotificationOutbox(const LocalStore& store, NoticeChannel& c
       deliveries_(
           reconciler, {.name = "notices", .from = StartPhase::recovered},
           [this](const auto&) { return scan(); },
-          std::bind_front(&NotificationOutbox::reconcile, this)) {}
+          std::bind_front(&NotificationOutbox::reconcile, this)),
+      gathering_(reconciler, {.name = "new_notices", .from = StartPhase::recovered},
+                 [this] { return send_gathered(); }) {}
 
 Result<KeyPage<Hash>> NotificationOutbox::scan() const {
   TRY(auto ids, store_.keys(kWaitingNotices, std::nullopt, LocalStore::kAllRows));
   return KeyPage<Hash>{std::move(ids)};
 }
 
-Result<void> NotificationOutbox::post(const Notice& notice) {
+/// Whether the notice is new. Requires: mutex_ is held.
+Result<bool> NotificationOutbox::keep_unsynced(const Notice& notice) {
   if (!is_text_within(notice.recipient, Notice::kRecipientBytesMax) ||
       !is_text_within(notice.text, Notice::kTextBytesMax)) {
     return fail(Errc::bad_argument,
                 "a notice needs a recipient of 1 to 128 and a text of 1 to 4096 bytes of UTF-8");
   }
+  if (store_.has(kWaitingNotices, notice.id) || store_.has(kNoticeReceipts, notice.id))
+    return false;
+  Changes changes;
+  changes.put(kWaitingNotices, notice.id, notice);
+  store_.commit_later(std::move(changes));
+  return true;
+}
+
+Result<void> NotificationOutbox::post(const Notice& notice) {
   const std::lock_guard lock(mutex_);
-  if (store_.has(kWaitingNotices, notice.id) || store_.has(kNoticeReceipts, notice.id)) return ok();
-  store_.put(kWaitingNotices, notice.id, notice);
+  TRY(const bool is_new, keep_unsynced(notice));
+  if (!is_new) return ok();
+  store_.commit({});
   deliveries_.enqueue_at(notice.id, TimeMs{});  // before the many notices of a group
   return ok();
+}
+
+Result<void> NotificationOutbox::post_later(const Notice& notice) {
+  constexpr std::uint64_t kGatherMs = 500;
+  const std::lock_guard lock(mutex_);
+  TRY(const bool is_new, keep_unsynced(notice));
+  if (!is_new) return ok();
+  gathered_.push_back(notice.id);
+  const TimeMs now = reconciler_.now();
+  gathering_.wake_at(now + (kGatherMs - now.value % kGatherMs));
+  return ok();
+}
+
+Next NotificationOutbox::send_gathered() {
+  std::unique_lock lock(mutex_);
+  const std::vector<Hash> ids = std::exchange(gathered_, {});
+  lock.unlock();
+  if (!ids.empty()) store_.commit({});
+  for (const Hash& id : ids) deliveries_.enqueue_at(id, TimeMs{});
+  return Next::done();
 }
 
 Result<Next> NotificationOutbox::reconcile(const Hash& id) {

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <mutex>
 #include <string>
+#include <vector>
 
 #include "core/codec.h"
 #include "core/ids.h"
@@ -47,6 +48,9 @@ class NotificationOutbox {
   /// Stores a notice durably for its delivery. Does nothing if one with this id exists.
   /// Returns: Errc::bad_argument if recipient or text is empty, too long or not UTF-8.
   Result<void> post(const Notice& notice);
+  /// For a notice that an event causes again after a crash. Those of half a second share one sync,
+  /// and their delivery does not delay the claim's next step.
+  Result<void> post_later(const Notice& notice);
 
   /// Delivers a notice immediately and stores the receipt. Does nothing if the group already has
   /// one. The caller must store the recipients and try again after an error. Returns: the errors of
@@ -54,6 +58,8 @@ class NotificationOutbox {
   Result<void> deliver_to_group(const GroupNotice& notice);
 
  private:
+  Result<bool> keep_unsynced(const Notice& notice);
+  Next send_gathered();
   Result<KeyPage<Hash>> scan() const;
   Result<Next> reconcile(const Hash& id);
   void post_to_each(const GroupNotice& notice);
@@ -63,9 +69,11 @@ class NotificationOutbox {
   const LocalStore& store_;
   NoticeChannel& channel_;
   const Reconciler& reconciler_;
-  std::mutex calling_;  ///< held during calls of the channel
-  std::mutex mutex_;    ///< from the check for a notice until it is stored
+  std::mutex calling_;          ///< held during calls of the channel
+  std::mutex mutex_;            ///< from the check for a notice until it is stored
+  std::vector<Hash> gathered_;  ///< by post_later(), under mutex_
   Controller<Hash> deliveries_;
+  Task gathering_;
 };
 
 }  // namespace baolian::node
