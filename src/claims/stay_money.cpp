@@ -220,10 +220,11 @@ bool PatientAccount::has_uncollected_payout() const {
 }
 
 std::int64_t PatientAccount::due_now() const {
-  if (money.replays_years) return due_under_grants(*this);
-  const std::int64_t due = money.due_now(counted());
-  if (held() == 0) return due;
   const BillVersion& bill = money.versions.back();
+  std::int64_t due = money.replays_years ? due_under_grants(*this) : money.due_now(counted());
+  // Anything beyond the receipt is what the wrong person has repaid. It is a refund of its own.
+  if (bill.is_of_other_person && counted() > 0) due = std::max(due, -counted());
+  if (money.replays_years || held() == 0) return due;
   std::uint64_t rest = held();
   for (const auto& [claim, one] : standing_payouts(money)) {
     std::uint64_t at_stake = one->version == bill.number ? one->kept : one->payout;

@@ -85,31 +85,55 @@ def repayments(net):
     book = ("claim", "money-back", "--amount", "1000.00", "--reference")
     for spelling in ("BANK-71", "bank-71 "):
         check(first.adjuster(*book, spelling, first.claim)["kept_fen"] == 2_500_000, "a transfer counts once")
-    for spelling in ("BANK 71", "BANK－71", "BANK—071。"):
+    for spelling in ("BANK 71", "BANK－71", "BANK—071。", "BANK/71"):
         refused(net, first.claim[:12], "insurer-a-adjuster", *book, spelling, second.claim)
     check(second.adjuster(*book, "BANK-71/2", second.claim)["kept_fen"] == 2_500_000, "a further part is booked")
     with ThreadPoolExecutor() as pool:
-        answers = list(pool.map(lambda stay: stay.adjuster(*book, "BANK-72", stay.claim, fine=None), (first, second)))
+        answers = list(pool.map(lambda stay: stay.adjuster(*book, "BANK-72", "--anyway", stay.claim, fine=None), (first, second)))
     check(sum("kept_fen" in one for one in answers) == 1, f"one of two at the same time: {answers}")
+    refused(net, "--anyway", "insurer-a-adjuster", *book, "工行 20270102-71", first.claim)
+    first.adjuster(*book, "20270102-71", "--anyway", first.claim)
+    check("BANK-71 (" in refused(net, "20270102-71 (", "insurer-a-adjuster", *book, "20270102-17", first.claim), "all candidates are named")
+    refused(net, "20270102-71 (", "insurer-a-adjuster", *book, "No.20270102-71", second.claim)
+    refused(net, "20270102-71 (", "insurer-a-adjuster", "claim", "money-back", "--amount", "900.00", "--reference", "20270102 071", second.claim)
+
+
+def repayment_of_wrong_person(net):
+    net.insured["insurer-a"].append(net.insured["insurer-a"][-1])
+    first, second = Stay(net), Stay(net)
+    for stay, yuan in ((first, 21000), (second, 20000)):
+        stay.id = net.cli(CLERK, "counter", "settle", stay.file(yuan), "--anyway", "--wait-ms", 30000)["stay"]
+        stay.claim = stay.leave()["payers"][0]["claim"]
+    net.cli(CLERK, "counter", "reverse", first.id)
+    second.expect(kept_fen=1_320_000, paid_fen=400_000)
+    second.adjuster("claim", "money-back", second.claim, "--amount", "13200.00", "--reference", "W-1")
+    net.cli(CLERK, "counter", "reverse", second.id, "--wrong-person")
+    second.expect(pays_fen=0, due_now_fen=-400_000)
+    check("second refund of 13,200.00" in second.leave()["payers"][0]["reason"], "the clerk learns whose money is left")
+    second.expect(due_now_fen=-1_320_000)
+    refused(net, "whoever repaid", CLERK, "counter", "leave", second.id)
+    done = second.leave("--paid=-13200.00")
+    check(done["due_now_fen"] == 0 and "check who received it" in done["payers"][0]["reason"], f"the stay still names the owner: {done}")
 
 
 def consents(net):
     give = ("consent", "give", "--person", person_number(9), "--grantee", net.institution("insurer-a"), "--purpose", "HPAYMT", "--class", "bill", "--form")
     consent = net.cli(CLERK, *give, "F-1")["consent"]
     net.cli(CLERK, "consent", "revoke", consent, "--form", "R-1")
-    refused(net, "has revoked", CLERK, *give, "f—01")
-    check(net.cli(CLERK, *give, "F-2")["attestation"] == "attested", "a new form counts")
+    for spelling in ("f—01", "No.F 001", "第1号", "Form 1"):
+        refused(net, "has revoked", CLERK, *give, spelling)
+    check(net.cli(CLERK, *give, "F-10")["attestation"] == "attested", "a new form counts")
 
 
 def test(make, _options):
     net = make(protocol_version=4)
     net.start()
-    persons = [person_number(one) for one in range(5)]
+    persons = [person_number(one) for one in range(6)]
     net.insured = {"insurer-a": list(zip(persons, net.enrol(persons, product=insured_stays.publish(net, "tyynb-demo-2026"))))}
     files = net.profile(CASHIER).with_suffix("")
     net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
     net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
-    for story in (receipts, deposits, reversals, repayments, consents):
+    for story in (receipts, deposits, reversals, repayments, repayment_of_wrong_person, consents):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

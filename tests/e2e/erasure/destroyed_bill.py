@@ -8,13 +8,14 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from erasure.destruction import ADJUSTER, OFFICER, PAID, World
 from support import insured_stays
 from support import network
+from support import shifted_clock
 from support.network import check, wait_for
 
 CLERK = "hospital-a-registrar"
 
 
-def test(make, _options):
-    w = World(make)
+def story(w, returned):
+    """`returned`: the yuan that the patient transfers after the destruction."""
     net = w.net
     net.enrol([PAID], product=insured_stays.publish(net, "tyynb-demo-2026"))
     stays = []
@@ -39,14 +40,28 @@ def test(make, _options):
     wait_for("the notice", 30, lambda: all(row["reason"] != "notice" for row in net.cli(OFFICER, "audit", "erasure", "--person", PAID)["records"]))
     w.move(4)
     wait_for("the insurer destroys the bill", 60, lambda: w.answers(PAID, bill).get("insurer-a") == "destroyed", 0.5)
+    if returned:
+        booked = net.cli(ADJUSTER, "claim", "money-back", claim, "--amount", f"{returned}.00", "--reference", "B-1")
+        check(booked["kept_fen"] == 1_320_000 - 100 * returned, f"a repayment needs no bill: {booked}")
     first, = net.cli(CLERK, "counter", "settle", files[0], "--anyway", "--wait-ms", 30000)["payers"]
     # Nobody can compare it with the destroyed bill of the same day.
     net.cli(ADJUSTER, "claim", "review", first["claim"], "--verdict", "accept", "--reason", "another stay", "--anyway")
     wait_for("the overpayment ends", 60, lambda: payer()["kept_fen"] == 0, 0.3)
-    check((payer()["granted_fen"], payer()["pays_fen"]) == (280_000, 1_600_000), payer())
-    wait_for("no case is left", 60, lambda: not net.cli(ADJUSTER, "claim", "cases")["cases"], 0.3)
+    check((payer()["granted_fen"], payer()["pays_fen"]) == (280_000, 1_600_000 - 100 * returned), payer())
+
+    def is_only_debt_left():
+        return [f"owes {returned}.00" in one.get("held_because", "") for one in net.cli(ADJUSTER, "claim", "cases")["cases"]] == ([True] if returned else [])
+
+    wait_for("the only case is that of the returned money", 60, is_only_debt_left, 0.3)
     letter = net.cli(ADJUSTER, "letter", "deliver", claim)["letter"]
-    check("13,200.00 元应归您所有" in letter, letter)
+    check(f"{13_200 - returned:,}.00 元应归您所有" in letter, letter)
+    net.stop()
+
+
+def test(make, _options):
+    for returned in (0, 200):
+        story(World(make), returned)
+        shifted_clock.uninstall()
 
 
 if __name__ == "__main__":

@@ -180,7 +180,7 @@ class Person:
             if payer["policy"] == self.policies[step["policy"]] and amount:
                 ask = self.city.try_to_ask if self.case.is_rushed else self.city.ask  # the overpayment may just have changed
                 ask(f"{self.node(step['policy'])}-adjuster", f"/v1/claims/{payer['claim']}/money-back",
-                    {"amount_fen": amount, "reference": f"BANK-{next(self.site.numbers)}"})
+                    {"amount_fen": amount, "anyway": True, "reference": f"BANK-{next(self.site.numbers)}"})
 
     def split(self, name: str) -> Json:
         stay = self.stays[name]

@@ -240,7 +240,7 @@ class Player:
         claim = self.claim(step["stay"], step["policy"])
         self.city.follow(self.node(claim.policy), self.stays[claim.stay].reporter)
         self.city.ask(f"{self.node(claim.policy)}-adjuster", f"/v1/claims/{claim.id}/money-back",
-                      {"amount_fen": fen(step["amount"]), "reference": f"BANK-{len(self.played.results)}"})
+                      {"amount_fen": fen(step["amount"]), "anyway": True, "reference": f"BANK-{len(self.played.results)}"})
 
     def wait_for_bank(self, claim: Claim, number: int) -> None:
         """In a case the money has left before the next step. A correction would hold an order that is still here."""

@@ -90,13 +90,16 @@ void add_money_back(CLI::App& group, Context& context) {
   const auto amount =
       add_required(*command, "--amount", "what arrived, at most the claim's overpayment");
   const auto reference = add_required(*command, "--reference", "the bank's reference");
-  on_run(*command, context, [id, amount, reference, &context]() -> Result<void> {
+  const auto anyway = std::make_shared<bool>();
+  command->add_flag("--anyway", *anyway, "a similar booking is another transfer");
+  on_run(*command, context, [id, amount, reference, anyway, &context]() -> Result<void> {
     const auto minor = fhir::parse_amount(*amount, bill_money(context).minor_digits);
     if (!minor || *minor == 0) {
       return fail(Errc::bad_argument, "--amount must be above 0 and written as 1250.00");
     }
     show(context,
-         context.call<v1::BookMoneyBack>(*id, {.amount_fen = *minor, .reference = *reference}),
+         context.call<v1::BookMoneyBack>(
+             *id, {.amount_fen = *minor, .reference = *reference, .anyway = *anyway}),
          print_money_back);
     return ok();
   });

@@ -72,8 +72,10 @@ class SplitScreen {
     }
     if (!is_share_known()) return out;
     if (split_.value("receipt_missing", false)) {
-      return out + say({"窗口尚未登记患者的实付金额，登记后方可退款\n",
-                        "the receipt is missing: nothing is paid back until it is recorded\n"});
+      return out +
+             say({"窗口尚未登记患者的实付金额，登记后方可退款\n",
+                  "the receipt is missing: nothing is paid back until it is recorded\n"}) +
+             total_at_counter();
     }
     if (split_.value("refund_unconfirmed", false)) {
       return out + say({"医院信息系统已撤销结算，收费处可能已经退款。请先核对并登记患者的实付总额（"
@@ -318,6 +320,21 @@ class SplitScreen {
                {amount(by_bank)});
   }
 
+  /// Without a receipt, the patient's share would be the only amount on the screen.
+  std::string total_at_counter() const {
+    std::int64_t due = signed_at(split_, "total") - signed_at(split_, "public");
+    std::int64_t by_bank = 0;
+    for (const json& payer : split_["payers"]) {
+      due -= signed_at(payer, "to_hospital_fen");
+      by_bank += signed_at(payer, "by_bank_fen");
+    }
+    if (by_bank <= 0 || due <= 0 || !is_total_known() || !split_.value("complete", false))
+      return "";
+    return say({"转账给患者的赔款不在窗口抵扣，应交医院共计 {}\n",
+                "payouts by bank are not deducted, so the hospital takes {} in all\n"},
+               {amount(due)});
+  }
+
   std::string assumption() const {
     if (!split_.value("paid_is_assumed", false)) return "";
     return say({"窗口尚未登记收款，上述已付金额按账单推定；请以实际收款为准\n",
@@ -327,6 +344,8 @@ class SplitScreen {
 
   /// Left out once it differs from the cash that is due, because a part of it has changed hands.
   std::string correction() const {
+    // The patient may then owe more than either sentence says.
+    if (can_rise() && signed_at(split_, "certain_fen") == 0) return "";
     const std::int64_t due =
         signed_at(split_, "patient_pays_more_fen") - signed_at(split_, "patient_gets_back_fen");
     if (split_.value("complete", true) && due != signed_at(split_, "due_now_fen")) return "";
@@ -364,6 +383,9 @@ class SplitScreen {
                   {amount(signed_at(split_, "paid_back_fen"))});
     }
     if (due == 0 && awaits_office()) return say({"患者已付 {}\n", "paid {}\n"}, {paid});
+    if (due == 0 && split_.value("paid_is_assumed", false))
+      return say({"患者如已付 {}，即已结清\n", "if the patient has paid {}, nothing is due now\n"},
+                 {paid});
     if (due == 0) return say({"患者已付 {}，已结清\n", "paid {}; nothing is due now\n"}, {paid});
     if (due > 0) {
       return say({"患者已付 {}，现应补交 {}\n", "paid {}; the patient now pays {}\n"},

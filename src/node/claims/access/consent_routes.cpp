@@ -161,31 +161,28 @@ json form_json(const Services& services, const KeptForms& operation, const Commi
   return out;
 }
 
-std::string bare_paper_number(const ConsentForm& form) {
-  return bare_reference(read_reference(form).paper);
-}
-
 /// A request that comes again must not undo the person's revocation.
 Result<void> check_form_is_new(const Services& services, const ConsentRequest& request) {
   const ShownForm& shown = request.forms.forms.front();
-  const std::string paper = bare_paper_number(shown.kept.form);
+  const std::string paper = read_reference(shown.kept.form).paper;
   if (paper.empty() || !shown.code.empty() || !services.rules().replays_years) return ok();
   bool is_revoked = false;
-  ledger::for_each_row(services.state(), contracts::keys::subject_consents(request.terms.subject),
-                       [&](const ledger::KeyValue& row) {
-                         const auto earlier = contracts::find_consent(
-                             services.state(), contracts::keys::last_id<ConsentId>(row.key));
-                         if (!earlier || earlier->revoked_at == TimeMs{} ||
-                             earlier->terms.grantee != request.terms.grantee)
-                           return;
-                         const auto kept = services.forms.find(earlier->terms.evidence);
-                         is_revoked =
-                             is_revoked || (kept && bare_paper_number(kept->form) == paper);
-                       });
+  ledger::for_each_row(
+      services.state(), contracts::keys::subject_consents(request.terms.subject),
+      [&](const ledger::KeyValue& row) {
+        const auto earlier =
+            contracts::find_consent(services.state(), contracts::keys::last_id<ConsentId>(row.key));
+        if (!earlier || earlier->revoked_at == TimeMs{} ||
+            earlier->terms.grantee != request.terms.grantee)
+          return;
+        const auto kept = services.forms.find(earlier->terms.evidence);
+        is_revoked =
+            is_revoked || (kept && may_be_same_form(read_reference(kept->form).paper, paper));
+      });
   if (!is_revoked) return ok();
   return fail(Errc::request_conflict,
               "nothing was done: the person has revoked the consent of this form. A new consent "
-              "needs a newly signed form with its own number");
+              "needs a newly signed form with its own number, whose digits differ");
 }
 
 Result<std::string> give_consent(const ApiCall& call) {

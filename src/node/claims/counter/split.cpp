@@ -6,6 +6,7 @@
 #include "claims/claim_rows.h"
 #include "contracts/calendar.h"
 #include "contracts/consent/consent.h"
+#include "formats/fhir/money.h"
 #include "node/claims/cases/death_warnings.h"
 #include "node/claims/counter/exported_stays.h"
 #include "node/claims/counter/kept_previews.h"
@@ -203,6 +204,22 @@ void add_days_of_policy(const Services& services, const StayTimes& times, SplitP
   }
 }
 
+/// The stay has the name of one person, and the receipt of another.
+void add_owners_of_refund(const Services& services, bool is_due, SplitPayer& payer) {
+  if (payer.state != PayerState::agreed || (!is_due && payer.by_bank_fen >= 0)) return;
+  payer.reason = "the bill named the wrong person: refund the receipt only to whoever paid it";
+  payer.reason_zh = "该账单记错了患者，已收款只能退给实际付款人";
+  if (payer.by_bank_fen >= 0) return;
+  const std::string repaid = fhir::format_money(static_cast<std::uint64_t>(-payer.by_bank_fen),
+                                                services.genesis.minor_digits, "");
+  *payer.reason += ". A second refund of " + repaid +
+                   " belongs to whoever repaid the insurer, normally the wrongly named person";
+  *payer.reason_zh += "。另有 " + repaid + " 须单独退给向保险公司退款的人，通常是被记错的参保人";
+  if (is_due) return;
+  *payer.reason += ". If it is paid out already, check who received it";
+  *payer.reason_zh += "。如已退出，请核实收款人";
+}
+
 /// Several stays can have one number, so the clerk must see whose this is.
 void add_person_and_days(const Services& services, const std::optional<StayTimes>& times,
                          Split& out) {
@@ -294,6 +311,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
     }
     add_known_reason(services, one.claim, payer);
     if (times) add_days_of_policy(services, *times, payer);
+    if (bill.is_of_other_person) add_owners_of_refund(services, account.due_now() < 0, payer);
     if (const CounterText* const doubt = why_not_final(services, one, times, account, payer)) {
       payer.reason = doubt->en;
       payer.reason_zh = doubt->zh;

@@ -28,6 +28,7 @@
 #include "node/claims/decisions/countersignatures.h"
 #include "node/claims/decisions/pending_decisions.h"
 #include "node/claims/duplicates/bill_doubts.h"
+#include "node/claims/duplicates/repeated_repayments.h"
 #include "node/claims/risk/bill_screening.h"
 #include "node/claims/years/owed_grants.h"
 #include "node/persons/correspondence/claimant_index.h"
@@ -180,8 +181,7 @@ class ClaimAdjudicator {
   /// Posts a decision that lowers the kept part by what the person returned. The same reference
   /// again changes nothing. Returns the number of the decision. Returns: Errc::bad_argument if less
   /// is kept; the errors of open_case(), the hospital and the chain.
-  Result<std::uint16_t> book_money_back(const ClaimId& id, std::uint64_t amount,
-                                        const std::string& reference,
+  Result<std::uint16_t> book_money_back(const ClaimId& id, const Repayment& repayment,
                                         const contracts::MemberState& adjuster);
   /// Takes the kept part off the claim's held orders, and books it as returned without a reference.
   /// Returns: as book_money_back().
@@ -281,6 +281,7 @@ class ClaimAdjudicator {
   Result<Stage> pass_unread(const ClaimId& id);
   Result<void> restore_ruling(const ClaimId& id, std::uint16_t number,
                               DecisionFile& standing) const;
+  Result<Draft> open_without_bill(const ClaimId& id);
   Result<Draft> draft_money(const ClaimId& id);
   Result<claims::OpenedSum> open_left_balance(const CaseFile& file, const InvoiceTag& tag,
                                               BalanceOpening reported);

@@ -15,7 +15,7 @@
 #include "node/claims/decisions/held_payments.h"
 #include "node/claims/decisions/standing_decisions.h"
 #include "node/claims/decisions/term_facts.h"
-#include "node/claims/duplicates/reference_numbers.h"
+#include "node/claims/duplicates/repeated_repayments.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -100,23 +100,6 @@ std::map<std::uint16_t, SettlementFile> bookings_of(const Services& services,
     }
   }
   return out;
-}
-
-/// A year's case moves on to its next claim, where the same transfer could be booked again.
-Result<void> check_reference_is_new(const Services& services, const std::string& reference) {
-  const std::string bare = bare_reference(reference, "/");
-  TRY(const auto rows, services.store.scan(kMoneyBack, std::nullopt, LocalStore::kAllRows));
-  for (const auto& [key, booked] : rows) {
-    const auto kept = find_posted(services.store, services.state(), key.second, booked.number);
-    if (!kept || !kept->file.settlement ||
-        bare_reference(kept->file.settlement->reference, "/") != bare)
-      continue;
-    return fail(
-        Errc::request_conflict,
-        "this reference is already booked on claim " + key.second.hex().substr(0, 12) +
-            ". For a further part of the same transfer, add the part's number, as in BANK-71/2");
-  }
-  return ok();
 }
 
 Result<claims::ClaimRows> decided_claim(const Services& services, const ClaimId& id) {
@@ -660,11 +643,13 @@ Result<std::uint64_t> ClaimAdjudicator::returnable(const claims::ClaimRows& rows
   return kept_of(services_, rows);
 }
 
-Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id, std::uint64_t amount,
-                                                        const std::string& reference,
+Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id,
+                                                        const Repayment& repayment,
                                                         const contracts::MemberState& adjuster) {
   TRY(const PolicyId policy, policy_of_own_claim(id));
   TRY(const LockedPolicy locked, lock_policy(policy));
+  const std::uint64_t amount = repayment.amount;
+  const std::string& reference = repayment.reference;
   const auto known = claims::read_claim(services_.state(), services_.epoch(), id);
   for (const auto& [number, booking] : bookings_of(services_, *known)) {
     if (!same_normalized(booking.reference, reference)) continue;
@@ -672,14 +657,13 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id, std::
     return fail(Errc::request_conflict,
                 "another amount was booked for this claim under this reference");
   }
-  static std::mutex bookings;  // another policy's claim could take the reference meanwhile
-  const std::lock_guard one_at_a_time(bookings);
-  if (known->rules.replays_years) TRY(check_reference_is_new(services_, reference));
   TRY(const std::uint64_t kept, returnable(*known));
   if (known->rules.replays_years && (amount == 0 || amount > kept)) {
-    return fail(Errc::bad_argument,
-                "the amount must be above 0 and at most the claim's overpayment; 'baolian claim "
-                "explain' shows it");
+    return fail(
+        Errc::bad_argument,
+        "the amount must be above 0 and at most the claim's overpayment; 'baolian claim "
+        "explain' shows it. If a later bill has set the money off meanwhile, the person has paid "
+        "twice: transfer the excess back");
   }
   if (amount == 0 || amount > kept) {
     return fail(Errc::bad_argument,
@@ -693,6 +677,7 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id, std::
                 "a payment of this claim is still open ('baolian payment list'). Book the money "
                 "when it is done, or lower a held order with 'baolian claim lower-payment'");
   }
+  TRY(const auto reserved, reserve_repayment(services_, policy, repayment));
   return post_money_back(rows, amount, reference, adjuster);
 }
 
@@ -726,8 +711,14 @@ Result<std::uint16_t> ClaimAdjudicator::post_money_back(const claims::ClaimRows&
                                                         const contracts::MemberState& adjuster) {
   const ClaimId& id = rows.id;
   Draft drafted;
-  TRY(drafted.file, open_case(services_, contents_, id, &adjuster));
-  TRY(const contracts::Accumulators sums, open_all(drafted));
+  contracts::Accumulators sums;
+  TRY(const DecisionFile standing, standing_file(services_, id, *rows.payout));
+  if (standing.settlement->facts.grant && keeps_grant(services_, rows.claim)) {
+    TRY(drafted, open_without_bill(id));
+  } else {
+    TRY(drafted.file, open_case(services_, contents_, id, &adjuster));
+    TRY(sums, open_all(drafted));
+  }
   drafted.file.settlement.returned = amount;
   drafted.kept.file.settlement->reference = reference;
   drafted.kept.file.ruling = drafted.standing->ruling;

@@ -272,6 +272,15 @@ Result<void> check_due_is_known(const Services& services, const contracts::Encou
         "nothing was done. This node does not know what is due for this "
         "stay. Record what the patient has paid in all with --paid (paid_fen in a request)");
   }
+  if (account.money.versions.back().is_of_other_person && account.paid <= 0 &&
+      account.due_now() < 0) {
+    return refuse(
+        ApiCode::receipt_missing,
+        "nothing was done. This refund belongs to whoever repaid the insurer, normally the "
+        "wrongly named person. Ask the insurer who that was. Then record the refund with "
+        "--paid (paid_fen in a request), as a total of " +
+            receipt_text(services, account.paid + account.due_now()));
+  }
   if (const auto most = claims::highest_share(account.money); most && account.money.is_at_counter) {
     return refuse(
         ApiCode::receipt_missing,

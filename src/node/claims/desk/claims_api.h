@@ -413,12 +413,14 @@ struct BookMoneyBack {
     ClaimId claim = {};
     std::uint64_t amount_fen = 0;
     std::string reference = {};
+    bool anyway = false;
 
     FIELDS(In){
         INPUT(claim, "id of the claim", .place = Place::path),
         INPUT(amount_fen, "what arrived", .is_required = true, .is_positive = true,
               .max = contracts::kAmountMax),
         INPUT(reference, "the bank's reference, 1 to 128 bytes", .is_required = true),
+        INPUT(anyway, "a similar booking is another transfer"),
     };
   };
   using Out = LoweredPayout;

@@ -118,7 +118,8 @@ Result<v1::LoweredPayout> take_money_back(const ApiCall& call, const v1::BookMon
     return api::bad_body("'reference' must be the bank's reference of the payment, 1 to 128 bytes");
   }
   return lower_kept_part(call, in.claim, "claim money-back", reference, [&](const ClaimId& id) {
-    return call.node.adjudication.book_money_back(id, in.amount_fen, reference, call.member);
+    return call.node.adjudication.book_money_back(id, {in.amount_fen, reference, in.anyway},
+                                                  call.member);
   });
 }
 

@@ -55,6 +55,16 @@ Result<PaymentOutbox::Page> orders_of_claim(const ApiCall& call, TimeMs from, Ti
   return out;
 }
 
+/// False after a loss, because an order that is rebuilt from the chain has its first amount.
+bool has_lowered_order(const ApiCall& call, const ClaimId& claim, std::uint16_t before) {
+  for (std::uint16_t number = 1; number < before; ++number) {
+    const auto order = call.node.payments.find(decision_id(claim, number));
+    const auto amounts = call.services.openings.amounts(call.services.state(), claim, number);
+    if (order && amounts && order->instruction.amount < amounts->by_bank()) return true;
+  }
+  return false;
+}
+
 /// Money that persons returned in this period, as orders with the time of their decisions. A row is
 /// written before the decision is posted, so the chain may have none, or another one. They are few.
 Result<std::vector<PaymentOrder>> returned_money(const ApiCall& call, TimeMs from, TimeMs to) {
@@ -70,6 +80,8 @@ Result<std::vector<PaymentOrder>> returned_money(const ApiCall& call, TimeMs fro
     if (!decision || decision->decided_at < from || decision->decided_at >= to) continue;
     const auto kept = services.openings.find(decision->decision);
     if (!kept || !kept->file.settlement || kept->file.settlement->facts.returned == 0) continue;
+    if (kept->file.settlement->reference.empty() && has_lowered_order(call, claim, number))
+      continue;
     PaymentOrder& one = out.emplace_back();
     one.instruction.amount = kept->file.settlement->facts.returned;
     one.instruction.currency = services.genesis.currency;

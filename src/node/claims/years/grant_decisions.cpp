@@ -156,7 +156,7 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::decide_again(const claims::Cla
     return Stage::settled;
   }
   TRY(const bool is_held, grants_.is_held(rows.claim.policy));
-  if (is_held) return Stage::settled;
+  if (is_held && !owed.passes_hold) return Stage::settled;
   const bool is_money = owed.cause == CauseKind::money && year->find(id)->decision.engine >= 5;
   if (!is_money && !rows.may_program_read) return pass_unread(id);
   TRY(Draft drafted, is_money ? draft_money(id) : draft(id, std::nullopt));
@@ -189,7 +189,7 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::pass_unread(const ClaimId& id)
 }
 
 /// Takes from the standing decision all that came from the bill.
-Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft_money(const ClaimId& id) {
+Result<ClaimAdjudicator::Draft> ClaimAdjudicator::open_without_bill(const ClaimId& id) {
   Draft out;
   TRY(out.file, case_without_bill(services_, contents_, id));
   CaseFile& file = out.file;
@@ -211,12 +211,11 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft_money(const ClaimId& id)
   add_terms(out);
   TRY(open_year(out));
   file.settlement.grant->cause = {.kind = CauseKind::money};
-  out.decision = contracts::decide_money(file.settlement);
   // Only the bill has the order of its invoices. Lines of equal amounts can change places.
   std::multimap<std::uint64_t, std::size_t> lines;
   for (std::size_t i = 0; i < content.lines.size(); ++i)
     lines.emplace(standing.payouts.at(i).amount, i);
-  for (const std::uint64_t amount : out.decision.invoice_payouts) {
+  for (const std::uint64_t amount : file.settlement.standing->invoice_payouts) {
     const auto line = lines.extract(amount);
     if (!line) return fail(Errc::vault_corrupt, "a decision does not fit its openings");
     const std::size_t i = line.mapped();
@@ -224,13 +223,22 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft_money(const ClaimId& id)
     out.before.invoices.push_back({tag,
                                    {content.lines[i].balance_before,
                                     claims::plus(standing.balances.at(i), standing.payouts[i])}});
-    if (contracts::find_paid_double(services_.state(), tag, file.claim.reporter)) {
-      // Validators take a decision on such an invoice only from a person.
-      out.decision = {};
-      out.decision.engine = file.engine;
-      out.decision.reasons = {{contracts::ReasonCode::invoice_doubled, 0}};
-      break;
-    }
+  }
+  return out;
+}
+
+Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft_money(const ClaimId& id) {
+  TRY(Draft out, open_without_bill(id));
+  const auto is_doubled = [&](const auto& invoice) {
+    return contracts::find_paid_double(services_.state(), invoice.first, out.file.claim.reporter)
+        .has_value();
+  };
+  if (std::ranges::any_of(out.before.invoices, is_doubled)) {
+    // Validators take a decision on such an invoice only from a person.
+    out.decision.engine = out.file.engine;
+    out.decision.reasons = {{contracts::ReasonCode::invoice_doubled, 0}};
+  } else {
+    out.decision = contracts::decide_money(out.file.settlement);
   }
   TRY(complete(out));
   return out;

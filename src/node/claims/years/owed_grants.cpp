@@ -187,12 +187,14 @@ Result<OwedDecision> OwedGrants::owed(const claims::ClaimRows& rows) const {
       const contracts::Decision now = year->without_hospital(rows.id);
       if (now.payable != standing.payable || now.kept() != standing.kept())
         out.cause = CauseKind::money;
+      out.passes_hold = now.payable == standing.payable && now.kept() == 0 &&
+                        now.paid_rise() > standing.paid_rise();
     }
     if (out.cause && !has_cause_since_vote(services_, *year)) out.cause.reset();
   }
   out.depends_on_terms = !out.cause && standing.kept() > 0;
   if (out.depends_on_terms) out.cause = CauseKind::money;
-  if (!out.cause || *year->had_no_hold) return out;
+  if (!out.cause || out.passes_hold || *year->had_no_hold) return out;
   TRY(const bool has_hold, is_held(rows.claim.policy));
   return has_hold ? OwedDecision{} : out;
 }

@@ -37,6 +37,8 @@ struct OwedDecision {
   std::optional<contracts::CauseKind> cause{};  ///< none: nothing is owed
   bool depends_on_terms = false;                ///< it is owed only if money is available
   Hash grounds{};                               ///< for kCheckedPayouts, if nothing changes
+  /// It moves no money, and only ends an overpayment that the year has turned into a grant.
+  bool passes_hold = false;
 };
 
 class OwedGrants {
@@ -47,8 +49,8 @@ class OwedGrants {
   /// Keeps the last years in memory, because a decision concerns each claim of its year. Returns:
   /// the errors of open_policy_year().
   Result<std::shared_ptr<const YearView>> year_of(const PolicyId& policy) const;
-  /// Nothing is owed here for an open claim or in a held year. It can miss a new hold, so ask
-  /// is_held() before a decision. Returns: as year_of().
+  /// Nothing is owed here for an open claim or, unless passes_hold, in a held year. It can miss a
+  /// new hold, so ask is_held() before a decision. Returns: as year_of().
   Result<OwedDecision> owed(const claims::ClaimRows& rows) const;
   Result<bool> is_held(const PolicyId& policy) const;
   /// Whether a first decision should wait, because the program is about to decide a corrected bill

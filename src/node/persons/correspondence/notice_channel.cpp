@@ -50,6 +50,7 @@ constexpr NoticeWords kNoticeWords[] = {
     {NoticeKind::settled,
      "您好：{}已对您的理赔申请作出决定。[本案赔款合计 {amount}。]"
      "本次款项由保险公司与医院或药店直接结算，不经过您的银行账户，请与结算单核对。"
+     "如您此前已经付款，请到原结算窗口查询是否有退款待领。"
      "[决定内容和理由写在给您的信中，请携带有效证件到{letters}领取。]"
      "[如果金额不符或不认同，请携带结算单到{requests}反映，也可以要求人工复核。]\n"},
     {NoticeKind::invited,

@@ -64,6 +64,7 @@ export const correctionWords = defineWords({
     '更正后这部分已不应赔付。付款已暂停，款项尚未付出，可直接从付款中扣除。',
     'This part is no longer due. The order is held. The money has not left, and can be taken off the payment.',
   ],
+  bookAnyway: ['确为另一笔，仍然登记', 'It is another transfer'],
   lowerPayment: ['扣除后付款', 'Lower the payment'],
   payInFull: ['仍全额付款', 'Pay in full anyway'],
   leaveKept: ['不再追回', 'Do not ask for it'],

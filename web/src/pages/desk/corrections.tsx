@@ -171,14 +171,22 @@ export function KeptMoney({ claim: { claim: id }, fen, hasYearCase, reopen }: Ke
     refreshCounts();
     reopen();
   };
-  const book = async (client: Client) => {
+  const book = (anyway: boolean) => async (client: Client) => {
     const amount_fen = parseAmount(typed);
     if (!amount_fen) throw badInput(claimWords.badAmount);
     if (amount_fen > fen) throw badInput(words.aboveKept(money(fen)));
     if (!normalized(reference)) throw badInput(words.referenceMissing);
-    await client.post('/v1/claims/{id}/money-back', { path: { id }, body: { amount_fen, reference: normalized(reference) } });
+    await client.post('/v1/claims/{id}/money-back', {
+      path: { id },
+      body: { amount_fen, reference: normalized(reference), anyway },
+    });
     refreshCounts();
     reopen();
+  };
+  // A confirmation holds only for what the node has refused.
+  const retype = (set: (text: string) => void) => (text: string) => {
+    if (booking.error?.message.includes('--anyway')) booking.reset();
+    set(text);
   };
   const close = async (client: Client) => {
     await client.post('/v1/claims/{id}/close-case', {
@@ -199,14 +207,17 @@ export function KeptMoney({ claim: { claim: id }, fen, hasYearCase, reopen }: Ke
       <p>{isHeld ? words.heldAdvice : advice}</p>
       {!isHeld && (
         <div class="fields">
-          <TextField label={words.returned} inputMode="decimal" value={typed} onChange={setTyped} />
-          <TextField label={words.reference} value={reference} onChange={setReference} />
+          <TextField label={words.returned} inputMode="decimal" value={typed} onChange={retype(setTyped)} />
+          <TextField label={words.reference} value={reference} onChange={retype(setReference)} />
         </div>
       )}
       <div class="row desk-buttons">
-        <WriteButton write={booking} onClick={() => booking.run(isHeld ? lower : book)}>
+        <WriteButton write={booking} onClick={() => booking.run(isHeld ? lower : book(false))}>
           {isHeld ? words.lowerPayment : words.book}
         </WriteButton>
+        {booking.error?.message.includes('--anyway') && (
+          <Button onClick={() => booking.run(book(true))}>{words.bookAnyway}</Button>
+        )}
         {reason === undefined && (isHeld || !hasYearCase) && (
           <Button onClick={() => setReason('')}>{isHeld ? words.payInFull : words.leaveKept}</Button>
         )}

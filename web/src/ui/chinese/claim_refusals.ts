@@ -80,6 +80,10 @@ export const CLAIM_REFUSALS: Phrase[] = [
     'this reference is already booked on claim {}. For',
     '该流水号已登记在理赔 $1。如同一笔转账分案登记，请在流水号后加序号，如 /2。',
   ],
+  [
+    'this transfer may be booked already: {}. If',
+    '这笔转账可能已经登记，相似的流水号（理赔号）有：$1。请核对银行对账单，确为另一笔再登记。',
+  ],
   ['the sum has changed since you saw it', '尚未登记：合计金额已变动。请刷新后核对本月到账总额。'],
   ['nothing was noted, because the sum is not known', '尚未登记：暂时无法取得合计金额。请稍后重试。'],
   ['this record was replaced by another one', '患者档案已被合并，新档案不在文件中。请一并导出。'],
@@ -143,7 +147,10 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ['the claim has no corrected bill to look at', '该理赔没有待办事项；审核中的理赔须作出决定。'],
   ['the claim has no such case', '该待办事项已不存在，请刷新。'],
   ['another amount was booked for this claim', '该流水号已登记过另一金额。请核对。'],
-  ['the amount must be above 0 and at most', '金额须大于 0，且不超过多付金额。'],
+  [
+    'the amount must be above 0 and at most',
+    '金额须大于 0，且不超过多付金额。如多付款已从后续赔款中抵扣，请将多收部分退还被保险人。',
+  ],
   ['so the person owes nothing', '该理赔没有多付款项，被保险人无需退款。'],
   ['a payment of this claim is still open', '该理赔还有未完成的付款。请待其完成后登记，或调减暂缓的付款。'],
   [

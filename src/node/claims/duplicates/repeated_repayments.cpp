@@ -1,0 +1,57 @@
+#include "node/claims/duplicates/repeated_repayments.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <set>
+
+#include "node/claims/duplicates/reference_numbers.h"
+#include "node/persons/pseudonyms/person_policies.h"
+#include "node/runtime/store/letter.h"
+#include "node/runtime/store/posted_openings.h"
+#include "node/runtime/store/tables.h"
+
+namespace baolian::node {
+
+Result<KeyLocks<std::string>::Locked> reserve_repayment(const Services& services,
+                                                        const PolicyId& policy,
+                                                        const Repayment& repayment) {
+  static KeyLocks<std::string> references;
+  const std::string& reference = repayment.reference;
+  auto locked =
+      references.lock({bare_reference(reference, true), bare_reference(reference, false)});
+  TRY(const auto policies, policies_of_same_person(services, policy));
+  TRY(const auto rows, services.store.scan(kMoneyBack, std::nullopt, LocalStore::kAllRows));
+  std::set<std::string> similar;
+  for (const auto& [key, row] : rows) {
+    const auto kept = find_posted(services.store, services.state(), key.second, row.number);
+    const auto claim = contracts::find_claim(services.state(), key.second);
+    if (!claim || !kept || !kept->file.settlement || kept->file.settlement->reference.empty())
+      continue;
+    const SettlementFile& booked = *kept->file.settlement;
+    const bool is_same_person =
+        std::ranges::any_of(policies, [&](const auto& one) { return one.first == claim->policy; });
+    const bool is_same_amount = booked.facts.returned == repayment.amount;
+    // Release 0.3 lets the parts of one transfer share its reference, and takes equal instalments.
+    if (!services.rules().replays_years && !is_same_amount) continue;
+    const std::string name = key.second.hex().substr(0, 12);
+    if (same_normalized(booked.reference, reference)) {
+      return fail(
+          Errc::request_conflict,
+          "this reference is already booked on claim " + name +
+              ". For a further part of the same transfer, add the part's number, as in BANK-71/2");
+    }
+    // A reference can be mistyped, so it never proves that a transfer is new.
+    const bool is_similar = may_be_same_reference(booked.reference, reference) ||
+                            (services.rules().replays_years && is_same_amount &&
+                             (is_same_person || have_same_digits(booked.reference, reference)));
+    if (is_similar) similar.insert(booked.reference + " (" + name + ")");
+  }
+  if (similar.empty() || repayment.is_confirmed) return locked;
+  return fail(Errc::request_conflict,
+              fmt::format("this transfer may be booked already: {}. If the bank's statement shows "
+                          "that it is none of these, add --anyway",
+                          fmt::join(similar, ", ")));
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,24 @@
+/// Keeps one bank transfer from being booked twice: under another spelling, or on the claim to
+/// which the year's case has moved.
+#pragma once
+
+#include <string>
+
+#include "node/runtime/base/services.h"
+#include "node/runtime/scheduling/key_locks.h"
+
+namespace baolian::node {
+
+struct Repayment {
+  std::uint64_t amount = 0;
+  std::string reference;
+  bool is_confirmed = false;  ///< the adjuster knows that a similar booking is another transfer
+};
+
+/// Other bookings of the reference wait while the result exists. Requires: the policy is locked.
+/// Returns: Errc::request_conflict if the transfer may be booked already.
+Result<KeyLocks<std::string>::Locked> reserve_repayment(const Services& services,
+                                                        const PolicyId& policy,
+                                                        const Repayment& repayment);
+
+}  // namespace baolian::node
