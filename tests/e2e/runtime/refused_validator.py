@@ -52,9 +52,12 @@ def is_not_counted(net):
 def join_in_vain(net):
     """Peers that run 90ad32a refuse the connection, so the node never gets a block."""
     net.start(LOST)
-    network.wait_for("it says that it is refused", 60,
-                     lambda: any("refused by" in text for text in net.status(LOST)["warnings"]), every=0.5)
-    network.check(net.status(LOST)["certified_height"] == 0, "it has no blocks")
+
+    def refused():
+        status = net.status(LOST, quiet=True) or NONE  # it opens its store again, as one that does not vote
+        return any("refused by" in text for text in status["warnings"]) and status
+
+    network.check(network.wait_for("it says that it is refused", 60, refused, every=0.5)["certified_height"] == 0, "it has no blocks")
 
 
 def serves_without_vote(net, how):
