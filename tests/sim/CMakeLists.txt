@@ -13,5 +13,9 @@ set_tests_properties(sim_options PROPERTIES LABELS sim ENVIRONMENT PYTHONDONTWRI
 # For the build without optimization, in which baolian_sim_test would take too long.
 add_test(NAME sim_seeds_pbft COMMAND baolian-sim --seeds 2 --nodes 4)
 add_test(NAME sim_seeds_raft COMMAND baolian-sim --seeds 2 --nodes 3 --consensus raft)
+# A follower that the quorum needs learns the commit index while it still executes old blocks.
+add_test(NAME sim_raft_late_follower
+  COMMAND baolian-sim --seed 8700160 --nodes 3 --observers 1 --safety-ms 20000 --consensus raft)
 add_test(NAME sim_seeds_settlement COMMAND baolian-sim --claims --settlement --seeds 1)
-set_tests_properties(sim_seeds_pbft sim_seeds_raft sim_seeds_settlement PROPERTIES LABELS sim TIMEOUT 600 COST 100)
+set_tests_properties(sim_seeds_pbft sim_seeds_raft sim_raft_late_follower sim_seeds_settlement
+  PROPERTIES LABELS sim TIMEOUT 600 COST 100)

@@ -111,6 +111,8 @@ class RaftEngine final : public ReplicaEngine {
   Decision::State executable_from() const override { return Decision::State::durable; }
   void help_more(ReplicaId, const StatusBody&) override {}
   void on_certified(Height from) override;
+  /// The window also moves when a replica executes heights that were certified long before.
+  void on_window_moved(Height) override { decide_committed(); }
   Result<void> replay_own(const LogRecord& record) override;
 
   // engine.cpp: the log
