@@ -8,6 +8,7 @@
 #include <iterator>
 #include <mutex>
 #include <optional>
+#include <utility>
 
 #include "core/codec_table.h"
 #include "ledger/fixture.h"
@@ -43,6 +44,7 @@ class World {
         changed_.notify_all();
         if (refusal_) answer = *refusal_;
       }
+      if (before_answer) std::exchange(before_answer, {})();
       done(answer);
     };
     ports.serves = [this](const ledger::TransactionBody& body) {
@@ -52,6 +54,8 @@ class World {
     desk_ = std::make_unique<SubmissionQueue>(config, std::move(ports), *chain_);
     desk_->start();
   }
+
+  std::function<void()> before_answer;  ///< runs once, when the pool has judged a transaction
 
   SubmissionQueue& desk() { return *desk_; }
   std::size_t sent_count() const { return sent().size(); }
@@ -265,6 +269,18 @@ TEST_CASE("transaction desk: who finds no room stands in line, first come first 
   for (std::size_t i = 2; i < answers.size(); ++i) {
     CHECK(outcomes_of(answers[i])[0].fate == TransactionFate::certified);
   }
+}
+
+TEST_CASE("transaction desk: a refusal that a certificate has overtaken does not stop the line") {
+  World world;
+  world.make_room(0);
+  world.before_answer = [&] {
+    world.make_room(1);
+    world.execute({world.transaction(9)});
+    world.certify();
+  };
+  const Answer answer = submit(world.desk(), {world.transaction(1)});
+  CHECK(world.wait_sent(2).size() == 2);
 }
 
 TEST_CASE("transaction desk: the line ends somewhere, and nobody stands in it for ever") {

@@ -136,15 +136,19 @@ void SubmissionQueue::submit_one(const CallPtr& call, std::size_t place, Bytes t
 
 void SubmissionQueue::send(const Candidate& candidate) {
   ports_.send(*candidate.bytes,
-              [this, candidate](const Result<TxHash>& sent) { on_sent(candidate, sent); });
+              [this, candidate, sent_at = certified_.load()](const Result<TxHash>& sent) {
+                on_sent(candidate, sent_at, sent);
+              });
 }
 
-void SubmissionQueue::on_sent(const Candidate& candidate, const Result<TxHash>& sent) {
+void SubmissionQueue::on_sent(const Candidate& candidate, Height sent_at,
+                              const Result<TxHash>& sent) {
   const bool is_busy = !sent && sent.error().code == Errc::busy;
   {
     const std::lock_guard lock(mutex_);
     if (candidate.ticket != 0) --sent_of_line_;
-    if (is_busy) has_room_ = false;
+    // A height that was certified since then has made room again.
+    if (is_busy && certified_.load() == sent_at) has_room_ = false;
   }
   if (candidate.ticket != 0) wake_.notify_all();
   if (sent) return;
@@ -164,6 +168,7 @@ bool SubmissionQueue::line_up(Candidate candidate) {
   line_bytes_ += size;
   waiting->second.is_in_line = true;
   line_.emplace(candidate.ticket, std::move(candidate));
+  if (has_room_) wake_.notify_all();
   return true;
 }
 
@@ -260,6 +265,7 @@ void SubmissionQueue::find_executed(const TxHash& hash, const TxId& id) {
 void SubmissionQueue::on_certified(Height height) {
   {
     const std::lock_guard lock(mutex_);
+    certified_ = height;
     if (waiting_.empty()) return;
     has_room_ = true;
   }

@@ -9,6 +9,7 @@
 /// the clients that retry most often would win (docs/spec/api.md, Limits).
 #pragma once
 
+#include <atomic>
 #include <condition_variable>
 #include <functional>
 #include <map>
@@ -86,7 +87,7 @@ class SubmissionQueue {
 
   void submit_one(const CallPtr& call, std::size_t place, Bytes transaction);
   void send(const Candidate& candidate);
-  void on_sent(const Candidate& candidate, const Result<TxHash>& sent);
+  void on_sent(const Candidate& candidate, Height sent_at, const Result<TxHash>& sent);
   bool line_up(Candidate candidate);
   std::vector<Candidate> take_from_line();
   bool may_go_on() const;
@@ -111,8 +112,9 @@ class SubmissionQueue {
   std::map<std::uint64_t, Candidate> line_;  // by ticket
   std::uint64_t next_ticket_ = 1;
   std::size_t line_bytes_ = 0;
-  bool has_room_ = true;          ///< the pool refused nothing since the last certified height
-  std::size_t sent_of_line_ = 0;  ///< taken from the queue; the pool has not answered yet
+  bool has_room_ = true;             ///< the pool refused nothing since the last certified height
+  std::atomic<Height> certified_{};  ///< the last of on_certified(); read without the mutex
+  std::size_t sent_of_line_ = 0;     ///< taken from the queue; the pool has not answered yet
   bool stopping_ = false;
   std::thread thread_;
 };
