@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "claims/wrong_person.h"
 #include "core/seeded_bug.h"
 
 namespace baolian::claims {
@@ -87,6 +88,20 @@ std::uint64_t claimable_by(const StayMoney& money, const ClaimId& claim) {
   return is_undone ? std::min(out, money.terms_of(claim).available) : out;
 }
 
+/// When a wrong person's payments are undone, the hospital keeps only that person's repayment. If
+/// the insurer cancels it, a charge must not take the real patient's money in its place. No total
+/// tells who has collected money, so any receipt since the reversal ends all charges.
+bool may_have_refunded(const PatientAccount& account, const ClaimId& claim) {
+  const BillVersion& bill = account.money.versions.back();
+  const auto is_cancellation = [&](const StayPayout& one) {
+    return one.claim == claim && one.version == bill.number && one.cancels_repayment;
+  };
+  return bill.is_of_other_person && !account.money.is_at_counter &&
+         std::ranges::any_of(account.money.payouts, is_cancellation) &&
+         (account.is_assumed || (account.receipt && account.receipt->version >= bill.number) ||
+          share_in_mixed_receipt(account).has_value());
+}
+
 bool rise_goes_to_hospital(const StayMoney& money, const NetCredits& credits,
                            const ClaimId& claim) {
   if (money.is_at_counter) return true;
@@ -135,6 +150,24 @@ Result<void> check_payment(const StayPayout& proposed, std::uint64_t payment,
   return ok();
 }
 
+/// The hospital cannot know whether a repayment arrived, but it knows how much was booked.
+Result<void> check_cancellation(const StayMoney& money, const StayPayout& proposed) {
+  const StayPayout* const standing = money.standing(proposed.claim);
+  if (standing == nullptr || money.is_open(*standing) || proposed.grant() != standing->grant() ||
+      proposed.payee != PayeeKind::person) {
+    return fail(Errc::bad_argument, "a decision that cancels a repayment changes nothing else");
+  }
+  std::int64_t repaid = 0;
+  for (const StayPayout& one : money.payouts) {
+    if (one.claim != proposed.claim || one.payee != PayeeKind::person) continue;
+    if (one.difference < 0 || one.cancels_repayment) repaid -= one.difference;
+  }
+  const std::int64_t cancelled = with_sign(proposed.payout) - with_sign(standing->payout);
+  if (cancelled > 0 && (cancelled <= repaid || seeded_bug(Bug::grant_payment_unbounded)))
+    return ok();
+  return fail(Errc::bad_amount, "the cancelled amount was not repaid");
+}
+
 }  // namespace
 
 bool StayMoney::is_open(const StayPayout& payout) const {
@@ -176,6 +209,7 @@ PayoutTerms grant_terms(const PatientAccount& account, const ClaimId& claim) {
     PayoutTerms out = money.terms_of(claim);
     out.rise_goes_to_hospital = true;
     out.is_wrong_person = money.versions.back().is_of_other_person;
+    if (may_have_refunded(account, claim)) out.available = 0;
     return out;
   }
   const NetCredits credits = net_credits(account);
@@ -195,7 +229,7 @@ std::int64_t due_under_grants(const PatientAccount& account) {
   std::int64_t due = account.money.due_to_hospital() - account.counted();
   if (due >= 0) return due - credits.lack;  // which insurers owe, and not the patient
   for (const auto& [claim, credited] : credits.by_claim) {
-    due += with_sign(claimable_by(account.money, claim));
+    if (!may_have_refunded(account, claim)) due += with_sign(claimable_by(account.money, claim));
   }
   return std::min<std::int64_t>(due, 0);
 }
@@ -219,6 +253,7 @@ Result<void> check_grant(const PatientAccount& account, const StayPayout& propos
       !seeded_bug(Bug::grant_overpayment_unbounded)) {
     return fail(Errc::bad_amount, "the overpayment is above what was paid too much");
   }
+  if (proposed.cancels_repayment) return check_cancellation(account.money, proposed);
   const StayPayout* const standing = account.money.standing(proposed.claim);
   const std::uint64_t before = standing != nullptr ? standing->payout : 0;
   const PayoutTerms terms = grant_terms(account, proposed.claim);

@@ -7,6 +7,7 @@
 
 #include "claims/available_money.h"
 #include "claims/patient_account.h"
+#include "claims/wrong_person.h"
 #include "core/seeded_bug.h"
 
 namespace baolian::claims {
@@ -223,7 +224,8 @@ std::int64_t PatientAccount::due_now() const {
   const BillVersion& bill = money.versions.back();
   std::int64_t due = money.replays_years ? due_under_grants(*this) : money.due_now(counted());
   // Anything beyond the receipt is what the wrong person has repaid. It is a refund of its own.
-  if (bill.is_of_other_person && counted() > 0) due = std::max(due, -counted());
+  const bool is_mixed = money.replays_years && share_in_mixed_receipt(*this);
+  if (bill.is_of_other_person && counted() > 0 && !is_mixed) due = std::max(due, -counted());
   if (money.replays_years || held() == 0) return due;
   std::uint64_t rest = held();
   for (const auto& [claim, one] : standing_payouts(money)) {

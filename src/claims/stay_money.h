@@ -42,6 +42,7 @@ struct StayPayout {
   /// Engine 5. `payout` is then the paid amount, and `kept` the claim's overpayment.
   std::optional<std::uint64_t> granted{};
   contracts::CauseKind cause{contracts::CauseKind::bill};
+  bool cancels_repayment = false;  ///< the difference corrects the books, and no money moves
 
   std::uint64_t grant() const { return granted.value_or(payout - kept); }
 };

@@ -116,6 +116,22 @@ std::uint64_t net_charges_before(const CoverHistory& history, const AuditedDecis
   return static_cast<std::uint64_t>(std::max<std::int64_t>(out, 0));
 }
 
+/// What earlier cancellations have left of the repayment that the decision names.
+std::uint64_t booked_repayment(const CoverHistory& history, const AuditedDecision& audited) {
+  const std::uint16_t named = audited.stated.grant->cause.number;
+  std::uint64_t out = 0;
+  for (const AuditedDecision& one : history.decisions) {
+    if (one.position >= audited.position || audited.pays_hospital) break;
+    if (one.bill.claim != audited.bill.claim || one.voided < audited.position) continue;
+    if (one.stated.cancels_repayment() && one.stated.grant->cause.number == named)
+      out -= std::min(out, one.stated.restored);
+    const Decision& booked = one.bill.decision;
+    if (one.number != named || one.pays_hospital || !booked.replacement) continue;
+    out = std::max(booked.replacement->paid_before, booked.payable) - booked.payable;
+  }
+  return out;
+}
+
 /// The money that the rules move for the decision's own grant.
 Decision money_by_rules(const CoverHistory& history, const AuditedDecision& audited,
                         const AuditedDecision* replaced, std::int64_t others_balance,
@@ -133,6 +149,8 @@ Decision money_by_rules(const CoverHistory& history, const AuditedDecision& audi
   const bool may_restore = audited.pays_hospital && replaced != nullptr &&
                            replaced->bill_version != audited.bill_version;
   facts.restored = may_restore ? std::min(facts.restored, net_charges_before(history, audited)) : 0;
+  if (facts.cancels_repayment())
+    facts.restored = std::min(audited.stated.restored, booked_repayment(history, audited));
   return contracts::decide_money(facts);
 }
 
@@ -182,6 +200,7 @@ Result<YearVerdict> audit_decision(const CoverHistory& history, const AuditedDec
                              : !contracts::has_other_grant(bill, replayed) &&
                                    (!audited.stated.grant->has_other_cover ||
                                     had_other_cover(periods, audited));
+  if (audited.stated.cancels_repayment()) bill.decision.payable = decision.payable;
   const Decision right = money_by_rules(
       history, audited, replaced, contracts::balance_of_others(year, replayed, claim),
       is_about_money ? contracts::paid_rise_of(bill, replayed) : 0);

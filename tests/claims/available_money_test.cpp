@@ -82,6 +82,31 @@ TEST_CASE("grants: the second payer pays what the first one takes back", "[money
   CHECK(stay.decide(1, 2'800, 2'800, CauseKind::money));
 }
 
+TEST_CASE("grants: an insurer cancels no more than was repaid", "[money]") {
+  PaidStay stay(20'000);
+  REQUIRE(stay.decide(1, 16'000, 16'000));
+  REQUIRE(stay.decide(1, 2'800, 16'000, CauseKind::year));
+  const auto book = [&](std::int64_t difference, PayeeKind payee = PayeeKind::person) {
+    StayPayout one = *stay.money.standing(payer(1));
+    one.payee = payee;
+    one.payout += static_cast<std::uint64_t>(difference);
+    one.kept = one.payout - one.grant();
+    one.difference = difference;
+    one.cause = CauseKind::money;
+    one.cancels_repayment = difference > 0;
+    if (!stay.account.check(one)) return false;
+    stay.money.payouts.push_back(one);
+    return true;
+  };
+  CHECK(!book(1));
+  REQUIRE(book(-4'000));
+  CHECK(!book(4'001));
+  CHECK(!book(4'000, PayeeKind::institution));
+  REQUIRE(book(4'000));
+  CHECK(!book(1));
+  CHECK(stay.account.due_now() == 0);
+}
+
 TEST_CASE("grants: a rise of the bill takes nothing from available money", "[money]") {
   PaidStay stay(60'000);
   REQUIRE(stay.decide(1, 26'800, 26'800));

@@ -57,7 +57,7 @@ struct AuditedInsurer {
     one.accumulators = contracts::sums_before_bill(*year, claim, facts.grant->order).value();
     own.bill = {claim, order, product, one.decide(), one.input().invoices};
     own.stated = facts;
-    own.pays_hospital = yuan == 0 || facts.restored > 0;
+    own.pays_hospital = yuan == 0 || (facts.restored > 0 && !facts.cancels_repayment());
     ++own.number;
     if (cause.kind == CauseKind::bill) ++own.bill_version;
     own.position = {history.decisions.size(), 0};
@@ -205,6 +205,26 @@ TEST_CASE("only a new version of the bill restores, and only net charges", "[yea
     insurer.decide(3, 20'000);
     CHECK_FALSE(insurer.decide(3, 20'000, {}, restore(13'200 * kYuan)).set_off);
   }
+}
+
+TEST_CASE("a cancellation undoes at most the repayment that it names", "[year_audit]") {
+  AuditedInsurer insurer;
+  insurer.decide(2, 20'000, insurer.reversal);
+  insurer.decide(2, 20'000, {CauseKind::money},
+                 [](Case& one, PolicyYear&) { one.settlement.returned = 4'000 * kYuan; });
+  const auto cancel = [&](std::uint16_t booking, std::uint64_t yuan) {
+    return insurer.decide(
+        2, 20'000, {CauseKind::money, {}, booking},
+        [yuan](Case& one, PolicyYear&) { one.settlement.restored = yuan * kYuan; });
+  };
+  SECTION("in two parts") {
+    CHECK(cancel(3, 3'600).holds());
+    CHECK(cancel(3, 400).holds());
+    CHECK(insurer.last().kept() == 13'200 * kYuan);
+    CHECK_FALSE(cancel(3, 1).set_off);
+  }
+  SECTION("more") { CHECK_FALSE(cancel(3, 4'001).set_off); }
+  SECTION("another decision") { CHECK_FALSE(cancel(2, 4'000).set_off); }
 }
 
 TEST_CASE("a voided decision that does not open is still a cause", "[year_audit]") {

@@ -291,6 +291,7 @@ struct Decision {
   /// Engine 5: a review would have lowered the expense, so the standing one stayed. Later decisions
   /// must carry the ruling of the newest decision for which this is false.
   bool ignores_ruling() const;
+  bool cancels_repayment() const;
   /// The sum of the lines without an invoice.
   std::uint64_t benefit() const;
 
@@ -385,6 +386,9 @@ struct SettlementFacts {
   std::int64_t others_balance = 0;
   std::uint64_t paid_rise = 0;  ///< Decision::paid_rise(); it too counts only without `year`
 
+  /// `restored` is then the amount of that repayment, and no money moves.
+  bool cancels_repayment() const { return grant && grant->cause.cancels_repayment(); }
+
   FIELDS(SettlementFacts){
       FIELD(earlier, at_most(64), "in the order of payers"),
       FIELD(standing, "the claim's decision that is to be replaced"),
@@ -392,7 +396,7 @@ struct SettlementFacts {
       FIELD(available, "by how much the payout may fall; none = the patient is at the counter"),
       FIELD(returned, "of the kept part, by the person; nothing else changes then"),
       FIELD(is_confirmed, "a bureau countersigned the bill"),
-      FIELD(restored, "goes back to the hospital and is kept: the bill was not this person's"),
+      FIELD(restored, "counts as paid again: a wrong charge to the hospital, or a wrong repayment"),
       FIELD(terms, "class, unbroken cover, history and lists"),
   };
 };

@@ -86,6 +86,12 @@ class MoneyLines {
                    "This claim pays {} in all, as before. Nothing more is paid."},
                   {money(now)});
     }
+    if (const auto cancelled = traced_money(decision_, "cancelled")) {
+      return line({"本次冲正误登记的退款 {}，本案实付合计因此为 {}。本次不向您付款。",
+                   "This decision cancels {} that were booked as repaid. So this claim has paid "
+                   "{} in all. No money is sent to you."},
+                  {money(*cancelled), money(now)});
+    }
     line(now > before ? Words{"本案实付合计 {}，此前为 {}，增加 {}。",
                               "This claim pays {} in all instead of {}: {} more."}
                       : Words{"本案实付合计 {}，此前为 {}，减少 {}。",
@@ -158,8 +164,10 @@ std::string explain_money(const Product& product, const GrantFacts& grant, const
   const bool zh = language == Language::zh;
   MoneyLines lines(product, decision, language);
   lines.line({"产品：{}", "Product: {}"}, {zh ? product.name.zh : product.name.en});
-  lines.line({"就医日期：{} 至 {}", "Treatment: {} to {}"},
-             {civil_date_text(grant.admitted_day), civil_date_text(grant.order.discharged_day)});
+  if (!grant.is_wrong_person) {
+    lines.line({"就医日期：{} 至 {}", "Treatment: {} to {}"},
+               {civil_date_text(grant.admitted_day), civil_date_text(grant.order.discharged_day)});
+  }
   lines.line({"账单合计 {}。", "The bill is {}."},
              {money_text(product, decision.billed, language)});
   return lines.text().append(zh ? kReviewWords.zh : kReviewWords.en) + '\n';

@@ -27,10 +27,12 @@ struct DecisionCause {
   Hash id{};
   std::uint16_t number = 0;
 
+  bool cancels_repayment() const { return kind == CauseKind::money && number > 0; }
+
   FIELDS(DecisionCause){
       FIELD(kind, "why the claim is decided"),
       FIELD(id, "year: the other claim; cover: the policy; otherwise zeros"),
-      FIELD(number, "year: of that claim's decision"),
+      FIELD(number, "year: of that claim's decision; money: of the repayment that is cancelled"),
   };
 };
 

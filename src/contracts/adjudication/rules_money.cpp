@@ -22,6 +22,7 @@ std::int64_t paid_after(const SettlementFacts& facts, std::int64_t granted, std:
     return paid - std::min(signed_amount(facts.returned), above_zero(paid - granted));
   }
   if (facts.standing) paid += signed_amount(facts.restored);
+  if (facts.cancels_repayment()) return paid;
   const std::int64_t excess = paid - granted;
   const std::int64_t balance = others + excess;
   if (excess <= 0) return paid + std::min(-excess, above_zero(-balance));
@@ -45,11 +46,16 @@ std::uint64_t at_most_excess(std::uint64_t amount, const Decision& decision) {
 }
 
 std::uint64_t standing_paid_rise(const SettlementFacts& facts) {
-  if (!facts.year || !facts.grant) return at_most_excess(facts.paid_rise, *facts.standing);
-  const auto own = std::ranges::find(facts.year->bills, facts.grant->claim, &YearBill::claim);
-  if (own == facts.year->bills.end() || own->decision.payable <= own->decision.granted()) return 0;
+  Decision standing = *facts.standing;
+  if (facts.cancels_repayment())
+    standing.payable = add_limited(standing.payable, std::min(facts.restored, kExpenseMax));
+  if (!facts.year || !facts.grant) return at_most_excess(facts.paid_rise, standing);
+  const auto found = std::ranges::find(facts.year->bills, facts.grant->claim, &YearBill::claim);
+  if (found == facts.year->bills.end() || standing.payable <= standing.granted()) return 0;
+  YearBill own = *found;
+  own.decision.payable = standing.payable;
   const auto replayed = replay(*facts.year);
-  return replayed ? at_most_excess(paid_rise_of(*own, *replayed), *facts.standing) : 0;
+  return replayed ? at_most_excess(paid_rise_of(own, *replayed), standing) : 0;
 }
 
 void move_money(const SettlementFacts& facts, CauseKind cause, std::int64_t others,
@@ -69,7 +75,8 @@ void move_money(const SettlementFacts& facts, CauseKind cause, std::int64_t othe
   if (facts.standing) {
     out.replacement = Replacement{facts.standing->payable, {}, facts.returned, facts.is_corrected};
     step.inputs.push_back({"granted_before", signed_amount(facts.standing->granted())});
-    if (facts.restored > 0) step.inputs.push_back({"restored", signed_amount(facts.restored)});
+    const char* const restored = facts.cancels_repayment() ? "cancelled" : "restored";
+    if (facts.restored > 0) step.inputs.push_back({restored, signed_amount(facts.restored)});
   }
   if (rise > 0) step.inputs.push_back({"paid_rise", signed_amount(rise)});
   if (ignores_ruling) step.inputs.push_back({"ignores_ruling", 1});
@@ -170,6 +177,8 @@ CauseKind Decision::cause() const {
 }
 
 bool Decision::ignores_ruling() const { return traced_money(*this, "ignores_ruling").has_value(); }
+
+bool Decision::cancels_repayment() const { return traced_money(*this, "cancelled").has_value(); }
 
 Decision decide_money(const SettlementFacts& facts) {
   Decision out = *facts.standing;

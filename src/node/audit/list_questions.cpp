@@ -84,6 +84,11 @@ std::optional<contracts::ClaimPaid> add_payout(const Services& services,
   return paid;
 }
 
+constexpr const char* kPayoutsAnswer =
+    "...LogPage ...Period insurer_name currency amounts_shown:bool entries:[{...LogEntry "
+    "claim? decision?:int reporter_name? amount_fen?:int nothing_paid?:bool "
+    "cancels_repayment?:bool}]";
+
 /// What the bank moved or the monthly account got; negative if money came back.
 void add_amount(const Services& services, const contracts::ClaimPaid& paid, json& row) {
   const auto amounts = services.openings.amounts(services.state(), paid.claim, paid.number);
@@ -92,6 +97,7 @@ void add_amount(const Services& services, const contracts::ClaimPaid& paid, json
   if (!moved) return;
   row["amount_fen"] = *moved;
   row["nothing_paid"] = *moved == 0;
+  if (amounts->cancels_repayment) row["cancels_repayment"] = true;
 }
 
 /// Adds payouts to the rows. Amounts come from bills, so the access is recorded first.
@@ -426,9 +432,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .retry = Retry::runs_again,
        .parameters = api::window_fields() + Fields{{"insurer"}, {"after", Field::number}},
        .records_access = true,
-       .answer =
-           "...LogPage ...Period insurer_name currency amounts_shown:bool entries:[{...LogEntry "
-           "claim? decision?:int reporter_name? amount_fen?:int nothing_paid?:bool}]",
+       .answer = kPayoutsAnswer,
        .handler = std::bind_front(list_payouts, std::ref(rights))},
       {.method = "GET",
        .path = "/v1/audit/members",

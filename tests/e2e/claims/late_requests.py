@@ -98,7 +98,36 @@ def repayments(net):
     refused(net, "20270102-71 (", "insurer-a-adjuster", "claim", "money-back", "--amount", "900.00", "--reference", "20270102 071", second.claim)
 
 
-def repayment_of_wrong_person(net):
+def cancelled_repayment(net):
+    stay, adjuster = Stay(net), "insurer-a-adjuster"
+    stay.report_and_pay(50000)
+    stay.report(10000, "--refund", "0.00")
+    stay.expect(kept_fen=2_600_000)
+    book = ("claim", "money-back", stay.claim, "--reference", "T-5", "--amount")
+    cancel = ("claim", "cancel-money-back", stay.claim, "--reason", "mistyped", "--decision")
+    wrong = stay.adjuster(*book, "26000.00")["decision"]
+    refused(net, "may be booked already", adjuster, "claim", "money-back", stay.claim, "--reference", "T 5", "--amount", "26000.00")
+    refused(net, f"--decision {wrong}", adjuster, *book, "2600.00")
+    done = stay.adjuster(*cancel, wrong, "--right-amount", "2600.00")
+    check((done["payable_fen"], done["kept_fen"]) == (2_420_000, 2_340_000), f"the rest of the debt is back: {done}")
+    letter = stay.adjuster("letter", "deliver", stay.claim)["letter"]
+    check("误登记的退款 23,400.00" in letter and "转入您的银行账户" not in letter, letter)
+    refused(net, "was cancelled", adjuster, *book, "26000.00", "--anyway")
+    check(stay.adjuster(*book, "2600.00") == stay.adjuster(*cancel, wrong, "--right-amount", "2600.00") == done, "a repetition changes nothing")
+    for number in (1, done["decision"], 99):
+        refused(net, "booked no repayment", adjuster, *cancel, number, "--right-amount", "0")
+    stay.adjuster(*cancel, wrong, "--right-amount", "0")
+    refused(net, "must be below", adjuster, *cancel, wrong, "--right-amount", "2600.00")
+    stay.adjuster(*book, "260.00")
+    check("累计 26,000.00" in stay.adjuster("letter", "deliver", stay.claim)["letter"], "a later letter names the cancellations")
+    stay.expect(kept_fen=2_574_000, by_bank_fen=2_654_000, to_hospital_fen=0)
+    rows = [(one["state"], one["amount_fen"] // 100) for one in stay.adjuster("payment", "list")["payments"] if one["claim"] == stay.claim]
+    check(rows == [("posted", 26800), ("returned", -26000), ("return_cancelled", 23400), ("return_cancelled", 2600), ("returned", -260)], rows)
+    audit = net.cli("insurer-a-compliance", "audit", "payout", stay.claim, "--open")
+    check(audit["holds"], audit)
+
+
+def overpaid_at_counter(net):
     net.insured["insurer-a"].append(net.insured["insurer-a"][-1])
     first, second = Stay(net), Stay(net)
     for stay, yuan in ((first, 21000), (second, 20000)):
@@ -106,14 +135,56 @@ def repayment_of_wrong_person(net):
         stay.claim = stay.leave()["payers"][0]["claim"]
     net.cli(CLERK, "counter", "reverse", first.id)
     second.expect(kept_fen=1_320_000, paid_fen=400_000)
-    second.adjuster("claim", "money-back", second.claim, "--amount", "13200.00", "--reference", "W-1")
+    return second
+
+
+def receipt_of_two_persons(net):
+    stay = overpaid_at_counter(net)
+    stay.leave("--paid", "7000.00", "--above-bill")
+    net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
+    stay.expect(pays_fen=0, due_now_fen=-700_000)
+    check("share was 4,000.00" in net.cli(CLERK, "counter", "show", stay.id)["payers"][0]["reason"], "the clerk learns the patient's part")
+    refused(net, "of two persons", CLERK, "counter", "leave", stay.id)
+    check(stay.leave("--paid", "0.00")["due_now_fen"] == 0, "a stated total is recorded")
+
+
+def repayment_of_wrong_person(net):
+    second = overpaid_at_counter(net)
+    booking = second.adjuster("claim", "money-back", second.claim, "--amount", "13200.00", "--reference", "W-1")["decision"]
     net.cli(CLERK, "counter", "reverse", second.id, "--wrong-person")
     second.expect(pays_fen=0, due_now_fen=-400_000)
+    letter = second.adjuster("letter", "deliver", second.claim)["letter"]
+    check("退给保险公司的 13,200.00" in letter, letter)
     check("second refund of 13,200.00" in second.leave()["payers"][0]["reason"], "the clerk learns whose money is left")
     second.expect(due_now_fen=-1_320_000)
     refused(net, "whoever repaid", CLERK, "counter", "leave", second.id)
     done = second.leave("--paid=-13200.00")
     check(done["due_now_fen"] == 0 and "check who received it" in done["payers"][0]["reason"], f"the stay still names the owner: {done}")
+    second.adjuster("claim", "cancel-money-back", second.claim, "--decision", booking, "--right-amount", "0", "--reason", "another's transfer")
+    second.expect(kept_fen=1_320_000, due_now_fen=0)
+    letter = second.adjuster("letter", "deliver", second.claim)["letter"]
+    check("他人的账单" in letter and "就医日期" not in letter and "由医院退还" not in letter, letter)
+
+
+def cancellations_after_wrong_person(net):
+    stay = overpaid_at_counter(net)
+    booking = stay.adjuster("claim", "money-back", stay.claim, "--amount", "13000.00", "--reference", "W-2")["decision"]
+    cancel = ("claim", "cancel-money-back", stay.claim, "--decision", booking, "--reason", "typo", "--right-amount")
+    net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
+    stay.expect(pays_fen=0)
+    stay.adjuster(*cancel, "9000.00")
+    stay.expect(pays_fen=0, to_hospital_fen=900_000, due_now_fen=-400_000)
+    # Either person may have collected these 4,000.
+    stay.leave()
+    stay.adjuster(*cancel, "0")
+    stay.expect(kept_fen=900_000, due_now_fen=-900_000)
+    shown = net.cli(CLERK, "counter", "show", stay.id)
+    check("to the insurer" in shown["payers"][0]["reason"], shown)
+    refused(net, "cash records", CLERK, "counter", "leave", stay.id)
+    stay.leave("--paid=-9000.00", "--receipt-tag", shown["receipt_tag"])
+    stay.adjuster("claim", "money-back", stay.claim, "--amount", "9000.00", "--reference", "HOSPITAL-3")
+    stay.expect(kept_fen=0, due_now_fen=0, reason=None)
+    check("由医院退还" not in stay.adjuster("letter", "deliver", stay.claim)["letter"], "the hospital's transfer is nobody's refund")
 
 
 def consents(net):
@@ -122,18 +193,21 @@ def consents(net):
     net.cli(CLERK, "consent", "revoke", consent, "--form", "R-1")
     for spelling in ("f—01", "No.F 001", "第1号", "Form 1"):
         refused(net, "has revoked", CLERK, *give, spelling)
+    refused(net, "--after-revocation", "hospital-b-registrar", *give, "F-1")
+    net.cli("hospital-b-registrar", *give, "F-11", "--after-revocation")
     check(net.cli(CLERK, *give, "F-10")["attestation"] == "attested", "a new form counts")
 
 
 def test(make, _options):
     net = make(protocol_version=4)
     net.start()
-    persons = [person_number(one) for one in range(6)]
+    persons = [person_number(one) for one in range(9)]
     net.insured = {"insurer-a": list(zip(persons, net.enrol(persons, product=insured_stays.publish(net, "tyynb-demo-2026"))))}
     files = net.profile(CASHIER).with_suffix("")
     net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
     net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
-    for story in (receipts, deposits, reversals, repayments, repayment_of_wrong_person, consents):
+    for story in (receipts, deposits, reversals, repayments, cancelled_repayment, receipt_of_two_persons, repayment_of_wrong_person,
+                  cancellations_after_wrong_person, consents):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

@@ -253,6 +253,8 @@ def inquiries(net):
     check(not list(net.root.glob("open-*")), "the open order is cancelled")
     waiting.adjuster("claim", "lower-payment", waiting.claim)
     waiting.order(state="posted")
+    listed = [one["amount_fen"] for one in waiting.adjuster("payment", "list")["payments"] if one["claim"] == waiting.claim]
+    check(listed == [80_000], f"a lowered order is not also a repayment: {listed}")
     check((by_bank(net, paid.person), by_bank(net, waiting.person)) == (2_680_000, 80_000), "the bank pays only what is due, or had left")
     check("request" not in (net.root / "orders").read_text() and "payee" not in (net.root / "inquiries").read_text(), "an inquiry is no order")
 
@@ -270,6 +272,21 @@ def dead_payee(net):
     stay.order(state="posted")
     check((by_bank(net, stay.person), by_bank(net, heir)) == (0, 2_680_000), "the heir is paid")
     wait_for("the end of the warning", 30, lambda: "are held" not in str(net.status(stay.insurer)["warnings"]))
+
+
+def death_on_last_day(net):
+    person, today = person_number(900), bundles.today()
+    product = net.cli("insurer-a-registrar", "policy", "show", net.insured["insurer-a"][0][1])["product"]
+    file = net.root / "agreed.txt"
+    file.write_text(person)
+    net.cli("bureau-officer", "consent", "agreed", file, "--grantee", net.institution("insurer-a"), "--to", today + datetime.timedelta(days=1200))
+    policy, = net.cli("insurer-a-registrar", "policy", "enrol", "--product", product, "--person", person, "--from", today, "--to", today)["policies"]
+    net.insured["insurer-a"].append((person, policy))
+    stay = Stay(net)
+    done = net.cli("insurer-a-registrar", "policy", "end", policy, "--reason", "death", "--last-day", today, "--form", "S-9", "--output", net.root / "none.json")
+    check(done["deaths_recorded"] == 1, done)
+    stay.report(50000)
+    stay.order(held="payee_dead")
 
 
 def order_without_cover(net):
@@ -429,7 +446,7 @@ def death_after_a_restore(net):
 
 
 def test(make, _options):
-    net = make(protocol_version=3)
+    net = make(protocol_version=3, parameters=["cover_days_min=1"])
     for folder in ("paid", "modes"):
         (net.root / folder).mkdir()
     (net.root / "orders").touch()
@@ -444,7 +461,7 @@ def test(make, _options):
         persons = [person_number(one) for one in serials]
         net.insured[insurer] = list(zip(persons, net.enrol(persons, insurer, insured_stays.publish(net, "tyynb-demo-2026", insurer))))
     for story in (assumed_receipts, funds_stated_later, stated_receipts, unseen_refund, own_late_receipt, interim_receipts, wrong_person, inquiries,
-                  dead_payee, order_without_cover, kept_files, restored_hospital, restored_insurer, death_after_a_restore):
+                  dead_payee, death_on_last_day, order_without_cover, kept_files, restored_hospital, restored_insurer, death_after_a_restore):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

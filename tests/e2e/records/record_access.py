@@ -266,6 +266,7 @@ def person_routes(world):
         # They need a corrected bill: replaced_decisions.py checks their entries.
         "GET /v1/claims/*/versions": None,
         "POST /v1/claims/*/money-back": None,
+        "POST /v1/claims/*/cancel-money-back": None,
         "POST /v1/claims/*/lower-payment": None,
         "GET /v1/manual-reviews": Line("/v1/manual-reviews"),
         "POST /v1/manual-reviews": Line("/v1/manual-reviews", {"policies": [world.policy], "end": True}),

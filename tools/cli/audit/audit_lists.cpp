@@ -178,7 +178,8 @@ Result<json> ask_payouts(Context& context, const PayoutOptions& options) {
 std::string amount_text(const json& payout, const std::string& currency) {
   if (!payout.contains("amount_fen")) return "-";
   if (payout.value("nothing_paid", false)) return "0: nothing was paid";
-  return money_at(payout, "amount_fen", currency);
+  return money_at(payout, "amount_fen", currency) +
+         (payout.value("cancels_repayment", false) ? ": cancels a repayment" : "");
 }
 
 void print_payouts(const json& answer) {

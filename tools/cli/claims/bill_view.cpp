@@ -247,6 +247,7 @@ std::string grant_text(const json& decision, const std::string& currency) {
       {"cover", "the cover has changed"},
       {"year", "another bill of the policy year has changed"},
       {"money", "money was returned or set off"},
+      {"repayment_cancelled", "a wrongly booked repayment was cancelled; no money moves"},
       {"review", "adjusters reviewed the claim"}};
   if (!decision.contains("granted_fen")) return "";
   const std::uint64_t granted = number_at(decision, "granted_fen");
@@ -281,7 +282,7 @@ std::string payout_change_text(const json& decision, const std::string& currency
   if (is_plain || !decision.contains("difference_fen")) return grant_text(decision, currency);
   std::string out = "version " + text_at(decision, "bill_version") + " of the bill; difference " +
                     signed_money(difference, currency);
-  if (difference != 0) {
+  if (difference != 0 && exact_text_at(decision, "cause") != "repayment_cancelled") {
     out += is_for_hospital  ? ", settled with the hospital"
            : difference > 0 ? ", to the person by bank"
                             : ", returned by the person or taken off an order";

@@ -105,6 +105,36 @@ void add_money_back(CLI::App& group, Context& context) {
   });
 }
 
+void print_cancellation(const json& answer) {
+  const std::string currency = answer.value("currency", "CNY");
+  fmt::print("decision {} cancelled {} of the repayment; that left the claim overpaid by {}\n",
+             number_at(answer, "decision"), money_at(answer, "difference_fen", currency),
+             money_at(answer, "kept_fen", currency));
+}
+
+void add_cancel_money_back(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("cancel-money-back", "Cancel a wrongly booked repayment");
+  command->footer(
+      "For a wrong amount or claim. A new decision counts the excess as paid again, and the\n"
+      "person gets a letter. No money moves. Needs protocol version 4.\n\nExample:\n"
+      "  baolian claim cancel-money-back 41d0… --decision 3 --right-amount 400.00 --reason typo");
+  const auto id = add_required(*command, "claim", "claim id");
+  const auto in = std::make_shared<v1::CancelMoneyBack::In>();
+  command->add_option("--decision", in->decision, "of the repayment, as in 'payment list'")
+      ->required();
+  const auto right =
+      add_required(*command, "--right-amount", "what did arrive for this claim, or 0");
+  command->add_option("--reason", in->reason, "why the booking was wrong; for the staff log")
+      ->required();
+  on_run(*command, context, [id, in, right, &context]() -> Result<void> {
+    const auto minor = fhir::parse_amount(*right, bill_money(context).minor_digits);
+    if (!minor) return fail(Errc::bad_argument, "--right-amount must be written as 1250.00");
+    in->right_amount_fen = *minor;
+    show(context, context.call<v1::CancelMoneyBack>(*id, *in), print_cancellation);
+    return ok();
+  });
+}
+
 void add_lower_payment(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("lower-payment", "Take kept money off a held bank order");
   command->footer(
@@ -158,6 +188,7 @@ void add_correction_commands(CLI::App& claim_group, Context& context) {
   add_bill_changes(claim_group, context);
   add_overpayments(claim_group, context);
   add_money_back(claim_group, context);
+  add_cancel_money_back(claim_group, context);
   add_lower_payment(claim_group, context);
 }
 

@@ -666,6 +666,8 @@ void add_changed(json& all, const json& part) {
     all = {{"policies", json::array()}, {"unchanged", 0}, {"refused", json::array()}};
   }
   all["unchanged"] = number_at(all, "unchanged") + number_at(part, "unchanged");
+  if (part.contains("deaths_recorded"))
+    all["deaths_recorded"] = number_at(all, "deaths_recorded") + number_at(part, "deaths_recorded");
   if (part.contains("height")) all["height"] = part["height"];
   const json policies = part.value("policies", json::array());
   if (part.contains("repeated")) {
@@ -687,10 +689,17 @@ void add_changed(json& all, const json& part) {
 void print_changed(const json& answer) {
   fmt::print("policies {}: {}", answer.contains("file") ? "prepared" : "changed",
              answer["policies"].size());
-  if (number_at(answer, "unchanged") > 0) print_filled(answer, "; done before: {unchanged:d}");
+  const std::uint64_t deaths = number_at(answer, "deaths_recorded");
+  const std::uint64_t unchanged = number_at(answer, "unchanged");
+  if (unchanged > deaths) fmt::print("; done before: {}", unchanged - deaths);
+  if (deaths > 0) fmt::print("; deaths recorded that shorten no cover: {}", deaths);
   const json& refused = answer["refused"];
   if (!refused.empty()) fmt::print("; refused lines: {}", refused.size());
   fmt::print("\n");
+  if (deaths > 0)
+    fmt::print(
+        "WARNING: only this insurer knows these deaths, so others go on paying. Ask the bureau to "
+        "tell them\n");
   for (std::size_t i = 0; i < std::min(refused.size(), kLifeRefusalsShown); ++i) {
     print_filled(refused[i], "  line {line:d}: {reason}\n");
   }

@@ -30,6 +30,7 @@ struct GiveOptions {
   std::string encounter;
   bool attest = false;
   bool automatic = true;
+  bool after_revocation = false;
 };
 
 Result<json> give(Context& context, const GiveOptions& options) {
@@ -45,6 +46,7 @@ Result<json> give(Context& context, const GiveOptions& options) {
   }
   if (!options.encounter.empty()) body["encounter"] = options.encounter;
   if (!options.form.empty()) body["form"] = options.form;
+  if (options.after_revocation) body["after_revocation"] = true;
   if (!options.from.empty()) body["from"] = options.from;
   if (!options.to.empty()) body["to"] = options.to;
   return send_for_person(context, "/v1/consents", std::move(body), options.key);
@@ -129,6 +131,8 @@ void add_give(CLI::App& group, Context& context) {
                       "for the claims of this stay only: its number at the hospital that asks");
   command->add_flag("--attest", options->attest,
                     "ask the bureau's node to vouch for it, where this institution may not");
+  command->add_flag("--after-revocation", options->after_revocation,
+                    "the person signed this form after the last revocation");
   command->add_flag("!--no-automatic", options->automatic, "persons only, no programs");
 }
 

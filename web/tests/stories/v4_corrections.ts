@@ -1,4 +1,4 @@
-import { check, type Json, net, press, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, type Json, net, press, see, signIn, story, waitFor } from '../harness';
 
 const ADJUSTER = 'insurer-a-adjuster';
 
@@ -33,13 +33,51 @@ story('an adjuster finds an overpaid year, books a part, and the next bill sets 
   await check(page, 'overpayments');
   await row.getByRole('link').click();
   await see(page, 'another bill of the policy year has changed');
-  await page.getByLabel('Amount that the person returned').fill('3200');
-  await page.getByLabel("The bank's reference").fill('BANK-0411');
-  await press(page, 'Book the money');
+  const book = async (yuan: string, reference: string) => {
+    await page.getByLabel('Amount that the person returned').fill(yuan);
+    await page.getByLabel("The bank's reference").fill(reference);
+    await press(page, 'Book the money');
+  };
+  await book('6100', 'BANK-0411');
   await see(page, 'money was returned or set off');
+  await press(page, 'Booked by mistake');
+  await page.getByLabel('Amount that did arrive').fill('1600');
+  await page.getByLabel('What was wrong').fill('实收 1600 元');
+  await check(page, 'repayment-cancelled');
+  await press(page, 'Cancel the excess');
+  await see(page, 'a wrongly booked repayment was cancelled');
+  await page
+    .locator('dl', { hasText: /14,400.00/ })
+    .first()
+    .waitFor();
+  expectError(page, /409/);
+  await book('1600', 'BANK-0522');
+  await press(page, 'It is another transfer');
+  await page
+    .locator('dl', { hasText: /12,800.00/ })
+    .first()
+    .waitFor();
 
   const third = await paidStay(413, person, 20000);
   await page.evaluate(`location.hash = '#/todo/${third.claim}'`);
   await page.locator('dl', { hasText: /Granted.*16,000.00.*Set off.*10,000.00.*Paid.*6,000.00/ }).waitFor();
   await waitFor('the end of the case', async () => (await overpayments()).length === 0);
+});
+
+story('after a revocation, a clerk confirms that the form is newer', async () => {
+  const [person, clerk] = [net.newPerson(), 'hospital-a-registrar'];
+  await net.enrol([person]);
+  const [{ consent }] = (await net.cli('bureau-officer', 'consent', 'list', '--person', person)).consents;
+  const { height } = await net.cli('bureau-officer', 'consent', 'revoke', consent, '--form', '2026-0411');
+  await net.get(clerk, `/v1/status?min_height=${height}`);
+  const page = await signIn(clerk, '#/counter');
+  await press(page, /^Cover/);
+  await page.getByLabel('ID number').fill(person);
+  await page.keyboard.press('Enter');
+  await press(page, 'Take the consent');
+  await page.getByLabel('Number of the signed form').fill('2026-0412');
+  expectError(page, /409/);
+  await press(page, 'Record the consent');
+  await press(page, 'It was signed after the revocation');
+  await page.getByRole('row', { name: /Ready/ }).waitFor();
 });

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "contracts/consent/consent.h"
 #include "contracts/events.h"
@@ -161,12 +162,15 @@ json form_json(const Services& services, const KeptForms& operation, const Commi
   return out;
 }
 
-/// A request that comes again must not undo the person's revocation.
-Result<void> check_form_is_new(const Services& services, const ConsentRequest& request) {
+/// A request that comes again must not undo the person's revocation. If another node has the
+/// revoked form, only the clerk can tell that this one is newer.
+Result<void> check_form_is_new(const Services& services, const ConsentRequest& request,
+                               bool is_confirmed) {
   const ShownForm& shown = request.forms.forms.front();
   const std::string paper = read_reference(shown.kept.form).paper;
   if (paper.empty() || !shown.code.empty() || !services.rules().replays_years) return ok();
   bool is_revoked = false;
+  TimeMs revoked_at;
   ledger::for_each_row(
       services.state(), contracts::keys::subject_consents(request.terms.subject),
       [&](const ledger::KeyValue& row) {
@@ -176,10 +180,21 @@ Result<void> check_form_is_new(const Services& services, const ConsentRequest& r
             earlier->terms.grantee != request.terms.grantee)
           return;
         const auto kept = services.forms.find(earlier->terms.evidence);
+        if (!kept && earlier->attestation != contracts::Attestation::person_key)
+          revoked_at = std::max(revoked_at, earlier->revoked_at);
         is_revoked =
             is_revoked || (kept && may_be_same_form(read_reference(kept->form).paper, paper));
       });
-  if (!is_revoked) return ok();
+  if (!is_revoked) {
+    if (is_confirmed || revoked_at == TimeMs{}) return ok();
+    const auto day = contracts::civil_day(revoked_at, services.genesis.utc_offset_minutes);
+    return fail(
+        Errc::request_conflict,
+        "nothing was done: the person revoked a consent to this institution on " +
+            contracts::civil_date_text(day) +
+            ". If this form is a consent that was signed afterwards, add --after-revocation "
+            "('after_revocation' in a request)");
+  }
   return fail(Errc::request_conflict,
               "nothing was done: the person has revoked the consent of this form. A new consent "
               "needs a newly signed form with its own number, whose digits differ");
@@ -193,13 +208,14 @@ Result<std::string> give_consent(const ApiCall& call) {
   if (!written) {
     TRY(const ConsentRequest request,
         read_consent(call.services, call.body, id, call.member.member.signing_key));
-    TRY(check_form_is_new(call.services, request));
     const ConsentGive content{{}, request.terms};
     call.services.forms.keep(request.kept);
     ledger::Operation operation = contracts::make_operation(content, id);
+    TRY(const bool is_new, api::flag_or(call.body, "after_revocation", false));
     TRY(const bool person_signs, api::flag_or(call.body, "person_signs", false));
     const api::StaffAction action{call, "consent give", request.terms.id.hex()};
     TRY(action.log_form(request.forms.forms.front(), person_signs));
+    TRY(action.step(check_form_is_new(call.services, request, is_new || person_signs)));
     if (person_signs) return api::to_sign(call, operation).dump();
     TRY(const bool attest, api::flag_or(call.body, "attest", false));
     TRY(reason, action.step(attest_consent(call.node.attestation, request, attest, operation)));
@@ -370,6 +386,7 @@ std::vector<ApiRoute> consent_routes() {
                                                {"per_claim", Field::flag},
                                                {"automatic", Field::flag},
                                                {"attest", Field::flag},
+                                               {"after_revocation", Field::flag},
                                                {"form"},
                                                {"guardian"},
                                                {"code"},

@@ -9,6 +9,7 @@
 #include "node/claims/cases/years_api.h"
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/decisions/claim_index.h"
+#include "node/claims/duplicates/repeated_repayments.h"
 #include "node/claims/payments/payment_outbox.h"
 #include "node/claims/years/held_years.h"
 #include "node/claims/years/policy_years.h"
@@ -92,7 +93,7 @@ Result<std::uint64_t> booked_on(const ApiCall& call, HoldKind kind, const ClaimI
   const auto kept = call.services.openings.find(decision->decision);
   // Only a repayment has a bank reference. A lowered order collects no money.
   if (!kept || !kept->file.settlement || kept->file.settlement->reference.empty()) return kNothing;
-  return kept->file.settlement->facts.returned;
+  return kept->file.settlement->facts.returned - cancelled_of(call.services, claim, number).amount;
 }
 
 /// Returns the row of kBookingsDue. A stated amount falls only by bookings, or with a reason.

@@ -94,6 +94,8 @@ Result<Split> unanswered_split(const Services& services, const ExportedBill& bil
 std::int64_t claimable_in(const Split& split, bool is_of_other_person) {
   std::int64_t out = 0;
   for (const SplitPayer& one : split.payers) {
+    // Its payments are undone, and a wrong person's debt must not hold up the patient's refund.
+    if (is_of_other_person && !split.at_counter && one.state == PayerState::agreed) continue;
     const auto amount = static_cast<std::int64_t>(
         one.state == PayerState::agreed ? one.kept_fen : one.pays_fen.value_or(0));
     out += is_of_other_person && !split.at_counter

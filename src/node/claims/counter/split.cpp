@@ -4,6 +4,7 @@
 
 #include "claims/available_money.h"
 #include "claims/claim_rows.h"
+#include "claims/wrong_person.h"
 #include "contracts/calendar.h"
 #include "contracts/consent/consent.h"
 #include "formats/fhir/money.h"
@@ -205,19 +206,47 @@ void add_days_of_policy(const Services& services, const StayTimes& times, SplitP
 }
 
 /// The stay has the name of one person, and the receipt of another.
-void add_owners_of_refund(const Services& services, bool is_due, SplitPayer& payer) {
-  if (payer.state != PayerState::agreed || (!is_due && payer.by_bank_fen >= 0)) return;
+void add_owners_of_refund(const Services& services, const claims::PatientAccount& account,
+                          SplitPayer& payer) {
+  const bool is_due = account.due_now() < 0;
+  const auto share = claims::share_in_mixed_receipt(account);
+  std::int64_t refund = 0;
+  for (const claims::StayPayout& one : account.money.payouts) {
+    if (one.claim != payer.claim || one.payee != claims::PayeeKind::person) continue;
+    // A repayment after the reversal pays a debt, so nobody gets it back.
+    if (one.version < account.money.versions.back().number || one.cancels_repayment)
+      refund -= one.difference;
+  }
+  if (payer.state != PayerState::agreed || (!is_due && !share && refund <= 0)) return;
   payer.reason = "the bill named the wrong person: refund the receipt only to whoever paid it";
   payer.reason_zh = "该账单记错了患者，已收款只能退给实际付款人";
-  if (payer.by_bank_fen >= 0) return;
-  const std::string repaid = fhir::format_money(static_cast<std::uint64_t>(-payer.by_bank_fen),
-                                                services.genesis.minor_digits, "");
+  if (share) {
+    const std::string then =
+        (*share < 0 ? "-" : "") + fhir::format_money(static_cast<std::uint64_t>(std::abs(*share)),
+                                                     services.genesis.minor_digits, "");
+    *payer.reason += ". The patient's share was " + then +
+                     " at the settlement. The wrongly named person may have paid or collected "
+                     "money since: check the cash records, and settle with each person";
+    *payer.reason_zh += "。结算时患者应付 " + then +
+                        "，此后被记错的参保人可能交过款或领过款，请核对收退款记录，分别结清";
+  }
+  if (account.money.replays_years && payer.kept_fen > 0) {
+    *payer.reason +=
+        ". The overpayment is not the real patient's debt. If the hospital holds money "
+        "for the named person, first transfer the overpayment from it to the insurer, "
+        "and record that as a refund";
+    *payer.reason_zh +=
+        "。多付款与实际患者无关。如本院留存有被记错参保人名下的款项，请先从中将多付款转给保险公司，"
+        "并按退款登记";
+  }
+  if (refund <= 0) return;
+  const std::string repaid =
+      fhir::format_money(static_cast<std::uint64_t>(refund), services.genesis.minor_digits, "");
   *payer.reason += ". A second refund of " + repaid +
-                   " belongs to whoever repaid the insurer, normally the wrongly named person";
-  *payer.reason_zh += "。另有 " + repaid + " 须单独退给向保险公司退款的人，通常是被记错的参保人";
-  if (is_due) return;
-  *payer.reason += ". If it is paid out already, check who received it";
-  *payer.reason_zh += "。如已退出，请核实收款人";
+                   " belongs to whoever repaid the insurer, normally the wrongly named person. "
+                   "If it is paid out already, check who received it";
+  *payer.reason_zh += "。另有 " + repaid +
+                      " 须单独退给向保险公司退款的人，通常是被记错的参保人。如已退出，请核实收款人";
 }
 
 /// Several stays can have one number, so the clerk must see whose this is.
@@ -311,7 +340,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
     }
     add_known_reason(services, one.claim, payer);
     if (times) add_days_of_policy(services, *times, payer);
-    if (bill.is_of_other_person) add_owners_of_refund(services, account.due_now() < 0, payer);
+    if (bill.is_of_other_person) add_owners_of_refund(services, account, payer);
     if (const CounterText* const doubt = why_not_final(services, one, times, account, payer)) {
       payer.reason = doubt->en;
       payer.reason_zh = doubt->zh;

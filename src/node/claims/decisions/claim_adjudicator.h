@@ -183,6 +183,10 @@ class ClaimAdjudicator {
   /// is kept; the errors of open_case(), the hospital and the chain.
   Result<std::uint16_t> book_money_back(const ClaimId& id, const Repayment& repayment,
                                         const contracts::MemberState& adjuster);
+  /// Lowers the booking of this decision to `right_amount`. Returns: as book_money_back().
+  Result<std::uint16_t> cancel_money_back(const ClaimId& id, std::uint16_t number,
+                                          std::uint64_t right_amount,
+                                          const contracts::MemberState& adjuster);
   /// Takes the kept part off the claim's held orders, and books it as returned without a reference.
   /// Returns: as book_money_back().
   Result<std::uint16_t> lower_payment(const ClaimId& id, PaymentOutbox& payments,
@@ -304,7 +308,8 @@ class ClaimAdjudicator {
   Result<PolicyId> policy_of_own_claim(const ClaimId& id) const;
   Result<std::uint16_t> post_money_back(const claims::ClaimRows& rows, std::uint64_t amount,
                                         const std::string& reference,
-                                        const contracts::MemberState& adjuster);
+                                        const contracts::MemberState& adjuster,
+                                        std::uint16_t cancelled = 0);
   Result<bool> pays_more(const claims::ClaimOfStay& claim) const;
   Result<bool> needs_replacement(const claims::ClaimRows& rows);
   static Hash grounds_of_payout(const Services& services, const claims::ClaimRows& rows);

@@ -236,7 +236,7 @@ Result<void> OpeningsRecovery::fetch_openings(const ClaimId& id, const contracts
   kept.explanation_zh =
       (decided.replacement ? "本案赔付合计 " : "本次赔付金额为 ") + amount + "。\n";
   kept.explanation_en = "This claim pays " + amount + ".\n";
-  if (decided.replacement && decided.replacement->returned > 0) {
+  if (decided.replacement && (decided.replacement->returned > 0 || decided.cancels_repayment())) {
     services_.store.put(kMoneyBack, {newest_first(services_.clock()), id}, {content.number});
   }
   services_.openings.keep(kept);

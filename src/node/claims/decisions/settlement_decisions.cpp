@@ -12,10 +12,8 @@
 #include "contracts/claims/claims.h"
 #include "core/normalized_text.h"
 #include "node/claims/decisions/claim_adjudicator.h"
-#include "node/claims/decisions/held_payments.h"
 #include "node/claims/decisions/standing_decisions.h"
 #include "node/claims/decisions/term_facts.h"
-#include "node/claims/duplicates/repeated_repayments.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -86,27 +84,6 @@ std::uint64_t returned_by_hospital(const Services& services, const CaseFile& fil
     if (amounts && amounts->payee == PayeeKind::institution) out -= amounts->difference;
   }
   return static_cast<std::uint64_t>(std::max<std::int64_t>(out, 0));
-}
-
-/// The decisions that booked money back, by their numbers.
-std::map<std::uint16_t, SettlementFile> bookings_of(const Services& services,
-                                                    const claims::ClaimRows& rows) {
-  std::map<std::uint16_t, SettlementFile> out;
-  for (const claims::DecisionRow& one : rows.decisions) {
-    if (!one.payable) continue;
-    const auto kept = services.openings.find(one.payable->decision);
-    if (kept && kept->file.settlement && kept->file.settlement->facts.returned > 0) {
-      out.emplace(one.number, *kept->file.settlement);
-    }
-  }
-  return out;
-}
-
-Result<claims::ClaimRows> decided_claim(const Services& services, const ClaimId& id) {
-  auto rows = claims::read_claim(services.state(), services.epoch(), id);
-  if (contracts::is_decided(rows->claim.phase)) return *std::move(rows);
-  return fail(Errc::bad_argument, "the claim is " + std::string(enum_name(rows->claim.phase)) +
-                                      "; try again after its next decision");
 }
 
 std::uint32_t revision_of(const Services& services, const PolicyId& policy) {
@@ -603,7 +580,8 @@ PayeeKind payee_of_decision(const CaseFile& file, const contracts::Decision& dec
                             bool is_at_counter, bool is_hospital_silent) {
   const contracts::SettlementFacts& facts = file.settlement;
   // Without the hospital, a first payout can still go to the person.
-  if (facts.returned > 0 || (!facts.standing && is_hospital_silent)) return PayeeKind::person;
+  if (facts.returned > 0 || facts.cancels_repayment() || (!facts.standing && is_hospital_silent))
+    return PayeeKind::person;
   if (file.engine >= 5 && file.terms && !is_hospital_silent) {
     const bool rises = !facts.standing || decision.payable > facts.standing->payable;
     return rises && !file.terms->rise_goes_to_hospital ? PayeeKind::person : PayeeKind::institution;
@@ -643,72 +621,11 @@ Result<std::uint64_t> ClaimAdjudicator::returnable(const claims::ClaimRows& rows
   return kept_of(services_, rows);
 }
 
-Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id,
-                                                        const Repayment& repayment,
-                                                        const contracts::MemberState& adjuster) {
-  TRY(const PolicyId policy, policy_of_own_claim(id));
-  TRY(const LockedPolicy locked, lock_policy(policy));
-  const std::uint64_t amount = repayment.amount;
-  const std::string& reference = repayment.reference;
-  const auto known = claims::read_claim(services_.state(), services_.epoch(), id);
-  for (const auto& [number, booking] : bookings_of(services_, *known)) {
-    if (!same_normalized(booking.reference, reference)) continue;
-    if (booking.facts.returned == amount) return number;
-    return fail(Errc::request_conflict,
-                "another amount was booked for this claim under this reference");
-  }
-  TRY(const std::uint64_t kept, returnable(*known));
-  if (known->rules.replays_years && (amount == 0 || amount > kept)) {
-    return fail(
-        Errc::bad_argument,
-        "the amount must be above 0 and at most the claim's overpayment; 'baolian claim "
-        "explain' shows it. If a later bill has set the money off meanwhile, the person has paid "
-        "twice: transfer the excess back");
-  }
-  if (amount == 0 || amount > kept) {
-    return fail(Errc::bad_argument,
-                kept == 0 ? "nothing of this claim's payout is kept, so the person owes nothing"
-                          : "the amount must be above 0 and at most the kept part of the payout; "
-                            "'baolian claim explain' shows it");
-  }
-  TRY(const claims::ClaimRows rows, decided_claim(services_, id));
-  if (rows.claim.unpaid > 0) {
-    return fail(Errc::bad_argument,
-                "a payment of this claim is still open ('baolian payment list'). Book the money "
-                "when it is done, or lower a held order with 'baolian claim lower-payment'");
-  }
-  TRY(const auto reserved, reserve_repayment(services_, policy, repayment));
-  return post_money_back(rows, amount, reference, adjuster);
-}
-
-/// The orders are lowered first. If the decision then fails, they stay held, and the next call
-/// books what this one took off.
-Result<std::uint16_t> ClaimAdjudicator::lower_payment(const ClaimId& id, PaymentOutbox& payments,
-                                                      const contracts::MemberState& adjuster) {
-  TRY(const PolicyId policy, policy_of_own_claim(id));
-  TRY(const LockedPolicy locked, lock_policy(policy));
-  TRY(const claims::ClaimRows rows, decided_claim(services_, id));
-  std::uint64_t booked = 0;
-  std::uint16_t last = 0;
-  for (const auto& [number, booking] : bookings_of(services_, rows)) {
-    if (!booking.reference.empty()) continue;
-    booked += booking.facts.returned;
-    last = number;
-  }
-  TRY(const std::uint64_t kept, returnable(rows));
-  TRY(const std::uint64_t taken_off, lower_held_orders(services_, payments, rows, booked + kept));
-  if (taken_off > booked) return post_money_back(rows, taken_off - booked, "", adjuster);
-  if (last > 0) return last;
-  return fail(Errc::bad_argument,
-              "no order of this claim is held after a correction; 'baolian payment list' says why "
-              "an order waits. Only an order that is known to be unpaid can be lowered, and only "
-              "by the kept part. If it may have been paid, first run 'baolian payment outcome'");
-}
-
 Result<std::uint16_t> ClaimAdjudicator::post_money_back(const claims::ClaimRows& rows,
                                                         std::uint64_t amount,
                                                         const std::string& reference,
-                                                        const contracts::MemberState& adjuster) {
+                                                        const contracts::MemberState& adjuster,
+                                                        std::uint16_t cancelled) {
   const ClaimId& id = rows.id;
   Draft drafted;
   contracts::Accumulators sums;
@@ -719,7 +636,7 @@ Result<std::uint16_t> ClaimAdjudicator::post_money_back(const claims::ClaimRows&
     TRY(drafted.file, open_case(services_, contents_, id, &adjuster));
     TRY(sums, open_all(drafted));
   }
-  drafted.file.settlement.returned = amount;
+  (cancelled > 0 ? drafted.file.settlement.restored : drafted.file.settlement.returned) = amount;
   drafted.kept.file.settlement->reference = reference;
   drafted.kept.file.ruling = drafted.standing->ruling;
   if (auto& facts = drafted.file.settlement; facts.grant) {
@@ -727,7 +644,7 @@ Result<std::uint16_t> ClaimAdjudicator::post_money_back(const claims::ClaimRows&
         facts.grant->cause.kind == contracts::CauseKind::payer) {
       return fail(Errc::busy, "the claim was just opened; try again after its next decision");
     }
-    facts.grant->cause = {.kind = contracts::CauseKind::money};
+    facts.grant->cause = {.kind = contracts::CauseKind::money, .number = cancelled};
     facts.available = 0;  // a decision has one payee
     drafted.decision = contracts::decide_money(facts);
   } else {

@@ -6,6 +6,7 @@
 
 #include "claims/available_money.h"
 #include "claims/claim_rows.h"
+#include "claims/wrong_person.h"
 #include "contracts/adjudication/payout.h"
 #include "crypto/commitment.h"
 #include "formats/fhir/money.h"
@@ -63,10 +64,11 @@ Result<std::vector<claims::StayPayout>> payouts_of_stay(const Services& services
                         institution_name(services.state(), claim.insurer()));
       }
       payout = amounts->payout + (decision->settled ? 0 : payout);
-      in_order.emplace(decision->settled ? std::int64_t{decision->settled->sequence} : -1,
-                       claims::StayPayout{id, decision->payload_version, amounts->payee, payout,
-                                          amounts->kept, amounts->difference, amounts->benefit,
-                                          amounts->granted, amounts->cause});
+      in_order.emplace(
+          decision->settled ? std::int64_t{decision->settled->sequence} : -1,
+          claims::StayPayout{id, decision->payload_version, amounts->payee, payout, amounts->kept,
+                             amounts->difference, amounts->benefit, amounts->granted,
+                             amounts->cause, amounts->cancels_repayment});
     }
   }
   std::vector<claims::StayPayout> out;
@@ -272,12 +274,20 @@ Result<void> check_due_is_known(const Services& services, const contracts::Encou
         "nothing was done. This node does not know what is due for this "
         "stay. Record what the patient has paid in all with --paid (paid_fen in a request)");
   }
+  if (claims::share_in_mixed_receipt(account) && account.due_now() != 0 &&
+      needs_present_state(services)) {
+    return refuse(ApiCode::receipt_missing,
+                  "nothing was done. The bill named the wrong person, so this money may be of two "
+                  "persons. Look up in the cash records who paid or collected what, and settle "
+                  "with each. Record each new total with --paid (paid_fen in a request)");
+  }
   if (account.money.versions.back().is_of_other_person && account.paid <= 0 &&
       account.due_now() < 0) {
     return refuse(
         ApiCode::receipt_missing,
         "nothing was done. This refund belongs to whoever repaid the insurer, normally the "
-        "wrongly named person. Ask the insurer who that was. Then record the refund with "
+        "wrongly named person. Ask the insurer who that was. If the cash records show that this "
+        "person has collected it, the money is the patient's. Then record the refund with "
         "--paid (paid_fen in a request), as a total of " +
             receipt_text(services, account.paid + account.due_now()));
   }

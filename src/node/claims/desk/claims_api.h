@@ -426,6 +426,34 @@ struct BookMoneyBack {
   using Out = LoweredPayout;
 };
 
+struct CancelMoneyBack {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/*/cancel-money-back",
+      /// Needs protocol version 4. No money moves, and a repeat cancels nothing.
+      .summary = "Cancels the part of a repayment that was booked by mistake.",
+      .roles = {Role::claims_adjuster},
+      .retry = Retry::kept_answer,
+      .records_access = true,
+  };
+  struct In {
+    ClaimId claim = {};
+    std::uint64_t decision = 0;
+    std::uint64_t right_amount_fen = 0;
+    std::string reason = {};
+
+    FIELDS(In){
+        INPUT(claim, "id of the claim", .place = Place::path),
+        INPUT(decision, "that booked the repayment", .is_required = true, .is_positive = true,
+              .max = UINT16_MAX),
+        INPUT(right_amount_fen, "what did arrive for this claim, or 0; it stays booked",
+              .is_required = true, .max = contracts::kAmountMax),
+        INPUT(reason, "for the staff log, 1 to 128 bytes", .is_required = true),
+    };
+  };
+  using Out = LoweredPayout;
+};
+
 struct LowerPayment {
   static constexpr Route kRoute{
       .method = "POST",

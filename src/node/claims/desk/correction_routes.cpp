@@ -82,8 +82,8 @@ Result<v1::ComparedVersions> compare_versions(const ApiCall& call,
                               .payout_after_fen = payout_on(services, id, *claim, to, to)};
 }
 
-/// `book` posts a decision with a lower kept part and returns its number.
-Result<v1::LoweredPayout> lower_kept_part(
+/// `book` posts a decision with another kept part and returns its number.
+Result<v1::LoweredPayout> change_kept_part(
     const ApiCall& call, const ClaimId& id, const char* command, const std::string& detail,
     const std::function<Result<std::uint16_t>(const ClaimId&)>& book) {
   const Services& services = call.services;
@@ -117,14 +117,27 @@ Result<v1::LoweredPayout> take_money_back(const ApiCall& call, const v1::BookMon
   if (reference.empty() || reference.size() > kBankReferenceBytesMax) {
     return api::bad_body("'reference' must be the bank's reference of the payment, 1 to 128 bytes");
   }
-  return lower_kept_part(call, in.claim, "claim money-back", reference, [&](const ClaimId& id) {
+  return change_kept_part(call, in.claim, "claim money-back", reference, [&](const ClaimId& id) {
     return call.node.adjudication.book_money_back(id, {in.amount_fen, reference, in.anyway},
                                                   call.member);
   });
 }
 
+Result<v1::LoweredPayout> cancel_money_back(const ApiCall& call,
+                                            const v1::CancelMoneyBack::In& in) {
+  if (in.reason.find_first_not_of(' ') == std::string::npos || in.reason.size() > 128) {
+    return api::bad_body("'reason' must say why the booking was wrong, in 1 to 128 bytes");
+  }
+  const std::string detail = "decision " + std::to_string(in.decision) + ": " + in.reason;
+  return change_kept_part(
+      call, in.claim, "claim cancel-money-back", detail, [&](const ClaimId& id) {
+        return call.node.adjudication.cancel_money_back(id, static_cast<std::uint16_t>(in.decision),
+                                                        in.right_amount_fen, call.member);
+      });
+}
+
 Result<v1::LoweredPayout> lower_payment(const ApiCall& call, const v1::OneClaim& in) {
-  return lower_kept_part(call, in.claim, "claim lower-payment", "", [&](const ClaimId& id) {
+  return change_kept_part(call, in.claim, "claim lower-payment", "", [&](const ClaimId& id) {
     return call.node.adjudication.lower_payment(id, call.node.payments, call.member);
   });
 }
@@ -135,6 +148,7 @@ std::vector<ApiRoute> correction_routes() {
   return {
       v1::route<v1::CompareVersions>(compare_versions),
       v1::route<v1::BookMoneyBack>(take_money_back),
+      v1::route<v1::CancelMoneyBack>(cancel_money_back),
       v1::route<v1::LowerPayment>(lower_payment),
   };
 }

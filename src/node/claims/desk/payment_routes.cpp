@@ -5,6 +5,7 @@
 
 #include "node/claims/cases/death_warnings.h"
 #include "node/claims/decisions/held_payments.h"
+#include "node/claims/duplicates/repeated_repayments.h"
 #include "node/claims/payments/decision_json.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/consents/consent_request.h"
@@ -14,6 +15,7 @@
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/letter.h"
+#include "node/runtime/store/posted_openings.h"
 #include "node/runtime/store/store_history.h"
 #include "node/runtime/store/tables.h"
 
@@ -79,11 +81,14 @@ Result<std::vector<PaymentOrder>> returned_money(const ApiCall& call, TimeMs fro
     const auto decision = contracts::find_decision(services.state(), claim, number);
     if (!decision || decision->decided_at < from || decision->decided_at >= to) continue;
     const auto kept = services.openings.find(decision->decision);
-    if (!kept || !kept->file.settlement || kept->file.settlement->facts.returned == 0) continue;
+    if (!kept || !kept->file.settlement) continue;
+    const contracts::SettlementFacts& facts = kept->file.settlement->facts;
+    const std::uint64_t amount = facts.cancels_repayment() ? facts.restored : facts.returned;
+    if (amount == 0) continue;
     if (kept->file.settlement->reference.empty() && has_lowered_order(call, claim, number))
       continue;
     PaymentOrder& one = out.emplace_back();
-    one.instruction.amount = kept->file.settlement->facts.returned;
+    one.instruction.amount = amount;
     one.instruction.currency = services.genesis.currency;
     one.claim = claim;
     one.number = number;
@@ -93,10 +98,20 @@ Result<std::vector<PaymentOrder>> returned_money(const ApiCall& call, TimeMs fro
   return out;
 }
 
-json returned_json(const PaymentOrder& returned, bool with_amount) {
+/// A cancellation has a row of its own, so that the sum of a closed month stays as it was.
+json returned_json(const Services& services, const PaymentOrder& returned, bool with_amount) {
   json out = payment_json(returned, /*with_amount=*/false);
-  out["state"] = "returned";
-  if (with_amount) out["amount_fen"] = -static_cast<std::int64_t>(returned.instruction.amount);
+  const auto kept = find_posted(services.store, services.state(), returned.claim, returned.number);
+  const bool cancels = kept && kept->file.settlement->facts.cancels_repayment();
+  const auto amount = static_cast<std::int64_t>(returned.instruction.amount);
+  out["state"] = cancels ? "return_cancelled" : "returned";
+  if (with_amount) out["amount_fen"] = cancels ? amount : -amount;
+  const Cancelled cancelled = cancelled_of(services, returned.claim, returned.number);
+  if (cancelled.last == 0) return out;
+  const bool is_whole = cancelled.amount == returned.instruction.amount;
+  if (is_whole) out["cancelled_by"] = cancelled.last;
+  out["reason"] = (is_whole ? "cancelled by decision " : "lowered by decision ") +
+                  std::to_string(cancelled.last);
   return out;
 }
 
@@ -157,7 +172,8 @@ Result<std::string> list_payments(const ApiCall& call) {
     const auto later = std::find_if(payments.begin(), payments.end(), [&](const json& row) {
       return row["ordered_ms"].get<std::uint64_t>() > one.ordered_at.value;
     });
-    payments.insert(later, returned_json(one, with_amounts == 1 && view.shows(one.claim)));
+    payments.insert(later,
+                    returned_json(call.services, one, with_amounts == 1 && view.shows(one.claim)));
   }
   json out = {{"payments", payments}, {"older_to_ms", next}, {"next", next}};
   if (view.height.value > 0) out["access_height"] = view.height.value;

@@ -13,6 +13,19 @@
 
 namespace baolian::node {
 
+Cancelled cancelled_of(const Services& services, const ClaimId& id, std::uint16_t booking) {
+  Cancelled out;
+  const auto claim = contracts::find_claim(services.state(), id);
+  for (std::uint16_t number = booking; claim && number < claim->next_decision; ++number) {
+    const auto kept = find_posted(services.store, services.state(), id, number);
+    if (!kept || !kept->file.settlement) continue;
+    const contracts::SettlementFacts& facts = kept->file.settlement->facts;
+    if (facts.cancels_repayment() && facts.grant->cause.number == booking)
+      out = {out.amount + facts.restored, number};
+  }
+  return out;
+}
+
 Result<KeyLocks<std::string>::Locked> reserve_repayment(const Services& services,
                                                         const PolicyId& policy,
                                                         const Repayment& repayment) {
@@ -29,9 +42,12 @@ Result<KeyLocks<std::string>::Locked> reserve_repayment(const Services& services
     if (!claim || !kept || !kept->file.settlement || kept->file.settlement->reference.empty())
       continue;
     const SettlementFile& booked = *kept->file.settlement;
+    const std::uint64_t left =
+        booked.facts.returned - cancelled_of(services, key.second, row.number).amount;
+    if (left == 0) continue;
     const bool is_same_person =
         std::ranges::any_of(policies, [&](const auto& one) { return one.first == claim->policy; });
-    const bool is_same_amount = booked.facts.returned == repayment.amount;
+    const bool is_same_amount = left == repayment.amount;
     // Release 0.3 lets the parts of one transfer share its reference, and takes equal instalments.
     if (!services.rules().replays_years && !is_same_amount) continue;
     const std::string name = key.second.hex().substr(0, 12);

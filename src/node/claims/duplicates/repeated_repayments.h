@@ -15,6 +15,14 @@ struct Repayment {
   bool is_confirmed = false;  ///< the adjuster knows that a similar booking is another transfer
 };
 
+struct Cancelled {
+  std::uint64_t amount = 0;
+  std::uint16_t last = 0;  ///< decision; 0 if there is none
+};
+
+/// What later decisions have cancelled of the repayment of the decision `booking`.
+Cancelled cancelled_of(const Services& services, const ClaimId& id, std::uint16_t booking);
+
 /// Other bookings of the reference wait while the result exists. Requires: the policy is locked.
 /// Returns: Errc::request_conflict if the transfer may be booked already.
 Result<KeyLocks<std::string>::Locked> reserve_repayment(const Services& services,

@@ -24,7 +24,7 @@ struct Payout {
       SHAPED_FIELD(payee, "'person'|'hospital'", "who gets the payout"),
       OMITTED_FIELD(granted_fen, "what the terms give; since protocol version 4"),
       OMITTED_FIELD(set_off_fen, "granted, but withheld for overpayments on other bills"),
-      OMITTED_FIELD(cause, "of the decision: bill, payer, cover, year, money or review"),
+      OMITTED_FIELD(cause, "bill, payer, cover, year, money, review or repayment_cancelled"),
       OMITTED_FIELD(year_overpayment_fen, "of the policy year after it; only the insurer knows it"),
   };
 };

@@ -40,7 +40,7 @@ v1::Payout payout_answer(const DecisionAmounts& amounts) {
   if (!amounts.granted) return out;
   out.granted_fen = amounts.granted;
   out.set_off_fen = *amounts.granted - std::min(*amounts.granted, amounts.payout);
-  out.cause = enum_name(amounts.cause);
+  out.cause = amounts.cancels_repayment ? "repayment_cancelled" : enum_name(amounts.cause);
   return out;
 }
 
@@ -51,6 +51,7 @@ DecisionAmounts decided_amounts(const contracts::Decision& decision, PayeeKind p
   if (decision.engine >= 5 && decision.outcome == contracts::Outcome::payable) {
     out.granted = decision.granted();
     out.cause = decision.cause();
+    out.cancels_repayment = decision.cancels_repayment();
   }
   return out;
 }

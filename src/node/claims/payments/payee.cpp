@@ -83,6 +83,7 @@ Salt death_key(const Services& services, std::string_view person) {
 
 Result<bool> is_dead(const Services& services, const std::string& person) {
   TRY(const auto id, services.store.get(kReportedDeaths, death_key(services, person)));
+  if (id && id->is_zero()) return true;  // no policy had to end
   const auto policy = id ? contracts::find_policy(services.state(), *id) : std::nullopt;
   return policy && policy->life.ended_at != TimeMs{};
 }

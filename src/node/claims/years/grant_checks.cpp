@@ -113,7 +113,8 @@ Result<claims::StayPayout> granted_payout(const contracts::ClaimsDecide& content
                             .kept = own.overpayment,
                             .benefit = own.benefit.amount,
                             .granted = granted,
-                            .cause = own.facts.grant->cause.kind};
+                            .cause = own.facts.grant->cause.kind,
+                            .cancels_repayment = own.facts.cancels_repayment()};
 }
 
 Result<void> check_cause(const Services& services, const ClaimId& claim,
@@ -135,7 +136,7 @@ Result<void> check_cause(const Services& services, const ClaimId& claim,
 
 bool may_regulator_sign(const ledger::StateReader& state, const claims::StayPayout& proposed,
                         const SettlementFile& stated) {
-  if (proposed.payee != contracts::PayeeKind::person) return false;
+  if (proposed.payee != contracts::PayeeKind::person || proposed.cancels_repayment) return false;
   const auto standing = contracts::find_payout(state, proposed.claim);
   if (!standing) return proposed.payout <= proposed.grant();
   Result<GroupElement> lines = standing->benefit;

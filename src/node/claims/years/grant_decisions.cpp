@@ -229,6 +229,8 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::open_without_bill(const ClaimI
 
 Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft_money(const ClaimId& id) {
   TRY(Draft out, open_without_bill(id));
+  if (out.is_year_held && !out.file.settlement.grant->is_wrong_person)
+    out.file.settlement.available = 0;
   const auto is_doubled = [&](const auto& invoice) {
     return contracts::find_paid_double(services_.state(), invoice.first, out.file.claim.reporter)
         .has_value();
@@ -328,6 +330,9 @@ Result<Accumulators> ClaimAdjudicator::open_year(Draft& draft) const {
   grant->is_wrong_person =
       file.terms && file.terms->is_wrong_person && file.encounter.invoices.empty();
   if (draft.standing) {
+    // An unanswered question must not bring the real patient's days into a letter.
+    if (const auto& then = draft.standing->settlement->facts.grant; then && !file.terms)
+      grant->is_wrong_person = then->is_wrong_person && file.encounter.invoices.empty();
     const auto replaced =
         contracts::find_decision(services_.state(), file.id, year->standing.at(file.id).number);
     // Reopening a claim ends the deadline of its letter, and the unsent letter is dropped.

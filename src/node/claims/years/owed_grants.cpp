@@ -187,8 +187,8 @@ Result<OwedDecision> OwedGrants::owed(const claims::ClaimRows& rows) const {
       const contracts::Decision now = year->without_hospital(rows.id);
       if (now.payable != standing.payable || now.kept() != standing.kept())
         out.cause = CauseKind::money;
-      out.passes_hold = now.payable == standing.payable && now.kept() == 0 &&
-                        now.paid_rise() > standing.paid_rise();
+      out.passes_hold = out.cause && now.payable == standing.payable &&
+                        (now.paid_rise() > 0 || standing.paid_rise() > 0);
     }
     if (out.cause && !has_cause_since_vote(services_, *year)) out.cause.reset();
   }

@@ -37,7 +37,7 @@ struct OwedDecision {
   std::optional<contracts::CauseKind> cause{};  ///< none: nothing is owed
   bool depends_on_terms = false;                ///< it is owed only if money is available
   Hash grounds{};                               ///< for kCheckedPayouts, if nothing changes
-  /// It moves no money, and only ends an overpayment that the year has turned into a grant.
+  /// It moves no money, and only states what a paid rise leaves of the overpayment.
   bool passes_hold = false;
 };
 

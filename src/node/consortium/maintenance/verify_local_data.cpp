@@ -72,6 +72,7 @@ void note_decision(BytesView plain, LocalData& out) {
   if (const auto& own = kept->file.settlement) {
     payout += own->kept.amount + own->benefit.amount;
     before = own->replaced_lines.amount + own->replaced_kept.amount;
+    if (own->facts.cancels_repayment()) before = payout;
   }
   out.decisions[content->decision] =
       payout > before &&

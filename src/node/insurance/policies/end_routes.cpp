@@ -128,7 +128,7 @@ Result<bool> judge_end(const Services& services, const EndRequest& end, const Po
         "persons can also pay for this product themselves, so an officer of the bureau approves "
         "the policyholder's notice (--form, --output)");
   }
-  if (policy.life.ended_at != TimeMs{}) return false;
+  if (policy.life.ended_at != TimeMs{} || end.reason == EndReason::death) return false;
   return api::bad_body("the cover ends on " + contracts::civil_date_text(policy.to_day) +
                        " in any case");
 }
@@ -172,7 +172,7 @@ void note_deaths(const Services& services, EndReason reason, const PolicyChoice&
     if (!row) continue;
     const Salt key = death_key(services, row->person);
     if (reason == EndReason::death) {
-      changes.put(kReportedDeaths, key, one.id);
+      if (!or_throw(is_dead(services, row->person))) changes.put(kReportedDeaths, key, one.id);
     } else if (one.state.life.ended_at == TimeMs{} &&
                or_throw(services.store.get(kReportedDeaths, key)) == one.id) {
       changes.erase(kReportedDeaths, key);  // no officer has signed it
@@ -182,11 +182,11 @@ void note_deaths(const Services& services, EndReason reason, const PolicyChoice&
 }
 
 /// The chain has an end, but not its reason: the note of a death may be lost with local/, or the
-/// policy ended before the death.
-Result<void> note_deaths_of_ended(const ApiCall& call, const PolicyChoice& choice) {
+/// cover ended before the death. Returns how many deaths are new.
+Result<std::uint64_t> note_deaths_of_ended(const ApiCall& call, const PolicyChoice& choice) {
   const Services& services = call.services;
+  std::uint64_t out = 0;
   for (const ChosenPolicy& one : choice.done) {
-    if (one.state.life.ended_at == TimeMs{}) continue;
     TRY(const auto row, services.store.get(kEnrolledPolicies, one.id));
     if (!row) {
       return fail(Errc::not_found, "the death is not recorded: the person of policy " +
@@ -195,9 +195,11 @@ Result<void> note_deaths_of_ended(const ApiCall& call, const PolicyChoice& choic
     TRY(const bool is_noted, is_dead(services, row->person));
     if (is_noted) continue;
     TRY(api::log_action(services, call.member, "policy end", one.id.hex(), "death"));
-    services.store.put(kReportedDeaths, death_key(services, row->person), one.id);
+    services.store.put(kReportedDeaths, death_key(services, row->person),
+                       one.state.life.ended_at == TimeMs{} ? PolicyId{} : one.id);
+    ++out;
   }
-  return ok();
+  return out;
 }
 
 v1::EndPolicies::Out end_answer(v1::Changed changed) {
@@ -269,8 +271,12 @@ Result<v1::EndPolicies::Out> end_policies_early(const ApiCall& call,
   if (end.officer_signs) {
     TRY(refuse_without_forms(call.services, choice));
   }
-  if (end.reason == EndReason::death) TRY(note_deaths_of_ended(call, choice));
+  std::uint64_t deaths = 0;
+  if (end.reason == EndReason::death) {
+    TRY(deaths, note_deaths_of_ended(call, choice));
+  }
   TRY(v1::EndPolicies::Out out, write_end(call, id, end, choice));
+  if (deaths > 0) out.result.changed.deaths_recorded = deaths;
   if (end.takes_all) out.page = std::move(page);
   return out;
 }

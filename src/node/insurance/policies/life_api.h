@@ -44,6 +44,7 @@ struct Changed {
   std::vector<RefusedLine> refused = {};
   std::optional<std::vector<ClaimId>> claims_after_end = {};
   std::optional<std::vector<PolicyId>> remaining_policies = {};
+  std::optional<std::uint64_t> deaths_recorded = {};
 
   FIELDS(Changed){
       INLINE_FIELDS(written),
@@ -52,6 +53,7 @@ struct Changed {
       FIELD(refused, kAnyLength, "lines that were left out"),
       OMITTED_FIELD(claims_after_end, "with payouts for stays that ended after the new last day"),
       OMITTED_FIELD(remaining_policies, "of the same persons, which go on after that day"),
+      OMITTED_FIELD(deaths_recorded, "of the unchanged lines: deaths that shorten no cover"),
   };
 };
 

@@ -69,6 +69,9 @@ Settlement settlement_of(const ApiCall& call, const ClaimOfStay& one) {
     }
     if (decision->paid_at == TimeMs{} || moved == 0) continue;
     out.paid += moved;
+    // A repayment or its cancellation changes only the sum.
+    if (amounts->granted && amounts->payee == PayeeKind::person && amounts->by_bank() == 0)
+      continue;
     out.is_for_hospital = amounts->payee == PayeeKind::institution;
     out.paid_at = std::max(out.paid_at, decision->paid_at);
     const auto order = call.node.payments.find(decision_id(one.id, number));

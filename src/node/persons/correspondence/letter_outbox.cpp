@@ -8,6 +8,7 @@
 #include "crypto/hash.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
+#include "formats/fhir/money.h"
 #include "ledger/evidence/evidence_texts.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/corrected_cases.h"
@@ -86,6 +87,30 @@ Result<Height> height_of_access(const OperationOutcome& outcome) {
   return outcome.height;
 }
 
+void add_repayments(const Services& services, std::uint16_t last, std::uint32_t version,
+                    LetterFacts& facts) {
+  std::int64_t repaid = 0;
+  std::int64_t cancelled = 0;
+  for (std::uint16_t number = last; number > 0; --number) {
+    const auto decision = contracts::find_decision(services.state(), facts.claim, number);
+    if (!decision ||
+        (decision->settled && decision->settled->payee != contracts::PayeeKind::person))
+      continue;
+    const auto amounts = services.openings.amounts(services.state(), facts.claim, number);
+    if (!amounts) return;
+    // A repayment after the reversal pays a debt, so nobody gets it back.
+    if (decision->payload_version < version || amounts->cancels_repayment)
+      repaid -= amounts->difference;
+    if (amounts->cancels_repayment) cancelled += amounts->difference;
+  }
+  const auto money = [&](std::int64_t amount) {
+    return fhir::format_money(static_cast<std::uint64_t>(amount), services.genesis.minor_digits,
+                              services.genesis.currency);
+  };
+  if (repaid > 0 && facts.is_wrong_person) facts.refund = money(repaid);
+  if (cancelled > 0) facts.cancelled = money(cancelled);
+}
+
 }  // namespace
 
 RequestId letter_request_id(const InstitutionId& place, const ClaimId& claim, std::uint16_t number,
@@ -146,6 +171,8 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
                                decision->payload_version);
     const auto& grant = kept.file.settlement->facts.grant;
     facts.is_wrong_person = grant && grant->is_wrong_person;
+    if (grant && decided.replacement) add_repayments(services_, number, version, facts);
+    if (decided.kept() > 0) facts.refund.reset();
     // Before protocol version 4, the insurer does not learn why a stay was reversed.
     const auto stay = contracts::find_encounter(services_.state(), claim.encounter);
     if (grant ? facts.is_wrong_person : stay && stay->invoices.empty()) facts.name.clear();

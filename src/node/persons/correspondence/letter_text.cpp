@@ -70,10 +70,11 @@ std::string_view outcome_label(Language language) {
 /// Replaces the line before the outcome, which has the days of the real patient's stay.
 std::string for_wrong_person(std::string text, Language language) {
   const std::size_t end = text.find(outcome_label(language));
-  if (end == std::string::npos) return text;
-  const std::size_t begin = text.rfind('\n', end - 1) + 1;
   const Words words{"医院误将他人的账单登记在您的证件号码下，现已更正。",
                     "The hospital had reported another patient's bill under your ID number."};
+  // A decision about money has no outcome, and leaves these days out itself.
+  if (end == std::string::npos) return filled_in(language, words, {}) + '\n' + text;
+  const std::size_t begin = text.rfind('\n', end - 1) + 1;
   return text.replace(begin, end - begin, filled_in(language, words, {}));
 }
 
@@ -88,6 +89,36 @@ std::string with_conclusion(std::string text, Conclusion conclusion, Language la
   return text;
 }
 
+/// Each letter repeats these, because it can replace one that the person never got.
+std::string repayment_lines(const LetterFacts& facts, Language language) {
+  std::string out;
+  const auto line = [&](const Words& words, std::initializer_list<std::string> values) {
+    out += filled_in(language, words, values) + '\n';
+  };
+  if (facts.cancelled) {
+    line(
+        {"本案误登记的退款累计 {} 已冲正，此前通知中的相关内容不再有效。"
+         "如与您的转账不符，请持银行凭证联系保险公司。",
+         "In all, {} had been booked as repaid by mistake. What earlier letters said about that "
+         "money no longer holds. If your transfers differ, show the insurer your bank's receipts."},
+        {*facts.cancelled});
+  }
+  if (!facts.is_wrong_person) return out;
+  if (facts.refund) {
+    line({"您此前就该账单退给保险公司的 {} "
+          "由医院退还。尚未领取的，请持本通知和有效证件到其结算窗口领取。",
+          "The hospital refunds {} that you had repaid to the insurer for this bill. Unless you "
+          "have collected it, take this letter and your identity card to its counter."},
+         {*facts.refund});
+  }
+  line({"如您曾就该账单在医院交款或领款，请持本通知和收据到其结算窗口办理退款或交回。未曾领取的款项"
+        "无需退回。",
+        "If you paid or collected money at the hospital for this bill, take this letter and your "
+        "receipt to its counter to undo that. You owe nothing that you have not received."},
+       {});
+  return out;
+}
+
 }  // namespace
 
 Conclusion conclusion_of(const contracts::Decision& decision) {
@@ -96,6 +127,7 @@ Conclusion conclusion_of(const contracts::Decision& decision) {
     return decision.engine >= 5 && decision.set_off() > 0 ? Conclusion::set_off
                                                           : Conclusion::pays_nothing;
   const std::uint64_t before = decision.replacement ? decision.replacement->paid_before : 0;
+  if (decision.cancels_repayment()) return Conclusion::pays_no_more;
   if (decision.payable > before) return Conclusion::pays;
   return decision.payable == before || decision.granted() == 0 ? Conclusion::pays_no_more
                                                                : Conclusion::pays_less;
@@ -104,7 +136,7 @@ Conclusion conclusion_of(const contracts::Decision& decision) {
 MoneyWay way_of_money(const contracts::Decision& decision, contracts::PayeeKind payee,
                       const contracts::SettlementFacts& facts, std::uint32_t bill_version) {
   const std::uint64_t before = decision.replacement ? decision.replacement->paid_before : 0;
-  if (decision.payable == before) return MoneyWay::none;
+  if (decision.payable == before || decision.cancels_repayment()) return MoneyWay::none;
   if (payee == contracts::PayeeKind::person) {
     return decision.payable > before ? MoneyWay::bank : MoneyWay::none;
   }
@@ -149,6 +181,7 @@ std::string letter_text(const LetterFacts& facts, std::string_view explanation, 
   out += facts.is_wrong_person ? for_wrong_person(text, language) : text;
   out += '\n';
   if (facts.money && facts.money != MoneyWay::none) line(money_words(*facts.money), {});
+  out += repayment_lines(facts, language);
   if (facts.paper_day) {
     line({"请在 {} 之前把材料交到{}。", "Bring the papers before {} to {}."},
          {contracts::civil_date_text(*facts.paper_day), facts.counters.papers.text(language)});

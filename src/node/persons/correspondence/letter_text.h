@@ -36,8 +36,10 @@ struct LetterFacts {
   std::string name{};                 ///< of the person; may be empty
   std::string telephone{};            ///< of the insurer; may be empty
   Conclusion conclusion = Conclusion::open;
-  std::optional<Commitment> decision{};  ///< as on the chain; nullopt in a preview
-  bool is_wrong_person = false;          ///< the stay was another patient's
+  std::optional<Commitment> decision{};    ///< as on the chain; nullopt in a preview
+  bool is_wrong_person = false;            ///< the stay was another patient's
+  std::optional<std::string> refund{};     ///< what that person has repaid beyond bank payments
+  std::optional<std::string> cancelled{};  ///< the sum of wrongly booked repayments
 };
 
 /// The numbers below `number` whose decisions are final. The others were questions.

@@ -202,6 +202,7 @@ std::optional<DecisionAmounts> CommitmentOpenings::amounts(const ledger::StateRe
     out.granted = now.amount - own->kept.amount;
     out.kept = own->overpayment;
     out.cause = own->facts.grant->cause.kind;
+    out.cancels_repayment = own->facts.cancels_repayment();
   }
   return out;
 }

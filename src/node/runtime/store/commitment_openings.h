@@ -32,10 +32,11 @@ struct DecisionAmounts {
   /// Engine 5. `payout` is then the paid amount, and `kept` the claim's overpayment.
   std::optional<std::uint64_t> granted{};
   contracts::CauseKind cause{contracts::CauseKind::bill};
+  bool cancels_repayment = false;  ///< the difference corrects the books, and no money moves
 
   /// What the insurer sends to the person's bank.
   std::uint64_t by_bank() const {
-    return payee == contracts::PayeeKind::person && difference > 0
+    return payee == contracts::PayeeKind::person && difference > 0 && !cancels_repayment
                ? static_cast<std::uint64_t>(difference)
                : 0;
   }

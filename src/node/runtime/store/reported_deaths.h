@@ -6,7 +6,7 @@
 namespace baolian::node {
 
 /// By a hash of the person's number, under a key of this node. A row is written before the officer
-/// signs, so it counts only if its policy has ended.
+/// signs, so it counts only if its policy has ended. Zeros: the death shortened no cover.
 inline constexpr Table<Salt, PolicyId> kReportedDeaths{165, "reported_deaths"};
 
 }  // namespace baolian::node

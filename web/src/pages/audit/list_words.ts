@@ -41,6 +41,7 @@ export const payoutWords = defineWords({
     `${name}结算了 ${count(n)} 笔${total && `，合计 ${total}`}。`,
     `${name} settled ${plural(n, 'decision')}${total && `, ${total} in all`}.`,
   ],
+  cancelsRepayment: ['退款冲正', 'cancels a repayment'],
   onlyBank: [
     '这里是与被保险人之间的银行收付。付给医院和药店的赔款见月度对账。',
     'These are payments by bank, to and from persons. Payouts to hospitals and pharmacies are in the monthly accounts.',

@@ -74,7 +74,11 @@ function Settled({ answer }: { answer: Awaited<ReturnType<typeof askNode>> }) {
               timeColumn(),
               { title: words.claim, cell: (row) => <ClaimLink id={row.claim} /> },
               { title: words.hospital, cell: (row) => row.reporter_name },
-              { title: payoutWords.decision, class: 'num', cell: (row) => row.decision },
+              {
+                title: payoutWords.decision,
+                class: 'num',
+                cell: (row) => (row.cancels_repayment ? `${row.decision} · ${payoutWords.cancelsRepayment}` : row.decision),
+              },
               { title: words.block, class: 'num', cell: (row) => <Height of={row.height} /> },
               {
                 title: payoutWords.amount,

@@ -156,8 +156,8 @@ export function NewConsent({ person, name = '', insurer, given, onGiven }: NewCo
       terms.purposes.every((one) => purposes.includes(one)) &&
       terms.classes.every((one) => classes.includes(one)),
   );
-  const give = async (client: Client) => {
-    const body = { person, ...checked(terms), attest: true, encounter };
+  const give = async (client: Client, after_revocation?: boolean) => {
+    const body = { person, ...checked(terms), attest: true, encounter, after_revocation };
     // A stay that has not ended is not known yet, so a second click records the consent.
     if (body.encounter && body.encounter !== confirmed) {
       const numbers = (await api.post('/v1/stays/query', { body: { person } })).stays.map(({ number }) => number);
@@ -199,6 +199,11 @@ export function NewConsent({ person, name = '', insurer, given, onGiven }: NewCo
       <WriteButton write={write} onClick={() => write.run(give)}>
         {words.recordConsent}
       </WriteButton>
+      {write.error?.message.includes('--after-revocation') && (
+        <button type="button" onClick={() => write.run((client) => give(client, true))}>
+          {words.signedAfterRevocation}
+        </button>
+      )}
       {!isToSelf && (
         <button
           type="button"

@@ -77,6 +77,7 @@ export const words = defineWords({
   ],
   lacksBill: ['未勾选住院账单，不能凭这份授权书自动报案。', 'Without the hospital bill, this consent files no claim.'],
   newConsent: ['新签授权书', 'New consent'],
+  signedAfterRevocation: ['确为撤回后签署，继续登记', 'It was signed after the revocation'],
   recordConsent: ['登记授权书', 'Record the consent'],
   confirmRevoke: (name: string) => [`撤回对${name}的授权`, `Revoke the consent to ${name}`],
   code: ['一次性授权码', 'One-time code'],

@@ -184,7 +184,7 @@ function OpenedClaim({ facts, opened, next, reopen }: { facts: Facts; opened: Lo
           )}
           <WaitingActions claim={claim} reopen={reopen} />
           <OtherActions claim={claim} policyNote={look.policy_note} />
-          <Decisions look={look} />
+          <Decisions id={claim.claim} look={look} reopen={reopen} />
         </div>
       </div>
     </>

@@ -64,6 +64,15 @@ export const correctionWords = defineWords({
     '更正后这部分已不应赔付。付款已暂停，款项尚未付出，可直接从付款中扣除。',
     'This part is no longer due. The order is held. The money has not left, and can be taken off the payment.',
   ],
+  bookedByMistake: ['登记有误', 'Booked by mistake'],
+  cancelAdvice: [
+    '多登记的部分将被冲正，不产生付款，被保险人会收到通知。记错理赔的，请填 0。',
+    'The excess is cancelled. No money moves, and the person gets a letter. For a wrong claim, enter 0.',
+  ],
+  rightAmount: ['实际到账金额', 'Amount that did arrive'],
+  whyCancelled: ['冲正原因', 'What was wrong'],
+  cancelRepayment: ['冲正', 'Cancel the excess'],
+  cancelled: ['已冲正', 'cancelled'],
   bookAnyway: ['确为另一笔，仍然登记', 'It is another transfer'],
   lowerPayment: ['扣除后付款', 'Lower the payment'],
   payInFull: ['仍全额付款', 'Pay in full anyway'],
@@ -90,5 +99,6 @@ export const causeWords = defineWords({
   cover: ['保障期间有变化', 'the cover has changed'],
   year: ['本保单年度的其他账单有变化', 'another bill of the policy year has changed'],
   money: ['款项已退回或已抵扣', 'money was returned or set off'],
+  repayment_cancelled: ['冲正登记有误的退款，不产生付款', 'a wrongly booked repayment was cancelled; no money moves'],
   review: ['理赔员复核', 'adjusters reviewed the claim'],
 });

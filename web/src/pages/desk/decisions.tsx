@@ -1,7 +1,19 @@
 // What was decided.
 
 import { useState } from 'preact/hooks';
-import { amount, api, count, dayTime, hasSettlement, inLanguage, money, signed, useLoad, wordFor } from '../../core';
+import {
+  amount,
+  api,
+  count,
+  dayTime,
+  hasSettlement,
+  inLanguage,
+  money,
+  replaysYears,
+  signed,
+  useLoad,
+  wordFor,
+} from '../../core';
 import { Facts, Height, Loaded, NodeText, Notice, Panel } from '../../ui';
 import { ClaimFlags } from '../flags/claim_flags';
 import { Button } from './claim_list';
@@ -10,6 +22,7 @@ import { causeWords, correctionWords } from './correction_words';
 import { listWords, paymentWords } from './list_words';
 import { type Look, liabilityName, type Payout, replaces } from './model';
 import { Lines } from './questions';
+import { Repayment } from './repayments';
 
 /** Where the money of a decision goes. */
 function Movement({ payout }: { payout: Payout }) {
@@ -30,7 +43,7 @@ function Movement({ payout }: { payout: Payout }) {
         [correctionWords.yearOverpaid, ofYear > 0 && amount(ofYear)],
         [
           isDifference ? correctionWords.differenceWith : correctionWords.payee,
-          payout.difference_fen !== 0 && correctionWords[payout.payee],
+          payout.difference_fen !== 0 && cause !== 'repayment_cancelled' && correctionWords[payout.payee],
         ],
       ]}
     />
@@ -92,7 +105,7 @@ function titleOf({ number, outcome }: Numbered, all: Numbered[]) {
   return words.decisionNumber(all.filter((one) => one.outcome === 'payable' && one.number <= number).length);
 }
 
-export function Decisions({ look }: { look: Look }) {
+export function Decisions({ id, look, reopen }: { id: string; look: Look; reopen: () => void }) {
   const decisions = look.decisions.filter((one) => one.outcome !== 'needs_person').reverse();
   const isReplaced = ({ number, outcome }: Numbered) =>
     outcome === 'payable' && decisions.some((one) => one.number > number && one.outcome === 'payable' && replaces(one));
@@ -111,6 +124,9 @@ export function Decisions({ look }: { look: Look }) {
             <p class="small">
               {wordFor(paymentWords, one.payment.state)} {one.payment.reference || <NodeText of={one.payment.reason} />}
             </p>
+          )}
+          {replaysYears() && one.payee === 'person' && one.difference_fen < 0 && (
+            <Repayment id={id} decision={one.number} newest={look.decisions.length} reopen={reopen} />
           )}
           <details open={index === 0 && look.state !== 'in_review'}>
             <summary class="soft">{words.explanation}</summary>

@@ -192,5 +192,6 @@ export const paymentWords = defineWords({
   refused: ['被退回', 'Refused'],
   paid: ['已支付，待上链', 'Paid, not posted yet'],
   posted: ['已支付', 'Paid'],
+  return_cancelled: ['退款冲正', 'Repayment cancelled'],
   returned: ['被保险人退回', 'Returned by the person'],
 });

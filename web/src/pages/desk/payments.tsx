@@ -281,7 +281,7 @@ export function Payments() {
         <Select
           label={listWords.state}
           {...field('state')}
-          options={[['', common.all], ...Object.entries(paymentWords).filter(([one]) => one !== 'returned')]}
+          options={[['', common.all], ...Object.entries(paymentWords).filter(([one]) => !one.startsWith('return'))]}
         />
         {!hasAmounts && (
           <div class="row no-print">

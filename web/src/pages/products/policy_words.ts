@@ -60,6 +60,10 @@ export const policyWords = defineWords({
   endOn: (day: string) => [`确认终止，保障至 ${day}`, `End the cover on ${day}`],
   cancelPolicy: ['确认撤销保单', 'Cancel the policy'],
   ended: ['保单已终止。', 'The policy is ended.'],
+  deathRecorded: [
+    '已登记身故，保障期间不变。未付赔款暂缓支付，请指定领款人。其他保险公司不会获知，仍会赔付，请联系医保局转告。',
+    'The death is recorded, and the cover stays as it was. Unpaid orders wait until you name a payee. Other insurers do not learn of it and go on paying: ask the bureau to tell them.',
+  ],
   endedBefore: ['该保单此前已终止，本次未作变更。', 'The policy was ended before. Nothing has changed.'],
   claimsAfterEnd: (claims: string) => [
     `请复查截止日之后的理赔：${claims}。`,

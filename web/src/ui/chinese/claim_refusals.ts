@@ -9,6 +9,14 @@ export const CLAIM_REFUSALS: Phrase[] = [
     '该笔款项已由 $2 于 $1 登记，患者累计实付 $3。请勿重复收款或退款；如已重复办理，请登记实际累计金额。',
   ],
   ['This stay was corrected or reversed before', '本次未办理。账单已有新版本，请刷新并核对后再冲红。'],
+  [
+    'the person revoked a consent to this institution on {}. If',
+    '本次未办理。本人已于 $1 撤回对该机构的授权，请核对本授权书是否在撤回之后签署。',
+  ],
+  [
+    'The bill named the wrong person, so this money',
+    '本次未办理。该账单记错了患者，款项可能涉及两人。请核对收退款记录，分别结清，并逐次登记累计实付金额。',
+  ],
   ['the person has revoked the consent of this form', '本次未办理。该授权书对应的授权已被本人撤回，请其重新签署授权书。'],
   ['The receipt has changed since you saw it', '本次未办理。收退款记录已有变动，请核对最新金额，勿重复收款或退款。'],
   [
@@ -146,10 +154,25 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ['a bank order of claim {} in this year is not paid yet', '本年度理赔 $1 尚未付款。请待款项退回后办结，或选择全额支付。'],
   ['the claim has no corrected bill to look at', '该理赔没有待办事项；审核中的理赔须作出决定。'],
   ['the claim has no such case', '该待办事项已不存在，请刷新。'],
+  [
+    'another amount was booked under this reference',
+    '该流水号已登记过另一金额。多登记的，请在对应的决定中冲正；少登记的，请在流水号后加序号补登。',
+  ],
+  ['this booking was cancelled', '该笔登记已冲正。如原登记无误，请在流水号后加序号，补登被冲正的部分，如 BANK-71/2。'],
+  ['this decision booked no repayment', '该决定不是退款登记，不能冲正。'],
+  ['cancelling a repayment needs protocol version 4', '冲正退款需要协议版本 4。'],
+  ['must say why the booking was wrong', '请填写冲正原因，不超过 42 个汉字。'],
+  ['cancelled by decision', '已冲正'],
+  [
+    'This refund belongs to whoever repaid',
+    '本次未办理。该款属于向保险公司退款的人，请向保险公司核实；如收退款记录显示其已领取，则应退给患者。请填写累计实付金额。',
+  ],
+  ['lowered by decision', '已部分冲正'],
+  ['the right amount must be below what is booked', '实际到账金额须低于已登记金额。少登记的，请在流水号后加序号补登。'],
   ['another amount was booked for this claim', '该流水号已登记过另一金额。请核对。'],
   [
     'the amount must be above 0 and at most',
-    '金额须大于 0，且不超过多付金额。如多付款已从后续赔款中抵扣，请将多收部分退还被保险人。',
+    '金额须大于 0，且不超过多付金额。如多付款已从后续赔款中抵扣或已向医院扣回，请将多收部分退还被保险人。',
   ],
   ['so the person owes nothing', '该理赔没有多付款项，被保险人无需退款。'],
   ['a payment of this claim is still open', '该理赔还有未完成的付款。请待其完成后登记，或调减暂缓的付款。'],
