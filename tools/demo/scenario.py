@@ -299,7 +299,7 @@ class Story:
             time.sleep(0.05)
         self.detail("邀请 an invitation without medical content is written for the person")
         self.network.ask("bureau-officer", "consent", "give", "--person", person_of("no_consent"), "--grantee",
-                         self.network.institution("insurer-a"), "--purpose", "HPAYMT", "--form", "counter-0001", "--after-revocation")
+                         self.network.institution("insurer-a"), "--purpose", "HPAYMT", "--form", "counter-0001")
         deadline = time.monotonic() + 20
         while True:
             claims = self.network.ask("hospital-a-registrar", "claim", "list")["claims"]

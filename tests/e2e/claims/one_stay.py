@@ -73,7 +73,7 @@ def test(make, options):
                   f"the same stay again returns the first result: {again}")
 
     insurer = net.institution("insurer-a")
-    give = ["consent", "give", "--after-revocation", "--person", PERSON, "--grantee", insurer, "--purpose", "HPAYMT", "--class", "bill",
+    give = ["consent", "give", "--person", PERSON, "--grantee", insurer, "--purpose", "HPAYMT", "--class", "bill",
             "--form", "counter-2"]
     other = net.cli("hospital-a-registrar", *give, "--encounter", "another stay")
     network.check(other["attestation"] == "attested", f"the hospital's counter vouches: {other}")

@@ -67,7 +67,9 @@ story('an adjuster finds an overpaid year, books a part, and the next bill sets 
 story('after a revocation, a clerk confirms that the form is newer', async () => {
   const [person, clerk] = [net.newPerson(), 'hospital-a-registrar'];
   await net.enrol([person]);
-  const [{ consent }] = (await net.cli('bureau-officer', 'consent', 'list', '--person', person)).consents;
+  const [{ consent, grantee }] = (await net.cli('bureau-officer', 'consent', 'list', '--person', person)).consents;
+  const given = await net.cli('bureau-officer', 'consent', 'give', '--person', person, '--grantee', grantee, '--form', '409');
+  await net.cli('bureau-officer', 'consent', 'revoke', given.consent, '--form', '410');
   const { height } = await net.cli('bureau-officer', 'consent', 'revoke', consent, '--form', '2026-0411');
   await net.get(clerk, `/v1/status?min_height=${height}`);
   const page = await signIn(clerk, '#/counter');
