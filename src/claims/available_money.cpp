@@ -88,18 +88,38 @@ std::uint64_t claimable_by(const StayMoney& money, const ClaimId& claim) {
   return is_undone ? std::min(out, money.terms_of(claim).available) : out;
 }
 
-/// When a wrong person's payments are undone, the hospital keeps only that person's repayment. If
-/// the insurer cancels it, a charge must not take the real patient's money in its place. No total
-/// tells who has collected money, so any receipt since the reversal ends all charges.
-bool may_have_refunded(const PatientAccount& account, const ClaimId& claim) {
-  const BillVersion& bill = account.money.versions.back();
+/// What the hospital holds for the wrongly named person, once the other insurers have undone their
+/// payments. It is never the real patient's money.
+std::uint64_t held_for_wrong_person(const PatientAccount& account, const ClaimId& claim) {
+  const StayMoney& money = account.money;
+  const auto paid = paid_by_wrong_person(account);
+  if (!paid) return 0;
+  std::int64_t held = *paid - money.due_to_hospital();
+  for (const StayPayout& one : money.payouts) {
+    if (one.claim != claim && &one == money.standing(one.claim) && money.is_open(one))
+      held -= with_sign(claimable_by(money, one.claim));
+  }
+  return static_cast<std::uint64_t>(positive_part(held));
+}
+
+/// The first decision after the reversal undoes the payments between insurer and hospital. A later
+/// one takes only the named person's money: a cancelled refund, or a repayment at the counter.
+PayoutTerms wrong_person_terms(const PatientAccount& account, const ClaimId& claim) {
+  const StayMoney& money = account.money;
+  const std::uint32_t version = money.versions.back().number;
+  PayoutTerms out = money.terms_of(claim);
+  const StayPayout* const standing = money.standing(claim);
+  if (standing == nullptr || standing->version < version) return out;
   const auto is_cancellation = [&](const StayPayout& one) {
-    return one.claim == claim && one.version == bill.number && one.cancels_repayment;
+    return one.claim == claim && one.version == version && one.cancels_repayment;
   };
-  return bill.is_of_other_person && !account.money.is_at_counter &&
-         std::ranges::any_of(account.money.payouts, is_cancellation) &&
-         (account.is_assumed || (account.receipt && account.receipt->version >= bill.number) ||
-          share_in_mixed_receipt(account).has_value());
+  out.restored = 0;
+  if (paid_by_wrong_person(account) > 0) {
+    out.available = held_for_wrong_person(account, claim);
+  } else if (std::ranges::any_of(money.payouts, is_cancellation)) {
+    out.available = std::min(out.available, held_for_wrong_person(account, claim));
+  }
+  return out;
 }
 
 bool rise_goes_to_hospital(const StayMoney& money, const NetCredits& credits,
@@ -163,8 +183,7 @@ Result<void> check_cancellation(const StayMoney& money, const StayPayout& propos
     if (one.difference < 0 || one.cancels_repayment) repaid -= one.difference;
   }
   const std::int64_t cancelled = with_sign(proposed.payout) - with_sign(standing->payout);
-  if (cancelled > 0 && (cancelled <= repaid || seeded_bug(Bug::grant_payment_unbounded)))
-    return ok();
+  if (cancelled > 0 && cancelled <= repaid) return ok();
   return fail(Errc::bad_amount, "the cancelled amount was not repaid");
 }
 
@@ -206,10 +225,10 @@ bool PatientAccount::needs_next_version() const {
 PayoutTerms grant_terms(const PatientAccount& account, const ClaimId& claim) {
   const StayMoney& money = account.money;
   if (money.is_at_counter || money.versions.back().is_of_other_person) {
-    PayoutTerms out = money.terms_of(claim);
+    PayoutTerms out =
+        money.is_at_counter ? money.terms_of(claim) : wrong_person_terms(account, claim);
     out.rise_goes_to_hospital = true;
     out.is_wrong_person = money.versions.back().is_of_other_person;
-    if (may_have_refunded(account, claim)) out.available = 0;
     return out;
   }
   const NetCredits credits = net_credits(account);
@@ -228,8 +247,10 @@ std::int64_t due_under_grants(const PatientAccount& account) {
   const NetCredits credits = net_credits(account);
   std::int64_t due = account.money.due_to_hospital() - account.counted();
   if (due >= 0) return due - credits.lack;  // which insurers owe, and not the patient
+  const bool is_repaid_here = is_of_two_persons(account) && paid_by_wrong_person(account) > 0;
   for (const auto& [claim, credited] : credits.by_claim) {
-    if (!may_have_refunded(account, claim)) due += with_sign(claimable_by(account.money, claim));
+    due += with_sign(is_repaid_here ? account.money.standing(claim)->payout
+                                    : claimable_by(account.money, claim));
   }
   return std::min<std::int64_t>(due, 0);
 }

@@ -223,9 +223,17 @@ bool PatientAccount::has_uncollected_payout() const {
 std::int64_t PatientAccount::due_now() const {
   const BillVersion& bill = money.versions.back();
   std::int64_t due = money.replays_years ? due_under_grants(*this) : money.due_now(counted());
+  if (is_of_two_persons(*this)) {
+    // The patient comes first, and one person's debt never lowers the other's refund.
+    const auto other = paid_by_wrong_person(*this);
+    if (other && *other != paid) return *other - paid;
+    const auto is_open = [&](const auto& one) { return money.is_open(*one.second); };
+    // No insurer restores money after its decision on the reversal.
+    const std::int64_t debt = money.due_to_hospital() - paid;
+    return debt > 0 && std::ranges::none_of(standing_payouts(money), is_open) ? debt : due;
+  }
   // Anything beyond the receipt is what the wrong person has repaid. It is a refund of its own.
-  const bool is_mixed = money.replays_years && share_in_mixed_receipt(*this);
-  if (bill.is_of_other_person && counted() > 0 && !is_mixed) due = std::max(due, -counted());
+  if (bill.is_of_other_person && counted() > 0) due = std::max(due, -counted());
   if (money.replays_years || held() == 0) return due;
   std::uint64_t rest = held();
   for (const auto& [claim, one] : standing_payouts(money)) {

@@ -63,11 +63,14 @@ struct ReceiptMark {
   std::uint32_t version = 0;
   std::uint32_t decisions = 0;
   std::uint64_t lack = 0;
+  std::optional<std::int64_t> wrong_person_paid{};
 
   FIELDS(ReceiptMark){
       FIELD(version, "of the bill then"),
       FIELD(decisions, "payable decisions of the stay until then"),
       FIELD(lack, "what the hospital had returned to insurers and never got, minor units"),
+      FIELD(wrong_person_paid,
+            "the wrongly named person's part of the receipt, if a clerk stated it"),
   };
 };
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <optional>
 
 #include "claims/patient_account.h"
@@ -9,12 +10,13 @@
 namespace baolian::claims {
 
 /// The real patient settled the bill, but all letters since then went to the named person. So any
-/// other total may include that person's money, and no receipt says who came to the counter.
-/// Returns the share at the settlement if a clerk must find that out.
+/// other total may include that person's money. Returns the share at the settlement if a clerk
+/// must still find that out.
 inline std::optional<std::int64_t> share_in_mixed_receipt(const PatientAccount& account) {
   const StayMoney& money = account.money;
   const BillVersion& bill = money.versions.back();
   if (!bill.is_of_other_person || money.is_at_counter || account.is_assumed) return std::nullopt;
+  if (account.receipt && account.receipt->wrong_person_paid) return std::nullopt;
   const Departure left = money.departure.value_or(Departure{money.versions.front().number, 0});
   const auto settled = std::ranges::find(money.versions, left.version, &BillVersion::number);
   auto share = static_cast<std::int64_t>(settled == money.versions.end() ? 0 : settled->open);
@@ -25,6 +27,34 @@ inline std::optional<std::int64_t> share_in_mixed_receipt(const PatientAccount& 
                        (account.paid < 0 && account.paid != money.due_to_hospital()) ||
                        (account.receipt && account.receipt->version < bill.number);
   return is_open && account.paid != share ? std::optional(share) : std::nullopt;
+}
+
+/// The wrongly named person's part of the receipt; negative: collected. nullopt: not known.
+/// Requires: the newest bill reverses a stay of a wrong person.
+inline std::optional<std::int64_t> paid_by_wrong_person(const PatientAccount& account) {
+  if (account.is_assumed || share_in_mixed_receipt(account)) return std::nullopt;
+  if (account.receipt && (account.receipt->wrong_person_paid ||
+                          account.receipt->version >= account.money.versions.back().number))
+    return account.receipt->wrong_person_paid;
+  return 0;
+}
+
+/// Whether the counter may have to settle with the wrongly named person too. The hospital keeps for
+/// that person what the insurer got back beyond its bank payments, and collects from that person
+/// what the insurer has charged beyond its credits.
+inline bool is_of_two_persons(const PatientAccount& account) {
+  const StayMoney& money = account.money;
+  if (!money.replays_years || !money.versions.back().is_of_other_person || money.is_at_counter)
+    return false;
+  std::map<ClaimId, std::int64_t> by_bank;
+  for (const StayPayout& one : money.payouts) {
+    if (one.payee == PayeeKind::person) by_bank[one.claim] += one.difference;
+    const bool is_undone = one.version == money.versions.back().number;
+    if (by_bank[one.claim] < 0 ||
+        (is_undone && by_bank[one.claim] > static_cast<std::int64_t>(one.payout)))
+      return true;
+  }
+  return share_in_mixed_receipt(account) || paid_by_wrong_person(account).value_or(0) != 0;
 }
 
 }  // namespace baolian::claims

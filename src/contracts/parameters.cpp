@@ -255,8 +255,9 @@ struct Lines {
 };
 
 /// Of the operations on enrolled policies.
-std::optional<Lines> count_policy_lines(const ledger::Operation& operation) {
-  if (const auto end = content_of<PoliciesEnd>(operation)) return Lines{end->lines.size(), 0};
+std::optional<Lines> count_policy_lines(const ledger::Operation& operation, const Rules& rules) {
+  if (const auto end = content_of<PoliciesEnd>(operation); end && is_expressible(*end, rules))
+    return Lines{end->lines.size(), 0};
   if (const auto premium = content_of<PoliciesPremium>(operation)) {
     return Lines{premium->policies.size(), 0};
   }
@@ -283,7 +284,7 @@ std::optional<Lines> count_lines(const ledger::Operation& operation, const Rules
     case OperationKind::policies_end:
     case OperationKind::policies_premium:
     case OperationKind::policies_set_balances:
-      return rules.manages_policies ? count_policy_lines(operation) : Lines{};
+      return rules.manages_policies ? count_policy_lines(operation, rules) : Lines{};
     case OperationKind::claims_report: {
       const auto content = decode<ClaimsReport>(operation.content);
       if (!content || !is_expressible(*content, rules)) return std::nullopt;

@@ -105,7 +105,7 @@ struct Rules {
   bool clears_ended_claims = version >= 4;
   /// An institution enrols at most members_max members.
   bool limits_members = version >= 4;
-  /// Each end of a policy has a row with its time.
+  /// Each end of a policy has a row with its time, and so has a death.
   bool keeps_policy_ends = version >= 4;
   /// An access by a program states the member for whom it reads.
   bool reads_name_asker = version >= 4;

@@ -2,6 +2,8 @@
 
 #include <initializer_list>
 
+#include "contracts/policies/life.h"
+
 namespace baolian::contracts::keys {
 namespace {
 
@@ -137,6 +139,7 @@ Bytes lists_of_day(const InstitutionId& publisher) {
   return make("lists_of_day", {publisher.view()});
 }
 Bytes policy(const PolicyId& id) { return make("policy", {id.view()}); }
+Bytes policy_death(const PolicyId& id) { return make("policy_death", {id.view()}); }
 Bytes policy_ends(const PolicyId& id) { return make("policy_end", {id.view()}); }
 Bytes policy_end(const PolicyId& id, std::uint32_t earlier_last_day) {
   return make("policy_end", {id.view(), big_endian(earlier_last_day, 4)});

@@ -42,7 +42,7 @@
 /// | catalog_content/ hash | empty |
 /// | lists_of_day/ institution | ListsOfDay |
 /// | policy/ policy | PolicyState, with the consent that came with the policy |
-/// | policy_end/ policy, u32 earlier last day | PolicyEndState |
+/// | policy_end/ policy, u32 earlier last day; policy_death/ | PolicyEndState; see life.h |
 /// | subject_policy/ audience, subject, u32 last day of cover, policy | empty |
 /// | encounter/ encounter | EncounterState |
 /// | invoice/ tag | InvoiceState, reported before protocol version 3 |

@@ -12,6 +12,7 @@
 #include "node/audit/audit_routes.h"
 #include "node/audit/person/inquiry_desk.h"
 #include "node/claims/access/emergency_access.h"
+#include "node/claims/access/revoked_forms.h"
 #include "node/claims/accounts/account_agent.h"
 #include "node/claims/accounts/account_routes.h"
 #include "node/claims/cases/death_warnings.h"
@@ -298,6 +299,7 @@ Result<void> InstitutionParts::State::open_discharges() {
   phones.emplace(services, *attestor);
   attestation = std::make_unique<AttestationClient>(services, *attestor);
   attestation_api = std::make_unique<AttestationApi>(services, *attestation);
+  serve_form_questions(services);
   stays.emplace(*local, keys.storage(), std::bind_front(subjects_of_stay, std::cref(services)));
   filings = std::make_unique<ClaimFiler>(services, *stays, claimants, *notices);
   death_warnings.emplace(

@@ -393,14 +393,14 @@ std::string state_values() {
          type_sections<ChainRules, InstitutionState, MemberState, MemberKey, NonceWindow,
                        ConsentState, PersonKeyState, RecordState, RecordMarks, RecordVersion,
                        HolderState, GrantState, ProductState, CatalogState, ListsOfDay,
-                       MembersEnrolled, PolicyEndState, EnrolmentConsent, PolicyState,
-                       EncounterState, InvoiceState, DecisionRef, ClaimState, DecisionState,
-                       PolicyTotal, AccumulatorState, ClaimPointer, QuestionState, MissingDelivery,
-                       UnopenedDecision, GovernanceState, NodeState, StandingState, KeyCheckState,
-                       ProposalState, RecentProposals, EvaluatorsState, PseudonymKeysState,
-                       AccessSourceState, EncounterSettlement, InvoicePayout, PayoutState,
-                       AccountState, PolicyLife, ClassCount, ProductPersons, ProductPayouts,
-                       ProductEntry, ErasureState, Marker>() +
+                       MembersEnrolled, PolicyEndState, PolicyDeathState, EnrolmentConsent,
+                       PolicyState, EncounterState, InvoiceState, DecisionRef, ClaimState,
+                       DecisionState, PolicyTotal, AccumulatorState, ClaimPointer, QuestionState,
+                       MissingDelivery, UnopenedDecision, GovernanceState, NodeState, StandingState,
+                       KeyCheckState, ProposalState, RecentProposals, EvaluatorsState,
+                       PseudonymKeysState, AccessSourceState, EncounterSettlement, InvoicePayout,
+                       PayoutState, AccountState, PolicyLife, ClassCount, ProductPersons,
+                       ProductPayouts, ProductEntry, ErasureState, Marker>() +
          "Kinds in the keys of deadlines:" + deadline_kinds() + ".\n\n" + parameters();
 }
 

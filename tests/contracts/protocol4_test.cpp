@@ -132,6 +132,34 @@ TEST_CASE("version 4: each end of a policy keeps its time", "[protocol4]") {
   }
 }
 
+TEST_CASE("version 4: an officer confirms a death, and takes it back", "[protocol4]") {
+  const std::uint16_t version = GENERATE(kFaulty, kCorrected);
+  CityChain world(version);
+  const PolicyId id = world.enrol(1);
+  const auto send = [&](std::uint32_t last_day, std::uint32_t died_on,
+                        const std::string& signer = CityChain::kOfficer) {
+    return world.attested(PoliciesEnd{{}, {{id, last_day, {}}}, died_on}, signer).code();
+  };
+  const auto recorded = [&] { return world.read<PolicyDeathState>(keys::policy_death(id)); };
+  if (version == kFaulty) {
+    CHECK(send(kToday, kToday) == Code::content_malformed);
+    return;
+  }
+  CHECK(send(kToday, kToday, "") == Code::officer_signature_needed);
+  CHECK(send(kToday + 1, kToday + 1) == Code::last_day_wrong);
+  CHECK(send(world.policy(id).to_day, kToday) == Code::last_day_wrong);
+  CHECK(send(kToday, 0) == Code::last_day_wrong);
+  REQUIRE(world.end(id, kToday, CityChain::kOfficer).applied());
+  CHECK(world.end(id, kToday, CityChain::kOfficer).code() == Code::last_day_wrong);
+  CHECK(!recorded());
+  const PolicyState before = world.policy(id);
+  for (const std::uint32_t day : {kToday, 0U}) {
+    REQUIRE(send(kToday, day) == Code::applied);
+    CHECK(recorded().value_or(PolicyDeathState{{}, 1, {}}).died_on == day);
+    CHECK(world.policy(id) == before);
+  }
+}
+
 TEST_CASE("version 4: a program states for whom it reads", "[protocol4]") {
   VotingChain world(kFaulty);
   const RecordsRegister record = record_of(world, 1, "A");

@@ -19,6 +19,7 @@
 #include "net/hello.h"
 #include "node/audit/escrow_messages.h"
 #include "node/audit/person/inquiry_messages.h"
+#include "node/claims/access/revoked_forms.h"
 #include "node/claims/accounts/account_messages.h"
 #include "node/claims/cases/death_warnings.h"
 #include "node/claims/counter/counter_messages.h"
@@ -74,7 +75,7 @@ using NodeMessages = TypeTable<
     node::PersonListRequest, node::PersonListReply, node::PersonAnswerRequest,
     node::PersonAnswerReply, node::NameOfBill, node::NamedPatient, node::DeathWarningRequest,
     node::DeathWarningReply, node::WarningQuestion, node::WarningAnswer, node::MisreportedRequest,
-    node::MisreportedReply>;
+    node::MisreportedReply, node::FormQuestion, node::FormAnswer>;
 
 using LedgerObjects =
     TypeTable<ledger::Transaction, ledger::Header, ledger::Genesis, ledger::Evidence,

@@ -80,7 +80,7 @@ def reopened_payer(net: Network, bill: dict[str, Any]) -> list[Question]:
 
 
 def set_off(net: Network, full: str) -> list[Question]:
-    """The bank has paid 3,000.00 too much, and the next stay sets off 1,000.00 of it."""
+    """The bank has paid 3,000.00 too much, and the next stay sets off 1,000.00 of it. A repayment is booked too high."""
     steps.enrol(net, full, [OVERPAID])
     net.equal_roots()
     first = steps.wait(net, steps.report(net, 62, OVERPAID, [("surgery", 5000.0, "A")], HOSPITAL), "paid", "closed")
@@ -88,6 +88,8 @@ def set_off(net: Network, full: str) -> list[Question]:
     second = steps.wait(net, steps.report(net, 63, OVERPAID, [("drug", 1000.0, "A")], HOSPITAL), "paid", "closed")
     (row,) = accounts.post(net, ADJUSTER, "/v1/claims/details", {"claims": [second]})["claims"]
     check(row["outcome"] == "set_off", f"the second stay: {row}")
+    booking = net.cli(ADJUSTER, "claim", "money-back", first, "--amount", "510.00", "--reference", "V4-962")["decision"]
+    net.cli(ADJUSTER, "claim", "cancel-money-back", first, "--decision", booking, "--right-amount", "150.00", "--reason", "录入有误")
     return [(ADJUSTER, ["claim", "explain", claim], "decisions") for claim in (first, second)]
 
 

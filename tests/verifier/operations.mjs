@@ -272,7 +272,7 @@ export const PoliciesPremium = struct('PoliciesPremium', [
 ]);
 
 const EndLine = struct('EndLine', [['policy', fixed(32)], ['last_day', u32], ['evidence', fixed(32)]]);
-export const PoliciesEnd = struct('PoliciesEnd', [['version', version(1)], ['lines', list(EndLine, 1, 1000)]]);
+export const PoliciesEnd = extended('PoliciesEnd', [['version', version(1)], ['lines', list(EndLine, 1, 1000)]], ['died_on', option(u32)]);
 
 export const ClaimsReport = extended('ClaimsReport', [
   ['version', version(1)],

@@ -120,6 +120,26 @@ void store_end(OperationContext& context, PolicyState policy, const EndLine& lin
   context.state.write_as(keys::policy(line.policy), policy);
 }
 
+/// A death is recorded also if it shortens no cover, so that no other insurer pays the person.
+Code record_death(OperationContext& context, const PolicyState& policy, const EndLine& line,
+                  std::uint32_t died_on) {
+  if (!has_officer(context) || !context.person_keys.empty()) return Code::officer_signature_needed;
+  const bool must_end = died_on > 0 && policy.holds_its_days() && died_on < policy.to_day;
+  const std::uint32_t last_day =
+      policy.phase == PolicyPhase::pending ? std::min(died_on, policy.from_day - 1) : died_on;
+  if (died_on > context.today() || line.last_day != (must_end ? last_day : policy.to_day))
+    return Code::last_day_wrong;
+  const Bytes key = keys::policy_death(line.policy);
+  const auto known = ledger::read_as<PolicyDeathState>(context.state, key);
+  PolicyDeathState row = known.value_or(PolicyDeathState{});
+  // A new time would undo the answers of other insurers' adjusters.
+  if (row.died_on != died_on || died_on == 0) row.recorded_at = context.now();
+  row.died_on = died_on;
+  if (must_end) row.earlier_last_day = std::max(row.earlier_last_day, policy.to_day);
+  context.state.write_as(key, row);
+  return Code::applied;
+}
+
 Code set_balance(OperationContext& context, const BalanceLine& line) {
   const auto policy = policy_of(context, context.sender.institution, line.policy);
   if (!policy) return Code::policy_unknown;
@@ -169,6 +189,10 @@ Code end_policies(OperationContext& context, const PoliciesEnd& content) {
   for (const EndLine& line : content.lines) {
     const auto policy = policy_of(context, context.sender.institution, line.policy);
     if (!policy) return Code::policy_unknown;
+    if (content.died_on) {
+      TRY_CODE(record_death(context, *policy, line, *content.died_on));
+      if (line.last_day == policy->to_day) continue;
+    }
     TRY_CODE(check_end(context, *policy, line));
     store_end(context, *policy, line);
   }

@@ -27,11 +27,30 @@ struct Batch {
   std::uint32_t today = 0;
 };
 
+/// Whether an officer gives back days that a mistaken death took. They can be few.
+bool restores_cover(const OperationContext& context, const Batch& batch, const EnrolLine& line) {
+  if (!context.rules().keeps_policy_ends || !batch.has_officer) return false;
+  const auto rows = context.state.scan(
+      keys::subject_policies(line.subject),
+      keys::subject_policies_from(
+          line.subject, line.from_day - std::min<std::uint32_t>(line.from_day, kCoverDaysMax)),
+      kPoliciesScannedMax);
+  return std::ranges::any_of(rows, [&](const ledger::KeyValue& row) {
+    const auto id = keys::last_id<PolicyId>(row.key);
+    const auto policy = find_policy(context.state, id);
+    const auto death = ledger::read_as<PolicyDeathState>(context.state, keys::policy_death(id));
+    return policy && death && policy->product == batch.content.product &&
+           policy->from_day <= line.from_day && line.to_day <= death->earlier_last_day;
+  });
+}
+
 /// Checks that protocol version 2 adds for a cover.
 Code check_cover(const OperationContext& context, const Batch& batch, const EnrolLine& line) {
   const std::uint32_t days = line.to_day - line.from_day + 1;
   if (days > kCoverDaysMax) return Code::cover_too_long;
-  if (days < context.parameter(ParameterId::cover_days_min)) return Code::cover_too_short;
+  if (days < context.parameter(ParameterId::cover_days_min) &&
+      !restores_cover(context, batch, line))
+    return Code::cover_too_short;
   // The cover could be bought after the stay that it pays for, so a person must approve it.
   const bool is_past = line.from_day < batch.today;
   return is_past && !batch.has_officer ? Code::officer_signature_needed : Code::applied;

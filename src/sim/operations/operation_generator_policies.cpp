@@ -91,6 +91,9 @@ void OperationGenerator::end_policy() {
   for (int i = prng_.chance_percent(10) ? 2 : 1; i > 0; --i) {
     content.lines.push_back({id, one_of(days), {}});
   }
+  // No further draw, so that recorded seeds keep their histories.
+  if (id.view().front() % 4 == 0)
+    content.died_on = content.lines.front().last_day == state.to_day ? 0 : today();
   const auto own = std::ranges::find(persons_, state.subject.value, &Person::pseudonym);
   const Person& person = own != persons_.end() ? *own : one_of(persons_);
   const std::vector<Signature> signatures = {

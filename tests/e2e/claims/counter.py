@@ -290,6 +290,9 @@ def late_repeats(net):
     settle(net, reissued(of(3000, STRANGER)))
     network.wait_for("the insurer has undone its payout", 30, lambda: counter(net, "show", stay)["complete"], every=0.5)
     shown = counter(net, "show", stay)
+    if net.protocol_version >= 4:
+        check(shown["two_persons"] and shown["patient_gets_back_fen"] is None, f"either person may have got the earlier refund: {shown}")
+        shown = counter(net, "leave", stay, "--paid", f"{paid / 100:.2f}", "--wrong-person-paid", "0")
     check(paid > 0 and shown["patient_gets_back_fen"] == shown["certain_fen"] == -shown["due_now_fen"] == paid, f"the wrong person: {shown}")
 
 

@@ -8,7 +8,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from claims.recorded_money import CLERK, Stay
 from support import insured_stays
 from support import network
-from support.network import check
+from support.network import bundles, check
 from support.settlement_network import person_number
 
 CASHIER = "hospital-a-cashier"
@@ -123,6 +123,10 @@ def cancelled_repayment(net):
     stay.expect(kept_fen=2_574_000, by_bank_fen=2_654_000, to_hospital_fen=0)
     rows = [(one["state"], one["amount_fen"] // 100) for one in stay.adjuster("payment", "list")["payments"] if one["claim"] == stay.claim]
     check(rows == [("posted", 26800), ("returned", -26000), ("return_cancelled", 23400), ("return_cancelled", 2600), ("returned", -260)], rows)
+    entries = net.cli("insurer-a-compliance", "audit", "payouts", "--insurer", "insurer-a")["entries"]
+    check(sorted(one["amount_fen"] for one in entries if one.get("cancels_repayment")) == [260_000, 2_340_000], entries)
+    payment = stay.adjuster("fhir", "claim-response", "--claim", stay.claim)["entry"][0]["resource"]["payment"]
+    check(payment["amount"]["value"] == 26540 and "T-5" not in str(payment), f"a repayment changes only the sum: {payment}")
     audit = net.cli("insurer-a-compliance", "audit", "payout", stay.claim, "--open")
     check(audit["holds"], audit)
 
@@ -145,69 +149,124 @@ def receipt_of_two_persons(net):
     stay.expect(pays_fen=0, due_now_fen=-700_000)
     check("share was 4,000.00" in net.cli(CLERK, "counter", "show", stay.id)["payers"][0]["reason"], "the clerk learns the patient's part")
     refused(net, "of two persons", CLERK, "counter", "leave", stay.id)
+    refused(net, "Check the signs", CLERK, "counter", "leave", stay.id, "--paid=4000.00", "--wrong-person-paid=-3000.00")
     check(stay.leave("--paid", "0.00")["due_now_fen"] == 0, "a stated total is recorded")
 
 
-def repayment_of_wrong_person(net):
-    second = overpaid_at_counter(net)
-    booking = second.adjuster("claim", "money-back", second.claim, "--amount", "13200.00", "--reference", "W-1")["decision"]
-    net.cli(CLERK, "counter", "reverse", second.id, "--wrong-person")
-    second.expect(pays_fen=0, due_now_fen=-400_000)
-    letter = second.adjuster("letter", "deliver", second.claim)["letter"]
-    check("退给保险公司的 13,200.00" in letter, letter)
-    check("second refund of 13,200.00" in second.leave()["payers"][0]["reason"], "the clerk learns whose money is left")
-    second.expect(due_now_fen=-1_320_000)
-    refused(net, "whoever repaid", CLERK, "counter", "leave", second.id)
-    done = second.leave("--paid=-13200.00")
-    check(done["due_now_fen"] == 0 and "check who received it" in done["payers"][0]["reason"], f"the stay still names the owner: {done}")
-    second.adjuster("claim", "cancel-money-back", second.claim, "--decision", booking, "--right-amount", "0", "--reason", "another's transfer")
-    second.expect(kept_fen=1_320_000, due_now_fen=0)
-    letter = second.adjuster("letter", "deliver", second.claim)["letter"]
-    check("他人的账单" in letter and "就医日期" not in letter and "由医院退还" not in letter, letter)
+def settle_with(net, stay, whom):
+    """Runs the command that the counter suggests."""
+    advice = refused(net, "of two persons", CLERK, "counter", "leave", stay.id)
+    return stay.leave(*advice.split(whom + ": ")[1].replace(". ", " ").split()[:4])
 
 
-def cancellations_after_wrong_person(net):
+def repaid_by_wrong_person(net, reference, *receipt):
+    """The patient has paid 4,000.00, and the named person has repaid 3,000.00."""
     stay = overpaid_at_counter(net)
-    booking = stay.adjuster("claim", "money-back", stay.claim, "--amount", "13000.00", "--reference", "W-2")["decision"]
-    cancel = ("claim", "cancel-money-back", stay.claim, "--decision", booking, "--reason", "typo", "--right-amount")
+    booking = stay.adjuster("claim", "money-back", stay.claim, "--amount", "3000.00", "--reference", reference)["decision"]
+    if receipt:
+        stay.leave(*receipt, *tag_in(refused(net, "may be older", CLERK, "counter", "leave", stay.id, *receipt)))
     net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
     stay.expect(pays_fen=0)
-    stay.adjuster(*cancel, "9000.00")
-    stay.expect(pays_fen=0, to_hospital_fen=900_000, due_now_fen=-400_000)
-    # Either person may have collected these 4,000.
-    stay.leave()
-    stay.adjuster(*cancel, "0")
-    stay.expect(kept_fen=900_000, due_now_fen=-900_000)
+    return stay, ("claim", "cancel-money-back", stay.claim, "--decision", booking, "--reason", "typo", "--right-amount", "1200.00")
+
+
+def letter_of(stay):
+    return stay.adjuster("letter", "deliver", stay.claim)["letter"]
+
+
+def patient_comes_first(net):
+    stay, cancel = repaid_by_wrong_person(net, "W-1")
+    check("退给保险公司的 3,000.00" in letter_of(stay), "the letter names the refund")
+    for total in ("--paid=0", "--paid=-3000.00"):
+        refused(net, "of two persons", CLERK, "counter", "leave", stay.id, total)
+    refused(net, "Check the signs", CLERK, "counter", "leave", stay.id, "--paid", "1000.00", "--wrong-person-paid", "3000.00")
+    check("person still gets 3,000.00" in settle_with(net, stay, "patient")["payers"][0]["reason"], "the clerk learns whose money is left")
+    stay.adjuster(*cancel)
+    stay.expect(pays_fen=0, to_hospital_fen=120_000, due_now_fen=-120_000)
+    check(stay.adjuster(*cancel)["kept_fen"] == 0, "a repetition names the present debt")
+    letter = letter_of(stay)
+    check("退给保险公司的 1,200.00" in letter and "他人的账单" in letter and "共多付" not in letter and "就医日期" not in letter, letter)
+    check(stay.leave("--paid=-1200.00")["wrong_person_paid_fen"] == -120_000, "the last total needs no parts")
+    stay.expect(due_now_fen=0, reason=None)
+
+
+def wrong_person_comes_first(net):
+    stay, cancel = repaid_by_wrong_person(net, "X-22")
+    settle_with(net, stay, "named person")
+    stay.adjuster(*cancel)
+    stay.expect(kept_fen=180_000, to_hospital_fen=300_000, due_now_fen=-400_000)
+    check("owes the insurer 1,800.00" in settle_with(net, stay, "patient")["payers"][0]["reason"], "the patient gets all")
+    stay.leave("--paid=-1200.00", "--wrong-person-paid=-1200.00", "--above-bill")
+    stay.expect(kept_fen=0, to_hospital_fen=120_000, due_now_fen=0)
+
+
+def unknown_parts(net):
+    stay, cancel = repaid_by_wrong_person(net, "Y-333", "--paid", "2500.00")
+    stay.adjuster(*cancel)
+    letter = letter_of(stay)
+    check("多付款中有 1,800.00" in letter and "退给保险公司的 1,200.00" in letter, letter)
     shown = net.cli(CLERK, "counter", "show", stay.id)
-    check("to the insurer" in shown["payers"][0]["reason"], shown)
-    refused(net, "cash records", CLERK, "counter", "leave", stay.id)
-    stay.leave("--paid=-9000.00", "--receipt-tag", shown["receipt_tag"])
-    stay.adjuster("claim", "money-back", stay.claim, "--amount", "9000.00", "--reference", "HOSPITAL-3")
-    stay.expect(kept_fen=0, due_now_fen=0, reason=None)
-    check("由医院退还" not in stay.adjuster("letter", "deliver", stay.claim)["letter"], "the hospital's transfer is nobody's refund")
+    check(not shown["complete"] and shown["payers"][0]["kept_fen"] == 180_000, f"the charge waits for the clerk: {shown}")
+    stay.leave("--paid", "2500.00", "--wrong-person-paid", "0")
+    stay.expect(kept_fen=0, due_now_fen=-250_000)
+
+
+def bank_payout_repaid_at_counter(net):
+    stay = Stay(net)
+    stay.report_and_pay(50000, "--paid", "50000.00")
+    net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
+    stay.expect(kept_fen=2_680_000)
+    stay.leave("--paid=54000.00", "--wrong-person-paid=4000.00", "--above-bill")
+    stay.expect(kept_fen=2_280_000, to_hospital_fen=-400_000, due_now_fen=-5_000_000)
+    mistyped = ("--paid=50000.00", "--wrong-person-paid=0")
+    stay.leave(*mistyped, *tag_in(refused(net, "may be older", CLERK, "counter", "leave", stay.id, *mistyped)))
+    stay.expect(due_now_fen=-5_000_000)
+    check(settle_with(net, stay, "patient")["due_now_fen"] == 400_000, "the hospital collects the charged money from the named person")
+    check(settle_with(net, stay, "named person")["due_now_fen"] == 0, "the repayment is nobody's refund")
+    audit = net.cli("insurer-a-compliance", "audit", "payout", stay.claim, "--open")
+    check(audit["holds"], audit)
+
+
+def revoked_enrolment(net):
+    person = ("--person", person_number(8))
+    _, first, _, last = bundles.cover()
+    line = {"person": {"value": person[1]}, "from": str(first), "to": str(last), "form": "E-55"}
+    enrolled = net.post("insurer-a-registrar", "/v1/policies", {"product": net.product, "lines": [line], "purposes": ["HPAYMT"], "classes": ["bill"]})[1]
+    check("policies" in enrolled, enrolled)
+    consent = network.wait_for("the enrolment", 30, lambda: net.cli(CLERK, "consent", "list", *person)["consents"])[0]["consent"]
+    net.cli(CLERK, "consent", "revoke", consent, "--form", "R-3")
+    give = ("consent", "give", *person, "--grantee", net.institution("insurer-a"), "--form")
+    refused(net, "this number looks like", CLERK, *give, "E-55")
+    check(net.cli(CLERK, *give, "E-56")["attestation"] == "attested", "a new form needs no option")
 
 
 def consents(net):
     give = ("consent", "give", "--person", person_number(9), "--grantee", net.institution("insurer-a"), "--purpose", "HPAYMT", "--class", "bill", "--form")
     consent = net.cli(CLERK, *give, "F-1")["consent"]
-    net.cli(CLERK, "consent", "revoke", consent, "--form", "R-1")
-    for spelling in ("f—01", "No.F 001", "第1号", "Form 1"):
-        refused(net, "has revoked", CLERK, *give, spelling)
-    refused(net, "--after-revocation", "hospital-b-registrar", *give, "F-1")
-    net.cli("hospital-b-registrar", *give, "F-11", "--after-revocation")
+    revoked = net.cli("bureau-officer", "consent", "revoke", consent, "--form", "R-7")
+    for member in (CLERK, "hospital-b-registrar"):
+        net.questions.ask(net.profile(member), f"/v1/status?min_height={revoked['height']}")
+    refused(net, "has revoked", CLERK, *give, "f—01", "--after-revocation")
+    for spelling in ("No.F 001", "第1号", "Form 1", "07"):
+        refused(net, "this number looks like", CLERK, *give, spelling)
+    for form in ("F-1", "R-7"):
+        refused(net, "this number looks like", "hospital-b-registrar", *give, form)
+    net.cli("hospital-b-registrar", *give, "F-11")
+    net.cli("hospital-b-registrar", *give, "B-1", "--after-revocation")
     check(net.cli(CLERK, *give, "F-10")["attestation"] == "attested", "a new form counts")
 
 
 def test(make, _options):
     net = make(protocol_version=4)
     net.start()
-    persons = [person_number(one) for one in range(9)]
-    net.insured = {"insurer-a": list(zip(persons, net.enrol(persons, product=insured_stays.publish(net, "tyynb-demo-2026"))))}
+    persons = [person_number(one) for one in range(10, 21)]
+    net.product = insured_stays.publish(net, "tyynb-demo-2026")
+    net.insured = {"insurer-a": list(zip(persons, net.enrol(persons, product=net.product)))}
     files = net.profile(CASHIER).with_suffix("")
     net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
     net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
-    for story in (receipts, deposits, reversals, repayments, cancelled_repayment, receipt_of_two_persons, repayment_of_wrong_person,
-                  cancellations_after_wrong_person, consents):
+    for story in (receipts, deposits, reversals, repayments, cancelled_repayment, receipt_of_two_persons, patient_comes_first,
+                  wrong_person_comes_first, unknown_parts, bank_payout_repaid_at_counter, revoked_enrolment, consents):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

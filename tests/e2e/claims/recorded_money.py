@@ -281,12 +281,9 @@ def death_on_last_day(net):
     file.write_text(person)
     net.cli("bureau-officer", "consent", "agreed", file, "--grantee", net.institution("insurer-a"), "--to", today + datetime.timedelta(days=1200))
     policy, = net.cli("insurer-a-registrar", "policy", "enrol", "--product", product, "--person", person, "--from", today, "--to", today)["policies"]
-    net.insured["insurer-a"].append((person, policy))
-    stay = Stay(net)
-    done = net.cli("insurer-a-registrar", "policy", "end", policy, "--reason", "death", "--last-day", today, "--form", "S-9", "--output", net.root / "none.json")
-    check(done["deaths_recorded"] == 1, done)
-    stay.report(50000)
-    stay.order(held="payee_dead")
+    done = net.cli("insurer-a-registrar", "policy", "end", policy, "--reason", "death", "--last-day", today, "--form", "S-9",
+                   "--output", net.root / "none.json", fine=(1, 2, 3))
+    check("policy payee" in str(done), f"no clerk records a death alone: {done}")
 
 
 def order_without_cover(net):
@@ -302,6 +299,13 @@ def order_without_cover(net):
     stay.adjuster(*close, "--pay-in-full")
     stay.order(held="payee_dead")
     check(by_bank(net, stay.person) == 0, "nothing has left")
+    alive = ("insurer-a-registrar", "policy", "end", stay.policy, "--reason", "alive", "--form", "S-3", "--output", net.root / "none.json")
+    check(net.cli(*alive)["policies"] == [stay.policy], "a mistaken death is taken back")
+    net.cli("insurer-a-registrar", "policy", "send", file)
+    check("no record" in net.cli(*alive, fine=(1, 2))["message"], "a repeated file does not record it again")
+    (net.root / "modes" / stay.person).unlink()
+    stay.adjuster("payment", "send")
+    stay.order(state="posted")
 
 
 def interim_receipts(net):

@@ -53,12 +53,16 @@ class Patient:
     def is_granted(self, node: str, month: int, yuan: int) -> None:
         self.city.wait(f"{node} grants {yuan} for stay {month}", lambda: self.payer(node, month).get("granted_fen") == yuan * 100)
 
-    def end(self, node: str, reason: str, last_day: str) -> None:
+    def end(self, node: str, reason: str, last_day: str = "") -> Json:
+        return self.city.net.cli(f"{node}-registrar", "policy", "send", self.approved(node, reason, last_day))
+
+    def approved(self, node: str, reason: str, last_day: str) -> Path:
         net = self.city.net
-        file = net.root / f"end-{self.policies[node][:8]}.json"
-        net.cli(f"{node}-registrar", "policy", "end", self.policies[node], "--reason", reason, "--last-day", last_day, "--form=F-1", "--output", file)
+        file = net.root / f"end-{reason}{last_day}-{self.policies[node][:8]}.json"
+        day = ["--last-day", last_day] if last_day else []
+        net.cli(f"{node}-registrar", "policy", "end", self.policies[node], "--reason", reason, *day, "--form=F-1", "--output", file)
         net.cli("bureau-officer", "policy", "approve", file)
-        net.cli(f"{node}-registrar", "policy", "send", file)
+        return file
 
     def cases(self, node: str, claim: str) -> set[str]:
         return {one["work"] for one in self.city.ask(f"{node}-adjuster", f"/v1/cases?claim={claim}")["cases"]}
@@ -211,6 +215,68 @@ def death_in_hospital(one: Patient) -> None:
     one.city.wait("the order leaves", lambda: one.orders(claim, "state") == ["posted"])
 
 
+def death_after_cover(one: Patient) -> None:
+    """The first insurer's cover ran out on 10 May, and the two insurers share no stay."""
+    one.report(6, "C", 20000)
+    claim = one.payer(SECOND, 6)["claim"]
+    one.city.net.cli("hospital-a-registrar", "counter", "leave", one.stays[6]["stay"], "--paid=20000.00")
+    one.end(FIRST, "death", "2026-06-08")
+    one.review(SECOND, 6)
+    one.is_held(claim)
+    policy = one.city.net.cli(f"{FIRST}-registrar", "policy", "show", one.policies[FIRST])
+    check((policy["to"], policy["state"]) == ("2026-05-10", "active"), f"the cover stays as it was: {policy}")
+    again = one.city.net.cli(f"{FIRST}-registrar", "policy", "end", one.policies[FIRST], "--reason=death", "--last-day=2026-06-08", "--form=F-1",
+                             "--output", one.city.net.root / "again.json")
+    check(again["unchanged"] == 1 and "deaths_recorded" not in again, f"the insurer knows the death: {again}")
+    outdated = one.approved(SECOND, "death", "2026-06-08")
+    one.end(FIRST, "alive")
+    one.city.wait("the order leaves", lambda: one.orders(claim, "state") == ["posted"])
+    refusal = one.city.net.cli(f"{SECOND}-registrar", "policy", "send", outdated, fine=(1, 2, 3))
+    check("taken a death back" in refusal["message"], refusal)
+
+
+def corrected_death(one: Patient) -> None:
+    """The stay lies between the mistaken day and the right one."""
+    net, clerk = one.city.net, f"{FIRST}-registrar"
+    one.report(5, "C", 20000)
+    one.is_granted(FIRST, 5, 2800)
+    outdated = one.approved(FIRST, "death", "2026-04-01")
+    one.end(FIRST, "death", "2026-04-28")
+    one.is_granted(FIRST, 5, 0)
+    lost, = one.end(FIRST, "death", "2026-05-08")["lost_cover"]
+    check((lost["from"], lost["to"]) == ("2026-04-29", "2026-05-08"), lost)
+    check("after the file was prepared" in net.cli(clerk, "policy", "send", outdated, fine=(1, 2, 3))["message"], "an old file undoes nothing")
+    file, agreed = net.root / "restored.json", net.root / "restored.txt"
+    agreed.write_text(one.number)
+    net.cli("bureau-officer", "consent", "agreed", agreed, "--grantee", net.institution(FIRST), "--to", "2029-01-01")
+    net.cli(clerk, "policy", "enrol-past", "--again", "--product", lost["product"], "--from", lost["from"], "--to", lost["to"], "--person", one.number,
+            "--output", file)
+    net.cli("bureau-officer", "policy", "approve", file)
+    one.policies[FIRST], = net.cli(clerk, "policy", "send", file)["policies"]
+    stay = one.stays[5]["stay"]
+    one.city.wait("the restored days pay", lambda: 280_000 in [
+        payer.get("granted_fen") for payer in net.cli("hospital-a-registrar", "counter", "show", stay)["payers"]])
+
+
+def death_today(one: Patient) -> None:
+    """Each insurer records the death on its own day, and takes it back."""
+    one.report(5, "C", 20000)
+    one.is_granted(FIRST, 5, 2800)
+    claim = one.payer(SECOND, 5)["claim"]
+    one.city.net.cli("hospital-a-registrar", "counter", "leave", one.stays[5]["stay"], "--paid=17200.00")
+    one.end(FIRST, "death", "2026-06-10")
+    one.review(SECOND, 5)
+    one.is_held(claim)
+    one.end(SECOND, "death", "2026-06-10")
+    one.end(FIRST, "alive")
+    one.city.wait("the order waits for the heir", lambda: one.orders(claim, "held") == ["payee_dead"])
+    lost = [(gap["from"], gap["to"]) for gap in one.end(SECOND, "alive")["lost_cover"]]
+    check(lost == [("2026-06-11", "2026-12-31")], lost)
+    one.city.follow(FIRST, SECOND)
+    one.city.net.cli(f"{SECOND}-adjuster", "payment", "send")
+    one.city.wait("the order leaves", lambda: one.orders(claim, "state") == ["posted"])
+
+
 def death_beside_another_end(one: Patient) -> None:
     """The person has left the first insurer. The third has no consent, so only the hospital can tell of its end."""
     one.report(6, "C", 20000, days=("11", "12"))
@@ -354,7 +420,10 @@ def enrol(city: City) -> list[Patient]:
     for number, one in enumerate(deceased, 12):
         one.policies |= Patient(city, number, {SECOND: both[SECOND]}, "2026-05-05").policies
     unpaid = [Patient(city, 14, both), *(Patient(city, number, {SECOND: both[SECOND]}) for number in (15, 16))]
-    reviewed = (*deceased, *unpaid, linked, unlinked, restored)
+    expired = Patient(city, 17, {FIRST: both[FIRST]}, "2026-05-10")
+    expired.policies |= Patient(city, 17, {SECOND: both[SECOND]}).policies
+    mistaken = Patient(city, 18, both)
+    reviewed = (expired, mistaken, *deceased, *unpaid, linked, unlinked, restored)
     city.ask(f"{SECOND}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[SECOND] for one in reviewed], "reason": "sample"})
     with_deductible = {SECOND: city.net.publish(json.loads(town), SECOND)}
     dying = [deceased[1], unlinked, leaving, restored, Patient(city, 10, with_deductible), Patient(city, 11, with_deductible), *unpaid]
@@ -362,7 +431,7 @@ def enrol(city: City) -> list[Patient]:
                    "lines": [{"person": {"value": one.number}, "from": "2026-01-01", "to": "2026-12-31"} for one in dying]}
     for one, policy in zip(dying, city.ask(f"{THIRD}-registrar", "/v1/policies", unconfirmed)["policies"]):
         one.policies[THIRD] = policy
-    return [*patients, *deceased, linked, *dying[1:]]
+    return [*patients, *deceased, expired, mistaken, Patient(city, 19, {FIRST: both[FIRST]}), linked, *dying[1:]]
 
 
 def test(_network: object, options: argparse.Namespace) -> None:
@@ -375,6 +444,9 @@ def test(_network: object, options: argparse.Namespace) -> None:
             plays = [freed_benefit, entered_benefit, entered_expense, refused_by_both, time_without_cover, omitted_for_year, death_in_hospital, death_in_hospital]
             with ThreadPoolExecutor(len(patients)) as threads:
                 list(threads.map(lambda play, one: play(one), plays, patients))
+            # A death that is taken back outdates the other insurers' files.
+            for play, one in zip((death_after_cover, death_today, corrected_death), patients[len(plays):], strict=True):
+                play(one)
             audited_fall(patients[2])
             omitted_for_cover(patients[4])
             deaths_while_rulings_wait(linked, unlinked)

@@ -23,7 +23,7 @@ def replay_old_year(net: Network, known: dict[str, Any]) -> None:
 
 def set_off_the_rest(net: Network, known: dict[str, Any]) -> None:
     paid = accounts.settle(net, accounts.bill_of(101, known["overpaid"], 2500.0), "hospital-b")
-    check(paid == 50_000, f"an old overpayment of 2,000.00 is set off: {paid}")
+    check(paid == 65_000, f"an old overpayment of 1,850.00 is set off: {paid}")
 
 
 def finish_erasure(net: Network, known: dict[str, Any], clock: shifted_clock.Clock) -> None:

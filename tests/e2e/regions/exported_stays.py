@@ -183,6 +183,19 @@ def wrong_person(w):
     right.until(right.show, complete=True, by_bank_fen=[BY_INDEMNITY])
 
 
+def two_persons(w):
+    wrong, share = Patient(w, TOWN), BILL - BY_TOWN
+    wrong.settle()
+    wrong.leave(share + 30_000)
+    wrong.run("counter", "reverse", wrong.number, "--wrong-person")
+    shown = wrong.until(wrong.show, complete=True, pays_fen=[0], two_persons=True)
+    leave = ("counter", "leave", wrong.stay, "--paid=300.00", "--receipt-tag", shown["receipt_tag"])
+    wrong.refused("of two persons", *leave)
+    done = expect(wrong.run(*leave, "--wrong-person-paid=300.00"), wrong_person_paid_fen=30_000, due_now_fen=-30_000)
+    check("person still gets 300.00" in done["payers"][0]["reason"], f"the office has both parts: {done}")
+    expect(wrong.run("counter", "leave", wrong.stay, "--paid=0"), due_now_fen=0)
+
+
 def invoice_of_another_hospital(w):
     first, second = Patient(w, TOWN), Patient(w, TOWN, hospital=B)
     first.settle_and_leave()
@@ -307,9 +320,9 @@ def erasure(w):
     lapsed.refused("on paper", "stay", "send", lapsed.stay, *TO_HOME)
 
 
-def record_death(w, policy, last_day, insurer=INDEMNITY):
+def record_death(w, policy, last_day, insurer=INDEMNITY, reason="death"):
     net, registrar, file = w.home.net, f"{insurer}-registrar", w.home.net.root / f"death-{policy[:8]}.json"
-    net.cli(registrar, "policy", "end", policy, "--reason", "death", "--last-day", last_day, "--form", "F-1", "--output", file)
+    net.cli(registrar, "policy", "end", policy, "--reason", reason, "--last-day", last_day, "--form", "F-1", "--output", file)
     net.cli("bureau-officer", "policy", "approve", file)
     net.cli(registrar, "policy", "send", file)
 
@@ -342,8 +355,8 @@ def death_after_the_report(w, patient, ended, last_day):
     patient.until(patient.show, pays_fen=[0], complete=True)
 
 
-def death_recorded_on_its_day(w, patient):
-    """It looks like a person who left, so the program decides, and a case asks."""
+def end_recorded_on_its_day(w, patient):
+    """A death from protocol version 3 looks the same, so the program decides, and a case asks."""
     patient.day = w.days.today.isoformat()
     payer, = expect(patient.settle(), pays_fen=[BY_TOWN])["payers"]
     w.home.wait("the payer's case", lambda: has_death_case(w, payer))
@@ -367,9 +380,12 @@ def death_at_the_counter(w):
     lines = [{"person": {"value": third.person}, "from": last_day, "to": "2026-12-31"}]
     unconfirmed, = w.home.ask(f"{INDEMNITY}-registrar", "/v1/policies", {"product": w.products[INDEMNITY], "lines": lines, **w.home.consent_terms})["policies"]
     fifth = Patient(w, TOWN)
-    record_death(w, w.home.enrol(INDEMNITY, w.products[INDEMNITY], [fifth.person], last_day, "2026-12-31")[0], last_day)
+    record_death(w, w.home.enrol(INDEMNITY, w.products[INDEMNITY], [fifth.person], last_day, "2026-12-31")[0], last_day, reason="request")
+    sixth = Patient(w, TOWN)
+    record_death(w, w.home.enrol(INDEMNITY, w.products[INDEMNITY], [sixth.person], last_day, "2026-12-31")[0], last_day)
     w.pass_days(1)
-    death_recorded_on_its_day(w, fifth)
+    end_recorded_on_its_day(w, fifth)
+    first_stay_after_death(w, sixth)
     patient.day = w.days.today.isoformat()
     record_death(w, expect(patient.settle(), complete=True)["payers"][1]["policy"], last_day)
     split = patient.until(patient.show, pays_fen=[BY_TOWN, 0], complete=False)
@@ -385,7 +401,8 @@ def death_at_the_counter(w):
 
 
 SCENES = [story, nothing_to_send, one_region_for_each_stay, silent_at_preview, lost_bill, lost_answer, late_insurer, corrections_in_order,
-          wrong_person, invoice_of_another_hospital, reversal_at_home, rise_at_home, losses_and_crashes, restored_hospital, monthly_money, erasure,
+          wrong_person, two_persons,
+          invoice_of_another_hospital, reversal_at_home, rise_at_home, losses_and_crashes, restored_hospital, monthly_money, erasure,
           death_at_the_counter]
 
 if __name__ == "__main__":

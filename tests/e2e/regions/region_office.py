@@ -20,7 +20,8 @@ PSEUDONYMS_A_DAY = 100
 ADJUSTER = f"{TOWN}-adjuster"
 STRANGER = "127.0.0.2"
 BLANK = {"version": 1, "stay": None, "bill_version": 0, "form": FORM, "person": "", "day": 0, "bill": "", "is_waiting": False, "wait_ms": 0,
-         "refund_fen": None, "is_wrong_person": False, "paid_fen": None, "is_above_bill": False, "language": "zh", "month": 0}
+         "refund_fen": None, "is_wrong_person": False, "paid_fen": None, "is_above_bill": False, "language": "zh", "month": 0,
+         "wrong_person_paid_fen": None}
 
 
 class Offices(World):

@@ -120,7 +120,7 @@ def bind_request_ids(net):
             "--class", "document", "--form", "1"]
     first, second = (net.cli(OFFICER, *give)["consent"] for _ in range(2))
     request = secrets.token_hex(16)
-    revoke = ("--request-id", request, "consent", "revoke", "--form", "2")
+    revoke = ("--request-id", request, "consent", "revoke", "--form", "R-92")
     done = net.cli(OFFICER, *revoke, first)
     refused = net.cli(OFFICER, *revoke, second, fine=(3,))
     network.check("request_conflict" in refused["message"], f"another consent under the same id: {refused}")

@@ -107,7 +107,7 @@ void add_money_back(CLI::App& group, Context& context) {
 
 void print_cancellation(const json& answer) {
   const std::string currency = answer.value("currency", "CNY");
-  fmt::print("decision {} cancelled {} of the repayment; that left the claim overpaid by {}\n",
+  fmt::print("decision {} cancelled {} of the repayment; the claim is now overpaid by {}\n",
              number_at(answer, "decision"), money_at(answer, "difference_fen", currency),
              money_at(answer, "kept_fen", currency));
 }

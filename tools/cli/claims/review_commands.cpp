@@ -469,7 +469,8 @@ std::optional<std::string> payout_case_text(const json& one, const std::string& 
       {"second_policy", "deductibles and limits began anew in the year of an ended policy"},
       {"paid_duplicate", "a correction made the bill a probable duplicate of another one"},
       {"possible_death",
-       "another insurer ended its cover early, or the hospital's node cannot rule that out; if "
+       "an insurer recorded a death or ended its cover early, or the hospital's node cannot rule "
+       "that out; if "
        "the person has died, end our policy first"},
       {"duplicate_gone",
        "declined as a duplicate, but the other bill is gone; a review corrects it"},
@@ -477,7 +478,9 @@ std::optional<std::string> payout_case_text(const json& one, const std::string& 
   const auto cause = causes.find(text_at(one, "case"));
   if (cause == causes.end()) return std::nullopt;
   std::string out = cause->first + ": " + cause->second;
-  if (one.contains("paid_fen")) out += "; paid " + money_at(one, "paid_fen", currency);
+  if (one.contains("paid_fen"))
+    out += (cause->first == "possible_death" ? "; granted " : "; paid ") +
+           money_at(one, "paid_fen", currency);
   if (!one.contains("by_terms_fen")) return out;
   const std::uint64_t paid = number_at(one, "paid_fen");
   const std::uint64_t due = number_at(one, "by_terms_fen");

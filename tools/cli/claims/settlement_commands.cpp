@@ -36,6 +36,7 @@ struct SettleOptions {
   std::string stay;
   std::string refund;
   std::string paid;
+  std::string wrong_person_paid;
   std::string receipt_tag;
   std::optional<std::uint64_t> bill_version;
   std::string language = "zh";
@@ -252,7 +253,9 @@ void print_split(const json& answer) {
   const std::string paid = split.is_exported() ? receipt_options(split) : "";
   if (split.region && !split.region->failure.empty())
     fmt::print("the node tries again: {}\n", input::printable(split.region->failure));
-  if (split.receipt_missing || split.refund_unconfirmed) {
+  if (split.two_persons && split.is_open()) {
+    fmt::print("for the options that record each person's money: baolian counter leave {}\n", stay);
+  } else if (split.receipt_missing || split.refund_unconfirmed) {
     fmt::print("first record what the patient has paid: baolian counter leave {} --paid AMOUNT\n",
                stay);
   } else if (split.at_counter) {
@@ -294,11 +297,17 @@ Result<json> let_leave(Context& context, const SettleOptions& options) {
   v1::Leave::In in{.above_bill = options.above_bill,
                    .confirm_refund = options.confirm_refund,
                    .anyway = options.anyway};
-  if (!options.paid.empty()) {
-    const bool is_paid_out = options.paid.starts_with('-');
-    TRY((is_paid_out ? in.paid_out_fen : in.paid_fen),
-        counter_amount(context, options.paid.substr(is_paid_out ? 1 : 0), "--paid"));
-  }
+  const auto read = [&](const std::string& typed, const char* option, auto& paid,
+                        auto& paid_out) -> Result<void> {
+    if (typed.empty()) return ok();
+    const bool is_paid_out = typed.starts_with('-');
+    TRY((is_paid_out ? paid_out : paid),
+        counter_amount(context, typed.substr(is_paid_out ? 1 : 0), option));
+    return ok();
+  };
+  TRY(read(options.paid, "--paid", in.paid_fen, in.paid_out_fen));
+  TRY(read(options.wrong_person_paid, "--wrong-person-paid", in.wrong_person_paid_fen,
+           in.wrong_person_paid_out_fen));
   TRY(const std::string id, named_stay(context, options.stay, StayUse::change));
   if (!options.receipt_tag.empty()) in.receipt_tag = options.receipt_tag;
   TRY(json out, context.call<v1::Leave>(id, in));
@@ -548,6 +557,9 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
                    "Negative, as in --paid=-150.00, if the hospital has paid out more than it took")
       ->check(
           [](const std::string& amount) { return amount.empty() ? "the amount is empty" : ""; });
+  leave->add_option("--wrong-person-paid", options->wrong_person_paid,
+                    "the part of --paid that a wrongly named person has paid in all,\nless all "
+                    "that this person has collected; it can be negative");
   leave->add_option("--receipt-tag", options->receipt_tag,
                     "do nothing if the receipt has changed since a refusal or 'counter show "
                     "--json' gave this tag");

@@ -102,8 +102,13 @@ class SplitScreen {
     const std::int64_t due = is_unconfirmed ? 0 : signed_at(split_, "due_now_fen");
     const bool lacks_receipt = split_.value("receipt_missing", false);
     if (lacks_receipt) all.emplace_back("receipt missing");
-    if (due < 0 && !lacks_receipt) all.push_back("the hospital owes the patient " + amount(-due));
-    if (due > 0) all.push_back("the patient owes " + amount(due));
+    if (split_.value("two_persons", false)) {
+      all.emplace_back("settle with two persons");
+    } else if (due > 0) {
+      all.push_back("the patient owes " + amount(due));
+    } else if (due < 0 && !lacks_receipt) {
+      all.push_back("the hospital owes the patient " + amount(-due));
+    }
     return fmt::format("{}", fmt::join(all, "; "));
   }
 
@@ -235,14 +240,19 @@ class SplitScreen {
     add(difference > 0, difference, {"比更正前多 {}", "{} more than before"});
     add(difference < 0, -difference, {"比更正前少 {}", "{} less than before"});
     const std::int64_t by_bank = signed_at(payer, "by_bank_fen");
-    add(by_bank > 0, by_bank,
+    const bool is_others = split_.value("two_persons", false);
+    add(is_others && by_bank > 0, by_bank,
+        {"累计向被记错的参保人转账 {}", "{} by bank to the wrongly named person"});
+    add(is_others && by_bank < 0, -by_bank, {"已退回保险公司 {}", "{} returned to the insurer"});
+    add(!is_others && by_bank > 0, by_bank,
         {has_grant ? "累计应向患者转账 {}" : "其中 {} 转账给患者", "{} by bank to the patient"});
     const std::int64_t untransferred = signed_at(payer, "untransferred_fen");
     add(untransferred > 0, untransferred,
         {"其中 {} 尚未确认转出", "{} of it not confirmed as transferred"});
     add(has_grant && by_bank > pays, by_bank - pays,
         {"已向医院扣回 {}", "{} charged to the hospital"});
-    add(by_bank < 0, -by_bank, {"患者已退回保险公司 {}", "the patient returned {} to the insurer"});
+    add(!is_others && by_bank < 0, -by_bank,
+        {"患者已退回保险公司 {}", "the patient returned {} to the insurer"});
     const std::int64_t benefit = signed_at(payer, "benefit_fen");
     add(benefit != 0, benefit, {"其中 {} 为定额给付", "{} is a fixed benefit"});
     const std::int64_t kept = signed_at(payer, "kept_fen");
@@ -313,7 +323,9 @@ class SplitScreen {
     }
     const bool may_collect =
         signed_at(split_, "due_now_fen") > 0 || split_.value("paid_is_assumed", false);
-    if (!has_grant || deducts_nothing() || by_bank <= 0 || !may_collect) return "";
+    if (!has_grant || deducts_nothing() || by_bank <= 0 || !may_collect ||
+        split_.value("two_persons", false))
+      return "";
     return say({"保险公司转账给患者的 {} 不在窗口抵扣，因此应交医院的总额可能高于自付金额\n",
                 "the counter does not deduct the {} that insurers pay the patient by bank, so it "
                 "can take more than the patient's share\n"},
@@ -378,6 +390,13 @@ class SplitScreen {
       return "";
     }
     std::string paid = amount(signed_at(split_, "paid_fen"));
+    if (split_.value("two_persons", false)) {
+      return say({"两人合计已付 {}，其中被记错的参保人：{}\n",
+                  "paid {} by both persons; the wrongly named person's part: {}\n"},
+                 {paid, is_given(split_, "wrong_person_paid_fen")
+                            ? amount(signed_at(split_, "wrong_person_paid_fen"))
+                            : say({"不详", "not known"})});
+    }
     if (is_given(split_, "paid_back_fen")) {
       paid += say({"（已退款或调减 {}）", " (after {} paid back or corrected)"},
                   {amount(signed_at(split_, "paid_back_fen"))});

@@ -349,6 +349,10 @@ Result<json> end_named(Context& context, const EndOptions& options) {
   if (int{options.all} + int{!options.policy.empty()} + int{!options.file.empty()} != 1) {
     return fail(Errc::bad_argument, "name a policy, or --person-file, or --all");
   }
+  if (options.reason == "alive" && (options.output.empty() || options.policy.empty())) {
+    return fail(Errc::bad_argument,
+                "name one policy, --form, and an --output file for the officer");
+  }
   if (options.reason == "death" && options.output.empty()) {
     return fail(
         Errc::bad_argument,
@@ -383,6 +387,9 @@ Result<json> end_named(Context& context, const EndOptions& options) {
   Leavers named;
   named.by_last_day[""] = {.lines = {v1::NamedPolicy{.policy = options.policy}}, .places = {1}};
   TRY(json out, send_named<v1::EndPolicies>(context, in, named, options.output));
+  if (options.reason == "alive" && out["refused"].empty())
+    fmt::print(stderr,
+               "note: cover that the death has ended comes back only with 'policy enrol-past'\n");
   if (out["refused"].empty()) return out;
   return fail(Errc::rejected, text_at(out["refused"][0], "reason"));
 }
@@ -556,6 +563,7 @@ void add_end_command(CLI::App& group, Context& context) {
       "  left        the person leaves the employer or school that pays; needs --form and\n"
       "              --output unless the product's only premium source is policyholder\n"
       "  death       needs --last-day, --form and --output; then policy approve and policy send\n"
+      "  alive       takes a mistaken death back, with --form and --output; it restores no cover\n"
       "  request     the person wants it: --code-file, --person-key, or --form and --output\n"
       "If a list marks persons as leaving (减员), only these count. A column such as 离职日期 or\n"
       "变动日期 gives each line its last day. Repeating is safe.\n\n"
@@ -570,7 +578,7 @@ void add_end_command(CLI::App& group, Context& context) {
   command->add_flag("--all", options->all, "all whose time to pay or to consent is over");
   command->add_option("--reason", options->reason, "why")
       ->required()
-      ->check(CLI::IsMember({"unpaid", "no_consent", "left", "death", "request"}));
+      ->check(CLI::IsMember({"unpaid", "no_consent", "left", "death", "request", "alive"}));
   command->add_option("--last-day", options->last_day, "last day of cover; default: today");
   command->add_option("--product", options->product,
                       "only policies of this product; a death ends all");
@@ -681,7 +689,7 @@ void add_changed(json& all, const json& part) {
       return std::find(policies.begin(), policies.end(), id) != policies.end();
     });
   }
-  for (const char* const name : {"claims_after_end", "remaining_policies"}) {
+  for (const char* const name : {"claims_after_end", "remaining_policies", "lost_cover"}) {
     for (const json& id : part.value(name, json::array())) all[name].push_back(id);
   }
 }
@@ -697,9 +705,7 @@ void print_changed(const json& answer) {
   if (!refused.empty()) fmt::print("; refused lines: {}", refused.size());
   fmt::print("\n");
   if (deaths > 0)
-    fmt::print(
-        "WARNING: only this insurer knows these deaths, so others go on paying. Ask the bureau to "
-        "tell them\n");
+    fmt::print("WARNING: other insurers may not know these deaths. Ask the bureau to tell them\n");
   for (std::size_t i = 0; i < std::min(refused.size(), kLifeRefusalsShown); ++i) {
     print_filled(refused[i], "  line {line:d}: {reason}\n");
   }
@@ -711,10 +717,21 @@ void print_changed(const json& answer) {
     fmt::print("claim {} was decided for a stay that ended after the last day; see 'claim cases'\n",
                short_id(claim));
   }
+  for (const json& lost : answer.value("lost_cover", json::array())) {
+    fmt::print(
+        "NOT DONE YET: policy {0} lacks its cover from {1} to {2}. Restore it, with the policy's "
+        "class:\n"
+        "  baolian policy enrol-past --again --product {3} --from {1} --to {2} --person NUMBER "
+        "--output past.json\n",
+        short_id(lost["policy"]), text_at(lost, "from"), text_at(lost, "to"),
+        short_id(lost["product"]));
+  }
   const json remaining = answer.value("remaining_policies", json::array());
   for (std::size_t i = 0; i < std::min(remaining.size(), kLifeRefusalsShown); ++i) {
-    fmt::print("policy {} of the same person was not ended and goes on after the last day\n",
-               short_id(remaining[i]));
+    fmt::print(
+        "policy {} of the same person was not ended and goes on after the last day; after a death, "
+        "repeat 'policy end'\n",
+        short_id(remaining[i]));
   }
   if (remaining.size() > kLifeRefusalsShown) fmt::print("  ... --json shows all\n");
 }

@@ -77,9 +77,25 @@ story('after a revocation, a clerk confirms that the form is newer', async () =>
   await page.getByLabel('ID number').fill(person);
   await page.keyboard.press('Enter');
   await press(page, 'Take the consent');
-  await page.getByLabel('Number of the signed form').fill('2026-0412');
+  await page.getByLabel('Number of the signed form').fill('A-409');
   expectError(page, /409/);
   await press(page, 'Record the consent');
   await press(page, 'It was signed after the revocation');
   await page.getByRole('row', { name: /Ready/ }).waitFor();
+});
+
+story('after a wrong person, a clerk records the refund of each person', async () => {
+  const [person, clerk] = [net.newPerson(), 'hospital-a-registrar'];
+  await net.enrol([person]);
+  const { encounter } = await paidStay(421, person, 20000);
+  await net.cli(clerk, 'counter', 'leave', encounter, '--paid', '23000.00', '--above-bill');
+  await net.cli(clerk, 'counter', 'reverse', encounter, '--wrong-person', '--wait-ms', '30000');
+  const page = await signIn(clerk, `#/stays/${encounter}`);
+  await see(page, 'Settle with two persons');
+  await page.getByLabel('Paid by the real patient').fill('0');
+  await page.getByLabel('Paid by the wrongly named person').fill('3000');
+  await press(page, 'Record the receipt');
+  // The insurer takes the 2,800.00 that it had paid by bank.
+  await see(page, 'The wrongly named person still gets 200.00');
+  await check(page, 'two-persons');
 });

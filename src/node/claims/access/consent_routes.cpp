@@ -7,10 +7,10 @@
 #include "contracts/operations.h"
 #include "core/clock.h"
 #include "formats/fhir/text_encoding.h"
+#include "node/claims/access/revoked_forms.h"
 #include "node/claims/decisions/public_contents.h"
 #include "node/claims/discharges/reported_stays.h"
 #include "node/claims/discharges/tag_scope.h"
-#include "node/claims/duplicates/reference_numbers.h"
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/attestation/shown_persons.h"
@@ -162,44 +162,6 @@ json form_json(const Services& services, const KeptForms& operation, const Commi
   return out;
 }
 
-/// A request that comes again must not undo the person's revocation. If another node has the
-/// revoked form, only the clerk can tell that this one is newer.
-Result<void> check_form_is_new(const Services& services, const ConsentRequest& request,
-                               bool is_confirmed) {
-  const ShownForm& shown = request.forms.forms.front();
-  const std::string paper = read_reference(shown.kept.form).paper;
-  if (paper.empty() || !shown.code.empty() || !services.rules().replays_years) return ok();
-  bool is_revoked = false;
-  TimeMs revoked_at;
-  ledger::for_each_row(
-      services.state(), contracts::keys::subject_consents(request.terms.subject),
-      [&](const ledger::KeyValue& row) {
-        const auto earlier =
-            contracts::find_consent(services.state(), contracts::keys::last_id<ConsentId>(row.key));
-        if (!earlier || earlier->revoked_at == TimeMs{} ||
-            earlier->terms.grantee != request.terms.grantee)
-          return;
-        const auto kept = services.forms.find(earlier->terms.evidence);
-        if (!kept && earlier->attestation != contracts::Attestation::person_key)
-          revoked_at = std::max(revoked_at, earlier->revoked_at);
-        is_revoked =
-            is_revoked || (kept && may_be_same_form(read_reference(kept->form).paper, paper));
-      });
-  if (!is_revoked) {
-    if (is_confirmed || revoked_at == TimeMs{}) return ok();
-    const auto day = contracts::civil_day(revoked_at, services.genesis.utc_offset_minutes);
-    return fail(
-        Errc::request_conflict,
-        "nothing was done: the person revoked a consent to this institution on " +
-            contracts::civil_date_text(day) +
-            ". If this form is a consent that was signed afterwards, add --after-revocation "
-            "('after_revocation' in a request)");
-  }
-  return fail(Errc::request_conflict,
-              "nothing was done: the person has revoked the consent of this form. A new consent "
-              "needs a newly signed form with its own number, whose digits differ");
-}
-
 Result<std::string> give_consent(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
@@ -215,7 +177,11 @@ Result<std::string> give_consent(const ApiCall& call) {
     TRY(const bool person_signs, api::flag_or(call.body, "person_signs", false));
     const api::StaffAction action{call, "consent give", request.terms.id.hex()};
     TRY(action.log_form(request.forms.forms.front(), person_signs));
-    TRY(action.step(check_form_is_new(call.services, request, is_new || person_signs)));
+    if (const ShownForm& form = request.forms.forms.front(); form.code.empty()) {
+      TRY(action.step(check_form_is_new(call.services, form.kept.form.person, request.terms.grantee,
+                                        read_reference(form.kept.form).paper,
+                                        is_new || person_signs)));
+    }
     if (person_signs) return api::to_sign(call, operation).dump();
     TRY(const bool attest, api::flag_or(call.body, "attest", false));
     TRY(reason, action.step(attest_consent(call.node.attestation, request, attest, operation)));

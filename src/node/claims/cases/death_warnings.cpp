@@ -92,8 +92,9 @@ EndedCovers covers_ended_before(const Services& services, const std::vector<Poli
   if (!own) return out;
   std::string facts = payer.hex();
   for (const PolicyId& other : ended) {
-    const bool is_backdated = suggests_death_before(services, other, UINT32_MAX);
-    const std::uint32_t last = contracts::find_policy(services.state(), other)->to_day;
+    const auto sign = sign_of_death(services, other);
+    if (!sign) continue;
+    const auto [at, last, is_backdated] = *sign;
     if (last >= std::min(own->to_day, stay.discharged_day)) {
       if (is_backdated) ++out.later;
       continue;
@@ -163,9 +164,10 @@ void note_end(const Services& services, const PolicyId& id) {
   const auto policy = contracts::find_policy(services.state(), id);
   if (!policy) return;
   const auto last = services.store.get(kLastPolicyEnds, policy->insurer());
-  if (last && *last >= policy->life.ended_at) return;
+  const TimeMs at = end_recorded_at(services, id);
+  if (last && *last >= at) return;
   Changes changes;
-  changes.put(kLastPolicyEnds, policy->insurer(), policy->life.ended_at);
+  changes.put(kLastPolicyEnds, policy->insurer(), at);
   services.store.commit_later(std::move(changes));
 }
 

@@ -569,8 +569,8 @@ bool is_in_warning(const ledger::StateReader& state, const ClaimOfStay& own, con
   const auto has_claim = [&](const auto& one) { return one.claim.policy == id; };
   const auto is_not_earlier = [&](const PolicyId& other) {
     const auto policy = other == id ? std::nullopt : contracts::find_policy(state, other);
-    return policy && policy->insurer() == ended.insurer() && policy->holds_its_days() &&
-           policy->to_day >= ended.to_day;
+    return policy && policy->insurer() == ended.insurer() &&
+           witness_rank(state, other, *policy) >= witness_rank(state, id, ended);
   };
   return std::ranges::none_of(contracts::claims_of_stay(state, own.claim.encounter), has_claim) &&
          std::ranges::none_of(others, is_not_earlier);
@@ -635,30 +635,28 @@ Result<std::optional<PayoutCase>> find_death_case(const Services& services, cons
   std::uint32_t later_ends = warning ? warning->ended.later : 0U;
   for (const PolicyId& other : others) {
     const auto ended = contracts::find_policy(state, other);
-    if (!ended || ended->life.ended_at == TimeMs{} || !ended->holds_its_days()) continue;
-    const TimeMs ended_at = ended->life.ended_at;
-    const std::uint32_t last = ended->to_day;
-    const std::uint32_t recorded =
-        contracts::civil_day(ended_at, services.genesis.utc_offset_minutes);
+    const auto sign = sign_of_death(services, other);
+    if (!ended || !sign) continue;
+    const auto [ended_at, last, is_backdated] = *sign;
     const auto policy = contracts::find_policy(state, own.claim.policy);
     const auto payout = contracts::find_payout(state, own.id);
-    if (!policy || !payout || last > recorded) continue;
+    if (!policy || !payout) continue;
     TRY(const GrantedStay stay, granted_stay(services, own.id, payout->number, policy->from_day));
     const bool is_later = policy->to_day <= last || stay.days.discharged <= last;
-    if (is_later && last < recorded) ++later_ends;
+    if (is_later && is_backdated) ++later_ends;
     if (is_later || stay.granted == 0) continue;
     // Adjusters who decide a claim are told only of an end on a past day.
-    if (last < recorded && has_ruling_after(services, own.id, ended_at)) continue;
+    if (is_backdated && has_ruling_after(services, own.id, ended_at)) continue;
     // Persons who leave have an end on its own day too, so one answer serves all later stays.
     // A claim's answer holds for each earlier day, or a rival could hold its order again and again.
-    const Hash cause = last == recorded && stay.days.admitted > last
+    const Hash cause = !is_backdated && stay.days.admitted > last
                            ? cause_of(kKind, own.claim.policy, other, last)
-                           : cause_of(kKind, own.id, other);
+                           : cause_of(kKind, own.id, ended->insurer(), is_backdated);
     if (!services.store.has(kClosedPayoutCases, cause))
       return std::optional(PayoutCase{kKind, cause, stay.granted});
     if (!is_in_warning(state, own, other, *ended, others)) continue;
     ++answered.all;
-    if (last < recorded) ++answered.backdated;
+    if (is_backdated) ++answered.backdated;
   }
   TRY(const auto warned, find_warned_case(services, own, answered));
   if (warned) return warned;

@@ -300,6 +300,8 @@ struct Leave {
     bool confirm_refund = false;
     bool anyway = false;
     std::optional<std::string> receipt_tag = {};
+    std::optional<std::uint64_t> wrong_person_paid_fen = {};
+    std::optional<std::uint64_t> wrong_person_paid_out_fen = {};
 
     FIELDS(In){
         INPUT(stay, "id of the stay", .place = Place::path),
@@ -311,6 +313,10 @@ struct Leave {
         INPUT(confirm_refund, "confirms a refund above what is due for a stay of another region"),
         INPUT(anyway, "lets the patient go although the insured person may have died"),
         INPUT(receipt_tag, "as the clerk saw it; `request_conflict` if the receipt has changed"),
+        INPUT(wrong_person_paid_fen, "the part of the total that a wrongly named person has paid",
+              .max = contracts::kExpenseMax),
+        INPUT(wrong_person_paid_out_fen, "the part that this person has collected",
+              .max = contracts::kExpenseMax),
     };
   };
   struct Out {

@@ -16,6 +16,7 @@
 #include "node/claims/counter/bill_warnings.h"
 #include "node/claims/counter/kept_previews.h"
 #include "node/claims/counter/looks.h"
+#include "node/claims/counter/two_persons.h"
 #include "node/claims/counter/waiting_reasons.h"
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/tag_scope.h"
@@ -693,16 +694,14 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
 Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
   TRY(check_settlement_rules(call.services));
   const EncounterId& stay = in.stay;
-  std::optional<std::int64_t> paid;
-  if (in.paid_fen || in.paid_out_fen) {
-    paid = static_cast<std::int64_t>(in.paid_fen.value_or(0)) -
-           static_cast<std::int64_t>(in.paid_out_fen.value_or(0));
-  }
+  const std::optional<std::int64_t> paid = net_amount(in.paid_fen, in.paid_out_fen);
   const ExportSender sender = clerk_of(call);
   TRY(const auto locked, lock_export(stay));
   const Result<Split> before =
       locked || call.services.rules().replays_years ? splits_.read(stay) : Result<Split>(Split{});
   if (before && !in.anyway) TRY(check_possible_death(*before));
+  if (!before && (in.wrong_person_paid_fen || in.wrong_person_paid_out_fen)) return before.error();
+  TRY(const auto others_part, wrong_persons_part(call.services, before ? *before : Split{}, in));
   if (locked && !paid) {
     if (!before) return before.error();
     if (before->is_exported()) {
@@ -720,6 +719,7 @@ Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& 
   if (reported) TRY(call.begin_change(reported->payload.version));
   SeenReceipt seen{in.receipt_tag, call.request_id.value_or(RequestId{}), call.member.member.id};
   if (before && before->is_exported()) seen.due_at_home = before->paid_fen + before->due_now_fen;
+  seen.wrong_person_paid = others_part;
   seen.returns_overpayment =
       before && in.above_bill &&
       std::ranges::any_of(before->payers, [](const auto& one) { return one.kept_fen > 0; });

@@ -120,6 +120,8 @@ Result<Split> answered_split(const Services& services, const ExportedBill& bill,
     out.at_counter = local.at_counter;
     out.paid_fen = local.paid_fen;
     out.paid_is_assumed = local.paid_is_assumed;
+    if (out.two_persons && bill.receipt)
+      out.wrong_person_paid_fen = bill.receipt->wrong_person_paid;
     out.receipt_missing = false;
     out.due_now_fen = open - credited_in(out) - out.paid_fen;
     drop_correction(out);
@@ -185,7 +187,8 @@ Result<std::optional<ExportReceipt>> export_receipt(const Services& services,
       .paid = account.paid,
       .bill_version = account.receipt ? account.receipt->version : 0,
       .at = std::max(stated ? stated->at : TimeMs{}, recorded ? recorded->at : TimeMs{}),
-      .is_assumed = account.is_assumed});
+      .is_assumed = account.is_assumed,
+      .wrong_person_paid = account.receipt ? account.receipt->wrong_person_paid : std::nullopt});
 }
 
 }  // namespace
@@ -347,6 +350,8 @@ Result<Split> with_home_split(const Services& services, Split local) {
     if (task.policy != HomePolicy::none) return local;
     return with_region(std::move(local), task, RegionState::not_sent, kHomeHasNoPolicy);
   }
+  local.two_persons.reset();  // only the office knows the payouts
+  local.wrong_person_paid_fen.reset();
   local.consent_missing = local.premium_pending = false;
   if (task.split && task.split->bill_version == local.bill_version &&
       task.rejected_version != local.bill_version) {

@@ -100,6 +100,7 @@ struct ExportReceipt {
   std::uint32_t bill_version = 0;
   TimeMs at{};
   bool is_assumed = false;  ///< a later receipt may be lost, so this one must not travel
+  std::optional<std::int64_t> wrong_person_paid{};
 };
 
 struct ExportedBill {

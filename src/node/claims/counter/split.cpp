@@ -4,13 +4,13 @@
 
 #include "claims/available_money.h"
 #include "claims/claim_rows.h"
-#include "claims/wrong_person.h"
 #include "contracts/calendar.h"
 #include "contracts/consent/consent.h"
 #include "formats/fhir/money.h"
 #include "node/claims/cases/death_warnings.h"
 #include "node/claims/counter/exported_stays.h"
 #include "node/claims/counter/kept_previews.h"
+#include "node/claims/counter/two_persons.h"
 #include "node/claims/counter/waiting_reasons.h"
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/reported_stays.h"
@@ -140,7 +140,7 @@ std::vector<PolicyId> deaths_since_report(const Services& services, const Encoun
   stay.discharged_day = std::max(day, stay.admitted_day);
   std::vector<PolicyId> out = policies_ended_by_death(services, stay);
   std::erase_if(out, [&](const PolicyId& ended) {
-    return contracts::find_policy(state, ended)->life.ended_at < reported->reported_at;
+    return end_recorded_at(services, ended) < reported->reported_at;
   });
   return out;
 }
@@ -164,7 +164,7 @@ bool decided_before_death_record(const Services& services, const claims::ClaimOf
       ended.push_back(other.claim.policy);
   }
   return std::ranges::any_of(ended, [&](const PolicyId& other) {
-    const TimeMs recorded = contracts::find_policy(state, other)->life.ended_at;
+    const TimeMs recorded = end_recorded_at(services, other);
     return !have_adjusters_decided_after(services, one.id, recorded);
   });
 }
@@ -203,50 +203,6 @@ void add_days_of_policy(const Services& services, const StayTimes& times, SplitP
     payer.reason = text->en;
     payer.reason_zh = text->zh;
   }
-}
-
-/// The stay has the name of one person, and the receipt of another.
-void add_owners_of_refund(const Services& services, const claims::PatientAccount& account,
-                          SplitPayer& payer) {
-  const bool is_due = account.due_now() < 0;
-  const auto share = claims::share_in_mixed_receipt(account);
-  std::int64_t refund = 0;
-  for (const claims::StayPayout& one : account.money.payouts) {
-    if (one.claim != payer.claim || one.payee != claims::PayeeKind::person) continue;
-    // A repayment after the reversal pays a debt, so nobody gets it back.
-    if (one.version < account.money.versions.back().number || one.cancels_repayment)
-      refund -= one.difference;
-  }
-  if (payer.state != PayerState::agreed || (!is_due && !share && refund <= 0)) return;
-  payer.reason = "the bill named the wrong person: refund the receipt only to whoever paid it";
-  payer.reason_zh = "该账单记错了患者，已收款只能退给实际付款人";
-  if (share) {
-    const std::string then =
-        (*share < 0 ? "-" : "") + fhir::format_money(static_cast<std::uint64_t>(std::abs(*share)),
-                                                     services.genesis.minor_digits, "");
-    *payer.reason += ". The patient's share was " + then +
-                     " at the settlement. The wrongly named person may have paid or collected "
-                     "money since: check the cash records, and settle with each person";
-    *payer.reason_zh += "。结算时患者应付 " + then +
-                        "，此后被记错的参保人可能交过款或领过款，请核对收退款记录，分别结清";
-  }
-  if (account.money.replays_years && payer.kept_fen > 0) {
-    *payer.reason +=
-        ". The overpayment is not the real patient's debt. If the hospital holds money "
-        "for the named person, first transfer the overpayment from it to the insurer, "
-        "and record that as a refund";
-    *payer.reason_zh +=
-        "。多付款与实际患者无关。如本院留存有被记错参保人名下的款项，请先从中将多付款转给保险公司，"
-        "并按退款登记";
-  }
-  if (refund <= 0) return;
-  const std::string repaid =
-      fhir::format_money(static_cast<std::uint64_t>(refund), services.genesis.minor_digits, "");
-  *payer.reason += ". A second refund of " + repaid +
-                   " belongs to whoever repaid the insurer, normally the wrongly named person. "
-                   "If it is paid out already, check who received it";
-  *payer.reason_zh += "。另有 " + repaid +
-                      " 须单独退给向保险公司退款的人，通常是被记错的参保人。如已退出，请核实收款人";
 }
 
 /// Several stays can have one number, so the clerk must see whose this is.
@@ -340,7 +296,6 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
     }
     add_known_reason(services, one.claim, payer);
     if (times) add_days_of_policy(services, *times, payer);
-    if (bill.is_of_other_person) add_owners_of_refund(services, account, payer);
     if (const CounterText* const doubt = why_not_final(services, one, times, account, payer)) {
       payer.reason = doubt->en;
       payer.reason_zh = doubt->zh;
@@ -367,6 +322,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   TRY(out.refund_unconfirmed, is_refund_unconfirmed(services, stay, money));
   out.due_now_fen = out.share_is_unknown ? 0 : account.due_now();
   if (!out.receipt_missing && !out.share_is_unknown) add_correction(money, out);
+  if (bill.is_of_other_person) add_owners_of_money(services, account, out);
   TRY(out, with_home_split(services, std::move(out)));
   add_previewed(services, out);
   TRY(add_waiting_draft(*this, stay, out));

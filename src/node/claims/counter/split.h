@@ -128,12 +128,15 @@ struct Split {
   std::optional<std::uint64_t> patient_pays_at_most_fen{};
   std::optional<SplitRegion> region{};
   std::optional<bool> draft_waits{};
+  std::optional<bool> two_persons{};
+  std::optional<std::int64_t> wrong_person_paid_fen{};
 
   bool is_exported() const { return region && region->state != RegionState::not_sent; }
 
   /// Whether the counter still has to look at the stay.
   bool is_open() const {
-    return at_counter || !complete || receipt_missing || refund_unconfirmed || due_now_fen != 0;
+    return at_counter || !complete || receipt_missing || refund_unconfirmed || due_now_fen != 0 ||
+           wrong_person_paid_fen.value_or(paid_fen) != paid_fen;
   }
 
   FIELDS(Split){
@@ -169,6 +172,8 @@ struct Split {
             "if payouts of open claims can fall; since protocol version 4"),
       OMITTED_FIELD(region, "if the patient is insured in another region"),
       OMITTED_FIELD(draft_waits, "true if a different bill waits; the split is then not complete"),
+      OMITTED_FIELD(two_persons, "true if a wrongly named person may have money in this stay too"),
+      OMITTED_FIELD(wrong_person_paid_fen, "then that person's part of paid_fen, if it is known"),
   };
 };
 

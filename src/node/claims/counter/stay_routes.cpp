@@ -95,6 +95,7 @@ std::string sheet_code_of(const Services& services, const Split& split) {
       split.due_now_fen, split.complete, split.at_counter, split.receipt_missing,
       split.refund_unconfirmed);
   for (const SplitPayer& one : split.payers) add(one.pays_fen.value_or(0), one.by_bank_fen);
+  if (split.wrong_person_paid_fen) add(*split.wrong_person_paid_fen);
   facts += '\n' + name_of_split(services, split);
   const Hash hash = crypto::sha256(as_bytes(facts));
   const Salt check =

@@ -152,7 +152,8 @@ std::string hold_text(Hold hold, const PaymentOrder& order) {
       "",
       "held until the corrected bill is decided",
       "held after a correction: see 'baolian claim lower-payment'",
-      "held, because the payee has died: name the heir with 'baolian policy payee'",
+      "held, because the payee has died: name the heir with 'baolian policy payee'. 'policy end "
+      "--reason alive' takes a wrong record back",
       "held, because another payee was named",
       "held, because this node cannot read payee or payout: see 'baolian node status'",
       "held after a loss of data: see 'baolian payment resume'",

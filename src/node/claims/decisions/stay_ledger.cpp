@@ -6,7 +6,6 @@
 
 #include "claims/available_money.h"
 #include "claims/claim_rows.h"
-#include "claims/wrong_person.h"
 #include "contracts/adjudication/payout.h"
 #include "crypto/commitment.h"
 #include "formats/fhir/money.h"
@@ -274,13 +273,6 @@ Result<void> check_due_is_known(const Services& services, const contracts::Encou
         "nothing was done. This node does not know what is due for this "
         "stay. Record what the patient has paid in all with --paid (paid_fen in a request)");
   }
-  if (claims::share_in_mixed_receipt(account) && account.due_now() != 0 &&
-      needs_present_state(services)) {
-    return refuse(ApiCode::receipt_missing,
-                  "nothing was done. The bill named the wrong person, so this money may be of two "
-                  "persons. Look up in the cash records who paid or collected what, and settle "
-                  "with each. Record each new total with --paid (paid_fen in a request)");
-  }
   if (account.money.versions.back().is_of_other_person && account.paid <= 0 &&
       account.due_now() < 0) {
     return refuse(
@@ -320,6 +312,22 @@ Result<bool> was_due_amount_shown(const Services& services, const EncounterId& s
                 "nothing was done. Money has become due that you have not seen. Open the stay with "
                 "'baolian counter show', or record what the patient has paid in all with --paid "
                 "(paid_fen in a request)");
+}
+
+/// Returns whether the statement divides the receipt in a new way.
+Result<bool> add_mark(const claims::PatientAccount& account, std::int64_t total,
+                      const SeenReceipt& seen, CounterReceipt& receipt) {
+  const claims::StayMoney& money = account.money;
+  if (seen.wrong_person_paid &&
+      !(money.replays_years && money.versions.back().is_of_other_person)) {
+    return fail(
+        Errc::bad_argument,
+        "--wrong-person-paid is for a stay that named the wrong person, on protocol version 4");
+  }
+  if (!money.replays_years) return false;
+  receipt.mark = account.mark_for(total);
+  receipt.mark->wrong_person_paid = seen.wrong_person_paid;
+  return account.receipt && account.receipt->wrong_person_paid != seen.wrong_person_paid;
 }
 
 }  // namespace
@@ -660,7 +668,7 @@ Result<bool> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
     receipt.departure = {money.versions.back().number,
                          static_cast<std::uint32_t>(money.payouts.size())};
   }
-  if (money.replays_years) receipt.mark = account.mark_for(receipt.paid - denied);
+  TRY(const bool is_divided, add_mark(account, receipt.paid - denied, seen, receipt));
   // It replaces a stated receipt also if the clock was set back.
   TRY(const auto stated, services_.store.get(kStatedReceipts, reported->record_list));
   const TimeMs at = std::max(services_.clock(), stated ? stated->at : TimeMs{});
@@ -686,8 +694,8 @@ Result<bool> StayLedger::write_receipt(const EncounterId& stay, std::optional<st
   changes.put(kSuperseded, total_name(services_, stay, in_all), Mark());
   if (!account.is_assumed && !money.is_at_counter)
     changes.put(kSuperseded, total_name(services_, stay, account.paid), Mark());
-  const bool is_new =
-      money.is_at_counter || account.is_assumed || is_unconfirmed || in_all != account.paid;
+  const bool is_new = money.is_at_counter || account.is_assumed || is_unconfirmed || is_divided ||
+                      in_all != account.paid;
   if (!is_new && !seen.tag) TRY(check_receipt_author(services_, last, account, seen.member, bill));
   ReceiptChange next = next_receipt_change(last, account, in_all, seen.request);
   next.author = author;

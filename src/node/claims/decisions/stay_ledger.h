@@ -101,6 +101,7 @@ struct SeenReceipt {
   MemberId member{};  ///< without a tag, another member's equal receipt is a conflict
   std::optional<std::int64_t> due_at_home{};  ///< in all, if another region settles the stay
   bool returns_overpayment = false;  ///< the stay has one, and the receipt may exceed the bill
+  std::optional<std::int64_t> wrong_person_paid{};  ///< as in ReceiptMark
 };
 
 class StayLedger {

@@ -98,15 +98,20 @@ Result<v1::LoweredPayout> change_kept_part(
   TRY(const std::uint16_t number, action.step(book(id)));
   const auto decision = contracts::find_decision(services.state(), id, number);
   const auto amounts = services.openings.amounts(services.state(), id, number);
-  if (!decision || !amounts) {
+  // A repeated request must not name a debt that later decisions have changed.
+  const auto payout = contracts::find_payout(services.state(), id);
+  const bool is_repeated = claim && payout && number < claim->next_decision;
+  const auto now =
+      services.openings.amounts(services.state(), id, is_repeated ? payout->number : number);
+  if (!decision || !amounts || !now) {
     return fail(Errc::not_found, "the money is booked, but this node cannot open the decision");
   }
   return v1::LoweredPayout{.claim = id,
                            .decision = number,
                            .currency = services.genesis.currency,
-                           .payable_fen = amounts->payout,
+                           .payable_fen = now->payout,
                            .difference_fen = amounts->difference,
-                           .kept_fen = amounts->kept,
+                           .kept_fen = now->kept,
                            .benefit_fen = amounts->benefit,
                            .bill_version = decision->payload_version,
                            .payee = amounts->payee == PayeeKind::person ? "person" : "hospital"};

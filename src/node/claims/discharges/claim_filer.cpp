@@ -286,7 +286,7 @@ std::vector<PolicyId> policies_ended_by_death(const Services& services,
 
 std::vector<PolicyId> last_policies_ended(const Services& services, const UnfiledEncounter& stay,
                                           const Subjects& subjects, bool on_any_day) {
-  std::map<InstitutionId, std::pair<std::uint32_t, PolicyId>> last_of_insurer;
+  std::map<InstitutionId, std::pair<WitnessRank, PolicyId>> last_of_insurer;
   std::uint32_t covered_to = 0;
   for (const SubjectId& subject : subjects) {
     if (subject.audience.is_zero()) continue;
@@ -296,12 +296,14 @@ std::vector<PolicyId> last_policies_ended(const Services& services, const Unfile
     for (const ledger::KeyValue& row : rows) {
       const auto id = keys::last_id<PolicyId>(row.key);
       const auto policy = contracts::find_policy(services.state(), id);
-      if (!policy || !policy->holds_its_days()) continue;
+      if (!policy) continue;
       auto& last = last_of_insurer[subject.audience];
-      if (policy->to_day > last.first ||
-          (policy->to_day == last.first && suggests_death_before(services, id, UINT32_MAX)))
-        last = {policy->to_day, id};
-      if (policy->from_day <= stay.discharged_day && policy->to_day >= stay.admitted_day)
+      const WitnessRank rank = witness_rank(services.state(), id, *policy);
+      if (rank > last.first ||
+          (rank == last.first && suggests_death_before(services, id, UINT32_MAX)))
+        last = {rank, id};
+      if (policy->holds_its_days() && policy->from_day <= stay.discharged_day &&
+          policy->to_day >= stay.admitted_day)
         covered_to = std::max(covered_to, policy->to_day);
     }
   }

@@ -5,6 +5,7 @@
 #include "attestation/person_number.h"
 #include "contracts/consent/consent.h"
 #include "contracts/policies/operations.h"
+#include "node/claims/years/held_years.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/store/consent_forms.h"
@@ -83,9 +84,9 @@ Salt death_key(const Services& services, std::string_view person) {
 
 Result<bool> is_dead(const Services& services, const std::string& person) {
   TRY(const auto id, services.store.get(kReportedDeaths, death_key(services, person)));
-  if (id && id->is_zero()) return true;  // no policy had to end
-  const auto policy = id ? contracts::find_policy(services.state(), *id) : std::nullopt;
-  return policy && policy->life.ended_at != TimeMs{};
+  if (!id || id->is_zero()) return id.has_value();  // zeros: no policy had to end
+  if (const auto day = recorded_death(services.state(), *id)) return *day > 0;
+  return end_recorded_at(services, *id) != TimeMs{};
 }
 
 }  // namespace baolian::node

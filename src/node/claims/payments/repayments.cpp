@@ -74,7 +74,8 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id,
         Errc::bad_argument,
         "the amount must be above 0 and at most the claim's overpayment; 'baolian claim "
         "explain' shows it. If a later bill or a charge to the hospital has recovered the money "
-        "meanwhile, the person has paid twice: transfer the excess back");
+        "meanwhile, transfer the excess back. The person has paid twice, or owes that money to the "
+        "hospital");
   }
   if (amount == 0 || amount > kept) {
     return fail(Errc::bad_argument,

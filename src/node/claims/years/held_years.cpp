@@ -6,6 +6,7 @@
 #include "claims/claim_rows.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/payers.h"
+#include "contracts/policies/life.h"
 #include "formats/fhir/money.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/term_facts.h"
@@ -223,20 +224,44 @@ Result<void> check_outside_money(const std::vector<YearHold>& holds,
       "or undo the settlement, then run 'baolian policy recompute' with both amounts 0");
 }
 
-bool suggests_death_before(const Services& services, const PolicyId& id, std::uint32_t day) {
+std::optional<std::uint32_t> recorded_death(const ledger::StateReader& state, const PolicyId& id) {
+  const auto row =
+      ledger::read_as<contracts::PolicyDeathState>(state, contracts::keys::policy_death(id));
+  return row ? std::optional(row->died_on) : std::nullopt;
+}
+
+WitnessRank witness_rank(const ledger::StateReader& state, const PolicyId& id,
+                         const contracts::PolicyState& policy) {
+  return {recorded_death(state, id) > 0U, policy.holds_its_days(), policy.to_day};
+}
+
+std::optional<SignOfDeath> sign_of_death(const Services& services, const PolicyId& id) {
+  const auto row = ledger::read_as<contracts::PolicyDeathState>(services.state(),
+                                                                contracts::keys::policy_death(id));
+  if (row && row->died_on > 0) return SignOfDeath{row->recorded_at, row->died_on, true};
+  // Before protocol version 4, a death left only an end.
   const auto policy = contracts::find_policy(services.state(), id);
-  if (!policy || policy->life.ended_at == TimeMs{} || !policy->holds_its_days()) return false;
-  const std::uint32_t recorded =
-      contracts::civil_day(policy->life.ended_at, services.genesis.utc_offset_minutes);
-  return policy->to_day < std::min(day, recorded);
+  if (!policy || !policy->holds_its_days()) return std::nullopt;
+  const TimeMs at = policy->life.ended_at;
+  const std::uint32_t recorded = contracts::civil_day(at, services.genesis.utc_offset_minutes);
+  if (at <= (row ? row->recorded_at : TimeMs{}) || policy->to_day > recorded) return std::nullopt;
+  return SignOfDeath{at, policy->to_day, policy->to_day < recorded};
+}
+
+bool suggests_death_before(const Services& services, const PolicyId& id, std::uint32_t day) {
+  const auto sign = sign_of_death(services, id);
+  return sign && sign->is_probable && sign->day < day;
 }
 
 bool may_be_death_before(const Services& services, const PolicyId& id, std::uint32_t day) {
+  const auto sign = sign_of_death(services, id);
+  return sign && sign->day < day;
+}
+
+TimeMs end_recorded_at(const Services& services, const PolicyId& id) {
+  const auto sign = sign_of_death(services, id);
   const auto policy = contracts::find_policy(services.state(), id);
-  return policy && policy->life.ended_at != TimeMs{} && policy->holds_its_days() &&
-         policy->to_day < day &&
-         policy->to_day <=
-             contracts::civil_day(policy->life.ended_at, services.genesis.utc_offset_minutes);
+  return sign ? sign->recorded_at : policy ? policy->life.ended_at : TimeMs{};
 }
 
 bool have_adjusters_decided_after(const Services& services, const ClaimId& claim, TimeMs time) {
@@ -265,8 +290,7 @@ Result<std::optional<TimeMs>> newest_sign_of_death(const Services& services, con
   }
   for (const PolicyId& id : others) {
     if (!suggests_death_before(services, id, day)) continue;
-    out = std::max(out.value_or(TimeMs{}),
-                   contracts::find_policy(services.state(), id)->life.ended_at);
+    out = std::max(out.value_or(TimeMs{}), end_recorded_at(services, id));
   }
   return out;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <set>
+#include <tuple>
 
 #include "contracts/claims/payload.h"
 #include "crypto/hash.h"
@@ -62,7 +63,23 @@ Result<void> check_outside_money(const std::vector<YearHold>& holds,
 Result<std::set<PolicyId>> policies_at_other_insurers(const Services& services,
                                                       const contracts::ClaimState& own);
 
-/// Whether the cover was ended afterwards, on a day before this one.
+/// A recorded death, or an end of a policy that may stand for one.
+struct SignOfDeath {
+  TimeMs recorded_at;
+  std::uint32_t day = 0;
+  bool is_probable = false;  ///< otherwise the person may only have left
+};
+std::optional<SignOfDeath> sign_of_death(const Services& services, const PolicyId& id);
+/// The day that an officer has confirmed; 0: the death was taken back. Since protocol version 4.
+std::optional<std::uint32_t> recorded_death(const ledger::StateReader& state, const PolicyId& id);
+/// Of the newest end or death. 0: there is none.
+TimeMs end_recorded_at(const Services& services, const PolicyId& id);
+/// Of a person's policies at one insurer, the highest tells whether the person may have died. A
+/// later policy explains an early end, but no recorded death.
+using WitnessRank = std::tuple<bool, bool, std::uint32_t>;
+WitnessRank witness_rank(const ledger::StateReader& state, const PolicyId& id,
+                         const contracts::PolicyState& policy);
+/// Whether a death is recorded, or the cover was ended afterwards, on a day before this one.
 bool suggests_death_before(const Services& services, const PolicyId& id, std::uint32_t day);
 /// Also true for an end that was recorded on its last day. A person who leaves looks the same.
 bool may_be_death_before(const Services& services, const PolicyId& id, std::uint32_t day);

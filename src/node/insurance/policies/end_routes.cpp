@@ -6,10 +6,14 @@
 #include "contracts/calendar.h"
 #include "contracts/policies/policies.h"
 #include "node/claims/payments/payee.h"
+#include "node/claims/years/held_years.h"
+#include "node/insurance/policies/death_records.h"
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/life_requests.h"
 #include "node/insurance/policies/life_routes.h"
 #include "node/persons/consents/consent_request.h"
+#include "node/persons/pseudonyms/person_policies.h"
+#include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/policy_life.h"
 #include "node/runtime/store/reported_deaths.h"
 
@@ -19,9 +23,10 @@ namespace {
 constexpr std::size_t kEndLinesMax = 500;
 constexpr std::size_t kEndRowsOfCall = 20'000;
 
-enum class EndReason : std::uint8_t { unpaid = 1, no_consent, left, death, request };
+enum class EndReason : std::uint8_t { unpaid = 1, no_consent, left, death, request, alive };
 constexpr auto enum_names(EndReason) {
-  return std::to_array<std::string_view>({"", "unpaid", "no_consent", "left", "death", "request"});
+  return std::to_array<std::string_view>(
+      {"", "unpaid", "no_consent", "left", "death", "request", "alive"});
 }
 
 struct EndRequest {
@@ -33,6 +38,7 @@ struct EndRequest {
   bool officer_signs = false;
   bool takes_all = false;
 
+  bool is_about_death() const { return reason == EndReason::death || reason == EndReason::alive; }
   bool is_of_one_policy() const { return person_signs || !code.empty(); }
 };
 
@@ -70,19 +76,20 @@ Result<EndRequest> read_end(const ApiCall& call, const v1::EndPolicies::In& in) 
   out.officer_signs = in.officer_signs;
   out.takes_all = in.all;
   const bool is_death = out.reason == EndReason::death;
-  out.officer_signs |= is_death;
+  out.officer_signs |= out.is_about_death();
   TRY(check_end_evidence(out));
   const bool never_began = out.reason <= EndReason::no_consent;
   if (out.takes_all && (!never_began || in.lines)) {
     return api::bad_body("'all' stands in place of 'lines', for the reasons unpaid and no_consent");
   }
-  if (never_began) {
+  if (never_began || out.reason == EndReason::alive) {
     if (in.last_day) return api::bad_body("such a policy has no 'last_day'");
     return out;
   }
   const std::uint32_t today = api::civil_today(call.services);
   TRY(out.last_day,
       v1::day_of(in.last_day, "last_day", is_death ? std::nullopt : std::optional(today)));
+  if (is_death && out.last_day == 0U) return api::bad_body("'last_day' is not possible");
   if (is_death && *out.last_day > today) return api::bad_body("'last_day' is yet to come");
   if (!is_death && *out.last_day < today) {
     return api::bad_body("'last_day' must be today or later; only a death ends cover in the past");
@@ -90,8 +97,60 @@ Result<EndRequest> read_end(const ApiCall& call, const v1::EndPolicies::In& in) 
   return out;
 }
 
+bool is_shortened(const contracts::PolicyState& policy, std::optional<std::uint32_t> last_day) {
+  return last_day && policy.holds_its_days() && *last_day < policy.to_day;
+}
+
+/// A death from protocol version 3 has no record that a later day could correct.
+Result<void> check_day_of_earlier_death(
+    const Services& services, std::uint32_t day,
+    const std::vector<std::pair<PolicyId, contracts::PolicyState>>& all) {
+  const auto last = std::ranges::max_element(all, {}, [&](const auto& one) {
+    return witness_rank(services.state(), one.first, one.second);
+  });
+  if (last == all.end() || recorded_death(services.state(), last->first)) return ok();
+  const auto& [id, policy] = *last;
+  const bool is_cut = policy.holds_its_days()
+                          ? suggests_death_before(services, id, day)
+                          : policy.life.ended_at != TimeMs{} && policy.from_day <= day;
+  TRY(const auto row, services.store.get(kEnrolledPolicies, id));
+  if (!is_cut || !row) return ok();
+  TRY(const bool is_noted, is_dead(services, row->person));
+  if (!is_noted) return ok();
+  return api::bad_body(
+      "a death is recorded already, and the person has no cover from " +
+      contracts::civil_date_text(policy.holds_its_days() ? policy.to_day + 1 : policy.from_day) +
+      " on. If the recorded day was too early, enrol the rest of the policy year with 'baolian "
+      "policy enrol-past --again', and repeat this");
+}
+
+/// If a death shortens no policy, the newest one carries its record.
+Result<bool> judge_death(const Services& services, std::uint32_t day, const PolicyId& id,
+                         const contracts::PolicyState& policy) {
+  if (is_shortened(policy, day)) return true;
+  if (const auto known = recorded_death(services.state(), id); known > 0U) return known != day;
+  const bool is_on_chain = services.rules().keeps_policy_ends;
+  TRY(const auto all, policies_of_same_person(services, id));
+  TRY(check_day_of_earlier_death(services, day, all));
+  for (const auto& [other_id, other] : all) {
+    const bool is_newer = std::tie(other.to_day, other_id) > std::tie(policy.to_day, id);
+    if (is_shortened(other, day) || recorded_death(services.state(), other_id) > 0U ||
+        (is_on_chain ? is_newer : other.life.ended_at != TimeMs{}))
+      return false;
+  }
+  if (is_on_chain) return true;
+  return api::bad_body(
+      "the cover ends on " + contracts::civil_date_text(policy.to_day) +
+      " in any case, so the death is not recorded. That needs protocol version 4. "
+      "Name the heir with 'baolian policy payee', and ask the bureau to tell other insurers");
+}
+
 Result<bool> judge_end(const Services& services, const EndRequest& end, const PolicyId& id,
                        const contracts::PolicyState& policy) {
+  if (end.reason == EndReason::death)
+    return judge_death(services, end.last_day.value_or(0), id, policy);
+  if (end.reason == EndReason::alive)
+    return services.rules().keeps_policy_ends && suggests_death_before(services, id, UINT32_MAX);
   if (!policy.holds_its_days()) return false;
   if (end.reason == EndReason::unpaid && policy.phase != contracts::PolicyPhase::pending) {
     return api::bad_body("the premium of this policy is paid");
@@ -128,7 +187,7 @@ Result<bool> judge_end(const Services& services, const EndRequest& end, const Po
         "persons can also pay for this product themselves, so an officer of the bureau approves "
         "the policyholder's notice (--form, --output)");
   }
-  if (policy.life.ended_at != TimeMs{} || end.reason == EndReason::death) return false;
+  if (policy.life.ended_at != TimeMs{}) return false;
   return api::bad_body("the cover ends on " + contracts::civil_date_text(policy.to_day) +
                        " in any case");
 }
@@ -164,29 +223,28 @@ Result<PolicyChoice> choose_overdue(const ApiCall& call, const v1::EndPolicies::
   return out;
 }
 
-/// A death also keeps the person out of the lists of later years.
-void note_deaths(const Services& services, EndReason reason, const PolicyChoice& choice) {
-  Changes changes;
+/// A note counts once its policy has an end, so the note of a death that was never posted must go.
+Result<void> forget_unposted_deaths(const Services& services, const PolicyChoice& choice) {
   for (const ChosenPolicy& one : choice.policies) {
-    const auto row = or_throw(services.store.get(kEnrolledPolicies, one.id));
-    if (!row) continue;
+    TRY(const auto row, services.store.get(kEnrolledPolicies, one.id));
+    if (!row || end_recorded_at(services, one.id) != TimeMs{}) continue;
     const Salt key = death_key(services, row->person);
-    if (reason == EndReason::death) {
-      if (!or_throw(is_dead(services, row->person))) changes.put(kReportedDeaths, key, one.id);
-    } else if (one.state.life.ended_at == TimeMs{} &&
-               or_throw(services.store.get(kReportedDeaths, key)) == one.id) {
-      changes.erase(kReportedDeaths, key);  // no officer has signed it
-    }
+    TRY(const auto noted, services.store.get(kReportedDeaths, key));
+    if (noted == one.id) services.store.erase(kReportedDeaths, key);
   }
-  if (changes.size() > 0) services.store.commit(std::move(changes));
+  return ok();
 }
 
-/// The chain has an end, but not its reason: the note of a death may be lost with local/, or the
-/// cover ended before the death. Returns how many deaths are new.
+/// The chain has an end, but not its reason, and the note of a death may be lost with local/.
+/// Returns how many deaths are new.
 Result<std::uint64_t> note_deaths_of_ended(const ApiCall& call, const PolicyChoice& choice) {
   const Services& services = call.services;
   std::uint64_t out = 0;
   for (const ChosenPolicy& one : choice.done) {
+    if (services.rules().keeps_policy_ends
+            ? recorded_death(services.state(), one.id).value_or(0) == 0
+            : one.state.life.ended_at == TimeMs{})
+      continue;
     TRY(const auto row, services.store.get(kEnrolledPolicies, one.id));
     if (!row) {
       return fail(Errc::not_found, "the death is not recorded: the person of policy " +
@@ -195,9 +253,26 @@ Result<std::uint64_t> note_deaths_of_ended(const ApiCall& call, const PolicyChoi
     TRY(const bool is_noted, is_dead(services, row->person));
     if (is_noted) continue;
     TRY(api::log_action(services, call.member, "policy end", one.id.hex(), "death"));
-    services.store.put(kReportedDeaths, death_key(services, row->person),
-                       one.state.life.ended_at == TimeMs{} ? PolicyId{} : one.id);
+    services.store.put(kReportedDeaths, death_key(services, row->person), one.id);
     ++out;
+  }
+  return out;
+}
+
+/// For deaths that only this node has noted. Returns a policy of each such person.
+Result<std::vector<PolicyId>> forget_deaths(const ApiCall& call, const EndRequest& end,
+                                            const PolicyChoice& choice) {
+  const Services& services = call.services;
+  std::vector<PolicyId> out;
+  for (const ChosenPolicy& one : choice.done) {
+    TRY(const auto row, services.store.get(kEnrolledPolicies, one.id));
+    if (!row) continue;
+    services.store.put(kSuperseded, withdrawn_death_name(services, one.id), Mark());
+    TRY(const bool is_noted, is_dead(services, row->person));
+    if (!is_noted) continue;
+    TRY(api::log_action(services, call.member, "policy end", one.id.hex(), "alive " + end.paper));
+    services.store.erase(kReportedDeaths, death_key(services, row->person));
+    out.push_back(one.id);
   }
   return out;
 }
@@ -221,11 +296,16 @@ Result<v1::EndPolicies::Out> write_end(const ApiCall& call, const RequestId& id,
     forms.forms.push_back(new_form(contracts::enrolment_consent(one.id), "", reference));
     const bool began = end.last_day && one.state.phase != contracts::PolicyPhase::pending;
     const std::uint32_t never = std::min(end.last_day.value_or(UINT32_MAX), one.state.from_day - 1);
-    content.lines.push_back(
-        {one.id, began ? *end.last_day : never, commitment_of(forms.forms.back())});
+    std::uint32_t last_day = began ? *end.last_day : never;
+    if (end.is_about_death() && !is_shortened(one.state, end.last_day)) last_day = one.state.to_day;
+    content.lines.push_back({one.id, last_day, commitment_of(forms.forms.back())});
+  }
+  if (end.is_about_death()) {
+    if (call.services.rules().keeps_policy_ends) content.died_on = end.last_day.value_or(0);
+    TRY(stamp_deaths(call.services, content));
   }
   call.services.forms.keep(forms);
-  note_deaths(call.services, end.reason, choice);
+  if (end.reason != EndReason::death) TRY(forget_unposted_deaths(call.services, choice));
   ledger::Operation operation = contracts::make_operation(content, id);
   if (end.officer_signs) {
     v1::EndPolicies::Out out;
@@ -267,7 +347,7 @@ Result<v1::EndPolicies::Out> end_policies_early(const ApiCall& call,
   TRY(PolicyChoice choice,
       end.takes_all ? choose_overdue(call, in, end, page.next)
                     : choose_policies(call, named, kEndLinesMax, /*takes_several=*/true, judge,
-                                      /*takes_person=*/end.reason == EndReason::death));
+                                      /*takes_person=*/end.is_about_death()));
   if (end.officer_signs) {
     TRY(refuse_without_forms(call.services, choice));
   }
@@ -276,6 +356,16 @@ Result<v1::EndPolicies::Out> end_policies_early(const ApiCall& call,
     TRY(deaths, note_deaths_of_ended(call, choice));
   }
   TRY(v1::EndPolicies::Out out, write_end(call, id, end, choice));
+  if (end.reason == EndReason::alive) {
+    TRY(const auto living, forget_deaths(call, end, choice));
+    if (living.empty() && choice.policies.empty() && choice.refused.empty()) {
+      return api::bad_body(
+          "this insurer has no record of this person's death now. Each insurer takes back only its "
+          "own record");
+    }
+    for (const PolicyId& one : living) out.result.changed.policies.push_back(one);
+    out.result.changed.unchanged -= living.size();
+  }
   if (deaths > 0) out.result.changed.deaths_recorded = deaths;
   if (end.takes_all) out.page = std::move(page);
   return out;

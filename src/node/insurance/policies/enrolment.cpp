@@ -597,7 +597,8 @@ Result<void> leave_out_enrolled(const Services& services, const v1::EnrolmentInp
       return bad_body("this insurer has recorded the death of person " +
                       std::to_string(line.place) +
                       ". Nobody was enrolled. If that record is wrong, use 'baolian policy enrol "
-                      "--again' ('again' in a request)");
+                      "--again' ('again' in a request). Payouts wait until 'baolian policy end "
+                      "--reason alive' takes the record back");
     }
     LineCode code = earlier.overlaps ? LineCode::already : LineCode::none;
     const bool is_new_year = request.is_new_policy_year;

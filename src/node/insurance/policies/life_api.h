@@ -37,6 +37,17 @@ struct RefusedLine {
   };
 };
 
+struct LostCover {
+  PolicyId policy = {};
+  ProductId product = {};
+  std::string from = {};
+  std::string to = {};
+
+  FIELDS(LostCover){
+      FIELD(policy, "that a mistaken death has ended"), FIELD(product, "of that policy"),
+      FIELD(from, kAnyLength, "first day without cover"), FIELD(to, kAnyLength, "last such day")};
+};
+
 struct Changed {
   std::optional<WriteReceipt> written = {};
   std::vector<PolicyId> policies = {};
@@ -45,6 +56,7 @@ struct Changed {
   std::optional<std::vector<ClaimId>> claims_after_end = {};
   std::optional<std::vector<PolicyId>> remaining_policies = {};
   std::optional<std::uint64_t> deaths_recorded = {};
+  std::optional<std::vector<LostCover>> lost_cover = {};
 
   FIELDS(Changed){
       INLINE_FIELDS(written),
@@ -54,6 +66,7 @@ struct Changed {
       OMITTED_FIELD(claims_after_end, "with payouts for stays that ended after the new last day"),
       OMITTED_FIELD(remaining_policies, "of the same persons, which go on after that day"),
       OMITTED_FIELD(deaths_recorded, "of the unchanged lines: deaths that shorten no cover"),
+      OMITTED_FIELD(lost_cover, "days that need a new enrolment, because a death was corrected"),
   };
 };
 
@@ -226,7 +239,8 @@ struct EndPolicies {
     bool officer_signs = false;
 
     FIELDS(In){
-        INPUT(reason, "unpaid, no_consent, left, death or request", .is_required = true),
+        INPUT(reason, "unpaid, no_consent, left, death, request, or alive after a mistaken death",
+              .is_required = true),
         INPUT(last_day, "of cover; default: today, but not for a death"),
         INPUT(product, "only policies of this product"),
         INPUT(lines, "1 to 500"),

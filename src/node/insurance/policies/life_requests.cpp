@@ -11,6 +11,7 @@
 #include "crypto/base64.h"
 #include "crypto/pedersen.h"
 #include "node/claims/decisions/claim_index.h"
+#include "node/insurance/policies/death_records.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -57,7 +58,8 @@ Result<std::vector<PolicyId>> remaining_policies(const Services& services,
   for (const contracts::EndLine& line : content.lines) {
     TRY(const auto all, policies_of_same_person(services, line.policy));
     for (const auto& [id, policy] : all) {
-      if (policy.holds_its_days() && policy.to_day > line.last_day) ids.insert(id);
+      if (policy.holds_its_days() && policy.to_day > content.died_on.value_or(line.last_day))
+        ids.insert(id);
     }
   }
   for (const contracts::EndLine& line : content.lines) ids.erase(line.policy);
@@ -101,7 +103,8 @@ Result<std::vector<ClaimId>> claims_after_end(const ApiCall& call,
       const auto kept = services.openings.find(posted ? posted->decision : Commitment{});
       if (!kept) continue;
       const auto decided = decode<contracts::Decision>(kept->file.decision);
-      if (decided && decided->payable > 0 && is_discharged_after(*decided, line.last_day)) {
+      if (decided && decided->payable > 0 &&
+          is_discharged_after(*decided, content.died_on.value_or(line.last_day))) {
         out.push_back(claim);
       }
     }
@@ -114,7 +117,11 @@ Result<v1::Changed> written_change(const ApiCall& call, const ledger::Operation&
   v1::Changed out = unwritten_change(choice);
   out.written = receipt;
   out.policies = changed_policies(operation);
-  if (const auto end = contracts::content_of<contracts::PoliciesEnd>(operation)) {
+  const auto end = contracts::content_of<contracts::PoliciesEnd>(operation);
+  if (end && end->died_on) {
+    TRY(out.lost_cover, lost_cover(call.services, *end));
+  }
+  if (end && end->died_on != 0U) {
     TRY(out.claims_after_end, claims_after_end(call, *end));
     TRY(out.remaining_policies, remaining_policies(call.services, *end));
   }

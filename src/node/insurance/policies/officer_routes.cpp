@@ -8,6 +8,7 @@
 #include "contracts/calendar.h"
 #include "crypto/sealed_box.h"
 #include "node/insurance/policies/class_change.h"
+#include "node/insurance/policies/death_records.h"
 #include "node/insurance/policies/life_requests.h"
 #include "node/insurance/policies/life_routes.h"
 #include "node/insurance/policies/policies_api.h"
@@ -101,7 +102,14 @@ Result<void> add_ends(const contracts::PoliciesEnd& content, const OfficerPapers
     const std::string& reference = papers.ends[i].form.reference;
     const std::size_t space = std::min(reference.find(' '), reference.size());
     lines[i].reason = reference.substr(0, space);
-    lines[i].form = reference.substr(std::min(space + 1, reference.size()));
+    std::string form = reference.substr(std::min(space + 1, reference.size()));
+    if (const auto day = content.died_on) {
+      if (lines[i].reason != (*day > 0 ? "death" : "alive")) return papers_differ();
+      // Released commands show no further field.
+      if (*day > 0 && *day != content.lines[i].last_day)
+        form = "(" + contracts::civil_date_text(*day) + ") " + form;
+    }
+    lines[i].form = std::move(form);
     lines[i].last_day = contracts::civil_date_text(content.lines[i].last_day);
   }
   return ok();
@@ -135,6 +143,11 @@ Result<v1::CheckChange::Out> check_change(const ApiCall& call, const v1::CheckCh
   const auto end = contracts::content_of<contracts::PoliciesEnd>(operation);
   if (end) {
     TRY(add_ends(*end, papers, lines));
+    for (std::size_t i = 0; end->died_on && i < lines.size(); ++i) {
+      const std::string warning =
+          warning_for_officer(services, persons.at(lines[i].policy), *end->died_on);
+      lines[i].form = lines[i].form.value_or("") + warning;
+    }
   } else {
     TRY(check_balances(*contracts::content_of<contracts::PoliciesSetBalances>(operation), papers));
     add_balances(papers, lines);
@@ -189,6 +202,9 @@ Result<v1::Changed> send_change(const ApiCall& call, const v1::SendChange::In& i
   if (end) {
     TRY(successor, enrolment_after(call, *end));
   }
+  if (end)
+    TRY(before ? note_repeated_deaths(call.services, *end)
+               : check_deaths_are_current(call.services, *end));
   if (before && successor) TRY(enrol_in_new_class(call, *successor));
   if (before) return *before;
   if (balances && choice.unchanged == balances->lines.size()) return unwritten_change(choice);
@@ -197,7 +213,9 @@ Result<v1::Changed> send_change(const ApiCall& call, const v1::SendChange::In& i
   }
   TRY(const Bytes signature, v1::bytes_of_hex(in.cosignature, "cosignature"));
   TRY(operation.cosignatures.emplace_back(), decode<ledger::Cosignature>(signature));
+  if (end) TRY(note_deaths(call.services, *end, /*is_posted=*/false));
   TRY(v1::Changed out, write_change(call, "policy send", operation, PolicyChoice()));
+  if (end) TRY(note_deaths(call.services, *end, /*is_posted=*/true));
   if (successor) TRY(enrol_in_new_class(call, *successor));
   return out;
 }

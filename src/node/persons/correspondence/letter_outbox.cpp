@@ -88,7 +88,8 @@ Result<Height> height_of_access(const OperationOutcome& outcome) {
 }
 
 void add_repayments(const Services& services, std::uint16_t last, std::uint32_t version,
-                    LetterFacts& facts) {
+                    std::uint64_t overpaid, LetterFacts& facts) {
+  std::int64_t by_bank = 0;
   std::int64_t repaid = 0;
   std::int64_t cancelled = 0;
   for (std::uint16_t number = last; number > 0; --number) {
@@ -98,7 +99,8 @@ void add_repayments(const Services& services, std::uint16_t last, std::uint32_t 
       continue;
     const auto amounts = services.openings.amounts(services.state(), facts.claim, number);
     if (!amounts) return;
-    // A repayment after the reversal pays a debt, so nobody gets it back.
+    by_bank += amounts->difference;
+    // After the reversal, a person repays only money that this person has received.
     if (decision->payload_version < version || amounts->cancels_repayment)
       repaid -= amounts->difference;
     if (amounts->cancels_repayment) cancelled += amounts->difference;
@@ -108,6 +110,9 @@ void add_repayments(const Services& services, std::uint16_t last, std::uint32_t 
                               services.genesis.currency);
   };
   if (repaid > 0 && facts.is_wrong_person) facts.refund = money(repaid);
+  const std::int64_t left =
+      static_cast<std::int64_t>(overpaid) - std::max<std::int64_t>(by_bank, 0);
+  if (left > 0 && facts.is_wrong_person) facts.left_with_hospital = money(left);
   if (cancelled > 0) facts.cancelled = money(cancelled);
 }
 
@@ -171,8 +176,8 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
                                decision->payload_version);
     const auto& grant = kept.file.settlement->facts.grant;
     facts.is_wrong_person = grant && grant->is_wrong_person;
-    if (grant && decided.replacement) add_repayments(services_, number, version, facts);
-    if (decided.kept() > 0) facts.refund.reset();
+    if (grant && decided.replacement)
+      add_repayments(services_, number, version, decided.kept(), facts);
     // Before protocol version 4, the insurer does not learn why a stay was reversed.
     const auto stay = contracts::find_encounter(services_.state(), claim.encounter);
     if (grant ? facts.is_wrong_person : stay && stay->invoices.empty()) facts.name.clear();

@@ -104,6 +104,14 @@ std::string repayment_lines(const LetterFacts& facts, Language language) {
         {*facts.cancelled});
   }
   if (!facts.is_wrong_person) return out;
+  if (facts.left_with_hospital) {
+    line({"多付款中有 {} "
+          "是此前留在医院、准备退给您的款项。您未领取的部分由保险公司向医院收回，无需您支付；已多领"
+          "的部分请退回。",
+          "{} of the overpayment was left with the hospital for you. Do not pay it unless you have "
+          "collected it: the insurer takes it back from the hospital."},
+         {*facts.left_with_hospital});
+  }
   if (facts.refund) {
     line({"您此前就该账单退给保险公司的 {} "
           "由医院退还。尚未领取的，请持本通知和有效证件到其结算窗口领取。",

@@ -40,6 +40,7 @@ struct LetterFacts {
   bool is_wrong_person = false;            ///< the stay was another patient's
   std::optional<std::string> refund{};     ///< what that person has repaid beyond bank payments
   std::optional<std::string> cancelled{};  ///< the sum of wrongly booked repayments
+  std::optional<std::string> left_with_hospital{};  ///< of a wrong person's overpayment
 };
 
 /// The numbers below `number` whose decisions are final. The others were questions.

@@ -28,8 +28,9 @@ bool has_possible_amounts(const Split& split) {
            is_possible_amount(one.by_bank_fen) && is_possible_amount(one.pays_fen.value_or(0));
   };
   return split.public_funds <= split.total && split.total <= contracts::kExpenseMax &&
-         is_possible_amount(split.paid_fen) && is_possible_amount(split.due_now_fen) &&
-         std::ranges::all_of(split.payers, is_possible);
+         is_possible_amount(split.paid_fen) &&
+         is_possible_amount(split.wrong_person_paid_fen.value_or(0)) &&
+         is_possible_amount(split.due_now_fen) && std::ranges::all_of(split.payers, is_possible);
 }
 
 bool fits_bill(const Split& split, std::uint64_t open) {

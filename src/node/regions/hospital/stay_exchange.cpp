@@ -143,7 +143,7 @@ Message StayExchange::bill_message(std::uint32_t version,
   // Insurers must know of a refund that was handed out before they decide on this version.
   const std::optional<ExportReceipt>& receipt = bill.receipt;
   if (receipt && bill.has_unsent_receipt() && !receipt->is_assumed && receipt->paid >= 0 &&
-      receipt->bill_version <= version && !out.is_waiting &&
+      !receipt->wrong_person_paid && receipt->bill_version <= version && !out.is_waiting &&
       !(task.split && task.split->at_counter)) {
     out.paid_fen = receipt->paid;
     out.is_above_bill = true;  // this node has checked it
@@ -214,7 +214,8 @@ Result<void> StayExchange::send_receipt(const ExportReceipt& receipt) {
            .stay = bill.stay,
            .bill_version = bill.task.office_version,
            .paid_fen = receipt.paid,
-           .is_above_bill = true}));
+           .is_above_bill = true,
+           .wrong_person_paid_fen = receipt.wrong_person_paid}));
   const std::optional<Split>& split = bill.task.split;
   if (!split || split->at_counter || split->paid_is_assumed || split->paid_fen != receipt.paid)
     return fail(Errc::busy, "the office has not recorded the receipt");

@@ -286,6 +286,10 @@ Result<Answer> OfficeCounter::leave(const ApiCall& call, const AdmittedMessage& 
   // The patient has left already.
   v1::Leave::In in{.stay = stay.id, .above_bill = message.is_above_bill, .anyway = true};
   (paid < 0 ? in.paid_out_fen : in.paid_fen) = static_cast<std::uint64_t>(std::abs(paid));
+  if (const auto part = message.wrong_person_paid_fen) {
+    (*part < 0 ? in.wrong_person_paid_out_fen : in.wrong_person_paid_fen) =
+        static_cast<std::uint64_t>(std::abs(*part));
+  }
   // A `leave` that fails may have written the receipt. From here on only its repeat is taken.
   stay.receipt_height = Height{sent.height.value - 1};
   keep_office_stay(services_, stay);

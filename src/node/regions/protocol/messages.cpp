@@ -109,7 +109,9 @@ Result<Message> read_message(std::string_view text) {
   }
   constexpr auto kMost = static_cast<std::int64_t>(contracts::kExpenseMax);
   const std::int64_t paid = out.paid_fen.value_or(0);
-  if (paid < -kMost || paid > kMost || out.refund_fen > contracts::kExpenseMax) {
+  const std::int64_t part = out.wrong_person_paid_fen.value_or(0);
+  if (std::min(paid, part) < -kMost || std::max(paid, part) > kMost ||
+      out.refund_fen > contracts::kExpenseMax) {
     return fail(Errc::bad_argument, "the payment or the refund is higher than any bill");
   }
   return out;

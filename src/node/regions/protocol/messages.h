@@ -46,7 +46,7 @@ constexpr auto enum_names(MessageKind) {
 /// | cover | person, day, form | |
 /// | preview | bill, form | stay, if the draft corrects an exported bill |
 /// | bill | stay, bill_version, bill | form, and all from is_waiting to is_above_bill |
-/// | leave | stay, bill_version, paid_fen | is_above_bill |
+/// | leave | stay, bill_version, paid_fen | is_above_bill, wrong_person_paid_fen |
 /// | show | stay | |
 /// | print | stay | language, form |
 /// | account | month | |
@@ -69,6 +69,7 @@ struct Message {
   bool is_above_bill = false;
   contracts::Language language = contracts::Language::zh;
   std::uint16_t month = 0;
+  std::optional<std::int64_t> wrong_person_paid_fen = {};
 
   FIELDS(Message){
       FIELD(kind, "what the office is to do"),
@@ -86,6 +87,7 @@ struct Message {
       FIELD(is_above_bill, "the clerk confirms a payment above the bill"),
       FIELD(language, "of the letters"),
       FIELD(month, "civil month"),
+      OMITTED_FIELD(wrong_person_paid_fen, "a wrongly named person's part of paid_fen"),
   };
 };
 

@@ -29,6 +29,8 @@ enum WrappedMessageKind : std::uint8_t {
   kWarningAnswer = 0x47,
   kMisreportedRequest = 0x48,
   kMisreportedReply = 0x49,
+  kFormQuestion = 0x4A,
+  kFormAnswer = 0x4B,
   kNameOfBill = 0x70,
 };
 constexpr bool is_wrapped_kind(std::uint8_t kind) { return kind >= 0x40 && kind <= 0xBF; }

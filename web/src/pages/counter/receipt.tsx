@@ -39,7 +39,10 @@ export function useReceiptQuestions(code: string | undefined, typed: string | un
 export type RecordReceipt = (
   client: Client,
   fen: number,
-  answers: ReturnType<typeof useReceiptQuestions>['answers'],
+  answers: ReturnType<typeof useReceiptQuestions>['answers'] & {
+    wrong_person_paid_fen?: number;
+    wrong_person_paid_out_fen?: number;
+  },
 ) => Promise<void>;
 
 /** Each write names the receipt on the screen. `hasChanged` outlives the forms, which a new receipt replaces. */

@@ -152,6 +152,13 @@ export const settleWords = defineWords({
     "The hospital's system has cancelled a settlement, and its cashier may have paid the refund. Take the amount from the cash records.",
   ],
   paidInAll: ['患者实付总额（已扣除退款）', 'Paid by the patient in all, less refunds'],
+  twoPersons: ['须与两人分别结清', 'Settle with two persons'],
+  twoPersonsAdvice: [
+    '请分别登记每人的累计实付金额（已扣除退款）。领款多于交款的，填负数。',
+    'Record what each person has paid in all, less refunds. For a person who has collected more, the amount is negative.',
+  ],
+  paidByRealPatient: ['实际患者累计实付', 'Paid by the real patient'],
+  paidByWrongPerson: ['被记错的参保人累计实付', 'Paid by the wrongly named person'],
   recordReceipt: ['登记实收金额', 'Record the receipt'],
   correctReceipt: ['更正实收金额', 'Correct the receipt'],
   leaveAnyway: ['已核实患者身份，仍按此金额结算', 'I have checked who the patient is; settle with these amounts'],

@@ -29,6 +29,7 @@ import { Reverse } from './refund';
 import { settleWords } from './settle_words';
 import { Bar, PayerTable, unbroken } from './shares';
 import { advancesOf, isAgreed, type Preview, type Split, splitShares, withPreview } from './split';
+import { awaitsTwoPersons, TwoReceipts } from './two_persons';
 import { useFocusOnMain, Visit } from './visit';
 import { words } from './words';
 
@@ -48,6 +49,7 @@ function headline(split: Split): string {
   const due = split.due_now_fen;
   if (split.draft_waits) return settleWords.draftWaits;
   const missing = missingOf(split).length;
+  if (awaitsTwoPersons(split) && !missing && !officeDelay(split)) return settleWords.twoPersons;
   if (!split.complete) return officeDelay(split) || (missing ? settleWords.missing(missing) : settleWords.notFinal);
   if (needsReceipt(split)) return settleWords.receiptMissing;
   if (split.at_counter && due >= 0) return settleWords.patientPays(unbroken(due));
@@ -78,7 +80,7 @@ function stepsOf({ split, bill }: Props, isPrinted: boolean): Step[] {
 
 /** What the amount due is made of. */
 function Sums({ split }: { split: Split }) {
-  if (needsReceipt(split) || split.share_is_unknown) return null;
+  if (needsReceipt(split) || split.share_is_unknown || split.two_persons) return null;
   const { advances, ownFen } = advancesOf(split);
   const byBank = split.payers.reduce((sum, one) => sum + one.by_bank_fen, 0);
   const rows: [name: string, fen: number | null | undefined, part?: string][] = [
@@ -185,7 +187,9 @@ function Printout({ split, bill, letters, gaps }: Props & { letters: string[]; g
         </div>
         <PayerTable bill={bill} {...sharesOf(split)} />
         <Sums split={split} />
-        {split.due_now_fen !== 0 && !needsReceipt(split) && <b>{`${dueTitle(split)} ${money(Math.abs(split.due_now_fen))}`}</b>}
+        {split.due_now_fen !== 0 && !needsReceipt(split) && !split.two_persons && (
+          <b>{`${dueTitle(split)} ${money(Math.abs(split.due_now_fen))}`}</b>
+        )}
         {later.length > 0 && split.patient_gets_back_fen === null && <p>{laterAdvice(split, listed(later))}</p>}
         {gaps.map((gap) => (
           <p>{gap}</p>
@@ -265,7 +269,7 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
   const { serve } = useContext(Visit);
   const [isPrinted, setPrinted] = useState(false);
   const { record, hasChanged } = useReceipt(split, reload);
-  const isUnknown = needsReceipt(split) || split.share_is_unknown;
+  const isUnknown = needsReceipt(split) || split.share_is_unknown || split.two_persons;
   const showsDue = !isUnknown && !(officeDelay(split) && split.due_now_fen === 0);
   const isDue = !isUnknown && (split.at_counter || split.due_now_fen !== 0);
   const waiting = split.payers.filter(({ state }) => state === 'needs_paper').map(({ claim }) => claim);
@@ -300,7 +304,8 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
           </div>
           {hasChanged && <Notice tone="warn">{settleWords.receiptChanged}</Notice>}
           {isDue && <TakePayment key={`${split.receipt_tag} ${split.paid_fen}`} split={split} record={record} />}
-          {(!split.at_counter || needsReceipt(split)) && (
+          {split.two_persons && <TwoReceipts key={split.receipt_tag} split={split} record={record} />}
+          {!split.two_persons && (!split.at_counter || needsReceipt(split)) && (
             <Receipt key={`${split.receipt_tag} ${needsReceipt(split)}`} split={split} record={record} />
           )}
           <Waiting split={split} />

@@ -88,7 +88,9 @@ function openPoints(row: Row) {
     row.draft_waits && settleWords.draftWaits,
     consent_missing && settleWords.lacksConsent,
     lacksReceipt(row) && settleWords.receiptMissing,
-    !at_counter && !lacksReceipt(row) && due !== 0 && (due < 0 ? settleWords.getsNow : settleWords.paysNow),
+    row.two_persons
+      ? settleWords.twoPersons
+      : !at_counter && !lacksReceipt(row) && due !== 0 && (due < 0 ? settleWords.getsNow : settleWords.paysNow),
   ].map((point) => point && <p>{point}</p>);
 }
 

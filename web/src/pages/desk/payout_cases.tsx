@@ -63,8 +63,8 @@ const adviceWords = defineWords({
     'Since its correction this bill repeats or overlaps another one of the person. Ask the hospital; if it is a copy, the hospital reverses it.',
   ],
   possible_death: [
-    '其他保险公司提前终止了保障，或医院节点无法排除该情形，被保险人可能已身故。经核实属实的，请先终止本公司保单。',
-    'Another insurer has ended its cover early, or the hospital cannot rule that out. Check whether the person has died. If so, end your policy first.',
+    '有保险公司登记了身故或提前终止了保障，或医院节点无法排除该情形，被保险人可能已身故。经核实属实的，请先终止本公司保单。',
+    'An insurer has recorded a death or ended its cover early, or the hospital cannot rule that out. Check whether the person has died. If so, end your policy first.',
   ],
   duplicate_gone: [
     '本案曾因账单重复被拒赔，而另一份账单现已冲红或更正。请通知被保险人申请复核。',

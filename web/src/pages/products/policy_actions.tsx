@@ -82,7 +82,7 @@ type Reason = keyof typeof endWords;
 
 function reasonsFor({ state, premium_source: source = 'policyholder' }: Policy): Reason[] {
   if (state === 'pending') return ['unpaid', 'request', 'death'];
-  return [...(source === 'policyholder' ? ['left' as const] : []), 'request', 'death', 'no_consent'];
+  return [...(source === 'policyholder' ? ['left' as const] : []), 'request', 'death', 'no_consent', 'alive'];
 }
 
 function endedText(answer: PostAnswer<'/v1/policies/end'>) {
@@ -110,15 +110,17 @@ function EndForm({ policy, isOfGroup }: Props & { isOfGroup: boolean }) {
   const [lastDay, setLastDay] = useState(today());
   const [form, setForm] = useState('');
   const [code, setCode] = useState('');
-  const hasDay = reason !== 'unpaid' && reason !== 'no_consent';
+  const isAlive = reason === 'alive';
+  const hasDay = !isAlive && reason !== 'unpaid' && reason !== 'no_consent';
   const byCode = reason === 'request' && normalized(code) !== '';
-  const byOfficer = reason === 'death' || (reason === 'request' && !byCode) || (reason === 'left' && !isOfGroup);
+  const byOfficer = isAlive || reason === 'death' || (reason === 'request' && !byCode) || (reason === 'left' && !isOfGroup);
   const task = async (client: Client) => {
     const evidence = byOfficer
       ? { form: form.trim(), officer_signs: reason !== 'death' || undefined }
       : { code: byCode ? normalized(code) : undefined };
     const body = { reason, last_day: hasDay ? lastDay : undefined, lines: [{ policy: policy.policy }], ...evidence };
-    return endedText(carriedOut(await client.post('/v1/policies/end', { body })));
+    const answer = carriedOut(await client.post('/v1/policies/end', { body }));
+    return isAlive && !answer.for_officer ? () => words.noDeath : endedText(answer);
   };
   const neverBegan = !hasDay || lastDay < policy.from;
   const ends = neverBegan ? words.cancelPolicy : words.endOn(lastDay);
@@ -140,7 +142,7 @@ function EndForm({ policy, isOfGroup }: Props & { isOfGroup: boolean }) {
       )}
       {reason === 'request' && <TextField label={words.endCode} hint={words.aboutEndCode} value={code} onChange={setCode} />}
       {byOfficer && <TextField label={reason === 'death' ? words.certificate : words.form} value={form} onChange={setForm} />}
-      <p class="small soft">{neverBegan ? words.aboutCancelling : words.aboutEnding}</p>
+      <p class="small soft">{isAlive ? words.aboutAlive : neverBegan ? words.aboutCancelling : words.aboutEnding}</p>
     </Change>
   );
 }

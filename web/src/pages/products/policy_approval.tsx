@@ -41,18 +41,19 @@ async function readChanges(file: File): Promise<{ parts: Part[] }> {
 }
 
 export function SendChanges({ onChanged }: { onChanged: () => void }) {
-  const [sent, setSent] = useState({ policies: 0, claims: [] as string[], others: [] as string[] });
+  const [sent, setSent] = useState({ policies: 0, claims: [] as string[], others: [] as string[], lost: [] as string[] });
   const write = useWrite();
   const send = (file: File) =>
     write.run(async (client) => {
       const { parts } = await readChanges(file);
       if (!parts.every((part) => part.cosignature)) throw badInput(enrolWords.notSigned);
-      const all = { policies: 0, claims: [] as string[], others: [] as string[] };
+      const all = { policies: 0, claims: [] as string[], others: [] as string[], lost: [] as string[] };
       for (const { kind, request_id, content_base64, own_base64, cosignature = '' } of parts) {
         const body = { kind, request_id, content_base64, own_base64, cosignature };
         const answer = carriedOut(await client.post('/v1/policies/changes/send', { body }));
         all.policies += answer.policies.length + answer.unchanged;
         all.claims.push(...(answer.claims_after_end ?? []));
+        all.lost.push(...(answer.lost_cover ?? []).map((one) => `${shortId(one.policy)} (${one.from} – ${one.to})`));
         all.others = [...all.others.filter((id) => !answer.policies.includes(id)), ...(answer.remaining_policies ?? [])];
       }
       setSent(all);
@@ -65,6 +66,7 @@ export function SendChanges({ onChanged }: { onChanged: () => void }) {
       <FileButton label={enrolWords.sendSigned} onFile={send} />
       <div class="whole-row">
         <WriteState write={write} done={words.changed(sent.policies) + claims + others} />
+        {sent.lost.length > 0 && <p class="strong">{words.lostCover(sent.lost.join(', '))}</p>}
       </div>
     </>
   );

@@ -60,14 +60,23 @@ export const policyWords = defineWords({
   endOn: (day: string) => [`确认终止，保障至 ${day}`, `End the cover on ${day}`],
   cancelPolicy: ['确认撤销保单', 'Cancel the policy'],
   ended: ['保单已终止。', 'The policy is ended.'],
+  aboutAlive: [
+    '撤销后恢复向本人付款。已终止的保障不会恢复，须另行补办参保。',
+    'Payouts reach the person again. Ended cover does not come back: enrol the person again.',
+  ],
+  noDeath: ['此人现无身故登记。', 'No death is recorded for this person now.'],
   deathRecorded: [
-    '已登记身故，保障期间不变。未付赔款暂缓支付，请指定领款人。其他保险公司不会获知，仍会赔付，请联系医保局转告。',
-    'The death is recorded, and the cover stays as it was. Unpaid orders wait until you name a payee. Other insurers do not learn of it and go on paying: ask the bureau to tell them.',
+    '已登记身故，保障期间不变。未付赔款暂缓支付，请指定领款人。其他保险公司可能尚未获知，请联系医保局转告。',
+    'The death is recorded, and the cover stays as it was. Unpaid orders wait until you name a payee. Other insurers may not know it: ask the bureau to tell them.',
   ],
   endedBefore: ['该保单此前已终止，本次未作变更。', 'The policy was ended before. Nothing has changed.'],
   claimsAfterEnd: (claims: string) => [
     `请复查截止日之后的理赔：${claims}。`,
     ` Review the claims after the last day: ${claims}.`,
+  ],
+  lostCover: (days: string) => [
+    `尚未办结：以下保单因误登记身故而缺少保障，请补办参保：${days}。`,
+    `Not done yet: a mistaken death has taken this cover, so enrol the person again: ${days}.`,
   ],
   remaining: (policies: string) => [
     `同一被保险人的以下保单未终止，仍然有效：${policies}。`,
@@ -138,6 +147,7 @@ export const endWords = defineWords({
   left: ['离职或离校', 'Left the employer or school'],
   request: ['被保险人申请', 'The person asks for it'],
   death: ['身故', 'Death'],
+  alive: ['撤销误登记的身故', 'Take a mistaken death back'],
   unpaid: ['未缴保费', 'The premium was not paid'],
   no_consent: ['30 天内授权未生效', 'No consent within 30 days'],
 });

@@ -10,12 +10,38 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ],
   ['This stay was corrected or reversed before', '本次未办理。账单已有新版本，请刷新并核对后再冲红。'],
   [
-    'the person revoked a consent to this institution on {}. If',
+    'the person revoked a consent to this institution on {}, and this number',
+    '本次未办理。本人已于 $1 撤回对该机构的授权，此编号与原授权书或撤回书的编号相同。请核对本授权书是否在撤回之后签署。',
+  ],
+  [
+    'The real patient would then have paid {}, less',
+    '本次未办理。按此登记，实际患者累计实付为 $1。每人的金额为累计交款减累计领款，请核对，或勾选确认。',
+  ],
+  [
+    'The wrongly named person would then have paid {}, more',
+    '本次未办理。按此登记，被记错的参保人累计实付为 $1，高于其应交金额。领款应填负数；确为交款的，请勾选确认。',
+  ],
+  [
+    'the cover ends on {} in any case, so the death',
+    '保障本已于 $1 到期，未登记身故。此类登记需要协议版本 4。请指定继承人为领款人，并请医保局转告其他保险公司。',
+  ],
+  [
+    'the person revoked a consent to this institution on {}, and its form',
     '本次未办理。本人已于 $1 撤回对该机构的授权，请核对本授权书是否在撤回之后签署。',
   ],
   [
     'The bill named the wrong person, so this money',
-    '本次未办理。该账单记错了患者，款项可能涉及两人。请核对收退款记录，分别结清，并逐次登记累计实付金额。',
+    '本次未办理。该账单记错了患者，款项可能涉及两人。请核对收退款记录，分别结清，并登记每人的累计实付金额。',
+  ],
+  ["this person's death was recorded or taken back after", '本次未办理。此文件生成后，身故登记已有变动。请核实后重新生成文件。'],
+  ["this insurer has no record of this person's death", '本公司现无此人的身故登记。各保险公司只能撤销自己的登记。'],
+  [
+    'another insurer has taken a death back since',
+    '本次未办理。此文件生成后，有其他保险公司撤销了一项身故登记。请重新生成文件，由医保局核对是否为同一人。',
+  ],
+  [
+    'a death is recorded already, and the person has no cover from {} on',
+    '此人已有身故登记，自 $1 起没有保障。如原登记日期过早，请先补办本保单年度剩余期间的参保，再重新登记。',
   ],
   ['the person has revoked the consent of this form', '本次未办理。该授权书对应的授权已被本人撤回，请其重新签署授权书。'],
   ['The receipt has changed since you saw it', '本次未办理。收退款记录已有变动，请核对最新金额，勿重复收款或退款。'],
