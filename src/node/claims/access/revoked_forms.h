@@ -32,7 +32,7 @@ struct FormAnswer {
   bool is_same = false;
 
   FIELDS(FormAnswer){FIELD(request, "of the question"), FIELD(is_known, "this node has that form"),
-                     FIELD(is_same, "the two numbers have the same digits")};
+                     FIELD(is_same, "the two numbers may be of one form")};
 };
 
 void serve_form_questions(const Services& services);
