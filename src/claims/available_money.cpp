@@ -102,18 +102,36 @@ std::uint64_t held_for_wrong_person(const PatientAccount& account, const ClaimId
   return static_cast<std::uint64_t>(positive_part(held));
 }
 
+/// What this insurer has charged for a repayment at the counter that the receipt no longer has.
+/// Payments from before the reversal do not count, because their insurers still have to undo them.
+std::uint64_t charged_without_repayment(const PatientAccount& account, const ClaimId& claim) {
+  const StayMoney& money = account.money;
+  const auto has_undone = [&](const ClaimId& id) {
+    const StayPayout* const standing = money.standing(id);
+    return standing != nullptr && standing->version >= reversing_version(money);
+  };
+  const auto paid = paid_by_wrong_person(account);
+  if (!paid || !has_undone(claim)) return 0;
+  std::int64_t held = *paid;
+  for (const StayPayout& one : money.payouts) {
+    if (one.payee == PayeeKind::institution && has_undone(one.claim)) held += one.difference;
+  }
+  return std::min(static_cast<std::uint64_t>(positive_part(-held)), money.terms_of(claim).restored);
+}
+
 /// The first decision after the reversal undoes the payments between insurer and hospital. A later
 /// one takes only the named person's money: a cancelled refund, or a repayment at the counter.
 PayoutTerms wrong_person_terms(const PatientAccount& account, const ClaimId& claim) {
   const StayMoney& money = account.money;
-  const std::uint32_t version = money.versions.back().number;
+  const std::uint32_t version = reversing_version(money);
   PayoutTerms out = money.terms_of(claim);
   const StayPayout* const standing = money.standing(claim);
   if (standing == nullptr || standing->version < version) return out;
   const auto is_cancellation = [&](const StayPayout& one) {
-    return one.claim == claim && one.version == version && one.cancels_repayment;
+    return one.claim == claim && one.version >= version && one.cancels_repayment;
   };
-  out.restored = 0;
+  const bool is_repeated = standing->version < money.versions.back().number;
+  out.restored = is_repeated ? charged_without_repayment(account, claim) : 0;
   if (paid_by_wrong_person(account) > 0) {
     out.available = held_for_wrong_person(account, claim);
   } else if (std::ranges::any_of(money.payouts, is_cancellation)) {
@@ -214,12 +232,22 @@ ReceiptMark PatientAccount::mark_for(std::int64_t new_paid) const {
 
 bool PatientAccount::needs_next_version() const {
   const BillVersion& bill = money.versions.back();
-  if (!money.replays_years || !receipt || receipt->version != bill.number) return false;
+  if (!money.replays_years || !receipt) return false;
   const NetCredits credits = net_credits(*this);
-  return credits.lack > 0 && !bill.is_of_other_person &&
-         std::ranges::any_of(credits.by_claim, [&](const auto& one) {
-           return one.second < 0 && money.standing(one.first)->version == bill.number;
-         });
+  if (bill.is_of_other_person ? money.is_at_counter : receipt->version != bill.number) return false;
+  return std::ranges::any_of(credits.by_claim, [&](const auto& one) {
+    const bool must_restore = bill.is_of_other_person
+                                  ? charged_without_repayment(*this, one.first) > 0
+                                  : credits.lack > 0 && one.second < 0;
+    return must_restore && money.standing(one.first)->version == bill.number;
+  });
+}
+
+bool is_debt_final(const PatientAccount& account, const ClaimId& claim) {
+  if (!account.money.versions.back().is_of_other_person || account.money.is_at_counter) return true;
+  if (is_of_two_persons(account) && !paid_by_wrong_person(account)) return false;
+  return wrong_person_terms(account, claim).available == 0 &&
+         charged_without_repayment(account, claim) == 0;
 }
 
 PayoutTerms grant_terms(const PatientAccount& account, const ClaimId& claim) {

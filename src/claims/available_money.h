@@ -8,6 +8,8 @@ namespace baolian::claims {
 
 PayoutTerms grant_terms(const PatientAccount& account, const ClaimId& claim);
 std::int64_t due_under_grants(const PatientAccount& account);
+/// Whether a wrongly named person's overpayment can no longer change by money at the counter.
+bool is_debt_final(const PatientAccount& account, const ClaimId& claim);
 /// What the patient bears if all open claims lose their payouts. None if that is today's share.
 std::optional<std::uint64_t> highest_share(const StayMoney& money);
 /// The causes `year` and `cover` pass; only the chain can confirm them.

@@ -18,27 +18,36 @@ void sort_by_first_day(CoverPeriods& periods) {
 
 contracts::PolicyState policy_as_of(const ledger::StateReader& state, const PolicyId& id,
                                     contracts::PolicyState policy, TimeMs time) {
-  if (policy.life.ended_at <= time) return policy;
-  ledger::for_each_row(state, contracts::keys::policy_ends(id), [&](const ledger::KeyValue& row) {
-    const auto end = decode<contracts::PolicyEndState>(row.value);
-    if (!end || end->ended_at <= time) return;
-    policy.to_day = end->earlier_last_day;
-    policy.phase = end->earlier_phase;
-    policy.life.ended_at = end->earlier_end;
-  });
+  if (time == TimeMs{UINT64_MAX}) return policy;
+  const auto next =
+      state.scan(contracts::keys::policy_ends(id), contracts::keys::policy_end(id, time + 1), 1);
+  if (next.empty()) return policy;
+  const auto end = decode<contracts::PolicyEndState>(next.front().value);
+  if (!end) return policy;
+  policy.to_day = end->earlier_last_day;
+  policy.phase = end->earlier_phase;
+  policy.life.ended_at = end->earlier_end;
   return policy;
 }
 
 CoverPeriod cover_period(const ledger::StateReader& state, const PolicyId& id,
                          const contracts::PolicyState& policy) {
   constexpr std::uint32_t kDaysOfYear = 365;
+  // Most policies never change, and a scan costs more than a read.
+  if (policy.life.ended_at == TimeMs{} && !contracts::find_death(state, id))
+    return {id, policy, policy.to_day};
   const contracts::PolicyState first = policy_as_of(state, id, policy, TimeMs{});
   std::uint32_t agreed = 0;
   if (first.life.ended_at != TimeMs{} && first.holds_its_days()) {
     const auto product = contracts::find_product(state, policy.product, policy.product_version);
     agreed = std::min(policy.from_day + kDaysOfYear - 1, product ? product->to_day : UINT32_MAX);
   }
-  return {id, policy, std::max(agreed, first.to_day)};
+  CoverPeriod out{id, policy, std::max(agreed, first.to_day)};
+  ledger::for_each_row(state, contracts::keys::policy_ends(id), [&](const ledger::KeyValue& row) {
+    if (const auto one = decode<contracts::PolicyEndState>(row.value))
+      out.last_day_set_at = one->ended_at;
+  });
+  return out;
 }
 
 std::vector<PolicyId> year_of(CoverPeriods periods, const PolicyId& id) {

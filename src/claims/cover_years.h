@@ -1,6 +1,7 @@
 /// How the policies of one person and product belong together (docs/spec/payouts.md).
 #pragma once
 
+#include <algorithm>
 #include <vector>
 
 #include "contracts/adjudication/decision.h"
@@ -13,12 +14,17 @@ struct CoverPeriod {
   PolicyId id;
   contracts::PolicyState policy;
   std::uint32_t agreed_last_day = 0;  ///< before any early end
+  TimeMs last_day_set_at{};           ///< by an end or its correction, since protocol version 4
+
+  TimeMs changed_at() const {
+    return std::max({policy.enrolled_at, policy.life.ended_at, last_day_set_at});
+  }
 };
 /// Of one person and product, in any order.
 using CoverPeriods = std::vector<CoverPeriod>;
 
-/// The policy without the ends after `time`. An end from before protocol version 4 left no row and
-/// stays; `life.ended_at` then shows it.
+/// The policy without the changes after `time`. An end from before protocol version 4 left no row
+/// and stays; `life.ended_at` then shows it.
 contracts::PolicyState policy_as_of(const ledger::StateReader& state, const PolicyId& id,
                                     contracts::PolicyState policy, TimeMs time);
 

@@ -2,12 +2,21 @@
 #pragma once
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
 
 #include "claims/patient_account.h"
 
 namespace baolian::claims {
+
+/// The version that reversed the stay. A lowered receipt repeats it under a further number.
+/// Requires: the newest bill reverses a stay of a wrong person.
+inline std::uint32_t reversing_version(const StayMoney& money) {
+  auto first = money.versions.end() - 1;
+  while (first != money.versions.begin() && std::prev(first)->is_of_other_person) --first;
+  return first->number;
+}
 
 /// The real patient settled the bill, but all letters since then went to the named person. So any
 /// other total may include that person's money. Returns the share at the settlement if a clerk
@@ -25,7 +34,7 @@ inline std::optional<std::int64_t> share_in_mixed_receipt(const PatientAccount& 
   }
   const bool is_open = account.paid > 0 ||
                        (account.paid < 0 && account.paid != money.due_to_hospital()) ||
-                       (account.receipt && account.receipt->version < bill.number);
+                       (account.receipt && account.receipt->version < reversing_version(money));
   return is_open && account.paid != share ? std::optional(share) : std::nullopt;
 }
 
@@ -34,7 +43,7 @@ inline std::optional<std::int64_t> share_in_mixed_receipt(const PatientAccount& 
 inline std::optional<std::int64_t> paid_by_wrong_person(const PatientAccount& account) {
   if (account.is_assumed || share_in_mixed_receipt(account)) return std::nullopt;
   if (account.receipt && (account.receipt->wrong_person_paid ||
-                          account.receipt->version >= account.money.versions.back().number))
+                          account.receipt->version >= reversing_version(account.money)))
     return account.receipt->wrong_person_paid;
   return 0;
 }
@@ -49,7 +58,7 @@ inline bool is_of_two_persons(const PatientAccount& account) {
   std::map<ClaimId, std::int64_t> by_bank;
   for (const StayPayout& one : money.payouts) {
     if (one.payee == PayeeKind::person) by_bank[one.claim] += one.difference;
-    const bool is_undone = one.version == money.versions.back().number;
+    const bool is_undone = one.version >= reversing_version(money);
     if (by_bank[one.claim] < 0 ||
         (is_undone && by_bank[one.claim] > static_cast<std::int64_t>(one.payout)))
       return true;

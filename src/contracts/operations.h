@@ -12,6 +12,7 @@
 #include "contracts/consent/operations.h"
 #include "contracts/membership/operations.h"
 #include "contracts/operation_kind.h"
+#include "contracts/policies/life.h"
 #include "contracts/policies/operations.h"
 #include "contracts/products/operations.h"
 #include "contracts/records/operations.h"
@@ -51,6 +52,9 @@ bool is_expressible(const Content& content, const Rules& rules) {
   }
   if constexpr (std::same_as<Content, CatalogPublish>) {
     if (content.kind == CatalogKind::file && !rules.has_public_files) return false;
+  }
+  if constexpr (std::same_as<Content, PoliciesEnd>) {
+    if (content.died_on && !rules.records_deaths) return false;
   }
   if constexpr (std::same_as<Content, MembershipPropose>) {
     if (content.changes.admits_many() && !rules.admits_many_institutions) return false;

@@ -196,7 +196,7 @@ constexpr std::array kDefaults4{
     weight_of(kWeightBase, OperationKind::records_erase_receipt, 3),
     weight_of(kWeightBase, OperationKind::claims_decide, kReopeningWeight),
     weight_of(kWeightBase, OperationKind::claims_withdraw, 5 + kClearingWeight),
-    weight_of(kWeightLine, OperationKind::policies_end, 4),
+    weight_of(kWeightLine, OperationKind::policies_end, 7),
 };
 
 static_assert(std::ranges::is_sorted(kDefaults, {}, &crypto::Parameter::id) &&

@@ -105,8 +105,10 @@ struct Rules {
   bool clears_ended_claims = version >= 4;
   /// An institution enrols at most members_max members.
   bool limits_members = version >= 4;
-  /// Each end of a policy has a row with its time, and so has a death.
+  /// Each change of a policy's last day has a row with its time.
   bool keeps_policy_ends = version >= 4;
+  /// An officer signs the day of a death. A correction of that day restores the policy.
+  bool records_deaths = version >= 4;
   /// An access by a program states the member for whom it reads.
   bool reads_name_asker = version >= 4;
   /// The revocation of a consent without effect marks all future pseudonym keys.

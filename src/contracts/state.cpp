@@ -66,6 +66,10 @@ std::optional<PolicyState> find_policy(const ledger::StateReader& state, const P
   return ledger::read_as<PolicyState>(state, keys::policy(id));
 }
 
+std::optional<PolicyDeathState> find_death(const ledger::StateReader& state, const PolicyId& id) {
+  return ledger::read_as<PolicyDeathState>(state, keys::policy_death(id));
+}
+
 std::optional<EncounterState> find_encounter(const ledger::StateReader& state,
                                              const EncounterId& id) {
   return ledger::read_as<EncounterState>(state, keys::encounter(id));

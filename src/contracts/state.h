@@ -32,6 +32,7 @@ std::optional<GrantState> find_grant(const ledger::StateReader& state, const Gra
 std::optional<ProductState> find_product(const ledger::StateReader& state, const ProductId& id,
                                          std::uint32_t version);
 std::optional<PolicyState> find_policy(const ledger::StateReader& state, const PolicyId& id);
+std::optional<PolicyDeathState> find_death(const ledger::StateReader& state, const PolicyId& id);
 std::optional<EncounterState> find_encounter(const ledger::StateReader& state,
                                              const EncounterId& id);
 /// The row that counts for this reporter. Before protocol version 3 a tag has one row for all.

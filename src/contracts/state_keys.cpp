@@ -140,9 +140,12 @@ Bytes lists_of_day(const InstitutionId& publisher) {
 }
 Bytes policy(const PolicyId& id) { return make("policy", {id.view()}); }
 Bytes policy_death(const PolicyId& id) { return make("policy_death", {id.view()}); }
+Bytes death_evidence(const PolicyId& id, const Commitment& evidence) {
+  return make("death_evidence", {id.view(), evidence.view()});
+}
 Bytes policy_ends(const PolicyId& id) { return make("policy_end", {id.view()}); }
-Bytes policy_end(const PolicyId& id, std::uint32_t earlier_last_day) {
-  return make("policy_end", {id.view(), big_endian(earlier_last_day, 4)});
+Bytes policy_end(const PolicyId& id, TimeMs time) {
+  return make("policy_end", {id.view(), big_endian(time.value, 8)});
 }
 Bytes insurer_policies(const InstitutionId& insurer) {
   return make("subject_policy", {insurer.view()});

@@ -42,7 +42,9 @@
 /// | catalog_content/ hash | empty |
 /// | lists_of_day/ institution | ListsOfDay |
 /// | policy/ policy | PolicyState, with the consent that came with the policy |
-/// | policy_end/ policy, u32 earlier last day; policy_death/ | PolicyEndState; see life.h |
+/// | policy_end/ policy, u64 block time | PolicyEndState |
+/// | policy_death/ policy | PolicyDeathState |
+/// | death_evidence/ policy, evidence | empty |
 /// | subject_policy/ audience, subject, u32 last day of cover, policy | empty |
 /// | encounter/ encounter | EncounterState |
 /// | invoice/ tag | InvoiceState, reported before protocol version 3 |
@@ -195,9 +197,12 @@ Bytes catalog(const CatalogId& id, std::uint32_t version);
 Bytes catalog_content(const Hash& content);
 Bytes lists_of_day(const InstitutionId& publisher);
 Bytes policy(const PolicyId& id);
-/// Prefix of the ends of a policy, the newest first.
+/// Prefix of the changes of a policy's last day, the oldest first.
 Bytes policy_ends(const PolicyId& id);
-Bytes policy_end(const PolicyId& id, std::uint32_t earlier_last_day);
+Bytes policy_end(const PolicyId& id, TimeMs time);
+Bytes policy_death(const PolicyId& id);
+/// Exists once a line about a death with this evidence was applied.
+Bytes death_evidence(const PolicyId& id, const Commitment& evidence);
 /// Prefix of all policies of an insurer, as keys of subject_policy().
 Bytes insurer_policies(const InstitutionId& insurer);
 /// Prefix of all policies of a subject, ascending by last day of cover.

@@ -20,6 +20,7 @@
 #include "node/claims/counter/bureau_desk.h"
 #include "node/claims/counter/counter_routes.h"
 #include "node/claims/counter/preview_desk.h"
+#include "node/claims/counter/two_persons.h"
 #include "node/claims/counter/uncollected_payouts.h"
 #include "node/claims/counter/waiting_reasons.h"
 #include "node/claims/decisions/claim_agent.h"
@@ -43,6 +44,7 @@
 #include "node/consortium/maintenance/required_files.h"
 #include "node/erasure/erasure_tasks.h"
 #include "node/erasure/record_destroyer.h"
+#include "node/insurance/policies/death_records.h"
 #include "node/insurance/policies/enrolment_routes.h"
 #include "node/insurance/policies/life_routes.h"
 #include "node/insurance/policies/premium_collector.h"
@@ -300,6 +302,8 @@ Result<void> InstitutionParts::State::open_discharges() {
   attestation = std::make_unique<AttestationClient>(services, *attestor);
   attestation_api = std::make_unique<AttestationApi>(services, *attestation);
   serve_form_questions(services);
+  serve_death_files(services);
+  serve_debt_questions(services);
   stays.emplace(*local, keys.storage(), std::bind_front(subjects_of_stay, std::cref(services)));
   filings = std::make_unique<ClaimFiler>(services, *stays, claimants, *notices);
   death_warnings.emplace(

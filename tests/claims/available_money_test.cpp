@@ -229,4 +229,36 @@ TEST_CASE("grants: a fall of the bill frees no money without a receipt", "[money
   CHECK(stay.terms(1).available == 0);
 }
 
+TEST_CASE("grants: a wrong person's lowered repayment is restored while another payer is silent",
+          "[money]") {
+  PaidStay stay(50'000);
+  REQUIRE(stay.decide(1, 20'000, 20'000));
+  REQUIRE(stay.decide(2, 10'000, 10'000));
+  const auto reverse = [&] {
+    stay.report(0);
+    stay.money.versions.back().is_of_other_person = true;
+  };
+  const auto repay = [&](std::int64_t part) {
+    stay.record(50'000 + part);
+    stay.account.receipt->wrong_person_paid = part;
+  };
+  reverse();
+  REQUIRE(stay.decide(1, 0, 20'000));
+  CHECK(is_debt_final(stay.account, payer(1)));
+  repay(4'000);
+  CHECK(!is_debt_final(stay.account, payer(1)));
+  REQUIRE(stay.decide(1, 0, 16'000, CauseKind::money));
+  CHECK(is_debt_final(stay.account, payer(1)));
+  CHECK(!stay.account.needs_next_version());
+  repay(1'000);
+  CHECK(!is_debt_final(stay.account, payer(1)));
+  REQUIRE(stay.account.needs_next_version());
+  reverse();
+  CHECK(!stay.decide(1, 0, 16'000));
+  CHECK(!stay.decide(1, 0, 20'000));
+  REQUIRE(stay.decide(1, 0, 19'000));
+  CHECK(is_debt_final(stay.account, payer(1)));
+  CHECK(!stay.account.needs_next_version());
+}
+
 }  // namespace baolian::claims::grants

@@ -127,8 +127,9 @@ TEST_CASE("version 4: each end of a policy keeps its time", "[protocol4]") {
     REQUIRE(world.end(id, last_day, CityChain::kOfficer).applied());
     const PolicyEndState expected{
         {}, world.policy(id).life.ended_at, before.to_day, before.phase, before.life.ended_at};
-    const auto row = world.read<PolicyEndState>(keys::policy_end(id, before.to_day));
+    const auto row = world.read<PolicyEndState>(keys::policy_end(id, expected.ended_at));
     CHECK((version == kFaulty ? !row : row == expected));
+    world.now = world.now + 1;
   }
 }
 
@@ -138,7 +139,8 @@ TEST_CASE("version 4: an officer confirms a death, and takes it back", "[protoco
   const PolicyId id = world.enrol(1);
   const auto send = [&](std::uint32_t last_day, std::uint32_t died_on,
                         const std::string& signer = CityChain::kOfficer) {
-    return world.attested(PoliciesEnd{{}, {{id, last_day, {}}}, died_on}, signer).code();
+    const EndLine line{id, last_day, make_id<Commitment>(died_on)};
+    return world.attested(PoliciesEnd{{}, {line}, died_on}, signer).code();
   };
   const auto recorded = [&] { return world.read<PolicyDeathState>(keys::policy_death(id)); };
   if (version == kFaulty) {
@@ -158,6 +160,60 @@ TEST_CASE("version 4: an officer confirms a death, and takes it back", "[protoco
     CHECK(recorded().value_or(PolicyDeathState{{}, 1, {}}).died_on == day);
     CHECK(world.policy(id) == before);
   }
+  CHECK(send(kToday, kToday) == Code::policy_state);
+}
+
+Code send_death(CityChain& world, const PolicyId& id, std::uint32_t last_day,
+                std::uint32_t died_on) {
+  const EndLine line{id, last_day, make_id<Commitment>(last_day)};
+  return world.attested(PoliciesEnd{{}, {line}, died_on}, CityChain::kOfficer).code();
+}
+
+TEST_CASE("version 4: the correction of a death restores the policy", "[protocol4]") {
+  CityChain world(kCorrected);
+  const PolicyId id = world.enrol(1);
+  const PolicyState before = world.policy(id);
+  world.go_to(kToday + 50);
+  for (const std::uint32_t day : {kToday + 20, kToday + 10})
+    REQUIRE(send_death(world, id, day, day) == Code::applied);
+  CHECK(send_death(world, id, kToday + 31, kToday + 30) == Code::last_day_wrong);
+  REQUIRE(send_death(world, id, kToday + 30, kToday + 30) == Code::applied);
+  CHECK(world.policy(id).to_day == kToday + 30);
+  CHECK(send_death(world, id, before.to_day + 1, 0) == Code::last_day_wrong);
+  SECTION("as it was") {
+    REQUIRE(send_death(world, id, before.to_day, 0) == Code::applied);
+    CHECK(world.policy(id) == before);
+    CHECK(world.run("X", world.list(1)).code() != Code::applied);
+    CHECK(world.state().scan(keys::subject_policies(before.subject), {}, 9).size() == 1);
+  }
+  SECTION("up to a newer policy") {
+    PoliciesEnrol newer = world.list(1);
+    newer.lines.front().evidence = make_id<Commitment>(77);
+    REQUIRE(world.run("X", newer).applied());
+    CHECK(send_death(world, id, kToday + 50, 0) == Code::policy_overlaps);
+    CHECK(send_death(world, id, kToday + 49, 0) == Code::applied);
+  }
+  SECTION("but undoes no end for another reason") {
+    REQUIRE(world.end(id, kToday + 25, CityChain::kOfficer).applied());
+    CHECK(send_death(world, id, kToday + 26, 0) == Code::last_day_wrong);
+  }
+}
+
+TEST_CASE("version 4: a renewal comes back after a mistaken death", "[protocol4]") {
+  const int debits = GENERATE(0, 1, 2);
+  CityChain world(kCorrected);
+  const PolicyId id = world.enrol(1, PremiumSource::own_account, 5);
+  if (debits > 0) REQUIRE(world.premium("bureau", PremiumAnswer::debited, id).applied());
+  PolicyState expected = world.policy(id);
+  REQUIRE(send_death(world, id, kToday, kToday) == Code::applied);
+  if (debits == 2) REQUIRE(world.premium("bureau", PremiumAnswer::returned, id).applied());
+  if (debits == 0) CHECK(send_death(world, id, expected.to_day - 1, 0) == Code::last_day_wrong);
+  REQUIRE(send_death(world, id, expected.to_day, 0) == Code::applied);
+  if (debits > 0) expected.premium_source = PremiumSource::cash;
+  expected.life.debited_by.reset();
+  CHECK(world.policy(id) == expected);
+  const ClassCount count = world.counts(kToday).front();
+  CHECK(count.paid - count.cancelled == (debits > 0 ? 1U : 0U));
 }
 
 TEST_CASE("version 4: a program states for whom it reads", "[protocol4]") {

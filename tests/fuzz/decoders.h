@@ -24,10 +24,12 @@
 #include "node/claims/cases/death_warnings.h"
 #include "node/claims/counter/counter_messages.h"
 #include "node/claims/decisions/claim_messages.h"
+#include "node/insurance/policies/death_records.h"
 #include "node/insurance/products/pre_existing_query.h"
 #include "node/persons/attestation/shown_persons.h"
 #include "node/persons/correspondence/letter_messages.h"
 #include "node/persons/correspondence/patient_names.h"
+#include "node/persons/correspondence/wrong_person_debt.h"
 #include "node/persons/pseudonyms/evaluation.h"
 #include "node/persons/pseudonyms/key_parts.h"
 #include "node/records/access/consent_matcher.h"
@@ -75,7 +77,8 @@ using NodeMessages = TypeTable<
     node::PersonListRequest, node::PersonListReply, node::PersonAnswerRequest,
     node::PersonAnswerReply, node::NameOfBill, node::NamedPatient, node::DeathWarningRequest,
     node::DeathWarningReply, node::WarningQuestion, node::WarningAnswer, node::MisreportedRequest,
-    node::MisreportedReply, node::FormQuestion, node::FormAnswer>;
+    node::MisreportedReply, node::FormQuestion, node::FormAnswer, node::DeathFileQuestion,
+    node::DeathFileAnswer, node::DebtQuestion, node::DebtAnswer>;
 
 using LedgerObjects =
     TypeTable<ledger::Transaction, ledger::Header, ledger::Genesis, ledger::Evidence,

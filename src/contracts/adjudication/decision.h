@@ -386,7 +386,7 @@ struct SettlementFacts {
   std::int64_t others_balance = 0;
   std::uint64_t paid_rise = 0;  ///< Decision::paid_rise(); it too counts only without `year`
 
-  /// `restored` is then the cancelled part of it, and no money moves.
+  /// `restored` is then the cancelled part of the repayment, and no money moves.
   bool cancels_repayment() const { return grant && grant->cause.cancels_repayment(); }
 
   FIELDS(SettlementFacts){

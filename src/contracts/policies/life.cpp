@@ -99,17 +99,28 @@ Code check_end(const OperationContext& context, const PolicyState& policy, const
   return is_agreed || is_of_group ? Code::applied : Code::end_not_allowed;
 }
 
-void store_end(OperationContext& context, PolicyState policy, const EndLine& line) {
-  if (context.rules().keeps_policy_ends) {
-    context.state.write_as(
-        keys::policy_end(line.policy, policy.to_day),
-        PolicyEndState{{}, context.now(), policy.to_day, policy.phase, policy.life.ended_at});
+PolicyEndState end_of(const OperationContext& context, const PolicyState& policy) {
+  return {{}, context.now(), policy.to_day, policy.phase, policy.life.ended_at};
+}
+
+/// The audit reads the row of the first change after a decision, so a block's first row stays.
+void store_change(OperationContext& context, const PolicyId& id, const PolicyState& before,
+                  const PolicyState& after) {
+  const Bytes key = keys::policy_end(id, context.now());
+  if (context.rules().keeps_policy_ends && !context.state.read(key))
+    context.state.write_as(key, end_of(context, before));
+  if (after.to_day != before.to_day) {
+    context.state.erase(keys::subject_policy(after.subject, before.to_day, id));
+    context.state.write_as(keys::subject_policy(after.subject, after.to_day, id), Marker{});
   }
+  context.state.write_as(keys::policy(id), after);
+}
+
+Code end_policy(OperationContext& context, const PolicyState& before, const EndLine& line) {
+  TRY_CODE(check_end(context, before, line));
+  PolicyState policy = before;
   policy.life.ended_at = context.now();
   if (line.last_day >= policy.from_day) {
-    context.state.erase(keys::subject_policy(policy.subject, policy.to_day, line.policy));
-    context.state.write_as(keys::subject_policy(policy.subject, line.last_day, line.policy),
-                           Marker{});
     policy.to_day = line.last_day;
   } else {
     if (is_counted(context, policy)) {
@@ -117,27 +128,76 @@ void store_end(OperationContext& context, PolicyState policy, const EndLine& lin
     }
     policy.phase = policy.life.debited_by ? PolicyPhase::refund_due : PolicyPhase::lapsed;
   }
-  context.state.write_as(keys::policy(line.policy), policy);
+  store_change(context, line.policy, before, policy);
+  return Code::applied;
+}
+
+/// Gives back days that `end` took. The policy keeps its consent, claims and sums.
+Code restore_policy(OperationContext& context, const PolicyState& before, const EndLine& line,
+                    const PolicyEndState& end) {
+  // The bureau learns from the row of this change that it owes a refund, and a block has one row.
+  if (!before.holds_its_days() && context.state.read(keys::policy_end(line.policy, context.now())))
+    return Code::policy_state;
+  const bool is_whole = line.last_day == end.earlier_last_day;
+  if (line.last_day > end.earlier_last_day || line.last_day <= before.last_covered_day() ||
+      (end.earlier_phase == PolicyPhase::pending && !is_whole))
+    return Code::last_day_wrong;
+  EnrolLine days;
+  days.subject = before.subject;
+  days.from_day = before.last_covered_day() + 1;
+  days.to_day = line.last_day;
+  if (find_overlap(context.state, before.product, days)) return Code::policy_overlaps;
+  TRY_CODE(
+      check_places(context, days.subject, std::min(days.from_day, context.today()), line.policy));
+  PolicyState policy = before;
+  policy.to_day = line.last_day;
+  policy.phase = end.earlier_phase;
+  policy.life.ended_at = is_whole ? end.earlier_end : context.now();
+  if (!before.holds_its_days()) {
+    // The bureau returns the premium of a policy that never began, so the insurer collects it.
+    if (policy.life.debited_by) policy.premium_source = PremiumSource::cash;
+    policy.life.debited_by.reset();
+    if (is_counted(context, policy))
+      count_persons(context, policy.product, policy.product_version, {policy.premium_class, 1});
+  }
+  store_change(context, line.policy, before, policy);
+  return Code::applied;
 }
 
 /// A death is recorded also if it shortens no cover, so that no other insurer pays the person.
 Code record_death(OperationContext& context, const PolicyState& policy, const EndLine& line,
                   std::uint32_t died_on) {
   if (!has_officer(context) || !context.person_keys.empty()) return Code::officer_signature_needed;
-  const bool must_end = died_on > 0 && policy.holds_its_days() && died_on < policy.to_day;
-  const std::uint32_t last_day =
-      policy.phase == PolicyPhase::pending ? std::min(died_on, policy.from_day - 1) : died_on;
-  if (died_on > context.today() || line.last_day != (must_end ? last_day : policy.to_day))
-    return Code::last_day_wrong;
-  const Bytes key = keys::policy_death(line.policy);
-  const auto known = ledger::read_as<PolicyDeathState>(context.state, key);
-  PolicyDeathState row = known.value_or(PolicyDeathState{});
+  if (died_on > context.today()) return Code::last_day_wrong;
+  // A signature lasts for days. Posted again, it would undo the officer's later correction.
+  const Bytes used = keys::death_evidence(line.policy, line.evidence);
+  if (context.state.read(used)) return Code::policy_state;
+  context.state.write_as(used, Marker{});
+  PolicyDeathState row = find_death(context.state, line.policy).value_or(PolicyDeathState{});
+  if (died_on > 0 && policy.holds_its_days() && died_on < policy.to_day) {
+    const bool is_pending = policy.phase == PolicyPhase::pending;
+    if (line.last_day != (is_pending ? std::min(died_on, policy.from_day - 1) : died_on))
+      return Code::last_day_wrong;
+    TRY_CODE(end_policy(context, policy, line));
+    if (!row.end) row.end = end_of(context, policy);
+  } else if (line.last_day != policy.last_covered_day()) {
+    if (!row.end || (died_on > 0 && line.last_day > died_on)) return Code::last_day_wrong;
+    TRY_CODE(restore_policy(context, policy, line, *row.end));
+    if (line.last_day == row.end->earlier_last_day) row.end.reset();
+  }
   // A new time would undo the answers of other insurers' adjusters.
   if (row.died_on != died_on || died_on == 0) row.recorded_at = context.now();
   row.died_on = died_on;
-  if (must_end) row.earlier_last_day = std::max(row.earlier_last_day, policy.to_day);
-  context.state.write_as(key, row);
+  context.state.write_as(keys::policy_death(line.policy), row);
   return Code::applied;
+}
+
+/// No correction of a death undoes an end that had another reason.
+void forget_end_by_death(OperationContext& context, const PolicyId& id) {
+  auto row = context.rules().records_deaths ? find_death(context.state, id) : std::nullopt;
+  if (!row || !row->end) return;
+  row->end.reset();
+  context.state.write_as(keys::policy_death(id), *row);
 }
 
 Code set_balance(OperationContext& context, const BalanceLine& line) {
@@ -191,10 +251,10 @@ Code end_policies(OperationContext& context, const PoliciesEnd& content) {
     if (!policy) return Code::policy_unknown;
     if (content.died_on) {
       TRY_CODE(record_death(context, *policy, line, *content.died_on));
-      if (line.last_day == policy->to_day) continue;
+    } else {
+      TRY_CODE(end_policy(context, *policy, line));
+      forget_end_by_death(context, line.policy);
     }
-    TRY_CODE(check_end(context, *policy, line));
-    store_end(context, *policy, line);
   }
   context.emit(PoliciesEnded{
       {}, context.sender.institution, static_cast<std::uint32_t>(content.lines.size())});

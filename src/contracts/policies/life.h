@@ -7,7 +7,6 @@
 
 #include "contracts/claims/decision_operations.h"
 #include "contracts/event_kind.h"
-#include "contracts/rules.h"
 
 namespace baolian::contracts {
 
@@ -59,26 +58,6 @@ struct PoliciesEnd {
 
   FIELDS(PoliciesEnd){FIELD(lines, between(1, kPolicyLinesMax), "one a policy")};
   ADDED_FIELD(died_on, "civil day of the persons' death; 0 takes a death back; protocol version 4");
-};
-
-inline bool is_expressible(const PoliciesEnd& content, const Rules& rules) {
-  return !content.died_on || rules.keeps_policy_ends;
-}
-
-namespace keys {
-Bytes policy_death(const PolicyId& id);
-}  // namespace keys
-
-/// What an officer has last confirmed about the life of a policy's person.
-struct PolicyDeathState {
-  Version<1> version;
-  std::uint32_t died_on = 0;
-  TimeMs recorded_at;
-  std::uint32_t earlier_last_day = 0;
-
-  FIELDS(PolicyDeathState){
-      FIELD(died_on, "civil day; 0 = the person is alive"), FIELD(recorded_at, "block time, ms"),
-      FIELD(earlier_last_day, "of cover before a death shortened it; 0 = none did")};
 };
 
 struct BalanceLine {

@@ -27,52 +27,14 @@ struct Batch {
   std::uint32_t today = 0;
 };
 
-/// Whether an officer gives back days that a mistaken death took. They can be few.
-bool restores_cover(const OperationContext& context, const Batch& batch, const EnrolLine& line) {
-  if (!context.rules().keeps_policy_ends || !batch.has_officer) return false;
-  const auto rows = context.state.scan(
-      keys::subject_policies(line.subject),
-      keys::subject_policies_from(
-          line.subject, line.from_day - std::min<std::uint32_t>(line.from_day, kCoverDaysMax)),
-      kPoliciesScannedMax);
-  return std::ranges::any_of(rows, [&](const ledger::KeyValue& row) {
-    const auto id = keys::last_id<PolicyId>(row.key);
-    const auto policy = find_policy(context.state, id);
-    const auto death = ledger::read_as<PolicyDeathState>(context.state, keys::policy_death(id));
-    return policy && death && policy->product == batch.content.product &&
-           policy->from_day <= line.from_day && line.to_day <= death->earlier_last_day;
-  });
-}
-
 /// Checks that protocol version 2 adds for a cover.
 Code check_cover(const OperationContext& context, const Batch& batch, const EnrolLine& line) {
   const std::uint32_t days = line.to_day - line.from_day + 1;
   if (days > kCoverDaysMax) return Code::cover_too_long;
-  if (days < context.parameter(ParameterId::cover_days_min) &&
-      !restores_cover(context, batch, line))
-    return Code::cover_too_short;
+  if (days < context.parameter(ParameterId::cover_days_min)) return Code::cover_too_short;
   // The cover could be bought after the stay that it pays for, so a person must approve it.
   const bool is_past = line.from_day < batch.today;
   return is_past && !batch.has_officer ? Code::officer_signature_needed : Code::applied;
-}
-
-/// check_count() where policies can end early. Otherwise an insurer could add new ones every day,
-/// until a filing no longer reaches the one that must pay.
-Code check_places(const OperationContext& context, const SubjectId& subject, std::uint32_t since) {
-  const std::uint64_t shortest = context.parameter(ParameterId::cover_days_min);
-  const auto first = static_cast<std::uint32_t>(since - std::min<std::uint64_t>(since, shortest));
-  const auto rows =
-      context.state.scan(keys::subject_policies(subject),
-                         keys::subject_policies_from(subject, first), kPoliciesScannedMax);
-  std::size_t taken = 0;
-  for (const ledger::KeyValue& row : rows) {
-    const auto policy = find_policy(context.state, keys::last_id<PolicyId>(row.key));
-    ASSERT(policy.has_value());
-    if (takes_place(*policy, since, shortest)) ++taken;
-  }
-  return taken < kPoliciesPerSubjectMax && rows.size() < kPoliciesScannedMax
-             ? Code::applied
-             : Code::too_many_policies;
 }
 
 /// Whether the subject may have another policy.
@@ -185,6 +147,25 @@ std::optional<PolicyId> find_overlap(const ledger::StateReader& state, const Pro
     }
   }
   return std::nullopt;
+}
+
+Code check_places(const OperationContext& context, const SubjectId& subject, std::uint32_t since,
+                  const PolicyId& except) {
+  const std::uint64_t shortest = context.parameter(ParameterId::cover_days_min);
+  const auto first = static_cast<std::uint32_t>(since - std::min<std::uint64_t>(since, shortest));
+  const auto rows =
+      context.state.scan(keys::subject_policies(subject),
+                         keys::subject_policies_from(subject, first), kPoliciesScannedMax);
+  std::size_t taken = 0;
+  for (const ledger::KeyValue& row : rows) {
+    const auto id = keys::last_id<PolicyId>(row.key);
+    const auto policy = find_policy(context.state, id);
+    ASSERT(policy.has_value());
+    if (id != except && takes_place(*policy, since, shortest)) ++taken;
+  }
+  return taken < kPoliciesPerSubjectMax && rows.size() < kPoliciesScannedMax
+             ? Code::applied
+             : Code::too_many_policies;
 }
 
 bool takes_place(const PolicyState& policy, std::uint32_t since, std::uint64_t cover_days_min) {

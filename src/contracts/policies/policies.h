@@ -17,6 +17,11 @@ Code set_balances(OperationContext& context, const PoliciesSetBalances& content)
 std::optional<PolicyId> find_overlap(const ledger::StateReader& state, const ProductId& product,
                                      const EnrolLine& line);
 
+/// Whether the subject has room for one policy more than those besides `except`. Without the limit
+/// an insurer could add new ones every day, until a filing no longer reaches the one that must pay.
+Code check_places(const OperationContext& context, const SubjectId& subject, std::uint32_t since,
+                  const PolicyId& except = {});
+
 /// Whether the policy is one of the 16 that its subject may have from the day `since` on. One that
 /// ended early keeps its place for the shortest cover.
 bool takes_place(const PolicyState& policy, std::uint32_t since, std::uint64_t cover_days_min);

@@ -63,7 +63,7 @@ struct PolicyLife {
   };
 };
 
-/// One end of a policy, with what it overwrote. Since protocol version 4.
+/// What an end of a policy, or its correction, overwrote. Since protocol version 4.
 struct PolicyEndState {
   Version<1> version;
   TimeMs ended_at;
@@ -76,6 +76,20 @@ struct PolicyEndState {
       FIELD(earlier_last_day, "last day of cover before it"),
       FIELD(earlier_phase, "state of the policy before it"),
       FIELD(earlier_end, "block time of the end before it, ms; 0 = none"),
+  };
+};
+
+/// What an officer has last confirmed about the life of a policy's person.
+struct PolicyDeathState {
+  Version<1> version;
+  std::uint32_t died_on = 0;
+  TimeMs recorded_at;
+  std::optional<PolicyEndState> end{};
+
+  FIELDS(PolicyDeathState){
+      FIELD(died_on, "civil day; 0 = the person is alive"),
+      FIELD(recorded_at, "block time, ms"),
+      FIELD(end, "the first end by a death, while the policy lacks days that it took"),
   };
 };
 
@@ -128,6 +142,8 @@ struct PolicyState {
   bool holds_its_days() const {
     return phase == PolicyPhase::active || phase == PolicyPhase::pending;
   }
+  /// The day before the first one if it never began.
+  std::uint32_t last_covered_day() const { return holds_its_days() ? to_day : from_day - 1; }
   const InstitutionId& insurer() const { return subject.audience; }
   FIELDS(PolicyState){
       FIELD(subject, "the insured; the audience is the insurer"),

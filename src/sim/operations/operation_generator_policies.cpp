@@ -4,6 +4,7 @@
 #include "contracts/events.h"
 #include "contracts/policies/policies.h"
 #include "contracts/products/products.h"
+#include "crypto/hash.h"
 #include "sim/operations/operation_generator.h"
 
 namespace baolian::sim {
@@ -92,8 +93,15 @@ void OperationGenerator::end_policy() {
     content.lines.push_back({id, one_of(days), {}});
   }
   // No further draw, so that recorded seeds keep their histories.
-  if (id.view().front() % 4 == 0)
-    content.died_on = content.lines.front().last_day == state.to_day ? 0 : today();
+  if (id.view().front() % 4 == 0) {
+    contracts::EndLine& line = content.lines.front();
+    const auto death = contracts::find_death(chain_.state(), id);
+    const bool is_taken_back = death && death->end && line.last_day != today();
+    if (is_taken_back) line.last_day = death->end->earlier_last_day;
+    content.died_on = is_taken_back || line.last_day == state.to_day ? 0 : today();
+    line.evidence = contracts::id_cast<Commitment>(
+        crypto::sha256(encode(death.value_or(contracts::PolicyDeathState{}))));
+  }
   const auto own = std::ranges::find(persons_, state.subject.value, &Person::pseudonym);
   const Person& person = own != persons_.end() ? *own : one_of(persons_);
   const std::vector<Signature> signatures = {

@@ -288,8 +288,9 @@ def late_repeats(net):
     check(not shown["reversed"] and shown["bill_version"] == newer["bill_version"], f"the new bill stands: {shown}")
 
     settle(net, reissued(of(3000, STRANGER)))
-    network.wait_for("the insurer has undone its payout", 30, lambda: counter(net, "show", stay)["complete"], every=0.5)
+    network.wait_for("the insurer has undone its payout", 30, lambda: counter(net, "show", stay)["payers"][0]["state"] == "agreed", every=0.5)
     shown = counter(net, "show", stay)
+    check(shown["complete"] == (net.protocol_version < 4), f"version 4 waits for the owners of the money: {shown}")
     if net.protocol_version >= 4:
         check(shown["two_persons"] and shown["patient_gets_back_fen"] is None, f"either person may have got the earlier refund: {shown}")
         shown = counter(net, "leave", stay, "--paid", f"{paid / 100:.2f}", "--wrong-person-paid", "0")

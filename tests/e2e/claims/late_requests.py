@@ -142,13 +142,21 @@ def overpaid_at_counter(net):
     return second
 
 
+def is_undone(net, stay):
+    """The split may still wait for the clerk."""
+    network.wait_for("the reversal's decision", 30, lambda: net.cli(CLERK, "counter", "show", stay.id, fine=None)["payers"][0].get("pays_fen") == 0)
+
+
 def receipt_of_two_persons(net):
     stay = overpaid_at_counter(net)
     stay.leave("--paid", "7000.00", "--above-bill")
     net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
-    stay.expect(pays_fen=0, due_now_fen=-700_000)
+    is_undone(net, stay)
+    shown = net.cli(CLERK, "counter", "show", stay.id)
+    check(shown["due_now_fen"] == -700_000 and not shown["complete"], f"the refund waits for its owners: {shown}")
     check("share was 4,000.00" in net.cli(CLERK, "counter", "show", stay.id)["payers"][0]["reason"], "the clerk learns the patient's part")
     refused(net, "of two persons", CLERK, "counter", "leave", stay.id)
+    refused(net, "First divide", CLERK, "counter", "leave", stay.id, "--paid=3000.00", "--wrong-person-paid=3000.00")
     refused(net, "Check the signs", CLERK, "counter", "leave", stay.id, "--paid=4000.00", "--wrong-person-paid=-3000.00")
     check(stay.leave("--paid", "0.00")["due_now_fen"] == 0, "a stated total is recorded")
 
@@ -166,7 +174,7 @@ def repaid_by_wrong_person(net, reference, *receipt):
     if receipt:
         stay.leave(*receipt, *tag_in(refused(net, "may be older", CLERK, "counter", "leave", stay.id, *receipt)))
     net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
-    stay.expect(pays_fen=0)
+    is_undone(net, stay)
     return stay, ("claim", "cancel-money-back", stay.claim, "--decision", booking, "--reason", "typo", "--right-amount", "1200.00")
 
 
@@ -179,7 +187,7 @@ def patient_comes_first(net):
     check("退给保险公司的 3,000.00" in letter_of(stay), "the letter names the refund")
     for total in ("--paid=0", "--paid=-3000.00"):
         refused(net, "of two persons", CLERK, "counter", "leave", stay.id, total)
-    refused(net, "Check the signs", CLERK, "counter", "leave", stay.id, "--paid", "1000.00", "--wrong-person-paid", "3000.00")
+    refused(net, "one person at a time", CLERK, "counter", "leave", stay.id, "--paid", "1000.00", "--wrong-person-paid", "3000.00")
     check("person still gets 3,000.00" in settle_with(net, stay, "patient")["payers"][0]["reason"], "the clerk learns whose money is left")
     stay.adjuster(*cancel)
     stay.expect(pays_fen=0, to_hospital_fen=120_000, due_now_fen=-120_000)
@@ -203,12 +211,13 @@ def wrong_person_comes_first(net):
 def unknown_parts(net):
     stay, cancel = repaid_by_wrong_person(net, "Y-333", "--paid", "2500.00")
     stay.adjuster(*cancel)
-    letter = letter_of(stay)
-    check("多付款中有 1,800.00" in letter and "退给保险公司的 1,200.00" in letter, letter)
+    refused(net, "the letter waits", "insurer-a-adjuster", "letter", "deliver", stay.claim)
     shown = net.cli(CLERK, "counter", "show", stay.id)
     check(not shown["complete"] and shown["payers"][0]["kept_fen"] == 180_000, f"the charge waits for the clerk: {shown}")
     stay.leave("--paid", "2500.00", "--wrong-person-paid", "0")
     stay.expect(kept_fen=0, due_now_fen=-250_000)
+    letter = letter_of(stay)
+    check("退给保险公司的 1,200.00" in letter and "共多付" not in letter, letter)
 
 
 def bank_payout_repaid_at_counter(net):
@@ -216,15 +225,36 @@ def bank_payout_repaid_at_counter(net):
     stay.report_and_pay(50000, "--paid", "50000.00")
     net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
     stay.expect(kept_fen=2_680_000)
-    stay.leave("--paid=54000.00", "--wrong-person-paid=4000.00", "--above-bill")
+    refused(net, "also changes the real patient's part", CLERK, "counter", "leave", stay.id, "--paid=50000.00", "--wrong-person-paid=4000.00", "--above-bill")
+    refused(net, "more than is due here", CLERK, "counter", "leave", stay.id, "--paid=90000.00", "--wrong-person-paid=40000.00")
+    stay.leave("--paid=54000.00", "--wrong-person-paid=4000.00")
     stay.expect(kept_fen=2_280_000, to_hospital_fen=-400_000, due_now_fen=-5_000_000)
-    mistyped = ("--paid=50000.00", "--wrong-person-paid=0")
-    stay.leave(*mistyped, *tag_in(refused(net, "may be older", CLERK, "counter", "leave", stay.id, *mistyped)))
-    stay.expect(due_now_fen=-5_000_000)
-    check(settle_with(net, stay, "patient")["due_now_fen"] == 400_000, "the hospital collects the charged money from the named person")
-    check(settle_with(net, stay, "named person")["due_now_fen"] == 0, "the repayment is nobody's refund")
+    check("22,800.00" in letter_of(stay), "the letter deducts the repayment")
+    for part, total in (1000, 51000), (0, 50000):
+        mistyped = (f"--paid={total}.00", f"--wrong-person-paid={part}.00")
+        stay.leave(*mistyped, *tag_in(refused(net, "may be older", CLERK, "counter", "leave", stay.id, *mistyped)))
+        stay.expect(kept_fen=(26800 - part) * 100, to_hospital_fen=-part * 100, due_now_fen=-5_000_000)
+        letter = letter_of(stay)
+        check(f"共多付 {26800 - part:,}.00" in letter and "由医院退还" not in letter, letter)
+    check(stay.leave("--paid=0")["due_now_fen"] == 0, "the patient gets all back, and the named person owes only the insurer")
     audit = net.cli("insurer-a-compliance", "audit", "payout", stay.claim, "--open")
     check(audit["holds"], audit)
+
+
+def repaid_before_reversal(net):
+    """The receipt does not say that 4,000.00 of it are the named person's."""
+    stay = Stay(net)
+    stay.report_and_pay(50000, "--paid", "50000.00")
+    more = ("--paid=54000.00", "--above-bill")
+    stay.leave(*more, *tag_in(refused(net, "may be older", CLERK, "counter", "leave", stay.id, *more)))
+    net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
+    network.wait_for("the reversal's decision", 30, lambda: net.cli(CLERK, "counter", "show", stay.id, fine=None)["payers"][0].get("kept_fen"))
+    check(not net.cli(CLERK, "counter", "show", stay.id, fine=None)["complete"], "the counter asks for the parts")
+    refused(net, "the letter waits", "insurer-a-adjuster", "letter", "deliver", stay.claim)
+    refused(net, "leaves the real patient 50,000.00", CLERK, "counter", "leave", stay.id, "--paid=54000.00", "--wrong-person-paid=4000.00")
+    stay.leave("--paid=54000.00", "--wrong-person-paid=4000.00", "--above-bill")
+    stay.expect(kept_fen=2_280_000)
+    check("共多付 22,800.00" in letter_of(stay), "the letter deducts the repayment")
 
 
 def revoked_enrolment(net):
@@ -247,26 +277,30 @@ def consents(net):
     for member in (CLERK, "hospital-b-registrar"):
         net.questions.ask(net.profile(member), f"/v1/status?min_height={revoked['height']}")
     refused(net, "has revoked", CLERK, *give, "f—01", "--after-revocation")
-    for spelling in ("No.F 001", "第1号", "Form 1", "07"):
+    for spelling in ("No.F 001", "第1号", "Form 1", "07", "F-1 (2)", "2027/F-1"):
         refused(net, "this number looks like", CLERK, *give, spelling)
     for form in ("F-1", "R-7"):
         refused(net, "this number looks like", "hospital-b-registrar", *give, form)
     net.cli("hospital-b-registrar", *give, "F-11")
     net.cli("hospital-b-registrar", *give, "B-1", "--after-revocation")
+    net.cli(CLERK, "consent", "revoke", net.cli(CLERK, *give, "2027-0117 (2)")["consent"], "--form", "R-9")
+    for spelling in ("2027-0117 (3)", "20270117 (4)", "scan_117_20270104.pdf", "270117", "2027"):
+        refused(net, "this number looks like", CLERK, *give, spelling)
+    net.cli(CLERK, *give, "2027-0118")
     check(net.cli(CLERK, *give, "F-10")["attestation"] == "attested", "a new form counts")
 
 
 def test(make, _options):
     net = make(protocol_version=4)
     net.start()
-    persons = [person_number(one) for one in range(10, 21)]
+    persons = [person_number(one) for one in range(10, 22)]
     net.product = insured_stays.publish(net, "tyynb-demo-2026")
     net.insured = {"insurer-a": list(zip(persons, net.enrol(persons, product=net.product)))}
     files = net.profile(CASHIER).with_suffix("")
     net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
     net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
     for story in (receipts, deposits, reversals, repayments, cancelled_repayment, receipt_of_two_persons, patient_comes_first,
-                  wrong_person_comes_first, unknown_parts, bank_payout_repaid_at_counter, revoked_enrolment, consents):
+                  wrong_person_comes_first, unknown_parts, bank_payout_repaid_at_counter, repaid_before_reversal, revoked_enrolment, consents):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

@@ -215,7 +215,7 @@ def death_in_hospital(one: Patient) -> None:
     one.city.wait("the order leaves", lambda: one.orders(claim, "state") == ["posted"])
 
 
-def death_after_cover(one: Patient) -> None:
+def death_after_cover(one: Patient, stranger: Patient) -> None:
     """The first insurer's cover ran out on 10 May, and the two insurers share no stay."""
     one.report(6, "C", 20000)
     claim = one.payer(SECOND, 6)["claim"]
@@ -228,34 +228,60 @@ def death_after_cover(one: Patient) -> None:
     again = one.city.net.cli(f"{FIRST}-registrar", "policy", "end", one.policies[FIRST], "--reason=death", "--last-day=2026-06-08", "--form=F-1",
                              "--output", one.city.net.root / "again.json")
     check(again["unchanged"] == 1 and "deaths_recorded" not in again, f"the insurer knows the death: {again}")
-    outdated = one.approved(SECOND, "death", "2026-06-08")
+    outdated, unrelated = one.approved(SECOND, "death", "2026-06-08"), stranger.approved(SECOND, "death", "2026-06-08")
     one.end(FIRST, "alive")
     one.city.wait("the order leaves", lambda: one.orders(claim, "state") == ["posted"])
     refusal = one.city.net.cli(f"{SECOND}-registrar", "policy", "send", outdated, fine=(1, 2, 3))
-    check("taken a death back" in refusal["message"], refusal)
+    check("this person's death back" in refusal["message"], refusal)
+    sent = one.city.net.cli(f"{SECOND}-registrar", "policy", "send", unrelated)
+    check(sent["policies"] == [stranger.policies[SECOND]], f"another person's death is recorded: {sent}")
 
 
 def corrected_death(one: Patient) -> None:
-    """The stay lies between the mistaken day and the right one."""
+    """Two stays lie between the mistaken day and the right one. The later one is reported meanwhile, so it has no claim."""
     net, clerk = one.city.net, f"{FIRST}-registrar"
     one.report(5, "C", 20000)
     one.is_granted(FIRST, 5, 2800)
     outdated = one.approved(FIRST, "death", "2026-04-01")
     one.end(FIRST, "death", "2026-04-28")
     one.is_granted(FIRST, 5, 0)
-    lost, = one.end(FIRST, "death", "2026-05-08")["lost_cover"]
-    check((lost["from"], lost["to"]) == ("2026-04-29", "2026-05-08"), lost)
+    one.report(6, "C", 20000)
+    sent = one.end(FIRST, "death", "2026-06-08")
+    check([(days["from"], days["to"]) for days in sent["restored_cover"]] == [("2026-04-29", "2026-06-08")] and "lost_cover" not in sent, sent)
     check("after the file was prepared" in net.cli(clerk, "policy", "send", outdated, fine=(1, 2, 3))["message"], "an old file undoes nothing")
-    file, agreed = net.root / "restored.json", net.root / "restored.txt"
-    agreed.write_text(one.number)
-    net.cli("bureau-officer", "consent", "agreed", agreed, "--grantee", net.institution(FIRST), "--to", "2029-01-01")
-    net.cli(clerk, "policy", "enrol-past", "--again", "--product", lost["product"], "--from", lost["from"], "--to", lost["to"], "--person", one.number,
-            "--output", file)
-    net.cli("bureau-officer", "policy", "approve", file)
-    one.policies[FIRST], = net.cli(clerk, "policy", "send", file)["policies"]
-    stay = one.stays[5]["stay"]
-    one.city.wait("the restored days pay", lambda: 280_000 in [
-        payer.get("granted_fen") for payer in net.cli("hospital-a-registrar", "counter", "show", stay)["payers"]])
+    one.city.wait("the later stay gets its claim", lambda: net.cli("hospital-a-registrar", "counter", "show", one.stays[6]["stay"], fine=None)["payers"])
+    one.is_granted(FIRST, 5, 2800)
+    one.is_granted(FIRST, 6, 16000)
+    one.end(FIRST, "death", "2026-04-27")
+    one.is_granted(FIRST, 6, 0)
+    one.end(FIRST, "alive")
+    one.is_granted(FIRST, 5, 2800)
+    one.is_granted(FIRST, 6, 16000)
+    policy = net.cli(f"{FIRST}-adjuster", "policy", "show", one.policies[FIRST])
+    check((policy["to"], policy["state"]) == ("2026-12-31", "active") and not policy.get("ended_ms"), policy)
+    for month in 5, 6:
+        audit = net.cli(f"{FIRST}-compliance", "audit", "payout", one.payer(FIRST, month)["claim"], "--open", fine=None)
+        check(audit["holds"], audit)
+
+
+def declined_for_death(one: Patient, recorder: str, *ruling: str) -> None:
+    """The recorder has a claim on the stay, or only the hospital can tell of its record."""
+    one.report(6, "C", 20000)
+    claim = one.payer(SECOND, 6)["claim"]
+    one.end(recorder, "death", "2026-05-08")
+    one.city.wait("the adjusters learn of the death", lambda: "possible_death" in one.cases(SECOND, claim))
+    if recorder == FIRST:
+        one.is_granted(FIRST, 6, 0)
+    one.review(SECOND, 6, *ruling)
+    one.is_granted(SECOND, 6, 0)
+    one.end(recorder, "alive")
+    if recorder == FIRST:
+        one.is_granted(FIRST, 6, 2800)
+    one.city.wait("the claim returns to the adjusters", lambda: "decision" in one.cases(SECOND, claim))
+    options = json.dumps(one.city.net.cli(f"{SECOND}-adjuster", "claim", "options", claim))
+    check("death_withdrawn" in options, f"the adjusters learn why: {options}")
+    one.review(SECOND, 6, "--anyway")
+    one.is_granted(SECOND, 6, 8600 if recorder == FIRST else 10000)
 
 
 def death_today(one: Patient) -> None:
@@ -268,10 +294,13 @@ def death_today(one: Patient) -> None:
     one.review(SECOND, 5)
     one.is_held(claim)
     one.end(SECOND, "death", "2026-06-10")
-    one.end(FIRST, "alive")
+    file = one.approved(FIRST, "alive", "")
+    seen = one.city.net.cli("bureau-officer", "policy", "approve", file, "--check")["lines"][0]["form"]
+    check("has also asked to record this death" in seen, f"the officer learns of the other record: {seen}")
+    one.city.net.cli(f"{FIRST}-registrar", "policy", "send", file)
     one.city.wait("the order waits for the heir", lambda: one.orders(claim, "held") == ["payee_dead"])
-    lost = [(gap["from"], gap["to"]) for gap in one.end(SECOND, "alive")["lost_cover"]]
-    check(lost == [("2026-06-11", "2026-12-31")], lost)
+    restored = [(days["from"], days["to"]) for days in one.end(SECOND, "alive")["restored_cover"]]
+    check(restored == [("2026-06-11", "2026-12-31")], restored)
     one.city.follow(FIRST, SECOND)
     one.city.net.cli(f"{SECOND}-adjuster", "payment", "send")
     one.city.wait("the order leaves", lambda: one.orders(claim, "state") == ["posted"])
@@ -423,15 +452,17 @@ def enrol(city: City) -> list[Patient]:
     expired = Patient(city, 17, {FIRST: both[FIRST]}, "2026-05-10")
     expired.policies |= Patient(city, 17, {SECOND: both[SECOND]}).policies
     mistaken = Patient(city, 18, both)
-    reviewed = (expired, mistaken, *deceased, *unpaid, linked, unlinked, restored)
+    declined = [Patient(city, 21, both), Patient(city, 22, {SECOND: both[SECOND]})]
+    reviewed = (*declined, expired, mistaken, *deceased, *unpaid, linked, unlinked, restored)
     city.ask(f"{SECOND}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[SECOND] for one in reviewed], "reason": "sample"})
     with_deductible = {SECOND: city.net.publish(json.loads(town), SECOND)}
-    dying = [deceased[1], unlinked, leaving, restored, Patient(city, 10, with_deductible), Patient(city, 11, with_deductible), *unpaid]
+    dying = [deceased[1], declined[1], unlinked, leaving, restored, Patient(city, 10, with_deductible), Patient(city, 11, with_deductible), *unpaid]
     unconfirmed = {"product": city.net.publish(json.loads(town), THIRD), **city.consent_terms,
                    "lines": [{"person": {"value": one.number}, "from": "2026-01-01", "to": "2026-12-31"} for one in dying]}
     for one, policy in zip(dying, city.ask(f"{THIRD}-registrar", "/v1/policies", unconfirmed)["policies"]):
         one.policies[THIRD] = policy
-    return [*patients, *deceased, expired, mistaken, Patient(city, 19, {FIRST: both[FIRST]}), linked, *dying[1:]]
+    return [*patients, *deceased, expired, mistaken, Patient(city, 19, {FIRST: both[FIRST]}), *declined, Patient(city, 20, {SECOND: both[SECOND]}), linked,
+            *dying[2:]]
 
 
 def test(_network: object, options: argparse.Namespace) -> None:
@@ -441,12 +472,13 @@ def test(_network: object, options: argparse.Namespace) -> None:
             city.start()
             *patients, linked, unlinked, leaving, restored, lost, outdated, moved, ordered, signed = enrol(city)
             days.go_to(date(2026, 6, 10))
-            plays = [freed_benefit, entered_benefit, entered_expense, refused_by_both, time_without_cover, omitted_for_year, death_in_hospital, death_in_hospital]
+            stranger = patients.pop()
+            plays = [freed_benefit, entered_benefit, entered_expense, refused_by_both, time_without_cover, omitted_for_year, death_in_hospital, death_in_hospital,
+                     lambda one: death_after_cover(one, stranger), death_today, corrected_death,
+                     lambda one: declined_for_death(one, FIRST, "--verdict=decline"),
+                     lambda one: declined_for_death(one, THIRD, "--refuse=0=died", "--pay-nothing", "--anyway")]
             with ThreadPoolExecutor(len(patients)) as threads:
                 list(threads.map(lambda play, one: play(one), plays, patients))
-            # A death that is taken back outdates the other insurers' files.
-            for play, one in zip((death_after_cover, death_today, corrected_death), patients[len(plays):], strict=True):
-                play(one)
             audited_fall(patients[2])
             omitted_for_cover(patients[4])
             deaths_while_rulings_wait(linked, unlinked)

@@ -188,7 +188,7 @@ TEST_CASE("terms: the rows of version 4 give the last day between two ends", "[t
   contracts::PolicyState ended = one.policy;
   for (const TimeMs at : {TimeMs{1}, one.node.clock() + kTermsDayMs}) {
     const contracts::PolicyEndState row{{}, at, ended.to_day, ended.phase, ended.life.ended_at};
-    if (has_rows) one.node.write(contracts::keys::policy_end(id, ended.to_day), row);
+    if (has_rows) one.node.write(contracts::keys::policy_end(id, at), row);
     ended.to_day -= 10;
     ended.life.ended_at = at;
   }
@@ -210,7 +210,7 @@ TEST_CASE("terms: an earlier policy counts as it was at the decision", "[terms]"
   earlier.life.ended_at = row.ended_at;
   one.node.write(contracts::keys::policy(id), earlier);
   CHECK(one.holds(alone));  // version 3 has no row
-  one.node.write(contracts::keys::policy_end(id, earlier.to_day), row);
+  one.node.write(contracts::keys::policy_end(id, row.ended_at), row);
   CHECK_FALSE(one.holds(alone));
   CHECK(one.holds(unbroken));
 }

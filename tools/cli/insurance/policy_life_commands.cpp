@@ -387,9 +387,12 @@ Result<json> end_named(Context& context, const EndOptions& options) {
   Leavers named;
   named.by_last_day[""] = {.lines = {v1::NamedPolicy{.policy = options.policy}}, .places = {1}};
   TRY(json out, send_named<v1::EndPolicies>(context, in, named, options.output));
-  if (options.reason == "alive" && out["refused"].empty())
+  // Only version 4 asks the officer, and only the officer restores cover.
+  if (options.reason == "alive" && out["refused"].empty() && !out.contains("file")) {
     fmt::print(stderr,
-               "note: cover that the death has ended comes back only with 'policy enrol-past'\n");
+               "note: cover that a death has ended stays ended. Enrol the missing days with "
+               "'policy enrol-past', and carry the year's sums over with 'policy set-balances'\n");
+  }
   if (out["refused"].empty()) return out;
   return fail(Errc::rejected, text_at(out["refused"][0], "reason"));
 }
@@ -563,7 +566,8 @@ void add_end_command(CLI::App& group, Context& context) {
       "  left        the person leaves the employer or school that pays; needs --form and\n"
       "              --output unless the product's only premium source is policyholder\n"
       "  death       needs --last-day, --form and --output; then policy approve and policy send\n"
-      "  alive       takes a mistaken death back, with --form and --output; it restores no cover\n"
+      "  alive       takes a mistaken death back, with --form and --output. On protocol\n"
+      "              version 4 that restores the policies, as does a later day of death\n"
       "  request     the person wants it: --code-file, --person-key, or --form and --output\n"
       "If a list marks persons as leaving (减员), only these count. A column such as 离职日期 or\n"
       "变动日期 gives each line its last day. Repeating is safe.\n\n"
@@ -689,7 +693,8 @@ void add_changed(json& all, const json& part) {
       return std::find(policies.begin(), policies.end(), id) != policies.end();
     });
   }
-  for (const char* const name : {"claims_after_end", "remaining_policies", "lost_cover"}) {
+  for (const char* const name : {"claims_after_end", "remaining_policies", "restored_cover",
+                                 "premiums_returned", "lost_cover"}) {
     for (const json& id : part.value(name, json::array())) all[name].push_back(id);
   }
 }
@@ -714,8 +719,19 @@ void print_changed(const json& answer) {
     print_filled(answer, "next: baolian policy approve {file}, by an officer of the bureau\n");
   }
   for (const json& claim : answer.value("claims_after_end", json::array())) {
-    fmt::print("claim {} was decided for a stay that ended after the last day; see 'claim cases'\n",
-               short_id(claim));
+    fmt::print(
+        "claim {} was decided for a stay that ended after the last day; see 'claim cases' unless "
+        "the node decides it again\n",
+        short_id(claim));
+  }
+  for (const json& days : answer.value("restored_cover", json::array())) {
+    fmt::print("policy {} has its days from {} to {} again\n", short_id(days["policy"]),
+               text_at(days, "from"), text_at(days, "to"));
+  }
+  for (const json& policy : answer.value("premiums_returned", json::array())) {
+    fmt::print(
+        "TO DO: collect the premium of policy {} again; the death returned it to the account\n",
+        short_id(policy));
   }
   for (const json& lost : answer.value("lost_cover", json::array())) {
     fmt::print(

@@ -92,8 +92,15 @@ story('after a wrong person, a clerk records the refund of each person', async (
   await net.cli(clerk, 'counter', 'reverse', encounter, '--wrong-person', '--wait-ms', '30000');
   const page = await signIn(clerk, `#/stays/${encounter}`);
   await see(page, 'Settle with two persons');
-  await page.getByLabel('Paid by the real patient').fill('0');
+  await see(page, 'how the recorded 23,000.00 is divided');
+  await page.getByLabel('Paid by the real patient').fill('20000');
   await page.getByLabel('Paid by the wrongly named person').fill('3000');
+  expectError(page, /40[09]|422/);
+  await press(page, 'Record the receipt');
+  await page.getByLabel('I have checked both amounts').check();
+  await press(page, 'Record the receipt');
+  await see(page, 'The real patient still gets 20,000.00');
+  await page.getByLabel('Paid by the real patient').fill('0');
   await press(page, 'Record the receipt');
   // The insurer takes the 2,800.00 that it had paid by bank.
   await see(page, 'The wrongly named person still gets 200.00');

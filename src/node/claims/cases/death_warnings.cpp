@@ -273,6 +273,7 @@ Served<DeathWarningReply> DeathWarnings::serve(const InstitutionId& from,
       return height.next();
     row.ended.later = request.ended.later;  // it undoes no ruling
     if (row.ended != request.ended) row.at = services_.chain.header(height)->timestamp;
+    if (request.ended.backdated < row.ended.backdated) row.withdrawn_at = row.at;
     row.ended = request.ended;
     ++row.changes;
     services_.store.put(kDeathWarnings, request.claim, row);

@@ -2,6 +2,8 @@
 
 #include <spdlog/spdlog.h>
 
+#include <algorithm>
+
 #include "claims/claim_rows.h"
 #include "contracts/events.h"
 #include "contracts/operations.h"
@@ -11,6 +13,7 @@
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/claim_work.h"
 #include "node/persons/pseudonyms/person_policies.h"
+#include "node/runtime/tables/death_warning_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -184,9 +187,14 @@ Result<Next> PayoutChecker::update_cases(const PolicyId& policy) {
   const LocalStore& store = services_.store;
   TRY(PolicyCases found, check_policy(services_, contents_, policy));
   for (const PolicyId& other : found.linked) linked_.emplace(other, policy);
+  const bool has_linked_death = std::ranges::any_of(found.linked, [&](const PolicyId& other) {
+    return contracts::find_death(services_.state(), other).has_value();
+  });
   for (auto& [claim, cases] : found.of_claims) {
     std::erase_if(cases,
                   [&](const PayoutCase& one) { return store.has(kClosedPayoutCases, one.cause); });
+    // A corrected death can end a ruling, which no case shows.
+    if (store.has(kDeathWarnings, claim) || has_linked_death) work_.enqueue(claim);
     const auto stored = store.get(kPayoutCases, claim);
     if (stored && (*stored ? (*stored)->cases == cases : cases.empty())) continue;
     Changes changes;

@@ -293,7 +293,7 @@ void check_cover(const PolicyYear& year, PaidClaim& claim, std::vector<PayoutCas
   const std::optional<JudgedDays> days =
       judged_days(claim.decision, year.product.cover_basis, year.policy.from_day);
   if (!days) return;
-  const std::uint64_t cover_to = last_covered_day(year.policy);
+  const std::uint64_t cover_to = year.policy.last_covered_day();
   const std::uint64_t unbroken_from = unbroken_from_today(year, claim);
   const std::uint64_t waiting_ends = unbroken_from + year.product.waiting_days;
   const auto add = [&](PayoutCaseKind kind, std::optional<std::uint64_t> due) {
@@ -570,7 +570,7 @@ bool is_in_warning(const ledger::StateReader& state, const ClaimOfStay& own, con
   const auto is_not_earlier = [&](const PolicyId& other) {
     const auto policy = other == id ? std::nullopt : contracts::find_policy(state, other);
     return policy && policy->insurer() == ended.insurer() &&
-           witness_rank(state, other, *policy) >= witness_rank(state, id, ended);
+           death_precedence(state, other, *policy) >= death_precedence(state, id, ended);
   };
   return std::ranges::none_of(contracts::claims_of_stay(state, own.claim.encounter), has_claim) &&
          std::ranges::none_of(others, is_not_earlier);

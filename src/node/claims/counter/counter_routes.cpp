@@ -88,6 +88,8 @@ void wait_for_payers(const SplitReader& splits, const EncounterId& stay, Steady:
     if (is_being_decided(services.state(), stay, awaited)) return false;
     // After all have agreed, one may still take back what it kept.
     const auto split = splits.read(stay);
+    if (split && split->two_persons && !split->wrong_person_paid_fen)
+      return true;  // a clerk's turn
     return !split || split->is_exported() || split->complete || split->receipt_missing ||
            split->draft_waits.has_value() || !std::ranges::all_of(split->payers, is_agreed);
   };
@@ -720,10 +722,13 @@ Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& 
   SeenReceipt seen{in.receipt_tag, call.request_id.value_or(RequestId{}), call.member.member.id};
   if (before && before->is_exported()) seen.due_at_home = before->paid_fen + before->due_now_fen;
   seen.wrong_person_paid = others_part;
+  // Stated parts have had their own check.
+  const bool has_parts = in.wrong_person_paid_fen || in.wrong_person_paid_out_fen;
+  const bool may_exceed_bill = in.above_bill || (has_parts && needs_present_state(call.services));
   seen.returns_overpayment =
-      before && in.above_bill &&
+      before && may_exceed_bill &&
       std::ranges::any_of(before->payers, [](const auto& one) { return one.kept_fen > 0; });
-  const Result<bool> is_new = stays_.leave(stay, paid, in.above_bill, seen);
+  const Result<bool> is_new = stays_.leave(stay, paid, may_exceed_bill, seen);
   if (!is_new) return amounts_error(is_new.error());
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));

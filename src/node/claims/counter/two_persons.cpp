@@ -4,11 +4,13 @@
 #include <cstdlib>
 #include <string>
 
+#include "claims/available_money.h"
 #include "claims/wrong_person.h"
 #include "contracts/adjudication/explain_words.h"
 #include "formats/fhir/money.h"
 #include "node/claims/counter/exported_stays.h"
 #include "node/claims/decisions/stay_ledger.h"
+#include "node/persons/correspondence/wrong_person_debt.h"
 #include "node/runtime/base/refusal.h"
 
 namespace baolian::node {
@@ -23,16 +25,30 @@ std::string signed_money(const Services& services, std::int64_t amount) {
                                                       services.genesis.minor_digits, "");
 }
 
+std::uint64_t claimable_of(const SplitPayer& payer) {
+  return payer.state == PayerState::agreed ? payer.kept_fen : payer.pays_fen.value_or(0);
+}
+
 /// What insurers may still charge: their credits, and what the named person has paid in.
 std::int64_t held_for_insurers(const Split& split) {
   std::int64_t out = 0;
   for (const SplitPayer& one : split.payers) {
-    const auto most = static_cast<std::int64_t>(
-        one.state == PayerState::agreed ? one.kept_fen : one.pays_fen.value_or(0));
+    const auto most = static_cast<std::int64_t>(claimable_of(one));
     out += split.wrong_person_paid_fen > 0 ? most
                                            : std::clamp<std::int64_t>(one.to_hospital_fen, 0, most);
   }
   return out;
+}
+
+bool have_all_agreed(const Split& split) {
+  return std::ranges::all_of(split.payers,
+                             [](const SplitPayer& one) { return one.state == PayerState::agreed; });
+}
+
+/// Whether an insurer's amounts depend on whose money the receipt has.
+bool awaits_parts(const Split& split) {
+  return held_for_insurers(split) > 0 ||
+         std::ranges::any_of(split.payers, [](const SplitPayer& one) { return one.kept_fen > 0; });
 }
 
 /// What the wrongly named person still gets, after paying this much; negative: owes the hospital.
@@ -114,7 +130,84 @@ Error ask_for_part(const Services& services, const Split& split, const std::stri
   return refuse(ApiCode::receipt_missing, out + ". Record only money that has changed hands");
 }
 
+/// The recorded total is the real patient's until a clerk divides it. That is a step of its own,
+/// because a new payment with an old total looks the same.
+Result<void> check_division(const Services& services, const Split& before, std::int64_t total,
+                            std::int64_t others, bool is_confirmed) {
+  const std::string recorded = signed_money(services, before.paid_fen);
+  if (total != before.paid_fen) {
+    return fail(Errc::bad_argument,
+                "nothing was done. First divide the recorded total of " + recorded +
+                    ": give it as --paid, with the wrongly named person's part of it, which can be "
+                    "0. Then record further money");
+  }
+  if (is_confirmed) return ok();
+  return refuse(
+      ApiCode::receipt_above_bill,
+      "nothing was done. This divides the recorded total of " + recorded +
+          ", and leaves the real patient " + signed_money(services, total - others) +
+          ". If that is right, confirm it with --above-bill (above_bill in a request). If "
+          "the wrongly named person's money is new, the total is " +
+          signed_money(services, total + others));
+}
+
+/// Stands in for the check of a receipt against the bill, whose open amount is now 0.
+Result<void> check_parts(const Services& services, const Split& before, std::int64_t total,
+                         std::int64_t others, bool is_confirmed) {
+  const auto known = before.two_persons ? before.wrong_person_paid_fen : 0;
+  const std::int64_t was = before.paid_fen - known.value_or(0);
+  const std::int64_t patients = total - others;
+  // A forgotten minus sign or an old total would move money from one person to the other. No option
+  // passes this, because clerks add options by habit.
+  if (known && others != *known && patients != was) {
+    return fail(Errc::bad_argument,
+                "nothing was done. This also changes the real patient's part, from " +
+                    signed_money(services, was) + " to " + signed_money(services, patients) +
+                    ". Record one person at a time. --paid is the total of both, so it would be " +
+                    signed_money(services, was + others) + ". Collected money is negative");
+  }
+  if (!known && others != 0 && patients != was)
+    return check_division(services, before, total, others, is_confirmed);
+  if (is_confirmed) return ok();
+  const bool is_usual =
+      std::min<std::int64_t>(was, 0) <= patients && patients <= std::max<std::int64_t>(was, 0);
+  if (!is_usual || (!known && others < 0)) {
+    return refuse(ApiCode::receipt_above_bill,
+                  "nothing was done. The real patient would then have paid " +
+                      signed_money(services, patients) +
+                      ", less refunds. A part is all that a person has paid, less all that this "
+                      "person has collected. Check the signs, or confirm it with --above-bill "
+                      "(above_bill in a request)");
+  }
+  std::int64_t due = -credited_in(before);
+  for (const SplitPayer& one : before.payers) due += static_cast<std::int64_t>(claimable_of(one));
+  if (others <= std::max(known.value_or(0), due) || total <= before.paid_fen) return ok();
+  return refuse(ApiCode::receipt_above_bill,
+                "nothing was done. The wrongly named person would then have paid " +
+                    signed_money(services, others) +
+                    ", more than is due here. Collected money is negative. Confirm a payment "
+                    "with --above-bill (above_bill in a request)");
+}
+
+bool is_debt_final_here(const Services& services, const InstitutionId& insurer, const ClaimId& id) {
+  const auto claim = contracts::find_claim(services.state(), id);
+  if (!claim || claim->insurer() != insurer || claim->reporter != services.self) return false;
+  const auto money = read_stay_money(services, claim->encounter);
+  if (!money || !money->replays_years) return false;
+  const auto account = patient_account(services, claim->encounter, *money);
+  return account && claims::is_debt_final(*account, id);
+}
+
 }  // namespace
+
+void serve_debt_questions(const Services& services) {
+  services.peers.serve(
+      kDebtCall,
+      [&services](const InstitutionId& from, const DebtQuestion& question) -> Served<DebtAnswer> {
+        if (services.chain.height() < question.height) return question.height;
+        return DebtAnswer{.is_final = is_debt_final_here(services, from, question.claim)};
+      });
+}
 
 void add_owners_of_money(const Services& services, const claims::PatientAccount& account,
                          Split& split) {
@@ -126,12 +219,10 @@ void add_owners_of_money(const Services& services, const claims::PatientAccount&
     if (other && split.paid_fen >= *other)
       split.patient_gets_back_fen = static_cast<std::uint64_t>(split.paid_fen - *other);
     split.certain_fen = split.patient_gets_back_fen;
-    // An insurer's charge waits for the clerk's answer.
-    if (!other && held_for_insurers(split) > 0) split.complete = false;
+    // Refunds, an insurer's charge and its letter about a debt wait for the clerk's answer.
+    if (!other && (split.due_now_fen != 0 || awaits_parts(split))) split.complete = false;
   }
-  const auto has_agreed = [](const SplitPayer& one) { return one.state == PayerState::agreed; };
-  if (!split.payers.empty() && std::ranges::all_of(split.payers, has_agreed))
-    advise_clerk(services, account, split);
+  if (!split.payers.empty() && have_all_agreed(split)) advise_clerk(services, account, split);
 }
 
 std::optional<std::int64_t> net_amount(std::optional<std::uint64_t> paid,
@@ -154,31 +245,12 @@ Result<std::optional<std::int64_t>> wrong_persons_part(const Services& services,
   TRY(const std::string tag, receipt_tag(services, before.stay));
   // The last refund has only one possible owner, so a script need not know the option.
   const bool has_one_owner = known ? known == before.paid_fen || known == total : total == 0;
-  if (!stated && before.complete && has_one_owner && total == -credited_in(before) &&
+  const bool is_final = known ? before.complete : have_all_agreed(before) && !awaits_parts(before);
+  if (!stated && is_final && has_one_owner && total == -credited_in(before) &&
       total < before.paid_fen)
     return total;
   if (!stated || !total) return ask_for_part(services, before, tag);
-  // A forgotten minus sign would move money from one person to the other.
-  const std::int64_t was = before.paid_fen - known.value_or(0);
-  const std::int64_t patients = *total - *stated;
-  const bool is_usual =
-      std::min<std::int64_t>(was, 0) <= patients && patients <= std::max<std::int64_t>(was, 0);
-  if ((!is_usual || (!known && *stated < 0)) && !in.above_bill) {
-    return refuse(ApiCode::receipt_above_bill,
-                  "nothing was done. The real patient would then have paid " +
-                      signed_money(services, patients) +
-                      ", less refunds. A part is all that a person has paid, less all that this "
-                      "person has collected. Check the signs, or confirm it with --above-bill "
-                      "(above_bill in a request)");
-  }
-  if (known && *stated > std::max(*known, held_for_insurers(before) - credited_in(before)) &&
-      !in.above_bill) {
-    return refuse(ApiCode::receipt_above_bill,
-                  "nothing was done. The wrongly named person would then have paid " +
-                      signed_money(services, *stated) +
-                      ", more than is due here. Collected money is negative. Confirm a payment "
-                      "with --above-bill (above_bill in a request)");
-  }
+  TRY(check_parts(services, before, *total, *stated, in.above_bill));
   if (is_same_total && known && stated != known && !in.receipt_tag) {
     return fail(Errc::request_conflict,
                 "nothing was done. This total is recorded with other parts. If yours are right, "

@@ -14,6 +14,9 @@ namespace baolian::node {
 void add_owners_of_money(const Services& services, const claims::PatientAccount& account,
                          Split& split);
 
+/// Tells an insurer whether its letter may name a wrongly named person's debt.
+void serve_debt_questions(const Services& services);
+
 /// The signed amount of two inputs; nullopt if both are missing.
 std::optional<std::int64_t> net_amount(std::optional<std::uint64_t> paid,
                                        std::optional<std::uint64_t> paid_out);

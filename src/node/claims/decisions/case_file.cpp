@@ -282,7 +282,7 @@ Result<CaseFile> case_without_bill(const Services& services, const PublicContent
   TRY(file.encounter, require(contracts::find_encounter(state, claim.encounter), "the encounter"));
   TRY(const auto policy, require(contracts::find_policy(state, claim.policy), "the policy"));
   file.enrolled_at = policy.enrolled_at;
-  file.policy = {policy.from_day, last_covered_day(policy),
+  file.policy = {policy.from_day, policy.last_covered_day(),
                  contracts::civil_day(policy.enrolled_at, services.genesis.utc_offset_minutes)};
   TRY(const auto product,
       require(contracts::find_product(state, claim.product, claim.product_version), "the product"));

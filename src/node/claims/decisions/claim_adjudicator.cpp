@@ -654,6 +654,9 @@ Result<void> ClaimAdjudicator::open_sums(CaseLook& look, const contracts::Member
   look.file = drafted.file;
   look.earlier_ruling = earlier_ruling(drafted, adjuster);
   TRY(look.death, doubt_of_death(services_, look.file));
+  TRY(const bool is_withdrawn,
+      is_death_withdrawn(services_, look.file.id, look.file.payload.discharged_day));
+  if (is_withdrawn && !look.death) look.death = withdrawn_death_doubt();
   look.against_bureau = drafted.against_bureau;
   look.is_at_counter = drafted.is_at_counter;
   look.is_hospital_silent = drafted.is_hospital_silent;

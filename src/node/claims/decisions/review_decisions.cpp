@@ -147,14 +147,17 @@ Result<void> check_current(const Services& services, const contracts::ClaimState
   return ok();
 }
 
-/// A posted ruling answers each earlier sign of a death, so its adjusters must have seen them all.
+/// A posted ruling answers each earlier sign of a death and each correction of one, so its
+/// adjusters must have seen them all.
 Result<void> check_no_new_death(const Services& services, const ClaimId& id, Height proposed) {
   // The node may have lost a hospital's warning. It has them again when the pause ends.
   if (services.rules().replays_years && are_payouts_paused(services.store))
     return fail(Errc::busy, kPayoutsPaused);
-  TRY(const auto learned, newest_sign_of_death(services, id, UINT32_MAX));
-  const auto header = learned ? services.chain.header(proposed) : std::nullopt;
-  if (!learned || (header && *learned < header->timestamp)) return ok();
+  TRY(const auto sign, newest_sign_of_death(services, id, UINT32_MAX));
+  TRY(const TimeMs corrected, death_corrected_at(services, id));
+  if (!sign && corrected == TimeMs{}) return ok();
+  const auto header = services.chain.header(proposed);
+  if (header && std::max(sign.value_or(TimeMs{}), corrected) < header->timestamp) return ok();
   return fail(Errc::request_conflict, "another payer's cover" + std::string(kChanged));
 }
 

@@ -14,6 +14,8 @@
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/decisions/standing_decisions.h"
 #include "node/claims/decisions/term_facts.h"
+#include "node/claims/years/held_years.h"
+#include "node/claims/years/policy_years.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -60,12 +62,6 @@ Result<std::uint16_t> last_with_bill(const Services& services, const ClaimId& id
     number = decided->settled->replaces;
   }
   return std::uint16_t{0};
-}
-
-bool limits_expense(const contracts::Ruling& ruling) {
-  const contracts::RulingEntries& entries = ruling.entries;
-  return ruling.verdict == contracts::ReviewDecision::decline || !entries.expenses.empty() ||
-         !entries.refused_items.empty() || !entries.item_classes.empty();
 }
 
 std::uint64_t kept_of(const Services& services, const claims::ClaimRows& rows) {
@@ -534,6 +530,11 @@ Result<bool> ClaimAdjudicator::carry_ruling(Draft& draft,
     if (ruled.ruling && limits_expense(*ruled.ruling)) return true;
   }
   if (!draft.standing->ruling) return false;
+  if (limits_expense(*draft.standing->ruling)) {
+    TRY(const bool is_withdrawn,
+        is_death_withdrawn(services_, file.id, file.payload.discharged_day));
+    if (is_withdrawn) return true;
+  }
   if (!file.settlement.is_corrected) {
     if (is_choice_outdated(draft)) return true;
     draft.kept.file.ruling = draft.standing->ruling;

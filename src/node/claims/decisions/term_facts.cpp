@@ -106,6 +106,15 @@ Result<void> find_unbroken_cover(const Services& services, const CaseFile& file,
   return ok();
 }
 
+bool was_restored_just_before(const Services& services, const PolicyId& id,
+                              const contracts::PolicyFacts& stated, TimeMs time) {
+  constexpr std::uint64_t kOnItsWayMs = 300'000;
+  const auto policy = contracts::find_policy(services.state(), id);
+  const TimeMs before{time.value - std::min(time.value, kOnItsWayMs)};
+  return policy && claims::policy_as_of(services.state(), id, *policy, before).last_covered_day() ==
+                       stated.to_day;
+}
+
 /// Engine 5 gets the enrolment of the first policy of unbroken cover. That only spares the person
 /// an adjuster, so any earlier policy of the product proves it.
 Result<bool> does_enrolment_hold(const Services& services, const CaseFile& file,
@@ -158,17 +167,15 @@ Result<std::uint64_t> benefit_by_bill(const Services& services, const PublicCont
 
 }  // namespace
 
-std::uint32_t last_covered_day(const contracts::PolicyState& policy) {
-  return policy.holds_its_days() ? policy.to_day : policy.from_day - 1;
-}
-
 bool has_lost_days(const Services& services, const contracts::ClaimState& claim,
                    const contracts::ClaimsDecide& content) {
   const auto policy = contracts::find_policy(services.state(), claim.policy);
-  if (!policy || policy->life.ended_at == TimeMs{}) return false;
+  if (!policy ||
+      (policy->life.ended_at == TimeMs{} && !contracts::find_death(services.state(), claim.policy)))
+    return false;
   const auto kept = services.openings.find(content.decision);
   return kept && kept->file.settlement &&
-         kept->file.settlement->policy.to_day != last_covered_day(*policy);
+         kept->file.settlement->policy.to_day != policy->last_covered_day();
 }
 
 std::vector<CatalogState> catalog_versions(const ledger::StateReader& state, const CatalogId& id) {
@@ -292,17 +299,20 @@ Result<bool> do_terms_hold(const Services& services, const PublicContents& conte
   policy = claims::policy_as_of(services.state(), file.claim.policy, *policy, decided_at);
   // If one block has both, either order is possible.
   const TimeMs ended_at = policy->life.ended_at;
-  bool is_last_day_right = ended_at <= decided_at && days.to_day == last_covered_day(*policy);
+  bool is_last_day_right = ended_at <= decided_at && days.to_day == policy->last_covered_day();
   // An end can overtake a decision on its way to the chain.
   const bool may_lack_end = content.engine >= 5 ? ended_at != TimeMs{} : ended_at >= decided_at;
   if (!is_last_day_right && may_lack_end && days.to_day >= policy->to_day) {
     // That matters only if the days that the policy has lost concern this stay.
-    is_last_day_right = file.payload.discharged_day <= last_covered_day(*policy);
+    is_last_day_right = file.payload.discharged_day <= policy->last_covered_day();
     if (!is_last_day_right && ended_at >= decided_at) {
       TRY(const auto then, last_day_before(services.chain, file.claim.policy, *policy, decided_at));
       is_last_day_right = days.to_day == then;
     }
   }
+  // So can the correction of a death. The year's replay then decides the claim again.
+  if (!is_last_day_right && days.to_day < policy->last_covered_day())
+    is_last_day_right = was_restored_just_before(services, file.claim.policy, days, decided_at);
   TRY(const bool is_enrolment_right,
       does_enrolment_hold(services, file, *policy, *decided.settlement));
   const bool are_days_right =

@@ -13,11 +13,7 @@ namespace baolian::node {
 
 struct Person;
 
-/// A policy that never began keeps its days on the chain, and may have claims from before its end.
-/// It covers no day.
-std::uint32_t last_covered_day(const contracts::PolicyState& policy);
-
-/// Whether the policy was ended since this decision was computed. Validators do not see its days.
+/// Whether the last day has changed since this decision was computed. Validators do not see it.
 bool has_lost_days(const Services& services, const contracts::ClaimState& claim,
                    const contracts::ClaimsDecide& content);
 

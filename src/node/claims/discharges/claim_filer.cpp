@@ -36,6 +36,16 @@ constexpr std::uint64_t kFiledRoundEveryMs = 60 * kMinuteMs;
 constexpr std::size_t kFiledStaysATurn = 50;
 constexpr std::size_t kFilingsOfReportMax = 32;
 
+/// True for an enrolment, and for the record of a death, which can correct an earlier one.
+bool may_add_cover(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
+  if (event.kind == static_cast<std::uint16_t>(contracts::EventKind::enrolled)) return true;
+  if (!contracts::event_as<contracts::PoliciesEnded>(event)) return false;
+  const auto operation = decode<ledger::Operation>(leaf.operation);
+  if (!operation) return false;
+  const auto end = contracts::content_of<contracts::PoliciesEnd>(*operation);
+  return end && end->died_on;
+}
+
 /// Pseudonyms of the persons whose policies or consents the operation changed. A consent that only
 /// its grantee signed has no effect, and anybody can give thousands of them.
 std::vector<SubjectId> subjects_of(const ledger::StateReader& state, const ledger::Event& event,
@@ -46,12 +56,15 @@ std::vector<SubjectId> subjects_of(const ledger::StateReader& state, const ledge
   }
   std::vector<SubjectId> out;
   const bool names_them =
-      event.kind == static_cast<std::uint16_t>(contracts::EventKind::enrolled) ||
+      may_add_cover(event, leaf) ||
       event.kind == static_cast<std::uint16_t>(contracts::EventKind::consents_confirmed) ||
       event.kind == static_cast<std::uint16_t>(contracts::EventKind::premiums_answered);
   if (!names_them) return out;
   const auto operation = decode<ledger::Operation>(leaf.operation);
   if (!operation) return out;
+  const auto add_insured = [&](const PolicyId& id) {
+    if (const auto policy = contracts::find_policy(state, id)) out.push_back(policy->subject);
+  };
   if (const auto enrolled = contracts::content_of<contracts::PoliciesEnrol>(*operation)) {
     for (const auto& line : enrolled->lines) out.push_back(line.subject);
   } else if (const auto confirmed = contracts::content_of<contracts::ConsentConfirm>(*operation)) {
@@ -60,9 +73,9 @@ std::vector<SubjectId> subjects_of(const ledger::StateReader& state, const ledge
       if (consent) out.push_back(consent->terms.subject);
     }
   } else if (const auto paid = contracts::content_of<contracts::PoliciesPremium>(*operation)) {
-    for (const PolicyId& id : paid->policies) {
-      if (const auto policy = contracts::find_policy(state, id)) out.push_back(policy->subject);
-    }
+    for (const PolicyId& id : paid->policies) add_insured(id);
+  } else if (const auto ended = contracts::content_of<contracts::PoliciesEnd>(*operation)) {
+    for (const contracts::EndLine& line : ended->lines) add_insured(line.policy);
   }
   return out;
 }
@@ -286,7 +299,7 @@ std::vector<PolicyId> policies_ended_by_death(const Services& services,
 
 std::vector<PolicyId> last_policies_ended(const Services& services, const UnfiledEncounter& stay,
                                           const Subjects& subjects, bool on_any_day) {
-  std::map<InstitutionId, std::pair<WitnessRank, PolicyId>> last_of_insurer;
+  std::map<InstitutionId, std::pair<DeathPrecedence, PolicyId>> last_of_insurer;
   std::uint32_t covered_to = 0;
   for (const SubjectId& subject : subjects) {
     if (subject.audience.is_zero()) continue;
@@ -298,7 +311,7 @@ std::vector<PolicyId> last_policies_ended(const Services& services, const Unfile
       const auto policy = contracts::find_policy(services.state(), id);
       if (!policy) continue;
       auto& last = last_of_insurer[subject.audience];
-      const WitnessRank rank = witness_rank(services.state(), id, *policy);
+      const DeathPrecedence rank = death_precedence(services.state(), id, *policy);
       if (rank > last.first ||
           (rank == last.first && suggests_death_before(services, id, UINT32_MAX)))
         last = {rank, id};
@@ -556,7 +569,7 @@ void ClaimFiler::invite(const contracts::Reported& event) {
 void ClaimFiler::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
   bring_back(event);
   if (const auto reported = contracts::event_as<contracts::Reported>(event)) invite(*reported);
-  if (event.kind == static_cast<std::uint16_t>(contracts::EventKind::enrolled)) {
+  if (may_add_cover(event, leaf)) {
     has_new_policies_ = true;
     filed_.wake_at(services_.clock() + kLookPauseMs);
   }

@@ -386,8 +386,8 @@ Result<Next> DischargeReporter::report_lowered_receipts() {
   TRY(services_.store.find_key(kCounterStays, EncounterId(), [&](const EncounterId& stay) {
     ++watched;
     const auto receipt = find_receipt(services_, stay);
-    if (receipt && *receipt && (*receipt)->mark && (*receipt)->mark->lack > 0)
-      lacking.push_back(stay);
+    const auto mark = receipt && *receipt ? (*receipt)->mark : std::nullopt;
+    if (mark && (mark->lack > 0 || mark->wrong_person_paid)) lacking.push_back(stay);
     return services_.reconciler.stopping().load();
   }));
   Next next = Next::within(kEveryMs + 2 * watched);  // a long list takes a small share of the time
@@ -418,6 +418,7 @@ Result<void> DischargeReporter::report_same_bill(const EncounterId& stay) {
   Source source{"", fhir::BaseCostItem::leave_out, services_.clock()};
   source.made = &same;
   source.repeats = record;
+  source.counter.is_of_other_person = money.versions.back().is_of_other_person;
   TRY(const DischargeReport report, report_file(source));
   const DischargeOutcome& outcome = report.outcomes.front();
   if (outcome.outcome == "rejected") return fail(Errc::rejected, outcome.code);

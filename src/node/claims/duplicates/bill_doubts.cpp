@@ -83,6 +83,13 @@ BillDoubt death_doubt() {
           "cover on a past day"};
 }
 
+BillDoubt withdrawn_death_doubt() {
+  return {"death_withdrawn",
+          "其他保险公司已撤销或更正身故登记，被保险人出院时在世。请勿再以身故为由拒赔或减赔",
+          "another insurer has corrected its record of a death, so the person was alive at the "
+          "discharge; do not decline or lower the claim for that death"};
+}
+
 BillDoubt unchecked_death_doubt() {
   return {"death_unchecked",
           "因节点离线或数据丢失，无法排除其他保险公司已登记身故。"

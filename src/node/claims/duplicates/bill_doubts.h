@@ -23,6 +23,7 @@ struct BillDoubt {
 
 BillDoubt death_doubt();
 BillDoubt unchecked_death_doubt();
+BillDoubt withdrawn_death_doubt();
 std::vector<BillDoubt> duplicate_doubts(const Comparison& comparison);
 
 /// Empty unless counting the self-pay parts of the bill as class C changes what the ruling of

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "claims/cover_years.h"
 #include "claims/decision_sums.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/amounts.h"
@@ -49,11 +50,12 @@ std::optional<TimeMs> time_of_cause(const Services& services, const contracts::C
     return row && row->insurer() == own.insurer() && row->product == own.product;
   };
   if (cause.kind == contracts::CauseKind::cover) {
-    const auto policy = contracts::find_policy(state, contracts::id_cast<PolicyId>(cause.id));
+    const auto id = contracts::id_cast<PolicyId>(cause.id);
+    const auto policy = contracts::find_policy(state, id);
     if (!is_related(policy)) return std::nullopt;
     // The state has no time for a premium, which may have come just now.
     if (may_end_run_off(services, own, *policy)) return services.clock();
-    return std::max(policy->enrolled_at, policy->life.ended_at);
+    return claims::cover_period(state, id, *policy).changed_at();
   }
   const auto other = contracts::id_cast<ClaimId>(cause.id);
   const auto decision = contracts::find_decision(state, other, cause.number);

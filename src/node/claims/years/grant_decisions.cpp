@@ -151,6 +151,7 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::decide_again(const claims::Cla
   if (!locked) return Stage::waits;
   TRY(const OwedDecision owed, grants_.owed(rows));
   if (!owed.cause) return Stage::settled;
+  if (owed.needs_adjusters) return pass_unread(id);
   if (lacks_money && owed.depends_on_terms) {
     keep_checked(id, asked.grounds);
     return Stage::settled;
@@ -178,7 +179,7 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::decide_again(const claims::Cla
   return send(std::move(drafted), *std::move(locked), attempt);
 }
 
-/// The person lets no program read the bill, so the claim goes to the adjusters' list unread.
+/// Puts the claim on the adjusters' list without an access to its bill.
 Result<ClaimAdjudicator::Stage> ClaimAdjudicator::pass_unread(const ClaimId& id) {
   Draft drafted;
   TRY(drafted.file, case_without_bill(services_, contents_, id));

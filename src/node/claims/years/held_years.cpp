@@ -6,7 +6,7 @@
 #include "claims/claim_rows.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/payers.h"
-#include "contracts/policies/life.h"
+#include "contracts/operations.h"
 #include "formats/fhir/money.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/term_facts.h"
@@ -38,8 +38,8 @@ std::vector<Hash> possible_causes(const ledger::StateReader& state,
   for (const claims::CoverPeriod& one : periods) {
     first_days.insert(one.policy.from_day);
     if (one.id != own.policy) continue;
-    last_days.insert(last_covered_day(one.policy));
-    last_days.insert(last_covered_day(claims::policy_as_of(state, one.id, one.policy, TimeMs{})));
+    last_days.insert(one.policy.last_covered_day());
+    last_days.insert(claims::policy_as_of(state, one.id, one.policy, TimeMs{}).last_covered_day());
   }
   const bool is_old = bill.decision.engine < 5;  // version 4 has some of the kinds too
   for (std::uint32_t version = stay->payload.version; version > 0; --version) {
@@ -116,6 +116,17 @@ void add_destroyed_bills(const Services& services, const OpenedYear& year,
                                           : ". New decisions can set off the difference")});
     }
   }
+}
+
+/// When the policy's death was taken back or moved to another day; 0: never.
+TimeMs last_correction_of(const Services& services, const PolicyId& id) {
+  const auto death = contracts::find_death(services.state(), id);
+  if (!death) return {};
+  Bytes lines = contracts::keys::death_evidence(id, {});
+  lines.resize(lines.size() - Commitment::kSize);
+  const bool is_corrected =
+      death->died_on == 0 || services.state().scan(lines, lines, 2).size() > 1;
+  return is_corrected ? death->recorded_at : TimeMs{};
 }
 
 }  // namespace
@@ -225,19 +236,17 @@ Result<void> check_outside_money(const std::vector<YearHold>& holds,
 }
 
 std::optional<std::uint32_t> recorded_death(const ledger::StateReader& state, const PolicyId& id) {
-  const auto row =
-      ledger::read_as<contracts::PolicyDeathState>(state, contracts::keys::policy_death(id));
+  const auto row = contracts::find_death(state, id);
   return row ? std::optional(row->died_on) : std::nullopt;
 }
 
-WitnessRank witness_rank(const ledger::StateReader& state, const PolicyId& id,
-                         const contracts::PolicyState& policy) {
+DeathPrecedence death_precedence(const ledger::StateReader& state, const PolicyId& id,
+                                 const contracts::PolicyState& policy) {
   return {recorded_death(state, id) > 0U, policy.holds_its_days(), policy.to_day};
 }
 
 std::optional<SignOfDeath> sign_of_death(const Services& services, const PolicyId& id) {
-  const auto row = ledger::read_as<contracts::PolicyDeathState>(services.state(),
-                                                                contracts::keys::policy_death(id));
+  const auto row = contracts::find_death(services.state(), id);
   if (row && row->died_on > 0) return SignOfDeath{row->recorded_at, row->died_on, true};
   // Before protocol version 4, a death left only an end.
   const auto policy = contracts::find_policy(services.state(), id);
@@ -265,14 +274,21 @@ TimeMs end_recorded_at(const Services& services, const PolicyId& id) {
 }
 
 bool have_adjusters_decided_after(const Services& services, const ClaimId& claim, TimeMs time) {
-  const auto posted = decisions_of(services.chain, claim);
-  return posted && std::ranges::any_of(*posted, [&](const PostedDecision& decision) {
-           if (decision.at <= time || decision.adjusters.empty()) return false;
-           // A decision that only moves money does not judge the cover.
-           const auto amounts =
-               services.openings.amounts(services.state(), claim, decision.content.number);
-           return !amounts || amounts->cause != contracts::CauseKind::money;
-         });
+  // Not decisions_of(), which fails for a claim that is older than this node's first block.
+  bool out = false;
+  const auto is_ruling = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
+    const auto content = contracts::content_of<contracts::ClaimsDecide>(operation);
+    if (!content || std::ranges::count(operation.cosignatures, ledger::Capacity::second_approver,
+                                       &ledger::Cosignature::capacity) == 0)
+      return false;
+    // A decision that only moves money does not judge the cover.
+    const auto amounts = services.openings.amounts(services.state(), claim, content->number);
+    out = !amounts || amounts->cause != contracts::CauseKind::money;
+    return out;
+  };
+  find_entry(services.chain, {ledger::LogKind::claim, contracts::id_cast<Hash>(claim)},
+             contracts::ClaimsDecide::kKind, is_ruling, time + 1);
+  return out;
 }
 
 Result<std::optional<TimeMs>> newest_sign_of_death(const Services& services, const ClaimId& claim,
@@ -301,6 +317,27 @@ Result<bool> may_have_died_before(const Services& services, const ClaimId& claim
   return sign.has_value();
 }
 
+Result<TimeMs> death_corrected_at(const Services& services, const ClaimId& claim) {
+  const auto own = contracts::find_claim(services.state(), claim);
+  if (!own || !services.rules().records_deaths) return TimeMs{};
+  TRY(const auto warning, services.store.get(kDeathWarnings, claim));
+  TimeMs out = warning ? warning->withdrawn_at.value_or(TimeMs{}) : TimeMs{};
+  TRY(const std::set<PolicyId> others, policies_at_other_insurers(services, *own));
+  for (const PolicyId& id : others) {
+    const TimeMs at = last_correction_of(services, id);
+    if (at >= own->filed_at) out = std::max(out, at);
+  }
+  return out;
+}
+
+Result<bool> is_death_withdrawn(const Services& services, const ClaimId& claim, std::uint32_t day) {
+  TRY(const TimeMs corrected, death_corrected_at(services, claim));
+  if (corrected == TimeMs{} || have_adjusters_decided_after(services, claim, corrected))
+    return false;
+  TRY(const bool is_still_dead, may_have_died_before(services, claim, day));
+  return !is_still_dead;
+}
+
 bool warns_of_death(const contracts::ClaimPayload& bill) {
   return std::ranges::count(bill.problems, contracts::ProblemCode::possible_death,
                             &contracts::Problem::code) > 0;
@@ -308,7 +345,13 @@ bool warns_of_death(const contracts::ClaimPayload& bill) {
 
 Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
                                   const contracts::ClaimPayload& bill) {
-  if (services.rules().replays_years && warns_of_death(bill)) return true;
+  if (services.rules().replays_years && warns_of_death(bill)) {
+    // The bill keeps its problem, but the hospital warns again of any death that still stands.
+    TRY(const TimeMs corrected, death_corrected_at(services, claim));
+    const auto own = contracts::find_claim(services.state(), claim);
+    if (corrected == TimeMs{} && (!own || last_correction_of(services, own->policy) == TimeMs{}))
+      return true;
+  }
   return may_have_died_before(services, claim, bill.discharged_day);
 }
 

@@ -76,9 +76,9 @@ std::optional<std::uint32_t> recorded_death(const ledger::StateReader& state, co
 TimeMs end_recorded_at(const Services& services, const PolicyId& id);
 /// Of a person's policies at one insurer, the highest tells whether the person may have died. A
 /// later policy explains an early end, but no recorded death.
-using WitnessRank = std::tuple<bool, bool, std::uint32_t>;
-WitnessRank witness_rank(const ledger::StateReader& state, const PolicyId& id,
-                         const contracts::PolicyState& policy);
+using DeathPrecedence = std::tuple<bool, bool, std::uint32_t>;
+DeathPrecedence death_precedence(const ledger::StateReader& state, const PolicyId& id,
+                                 const contracts::PolicyState& policy);
 /// Whether a death is recorded, or the cover was ended afterwards, on a day before this one.
 bool suggests_death_before(const Services& services, const PolicyId& id, std::uint32_t day);
 /// Also true for an end that was recorded on its last day. A person who leaves looks the same.
@@ -95,6 +95,12 @@ Result<bool> may_have_died_before(const Services& services, const ClaimId& claim
 /// The block time at which this node learned of the last such end.
 Result<std::optional<TimeMs>> newest_sign_of_death(const Services& services, const ClaimId& claim,
                                                    std::uint32_t day);
+
+/// When another insurer last corrected a death that this claim's adjusters may have seen; 0: never.
+Result<TimeMs> death_corrected_at(const Services& services, const ClaimId& claim);
+/// Whether such a correction is newer than the adjusters' last ruling, and leaves no sign of a
+/// death before this day of discharge.
+Result<bool> is_death_withdrawn(const Services& services, const ClaimId& claim, std::uint32_t day);
 
 /// Whether the hospital's node has found such an end at any insurer of the person.
 bool warns_of_death(const contracts::ClaimPayload& bill);

@@ -17,10 +17,6 @@ using contracts::YearBill;
 
 constexpr std::size_t kRecentYearsMax = 128;
 
-TimeMs cover_changed_at(const claims::CoverPeriod& period) {
-  return std::max(period.policy.enrolled_at, period.policy.life.ended_at);
-}
-
 /// In kCheckedPayouts. The claim's next decision ends it.
 Hash recomputation_mark(std::uint16_t standing) {
   return crypto::hash_in_domain("recompute", {encode(standing)});
@@ -30,7 +26,7 @@ Hash recomputation_mark(std::uint16_t standing) {
 bool has_other_days(const YearView& year, const PolicyId& id, const contracts::Product& product,
                     const SettlementFile& decided, std::uint32_t discharged) {
   const auto& policy = std::ranges::find(year.periods, id, &claims::CoverPeriod::id)->policy;
-  const std::uint32_t last = last_covered_day(policy);
+  const std::uint32_t last = policy.last_covered_day();
   if (std::min(last, discharged) != std::min(decided.policy.to_day, discharged)) return true;
   const auto& grant = decided.facts.grant;
   if (grant && grant->admitted_day <= last && product.run_off_days &&
@@ -57,8 +53,9 @@ bool lacks_true_order(const YearView& year, const YearBill& bill) {
 bool has_cause_since_vote(const Services& services, const YearView& year) {
   const auto is_new = [](const YearBill& one) { return one.decision.engine >= 5; };
   if (std::ranges::any_of(year.year.bills, is_new)) return true;
-  const auto& newest = *std::ranges::max_element(year.periods, {}, cover_changed_at);
-  const Height height = newest_block_until(services.chain, cover_changed_at(newest));
+  const auto& newest =
+      *std::ranges::max_element(year.periods, {}, &claims::CoverPeriod::changed_at);
+  const Height height = newest_block_until(services.chain, newest.changed_at());
   return contracts::Rules{services.chain.epoch_at(height).protocol_version}.replays_years;
 }
 
@@ -122,8 +119,8 @@ contracts::DecisionCause YearView::named_cause(const ClaimId& claim, CauseKind k
     decided_at = other.decided_at;
     decision = {CauseKind::year, contracts::id_cast<Hash>(id), other.number};
   }
-  const auto& policy = *std::ranges::max_element(periods, {}, cover_changed_at);
-  const TimeMs changed_at = cover_changed_at(policy);
+  const auto& policy = *std::ranges::max_element(periods, {}, &claims::CoverPeriod::changed_at);
+  const TimeMs changed_at = policy.changed_at();
   const bool are_both_new = std::min(changed_at, decided_at) >= since;
   if (are_both_new ? kind == CauseKind::year : decided_at > changed_at) return decision;
   // Engine 4 is replaced without a cause.
@@ -173,9 +170,14 @@ Result<OwedDecision> OwedGrants::owed(const claims::ClaimRows& rows) const {
   if (bill == nullptr || !stay) return out;
   out.grounds = crypto::hash_in_domain(
       "grant", {year->fingerprint.view(), encode(stay->settlement.decisions)});
+  const contracts::Decision& standing = bill->decision;
+  if (year->standing.at(rows.id).has_limiting_ruling && !keeps_grant(services_, rows.claim)) {
+    TRY(const bool is_withdrawn,
+        is_death_withdrawn(services_, rows.id, bill->order.discharged_day));
+    if (is_withdrawn) return OwedDecision{.cause = CauseKind::review, .needs_adjusters = true};
+  }
   TRY(const auto checked, services_.store.get(kCheckedPayouts, rows.id));
   if (checked == out.grounds) return out;
-  const contracts::Decision& standing = bill->decision;
   const bool is_final = keeps_grant(services_, rows.claim);
   if (is_final && standing.engine < 5)
     return out;  // even a decision about money would read the bill
@@ -257,7 +259,7 @@ bool has_year_changed(const Services& services, const YearView& year, const Poli
   if (!header || !grant || grant->policies != year.policies) return true;
   const auto& own = std::ranges::find(year.periods, policy, &claims::CoverPeriod::id)->policy;
   const auto is_changed = [&](const claims::CoverPeriod& one) {
-    return cover_changed_at(one) > header->timestamp &&
+    return one.changed_at() > header->timestamp &&
            one.policy.from_day <= std::max(own.from_day, grant->order.discharged_day);
   };
   const auto is_newer = [&](const auto& one) {

@@ -39,6 +39,7 @@ struct OwedDecision {
   Hash grounds{};                               ///< for kCheckedPayouts, if nothing changes
   /// It moves no money, and only states what a paid rise leaves of the overpayment.
   bool passes_hold = false;
+  bool needs_adjusters = false;  ///< their ruling may rest on a death that was withdrawn
 };
 
 class OwedGrants {

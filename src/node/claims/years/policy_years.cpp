@@ -52,7 +52,8 @@ Result<void> add_year_bill(const Services& services, const claims::ClaimOfStay& 
                             std::move(kept.file.standings),
                             grant ? grant->stay_expenses : Accumulators{}});
   out.standing[one.id] = {one.claim.policy, payout->number, decided->decided_at,
-                          *std::move(kept.file.settlement)};
+                          *std::move(kept.file.settlement),
+                          kept.file.ruling && limits_expense(*kept.file.ruling)};
   return ok();
 }
 
@@ -195,10 +196,17 @@ Result<claims::CoverPeriods> cover_periods_of(const Services& services, const Po
   return out;
 }
 
+bool limits_expense(const contracts::Ruling& ruling) {
+  const contracts::RulingEntries& entries = ruling.entries;
+  return ruling.verdict == contracts::ReviewDecision::decline || !entries.expenses.empty() ||
+         !entries.refused_items.empty() || !entries.item_classes.empty();
+}
+
 Hash cover_fingerprint(const Services& services, const claims::CoverPeriods& periods) {
   Bytes all;
   for (const claims::CoverPeriod& one : periods) {
     append(all, encode(one.policy));
+    if (one.last_day_set_at != TimeMs{}) append(all, encode(one.last_day_set_at));
     append(all, claims::total_of(services.state(), one.id).view());
   }
   return crypto::hash_in_domain("cover", {all});

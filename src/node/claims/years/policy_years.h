@@ -18,11 +18,15 @@ Hash cover_fingerprint(const Services& services, const claims::CoverPeriods& per
 /// are ordered by their first days, and the first one names the year.
 Result<std::vector<PolicyId>> policies_of_year(const Services& services, const PolicyId& policy);
 
+/// Whether the ruling can leave less of the bill than the product's terms do.
+bool limits_expense(const contracts::Ruling& ruling);
+
 struct StandingDecision {
   PolicyId policy;
   std::uint16_t number = 0;
   TimeMs decided_at;
   SettlementFile settlement;
+  bool has_limiting_ruling = false;
 };
 
 struct OpenedYear {

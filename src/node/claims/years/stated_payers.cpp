@@ -78,10 +78,11 @@ bool is_posted_payer(const Services& services, const PublicContents& contents, c
   if (!has_posted_lines(services, posted, stated.payouts)) return false;
   if (!stated.product) return true;
   const contracts::TermFacts& terms = stated.terms;
+  // An end or its correction may lie between the two decisions.
+  const auto [earliest, latest] = std::minmax(posted.policy.to_day, posted.last_day_before);
   return stated.content == posted.product && stated.policy.from_day == posted.policy.from_day &&
-         stated.policy.to_day >= posted.policy.to_day &&
-         stated.policy.to_day <= posted.last_day_before && stated.policy.enrolled_day == 0 &&
-         !terms.is_pre_existing.has_value() &&
+         stated.policy.to_day >= earliest && stated.policy.to_day <= latest &&
+         stated.policy.enrolled_day == 0 && !terms.is_pre_existing.has_value() &&
          terms.unbroken_from_day == as_earlier_payer(*stated.product, {}).unbroken_from_day &&
          do_public_terms_hold(services, contents, file, *stated.product, posted.policy, terms);
 }

@@ -44,7 +44,7 @@ Result<std::optional<claims::OutdatedGrant>> grant_by_present_cover(
   file.settlement.terms.unbroken_from_day = 0;
   file.settlement.terms.earlier_policies.clear();
   add_unbroken_cover(file.product, own->policy, all, file.settlement.terms);
-  file.policy.to_day = last_covered_day(own->policy);
+  file.policy.to_day = own->policy.last_covered_day();
   file.settlement.grant->has_other_cover =
       claims::has_other_cover(periods, own->id, file.payload.discharged_day);
   TRY(const auto decided, decode<contracts::Decision>(kept.file.decision));

@@ -248,9 +248,7 @@ Result<v1::PreparePastCover::Out> prepare_past_cover(AttestationClient& client, 
   if (enrolment.content.lines.empty()) {
     return fail(Errc::already_exists, "every person of the list has a policy of this product");
   }
-  // Only an officer can give back a few days that a mistaken death took.
-  const bool may_restore = in.choices.again.value_or(false) && services.rules().keeps_policy_ends;
-  if (!may_restore && !api::has_past_cover(services, enrolment.content)) {
+  if (!api::has_past_cover(services, enrolment.content)) {
     return api::bad_body("no cover starts in the past: use baolian policy enrol");
   }
   api::keep_enrolment(call, enrolment);

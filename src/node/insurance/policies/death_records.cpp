@@ -4,9 +4,12 @@
 #include <set>
 #include <utility>
 
+#include "claims/cover_years.h"
 #include "contracts/calendar.h"
 #include "node/claims/payments/payee.h"
+#include "node/insurance/policies/policy_forms.h"
 #include "node/persons/pseudonyms/person_policies.h"
+#include "node/runtime/mesh/peers.h"
 #include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/consent_forms.h"
 #include "node/runtime/store/policy_life.h"
@@ -15,25 +18,13 @@
 namespace baolian::node {
 namespace {
 
-contracts::PolicyDeathState death_row(const Services& services, const PolicyId& id) {
-  return ledger::read_as<contracts::PolicyDeathState>(services.state(),
-                                                      contracts::keys::policy_death(id))
-      .value_or(contracts::PolicyDeathState{});
-}
+constexpr Call<DeathFileQuestion, DeathFileAnswer> kDeathFileCall{
+    {.callers = active_institution, .timeout_ms = 3'000, .needs_only_connection = true}};
 
-/// When another insurer last took a death back. This node cannot tell whose it was.
-TimeMs last_withdrawal_elsewhere(const Services& services) {
-  Bytes prefix = contracts::keys::policy_death(PolicyId{});
-  prefix.resize(prefix.size() - PolicyId::kSize);
-  TimeMs out;
-  ledger::for_each_row(services.state(), prefix, [&](const ledger::KeyValue& row) {
-    const auto death = decode<contracts::PolicyDeathState>(row.value);
-    if (!death || death->died_on > 0) return;
-    const auto policy =
-        contracts::find_policy(services.state(), contracts::keys::last_id<PolicyId>(row.key));
-    if (policy && policy->insurer() != services.self) out = std::max(out, death->recorded_at);
-  });
-  return out;
+using PoliciesOfPerson = std::vector<std::pair<PolicyId, contracts::PolicyState>>;
+
+contracts::PolicyDeathState death_row(const Services& services, const PolicyId& id) {
+  return contracts::find_death(services.state(), id).value_or(contracts::PolicyDeathState{});
 }
 
 /// In kSuperseded. Without facts: the line has stamps.
@@ -52,13 +43,62 @@ Result<std::string> facts_of_life(const Services& services, const PolicyId& id) 
   return (is_noted ? "dead " : "alive ") + std::to_string(newest.value);
 }
 
-std::string facts_elsewhere(const Services& services, const contracts::PoliciesEnd& end) {
-  return std::to_string(end.died_on == 0U ? 0 : last_withdrawal_elsewhere(services).value);
+/// In kShownDeaths. Evidence is public, so only the file's own insurer must get an answer.
+Salt shown_line(const Services& services, const InstitutionId& insurer,
+                const Commitment& evidence) {
+  return services.keys.keyed_hash("shown death", as_bytes(insurer.hex() + evidence.hex()));
 }
 
-void add_lost_cover(const Services& services,
-                    const std::vector<std::pair<PolicyId, contracts::PolicyState>>& of_person,
-                    std::vector<v1::LostCover>& out) {
+/// Notes what this insurer says. Returns the names of the others whose last word was a death.
+std::string other_recorders(const Services& services, const std::string& person,
+                            const InstitutionId& insurer, std::uint32_t died_on, Changes& changes) {
+  const auto mark = [&](const InstitutionId& id) {
+    return services.keys.keyed_hash("said to be dead", as_bytes(person + id.hex()));
+  };
+  if (died_on > 0) {
+    changes.put(kSuperseded, mark(insurer), Mark());
+    return "";
+  }
+  changes.erase(kSuperseded, mark(insurer));
+  std::string out;
+  const ledger::Members members = services.members();
+  for (const auto& one : members.institutions()) {
+    if (one.id != insurer && services.store.has(kSuperseded, mark(one.id)))
+      out += (out.empty() ? "" : ", ") + institution_name(services.state(), one.id);
+  }
+  return out;
+}
+
+/// A silent bureau stops nothing: while a death is not recorded, the dead person is paid, and a
+/// wrong record can be taken back without a loss.
+Result<void> check_nobody_took_it_back(const Services& services,
+                                       const contracts::PoliciesEnd& end) {
+  const auto bureaus = bureaus_for(services, PolicyId{});
+  if (end.died_on.value_or(0) == 0 || bureaus.empty()) return ok();
+  DeathFileQuestion question;
+  for (const contracts::EndLine& line : end.lines) question.lines.push_back(line.evidence);
+  const auto answer = services.peers.call(kDeathFileCall, bureaus.front(), std::move(question));
+  if (!answer || answer->outdated.value_or(UINT32_MAX) >= end.lines.size()) return ok();
+  return fail(Errc::request_conflict,
+              "policy " + end.lines[answer->outdated.value_or(0)].policy.hex() +
+                  ": an insurer has asked to take this person's death back since the officer saw "
+                  "the file. Check which record is right, and prepare the file again");
+}
+
+/// The last day before a death ended the policy; 0 if none did. Protocol version 3 left no row, but
+/// only a death ended cover on a past day.
+std::uint32_t last_day_before_death(const Services& services, const PolicyId& id,
+                                    const contracts::PolicyState& policy) {
+  if (const auto end = death_row(services, id).end) return end->earlier_last_day;
+  const auto first = claims::policy_as_of(services.state(), id, policy, TimeMs{});
+  const auto ended = contracts::civil_day(first.life.ended_at, services.genesis.utc_offset_minutes);
+  return first.life.ended_at != TimeMs{} && first.holds_its_days() && first.to_day < ended
+             ? claims::cover_period(services.state(), id, policy).agreed_last_day
+             : 0;
+}
+
+void add_lost_cover(const Services& services, const PoliciesOfPerson& of_person,
+                    std::vector<v1::CoverDays>& out) {
   std::set<std::pair<ProductId, std::uint32_t>> covered;
   std::uint32_t died_on = 0;
   for (const auto& [id, policy] : of_person) {
@@ -69,7 +109,7 @@ void add_lost_cover(const Services& services,
       covered.emplace(policy.product, day);
   }
   for (const auto& [id, policy] : of_person) {
-    const auto last = std::min<std::uint32_t>({death_row(services, id).earlier_last_day,
+    const auto last = std::min<std::uint32_t>({last_day_before_death(services, id, policy),
                                                died_on > 0 ? died_on : UINT32_MAX,
                                                policy.from_day + contracts::kCoverDaysMax});
     bool was_lost = false;
@@ -86,11 +126,10 @@ void add_lost_cover(const Services& services,
 }  // namespace
 
 Result<void> stamp_deaths(const Services& services, const contracts::PoliciesEnd& end) {
-  const std::string elsewhere = facts_elsewhere(services, end);
   Changes stamps;
   for (const contracts::EndLine& line : end.lines) {
     TRY(const std::string own, facts_of_life(services, line.policy));
-    for (const std::string& facts : {std::string(), own, elsewhere})
+    for (const std::string& facts : {std::string(), own})
       stamps.put(kSuperseded, death_stamp(services, line, facts), Mark());
   }
   services.store.commit(std::move(stamps));
@@ -111,17 +150,45 @@ Result<void> check_deaths_are_current(const Services& services, const contracts:
             ": this person's death was recorded or taken back after the file was prepared, or a "
             "policy was ended. Check which record is right, and prepare the file again");
   }
-  if (holds(end.lines.front(), facts_elsewhere(services, end))) return ok();
-  return fail(Errc::request_conflict,
-              "another insurer has taken a death back since this file was prepared. Prepare it "
-              "again: the officer then sees whether it was the same person's");
+  return check_nobody_took_it_back(services, end);
 }
 
-std::string warning_for_officer(const Services& services, const std::string& person,
-                                std::uint32_t died_on) {
-  const Salt name = services.keys.keyed_hash("said to be alive", as_bytes(person));
-  if (died_on == 0) services.store.put(kSuperseded, name, Mark());
-  if (died_on == 0 || !services.store.has(kSuperseded, name)) return "";
+void serve_death_files(const Services& services) {
+  services.peers.serve(
+      kDeathFileCall, [&services](const InstitutionId& from, const DeathFileQuestion& question) {
+        DeathFileAnswer out;
+        for (std::uint32_t i = 0; !out.outdated && i < question.lines.size(); ++i) {
+          const auto withdrawal =
+              services.store.get(kShownDeaths, shown_line(services, from, question.lines[i]));
+          if (withdrawal && *withdrawal && services.store.has(kSuperseded, **withdrawal))
+            out.outdated = i;
+        }
+        return out;
+      });
+}
+
+std::string note_for_officer(const Services& services, const std::string& person,
+                             const contracts::EndLine& line, std::uint32_t died_on,
+                             Changes& changes) {
+  const auto withdrawal = [&](std::uint32_t number) {
+    return services.keys.keyed_hash("said to be alive",
+                                    as_bytes(person + " " + std::to_string(number)));
+  };
+  std::uint32_t count = 0;
+  while (services.store.has(kSuperseded, withdrawal(count))) ++count;
+  const auto policy = contracts::find_policy(services.state(), line.policy);
+  const InstitutionId insurer = policy ? policy->insurer() : InstitutionId{};
+  const Salt name = shown_line(services, insurer, line.evidence);
+  // The officer may open one file several times.
+  if (died_on == 0 && !services.store.has(kShownDeaths, name))
+    changes.put(kSuperseded, withdrawal(count), Mark());
+  changes.put(kShownDeaths, name, withdrawal(count));
+  const std::string others = other_recorders(services, person, insurer, died_on, changes);
+  if (died_on == 0 && !others.empty()) {
+    return " — 注意：" + others + " 也申请登记过此人身故，须由其自行撤销 / WARNING: " + others +
+           " has also asked to record this death, and must take it back itself";
+  }
+  if (died_on == 0 || count == 0) return "";
   return " — 注意：曾有保险公司申请撤销此人的身故登记 / WARNING: an insurer has asked to take this "
          "person's death back";
 }
@@ -157,18 +224,52 @@ Salt withdrawn_death_name(const Services& services, const PolicyId& policy) {
   return services.keys.keyed_hash("withdrawn death", policy.view());
 }
 
-Result<std::vector<v1::LostCover>> lost_cover(const Services& services,
-                                              const contracts::PoliciesEnd& end) {
-  std::vector<v1::LostCover> out;
+Result<std::uint32_t> restored_last_day(const Services& services, const PolicyId& id,
+                                        const contracts::PolicyState& policy,
+                                        std::optional<std::uint32_t> died_on) {
+  const std::uint32_t covered = policy.last_covered_day();
+  const auto end = death_row(services, id).end;
+  if (!end) return covered;
+  std::uint32_t out = std::min(end->earlier_last_day, died_on.value_or(UINT32_MAX));
+  TRY(const auto all, policies_of_same_person(services, id));
+  for (const auto& [other_id, other] : all) {
+    // The same operation restores a newer policy too.
+    const auto its_end =
+        other.enrolled_at > policy.enrolled_at ? death_row(services, other_id).end : std::nullopt;
+    const bool holds_later_day = its_end ? its_end->earlier_last_day > covered
+                                         : other.holds_its_days() && other.to_day > covered;
+    if (other.product == policy.product && holds_later_day) out = std::min(out, other.from_day - 1);
+  }
+  const bool is_pending = end->earlier_phase == contracts::PolicyPhase::pending;
+  return is_pending && out < end->earlier_last_day ? covered : std::max(out, covered);
+}
+
+Result<void> add_corrected_cover(const Services& services, const contracts::PoliciesEnd& end,
+                                 TimeMs posted_at, v1::Changed& out) {
+  auto& restored = out.restored_cover.emplace();
+  auto& lost = out.lost_cover.emplace();
+  auto& unpaid = out.premiums_returned.emplace();
   std::set<PolicyId> seen;
   for (const contracts::EndLine& line : end.lines) {
+    const auto now = contracts::find_policy(services.state(), line.policy);
+    if (!now) continue;
+    const auto before =
+        claims::policy_as_of(services.state(), line.policy, *now, TimeMs{posted_at.value - 1});
+    // A repeated request answers after later changes.
+    if (line.last_day > before.last_covered_day() && line.last_day == now->last_covered_day()) {
+      restored.push_back({line.policy, now->product,
+                          contracts::civil_date_text(before.last_covered_day() + 1),
+                          contracts::civil_date_text(line.last_day)});
+      if (!before.holds_its_days() && before.phase != contracts::PolicyPhase::lapsed)
+        unpaid.push_back(line.policy);
+    }
     if (seen.contains(line.policy)) continue;
     TRY(auto all, policies_of_same_person(services, line.policy));
     std::ranges::sort(all, {}, [](const auto& one) { return one.second.from_day; });
     for (const auto& one : all) seen.insert(one.first);
-    add_lost_cover(services, all, out);
+    add_lost_cover(services, all, lost);
   }
-  return out;
+  return ok();
 }
 
 }  // namespace baolian::node

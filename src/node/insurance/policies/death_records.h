@@ -5,22 +5,48 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "contracts/policies/life.h"
 #include "node/insurance/policies/life_api.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/mesh/institution_messages.h"
 
 namespace baolian::node {
 
+/// From an insurer to the bureau, which alone can link a person's files of two insurers.
+struct DeathFileQuestion {
+  Version<kDeathFileQuestion> version{};
+  RequestId request{};
+  std::vector<Commitment> lines{};
+
+  FIELDS(DeathFileQuestion){
+      FIELD(request, "names the answer"),
+      FIELD(lines, at_most(contracts::kPolicyLinesMax), "the evidence of each line of the file")};
+};
+
+struct DeathFileAnswer {
+  Version<kDeathFileAnswer> version{};
+  RequestId request{};
+  std::optional<std::uint32_t> outdated{};
+
+  FIELDS(DeathFileAnswer){
+      FIELD(request, "of the question"),
+      FIELD(outdated, "the first line whose death was taken back since the officer saw it")};
+};
+
+void serve_death_files(const Services& services);
+
 /// Keeps the present facts of each line, for check_deaths_are_current().
 Result<void> stamp_deaths(const Services& services, const contracts::PoliciesEnd& end);
-/// Passes other ends, and files of older programs.
+/// Passes other ends, and files of older programs. May wait for the bureau's node.
 Result<void> check_deaths_are_current(const Services& services, const contracts::PoliciesEnd& end);
-/// Only the bureau can link a person's files of two insurers. Remembers this one; may be empty.
-std::string warning_for_officer(const Services& services, const std::string& person,
-                                std::uint32_t died_on);
+/// At the bureau: remembers that the officer sees this line. Returns a warning; may be empty.
+std::string note_for_officer(const Services& services, const std::string& person,
+                             const contracts::EndLine& line, std::uint32_t died_on,
+                             Changes& changes);
 
 /// A death holds the person's bank orders, and keeps the person out of the lists of later years.
 /// A note counts once its policy has an end. So it precedes a first end, and follows any other.
@@ -31,8 +57,13 @@ Result<void> note_repeated_deaths(const Services& services, contracts::PoliciesE
 /// In kSuperseded once this node alone has taken a death back.
 Salt withdrawn_death_name(const Services& services, const PolicyId& policy);
 
-/// The days that the persons lived, that a recorded death has taken, and that no policy covers.
-Result<std::vector<v1::LostCover>> lost_cover(const Services& services,
-                                              const contracts::PoliciesEnd& end);
+/// The last day of a policy that this death does not shorten. The policy gets back what an earlier
+/// record took, up to a newer policy of its product. `died_on` nullopt: the person is alive.
+Result<std::uint32_t> restored_last_day(const Services& services, const PolicyId& id,
+                                        const contracts::PolicyState& policy,
+                                        std::optional<std::uint32_t> died_on);
+/// Says which days the operation has restored, and which ones it could not.
+Result<void> add_corrected_cover(const Services& services, const contracts::PoliciesEnd& end,
+                                 TimeMs posted_at, v1::Changed& out);
 
 }  // namespace baolian::node

@@ -106,7 +106,7 @@ Result<void> check_day_of_earlier_death(
     const Services& services, std::uint32_t day,
     const std::vector<std::pair<PolicyId, contracts::PolicyState>>& all) {
   const auto last = std::ranges::max_element(all, {}, [&](const auto& one) {
-    return witness_rank(services.state(), one.first, one.second);
+    return death_precedence(services.state(), one.first, one.second);
   });
   if (last == all.end() || recorded_death(services.state(), last->first)) return ok();
   const auto& [id, policy] = *last;
@@ -129,7 +129,7 @@ Result<bool> judge_death(const Services& services, std::uint32_t day, const Poli
                          const contracts::PolicyState& policy) {
   if (is_shortened(policy, day)) return true;
   if (const auto known = recorded_death(services.state(), id); known > 0U) return known != day;
-  const bool is_on_chain = services.rules().keeps_policy_ends;
+  const bool is_on_chain = services.rules().records_deaths;
   TRY(const auto all, policies_of_same_person(services, id));
   TRY(check_day_of_earlier_death(services, day, all));
   for (const auto& [other_id, other] : all) {
@@ -150,7 +150,7 @@ Result<bool> judge_end(const Services& services, const EndRequest& end, const Po
   if (end.reason == EndReason::death)
     return judge_death(services, end.last_day.value_or(0), id, policy);
   if (end.reason == EndReason::alive)
-    return services.rules().keeps_policy_ends && suggests_death_before(services, id, UINT32_MAX);
+    return services.rules().records_deaths && suggests_death_before(services, id, UINT32_MAX);
   if (!policy.holds_its_days()) return false;
   if (end.reason == EndReason::unpaid && policy.phase != contracts::PolicyPhase::pending) {
     return api::bad_body("the premium of this policy is paid");
@@ -241,9 +241,8 @@ Result<std::uint64_t> note_deaths_of_ended(const ApiCall& call, const PolicyChoi
   const Services& services = call.services;
   std::uint64_t out = 0;
   for (const ChosenPolicy& one : choice.done) {
-    if (services.rules().keeps_policy_ends
-            ? recorded_death(services.state(), one.id).value_or(0) == 0
-            : one.state.life.ended_at == TimeMs{})
+    if (services.rules().records_deaths ? recorded_death(services.state(), one.id).value_or(0) == 0
+                                        : one.state.life.ended_at == TimeMs{})
       continue;
     TRY(const auto row, services.store.get(kEnrolledPolicies, one.id));
     if (!row) {
@@ -297,11 +296,13 @@ Result<v1::EndPolicies::Out> write_end(const ApiCall& call, const RequestId& id,
     const bool began = end.last_day && one.state.phase != contracts::PolicyPhase::pending;
     const std::uint32_t never = std::min(end.last_day.value_or(UINT32_MAX), one.state.from_day - 1);
     std::uint32_t last_day = began ? *end.last_day : never;
-    if (end.is_about_death() && !is_shortened(one.state, end.last_day)) last_day = one.state.to_day;
+    if (end.is_about_death() && !is_shortened(one.state, end.last_day)) {
+      TRY(last_day, restored_last_day(call.services, one.id, one.state, end.last_day));
+    }
     content.lines.push_back({one.id, last_day, commitment_of(forms.forms.back())});
   }
   if (end.is_about_death()) {
-    if (call.services.rules().keeps_policy_ends) content.died_on = end.last_day.value_or(0);
+    if (call.services.rules().records_deaths) content.died_on = end.last_day.value_or(0);
     TRY(stamp_deaths(call.services, content));
   }
   call.services.forms.keep(forms);

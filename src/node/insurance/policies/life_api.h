@@ -37,15 +37,15 @@ struct RefusedLine {
   };
 };
 
-struct LostCover {
+struct CoverDays {
   PolicyId policy = {};
   ProductId product = {};
   std::string from = {};
   std::string to = {};
 
-  FIELDS(LostCover){
-      FIELD(policy, "that a mistaken death has ended"), FIELD(product, "of that policy"),
-      FIELD(from, kAnyLength, "first day without cover"), FIELD(to, kAnyLength, "last such day")};
+  FIELDS(CoverDays){FIELD(policy, "that a mistaken death had ended"),
+                    FIELD(product, "of that policy"), FIELD(from, kAnyLength, "first day"),
+                    FIELD(to, kAnyLength, "last day")};
 };
 
 struct Changed {
@@ -56,7 +56,9 @@ struct Changed {
   std::optional<std::vector<ClaimId>> claims_after_end = {};
   std::optional<std::vector<PolicyId>> remaining_policies = {};
   std::optional<std::uint64_t> deaths_recorded = {};
-  std::optional<std::vector<LostCover>> lost_cover = {};
+  std::optional<std::vector<CoverDays>> restored_cover = {};
+  std::optional<std::vector<PolicyId>> premiums_returned = {};
+  std::optional<std::vector<CoverDays>> lost_cover = {};
 
   FIELDS(Changed){
       INLINE_FIELDS(written),
@@ -66,7 +68,9 @@ struct Changed {
       OMITTED_FIELD(claims_after_end, "with payouts for stays that ended after the new last day"),
       OMITTED_FIELD(remaining_policies, "of the same persons, which go on after that day"),
       OMITTED_FIELD(deaths_recorded, "of the unchanged lines: deaths that shorten no cover"),
-      OMITTED_FIELD(lost_cover, "days that need a new enrolment, because a death was corrected"),
+      OMITTED_FIELD(restored_cover, "days that the correction of a death has given back"),
+      OMITTED_FIELD(premiums_returned, "restored policies whose premium must be collected again"),
+      OMITTED_FIELD(lost_cover, "days that it could not give back; they need a new enrolment"),
   };
 };
 

@@ -119,7 +119,7 @@ Result<v1::Changed> written_change(const ApiCall& call, const ledger::Operation&
   out.policies = changed_policies(operation);
   const auto end = contracts::content_of<contracts::PoliciesEnd>(operation);
   if (end && end->died_on) {
-    TRY(out.lost_cover, lost_cover(call.services, *end));
+    TRY(add_corrected_cover(call.services, *end, receipt.block_time_ms, out));
   }
   if (end && end->died_on != 0U) {
     TRY(out.claims_after_end, claims_after_end(call, *end));

@@ -143,11 +143,13 @@ Result<v1::CheckChange::Out> check_change(const ApiCall& call, const v1::CheckCh
   const auto end = contracts::content_of<contracts::PoliciesEnd>(operation);
   if (end) {
     TRY(add_ends(*end, papers, lines));
+    Changes seen;
     for (std::size_t i = 0; end->died_on && i < lines.size(); ++i) {
-      const std::string warning =
-          warning_for_officer(services, persons.at(lines[i].policy), *end->died_on);
-      lines[i].form = lines[i].form.value_or("") + warning;
+      lines[i].form =
+          lines[i].form.value_or("") + note_for_officer(services, persons.at(lines[i].policy),
+                                                        end->lines[i], *end->died_on, seen);
     }
+    if (seen.size() > 0) services.store.commit(std::move(seen));
   } else {
     TRY(check_balances(*contracts::content_of<contracts::PoliciesSetBalances>(operation), papers));
     add_balances(papers, lines);

@@ -8,6 +8,7 @@
 #include "contracts/operations.h"
 #include "contracts/policies/life.h"
 #include "contracts/policies/policies.h"
+#include "crypto/hash.h"
 #include "crypto/sealed_box.h"
 #include "node/claims/discharges/claim_filer.h"
 #include "node/persons/consents/consent_request.h"
@@ -88,9 +89,25 @@ void PremiumCollector::on_event(const ledger::Event& event, const ledger::Operat
       if (contracts::is_account(line.premium_source)) errand.policies.push_back(policy_id(line));
     }
   }
+  // A policy is pending after an end only if the correction of a death has restored it.
+  BureauErrand restored;
+  std::erase_if(errand.policies, [&](const PolicyId& id) {
+    const bool is_restored = errand.is_end && waits_for_debit(services_, id);
+    if (is_restored) restored.policies.push_back(id);
+    return is_restored;
+  });
+  if (!restored.policies.empty()) request_debits(restored);
   if (errand.policies.empty()) return;
   services_.store.put(kBureauErrands, place, errand);
   requests_.enqueue(place);
+}
+
+/// For policies that no enrolment's errand has.
+void PremiumCollector::request_debits(const BureauErrand& errand) {
+  const LeafNumber name{
+      read_big_endian(crypto::sha256(encode(errand)).view().first(sizeof(LeafNumber)))};
+  services_.store.put(kBureauErrands, {Height{}, name}, errand);
+  requests_.enqueue({Height{}, name});
 }
 
 Result<Next> PremiumCollector::find_pending() {
@@ -119,12 +136,7 @@ Result<Next> PremiumCollector::find_pending() {
     found.back().policies.push_back(id);
   };
   const bool has_more = round_.advance(services_.state(), visit);
-  for (const BureauErrand& errand : found) {
-    const LeafNumber name{
-        read_big_endian(errand.policies.front().view().first(sizeof(LeafNumber)))};
-    services_.store.put(kBureauErrands, {Height{}, name}, errand);
-    requests_.enqueue({Height{}, name});
-  }
+  for (const BureauErrand& errand : found) request_debits(errand);
   if (has_more) return Next::within(PolicyRound::kPauseMs);
   in_errands_.reset();
   return Next::done();

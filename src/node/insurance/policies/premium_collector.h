@@ -33,6 +33,7 @@ class PremiumCollector {
   using Outcomes = std::map<PolicyId, PremiumOutcome>;
 
   Result<Next> find_pending();
+  void request_debits(const BureauErrand& errand);
   Result<KeyPage<ErrandKey>> scan() const;
   Result<Next> reconcile(const ErrandKey& place);
   Next finish(const ErrandKey& place);

@@ -29,6 +29,20 @@ bool is_refund_due_from(const Services& services, const PolicyId& id) {
          policy->life.debited_by == services.self;
 }
 
+/// Whether the correction of a death has restored the policy before its premium was returned. The
+/// insurer collects the premium again, and the chain no longer says which bureau owes the refund.
+bool was_restored_before_refund(const Services& services, const PolicyId& id) {
+  const auto policy = contracts::find_policy(services.state(), id);
+  if (!policy || policy->life.debited_by || !contracts::find_death(services.state(), id) ||
+      !api::is_own_kind(services, ledger::InstitutionKind::medical_insurance))
+    return false;
+  return ledger::find_row(services.state(), contracts::keys::policy_ends(id),
+                          [](const ledger::KeyValue& row) {
+                            const auto end = decode<contracts::PolicyEndState>(row.value);
+                            return end && end->earlier_phase == contracts::PolicyPhase::refund_due;
+                          });
+}
+
 }  // namespace
 
 PremiumService::PremiumService(const Services& services, const PublicContents& contents,
@@ -234,7 +248,8 @@ Next PremiumService::find_refunds() {
 void PremiumService::open_refunds(const std::vector<PolicyId>& policies) {
   Changes due;
   for (const PolicyId& id : policies) {
-    if (is_refund_due_from(services_, id)) due.put(kOpenDebits, id, {});
+    if (is_refund_due_from(services_, id) || was_restored_before_refund(services_, id))
+      due.put(kOpenDebits, id, {});
   }
   if (due.size() == 0) return;
   const std::lock_guard lock(closing_);

@@ -15,6 +15,7 @@
 #include "node/persons/correspondence/letter_figures.h"
 #include "node/persons/correspondence/letter_text.h"
 #include "node/persons/correspondence/patient_names.h"
+#include "node/persons/correspondence/wrong_person_debt.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/scheduling/program_run.h"
@@ -177,7 +178,9 @@ Result<Letter> LetterOutbox::write(const ClaimId& id, std::uint16_t number) cons
     const auto& grant = kept.file.settlement->facts.grant;
     facts.is_wrong_person = grant && grant->is_wrong_person;
     if (grant && decided.replacement)
-      add_repayments(services_, number, version, decided.kept(), facts);
+      add_repayments(services_, number,
+                     reversing_version_of(services_, id, number).value_or(version), decided.kept(),
+                     facts);
     // Before protocol version 4, the insurer does not learn why a stay was reversed.
     const auto stay = contracts::find_encounter(services_.state(), claim.encounter);
     if (grant ? facts.is_wrong_person : stay && stay->invoices.empty()) facts.name.clear();
@@ -281,6 +284,7 @@ Result<LetterAnswer> LetterOutbox::open(const ClaimId& id, std::uint16_t number,
   TRY(check_person_stands(services_, id));
   TRY(check_letter_stands(services_, id, claim, number));
   TRY(const Letter letter, letter_of(id, number));
+  TRY(check_debt_is_final(services_, id, number));
   if (reader.log) TRY(reader.log());
   LetterAnswer out;
   TRY(out.height, reader.record ? reader.record() : record_access(claim, id, reader));
@@ -370,6 +374,7 @@ Result<void> LetterOutbox::send(const ClaimId& id, std::uint16_t number) {
   }
   if (is_outdated(services_.state(), id, number)) return ok();
   TRY(check_person_stands(services_, letter.claim));
+  TRY(check_debt_is_final(services_, id, number));
   if (has_open_receipt(letter)) {
     return fail(Errc::not_certified, "a counter is handing it over");
   }

@@ -62,7 +62,10 @@ bool fits_bill(const Split& split, std::uint64_t open) {
   const std::int64_t most = balance < 0 ? std::min<std::int64_t>(balance + claimable, 0) : balance;
   // A wrong person gets back all that was paid.
   const std::int64_t back = open == 0 ? std::max(-balance, split.paid_fen) : -balance;
-  return split.patient_pays_fen == share && least <= due && due <= most &&
+  // With money of two persons, the real patient's is due first.
+  const bool is_patients_part =
+      open == 0 && due != 0 && split.wrong_person_paid_fen == split.paid_fen + due;
+  return split.patient_pays_fen == share && (is_patients_part || (least <= due && due <= most)) &&
          is_shown_within(split.patient_gets_back_fen, back);
 }
 

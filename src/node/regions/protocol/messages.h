@@ -87,7 +87,7 @@ struct Message {
       FIELD(is_above_bill, "the clerk confirms a payment above the bill"),
       FIELD(language, "of the letters"),
       FIELD(month, "civil month"),
-      OMITTED_FIELD(wrong_person_paid_fen, "a wrongly named person's part of paid_fen"),
+      FIELD(wrong_person_paid_fen, "a wrongly named person's part of paid_fen"),
   };
 };
 

@@ -31,6 +31,10 @@ enum WrappedMessageKind : std::uint8_t {
   kMisreportedReply = 0x49,
   kFormQuestion = 0x4A,
   kFormAnswer = 0x4B,
+  kDeathFileQuestion = 0x4C,
+  kDeathFileAnswer = 0x4D,
+  kDebtQuestion = 0x4E,
+  kDebtAnswer = 0x4F,
   kNameOfBill = 0x70,
 };
 constexpr bool is_wrapped_kind(std::uint8_t kind) { return kind >= 0x40 && kind <= 0xBF; }

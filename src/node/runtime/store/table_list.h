@@ -138,6 +138,7 @@ inline constexpr std::array kTables = {
     info_of(kOpenDebits, "", false),
     info_of(kPayees, "", true),
     info_of(kReportedDeaths, "", false),
+    info_of(kShownDeaths, "", false),
     info_of(kDeathWarnings, "", true),
     info_of(kUnconfirmedWarnings, "", false),
     info_of(kLastPolicyEnds, "", true),

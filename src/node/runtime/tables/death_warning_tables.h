@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "node/runtime/store/tables.h"
 
@@ -27,10 +28,12 @@ struct DeathWarning {
   EndedCovers ended{};
   TimeMs at{};
   std::uint8_t changes = 0;
+  std::optional<TimeMs> withdrawn_at{};
 
   FIELDS(DeathWarning){FIELD(ended, "as the hospital last stated them"),
                        FIELD(at, "the block time at which the payer learned of them"),
                        FIELD(changes, "of this row, at the payer")};
+  ADDED_FIELD(withdrawn_at, "when the payer last learned that a backdated end no longer counts");
 };
 
 /// The payer writes its row first, and the hospital after the reply.

@@ -20,8 +20,8 @@ export function useConfirmation(isRefused: boolean, typed: string | undefined, l
   return { isGiven, question };
 }
 
-export function useReceiptQuestions(code: string | undefined, typed: string | undefined) {
-  const above = useConfirmation(code === 'receipt_above_bill', typed, settleWords.aboveBill);
+export function useReceiptQuestions(code: string | undefined, typed: string | undefined, checked = settleWords.aboveBill) {
+  const above = useConfirmation(code === 'receipt_above_bill', typed, checked);
   const refund = useConfirmation(code === 'refund_differs', typed, settleWords.excessRefund);
   const death = useConfirmation(code === 'payout_in_doubt', '', settleWords.leaveAnyway);
   return {

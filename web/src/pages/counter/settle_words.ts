@@ -154,9 +154,14 @@ export const settleWords = defineWords({
   paidInAll: ['患者实付总额（已扣除退款）', 'Paid by the patient in all, less refunds'],
   twoPersons: ['须与两人分别结清', 'Settle with two persons'],
   twoPersonsAdvice: [
-    '请分别登记每人的累计实付金额（已扣除退款）。领款多于交款的，填负数。',
-    'Record what each person has paid in all, less refunds. For a person who has collected more, the amount is negative.',
+    '请分别填写每人的累计实付金额（已扣除退款）。领款多于交款的，填负数。每次只登记一人的收退款。',
+    'Enter what each person has paid in all, less refunds. For a person who has collected more, the amount is negative. Change one amount at a time.',
   ],
+  divideFirst: (total: string) => [
+    `请先填写已登记的 ${total} 中两人各占多少，再登记新的收退款。`,
+    `First enter how the recorded ${total} is divided. Then record further money.`,
+  ],
+  partsChecked: ['两人的金额已与收退款记录核对无误', 'I have checked both amounts in the cash records'],
   paidByRealPatient: ['实际患者累计实付', 'Paid by the real patient'],
   paidByWrongPerson: ['被记错的参保人累计实付', 'Paid by the wrongly named person'],
   recordReceipt: ['登记实收金额', 'Record the receipt'],

@@ -23,7 +23,7 @@ export function TwoReceipts({ split, record }: { split: Split; record: RecordRec
   const [patient, setPatient] = useState(known === undefined ? '' : amount(split.paid_fen - known));
   const [other, setOther] = useState(known === undefined ? '' : amount(known));
   const write = useWrite();
-  const { answers, question } = useReceiptQuestions(write.error?.code, `${patient} ${other}`);
+  const { answers, question } = useReceiptQuestions(write.error?.code, `${patient} ${other}`, settleWords.partsChecked);
   const send = async (client: Client) => {
     const fen = signedAmount(other);
     const part = fen < 0 ? { wrong_person_paid_out_fen: -fen } : { wrong_person_paid_fen: fen };
@@ -32,6 +32,7 @@ export function TwoReceipts({ split, record }: { split: Split; record: RecordRec
   return (
     <Form onSubmit={() => write.run(send)}>
       <p>{settleWords.twoPersonsAdvice}</p>
+      {known === undefined && <p class="strong">{settleWords.divideFirst(amount(split.paid_fen))}</p>}
       <TextField label={settleWords.paidByRealPatient} value={patient} onChange={setPatient} />
       <TextField label={settleWords.paidByWrongPerson} value={other} onChange={setOther} />
       <WriteState write={write} />

@@ -40,20 +40,29 @@ async function readChanges(file: File): Promise<{ parts: Part[] }> {
   throw badInput(enrolWords.noCoverFile(file.name));
 }
 
+function nothingSent() {
+  const none = (): string[] => [];
+  return { policies: 0, claims: none(), others: none(), restored: none(), unpaid: none(), lost: none() };
+}
+
+const daysOf = (one: { policy: string; from: string; to: string }) => `${shortId(one.policy)} (${one.from} – ${one.to})`;
+
 export function SendChanges({ onChanged }: { onChanged: () => void }) {
-  const [sent, setSent] = useState({ policies: 0, claims: [] as string[], others: [] as string[], lost: [] as string[] });
+  const [sent, setSent] = useState(nothingSent);
   const write = useWrite();
   const send = (file: File) =>
     write.run(async (client) => {
       const { parts } = await readChanges(file);
       if (!parts.every((part) => part.cosignature)) throw badInput(enrolWords.notSigned);
-      const all = { policies: 0, claims: [] as string[], others: [] as string[], lost: [] as string[] };
+      const all = nothingSent();
       for (const { kind, request_id, content_base64, own_base64, cosignature = '' } of parts) {
         const body = { kind, request_id, content_base64, own_base64, cosignature };
         const answer = carriedOut(await client.post('/v1/policies/changes/send', { body }));
         all.policies += answer.policies.length + answer.unchanged;
         all.claims.push(...(answer.claims_after_end ?? []));
-        all.lost.push(...(answer.lost_cover ?? []).map((one) => `${shortId(one.policy)} (${one.from} – ${one.to})`));
+        all.restored.push(...(answer.restored_cover ?? []).map(daysOf));
+        all.unpaid.push(...(answer.premiums_returned ?? []).map(shortId));
+        all.lost.push(...(answer.lost_cover ?? []).map(daysOf));
         all.others = [...all.others.filter((id) => !answer.policies.includes(id)), ...(answer.remaining_policies ?? [])];
       }
       setSent(all);
@@ -66,6 +75,8 @@ export function SendChanges({ onChanged }: { onChanged: () => void }) {
       <FileButton label={enrolWords.sendSigned} onFile={send} />
       <div class="whole-row">
         <WriteState write={write} done={words.changed(sent.policies) + claims + others} />
+        {sent.restored.length > 0 && <p>{words.restoredCover(sent.restored.join(', '))}</p>}
+        {sent.unpaid.length > 0 && <p class="strong">{words.premiumsReturned(sent.unpaid.join(', '))}</p>}
         {sent.lost.length > 0 && <p class="strong">{words.lostCover(sent.lost.join(', '))}</p>}
       </div>
     </>

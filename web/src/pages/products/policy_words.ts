@@ -61,8 +61,8 @@ export const policyWords = defineWords({
   cancelPolicy: ['确认撤销保单', 'Cancel the policy'],
   ended: ['保单已终止。', 'The policy is ended.'],
   aboutAlive: [
-    '撤销后恢复向本人付款。已终止的保障不会恢复，须另行补办参保。',
-    'Payouts reach the person again. Ended cover does not come back: enrol the person again.',
+    '撤销后恢复向本人付款。协议版本 4 下，原保单随之恢复；版本 3 下须另行补办参保。',
+    'Payouts reach the person again. On protocol version 4 the policies come back; on version 3, enrol the person again.',
   ],
   noDeath: ['此人现无身故登记。', 'No death is recorded for this person now.'],
   deathRecorded: [
@@ -73,6 +73,11 @@ export const policyWords = defineWords({
   claimsAfterEnd: (claims: string) => [
     `请复查截止日之后的理赔：${claims}。`,
     ` Review the claims after the last day: ${claims}.`,
+  ],
+  restoredCover: (days: string) => [`以下保障已恢复：${days}。`, `This cover is restored: ${days}.`],
+  premiumsReturned: (policies: string) => [
+    `以下保单的保费已因身故登记退回个人账户，请重新收取：${policies}。`,
+    `Collect these policies' premiums again, because the death returned them to the account: ${policies}.`,
   ],
   lostCover: (days: string) => [
     `尚未办结：以下保单因误登记身故而缺少保障，请补办参保：${days}。`,

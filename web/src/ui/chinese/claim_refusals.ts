@@ -18,6 +18,18 @@ export const CLAIM_REFUSALS: Phrase[] = [
     '本次未办理。按此登记，实际患者累计实付为 $1。每人的金额为累计交款减累计领款，请核对，或勾选确认。',
   ],
   [
+    "This also changes the real patient's part, from {} to {}. Record",
+    '本次未办理。按此登记，实际患者的累计实付也将从 $1 变为 $2。请逐人登记；总额为两人之和，领款应填负数。',
+  ],
+  [
+    'First divide the recorded total of {}: give',
+    '本次未办理。请先说明已登记的 $1 中有多少属于被记错的参保人（可为 0），再登记新的收退款。',
+  ],
+  [
+    'This divides the recorded total of {}, and leaves the real patient {}. If',
+    '本次未办理。按此登记，已登记的 $1 中只有 $2 属于实际患者。确实如此的，请勾选确认；如被记错的参保人是新交款，总额应相应增加。',
+  ],
+  [
     'The wrongly named person would then have paid {}, more',
     '本次未办理。按此登记，被记错的参保人累计实付为 $1，高于其应交金额。领款应填负数；确为交款的，请勾选确认。',
   ],
@@ -36,8 +48,13 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ["this person's death was recorded or taken back after", '本次未办理。此文件生成后，身故登记已有变动。请核实后重新生成文件。'],
   ["this insurer has no record of this person's death", '本公司现无此人的身故登记。各保险公司只能撤销自己的登记。'],
   [
-    'another insurer has taken a death back since',
-    '本次未办理。此文件生成后，有其他保险公司撤销了一项身故登记。请重新生成文件，由医保局核对是否为同一人。',
+    "an insurer has asked to take this person's death back",
+    '本次未办理。医保局审核此文件后，有保险公司申请撤销此人的身故登记。请核实后重新生成文件。',
+  ],
+  ['the letter names a debt, which', '通知书涉及应退款项，须经医院确认。医院节点暂无响应，请稍后再试。'],
+  [
+    'the letter waits, because money at the hospital',
+    '医院窗口的收退款可能改变应退金额，通知书暂缓发出。请医院登记被记错的参保人的实付金额；已登记的，请五分钟后再试。',
   ],
   [
     'a death is recorded already, and the person has no cover from {} on',
