@@ -35,8 +35,6 @@ constexpr std::chrono::seconds kRepeatWait{2};
 constexpr std::uint64_t kRecheckMs = 100;
 constexpr std::uint64_t kRepeatQuestionMs = 5'000;
 constexpr std::size_t kWatchedStaysOfPage = 200;
-/// Without a limit, a hospital could undo each ruling of the adjusters.
-constexpr std::uint8_t kWarningChangesMax = 9;
 /// In a reply, in place of the time: the claim has had that many changes.
 constexpr TimeMs kWarningRefused{UINT64_MAX};
 

@@ -633,6 +633,7 @@ Result<std::optional<PayoutCase>> find_death_case(const Services& services, cons
   EndedCovers answered;
   TRY(const auto warning, services.store.get(kDeathWarnings, own.id));
   std::uint32_t later_ends = warning ? warning->ended.later : 0U;
+  if (warning && warning->changes >= kWarningChangesMax) ++later_ends;  // it may have refused one
   for (const PolicyId& other : others) {
     const auto ended = contracts::find_policy(state, other);
     const auto sign = sign_of_death(services, other);

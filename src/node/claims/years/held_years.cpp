@@ -274,6 +274,7 @@ TimeMs end_recorded_at(const Services& services, const PolicyId& id) {
 }
 
 bool have_adjusters_decided_after(const Services& services, const ClaimId& claim, TimeMs time) {
+  if (time == TimeMs{UINT64_MAX}) return false;  // no ruling answers a refused warning
   // Not decisions_of(), which fails for a claim that is older than this node's first block.
   bool out = false;
   const auto is_ruling = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
@@ -297,7 +298,9 @@ Result<std::optional<TimeMs>> newest_sign_of_death(const Services& services, con
   const auto own = contracts::find_claim(services.state(), claim);
   if (!own || !services.rules().replays_years) return out;
   TRY(const auto warning, services.store.get(kDeathWarnings, claim));
-  if (warning && warning->ended.backdated > 0) out = warning->at;
+  // At the limit this node refuses further warnings, so it can never rule a death out again.
+  if (warning && (warning->ended.backdated > 0 || warning->changes >= kWarningChangesMax))
+    out = warning->at;
   TRY(std::set<PolicyId> others, policies_at_other_insurers(services, *own));
   // An earlier payer can also be another policy of this insurer.
   for (const auto& other : claims::payers_of(services.state(), own->encounter)) {
@@ -334,6 +337,9 @@ Result<bool> is_death_withdrawn(const Services& services, const ClaimId& claim, 
   TRY(const TimeMs corrected, death_corrected_at(services, claim));
   if (corrected == TimeMs{} || have_adjusters_decided_after(services, claim, corrected))
     return false;
+  // The hospital also drops its warning once this insurer has recorded the same death.
+  const auto own = contracts::find_claim(services.state(), claim);
+  if (own && suggests_death_before(services, own->policy, day)) return false;
   TRY(const bool is_still_dead, may_have_died_before(services, claim, day));
   return !is_still_dead;
 }

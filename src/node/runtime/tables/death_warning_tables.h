@@ -23,6 +23,9 @@ struct EndedCovers {
       FIELD(later, "the number of other backdated ends, which concern only the payee")};
 };
 
+/// Without a limit, a hospital could undo each ruling of the adjusters.
+inline constexpr std::uint8_t kWarningChangesMax = 9;
+
 struct DeathWarning {
   Version<1> version{};
   EndedCovers ended{};
