@@ -32,7 +32,7 @@ struct Parameter {
 /// the versions: docs/spec/contracts.md, "Protocol versions".
 inline constexpr std::uint16_t kProtocolVersionMax = 4;
 /// The newest version whose rules are fixed. New networks get it; later ones are for trials.
-inline constexpr std::uint16_t kProtocolVersionReleased = 3;
+inline constexpr std::uint16_t kProtocolVersionReleased = 4;
 
 /// EPOCH: everything that the validity of an epoch's messages and blocks depends on.
 /// validators_hash = H("epoch" || canonical record).

@@ -32,7 +32,7 @@ def found_network(consortium: Consortium) -> None:
         genesis = host.disk / "genesis.json"
         built = host.tool("genesis", "build", *cards, "--name", "Health claims", "--output", genesis)
         expect(not built["warnings"], f"nothing is missing: {built}")
-        expect(built["protocol_version"] == 3, f"a new network has the newest rules: {built}")
+        expect(built["protocol_version"] == 4, f"a new network has the newest rules: {built}")
         fingerprints.add(built["fingerprint"])
         host.tool("genesis", "adopt", genesis, host.settings)
     expect(len(fingerprints) == 1, f"all have the same genesis: {fingerprints}")

@@ -86,7 +86,7 @@ class Network:
         if self.directory.exists():
             shutil.rmtree(self.directory)
         made = self.run(["network", "init", str(self.directory), "--test-keystores", "--consensus", self.consensus,
-                         "--protocol-version", "4", "--console-demo", *options])
+                         "--console-demo", *options])
         for number, config in enumerate(sorted(self.directory.glob("nodes/insurer*/node.toml")), 1):
             config.write_text(config.read_text(encoding="utf-8") + f'service_telephone = "400-000-{number:04}"\n', encoding="utf-8")
         (self.directory / laboratory.FOLDER).mkdir()

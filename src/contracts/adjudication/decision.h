@@ -56,7 +56,8 @@
 
 namespace baolian::contracts {
 
-inline constexpr std::uint16_t kEngineVersion = 4;  ///< of the newest released protocol version
+/// The newest engine that takes a policy's sums from the chain. Later ones replay the year.
+inline constexpr std::uint16_t kEngineVersion = 4;
 inline constexpr std::uint16_t kEngineVersionMax = 5;
 
 /// The engine for new decisions on a chain with these rules.

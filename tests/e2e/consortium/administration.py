@@ -50,7 +50,7 @@ def files(net):
     full = EXAMPLES / "products" / "full-indemnity.json"
     stay = checked(net, file=full.read_bytes(), bill=BILL.read_bytes())["stays"][0]
     explain = (OFFICER, "product", "explain", full, "--bill", BILL)
-    check(net.cli(*explain)["engine"] == 4, "the default is the engine of new networks")
+    check(net.cli(*explain)["engine"] == 5, "the default is the engine of new networks")
     explained = net.cli(*explain, "--engine", 5)["decisions"][0]
     check(stay["payable_fen"] == 311290 and stay["explanation_en"] == explained["explanation"], f"sample bill: {stay}")
 

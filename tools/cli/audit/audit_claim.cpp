@@ -197,7 +197,7 @@ void add_claim(CLI::App& group, Context& context) {
   command->footer(
       "Opens the escrow of each decision and compares it with the commitments on the chain. With\n"
       "--recompute the bill is opened too and the payout computed again; request the bill before.\n"
-      "Since protocol version 4 it also replays the policy year, which can need further bills.\n"
+      "It also replays the policy year, which can need further bills.\n"
       "The insurer's own staff asks `baolian claim explain`.\n\n"
       "Examples:\n"
       "  baolian audit claim 41d0aa17 --reason 投诉-2026-118\n"

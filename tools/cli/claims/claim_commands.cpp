@@ -203,7 +203,8 @@ void add_claim_commands(CLI::App& app, Context& context) {
 
   auto* list = group->add_subcommand("list", "All claims, newest last");
   list->footer(
-      "--amounts adds each claim's payout, the difference of its last decision and its kept part.\n"
+      "--amounts adds each claim's payout, the difference of its last decision and its "
+      "overpayment.\n"
       "The access to each decided claim is then recorded in your name.\n\nExamples:\n"
       "  baolian claim list --state opened --limit 20\n"
       "  baolian claim list --from 2026-03-01 --to 2026-03-31 --amounts");

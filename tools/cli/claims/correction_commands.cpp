@@ -136,10 +136,11 @@ void add_cancel_money_back(CLI::App& group, Context& context) {
 }
 
 void add_lower_payment(CLI::App& group, Context& context) {
-  auto* command = group.add_subcommand("lower-payment", "Take kept money off a held bank order");
+  auto* command =
+      group.add_subcommand("lower-payment", "Take an overpayment off a held bank order");
   command->footer(
       "An unpaid order is held if a correction shows that it is too high.\n"
-      "This lowers it by the kept part and sends the rest; an order with no rest is cancelled.\n"
+      "This lowers it by the overpayment and sends the rest; an order with no rest is cancelled.\n"
       "A new decision lowers the payout. Repeating the command changes nothing.\n\nExample:\n"
       "  baolian claim lower-payment 41d0…");
   const auto id = add_required(*command, "claim", "claim id");

@@ -298,7 +298,7 @@ void add_payout_command(CLI::App& audit_group, Context& context) {
   auto* command = audit_group.add_subcommand("payout", "Compute a claim's payouts again");
   command->footer(
       "--open opens the bill (a recorded access) and every commitment of the decision, runs the\n"
-      "engine on the same inputs and compares to the last minor unit. Since protocol version 4 it\n"
+      "engine on the same inputs and compares to the last minor unit. It\n"
       "also replays the policy year, and names each grant that the replay no longer gives.\n\n"
       "Example:\n  baolian audit payout 41d0… --open");
   const auto id = add_required(*command, "claim", "claim id");

@@ -303,7 +303,7 @@ void add_discharge_command(CLI::App& app, Context& context) {
       "several files; or the calls of the national insurance interface\n"
       "(docs/integrate/national-interface.md); in UTF-8, UTF-16 or GB18030.\n\n"
       "Chains of protocol versions 1 and 2 take only finished inpatient stays, and no correction\n"
-      "after a decision (docs/spec/bills.md).\n\nExamples:\n"
+      "after a decision (docs/spec/old-versions.md).\n\nExamples:\n"
       "  baolian discharge examples/discharges/published_case.json\n"
       "  baolian discharge Patient.ndjson Encounter.ndjson Claim.ndjson Condition.ndjson\n"
       "  baolian --json discharge bundle.json --dry-run --currency USD --base-cost-item");

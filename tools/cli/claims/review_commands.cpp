@@ -556,8 +556,7 @@ Result<json> ask_cases(Context& context, std::size_t limit) {
 void add_cases(CLI::App& group, Context& context) {
   auto* list = group.add_subcommand("cases", "Claims that wait for an adjuster, most urgent first");
   list->footer(
-      "A case of kept money or of a payout has amounts, so the access to its claim is recorded in\n"
-      "your name.\n\n"
+      "A case about money has amounts, so the access to its claim is recorded in your name.\n\n"
       "Example:\n  baolian claim cases --limit 20");
   auto limit = std::make_shared<std::size_t>(0);
   list->add_option("--limit", *limit, "only the most urgent so many claims")
@@ -586,7 +585,7 @@ void add_close_case(CLI::App& group, Context& context) {
       "paid.\n"
       "Speak with the hospital, then close the case.\n"
       "The letters of the claim are held back until you give --same-person.\n\n"
-      "Example:\n  baolian claim close-case 41d0… --same-person --reason 与医院核对，金额无变化");
+      "Example:\n  baolian claim close-case 41d0… --case overpayment --reason 经批准不再追回");
   const auto id = add_required(*close, "claim", "claim id");
   const auto reason = add_required(*close, "--reason", "what came of it");
   const auto is_same =

@@ -131,7 +131,7 @@ Result<json> build(const BuildOptions& options) {
     terms.protocol_version = 2;
     fmt::print(stderr,
                "note: a card was made with --creates-shared-keys, so the network gets protocol "
-               "version 2. --protocol-version 3 leaves these keys unused\n");
+               "version 2. --protocol-version 4 leaves these keys unused\n");
   }
   TRY(terms.consensus, parse_consensus(options.consensus));
   for (const std::string& text : options.parameters) {
@@ -150,7 +150,7 @@ void add_build_command(CLI::App& group, Context& context) {
       "One institution builds it and publishes its fingerprint. The same cards and options, in "
       "any\n"
       "order, give the same file.\n\n"
-      "These options cannot be changed later without a vote: agree on them first.\n\n"
+      "Agree on the options first. No vote changes consensus, currency or time zone.\n\n"
       "Examples:\n"
       "  baolian genesis build cards/*.card.json --name 'Health claims'\n"
       "  baolian genesis build cards/*.card.json --name 'Health claims' --currency USD \\\n"
@@ -172,8 +172,8 @@ void add_build_command(CLI::App& group, Context& context) {
                       "FHIR system of further persons' numbers, for example of passports");
   command
       ->add_option("--protocol-version", options->protocol_version,
-                   "version of the contracts' rules; default: 3, but 2 if a card was made with "
-                   "--creates-shared-keys; 4 is for trials")
+                   "version of the contracts' rules; default: 4, but 2 if a card was made with "
+                   "--creates-shared-keys")
       ->check(CLI::Range(std::uint16_t{1}, crypto::kProtocolVersionMax));
   command->callback([options, &context] {
     show(context, build(*options), [](const json& built) {

@@ -162,8 +162,8 @@ void add_network_commands(CLI::App& app, Context& context) {
   command->add_option("--consensus", options->consensus, "pbft (default) or raft");
   command
       ->add_option("--protocol-version", options->protocol_version,
-                   "version of the contracts' rules: 3 (default); 4, for trials; 2; or 1, so that "
-                   "nodes of release 0.1 can take part")
+                   "version of the contracts' rules; default: 4. Releases 0.1, 0.2 and 0.3 can "
+                   "take part up to version 1, 2 and 3")
       ->check(CLI::Range(std::uint16_t{1}, crypto::kProtocolVersionMax));
   command->add_option("--evaluators", options->evaluators, kEvaluatorsHelp)->delimiter(',');
   command->add_option("--base-port", options->base_port, "first of the ports; default: free ones");

@@ -245,7 +245,7 @@ std::shared_ptr<ProposalOptions> add_proposal_options(CLI::App& command) {
   command.add_option("--parameter", out->parameters, "NAME=VALUE");
   command.add_option("--attestors", out->attestors, "kinds of institutions that attest consents");
   command.add_option("--protocol-version", out->protocol_version,
-                     "the next version of the rules (4 is for trials); upgrade all nodes first");
+                     "the next version of the rules; upgrade all nodes first");
   command
       .add_option("--evaluators", out->evaluators,
                   "A,B,C: the institutions that hold the keys of pseudonyms")

@@ -81,9 +81,11 @@ void print_checked(const json& answer) {
     fmt::print("list {}: {} ({}), {} {}\n", text_at(one, "catalog"), text_at(one["name"], "zh"),
                text_at(one["name"], "en"), number_at(one, "entries"), text_at(one, "kind"));
   }
-  fmt::print("{}\n\n", answer["order_free"].get<bool>()
-                           ? "order-free: the year's sum does not depend on the order of bills"
-                           : "not order-free: the year's sum may depend on the order of bills");
+  fmt::print("{}\n\n",
+             answer["order_free"].get<bool>()
+                 ? "order-free: the year's sum does not depend on the order of bills"
+                 : "not order-free: before protocol version 4, the year's sum may depend on "
+                   "the order in which bills arrive");
   input::Table table({{"value"}, {""}, {"provenance"}, {"source"}});
   for (const auto& one : answer["values"]) {
     table.add_row({text_at(one, "path"), text_at(one, "value"), text_at(one, "provenance"),
@@ -125,7 +127,7 @@ struct ExplainOptions {
   std::string pre_existing;
   std::string reporter;
   std::string language = "en";
-  std::uint16_t engine = contracts::kEngineVersion;
+  std::uint16_t engine = contracts::kEngineVersionMax;
 };
 
 /// "1=630.00" as (1, 63000).
@@ -487,7 +489,7 @@ void add_product_explain(CLI::App& group, Context& context) {
   add_policy_options(*command, *options);
   command
       ->add_option("--engine", options->engine,
-                   "4 (default) as on networks of protocol version 3, 5 as on version 4, or 3 as "
+                   "5 (default) as on networks of protocol version 4, 4 as on version 3, or 3 as "
                    "on older ones")
       ->check(CLI::Range(3, int{contracts::kEngineVersionMax}));
   command->add_option("--language", options->language, "of the explanation: zh or en")

@@ -92,7 +92,7 @@ void add_read(CLI::App& group, Context& context) {
 void add_request(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("request", "Ask another institution's vault for a record");
   command->footer(
-      "Grant or denial is recorded. An adjuster asks for the bill of a claim in his own name, "
+      "Grant or denial is recorded. Adjusters ask for the bill of a claim in their own name, "
       "also\n"
       "if the person does not allow programs to read it.\n\nExamples:\n"
       "  baolian record request 77aa… --purpose TREAT --output summary.pdf\n"

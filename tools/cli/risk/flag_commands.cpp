@@ -32,7 +32,7 @@ void print_rules_summary(const json& rules) {
   if (!rules.value("runs", true)) {
     fmt::print("No rule runs on this chain: rules need protocol version 3.\n");
   } else if (!rules.value("may_stop", true)) {
-    fmt::print("Before protocol version 4 they only mark.\n");
+    fmt::print("Before protocol version 4 the default rules only mark.\n");
   }
 }
 

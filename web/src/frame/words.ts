@@ -40,7 +40,7 @@ export const words = defineWords({
   selectFile: ['选择登录文件，或拖到此处', 'Select your login file, or drop it here'],
   otherFile: ['使用其他登录文件', 'Use another login file'],
   firstTime: [
-    '首次在这台电脑上使用，需要您的登录文件。如果还没有，请联系管理员用以下命令生成：',
+    '首次在这台电脑上使用，需要您的登录文件。如果还没有，可由您本人或管理员用以下命令生成：',
     'The first time on a computer you need your login file. You or your administrator make it with:',
   ],
   remove: ['从这台电脑移除', 'Remove from this computer'],

@@ -185,7 +185,7 @@ export const CAUSES: Phrase[] = [
   ['this insurer has no such policy', '本公司没有对应的保单。'],
   ['the amount is not the premium of', '实缴金额与保费不符。'],
   ['has no policy in the period that the list names', '此人在名单所写的期间内没有保单。请核对名单的标题和年度。'],
-  ['the person has several such policies', '此人有多份符合条件的保单。请指定产品，或在“保单”中逐份办理。'],
+  ['the person has several such policies', '此人有多份符合条件的保单。请指定产品，或在“保单查询”中逐份办理。'],
   ['an earlier line names this policy', '与前面的行重复。'],
   ['the policy has ended; enrol again', '保单已终止，请重新参保。'],
   ['the bureau has debited this premium', '保费已从医保个人账户扣缴，请退还本笔款项。'],

@@ -137,6 +137,7 @@ SimulatedPolicy PolicySimulator::new_policy(const contracts::PolicyFacts& days,
 void PolicySimulator::decide_bill(const Bill& bill, const contracts::ClaimPayload& payload,
                                   SimulatedPolicy& policy, BillCounts& counts) const {
   DecisionInput input{product_, policy.days, {}, payload, {}, {}, nullptr, {}};
+  input.engine = contracts::kEngineVersionMax;
   for (const contracts::Invoice& invoice : payload.invoices) {
     const auto balance = contracts::initial_balance(invoice);
     input.invoices.push_back({balance ? *balance : 0});

@@ -5,8 +5,8 @@
 
 namespace baolian::node {
 
-std::string version_number();  ///< "0.4.0-dev"
+std::string version_number();  ///< "0.4.0"
 std::string commit_id();       ///< abbreviated git commit, or "unknown"
-std::string version_text();    ///< "baolian 0.4.0-dev (abc123)"
+std::string version_text();    ///< "baolian 0.4.0 (abc123)"
 
 }  // namespace baolian::node

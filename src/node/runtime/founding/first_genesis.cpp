@@ -86,7 +86,7 @@ Result<std::vector<InstitutionId>> choose_evaluators(const GenesisTerms& terms,
   std::vector<InstitutionId> out;
   if (!contracts::Rules{terms.protocol_version}.has_evaluators) {
     if (terms.evaluators.empty()) return out;
-    return fail(Errc::bad_argument, "--evaluators needs --protocol-version 3");
+    return fail(Errc::bad_argument, "--evaluators needs protocol version 3 or later");
   }
   for (const std::string& name : terms.evaluators) {
     if (std::ranges::count(all, name, &NamedInstitution::first) != 1) {

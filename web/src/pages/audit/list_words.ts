@@ -86,7 +86,7 @@ export const memberWords = defineWords({
 export const standingWords = defineWords({
   leaving: ['正在退出', 'now leaving'],
   suspended: ['现已暂停', 'now suspended'],
-  removed: ['现已退出', 'now removed'],
+  removed: ['现已移除', 'now removed'],
 });
 
 export const staffWords = defineWords({

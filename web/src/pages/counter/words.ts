@@ -162,8 +162,8 @@ export const words = defineWords({
   rejectionCode: ['原因代码', 'Code'],
   needsNoReport: ['已处理', 'Done'],
   noStayFound: [
-    '本院没有上报过相符的住院。请核对完整号码；不能按姓名查找。',
-    'This hospital has reported no such stay. Check the whole number; names find nothing.',
+    '本院没有上报过相符的住院。请核对完整的号码或姓名。',
+    'This hospital has reported no such stay. Check the whole number or name.',
   ],
 
   checkedFirst: ['先核对账单，确认后才上报。', 'The bill is checked first. Nothing is reported until you say so.'],

@@ -89,7 +89,7 @@ export const doubtWords = defineWords({
   ],
   still_needed: [
     '本机构已答复销毁，但理赔未结或保存期未满。确认后，本节点将销毁副本。',
-    'A claim or a keep_* option still holds the copy. If you confirm, this node destroys it.',
+    'Your institution has answered "destroyed", but a claim or a keep_* option still holds the copy. If you confirm, this node destroys it.',
   ],
   other_reports: [
     '本次就诊未能上链的申报可能留有文件。请核实没有遗留后再确认。',

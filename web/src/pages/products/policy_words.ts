@@ -52,7 +52,10 @@ export const policyWords = defineWords({
     '被保险人可在窗口领取。没有授权码的，须经医保局签字。',
     'The person gets it at a counter. Without it, an officer of the bureau signs.',
   ],
-  aboutEnding: ['此前的住院仍可理赔。终止后不能恢复。', 'Claims for earlier stays go on. An end cannot be taken back.'],
+  aboutEnding: [
+    '此前的住院仍可理赔。除误登记的身故外，终止后不能恢复。',
+    'Claims for earlier stays go on. Only a mistaken death can be taken back.',
+  ],
   aboutCancelling: [
     '保单自始无效，已从个人账户扣除的保费由医保局退回。此操作不能撤销。',
     'The policy never begins, and the bureau returns a premium that it debited. This cannot be taken back.',

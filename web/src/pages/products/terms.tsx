@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { amount, currency, hasSettlement, language, listed, money, type PostAnswer, useLoad } from '../../core';
+import { amount, currency, hasSettlement, language, listed, money, type PostAnswer, replaysYears, useLoad } from '../../core';
 import { Facts, FileButton, Loaded, NodeText, Notice, Panel } from '../../ui';
 import { Curve, LiabilityName, markOf, rangesText } from './curve';
 import { agesText, checkProduct, type Group, type ListFile, nameOf, percent, plain, type Terms } from './data';
@@ -114,7 +114,7 @@ function Values({ terms, liability, onSelect, children }: ValuesProps) {
           [words.tolerance, terms.items_tolerance_fen > 0 && money(terms.items_tolerance_fen)],
           [words.publicSettlement, hasSettlement() && words[terms.public_settlement]],
           [words.excluded, rangesText(values.excluded_diagnoses) || words.none],
-          [words.order, terms.order_free ? words.orderFree : words.orderMatters],
+          [words.order, !replaysYears() && (terms.order_free ? words.orderFree : words.orderMatters)],
         ]}
       />
     </div>
