@@ -6,6 +6,7 @@ import argparse
 import json
 import re
 import sys
+import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date
@@ -58,7 +59,7 @@ class Patient:
 
     def approved(self, node: str, reason: str, last_day: str) -> Path:
         net = self.city.net
-        file = net.root / f"end-{reason}{last_day}-{self.policies[node][:8]}.json"
+        file = net.root / f"end-{reason}{last_day}-{self.policies[node][:8]}-{time.monotonic_ns()}.json"
         day = ["--last-day", last_day] if last_day else []
         net.cli(f"{node}-registrar", "policy", "end", self.policies[node], "--reason", reason, *day, "--form=F-1", "--output", file)
         net.cli("bureau-officer", "policy", "approve", file)
@@ -284,6 +285,25 @@ def declined_for_death(one: Patient, recorder: str, *ruling: str) -> None:
     one.is_granted(SECOND, 6, 8600 if recorder == FIRST else 10000)
 
 
+def death_after_many_mistakes(one: Patient) -> None:
+    """The payer takes nine changes of a warning. The ninth rules the death out, and the tenth is true."""
+    claim = one.leaves_in_review()
+
+    def is_in_doubt() -> bool:
+        return "possible_death" in one.cases(SECOND, claim)
+
+    for day in "2026-05-08", "2026-06-03", *("", "2026-05-08") * 3:
+        one.end(THIRD, "death" if day else "alive", day)
+        one.city.wait(f"the payer learns of the change to '{day}'", lambda day=day: is_in_doubt() == bool(day))
+        time.sleep(2 if day == "2026-06-03" else 0)  # nothing shows when the payer has this change
+    for reason, day in ("alive", ""), ("death", "2026-05-08"):
+        one.end(THIRD, reason, day)
+        time.sleep(2)
+        one.review(SECOND, 6, doubt="may have died")
+    one.review(SECOND, 6, "--anyway")
+    one.is_held(claim)
+
+
 def death_today(one: Patient) -> None:
     """Each insurer records the death on its own day, and takes it back."""
     one.report(5, "C", 20000)
@@ -453,16 +473,17 @@ def enrol(city: City) -> list[Patient]:
     expired.policies |= Patient(city, 17, {SECOND: both[SECOND]}).policies
     mistaken = Patient(city, 18, both)
     declined = [Patient(city, 21, both), Patient(city, 22, {SECOND: both[SECOND]})]
-    reviewed = (*declined, expired, mistaken, *deceased, *unpaid, linked, unlinked, restored)
+    toggled = Patient(city, 23, {SECOND: both[SECOND]})
+    reviewed = (*declined, toggled, expired, mistaken, *deceased, *unpaid, linked, unlinked, restored)
     city.ask(f"{SECOND}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[SECOND] for one in reviewed], "reason": "sample"})
     with_deductible = {SECOND: city.net.publish(json.loads(town), SECOND)}
-    dying = [deceased[1], declined[1], unlinked, leaving, restored, Patient(city, 10, with_deductible), Patient(city, 11, with_deductible), *unpaid]
+    dying = [deceased[1], declined[1], toggled, unlinked, leaving, restored, Patient(city, 10, with_deductible), Patient(city, 11, with_deductible), *unpaid]
     unconfirmed = {"product": city.net.publish(json.loads(town), THIRD), **city.consent_terms,
                    "lines": [{"person": {"value": one.number}, "from": "2026-01-01", "to": "2026-12-31"} for one in dying]}
     for one, policy in zip(dying, city.ask(f"{THIRD}-registrar", "/v1/policies", unconfirmed)["policies"]):
         one.policies[THIRD] = policy
-    return [*patients, *deceased, expired, mistaken, Patient(city, 19, {FIRST: both[FIRST]}), *declined, Patient(city, 20, {SECOND: both[SECOND]}), linked,
-            *dying[2:]]
+    return [*patients, *deceased, expired, mistaken, Patient(city, 19, {FIRST: both[FIRST]}), *declined, toggled,
+            Patient(city, 20, {SECOND: both[SECOND]}), linked, *dying[3:]]
 
 
 def test(_network: object, options: argparse.Namespace) -> None:
@@ -476,7 +497,7 @@ def test(_network: object, options: argparse.Namespace) -> None:
             plays = [freed_benefit, entered_benefit, entered_expense, refused_by_both, time_without_cover, omitted_for_year, death_in_hospital, death_in_hospital,
                      lambda one: death_after_cover(one, stranger), death_today, corrected_death,
                      lambda one: declined_for_death(one, FIRST, "--verdict=decline"),
-                     lambda one: declined_for_death(one, THIRD, "--refuse=0=died", "--pay-nothing", "--anyway")]
+                     lambda one: declined_for_death(one, THIRD, "--refuse=0=died", "--pay-nothing", "--anyway"), death_after_many_mistakes]
             with ThreadPoolExecutor(len(patients)) as threads:
                 list(threads.map(lambda play, one: play(one), plays, patients))
             audited_fall(patients[2])

@@ -43,6 +43,10 @@ class World:
     def expect(self, profile, person, *states):
         wait_for(f"{person} has {states}", 40, lambda: self.states(profile, person) == list(states), every=0.3)
 
+    def overdue(self):
+        return {(row["record"], copy["institution"]) for row in self.net.cli("bureau-auditor", "audit", "erasure")["records"]
+                for copy in row["copies"] if copy["state"] == "overdue"}
+
     def put(self, person, doctor="hospital-a-doctor"):
         file = self.net.root / "document"
         file.write_text("findings")
@@ -195,9 +199,9 @@ def after_the_lapse(w):
     w.expect(CLERK, LATE_CLAIM, "erased", "erased")
     w.expect(CLERK, REVERSED, *["erased"] * 3)
     check(set(w.states(BUREAU, WRONG)) == {"stopped"}, "the other person's bill is still there")
-    late = {(row["record"], copy["institution"]) for row in net.cli("bureau-auditor", "audit", "erasure")["records"]
-            for copy in row["copies"] if copy["state"] == "overdue"}
-    check(late == {(record, net.institution("hospital-b")) for record in (w.note, w.elsewhere)}, f"the silent holder is named: {late}")
+    # A receipt that was on its way when the clock moved is overdue too, until its node has sent it again.
+    silent = {(record, net.institution("hospital-b")) for record in (w.note, w.elsewhere)}
+    wait_for("only the silent holder is named", 60, lambda: w.overdue() == silent, every=0.3)
 
 
 def custodian_is_asked(w):
