@@ -172,7 +172,10 @@ void GovernanceWork::report_synced(const ledger::Chain& chain) {
     for (std::size_t i = 0; i < clients_.size(); ++i) {
       const Administrator& one = stage_.world.administrators[i];
       if (one.node != node.node.consensus_key || !stage_.nodes[i]->is_up()) continue;
-      send(i, contracts::MembershipNodeSynced{{}, one.node, stage_.nodes[i]->chain().height()});
+      // Any institution may try it, and only in these few blocks could it succeed.
+      const std::size_t sender = prng_.chance_percent(30) ? prng_.below(clients_.size()) : i;
+      send(sender,
+           contracts::MembershipNodeSynced{{}, one.node, stage_.nodes[i]->chain().height()});
     }
   }
 }
