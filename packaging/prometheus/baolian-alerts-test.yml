@@ -201,7 +201,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
-              summary: "No backup has the newest key parts of the evaluator a."
+              summary: "No backup has the newest keys and key parts of a."
               what_to_do: "Run baolian backup on its host now."
 
   # One backup, which fails its check after ten minutes, and none after it.

@@ -143,7 +143,7 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "No backup has the newest key parts of the evaluator {{ $labels.instance }}."
+          summary: "No backup has the newest keys and key parts of {{ $labels.instance }}."
           what_to_do: "Run baolian backup on its host now."
 
       - alert: BaolianBackupDamaged

@@ -476,7 +476,8 @@ MetricFigures Node::State::figures() const {
     out.newest_backup = backups->front().time_ms;
     out.is_backup_damaged = backups->front().damaged;
   }
-  out.backup_lacks_key_parts = backups && lacks_key_parts(*backups, services.store.rows());
+  out.backup_lacks_key_parts =
+      backups && lacks_keys(*backups, services.store.rows(), config.keystore_file);
   out.version = version_number();
   out.commit = commit_id();
   return out;

@@ -76,6 +76,11 @@ def back_up_key_parts(net):
     made = backup(net, "hospital-b")
     net.cli("hospital-b-system", "restore", made["backup"], "--check")
     check(backup_finding(net, "hospital-b")["ok"] and sample(net, "hospital-b", "baolian_backup_lacks_key_parts") == 0, "with a backup")
+    net.kill("hospital-b")
+    net.run(net.programs.cli, "keys", "replace-storage", "--config", net.data("hospital-b").parent / "node.toml")
+    net.start("hospital-b")
+    check(not backup_finding(net, "hospital-b")["ok"], "that backup lacks the new storage key")
+    made = backup(net, "hospital-b")
     return made
 
 

@@ -36,7 +36,7 @@ struct ListedBackups {
   FIELDS(ListedBackups){
       FIELD(backups, at_most(api::kPageMax), "the newest first"),
       FIELD(next, "for `after`; null at the end"),
-      FIELD(lacks_key_parts, "this evaluator has key parts that the newest backup lacks"),
+      FIELD(lacks_key_parts, "this node has keys or key parts that the newest backup lacks"),
   };
 };
 
@@ -67,6 +67,7 @@ Result<NodeFindings> list_findings(const ApiCall& call) {
   TRY(const json status, own_answer(status_routes(), "/v1/status", call));
   NodeFindings out{examine_status(status)};
   out.findings.push_back(examine_backups(call.services.config.data_directory,
+                                         call.services.config.keystore_file,
                                          call.services.store.rows(), wall_clock()));
   return out;
 }
@@ -76,7 +77,8 @@ Result<ListedBackups> list_backups(const ApiCall& call) {
   TRY(const std::uint64_t after, api::query_number(call.http, "after", UINT64_MAX));
   ListedBackups out;
   TRY(out.backups, read_backup_list(call.services.config.data_directory));
-  out.lacks_key_parts = lacks_key_parts(out.backups, call.services.store.rows());
+  out.lacks_key_parts =
+      lacks_keys(out.backups, call.services.store.rows(), call.services.config.keystore_file);
   // After a wrong clock the times are not in the order of the list.
   const auto last = std::ranges::find(out.backups, TimeMs{after}, &ListedBackup::time_ms);
   if (last != out.backups.end()) {
@@ -195,7 +197,7 @@ std::vector<ApiRoute> administrator_routes(const std::vector<ApiRoute>& governan
        .handler = api::answer(list_findings)},
       {.method = "GET",
        .path = "/v1/backups",
-       /// The newest comes first. `key_parts` is a hash of the names of an evaluator's key parts.
+       /// The newest comes first. `key_parts` is a hash of the keystore and of the key parts.
        /// `lacks_key_parts`: the newest backup lacks some.
        .summary = "The backups that were made of this node.",
        .roles = kAdministrators,

@@ -100,22 +100,26 @@ Result<void> note_backup_check(const std::string& data_directory, TimeMs made, b
   return append_backup(data_directory, {made, found->size_bytes, wall_clock(), !is_whole});
 }
 
-Result<Hash> hash_of_key_parts(const ledger::RowStore& store) {
+Result<Hash> hash_of_keys(const ledger::RowStore& store, const std::string& keystore_file) {
+  TRY(Bytes keys, files::read_file(keystore_file));
   TRY(const auto rows, store.scan({Bytes{kKeyParts.number}, {}, {}}, LocalStore::kAllRows));
-  if (rows.empty()) return Hash();
-  Bytes names;
-  for (const ledger::KeyValue& row : rows) append(names, row.key);
-  return crypto::sha256(names);
+  for (const ledger::KeyValue& row : rows) append(keys, row.key);
+  return crypto::sha256(keys);
 }
 
-bool lacks_key_parts(const std::vector<ListedBackup>& backups, const ledger::RowStore& store) {
-  const auto held = hash_of_key_parts(store);
-  if (!held) return true;
-  return !held->is_zero() && (backups.empty() || backups.front().key_parts != *held);
+bool lacks_keys(const std::vector<ListedBackup>& backups, const ledger::RowStore& store,
+                const std::string& keystore_file) {
+  // A new node must pass, and earlier releases listed no hash.
+  if (backups.empty() || backups.front().key_parts.is_zero()) {
+    const auto parts = store.scan({Bytes{kKeyParts.number}, {}, {}}, 1);
+    return !parts || !parts->empty();
+  }
+  const auto held = hash_of_keys(store, keystore_file);
+  return !held || backups.front().key_parts != *held;
 }
 
-Finding examine_backups(const std::string& data_directory, const ledger::RowStore& store,
-                        TimeMs now) {
+Finding examine_backups(const std::string& data_directory, const std::string& keystore_file,
+                        const ledger::RowStore& store, TimeMs now) {
   const auto backups = read_backup_list(data_directory);
   if (!backups) {
     return {"backup",
@@ -123,7 +127,7 @@ Finding examine_backups(const std::string& data_directory, const ledger::RowStor
             {"let the node's user read this file", "请让节点的系统用户能读取此文件"}};
   }
   return examine_newest_backup(backups->empty() ? nullptr : &backups->front(),
-                               lacks_key_parts(*backups, store), now);
+                               lacks_keys(*backups, store, keystore_file), now);
 }
 
 Finding examine_newest_backup(const ListedBackup* newest, bool lacks_parts, TimeMs now) {
@@ -133,12 +137,11 @@ Finding examine_newest_backup(const ListedBackup* newest, bool lacks_parts, Time
                     "请在节点主机上运行 baolian backup，每天至少一次"};
   if (lacks_parts) {
     return {"backup",
-            {"no backup is known that has this evaluator's newest key parts",
-             "本节点是去标识化计算方，其最新的密钥分片尚未备份"},
-            {"run 'baolian backup' on the node's host now: if two evaluators lose their parts, "
-             "no pseudonym can be derived again",
-             "请立即在节点主机上运行 baolian "
-             "backup：两个去标识化计算方丢失分片后，去标识化编号将无法再计算"}};
+            {"no backup is known that has this node's newest keys and key parts",
+             "本节点最新的密钥或密钥分片尚未备份"},
+            {"run 'baolian backup' on the node's host now: a restore and an emergency plan need "
+             "these keys",
+             "请立即在节点主机上运行 baolian backup：恢复节点和执行应急方案都需要这些密钥"}};
   }
   if (newest == nullptr) return {"backup", {"no backup is known", "没有备份记录"}, daily};
   const ListedBackup& last = *newest;

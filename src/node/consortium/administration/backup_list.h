@@ -30,7 +30,7 @@ struct ListedBackup {
       FIELD(size_bytes, "of all its files"),
       FIELD(checked_ms, "its last check"),
       FIELD(damaged, "whether that check found damage; without a check, as the backup before"),
-      FIELD(key_parts, "hash of the names of an evaluator's key parts in it; zeros: none"),
+      FIELD(key_parts, "hash of its keystore and of the names of its key parts; zeros: unknown"),
   };
 };
 
@@ -44,13 +44,14 @@ Result<void> note_backup(const std::string& data_directory, TimeMs made, std::ui
 Result<void> note_backup_check(const std::string& data_directory, TimeMs made, bool is_whole,
                                bool has_opened = false);
 
-/// As ListedBackup::key_parts. Returns: as RowStore::scan().
-Result<Hash> hash_of_key_parts(const ledger::RowStore& store);
-/// Whether the store has, or may have, key parts that the newest backup lacks.
-bool lacks_key_parts(const std::vector<ListedBackup>& backups, const ledger::RowStore& store);
+/// As ListedBackup::key_parts. Returns: Errc::io_failed; as RowStore::scan().
+Result<Hash> hash_of_keys(const ledger::RowStore& store, const std::string& keystore_file);
+/// Whether the node has, or may have, keys or key parts that the newest backup lacks.
+bool lacks_keys(const std::vector<ListedBackup>& backups, const ledger::RowStore& store,
+                const std::string& keystore_file);
 
-Finding examine_backups(const std::string& data_directory, const ledger::RowStore& store,
-                        TimeMs now);
+Finding examine_backups(const std::string& data_directory, const std::string& keystore_file,
+                        const ledger::RowStore& store, TimeMs now);
 /// `newest`: null if no backup is known.
 Finding examine_newest_backup(const ListedBackup* newest, bool lacks_parts, TimeMs now);
 

@@ -438,7 +438,7 @@ class BackupRun {
     if (whole) {
       TRY(const auto store, ledger::RowStore::open(copy, ledger::RowStore::Access::read));
       TRY(info_.store_made, store_made_at(*store));
-      TRY(summary_.key_parts, hash_of_key_parts(*store));
+      TRY(summary_.key_parts, hash_of_keys(*store, partial_ + "/config/keystore"));
       return ok();
     }
     return fail(whole.error().code,

@@ -168,7 +168,7 @@ void write_machine(const MetricFigures& figures, MetricPage& page) {
   page.gauge("baolian_backup_damaged", "1 if the newest backup has failed its check.",
              flag(figures.is_backup_damaged));
   page.gauge("baolian_backup_lacks_key_parts",
-             "1 if this evaluator has key parts that its newest backup lacks.",
+             "1 if this node has keys or key parts that its newest backup lacks.",
              flag(figures.backup_lacks_key_parts));
   page.gauge("baolian_warnings", "Warnings that `baolian node status` shows now.",
              figures.warnings);
