@@ -100,7 +100,7 @@ std::string_view attestation_sentence(AttestationState state) {
     case AttestationState::consent_over:
       return "the consent was revoked or is past its last day";
     case AttestationState::code_wrong:
-      return "this code was never given out for this person and institution";
+      return "this code was never given out for this person, institution and purpose";
     case AttestationState::code_used:
       return "this code was used before; the person can get a new one";
     case AttestationState::code_expired:

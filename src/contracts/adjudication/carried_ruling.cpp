@@ -32,6 +32,20 @@ class ComparedBill {
     return static_cast<std::uint16_t>(there->second[nth]);
   }
 
+  /// Whether `next` has a further charge with a code or the name of this bill's item.
+  bool has_more_like(const ComparedBill& next, std::size_t index) const {
+    if (index >= bill_.items.size()) return false;
+    const auto marks = codes_and_name(*bill_.items[index].item, bill_.items[index].codes);
+    const auto is_shared = [&](const std::string& mark) { return marks.contains(mark); };
+    return std::ranges::any_of(next.places_, [&](const auto& there) {
+      const BillItem& one = next.bill_.items[there.second.front()];
+      const auto here = places_.find(there.first);
+      const bool is_new = here == places_.end() || here->second.size() < there.second.size();
+      return is_new && !one.is_credit &&
+             std::ranges::any_of(codes_and_name(*one.item, one.codes), is_shared);
+    });
+  }
+
   /// The items that the liability may take, and what others paid of their invoices. A benefit
   /// depends on diagnoses and days instead.
   Bytes items_of(std::uint32_t id) const {
@@ -250,7 +264,10 @@ std::optional<Ruling> carried_ruling(const DecisionInput& earlier, const Decisio
   const auto is_unchanged = [&](const RecognizedExpense& one) {
     return from.items_of(one.liability) == to.items_of(one.liability);
   };
+  // A refusal can be about the treatment, whatever the day or the amount of its line.
+  const auto has_more = [&](const RefusedItem& one) { return from.has_more_like(to, one.item); };
   const bool fits = std::ranges::includes(from.doubts(), to.doubts()) &&
+                    std::ranges::none_of(out.entries.refused_items, has_more) &&
                     std::ranges::all_of(out.entries.expenses, is_unchanged) &&
                     move_entries(from, to, out.entries.item_classes) &&
                     move_entries(from, to, out.entries.refused_items);

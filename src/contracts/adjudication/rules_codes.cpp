@@ -45,6 +45,89 @@ class MapReader {
   std::map<std::string, std::string_view, std::less<>> sources_;  ///< by comparable code
 };
 
+/// Puts a plus sign before each further diagnosis that follows a space, or a digit without any
+/// separator. An X after a digit begins an extension: "K35.800x001".
+std::string with_separators(std::string_view text) {
+  std::string out;
+  bool is_after_space = false;
+  for (std::size_t at = 0, size = 0; at < text.size(); at += size) {
+    const auto continues = [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) == 0x80U; };
+    for (size = 1; at + size < text.size() && continues(text[at + size]);) ++size;
+    const std::string one = normalized(text.substr(at, size));
+    const bool is_letter = one.size() == 1 && one >= "A" && one <= "Z";
+    const bool is_after_digit = out.size() >= 3 && out.back() >= '0' && out.back() <= '9';
+    if (is_letter && !out.empty() && (is_after_space || (is_after_digit && one != "X"))) out += '+';
+    is_after_space = one.empty();
+    out += one;
+  }
+  return out;
+}
+
+/// All codes of a diagnosis. Engine 5 adds the parts of a pair that has no separator.
+std::vector<CodedValue> written_codes(const DecisionInput& input, std::size_t index) {
+  const Diagnosis& diagnosis = input.payload.diagnoses[index];
+  const std::vector<FurtherCode>& further = input.payload.additions.diagnosis_codes;
+  std::vector<CodedValue> out =
+      compared_codes(input.engine, diagnosis.system, diagnosis.code, further, index);
+  if (input.engine < 5) return out;
+  const auto add_parts = [&](const std::string& system, const std::string& text) {
+    const std::vector<std::string> parts = comparable_codes(with_separators(text));
+    if (parts.size() <= comparable_codes(text).size()) return;
+    for (const std::string& one : parts) out.push_back({normalized(system), one});
+  };
+  add_parts(diagnosis.system, diagnosis.code);
+  for (const FurtherCode& one : further) {
+    if (one.index == index) add_parts(one.system, one.code);
+  }
+  return out;
+}
+
+/// Whether the product names only some subdivisions of the code, as N33.0 of N33. An X in place of
+/// the subdivision says that there is none: N33.x00.
+bool is_too_general(const DecisionInput& input, const CodedValue& code) {
+  constexpr std::size_t kCategorySize = 3;
+  constexpr std::size_t kWholeCodeSize = 6;  // of the national code table, without an extension
+  const auto is_padded = [](std::string_view one) { return one.find('X', 1) == kCategorySize; };
+  const bool has_no_subdivision = is_padded(code.code);
+  const std::string stem = has_no_subdivision ? code.code.substr(0, kCategorySize) : code.code;
+  if (stem.size() < kCategorySize || stem.size() >= kWholeCodeSize) return false;
+  const auto divides = [&](const std::vector<CodeRange>& ranges) {
+    bool has_part = false;
+    for (const CodeRange& written : ranges) {
+      const CodeRange range{normalized(written.system), comparable_codes(written.first).front(),
+                            comparable_codes(written.last).front()};
+      if (range.contains(code.system, code.code)) return false;
+      const bool is_sibling = code.code.size() >= kWholeCodeSize && is_padded(range.first);
+      has_part |=
+          range.first.starts_with(stem) && !is_sibling && range.contains(code.system, range.first);
+    }
+    return has_part;
+  };
+  const Product& product = input.product;
+  const auto divides_liability = [&](const Liability& one) { return divides(one.terms.diagnoses); };
+  const auto divides_list = [&](const UsedList& one) {
+    return one.list && one.list->kind == CatalogKind::diagnoses && divides(one.list->entries);
+  };
+  return divides(product.excluded_diagnoses) || divides(product.policies.pre_existing) ||
+         divides(product.policies.waiting_not_for) ||
+         std::ranges::any_of(product.liabilities, divides_liability) ||
+         std::ranges::any_of(input.settlement.terms.lists, divides_list);
+}
+
+bool is_like_icd10(const std::string& code) {
+  return code.size() >= 3 && code[0] >= 'A' && code[0] <= 'Z' && code[1] >= '0' && code[1] <= '9';
+}
+
+/// Whether a code of ICD is malformed, as "K3" or "080.0", while the product excludes such codes.
+bool is_malformed(const DecisionInput& input, const CodedValue& code) {
+  const bool is_icd = code.system.empty() || code.system.find("ICD") != std::string::npos;
+  const auto expects_icd10 = [&](const CodeRange& range) {
+    return is_like_icd10(range.first) && (is_icd || range.system == code.system);
+  };
+  return !is_like_icd10(code.code) &&
+         std::ranges::any_of(input.product.excluded_diagnoses, expects_icd10);
+}
+
 /// The codes of a diagnosis, as written and as mapped.
 struct ComparedDiagnosis {
   std::vector<CodedValue> written;
@@ -127,12 +210,10 @@ Transcoding look_up(MapReader& map, const DecisionInput& input, std::size_t inde
 
 void check_diagnosis(const DecisionInput& input, std::size_t index, MapReader& map,
                      Findings& findings) {
-  const Diagnosis& diagnosis = input.payload.diagnoses[index];
   const auto& excluded = input.product.excluded_diagnoses;
   const auto detail = static_cast<std::int64_t>(index);
   ComparedDiagnosis compared;
-  compared.written = compared_codes(input.engine, diagnosis.system, diagnosis.code,
-                                    input.payload.additions.diagnosis_codes, index);
+  compared.written = written_codes(input, index);
   if (input.map != nullptr) {
     const Transcoding found = look_up(map, input, index);
     const std::string& target = input.map->target.system;
@@ -148,14 +229,20 @@ void check_diagnosis(const DecisionInput& input, std::size_t index, MapReader& m
                    {"targets", static_cast<std::int64_t>(found.codes.size())}});
     if (ambiguous) return;
   }
-  if (excluded.empty()) return;
+  const auto is_general = [&](const CodedValue& one) { return is_too_general(input, one); };
+  const auto is_broken = [&](const CodedValue& one) { return is_malformed(input, one); };
+  const bool is_imprecise = input.engine >= 5 && !compared.is_mapped() &&
+                            (std::ranges::any_of(compared.written, is_general) ||
+                             std::ranges::all_of(compared.written, is_broken));
+  if (excluded.empty() && !is_imprecise) return;
   const bool hit = input.engine >= 3
                        ? has_excluded_code(excluded, compared, input.map ? &map : nullptr)
                        : std::ranges::any_of(excluded, [&](const CodeRange& range) {
                            return is_excluded(range, compared);
                          });
-  const bool known = std::ranges::all_of(
-      excluded, [&](const CodeRange& range) { return is_comparable(range, compared); });
+  const bool known = !is_imprecise && std::ranges::all_of(excluded, [&](const CodeRange& range) {
+    return is_comparable(range, compared);
+  });
   if (hit) {
     findings.person(ReasonCode::diagnosis_excluded, index);
   } else if (!known) {
@@ -190,16 +277,15 @@ void add_keys(const DecisionInput& input, std::size_t index, MapReader& map, Cod
     }
     return !found.codes.empty();
   };
-  const auto codes = [&](std::uint16_t engine) {
-    return compared_codes(engine, diagnosis.system, diagnosis.code,
-                          input.payload.additions.diagnosis_codes, index);
-  };
-  for (const CodedValue& one : codes(input.engine)) {
+  for (const CodedValue& one : written_codes(input, index)) {
     out.insert(one);
     if (!add_targets(one)) out.insert({"", one.code});
   }
   // A map can have an entry for a pair of codes, which engine 2 leaves whole.
-  if (input.map) std::ranges::for_each(codes(2), add_targets);
+  if (input.map == nullptr) return;
+  std::ranges::for_each(compared_codes(2, diagnosis.system, diagnosis.code,
+                                       input.payload.additions.diagnosis_codes, index),
+                        add_targets);
 }
 
 }  // namespace

@@ -8,7 +8,11 @@ namespace {
 const Item kDrug = item("XL01", 50'000 * kYuan, CatalogueClass::c);  // a person decides on it
 const Item kUnknown = item("C1", 9'000 * kYuan, CatalogueClass::unknown);
 const Item kBed = item("A1", 100 * kYuan, CatalogueClass::a);
-const Item kMeal = item("C2", 30 * kYuan, CatalogueClass::c);
+const Item kMeal = [] {
+  Item out = item("C2", 30 * kYuan, CatalogueClass::c);
+  out.name = "膳食";
+  return out;
+}();
 
 std::optional<Ruling> carried(const Ruling& ruling, ClaimPayload from, ClaimPayload to) {
   Case earlier = in_engine_4(city_product(), std::move(from));
@@ -37,6 +41,18 @@ TEST_CASE("carried ruling: entries follow their items", "[engine4]") {
   CHECK_FALSE(carried(ruling, first, bill({kUnknown})).has_value());
   // Nobody has said whether the second meal is refused too.
   CHECK_FALSE(carried(ruling, first, bill({kUnknown, kMeal, kMeal})).has_value());
+}
+
+TEST_CASE("carried ruling: a further charge like a refused one needs a person", "[engine4]") {
+  const Ruling ruling = accepting({.refused_items = {{0, "膳食"}}});
+  Item other = kMeal;
+  SECTION("another amount") { other = dearer(other); }
+  SECTION("another day") { other.day = bill({kMeal}).discharged_day; }
+  SECTION("another code") { other.code = "C3"; }
+  SECTION("another name") { other.name = "夜宵"; }
+  CHECK_FALSE(carried(ruling, bill({kMeal}), bill({kMeal, other})).has_value());
+  // The adjuster has seen and accepted this one.
+  CHECK(carried(ruling, bill({kMeal, other}), bill({kMeal, other, kBed})) == ruling);
 }
 
 TEST_CASE("carried ruling: an expense holds while its items and their payers are the same",

@@ -89,6 +89,31 @@ TEST_CASE("codes: an exclusion holds with and without dots and in pairs", "[adju
   CHECK(excluding_births("K35.8+K36*").decide().outcome == Outcome::payable);
 }
 
+TEST_CASE("codes: engine 5 finds a pair without a separator, and doubts a general code",
+          "[adjudication]") {
+  const auto reasons = [](const char* code, std::uint16_t engine = 5) {
+    Case one = excluding_births(code);
+    one.product.excluded_diagnoses = {
+        {kNational, "N33.0", "N33.0"}, {"", "X00", "X84"}, {"", "I10.x05", "I10.x05"}};
+    one.engine = engine;
+    return codes(one.decide());
+  };
+  for (const char* code : {"A18.1 N33.0", "A18.100　ｎ33.0*", "A181N330", "T42.4 X61"}) {
+    INFO(code);
+    CHECK(reasons(code) == std::vector{ReasonCode::diagnosis_excluded});
+    CHECK(reasons(code, 4).empty());
+  }
+  for (const char* code :
+       {"N33", "N33.x", "N33.x00", "N33.x00x001", "I10", "K3", "080.0", "阑尾炎"}) {
+    INFO(code);
+    CHECK(reasons(code) == std::vector{ReasonCode::diagnosis_unmapped});
+  }
+  for (const char* code : {"K35.800x001", "I10.x00", "N33.8", "N32", "A18. 100", "S72.001A"}) {
+    INFO(code);
+    CHECK(reasons(code).empty());
+  }
+}
+
 TEST_CASE("codes: a map is read with and without dots, and knows pairs", "[adjudication]") {
   CodeMap map = small_map();
   map.entries = {{"A18.100+N33.0*", Relation::exact, {{"O80", "x"}}},

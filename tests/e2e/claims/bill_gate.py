@@ -28,7 +28,8 @@ def stay(person, number, invoices, first=(20, "08:00"), last=(15, "10:00"), has_
     def time(days, hour=None):
         return f"{TODAY - datetime.timedelta(days)}" + (f"T{hour}:00+08:00" if hour else "")
 
-    lines = [{"number": "", "public": "0", "items": [{"name": "耗材", "class": "C", "amount": str(yuan)}]} for yuan in invoices.values()]
+    lines = [{"number": "", "public": "0", "items": [{"name": name, "class": "C", "amount": str(yuan)}]}
+             for name, yuan in zip(("耗材", "药品", "检查"), invoices.values())]
     bundle = bill(number, person, {"from": time(first[0]), "to": time(last[0]), "invoices": lines})
     bundles.resources(bundle, "Encounter")[0]["period"] = {"start": time(*first), "end": time(*last)}
     for claim, invoice in zip(bundles.resources(bundle, "Claim"), invoices):
@@ -130,10 +131,37 @@ def facts_of_source(net):
     passes(net, version("created", 3) | {"timestamp": f"{TODAY}T05:00:00+08:00"})  # the same bill
     for created, exported in (4, 4), (1, 6):
         is_stopped(net, version("created", created) | {"timestamp": f"{TODAY}T0{exported}:00:00+08:00"}, "earlier_version")
+    ahead = version("created", 7) | {"timestamp": f"{TODAY + datetime.timedelta(2)}T00:00:00Z"}
+    check("in the future" in passes(net, ahead)["message"], "a wrong clock proves no order")
     example = stay("11010519491231002X", "SF-2", {"8802": 100})  # the example of GB 11643: test numbers need no true date
     is_stopped(net, example, "birth_date_differs")
     bundles.resources(example, "Patient")[0]["birthDate"] = "1950-01-01"
     passes(net, example)
+
+
+def reissued_invoices(net):
+    def with_two(number, yuan, change):
+        bundle = stay(new_person(), f"RI-{number}", {f"87{number}1": 700, f"87{number}2": yuan})
+        old, new = bundles.resources(bundle, "Claim")
+        new["item"][0]["productOrService"] = dict(old["item"][0]["productOrService"])
+        change(old, new)
+        return bundle
+
+    def renamed(_, new):
+        new["item"][0]["productOrService"]["text"] = "耗材（自费）"
+
+    def undated(old, new):
+        for claim in old, new:
+            del claim["item"][0]["servicedDate"]
+
+    def of_two_periods(old, new):
+        undated(old, new)
+        old["billablePeriod"]["end"] = new["billablePeriod"]["start"] = str(TODAY - datetime.timedelta(18))
+
+    for number, (yuan, change) in enumerate([(650, lambda *_: None), (700, renamed), (650, undated)]):
+        is_stopped(net, with_two(number, yuan, change), "invoices_overlap")
+    passes(net, with_two(3, 700, of_two_periods))
+    passes(net, with_two(4, 100, lambda *_: None))
 
 
 def interim_bills(net):
@@ -399,7 +427,7 @@ def reversal_in_backlog(net):
     check(payer["by_bank_fen"] == 279_980, f"it bears the deductible: {payer}")
 
 
-STORIES = [old_file, facts_of_source, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person, honest_stays, one_file, two_windows,
+STORIES = [old_file, facts_of_source, reissued_invoices, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person, honest_stays, one_file, two_windows,
            two_resident_numbers, large_file, drafts, corrected_draft, drafts_that_nobody_settles, kept_files]
 
 

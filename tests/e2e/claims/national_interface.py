@@ -126,7 +126,8 @@ def cancelled_at_counter(net: network.Network) -> None:
 def interim_bills(net):
     for count, receipt in ((SETTLED, {"paid_fen": 7_200_000, "receipt_missing": False}), (CORRECTED, {"receipt_missing": True})):
         stay = Stay(net)
-        final = json.dumps(stay.calls[1:SETTLED]).replace('"feedetl_sn": "', '"feedetl_sn": "F').replace("11:00:00", "12:00:00")
+        final = json.dumps(stay.calls[1:SETTLED]).replace('"feedetl_sn": "', '"feedetl_sn": "F')
+        final = final.replace("-13 11:00:00", "-17 12:00:00").replace("-14 11:00:00", "-18 12:00:00")
         for settlement in (3, 6):
             stay.calls[settlement]["input"]["data"]["mid_setl_flag"] = "1"
         stay.send(SETTLED)

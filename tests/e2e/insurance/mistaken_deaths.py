@@ -65,6 +65,8 @@ def enrolled_again(scene):
     person = scene.person()
     first, = scene.enrol([person], scene.family)
     dies(scene, first)
+    hidden = scene.policy("end", first, "--reason=left", "--last-day=2027-03-01", fine=(3,))
+    check("take the death back first" in json.dumps(hidden), f"a death hides no other end: {hidden}")
     second, = scene.policy("enrol", "--product", scene.family, "--person", person, "--from=2027-09-01", "--to=2027-12-20", "--again")["policies"]
     dies(scene, second)
     is_alive(scene, first)

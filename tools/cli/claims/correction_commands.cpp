@@ -74,7 +74,7 @@ void add_bill_changes(CLI::App& group, Context& context) {
 
 void print_money_back(const json& answer) {
   const std::string currency = answer.value("currency", "CNY");
-  fmt::print("booked as decision {}: the payout is {}, of which {} are still kept\n",
+  fmt::print("booked as decision {}: the payout is {}, of which {} are still overpaid\n",
              number_at(answer, "decision"), money_at(answer, "payable_fen", currency),
              money_at(answer, "kept_fen", currency));
 }

@@ -313,7 +313,7 @@ void print_sent_patients(const json& answer) {
     print_filled(
         answer,
         "numbers corrected: {corrected:d}; accesses of the last 31 days that go to the right "
-        "person: {moved:d}; that stay in the wrong person's list: {misreported:d}\n");
+        "person: {moved:d}; accesses that stay in the wrong person's list: {misreported:d}\n");
   }
   if (number_at(answer, "outdated") > 0) {
     print_filled(answer,

@@ -604,7 +604,15 @@ Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle:
     TRY(const std::string note, homes_.exchange(*bill.locked, outcome.encounter, sender));
     if (!note.empty()) add_to_message(outcome.message, note);
   }
+  if (outcome.is_repeated && !is_rejected)
+    TRY(note_unanswered_settlement(services, outcome.encounter));
   TRY(v1::ReportedSplit out, answer_report(call, outcome, end, bill.bill));
+  if (outcome.is_repeated && out.split.paid_is_assumed && out.split.receipt_missing) {
+    add_to_message(out.message,
+                   "no payment is recorded for this stay. If the patient has not paid, collect the "
+                   "amount that is shown as paid. Then record it with 'baolian counter leave "
+                   "--paid'");
+  }
   out.patient_name = name_of_split(services, out.split);
   return out;
 }

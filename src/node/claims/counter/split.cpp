@@ -318,7 +318,8 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   if (!out.share_is_unknown) out.patient_pays_at_most_fen = claims::highest_share(money);
   out.paid_fen = account.counted();
   out.paid_is_assumed = account.is_assumed;
-  out.receipt_missing = account.lacks_receipt();
+  TRY(const bool is_unanswered, is_settlement_unanswered(services, stay));
+  out.receipt_missing = account.lacks_receipt() || is_unanswered;
   TRY(out.refund_unconfirmed, is_refund_unconfirmed(services, stay, money));
   out.due_now_fen = out.share_is_unknown ? 0 : account.due_now();
   if (!out.receipt_missing && !out.share_is_unknown) add_correction(money, out);

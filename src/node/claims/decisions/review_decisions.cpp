@@ -370,6 +370,7 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
       drafted.file.input(drafted.kept.file.standings, drafted.decision.before, ruled);
   out.doubts = ruling_doubts(input, earlier_ruling(drafted, adjuster));
   std::ranges::move(self_pay_doubts(input), std::back_inserter(out.doubts));
+  std::ranges::move(missing_entry_doubts(input), std::back_inserter(out.doubts));
   if (drafted.needs_choice) {
     out.doubts.push_back(
         {"diagnosis_not_chosen", "赔付金额取决于有歧义的诊断，请先认定诊断",

@@ -486,6 +486,27 @@ Result<void> assume_lost_receipt(const Services& services, const EncounterId& st
   return ok();
 }
 
+Result<void> note_unanswered_settlement(const Services& services, const EncounterId& stay) {
+  if (!needs_present_state(services) || services.config.region_office) return ok();
+  const std::lock_guard lock(receipts_mutex());
+  TRY(const claims::StayMoney money, read_stay_money(services, stay));
+  TRY(const auto kept, find_receipt(services, stay));
+  if (money.is_at_counter || money.is_departure_lost || money.versions.back().number > 1 ||
+      (kept && !kept->is_assumed))
+    return ok();
+  CounterReceipt receipt = kept.value_or(receipt_without_answer(money.versions.back(), false));
+  receipt.unanswered_in = crypto::random_id<Salt>();  // any run but this one
+  services.store.put(kCounterReceipts, stay, receipt);
+  watch_stay(services, stay);
+  return ok();
+}
+
+Result<bool> is_settlement_unanswered(const Services& services, const EncounterId& stay) {
+  TRY(const auto receipt, find_receipt(services, stay));
+  return needs_present_state(services) && receipt && receipt->is_assumed &&
+         receipt->unanswered_in != Salt{};
+}
+
 Result<bool> is_debt_in_doubt(const Services& services, const EncounterId& stay,
                               const claims::PatientAccount& account) {
   if (!account.is_assumed || account.paid >= account.money.due_to_hospital()) return false;

@@ -54,6 +54,12 @@ CounterReceipt receipt_without_answer(const claims::BillVersion& bill, bool is_w
 /// If the receipt was lost with the newest bill, assumes that the patient has paid what was due.
 Result<void> assume_lost_receipt(const Services& services, const EncounterId& stay);
 
+/// For a clerk who settles a reported bill again. If the node has only assumed its receipt, the
+/// patient may still be at the counter, and have paid nothing.
+Result<void> note_unanswered_settlement(const Services& services, const EncounterId& stay);
+/// Whether no clerk has recorded a receipt since a settlement that got no answer.
+Result<bool> is_settlement_unanswered(const Services& services, const EncounterId& stay);
+
 /// Whether an assumed receipt leaves a debt that lost rows may have shown as paid, or as one that
 /// insurers must restore.
 Result<bool> is_debt_in_doubt(const Services& services, const EncounterId& stay,

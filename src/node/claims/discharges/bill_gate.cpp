@@ -154,6 +154,13 @@ BillFault earlier_version_fault() {
           "这是该账单的旧版本，此后已被更正或冲红"};
 }
 
+BillFault overlap_fault(const std::string& a, const std::string& b) {
+  return {"invoices_overlap",
+          "invoices " + a + " and " + b +
+              " seem to bill the same items. If one replaces the other, send only the valid one",
+          "票据 " + a + " 与 " + b + " 的明细可能重复；如系重开票据，请只发送有效的一张"};
+}
+
 /// The best reason to think that a newer file has replaced this one.
 std::optional<BillFault> outdated_fault(const Services& services,
                                         const std::optional<StayHistory>& stay,
@@ -234,6 +241,7 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
         "按文件中的导出、更新或开票时间，该账单早于已上报的账单"};
   }
   if (outdated) out.push_back(*std::move(outdated));
+  if (source.overlap) out.push_back(overlap_fault(source.overlap->first, source.overlap->second));
   if (source.contradicts_number) {
     out.push_back({"birth_date_differs",
                    "the patient's birthDate is not that of the ID number; check the identity",

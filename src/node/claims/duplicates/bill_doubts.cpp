@@ -7,6 +7,7 @@
 #include "claims/self_pay.h"
 #include "contracts/adjudication/explain.h"
 #include "contracts/adjudication/rules.h"
+#include "node/claims/desk/claim_questions.h"
 
 namespace baolian::node {
 namespace {
@@ -73,6 +74,34 @@ std::vector<BillDoubt> dropped_entries(const contracts::DecisionInput& input,
         input.product, one.amount));
   }
   return out;
+}
+
+void add_expenses(const contracts::Product& product,
+                  const std::vector<contracts::RecognizedExpense>& expenses, BillDoubt& doubt) {
+  using contracts::Language;
+  const char* zh = "。按此计算时请录入认定费用：";
+  const char* en = ". For that, enter the expense ";
+  for (const auto& one : expenses) {
+    doubt.text_zh += fmt::format("{}第 {} 项责任 {}", std::exchange(zh, "，"), one.liability,
+                                 contracts::money_text(product, one.amount, Language::zh));
+    doubt.text_en +=
+        fmt::format("{}{} for liability {}", std::exchange(en, " and "),
+                    contracts::money_text(product, one.amount, Language::en), one.liability);
+  }
+}
+
+/// The amount under another ruling, if it or the sums of the policy year differ.
+std::optional<std::uint64_t> other_result(contracts::DecisionInput input,
+                                          const contracts::Ruling& ruling) {
+  if (ruling == input.ruling) return std::nullopt;
+  const contracts::Decision entered = contracts::decide(input);
+  input.ruling = ruling;
+  if (!contracts::check_ruling(input)) return std::nullopt;
+  const contracts::Decision other = contracts::decide(input);
+  if (other.outcome != contracts::Outcome::payable) return std::nullopt;
+  const std::uint64_t amount = amount_to_approve(other);
+  if (amount == amount_to_approve(entered) && other.after == entered.after) return std::nullopt;
+  return amount;
 }
 
 }  // namespace
@@ -169,15 +198,39 @@ std::vector<BillDoubt> self_pay_doubts(const contracts::DecisionInput& input) {
     out.text_zh += "，但保单年度的累计金额不同";
     out.text_en += ", but the sums of the policy year differ";
   }
-  const char* zh = "。按丙类计算时请录入认定费用：";
-  const char* en = ". For that, enter the expense ";
-  for (const auto& one : claims::expenses_to_enter(as_sent, *as_class_c)) {
-    out.text_zh += fmt::format("{}第 {} 项责任 {}", std::exchange(zh, "，"), one.liability,
-                               text(one.amount, Language::zh));
-    out.text_en += fmt::format("{}{} for liability {}", std::exchange(en, " and "),
-                               text(one.amount, Language::en), one.liability);
-  }
+  add_expenses(input.product, claims::expenses_to_enter(as_sent, *as_class_c), out);
   return {out};
+}
+
+std::vector<BillDoubt> missing_entry_doubts(const contracts::DecisionInput& input) {
+  std::vector<BillDoubt> out;
+  if (input.engine < 4 || input.ruling->verdict != contracts::ReviewDecision::accept) return out;
+  const contracts::Ruling with_returns = desk::with_answers(input, *input.ruling, {}, {});
+  if (const auto other = other_result(input, with_returns)) {
+    out.push_back(doubt_with_amount(
+        {"return_not_counted", "有退费尚未冲减对应的收费项目，冲减后应赔 ",
+         "a returned item is not deducted from its charge. After that deduction the claim pays "},
+        input.product, *other));
+    add_expenses(input.product, with_returns.entries.expenses, out.back());
+  }
+  if (input.engine < 5) return out;
+  desk::Question classes{desk::Topic::item_class};
+  for (const contracts::DecisionReason& one : desk::all_doubts(input)) {
+    if (one.code == contracts::ReasonCode::class_unknown)
+      classes.items.push_back(static_cast<std::uint16_t>(one.detail));
+  }
+  for (const desk::Choice answer : {desk::Choice::c, desk::Choice::a}) {
+    if (classes.items.empty()) break;
+    const auto ruling = desk::with_answers(input, *input.ruling, {classes}, {answer});
+    if (const auto other = other_result(input, ruling)) {
+      out.push_back(doubt_with_amount(
+          {"class_not_entered", "有项目尚未认定医保类别，认定后应赔金额可能为 ",
+           "an item still lacks its catalogue class. With a class the claim can pay "},
+          input.product, *other));
+      break;
+    }
+  }
+  return out;
 }
 
 }  // namespace baolian::node

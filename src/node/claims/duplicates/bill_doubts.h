@@ -30,6 +30,10 @@ std::vector<BillDoubt> duplicate_doubts(const Comparison& comparison);
 /// `input` pays.
 std::vector<BillDoubt> self_pay_doubts(const contracts::DecisionInput& input);
 
+/// A ruling settles all doubts of the engine. These are the ones for which it has no entry,
+/// although an entry changes the result. Requires: `input` has a ruling.
+std::vector<BillDoubt> missing_entry_doubts(const contracts::DecisionInput& input);
+
 /// The ruling on which a claim's standing decision rests.
 struct EarlierRuling {
   contracts::Ruling ruling;

@@ -106,6 +106,12 @@ Result<void> note_unknown_order(const Services& services, const fhir::Discharge&
       discharge.payload.invoices.empty())
     return ok();
   TRY(const SourceFindings source, check_source(services, discharge));
+  if (source.is_ahead) {
+    add_to_message(note,
+                   "a timestamp of this file is in the future, so it may be an old export. Check "
+                   "that it is the right bill, and the clock and time zone of its system");
+    return ok();
+  }
   if (source.is_newer) return ok();
   add_to_message(note,
                  "no timestamp shows that this file is newer than the bill it replaces, so check "

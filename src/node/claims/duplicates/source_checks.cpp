@@ -1,9 +1,12 @@
 #include "node/claims/duplicates/source_checks.h"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <cstdlib>
+#include <map>
 
+#include "core/normalized_text.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/json_tree.h"
 #include "formats/fhir/person_number.h"
@@ -11,6 +14,8 @@
 
 namespace baolian::node {
 namespace {
+
+constexpr std::uint64_t kClocksDifferMs = 5'000;
 
 std::string written_text(const fhir::JsonNode* object, std::string_view key) {
   const fhir::JsonNode* const value = fhir::member_in(object, key);
@@ -77,6 +82,94 @@ bool contradicts_number(const fhir::Discharge& discharge, const fhir::JsonNode& 
   });
 }
 
+struct InvoiceCharges {
+  std::vector<const contracts::Item*> items;
+  std::uint64_t sum = 0;
+  bool has_days = true;
+  std::string first_day;  ///< of its `billablePeriod`, as YYYY-MM-DD; empty if it has none
+  std::string last_day;
+
+  bool ends_before(const InvoiceCharges& other) const {
+    return !last_day.empty() && last_day <= other.first_day && first_day < other.last_day &&
+           (first_day < other.first_day || last_day < other.last_day);
+  }
+};
+
+std::vector<InvoiceCharges> charges_of(const contracts::ClaimPayload& bill,
+                                       const fhir::JsonNode& source) {
+  std::vector<InvoiceCharges> out(bill.invoices.size());
+  for (std::size_t i = 0; i < bill.items.size(); ++i) {
+    if (std::ranges::binary_search(bill.additions.credits, i)) continue;
+    InvoiceCharges& invoice = out.at(bill.items[i].invoice);
+    invoice.items.push_back(&bill.items[i]);
+    invoice.sum += bill.items[i].amount.value_or(0);
+    invoice.has_days = invoice.has_days && bill.items[i].day.has_value();
+  }
+  for (const fhir::JsonNode& entry : source.items_of("entry")) {
+    const fhir::JsonNode* const resource = entry.find("resource");
+    const fhir::JsonNode* const period = fhir::member_in(resource, "billablePeriod");
+    if (period == nullptr) continue;
+    for (const fhir::JsonNode& identifier : resource->items_of("identifier")) {
+      const auto found = std::ranges::find(bill.invoices, written_text(&identifier, "value"),
+                                           &contracts::Invoice::number);
+      if (found == bill.invoices.end()) continue;
+      InvoiceCharges& invoice = out[static_cast<std::size_t>(found - bill.invoices.begin())];
+      invoice.first_day = written_text(period, "start").substr(0, 10);
+      invoice.last_day = written_text(period, "end").substr(0, 10);
+    }
+  }
+  return out;
+}
+
+/// What two invoices both charge for items with the same key and day. An empty key matches none.
+std::uint64_t charged_by_both(const InvoiceCharges& a, const InvoiceCharges& b, auto key_of) {
+  std::map<std::pair<std::string, std::uint32_t>, std::array<std::uint64_t, 2>> sums;
+  for (const std::size_t side : {0U, 1U}) {
+    for (const contracts::Item* one : (side == 0 ? a : b).items) {
+      const std::uint32_t day = a.has_days && b.has_days ? one->day.value_or(0) : 0;
+      sums[{key_of(*one), day}].at(side) += one->amount.value_or(0);
+    }
+  }
+  std::uint64_t out = 0;
+  for (const auto& [key, both] : sums) out += key.first.empty() ? 0 : std::min(both[0], both[1]);
+  return out;
+}
+
+/// An invoice is issued again to correct some of its codes, names, classes or amounts, so each of
+/// these counts alone. A small invoice that only adds to a large one must agree in two of them.
+bool bill_same_items(const InvoiceCharges& a, const InvoiceCharges& b) {
+  const auto by_text = [&](std::string contracts::Item::*text) {
+    return charged_by_both(a, b, [text](const contracts::Item& one) {
+      const std::string key = normalized(one.*text);
+      return key.empty() ? key : key + std::string(enum_name(one.catalogue_class));
+    });
+  };
+  const std::uint64_t by_item =
+      std::max(by_text(&contracts::Item::code), by_text(&contracts::Item::name));
+  const std::uint64_t by_amount = charged_by_both(
+      a, b, [](const contracts::Item& one) { return std::to_string(one.amount.value_or(0)); });
+  return std::max(by_item, by_amount) > std::max(a.sum, b.sum) / 2 ||
+         std::min(by_item, by_amount) > std::min(a.sum, b.sum) / 2;
+}
+
+std::optional<std::pair<std::string, std::string>> find_overlap(const contracts::ClaimPayload& bill,
+                                                                const fhir::JsonNode& source) {
+  if (bill.invoices.size() < 2) return std::nullopt;
+  const bool is_inpatient = bill.details.kind == contracts::ReportKind::inpatient_discharge;
+  const std::vector<InvoiceCharges> all = charges_of(bill, source);
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    for (std::size_t k = i + 1; k < all.size(); ++k) {
+      // An outpatient can get the same treatment at each visit.
+      const bool may_share_days =
+          (all[i].has_days && all[k].has_days) ||
+          (is_inpatient && !all[i].ends_before(all[k]) && !all[k].ends_before(all[i]));
+      if (may_share_days && bill_same_items(all[i], all[k]))
+        return std::pair(bill.invoices[i].number, bill.invoices[k].number);
+    }
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 Result<SourceFindings> check_source(const Services& services, const fhir::Discharge& discharge) {
@@ -85,10 +178,12 @@ Result<SourceFindings> check_source(const Services& services, const fhir::Discha
   // The reversal of a wrong person's stay must pass.
   out.contradicts_number =
       !discharge.payload.invoices.empty() && contradicts_number(discharge, source);
+  out.overlap = find_overlap(discharge.payload, source);
   for (const auto& [name, time] : source_times(services, discharge, source)) {
     TRY(const auto reported, services.store.get(kSourceTimes, name));
     if (reported && time < *reported) out.is_older = true;
     if (reported && time > *reported) out.is_newer = true;
+    if (time > services.clock() + kClocksDifferMs) out.is_ahead = true;
   }
   return out;
 }

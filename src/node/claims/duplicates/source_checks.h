@@ -8,7 +8,10 @@ namespace baolian::node {
 struct SourceFindings {
   bool is_older = false;  ///< than the resources of a bill that was reported for this stay
   bool is_newer = false;  ///< by one of its times
+  bool is_ahead = false;  ///< a time is in the future, so the sender's clock or zone is wrong
   bool contradicts_number = false;  ///< the patient's birth date is another person's
+  /// The numbers of two invoices of which one may have been issued in place of the other.
+  std::optional<std::pair<std::string, std::string>> overlap{};
 };
 Result<SourceFindings> check_source(const Services& services, const fhir::Discharge& discharge);
 

@@ -151,6 +151,16 @@ Result<bool> judge_end(const Services& services, const EndRequest& end, const Po
     return judge_death(services, end.last_day.value_or(0), id, policy);
   if (end.reason == EndReason::alive)
     return services.rules().records_deaths && suggests_death_before(services, id, UINT32_MAX);
+  // The chain takes no end behind a death, and the correction of that death would restore the days.
+  if (const std::uint32_t covered = policy.last_covered_day();
+      !is_shortened(policy, end.last_day.value_or(0))) {
+    TRY(const std::uint32_t if_alive, restored_last_day(services, id, policy, std::nullopt));
+    if (if_alive > std::max(covered, end.last_day.value_or(0))) {
+      return api::bad_body(
+          "a recorded death has ended this policy, so no other end is recorded. If the person is "
+          "alive, take the death back first (--reason alive), and repeat this");
+    }
+  }
   if (!policy.holds_its_days()) return false;
   if (end.reason == EndReason::unpaid && policy.phase != contracts::PolicyPhase::pending) {
     return api::bad_body("the premium of this policy is paid");

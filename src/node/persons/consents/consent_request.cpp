@@ -178,7 +178,8 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const v1::Evide
   if (!out.person_signs && code.empty() && !has_paper_number(form.form)) {
     return bad_body(
         "nothing shows that the person wants this. Give the number of the form that the person "
-        "signed at this counter (--form, --reference; with a digit) or the person's one-time code "
+        "signed at this counter (with a digit; --form, or --reference for a claim) or the person's "
+        "one-time code "
         "(--code-file), or let the person sign with an own key (--person-key)");
   }
   call.services.forms.keep(out.kept);

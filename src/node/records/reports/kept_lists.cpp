@@ -75,7 +75,7 @@ class CorrectedRows {
     row.has_changed = row.has_changed || has_changed;
   }
 
-  /// The node still has the secrets of the persons that it reported in the last 31 days.
+  /// Asks the evaluators about persons whom the node has not reported in the last 31 days.
   Result<void> add_to(Changes& changes, const Services& services, TimeMs hour,
                       const ReportPlace& first, std::uint64_t last_report) const {
     const std::int16_t zone = services.genesis.utc_offset_minutes;
@@ -203,16 +203,42 @@ Result<TakenPatients> KeptLogs::set_issuers(const std::string& name,
   return out;
 }
 
+TimeMs KeptLogs::oldest_reportable() const {
+  return TimeMs{day_start(services_.clock()).value - access_log::kDaysBack * access_log::kDayMs};
+}
+
+/// It reads up to three years of lines, so it takes no lock. Such parts never change.
+Result<std::set<LogPartKey>> KeptLogs::old_parts_with(const access_log::PatientList& list,
+                                                      TimeMs before) const {
+  std::set<LogPartKey> out;
+  TRY(const std::vector<LogPartKey> keys, parts_between(TimeMs{access_log::kDayMs}, before));
+  if (keys.empty()) return out;
+  const access_log::ListedPerson listed = patient_list();
+  std::vector<std::string_view> ids;
+  for (const auto& [patient, number] : list.numbers) {
+    const std::string_view id = access_log::first_id(patient);
+    std::string known = listed(std::string(patient));
+    if (known.empty()) known = access_log::Issuers().person_of(std::string(id), listed);
+    if (!known.empty() && known != number) ids.push_back(id);
+  }
+  if (ids.empty()) return out;
+  std::ranges::sort(ids);
+  const auto is_named = [&](const KeptAccess& one) { return has_id_among(one.patient, ids); };
+  for (const LogPartKey& key : keys) {
+    TRY(const auto part, store_.get(kLogParts, key));
+    if (part && std::ranges::any_of(part->accesses, is_named)) out.insert(key);
+  }
+  return out;
+}
+
 Result<std::vector<KeptLogs::FoundPart>> KeptLogs::parts_with(const Reassignment& rule) {
-  const TimeMs oldest{day_start(services_.clock()).value -
-                      access_log::kDaysBack * access_log::kDayMs};
   std::vector<FoundPart> out;
   for (auto& [name, system] : systems_) {
     const SystemId id = system_id(name);
     const auto is_wrong = std::bind_front(std::cref(rule.is_wrong), std::cref(system));
     for (const auto* table : {&kHeldLogParts, &kLogParts}) {
       std::vector<LogPartKey> keys;
-      TRY(store_.find_key(*table, part_key(id, oldest), [&](const LogPartKey& key) {
+      TRY(store_.find_key(*table, part_key(id, {}), [&](const LogPartKey& key) {
         if (key.first == id) keys.push_back(key);
         return key.first != id;
       }));
@@ -227,7 +253,8 @@ Result<std::vector<KeptLogs::FoundPart>> KeptLogs::parts_with(const Reassignment
   return out;
 }
 
-Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
+Result<TakenPatients> KeptLogs::correct(const Corrections& corrections,
+                                        const Reassignment::Covers& covers) {
   if (corrections.empty()) return TakenPatients{};
   const auto ids = bare_ids_of(corrections);
   const access_log::ListedPerson before = patient_list();
@@ -255,8 +282,7 @@ Result<TakenPatients> KeptLogs::correct(const Corrections& corrections) {
                   mark_of("#corrected " + wrong, as_bytes(access_log::first_id(patient))), "yes");
     changes.put(kPatientNumbers, mark_of("#patient", as_bytes(patient)), number);
   }
-  const auto all = [](const System&, const LogPartKey&) { return true; };
-  return reassign({all, is_wrong, right_person}, std::move(changes));
+  return reassign({covers, is_wrong, right_person}, std::move(changes));
 }
 
 Result<TakenPatients> KeptLogs::replace_lines(const std::string& name, const access_log::Log& log) {
@@ -369,6 +395,7 @@ Result<TakenPatients> KeptLogs::reassign(const Reassignment& rule, Changes chang
     const bool is_reported = (is_held ? system->held.erase(key) : system->queue.erase(key)) == 0;
     if (!is_reported) changes.erase(is_held ? kHeldLogParts : kLogParts, key);
     if (!is_held) changes.erase(kQueuedLogParts, key);
+    const bool is_too_old = hour_of(key) < oldest_reportable();
     LogPart again = part.emptied();
     for (KeptAccess one : part.accesses) {
       const bool is_wrong = rule.is_wrong(*system, one);
@@ -383,11 +410,16 @@ Result<TakenPatients> KeptLogs::reassign(const Reassignment& rule, Changes chang
           if (!is_reported) marks.try_emplace({mark.first, one.identity}, false);
           continue;
         }
-        ++out.moved;
+        if (!is_too_old) ++out.moved;
       }
       again.add(one, part.lines.at(one.line));
     }
-    if (!again.accesses.empty()) place(*system, again, services_.clock(), changes);
+    if (again.accesses.empty()) continue;
+    if (is_too_old) {
+      give_up(system->kept, key, again, changes);
+    } else {
+      place(*system, again, services_.clock(), changes);
+    }
   }
   for (const auto& [mark, is_set] : marks) {
     if (is_set) {
@@ -404,6 +436,11 @@ Result<TakenPatients> KeptLogs::reassign(const Reassignment& rule, Changes chang
 Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list, bool replaces,
                                              std::vector<std::string>& notes) {
   TRY(check_reporter());
+  const TimeMs recent = oldest_reportable();
+  TRY(const std::set<LogPartKey> old_parts, old_parts_with(list, recent));
+  const auto covers = [&](const System&, const LogPartKey& key) {
+    return hour_of(key) >= recent || old_parts.contains(key);
+  };
   const MutexLock lock(mutex_);
   Changes changes;
   Corrections corrections;
@@ -441,7 +478,7 @@ Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list
     if (changes.size() > 10'000) store_.commit(std::exchange(changes, {}));
   }
   store_.commit(std::move(changes));
-  TRY(TakenPatients out, correct(corrections));
+  TRY(TakenPatients out, correct(corrections, covers));
   if (list.has_plain_digits)
     store_.put(kPatientNumbers, mark_of("#patient", as_bytes(access_log::kPlainDigits)), "yes");
   out.corrected = corrected.size();
@@ -451,6 +488,17 @@ Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list
         "some ids stay in the list for another person, with another issuer or none; if that is "
         "wrong, send them under that issuer too, or under the heading patient");
   }
+  if (!old_parts.empty() && out.misreported > 0) {
+    notes.emplace_back(
+        "the chain takes no access that is older than 31 days for the right person, so these count "
+        "as missing. 'baolian access lines' shows them");
+  }
+  TRY(out.assigned, assign_held(list, notes));
+  return out;
+}
+
+Result<std::uint64_t> KeptLogs::assign_held(const access_log::PatientList& list,
+                                            std::vector<std::string>& notes) {
   const auto ids = bare_ids_of(list.numbers);
   const auto is_named = [&](std::string_view patient) { return has_id_among(patient, ids); };
   for (auto& [name, system] : systems_) {
@@ -460,9 +508,8 @@ Result<TakenPatients> KeptLogs::add_patients(const access_log::PatientList& list
     TRY(const auto learned, learn_issuers(system, waiting));
     for (const std::string& note : learned) notes.emplace_back(name).append(": ").append(note);
   }
-  TRY(out.assigned,
-      release_if([&](const Held& held) { return std::ranges::any_of(held.patients(), is_named); }));
-  return out;
+  return release_if(
+      [&](const Held& held) { return std::ranges::any_of(held.patients(), is_named); });
 }
 
 KeptReader KeptLogs::reader_of(const std::string& login) const {

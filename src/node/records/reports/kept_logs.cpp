@@ -45,6 +45,13 @@ SystemId system_id(std::string_view name) {
   return SystemId::from(crypto::sha256(as_bytes(name)).view().first(SystemId::kSize));
 }
 
+void give_up(KeptSystem& system, const LogPartKey& key, const LogPart& part, Changes& changes) {
+  for (const KeptAccess& access : part.accesses)
+    ++(access.person.empty() ? system.never_assigned : system.never_reported);
+  changes.put(kLogParts, part_key(key.first, hour_of(key), crypto::random_id<LogMark>()), part);
+  changes.put(kLogSystems, key.first, system);
+}
+
 KeptLogs::KeptLogs(const Services& services, std::function<void()> on_lines)
     : services_(services),
       on_lines_(std::move(on_lines)),
@@ -370,10 +377,7 @@ Result<std::uint64_t> KeptLogs::release(System& system, const LogPartKey& key) c
   changes.erase(kHeldLogParts, key);
   system.held.erase(key);
   if (is_over) {
-    for (const KeptAccess& access : part->accesses) {
-      ++(access.person.empty() ? system.kept.never_assigned : system.kept.never_reported);
-    }
-    changes.put(kLogParts, part_key(key.first, hour_of(key), crypto::random_id<LogMark>()), *part);
+    give_up(system.kept, key, *part, changes);
   } else if (!part->accesses.empty()) {
     place(system, *part, now, changes);
   }

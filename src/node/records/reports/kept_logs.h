@@ -23,6 +23,8 @@ inline LogPartKey part_key(const SystemId& system, TimeMs hour, const LogMark& i
   return {system, {hour, id}};
 }
 inline TimeMs hour_of(const LogPartKey& key) { return key.second.first; }
+/// Keeps accesses that are too old for the chain in the hour of `key`, and counts them as lacking.
+void give_up(KeptSystem& system, const LogPartKey& key, const LogPart& part, Changes& changes);
 
 struct TakenLog {
   access_log::Counts counts;
@@ -83,7 +85,7 @@ class KeptLogs {
   Result<void> take_syslog(const std::map<std::string, access_log::Log>& logs);
   /// Also corrects the accesses of issuers that no longer count.
   Result<TakenPatients> set_issuers(const std::string& system, const access_log::Issuers& issuers);
-  /// Another number for a known id corrects the accesses that the chain still takes. A number
+  /// Another number for a known id corrects all its kept accesses. A number
   /// that was corrected comes back only with `replaces`, because the list may be an old one.
   Result<TakenPatients> add_patients(const access_log::PatientList& list, bool replaces,
                                      std::vector<std::string>& notes);
@@ -177,7 +179,8 @@ class KeptLogs {
   };
 
   struct Reassignment {
-    std::function<bool(const System&, const LogPartKey&)> covers;
+    using Covers = std::function<bool(const System&, const LogPartKey&)>;
+    Covers covers;
     std::function<bool(const System&, const KeptAccess&)> is_wrong;
     /// Empty: the access is unassigned again.
     std::function<std::string(const System&, const KeptAccess&)> right_person;
@@ -190,7 +193,15 @@ class KeptLogs {
   Result<TakenPatients> reassign(const Reassignment& rule, Changes changes) REQUIRES(mutex_);
   Result<TakenPatients> replace_issuers(const std::string& name, const access_log::Issuers& issuers)
       REQUIRES(mutex_);
-  Result<TakenPatients> correct(const Corrections& corrections) REQUIRES(mutex_);
+  Result<TakenPatients> correct(const Corrections& corrections, const Reassignment::Covers& covers)
+      REQUIRES(mutex_);
+  /// The parts before that time with a patient whose number the list changes.
+  Result<std::set<LogPartKey>> old_parts_with(const access_log::PatientList& list,
+                                              TimeMs before) const;
+  TimeMs oldest_reportable() const;
+  /// Returns how many held accesses got their person from the list.
+  Result<std::uint64_t> assign_held(const access_log::PatientList& list,
+                                    std::vector<std::string>& notes) REQUIRES(mutex_);
   const char* add_holder(KeptReader& reader, const access_log::StaffLogin& login,
                          contracts::AccessReader code) const;
   /// The key of kLogMarks which says that the access is kept for its present person.

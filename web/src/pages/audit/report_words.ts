@@ -92,7 +92,7 @@ export const reportWords = defineWords({
   stored: (n: number) => [`已保存 ${count(n)} 条。`, `${plural(n, 'entry', 'entries')} stored.`],
   corrected: (ids: number, moved: number, wrong: number) => [
     `已更正 ${ids} 个证件号码：近 31 天的 ${moved} 次调阅将补报至正确人员名下，已上链的 ${wrong} 次仍保留在原人员名下。`,
-    ` Numbers corrected: ${ids}. Of the last 31 days' accesses, ${moved} go to the right person, and ${wrong} stay in the wrong person's list.`,
+    ` Numbers corrected: ${ids}. Of the last 31 days' accesses, ${moved} go to the right person. In all, ${wrong} stay in the wrong person's list.`,
   ],
   send: ['上传日志', 'Send a log'],
   taken: (accesses: number, repeated: number, unassigned: number, old: number, waiting: number) => [

@@ -48,6 +48,18 @@ export const REMARKS: Phrase[] = [
     '同期另一人的就诊也使用了此住院号。如那次就诊登记错人，请将其冲红：baolian counter reverse $1 --wrong-person。',
   ],
   ['no timestamp shows that this file is newer…the right one', '文件中没有可判断先后的时间，请核对本次账单是否为最新版本。'],
+  [
+    'a timestamp of this file is in the future…of its system',
+    '文件中的时间晚于当前时间，无法判断先后。请核对本次账单是否为最新版本，并检查导出系统的时钟和时区。',
+  ],
+  [
+    "no payment is recorded for this stay…leave --paid'",
+    '本次就诊尚未登记收款。如患者尚未付款，请按显示的已付金额收取，再登记收款。',
+  ],
+  [
+    "the chain takes no access that is older than 31 days…access lines' shows them",
+    '31 天前的调阅无法再上链记到正确的人名下，已计为缺失；可在本院的原始记录中查看。',
+  ],
   ['this stay was reversed, and insurers now decide on it again', '本次就诊此前已冲红，现已恢复，保险公司将重新核定。'],
   ['patient {} is left out: a correction has replaced this number', '患者 $1 的该证件号码此前已被更正，本次未导入。'],
   [
