@@ -79,6 +79,8 @@ struct Node::State {
   contracts::NodesAt card;    ///< of network_card or kept_card(); empty if there is none
   std::string waits_because;  ///< why this node only receives blocks; empty: it does not
   bool is_joining = false;
+  /// Only the keys of its programs are unknown. A kill can lose the block that registered them.
+  bool awaits_programs = false;
   std::unique_ptr<net::HttpsServer> public_server;  // null if not configured
   Bytes public_certificate;                         // in use, with its authorities
   std::unique_ptr<net::TextServer> metrics_server;  // null if not configured
@@ -88,6 +90,7 @@ struct Node::State {
   std::atomic<bool> stopped{false};
   WarningLog warning_log;
   std::uint64_t votes_saved_ms = 0;
+  std::uint64_t began_waiting_ms = 0;
   std::uint64_t said_waiting_ms = 0;
   std::uint64_t nodes_kept_ms = 0;
   std::vector<contracts::NodeState> kept_nodes;  ///< those in kept_card()
@@ -220,7 +223,10 @@ Result<void> Node::State::open_replica() {
         removed_by(replica->chain().state(), keys->consensus().public_key(), config.institution);
     waits_because = removed.empty() ? checked.error().context
                                     : "this node was removed from the network by " + removed;
-    if (!is_joining && known_certified <= replica->chain().height()) {
+    awaits_programs =
+        !is_joining &&
+        keys->check(members, config.institution, [](const PublicKey&) { return true; }).has_value();
+    if (!is_joining && !awaits_programs && known_certified <= replica->chain().height()) {
       return fail(checked.error().code, waits_because);
     }
   }
@@ -399,12 +405,12 @@ void Node::State::check_programs() {
 /// has it.
 void Node::State::follow() {
   spdlog::info("receiving blocks first, up to the one that registers this node's keys");
-  said_waiting_ms = steady_ms();
+  began_waiting_ms = said_waiting_ms = steady_ms();
   replica->on_certified([this](Height height) {
     directory->refresh();
     if (keys->check(directory->members(), config.institution, was_member())) {
       needs_restart = true;
-    } else if (!is_joining && height >= known_certified) {
+    } else if (!is_joining && !awaits_programs && height >= known_certified) {
       spdlog::error("{}", waits_because);
       failed = true;
     }
@@ -590,6 +596,12 @@ void Node::State::save_received_votes() {
 /// For a node that only receives blocks.
 void Node::State::say_what_it_waits_for() {
   constexpr std::uint64_t kAgainMs = 300'000;
+  constexpr std::uint64_t kPeersAnswerMs = 20'000;
+  if (awaits_programs && !needs_restart && steady_ms() > began_waiting_ms + kPeersAnswerMs &&
+      replica->chain().height() >= replica->status().consensus.highest_seen) {
+    spdlog::error("{}", waits_because);
+    failed = true;
+  }
   if (steady_ms() < said_waiting_ms + kAgainMs) return;
   said_waiting_ms = steady_ms();
   spdlog::info("receiving blocks, {} so far: {}", replica->chain().height().value, waits_because);

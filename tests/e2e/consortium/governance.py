@@ -351,6 +351,20 @@ def renew_programs(net, node):
         net.start(node)
 
 
+def lose_block_of_renewal(net):
+    """A kill right after the renewal can leave the node without the block that has its new keys. An older copy of the data does so for sure."""
+    data, copy = net.data("bureau"), net.root / "bureau-data"
+    net.kill("bureau")
+    shutil.copytree(data, copy)
+    net.start("bureau")
+    net.cli("bureau-security", "member", "renew-programs", "--config", data.with_name("node.toml"))
+    net.kill("bureau")
+    shutil.rmtree(data)
+    copy.rename(data)
+    net.start("bureau")
+    network.check("receiving blocks first" in net.tail("bureau", 30), "the node gets that block from the others")
+
+
 def restart_late(net, person):
     """A bill that comes between the new keys and the restart is no wrong record."""
     config = net.directory / "nodes" / "insurer-b" / "node.toml"
@@ -382,6 +396,7 @@ def test(make, options):
     rename(net)
     suspend_and_reinstate(net)
     renew_programs(net, "hospital-b")
+    lose_block_of_renewal(net)
     restart_late(net, insured_there)
     net.cli("hospital-a-security", "gov", "propose", "--parameter", "insurer_pay_ms=86400000", "--reason", WAITING)
     old = net.root / "older.keystore"
