@@ -5,6 +5,7 @@ import itertools
 import json
 import pathlib
 import sys
+from time import sleep
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import evaluators
@@ -116,8 +117,10 @@ def old_file(net):
 
 
 def facts_of_source(net):
+    day = TODAY - datetime.timedelta(1)
+
     def version(field, hour):
-        bundle, time = stay(person, f"SF-{field}", {f"881{len(field)}": 100 * hour}), f"{TODAY}T0{hour}:00:00+08:00"
+        bundle, time = stay(person, f"SF-{field}", {f"881{len(field)}": 100 * hour}), f"{day}T0{hour}:00:00+08:00"
         holder = bundle if field == "timestamp" else bundles.resources(bundle, "Claim")[0]
         holder[field] = {"lastUpdated": time} if field == "meta" else time
         return bundle
@@ -128,15 +131,36 @@ def facts_of_source(net):
         is_stopped(net, version(field, 1), "earlier_version")
         newer = passes(net, version(field, 3))
         check(newer["corrected"] and "no timestamp" not in newer["message"], "a newer version corrects the bill")
-    passes(net, version("created", 3) | {"timestamp": f"{TODAY}T05:00:00+08:00"})  # the same bill
+    passes(net, version("created", 3) | {"timestamp": f"{day}T05:00:00+08:00"})  # the same bill
     for created, exported in (4, 4), (1, 6):
-        is_stopped(net, version("created", created) | {"timestamp": f"{TODAY}T0{exported}:00:00+08:00"}, "earlier_version")
-    ahead = version("created", 7) | {"timestamp": f"{TODAY + datetime.timedelta(2)}T00:00:00Z"}
-    check("in the future" in passes(net, ahead)["message"], "a wrong clock proves no order")
+        is_stopped(net, version("created", created) | {"timestamp": f"{day}T0{exported}:00:00+08:00"}, "earlier_version")
     example = stay("11010519491231002X", "SF-2", {"8802": 100})  # the example of GB 11643: test numbers need no true date
     is_stopped(net, example, "birth_date_differs")
     bundles.resources(example, "Patient")[0]["birthDate"] = "1950-01-01"
     passes(net, example)
+
+
+def wrong_clocks(net):
+    def exported(number, yuan, lead_s):
+        moment = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=lead_s)
+        return stay(person, f"WC-{number}", {f"860{number}": yuan}) | {"timestamp": moment.isoformat(timespec="seconds")}
+
+    person = new_person()
+    passes(net, exported(1, 300, 0))
+    is_stopped(net, exported(1, 400, 8 * 3600), "time_in_future")
+    soon = exported(1, 400, 15)
+    check(codes(ask(net, "/v1/counter/preview", soon)) == ["time_in_future"], "a clock that is some seconds ahead")
+    sleep(11)  # the node tolerates 5 s
+    is_stopped(net, soon, "time_in_future")
+    passes(net, exported(1, 400, 0))
+    # A system that writes China's time as UTC is ahead in all its files.
+    person = new_person()
+    passes(net, exported(2, 300, 8 * 3600))
+    passes(net, exported(2, 400, 8 * 3600))
+    is_stopped(net, exported(2, 500, 9 * 3600), "time_in_future")
+    passes(net, exported(2, 500, 9 * 3600), "?anyway=1")
+    is_stopped(net, exported(2, 600, 0), "time_in_future")  # and not "earlier_version", which may be false
+    check(totals(net, "WC-1") == [400] and totals(net, "WC-2") == [500], "the right bills stand")
 
 
 def reissued_invoices(net):
@@ -427,8 +451,8 @@ def reversal_in_backlog(net):
     check(payer["by_bank_fen"] == 279_980, f"it bears the deductible: {payer}")
 
 
-STORIES = [old_file, facts_of_source, reissued_invoices, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person, honest_stays, one_file, two_windows,
-           two_resident_numbers, large_file, drafts, corrected_draft, drafts_that_nobody_settles, kept_files]
+STORIES = [old_file, facts_of_source, wrong_clocks, reissued_invoices, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person,
+           honest_stays, one_file, two_windows, two_resident_numbers, large_file, drafts, corrected_draft, drafts_that_nobody_settles, kept_files]
 
 
 def test(make_network, options):

@@ -52,6 +52,7 @@ def bill(number: str, person: str, step: Json, version: int = 1, **details: Any)
     invoices = step["invoices"] or [{"number": "cancelled", "public": "0", "items": [{"name": "charge", "class": "A", "amount": "1"}]}]
     for index, invoice in enumerate(invoices):
         claim = copy.deepcopy(prototype) | {"id": f"invoice-{index}", "billablePeriod": dict(encounter["period"]), "item": []}
+        del claim["created"]  # it is today, which is the future for nodes with an earlier clock
         claim["identifier"][1]["value"] = f"{number}-{invoice['number']}"
         for sequence, one in enumerate(invoice["items"], 1):
             item = bundles.item_of(prototype["item"][0], sequence, one["name"], fen(one["amount"]) / 100, one["class"], one.get("code"))

@@ -195,6 +195,35 @@ std::optional<BillFault> outdated_fault(const Services& services,
       "否为最新版本"};
 }
 
+/// Why the file's own times do not show that it may replace the reported bill.
+Result<std::optional<BillFault>> time_fault(const Services& services,
+                                            const fhir::Discharge& discharge,
+                                            const SourceFindings& source) {
+  if (source.is_older && source.follows_wrong_clock) {
+    return std::optional(BillFault{
+        "time_in_future",
+        "the file of the reported bill was dated in the future, so the times do not show which "
+        "bill is newer. Check that this is the newest one",
+        "已上报账单的文件时间晚于其送达时间，无法按时间判断哪份账单更新；请核实本账单是否为最新版"
+        "本"});
+  }
+  if (source.is_older) {
+    return std::optional(BillFault{
+        "earlier_version",
+        "by its timestamp, lastUpdated or invoice date, this file is older than the reported bill",
+        "按文件中的导出、更新或开票时间，该账单早于已上报的账单"});
+  }
+  TRY(const bool is_future, note_future_times(services, discharge));
+  if (!is_future) return std::optional<BillFault>();
+  return std::optional(BillFault{
+      "time_in_future",
+      "this file's timestamp, lastUpdated or invoice date was in the future when it arrived, so it "
+      "may be older than the reported bill. Check that it is the newest bill, and correct the "
+      "clock or time zone of its system",
+      "文件中的导出、更新或开票时间晚于送达时间，无法判断其是否为最新账单；请核实账单，并校准来源系"
+      "统的时钟和时区"});
+}
+
 /// What suggests that the bill is not meant to replace the reported one, or to stand beside it.
 Result<std::vector<BillFault>> version_faults(const Services& services,
                                               const ReportedStays& reported,
@@ -234,11 +263,8 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
     if (is_replaced) outdated = earlier_version_fault();
   }
   TRY(const SourceFindings source, check_source(services, discharge));
-  if (!outdated && earlier && source.is_older) {
-    outdated = BillFault{
-        "earlier_version",
-        "by its timestamp, lastUpdated or invoice date, this file is older than the reported bill",
-        "按文件中的导出、更新或开票时间，该账单早于已上报的账单"};
+  if (!outdated && earlier) {
+    TRY(outdated, time_fault(services, discharge, source));
   }
   if (outdated) out.push_back(*std::move(outdated));
   if (source.overlap) out.push_back(overlap_fault(source.overlap->first, source.overlap->second));

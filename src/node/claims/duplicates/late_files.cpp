@@ -34,7 +34,7 @@ bool knows_version(const Services& services, const EncounterId& stay, std::uint3
 
 bool says_outdated(const BillFault& fault) {
   return fault.code == "earlier_version" || fault.code == "invoice_reversed" ||
-         fault.code == "interim_after_final";
+         fault.code == "interim_after_final" || fault.code == "time_in_future";
 }
 
 }  // namespace
@@ -106,12 +106,6 @@ Result<void> note_unknown_order(const Services& services, const fhir::Discharge&
       discharge.payload.invoices.empty())
     return ok();
   TRY(const SourceFindings source, check_source(services, discharge));
-  if (source.is_ahead) {
-    add_to_message(note,
-                   "a timestamp of this file is in the future, so it may be an old export. Check "
-                   "that it is the right bill, and the clock and time zone of its system");
-    return ok();
-  }
   if (source.is_newer) return ok();
   add_to_message(note,
                  "no timestamp shows that this file is newer than the bill it replaces, so check "

@@ -10,6 +10,7 @@
 #include "formats/fhir/dates.h"
 #include "formats/fhir/json_tree.h"
 #include "formats/fhir/person_number.h"
+#include "node/runtime/store/bill_checks.h"
 #include "node/runtime/tables/correction_tables.h"
 
 namespace baolian::node {
@@ -63,6 +64,11 @@ std::vector<std::pair<Salt, TimeMs>> source_times(const Services& services,
   add("issue " + invoices, issued);
   add("day of issue " + invoices, issue_day);
   return out;
+}
+
+/// In kSourceTimes: by how many ms the reported file was dated ahead of this node's clock.
+Salt lead_name(const Services& services, const fhir::Discharge& discharge) {
+  return name_of(services, discharge.payload.encounter_number, "clock lead");
 }
 
 /// A date in the lunar calendar, or one computed from an age, can be a year off. The numbers of
@@ -179,19 +185,44 @@ Result<SourceFindings> check_source(const Services& services, const fhir::Discha
   out.contradicts_number =
       !discharge.payload.invoices.empty() && contradicts_number(discharge, source);
   out.overlap = find_overlap(discharge.payload, source);
+  TRY(const auto lead, services.store.get(kSourceTimes, lead_name(services, discharge)));
+  out.follows_wrong_clock = lead && lead->value > kClocksDifferMs;
   for (const auto& [name, time] : source_times(services, discharge, source)) {
     TRY(const auto reported, services.store.get(kSourceTimes, name));
     if (reported && time < *reported) out.is_older = true;
     if (reported && time > *reported) out.is_newer = true;
-    if (time > services.clock() + kClocksDifferMs) out.is_ahead = true;
+  }
+  return out;
+}
+
+Result<bool> note_future_times(const Services& services, const fhir::Discharge& discharge) {
+  TRY(const auto lead, services.store.get(kSourceTimes, lead_name(services, discharge)));
+  const TimeMs latest = services.clock() + kClocksDifferMs + lead.value_or(TimeMs{}).value;
+  bool out = false;
+  for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge))) {
+    TRY(const auto reported, services.store.get(kSourceTimes, name));
+    if (reported && time <= *reported) continue;
+    const Salt seen = name_of(services, "", "future\n" + name.hex() + std::to_string(time.value));
+    if (!services.store.has(kSuperseded, seen)) {
+      if (time <= latest) continue;
+      services.store.put(kSuperseded, seen, Mark());
+    }
+    out = true;
   }
   return out;
 }
 
 void keep_source_time(const Services& services, const fhir::Discharge& discharge,
                       Changes& changes) {
-  for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge)))
+  const TimeMs now = services.clock();
+  TimeMs latest = now;
+  for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge))) {
     changes.put(kSourceTimes, name, time);
+    latest = std::max(latest, time);
+  }
+  const Salt lead = lead_name(services, discharge);
+  if (latest > now || services.store.has(kSourceTimes, lead))
+    changes.put(kSourceTimes, lead, TimeMs{latest.value - now.value});
 }
 
 Result<void> raise_source_times(const Services& services, const fhir::Discharge& discharge) {

@@ -8,12 +8,15 @@ namespace baolian::node {
 struct SourceFindings {
   bool is_older = false;  ///< than the resources of a bill that was reported for this stay
   bool is_newer = false;  ///< by one of its times
-  bool is_ahead = false;  ///< a time is in the future, so the sender's clock or zone is wrong
-  bool contradicts_number = false;  ///< the patient's birth date is another person's
+  bool follows_wrong_clock = false;  ///< the reported file was dated in the future
+  bool contradicts_number = false;   ///< the patient's birth date is another person's
   /// The numbers of two invoices of which one may have been issued in place of the other.
   std::optional<std::pair<std::string, std::string>> overlap{};
 };
 Result<SourceFindings> check_source(const Services& services, const fhir::Discharge& discharge);
+/// Whether a correction is dated further into the future than the reported file was. It then comes
+/// from another clock, and may be older. Such a time is stored, so that a retry stops as well.
+Result<bool> note_future_times(const Services& services, const fhir::Discharge& discharge);
 
 /// For a bill that is being reported.
 void keep_source_time(const Services& services, const fhir::Discharge& discharge, Changes& changes);

@@ -49,10 +49,6 @@ export const REMARKS: Phrase[] = [
   ],
   ['no timestamp shows that this file is newer…the right one', '文件中没有可判断先后的时间，请核对本次账单是否为最新版本。'],
   [
-    'a timestamp of this file is in the future…of its system',
-    '文件中的时间晚于当前时间，无法判断先后。请核对本次账单是否为最新版本，并检查导出系统的时钟和时区。',
-  ],
-  [
     "no payment is recorded for this stay…leave --paid'",
     '本次就诊尚未登记收款。如患者尚未付款，请按显示的已付金额收取，再登记收款。',
   ],
