@@ -160,6 +160,25 @@ story('an adjuster sees what was corrected, signs a payout with an overpayment, 
   await row(page, /Returned by the person.*BANK-0071.*−4,000.00/).waitFor();
 });
 
+story('an open page does not replace a bill that was settled meanwhile, and its payout is no missing payment', async () => {
+  const [person, clerk] = [net.newPerson(), 'hospital-b-registrar'];
+  await net.enrol([person]);
+  const page = await signIn(clerk, '#/discharge');
+  await selectBill(page, 318, person, [['自费材料', 32000, 'C']]);
+  await row(page, /^Patient/).waitFor();
+  const newer = await net.call('support.insured_stays.settled_bundle', 318, person, [['自费材料', 30000, 'C']], {});
+  const [, { stay, payers }] = await net.post(clerk, '/v1/counter/settle?wait_ms=30000', newer);
+  await press(page, /^Settle$/);
+  await see(page, 'reported or corrected elsewhere');
+  assert.equal((await net.get(clerk, `/v1/stays/${stay}`)).total, 3_000_000);
+
+  const desk = await signIn(ADJUSTER, '#/payments');
+  await press(desk, 'Show amounts');
+  await press(desk, 'Compare with the chain');
+  await see(desk, 'went to the monthly accounts');
+  assert.equal(await row(desk, new RegExp(payers[0].claim.slice(0, 8))).count(), 0);
+});
+
 story('a clerk discards the wrong draft; the paid stay is not called settled while a policy lacks its consent', async () => {
   const [person, clerk] = [net.newPerson(), 'hospital-b-registrar'];
   await net.enrol([person], 'insurer-a');

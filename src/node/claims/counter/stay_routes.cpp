@@ -392,6 +392,7 @@ Result<std::string> check_discharges(const ApiCall& call) {
     note_shown_faults(call.services, one.payload, earlier, call.member.member.id);
     json bill = api::answer_json(bill_summary(one.payload));
     bill["patient_name"] = one.patient_name;
+    bill["bill_version"] = earlier ? earlier->state.payload.version : 0;
     bill["faults"] = api::answer_json(examined[i].faults);
     bill["warnings"] = api::answer_json(bill_warnings(call.services, one.payload));
     bill["report"] = !earlier                               ? "new"
@@ -419,14 +420,15 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .path = "/v1/discharges/check",
        /// Stores nothing. `draft=1` reads the file as a preview does. `report` is `new`,
        /// `repeated`, `correction` or `too_late`. `aid_fen` includes other funds. `faults` lacks
-       /// those that only a bureau can find.
+       /// those that only a bureau can find. `bill_version` is that of the reported bill, or 0.
        .summary = "Checks the stays of a file without reporting them.",
        .roles = {Role::clinician, Role::data_officer},
        .retry = Retry::runs_again,
        .parameters = {{"base_cost_item", Field::flag}, {"draft", Field::flag}, {"draft_id"}},
        .takes_file = true,
        .allows_token = true,
-       .answer = "bills:[{...BillSummary report:'new'|'repeated'|'correction'|'too_late' faults:[" +
+       .answer = "bills:[{...BillSummary bill_version:int "
+                 "report:'new'|'repeated'|'correction'|'too_late' faults:[" +
                  api::shape_of<BillFault>() + "] warnings:[" + api::shape_of<BillFault>() +
                  "]}] "
                  "skipped:[{encounter error message}] passed_over:[text]",

@@ -15,7 +15,14 @@ export type Step = { name: string; note?: string; state?: 'done' | 'open' };
 const WAITING = ['items_total_mismatch', 'invoice_without_total', 'payment_parts_mismatch'];
 /** The faults of a preview that the check of a file names too. */
 const NAMED = [...WAITING, 'class_unknown', 'payment_split_missing'];
-const PAID_TWICE = ['second_stay', 'invoice_of_other_person', 'number_of_other_person', 'given_to_other_person'];
+const PAID_TWICE = [
+  'second_stay',
+  'invoices_overlap',
+  'invoice_of_other_person',
+  'number_of_other_person',
+  'given_to_other_person',
+];
+const OUTDATED = ['earlier_version', 'time_in_future', 'invoice_reversed', 'interim_after_final', 'versions_unknown'];
 const WITH_AMOUNT = ['items_total_mismatch', 'payment_parts_mismatch', 'base_cost_item_added'];
 
 export const fundsOf = (bill: Bill) => bill.basic_pool_fen + bill.serious_illness_fen + bill.aid_fen;
@@ -46,7 +53,7 @@ export const Lines = ({ of }: { of: Line[] }) => (
   </tbody>
 );
 
-type Finding = { where: string; what: string; waits: boolean; fen?: number; paysTwice?: boolean };
+type Finding = { where: string; what: string; waits: boolean; fen?: number; harm?: string };
 
 /** `found`: by a preview, which also knows the products. */
 export function faultsOf(bill: Bill, isDecided = false, found: Fault[] = []): Finding[] {
@@ -72,19 +79,19 @@ export function faultsOf(bill: Bill, isDecided = false, found: Fault[] = []): Fi
       where: words.bill,
       what: inLanguage([one.text_zh, one.text]),
       waits: true,
-      paysTwice: PAID_TWICE.includes(one.code),
+      harm: PAID_TWICE.includes(one.code) ? words.mayPayTwice : OUTDATED.includes(one.code) ? words.mayBeOutdated : undefined,
     }));
   return [...ofSplit, ...ofBill, ...ofItems, ...further];
 }
 
 export function Faults({ bill, isDecided, found }: { bill: Bill; isDecided?: boolean; found?: Fault[] }) {
   const delay = isDecided ? { state: words.cleared } : { state: words.mayWait, tone: 'warn' };
-  const faults = faultsOf(bill, isDecided, found).map(({ where, what, waits, fen, paysTwice }) => ({
+  const faults = faultsOf(bill, isDecided, found).map(({ where, what, waits, fen, harm }) => ({
     name: where,
     why: what,
     sum: fen === undefined ? '' : amount(fen),
     ...(waits ? delay : { state: words.onlyNote, tone: 'soft' }),
-    ...(paysTwice && { state: words.mayPayTwice, tone: 'bad' }),
+    ...(harm && { state: harm, tone: 'bad' }),
   }));
   return (
     <Panel title={words.billCheck} aside={words.checkSummary(bill.items, faults.length)} padded={faults.length === 0}>

@@ -5,6 +5,7 @@ import {
   amount,
   api,
   asProblem,
+  badInput,
   type Client,
   config,
   hasRole,
@@ -106,6 +107,13 @@ async function checkSent(sent: SentBill): Promise<Checked[]> {
   const target = withQuery('/v1/discharges/check', { draft: sent.preview_only ? 1 : undefined });
   const checked: Checked = { ...(await sendFile(api, target, content)), name: sent.number, content, sent };
   return [sent.preview_only ? { ...checked, bills: [], draft: checked } : checked];
+}
+
+/** A page can stay open while another window reports the stay. This file would then replace a bill that its clerk never saw. */
+async function checkUnchanged({ content, bills: shown }: Checked) {
+  const { bills }: Checked = await sendFile(api, '/v1/discharges/check', content);
+  if (bills.some((now, i) => now.report !== 'repeated' && now.bill_version !== shown[i]?.bill_version))
+    throw badInput(settleWords.stayChanged);
 }
 
 const OtherBill = ({ sent, isNext, onFiles }: OnFiles & { sent?: SentBill; isNext: boolean }) =>
@@ -359,7 +367,12 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   const faults = found.length + skipped;
   const waits = preview.data ? preview.data.faults.length > 0 : found.some((one) => one.waits);
   useFocusOnMain(settles && !preview.loading && !waits);
+  const checkAgain = async () => {
+    // After a first file, the versions differ by this page's own doing.
+    if (reports.size === 0) for (const file of files) if (file.bills.length) await checkUnchanged(file);
+  };
   const report = async (client: Client) => {
+    await checkAgain();
     for (const file of files) {
       if (file.bills.length && !reports.has(file)) reports.set(file, await sendFile(client, '/v1/discharges', file.content));
     }
@@ -409,6 +422,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
               isCorrection={isCorrection}
               hasFaults={waits}
               write={write}
+              checkAgain={checkAgain}
               onSettled={setSettled}
             />
           )}

@@ -84,10 +84,11 @@ type SettleProps = {
   isCorrection: boolean;
   hasFaults: boolean;
   write: Write;
+  checkAgain: () => Promise<void>;
   onSettled: (answer: Settled) => void;
 };
 
-export function Settle({ content, home, isCorrection, hasFaults: known, write, onSettled }: SettleProps) {
+export function Settle({ content, home, isCorrection, hasFaults: known, write, checkAgain, onSettled }: SettleProps) {
   const { send, field } = useRefund();
   // Without a preview, only the refusal tells that the bureau has other figures.
   const [wasRefused, setRefused] = useState(false);
@@ -95,6 +96,7 @@ export function Settle({ content, home, isCorrection, hasFaults: known, write, o
   const hasFaults = known || wasRefused;
   const settle = (client: Client) =>
     send(async (refund, isConfirmed) => {
+      await checkAgain();
       const query = {
         wait_ms: home ? HOME_WAIT_MS : WAIT_MS,
         refund,

@@ -44,6 +44,10 @@ export const settleWords = defineWords({
   expected: ['预计赔付', 'Expected'],
   ready: ['账单核对无误，可以结算', 'No fault found. Ready to settle'],
   otherPatient: ['患者与原账单不同，请先核实身份', 'The earlier bill names another patient. Check who this is'],
+  stayChanged: [
+    '未作任何处理：打开本页后，该次就诊已在别处上报或更正。请先查看该次就诊；如本账单仍是最新的，请重新选择。',
+    'Nothing was done: this stay was reported or corrected elsewhere after you opened this page. Look at the stay. If this bill is still the newest, select it again.',
+  ],
   settle: ['结算', 'Settle'],
   settleAnyway: ['不更正，仍然结算', 'Settle anyway'],
   anywayAdvice: [

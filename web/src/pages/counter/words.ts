@@ -215,6 +215,7 @@ export const words = defineWords({
   hasNoSplit: ['未注明医保等基金支付了多少', 'the bill does not say what they paid'],
   mayWait: ['可能要补材料', 'Can delay claims'],
   mayPayTwice: ['可能重复赔付', 'May be paid twice'],
+  mayBeOutdated: ['可能按旧账单赔付', 'An old bill may be paid'],
   cleared: ['无需处理', 'Nothing to do'],
   riskWarnings: ['风控提示', 'Warnings'],
   warningsNote: [

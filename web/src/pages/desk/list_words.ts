@@ -125,6 +125,10 @@ export const listWords = defineWords({
     `链上本月赔付 ${sum}，有 ${n} 笔不一致。尚未支付或跨月到账都会造成差异。`,
     `The chain has ${sum} in this month and differs in ${plural(n, 'payment')}. A payment may be open, or settled in another month.`,
   ],
+  byAccount: (sum: string) => [
+    `另有 ${sum} 窗口直赔计入医院的月度往来账，没有付款指令。按医院汇总的金额含这部分。`,
+    `Another ${sum} went to the monthly accounts of hospitals, without payment orders. The table by hospital includes it.`,
+  ],
   inList: ['本表金额', 'In this list'],
   onChain: ['链上金额', 'On the chain'],
   paymentCount: ['笔数', 'Payments'],

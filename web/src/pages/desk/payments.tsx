@@ -171,8 +171,9 @@ function Comparison({ month, orders }: { month: string; orders: Payment[] }) {
     [],
   );
   const payouts = chain.data ?? [];
-  const differing = differences(orders, payouts);
-  const total = money(sumOf(payouts));
+  const byBank = payouts.filter((one) => one.operation === 'claims.pay');
+  const differing = differences(orders, byBank);
+  const total = money(sumOf(byBank));
   const of = (hospital: string) => payouts.filter((one) => one.reporter_name === hospital);
   return (
     <Loaded of={chain}>
@@ -181,6 +182,7 @@ function Comparison({ month, orders }: { month: string; orders: Payment[] }) {
           <Notice tone={differing.length ? 'warn' : 'ok'}>
             {differing.length ? listWords.differs(differing.length, total) : listWords.agrees(total)}
           </Notice>
+          {byBank.length < payouts.length && <Notice>{listWords.byAccount(money(sumOf(payouts) - sumOf(byBank)))}</Notice>}
           {differing.length > 0 && (
             <Table
               rows={differing}
