@@ -98,6 +98,7 @@ struct Node::State {
   void save_received_votes();
   void check_programs();
   void give_up_ignored_votes();
+  void end_if_programs_stay_unknown();
   void say_what_it_waits_for();
   Result<void> load_keys(const crypto::Secret& passphrase);
   std::string kept_card() const { return config.data_directory + "/network-card.json"; }
@@ -593,15 +594,19 @@ void Node::State::save_received_votes() {
   if (auto saved = incarnations->votes().save(); !saved) spdlog::error("{}", saved.error().context);
 }
 
-/// For a node that only receives blocks.
-void Node::State::say_what_it_waits_for() {
-  constexpr std::uint64_t kAgainMs = 300'000;
+/// A node that has all blocks of its peers waits in vain for one that admits its programs' keys.
+void Node::State::end_if_programs_stay_unknown() {
   constexpr std::uint64_t kPeersAnswerMs = 20'000;
   if (awaits_programs && !needs_restart && steady_ms() > began_waiting_ms + kPeersAnswerMs &&
       replica->chain().height() >= replica->status().consensus.highest_seen) {
     spdlog::error("{}", waits_because);
     failed = true;
   }
+}
+
+/// For a node that only receives blocks.
+void Node::State::say_what_it_waits_for() {
+  constexpr std::uint64_t kAgainMs = 300'000;
   if (steady_ms() < said_waiting_ms + kAgainMs) return;
   said_waiting_ms = steady_ms();
   spdlog::info("receiving blocks, {} so far: {}", replica->chain().height().value, waits_because);
@@ -609,7 +614,10 @@ void Node::State::say_what_it_waits_for() {
 
 void Node::watch() {
   state_->save_received_votes();
-  if (state_->submitter == nullptr) return state_->say_what_it_waits_for();
+  if (state_->submitter == nullptr) {
+    state_->end_if_programs_stay_unknown();
+    return state_->say_what_it_waits_for();
+  }
   state_->give_up_ignored_votes();
   if (!state_->failed && !state_->institution->watch()) state_->failed = true;
   state_->check_programs();
