@@ -1,12 +1,13 @@
 """Protocol version 4: a late or repeated request undoes nothing (docs/spec/counter.md, Repeated requests)."""
 
+import datetime
 import pathlib
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from claims.recorded_money import CLERK, Stay
-from support import insured_stays
+from support import evaluators, insured_stays
 from support import network
 from support.network import bundles, check
 from support.settlement_network import person_number
@@ -270,6 +271,19 @@ def revoked_enrolment(net):
     check(net.cli(CLERK, *give, "E-56")["attestation"] == "attested", "a new form needs no option")
 
 
+def replaced_consent(net):
+    """A revocation ends the claim of an insurer that is away. The person's other consent files it again."""
+    stay = Stay(net)
+    old, = net.cli(CLERK, "consent", "list", "--person", stay.person)["consents"]
+    evaluators.stop(net, "insurer-a")
+    stay.id = net.cli(CLERK, "counter", "settle", stay.file(50000), "--wait-ms", 0)["stay"]
+    net.cli(CLERK, "consent", "give", "--person", stay.person, "--grantee", net.institution("insurer-a"), "--purpose", "HPAYMT", "--form", "N-31",
+            "--to", bundles.today() + datetime.timedelta(900))
+    net.cli(CLERK, "consent", "revoke", old["consent"], "--form", "N-42")
+    net.start("insurer-a")
+    stay.expect(patient_pays_fen=2_320_000)
+
+
 def consents(net):
     give = ("consent", "give", "--person", person_number(9), "--grantee", net.institution("insurer-a"), "--purpose", "HPAYMT", "--class", "bill", "--form")
     consent = net.cli(CLERK, *give, "F-1")["consent"]
@@ -293,14 +307,15 @@ def consents(net):
 def test(make, _options):
     net = make(protocol_version=4)
     net.start()
-    persons = [person_number(one) for one in range(10, 22)]
+    persons = [person_number(one) for one in range(10, 23)]
     net.product = insured_stays.publish(net, "tyynb-demo-2026")
     net.insured = {"insurer-a": list(zip(persons, net.enrol(persons, product=net.product)))}
     files = net.profile(CASHIER).with_suffix("")
     net.cli("hospital-a-security", "member", "new", files, "--role", "data_officer")
     net.cli("hospital-a-security", "member", "enrol", f"{files}.request.json")
     for story in (receipts, deposits, reversals, repayments, cancelled_repayment, receipt_of_two_persons, patient_comes_first,
-                  wrong_person_comes_first, unknown_parts, bank_payout_repaid_at_counter, repaid_before_reversal, revoked_enrolment, consents):
+                  wrong_person_comes_first, unknown_parts, bank_payout_repaid_at_counter, repaid_before_reversal, revoked_enrolment, consents,
+                  replaced_consent):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

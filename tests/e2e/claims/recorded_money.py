@@ -67,7 +67,7 @@ class Stay:
 
         def is_there():
             split = self.net.questions.ask(self.net.profile(self.clerk), f"/v1/stays/{self.id}")[0] or {"payers": [{}]}
-            found.update({name: (split | split["payers"][0]).get(name) for name in (*values, "complete")})
+            found.update({name: (split | (split["payers"] or [{}])[0]).get(name) for name in (*values, "complete")})
             return found == values | {"complete": True}
 
         try:

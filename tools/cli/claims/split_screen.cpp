@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <map>
+#include <set>
 #include <vector>
 
 #include "cli/runtime/output.h"
@@ -61,6 +62,7 @@ class SplitScreen {
       out += say({"另有保单尚未授权；患者授权后将自动提交理赔申请\n",
                   "consent missing: a further policy gets its claim once the person consents\n"});
     }
+    out += withdrawn_claims();
     if (split_.value("draft_waits", false)) {
       out += say({"本次就诊另有一份不同的账单待结算，金额尚未确定。请先结算或移除该账单。\n",
                   "not final: a different draft of this stay waits; settle or discard it\n"});
@@ -113,6 +115,19 @@ class SplitScreen {
   }
 
  private:
+  std::string withdrawn_claims() const {
+    std::string out;
+    for (const std::string& name : split_.value("withdrawn_from", std::set<std::string>())) {
+      const auto is_payer = [&](const json& one) { return one["insurer_name"] == name; };
+      if (std::ranges::any_of(split_["payers"], is_payer)) continue;
+      out += text_at(json{{"name", name}}, "name") +
+             say({"：理赔申请已撤回。患者如需重新申请，须就本次就诊单独授权\n",
+                  ": the claim was withdrawn. To file it again, the patient consents for this stay "
+                  "(consent give --encounter)\n"});
+    }
+    return out;
+  }
+
   std::string say(const contracts::Words& words,
                   std::initializer_list<std::string> values = {}) const {
     return contracts::filled(language_ == "zh" ? words.zh : words.en, values);

@@ -94,27 +94,38 @@ struct UnfiledPolicy {
   bool is_per_claim = false;  ///< it needs a consent for this very stay
 };
 
+struct ClaimWithdrawal {
+  TimeMs at{};
+  bool is_requested = true;  ///< by the person; otherwise a revocation has ended the claim
+};
+
 /// Policies of one insurer that cover a day of the stay and have no claim for it.
 struct UnfiledPolicies {
   std::vector<UnfiledPolicy> policies;
-  std::vector<PolicyId> pending;       ///< they would, once their premium is debited
-  std::optional<TimeMs> withdrawn_at;  ///< the last withdrawal of a claim for this stay
+  std::vector<PolicyId> pending;             ///< they would, once their premium is debited
+  std::vector<ClaimWithdrawal> withdrawals;  ///< of claims for this stay
 };
 
 /// The consents that cover a stay, the preferred one first.
 using RankedConsents = std::multimap<int, contracts::ConsentState, std::greater<>>;
 
-/// Time of the claim's withdrawal, which is the last entry of its log.
-TimeMs withdrawal_time(const Services& services, const ClaimId& claim) {
+/// The last entry of the claim's log.
+ClaimWithdrawal withdrawal_of(const Services& services, const ClaimId& claim) {
   const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(claim)};
   const std::uint64_t count = services.chain.log_frontier(log).count;
   const auto last = count > 0
                         ? services.chain.log_entries(log, {}, TimeMs{UINT64_MAX}, count - 1, 1)
                         : std::vector<ledger::PositionedEntry>{};
-  if (!last.empty()) return last.front().entry.time;
+  if (!last.empty()) {
+    const ledger::LogEntry& entry = last.front().entry;
+    const auto leaves = services.chain.shared_leaves(entry.height);
+    if (!leaves || entry.operation >= leaves->size()) return {entry.time};
+    const auto operation = decode<ledger::Operation>((*leaves)[entry.operation].operation);
+    return {entry.time, !operation || contracts::content_of<contracts::ClaimsWithdraw>(*operation)};
+  }
   // The entry is older than the snapshot with which this chain began.
   const auto base = services.chain.header(services.chain.base());
-  return base ? base->timestamp : TimeMs{};
+  return {base ? base->timestamp : TimeMs{}};
 }
 
 /// Compares days, because the chain knows only the months of a stay. Otherwise an insurer would
@@ -141,10 +152,8 @@ UnfiledPolicies find_unfiled(const Services& services, const UnfiledEncounter& s
       const bool can_be_again = services.rules().has_corrections && claim &&
                                 (is_correction || contracts::is_over(claim->phase));
       if (!can_be_again) continue;
-      if (claim->phase == contracts::ClaimPhase::withdrawn) {
-        out.withdrawn_at =
-            std::max(out.withdrawn_at.value_or(TimeMs{}), withdrawal_time(services, filed->claim));
-      }
+      if (claim->phase == contracts::ClaimPhase::withdrawn)
+        out.withdrawals.push_back(withdrawal_of(services, filed->claim));
     }
     const auto product = contracts::find_product(state, policy->product, policy->product_version);
     const bool is_per_claim =
@@ -156,17 +165,20 @@ UnfiledPolicies find_unfiled(const Services& services, const UnfiledEncounter& s
 
 /// Prefers a consent for this stay to a general one, because some products require it. Then prefers
 /// one that this hospital or a medical-insurance bureau attested, because any other hospital could
-/// revoke its own, and one that lets programs read. If the person withdrew the claim, the consent
-/// must be for this stay and later than that: a general one does not say that the person wants this
-/// claim again.
+/// revoke its own, and one that lets programs read. After a withdrawal, a later consent must be
+/// for this stay: a general one does not say that the person wants this claim again. A revocation
+/// ends only one consent, so those that the person has kept still count.
 RankedConsents consents_for(const Services& services, const UnfiledEncounter& stay,
-                            const SubjectId& subject, std::optional<TimeMs> withdrawn_at) {
+                            const SubjectId& subject,
+                            const std::vector<ClaimWithdrawal>& withdrawals) {
   const TimeMs now = services.chain.header(services.chain.height())->timestamp;
   RankedConsents out;
   services.consents.for_each(subject, [&](const contracts::ConsentState& consent) {
     const auto& terms = consent.terms;
     const bool is_of_stay = terms.encounter == stay.encounter;
-    const bool is_wanted = !withdrawn_at || (is_of_stay && consent.attested_at > *withdrawn_at);
+    const bool is_wanted = std::ranges::all_of(withdrawals, [&](const ClaimWithdrawal& one) {
+      return consent.attested_at > one.at ? is_of_stay : !one.is_requested;
+    });
     const bool covers = is_wanted && covers_bills(consent, services.self, now);
     if (!covers || (terms.encounter && !is_of_stay)) return;
     const auto attestor = contracts::find_institution(services.state(), consent.attested_by);
@@ -275,7 +287,7 @@ std::vector<CoveringPolicy> covering_policies(const Services& services,
     if (subject.audience.is_zero()) continue;
     const UnfiledPolicies found = find_unfiled(services, stay, subject, /*is_correction=*/true);
     if (found.policies.empty()) continue;
-    const RankedConsents consents = consents_for(services, stay, subject, found.withdrawn_at);
+    const RankedConsents consents = consents_for(services, stay, subject, found.withdrawals);
     for (const UnfiledPolicy& policy : found.policies) {
       const auto best = std::ranges::find_if(
           consents, [&](const auto& one) { return may_file_under(services, one.second, policy); });
@@ -405,11 +417,11 @@ ClaimFiler::Fileable ClaimFiler::find_for(const Person& person, const UnfiledEnc
       out.gone.push_back(audience);
       continue;
     }
-    const RankedConsents consents = consents_for(services_, stay, subject, unfiled.withdrawn_at);
+    const RankedConsents consents = consents_for(services_, stay, subject, unfiled.withdrawals);
     if (audience == services_.self) take_served(services_, consents, unfiled, out.own_policies);
     out.policies += unfiled.policies.size();
     const bool has_all = choose_filings(services_, consents, unfiled.policies, out.filings);
-    out.lacks_consent |= !has_all && !unfiled.withdrawn_at;
+    out.lacks_consent |= !has_all && unfiled.withdrawals.empty();
   }
   std::sort(out.filings.begin(), out.filings.end());
   // The next look at the stay files the others.
