@@ -100,8 +100,8 @@ std::size_t print_reporters(const json& answer) {
     const std::uint64_t unassigned = number_at(system, "unassigned");
     // A report has no way to say that its log has no numbers.
     const std::uint64_t missing = number_at(system, "missing");
-    // A missing line may be about this person.
-    if (missing > 0) counts.try_emplace(text_at(system, "institution_name"), 0);
+    // Both kinds of line may be about this person.
+    if (missing + unassigned > 0) counts.try_emplace(text_at(system, "institution_name"), 0);
     systems[text_at(system, "institution_name")].push_back(
         fmt::format("{}: log from {} until {}, {}{}{}", text_at(system, "system"),
                     complete_from_text(system), complete_until_text(system),
