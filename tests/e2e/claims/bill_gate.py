@@ -1,5 +1,6 @@
 """The checks of a bill at the hospital: an outdated bill or a probable copy is stopped on every route, with its code, and honest bills pass."""
 
+import collections
 import datetime
 import itertools
 import json
@@ -130,7 +131,7 @@ def facts_of_source(net):
         passes(net, version(field, 2))
         is_stopped(net, version(field, 1), "earlier_version")
         newer = passes(net, version(field, 3))
-        check(newer["corrected"] and "no timestamp" not in newer["message"], "a newer version corrects the bill")
+        check(newer["corrected"] and ("no timestamp" in newer["message"]) == (field == "created"), "a newer version corrects the bill")
     passes(net, version("created", 3) | {"timestamp": f"{day}T05:00:00+08:00"})  # the same bill
     for created, exported in (4, 4), (1, 6):
         is_stopped(net, version("created", created) | {"timestamp": f"{day}T0{exported}:00:00+08:00"}, "earlier_version")
@@ -223,6 +224,10 @@ def cancelled_invoices(net):
     person = new_person()
     passes(net, replacing(person, "Q", "1501", "1502"))
     is_stopped(net, stay(person, "Q", {"1501": 1000, "1502": 600}), "invoice_reversed")
+    check(passes(net, replacing(person, "Q", "1503", "1502"))["repeated"], "the same bill, with a further cancellation")
+    is_stopped(net, stay(person, "Q", {"1503": 1000, "1502": 600}), "invoice_reversed")
+    is_stopped(net, replacing(person, "Q", "1504", "1505"), "invoice_missing")
+    is_stopped(net, stay(person, "Q", {"1504": 1000, "1502": 600}), "invoice_reversed")
 
 
 def copies(net):
@@ -247,7 +252,7 @@ def wrong_person(net):
     is_stopped(net, stay(right, "E2", {"501": 5000}), "invoice_of_other_person")
     corrected = stay(right, "E", {"501": 5000}, has_code=False)
     preview = ask(net, "/v1/counter/preview", corrected)
-    check((codes(preview), [one["code"] for one in preview["notes"]]) == ([], ["reverses_other_person"]), f"{preview}")
+    check((codes(preview), [one["code"] for one in preview["notes"]]) == ([], ["reverses_other_person", "may_be_older"]), f"{preview}")
     check(passes(net, corrected)["corrected"] and sorted(totals(net, "E")) == [0, 5000], "the correction needs no option")
     check(ask(net, REPORT, stay(wrong, "E", {"501": 5000}, has_code=False))["discharges"][0]["code"] == "bill_has_faults", "the old file does")
 
@@ -311,21 +316,28 @@ def large_file(net):
     check(not any(one["code"] for one in reports) and alone["height"] < reports[-1]["height"], "another person's bill does not wait for the file")
 
 
+def send_without_quorum(net, sender, files, refused=()):
+    """`refused`: sent last; the node needs no network to reject them."""
+    away = "hospital-b", "insurer-b"
+    evaluators.stop(net, "hospital-a", *away)
+    net.start("hospital-a")  # a node that has just seen blocks would wait for the next one
+    network.wait_for("no quorum", 60, lambda: any("no quorum" in text for text in net.status("hospital-a")["warnings"]))
+    for one in files:
+        status, answer = net.post(sender, REPORT, one)
+        check(status == 503 and "keeps the file" in answer["message"], f"{status} {answer}")
+    for one in refused:
+        check(net.post(sender, REPORT, one)[1]["discharges"][0]["outcome"] == "rejected", "a file is rejected at once")
+    net.start(*away)
+    network.wait_for("the kept files are sent", 90, lambda: not list((net.data("hospital-a") / "unsent-discharges").glob("*.sealed")))
+
+
 def kept_files(net):
     corrected, doubled = new_person(), new_person()
     first, second = (stay(corrected, "M", {"1201": yuan}) for yuan in (9000, 900))
     files = first, second, first, *(stay(doubled, number, {f"130{yuan}": yuan}) for number, yuan in (("N", 500), ("N3", 480), ("N2", 490)))
     added = new_person()
     files += stay(added, "P", {"1401": 30000}), stay(added, "P", {"1402": 500})
-    away = "hospital-b", "insurer-b"
-    evaluators.stop(net, "hospital-a", *away)
-    net.start("hospital-a")  # a node that has just seen blocks would wait for the next one
-    network.wait_for("no quorum", 60, lambda: any("no quorum" in text for text in net.status("hospital-a")["warnings"]))
-    for one in files:
-        status, answer = net.post(CLERK, REPORT, one)
-        check(status == 503 and "keeps the file" in answer["message"], f"{status} {answer}")
-    net.start(*away)
-    network.wait_for("the kept files are sent", 90, lambda: not list((net.data("hospital-a") / "unsent-discharges").glob("*.sealed")))
+    send_without_quorum(net, CLERK, files)
     check(totals(net, "M") == [900], "a file that was sent again does not overtake its correction")
     is_stopped(net, first, "earlier_version")
     check(len(stays_of(net, "N") + stays_of(net, "N2")) == 1, "a kept copy is stopped too")
@@ -451,6 +463,77 @@ def reversal_in_backlog(net):
     check(payer["by_bank_fen"] == 279_980, f"it bears the deductible: {payer}")
 
 
+def order_of_files(net):
+    """Version 4: a file that the node has never seen can still be older than the reported bill."""
+    admin, program = "hospital-a-security", "hospital-a-his"
+    net.cli(admin, "member", "new", net.profile(program).with_suffix(""), "--role", "data_officer", "--program", "HIS 1",
+            "--responsible", json.loads(net.profile(admin).read_text())["member"])
+    net.cli(admin, "member", "enrol", net.profile(program).with_suffix(".request.json"))
+    persons = collections.defaultdict(new_person)
+
+    def file(number, yuan, hours_ago=None, invoice="1", replaces=None, **details):
+        bundle = stay(persons[number], f"OF-{number}", {f"54{number}{invoice}": yuan}, **details)
+        if replaces:
+            old, = bundles.resources(file(number, yuan, invoice=replaces), "Claim")
+            bundles.resources(bundle, "Claim")[0]["related"] = [{"claim": {"identifier": old["identifier"][1]},
+                                                                 "relationship": {"coding": [{"code": "prior"}]}}]
+        return bundle | {"timestamp": (noon - datetime.timedelta(hours=hours_ago)).isoformat()} if hours_ago else bundle
+
+    def faults(sender, bundle, query=""):
+        checked = None if query else net.post(sender, REPORT + "/check", bundle)[1]["bills"][0]
+        answer, = net.post(sender, REPORT + query, bundle)[1]["discharges"]
+        check(query or codes(checked) == codes(answer), f"the check finds what the report finds: {checked} {answer}")
+        return codes(answer) if answer["outcome"] == "rejected" else []
+
+    noon, unknown = datetime.datetime.combine(TODAY - datetime.timedelta(1), datetime.time(12), bundles.ZONE), ["order_unknown"]
+    check(not faults(program, file(1, 900)) and faults(program, file(1, 9000)) == unknown, "a program's file without a time stops")
+    check(faults(program, file(1, 9001), "?anyway=1") == unknown, "also if the program confirms every bill unseen")
+    is_stopped(net, file(1, 9000), "order_unknown")
+    check(not faults(program, file(1, 800, invoice="2", replaces="1")) and totals(net, "OF-1") == [800], "a replaced invoice shows the order")
+    net.cli(CLERK, "counter", "reverse", "OF-1")
+    check(faults(program, file(1, 700, invoice="3", replaces="2")) == unknown, "the clerk may have meant this bill too")
+    passes(net, file(1, 700, invoice="3", replaces="2"))
+    check(not faults(program, file(1, 700, invoice="3", cancelled=True)), "a file reverses the stay")
+    check(faults(program, file(1, 9000, invoice="0")) == unknown, "an invoice that the node has never seen does not undo that")
+    check(not faults(program, file(1, 600, invoice="4", replaces="3")) and totals(net, "OF-1") == [600], "its successor does")
+    net.post(program, REPORT, file(6, 900, 5, invoice="2", cancelled=True))
+    check(faults(program, file(6, 9000, 6)) == unknown, "a cancellation that arrives first stops an older invoice")
+    check(not faults(program, file(6, 800, 4, invoice="3")) and totals(net, "OF-6") == [800], "and no later one")
+    check(not faults(program, file(7, 900)), "the first bill")
+
+    check(not faults(program, file(2, 900, 50)) and not faults(program, file(2, 800, 49)), "one sender has one clock")
+    is_stopped(net, file(2, 9000, 41), "order_unknown")  # an old export whose clock is eight hours ahead
+    check("no timestamp" not in passes(net, file(2, 700, 24))["message"], "no clock is more than a day ahead")
+    check([one["code"] for one in ask(net, "/v1/counter/preview", file(2, 600))["notes"]] == ["may_be_older"], "the clerk is warned first")
+    check("no timestamp" in passes(net, file(2, 600))["message"], "a clerk corrects the own file")
+    check(faults(program, file(2, 9002, 23)) == unknown, "the time of an earlier version shows nothing")
+    status, refusal = net.post(CLERK, f"{SETTLE}?draft_id={send_draft(net, file(2, 500))}", {})
+    check(status == 409 and codes(refusal) == unknown, f"the clerk has not selected a draft's file: {refusal}")
+    check(passes(net, file(2, 500), "?anyway_for=OF-2")["corrected"] and totals(net, "OF-2") == [500], "a person decides")
+    faults(program, file(10, 900, 5))
+    ask(net, f"{SETTLE}?draft_id={net.post(program, '/v1/drafts', file(10, 800, 4))[1]['id']}", {})  # its sender's clock counts
+
+    check(faults(program, file(10, 500, 1, invoice="3", replaces="2")) == ["invoice_missing"], "a later file that comes too early")
+    check(faults(program, file(10, 600, 2)) == ["earlier_version"], "the refused file shows that this one is outdated")
+    faults(program, file(12, 400))
+    check(faults(program, file(12, 500, cancelled=True)) == unknown, "this cancels another issue of the invoice")
+
+    interim = stay(persons[11], "OF-11", {"54111": 300}, last=(17, "10:00"), interim=True)
+    check(not faults(program, interim), "an interim bill")
+    check(faults(program, stay(persons[11], "OF-11", {"54111": 400, "54112": 900})) == unknown, "the final bill may have its old invoice")
+    check(not faults(program, stay(persons[11], "OF-11", {"54111": 300, "54112": 900})), "a final bill that only adds")
+
+    queued = file(3, 900), file(3, 9000), file(4, 900, 5), file(4, 9000, 6), file(5, 9000, 6), file(5, 900, 5)
+    queued += *(file(number, 800, 5, invoice="2", replaces="1") for number in (7, 8)), file(9, 900), file(9, 800, invoice="2", replaces="1")
+    delayed = [file(number, 900, 6, cancelled=True) for number in (7, 8)]  # of the old invoices
+    send_without_quorum(net, program, queued, [*delayed, file(9, 800, invoice="2", cancelled=True)])
+    rejected = sorted((one["number"], one["code"]) for one in net.cli(CLERK, "stay", "rejected")["stays"])
+    check(rejected == [("OF-3", "files_conflict"), ("OF-8", "files_conflict")], f"a clerk is asked: {rejected}")
+    check([totals(net, f"OF-{number}") for number in (4, 5, 7, 9)] == [[900], [900], [800], []], "in the queue too, the newer file counts")
+    check(not faults(program, file(3, 700, invoice="2", replaces="1")) and len(net.cli(CLERK, "stay", "rejected")["stays"]) == 2,
+          "a program's next bill ends no entry")
+
+
 STORIES = [old_file, facts_of_source, wrong_clocks, reissued_invoices, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person,
            honest_stays, one_file, two_windows, two_resident_numbers, large_file, drafts, corrected_draft, drafts_that_nobody_settles, kept_files]
 
@@ -462,7 +545,9 @@ def test(make_network, options):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
     net.stop()
-    reversal_in_backlog(make_network(protocol_version=4))
+    net = make_network(protocol_version=4)
+    reversal_in_backlog(net)
+    order_of_files(net)
 
 
 if __name__ == "__main__":

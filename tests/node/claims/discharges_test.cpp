@@ -3,6 +3,8 @@
 #include <future>
 
 #include "node/reporting_hospital.h"
+#include "node/runtime/store/rejected_stays.h"
+#include "node/runtime/store/store_history.h"
 #include "node/test_store.h"
 
 namespace baolian::node {
@@ -188,7 +190,7 @@ TEST_CASE("a kept file does not report a stay that was cancelled after it", "[no
   hospital.upgrade(3);
   const auto keep = [&](const std::string& file) {
     hospital.move_clock(10);
-    REQUIRE(hospital.unsent.keep(file, fhir::BaseCostItem::leave_out, hospital.clock(), false));
+    REQUIRE(hospital.unsent.keep(file, fhir::BaseCostItem::leave_out, hospital.clock(), {}, false));
   };
   keep(Bill{.person = kWang}.text());  // only the next version links it to the cancellation
   keep(Bill().text());
@@ -211,6 +213,24 @@ TEST_CASE("a kept file does not report a stay that was cancelled after it", "[no
   const DischargeOutcome again = hospital.report({});
   REQUIRE(again.faults.size() == 1);
   CHECK(again.faults[0].code == "invoice_reversed");
+}
+
+TEST_CASE("a kept file from a backup is listed, and not reported", "[node][discharges]") {
+  Hospital hospital;
+  hospital.upgrade(3);
+  const TimeMs copied = hospital.clock();
+  REQUIRE(hospital.unsent.keep(Bill().text(), fhir::BaseCostItem::leave_out, copied, {}, false));
+  hospital.move_clock(10);
+  const LocalStore& store = hospital.services().store;
+  store.put(kStoreGaps, {copied, hospital.clock()}, Mark());
+  const Height before = hospital.chain().height();
+  hospital.send_kept_files();
+  CHECK(hospital.unsent.files().empty());
+  CHECK(hospital.chain().height() == before);
+  const auto listed = store.scan(kRejectedStays, std::nullopt, 10).value();
+  REQUIRE(listed.size() == 1);
+  CHECK(listed.front().value.code == "versions_unknown");
+  CHECK(hospital.result_of({}) == "unfiled");
 }
 
 TEST_CASE("of calls that wait for one stay the last counts", "[node][discharges]") {
@@ -249,8 +269,8 @@ TEST_CASE("a kept file does not take back a later correction of a decided stay",
 
   // The first bill once more, while the line is cut.
   hospital.move_clock(10);
-  REQUIRE(
-      hospital.unsent.keep(first.text(), fhir::BaseCostItem::leave_out, hospital.clock(), false));
+  REQUIRE(hospital.unsent.keep(first.text(), fhir::BaseCostItem::leave_out, hospital.clock(), {},
+                               false));
   hospital.move_clock(10);
   REQUIRE(hospital.result_of({.person = kWang}) == "rejected payable_already_decided");
   hospital.send_kept_files();

@@ -190,7 +190,7 @@ struct PreviewBill {
       .method = "POST",
       .path = "/v1/counter/preview",
       /// The file has one stay. In `faults`, `invoice` and `item` count from 0. `notes` can have
-      /// `reverses_other_person`, and with a region `not_sent`.
+      /// `reverses_other_person` and `may_be_older`, and with a region `not_sent`.
       .summary = "Who would pay what of a bill. Nothing is reported.",
       .roles = {Role::data_officer},
       .retry = Retry::runs_again,

@@ -441,7 +441,7 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
   TRY(const fhir::Discharge draft, only_bill(call, file, tags, kDraftDaysAhead));
   const contracts::ClaimPayload& bill = draft.payload;
   TRY(const Height recorded, record_preview(call, vault::normalize_person_id(bill.person.value)));
-  TRY(const std::vector<ExaminedBill> all, call.node.discharges.examine({draft}));
+  TRY(const std::vector<ExaminedBill> all, call.node.discharges.examine({draft}, file.sender));
   const ExaminedBill& examined = all.front();
   const EncounterId stay = contracts::encounter_id(services.self, examined.place.tag);
   CheckedBill checked = previews_.check(bill, stay);
@@ -466,6 +466,7 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
     out.notes.push_back(
         region_note("not_sent", is_new_person ? kNewStayHasNoPreview : kSettledHere));
   if (examined.reverses_other_person) out.notes.push_back(other_person_note(stay));
+  if (examined.may_be_older) out.notes.push_back(may_be_older_note());
   for (BillFault& one : bill_warnings(services, bill)) out.warnings.push_back(std::move(one));
   keep_preview(services, stay, out);
   return v1::NamedPreview{std::move(out), draft.patient_name};
@@ -488,7 +489,8 @@ Result<bool> Counter::check_at_home(const ApiCall& call, const v1::Settle::In& i
   const Services& services = call.services;
   const contracts::ClaimPayload& bill = discharge.payload;
   const std::string person = vault::normalize_person_id(bill.person.value);
-  TRY(const std::vector<ExaminedBill> all, call.node.discharges.examine({discharge}));
+  TRY(const std::vector<ExaminedBill> all,
+      call.node.discharges.examine({discharge}, out.file.sender));
   const ExaminedBill& examined = all.front();
   if (examined.reverses_other_person) {
     TRY(out.new_persons_task, homes_.task_for(in.home, EncounterId{}, person));
@@ -552,6 +554,7 @@ Result<void> Counter::check_bill(const ApiCall& call, const v1::Settle::In& in,
   out.is_repeated = place.earlier && is_repetition(*place.earlier, bill);
   out.gate.anyway = in.anyway;
   out.gate.member = call.member.member.id;
+  out.gate.sender = out.file.sender;
   TRY(const auto task, find_export(services, out.stay));
   bool is_checked = false;
   if (task || in.home.is_given()) {
@@ -655,7 +658,8 @@ Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Revers
     TRY(call.begin_change(record.version));
     TRY(api::log_action(services, call.member, "counter reverse", contracts::id_cast<Hash>(stay),
                         ""));
-    TRY(const DischargeReport report, call.node.discharges.reverse_stay(stay, bill, ok(), options));
+    TRY(const DischargeReport report,
+        call.node.discharges.reverse_stay(stay, bill, ok(), options, call.member.member.id));
     outcome = report.outcomes.front();
   }
   if (locked) TRY(homes_.exchange(*locked, stay, sender));

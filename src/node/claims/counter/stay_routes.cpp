@@ -385,7 +385,8 @@ Result<std::string> check_discharges(const ApiCall& call) {
                                  is_draft == 1 ? kDraftDaysAhead : 0));
   json out = {
       {"bills", json::array()}, {"skipped", json::array()}, {"passed_over", file.passed_over}};
-  TRY(const std::vector<ExaminedBill> examined, call.node.discharges.examine(file.discharges));
+  TRY(const std::vector<ExaminedBill> examined,
+      call.node.discharges.examine(file.discharges, sent.sender));
   for (std::size_t i = 0; i < examined.size(); ++i) {
     const fhir::Discharge& one = file.discharges[i];
     const std::optional<EarlierReport>& earlier = examined[i].place.earlier;
@@ -418,7 +419,7 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
   return {
       {.method = "POST",
        .path = "/v1/discharges/check",
-       /// Stores nothing. `draft=1` reads the file as a preview does. `report` is `new`,
+       /// Stores no bill. `draft=1` reads the file as a preview does. `report` is `new`,
        /// `repeated`, `correction` or `too_late`. `aid_fen` includes other funds. `faults` lacks
        /// those that only a bureau can find. `bill_version` is that of the reported bill, or 0.
        .summary = "Checks the stays of a file without reporting them.",

@@ -6,11 +6,13 @@
 #include "contracts/claims/encounter_id.h"
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
+#include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/bill_versions.h"
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/discharges/claim_filer.h"
 #include "node/claims/discharges/other_stays.h"
 #include "node/claims/drafts/draft_conflicts.h"
+#include "node/claims/duplicates/bill_order.h"
 #include "node/claims/duplicates/source_checks.h"
 #include "node/runtime/store/bill_checks.h"
 #include "vault/subject_keys.h"
@@ -42,9 +44,23 @@ Salt charges_name(const Services& services, const Hash& version, const Hash& cha
   return name_of(services, "", "charges\n" + version.hex() + charges.hex());
 }
 
-Salt cancelled_invoice_name(const Services& services, const contracts::ClaimPayload& bill,
-                            const std::string& bare) {
-  return name_of(services, bill.encounter_number, "cancelled\n" + identifier_key(bill, bare));
+/// A refused file has cancelled the invoice. That stops a bill, and lets none pass.
+Salt refused_cancellation_name(const Services& services, const contracts::ClaimPayload& bill,
+                               const std::string& number) {
+  return name_of(services, bill.encounter_number, "refused cancellation\n" + bare_number(number));
+}
+
+void mark_cancelled(const Services& services, const fhir::Discharge& file, const auto& name_for) {
+  // The calls show an older file, and the next settlement may have the same invoice number.
+  if (!file.calls.empty()) return;
+  const std::set<std::string> issued = bare_numbers(file.payload);
+  Changes changes;
+  for (const std::string& number : file.void_invoices) {
+    const Salt name = name_for(services, file.payload, number);
+    if (!issued.contains(bare_number(number)) && !services.store.has(kSuperseded, name))
+      changes.put(kSuperseded, name, Mark());
+  }
+  if (changes.size() > 0) services.store.commit(std::move(changes));
 }
 
 /// The stay that a bill is to replace, with what this node knows of its versions.
@@ -134,7 +150,8 @@ Result<std::optional<std::string>> reversed_invoice(const Services& services,
     if (is_reported && (!stay->facts.bill || reported.has_invoice(*stay->facts.bill, bare))) {
       continue;
     }
-    if (services.store.has(kSuperseded, cancelled_invoice_name(services, bill, bare))) {
+    if (is_invoice_cancelled(services, bill, invoice.number) ||
+        services.store.has(kSuperseded, refused_cancellation_name(services, bill, bare))) {
       return std::optional(invoice.number);
     }
     if (!outline.numbers.contains(bare)) continue;
@@ -224,10 +241,113 @@ Result<std::optional<BillFault>> time_fault(const Services& services,
       "统的时钟和时区"});
 }
 
+BillFault order_unknown_fault() {
+  return {
+      "order_unknown",
+      "this stay has another bill or a cancellation, and nothing shows that this file is "
+      "newer: it replaces none of those invoices, and has no later timestamp from the same "
+      "sender. Compare it with the billing system, and confirm it only if it is the newest",
+      "本次就诊已有其他账单或冲红记录，而该文件既未注明替换原票据，也没有同一发送方更晚的导出时间，"
+      "无法判断先后；请与收费系统核对，确认是最新账单后再上报"};
+}
+
+BillFault files_conflict_fault() {
+  return {"files_conflict",
+          "a later file of this stay was taken first, and does not show that it replaces this "
+          "one. Send the right bill again, with all its invoices",
+          "该次就诊另有一份后到的文件已先行处理，但无法确认其取代本账单；请重新发送含全部票据的正确"
+          "账单"};
+}
+
+/// Otherwise the sender gets a warning, as released programs gave it.
+bool needs_known_order(const Services& services, const BillSender& sender) {
+  return needs_present_state(services) || (sender.has_left && !services.config.region_office);
+}
+
+Result<std::optional<BillFault>> order_fault(const Services& services, const fhir::Discharge& file,
+                                             const BillSender& sender, BillOrder order) {
+  TRY(const BillOrder of_refused,
+      order_of_version(services, refusal_key(services, file.payload), file, sender));
+  if (of_refused == BillOrder::newer) {
+    return std::optional(BillFault{
+        "earlier_version",
+        "by its timestamp, this file is older than one of this stay that was refused for its "
+        "faults. Correct or confirm that one",
+        "按导出时间，该文件早于本次就诊另一份因存在问题而被拒收的文件；请更正或确认那份文件"});
+  }
+  if (order != BillOrder::unknown || !needs_known_order(services, sender))
+    return std::optional<BillFault>();
+  return std::optional(order_unknown_fault());
+}
+
+/// For a version that arrived after the file, if their invoices do not show their order.
+Result<bool> is_sent_as_newer(const Services& services, const Salt& version,
+                              const fhir::Discharge& file, const BillSender& sender) {
+  TRY(const SourceFindings source, check_source(services, file));
+  TRY(const BillOrder order, order_of_version(services, version, file, sender));
+  return !source.is_newer && (order != BillOrder::unknown || !needs_known_order(services, sender));
+}
+
+/// Whether the reported reversal, which arrived after the file, covers it.
+Result<bool> reverses_overtaken(const Services& services, const ReportedStays& reported,
+                                const StayHistory& stay, const fhir::Discharge& file,
+                                const BillSender& sender) {
+  const auto is_covered = [&](const contracts::Invoice& one) {
+    const auto has_it = [&](const Hash& version) {
+      return reported.has_invoice(version, bare_number(one.number));
+    };
+    return is_invoice_cancelled(services, file.payload, one.number) ||
+           std::ranges::any_of(stay.totals->bills, has_it);
+  };
+  if (std::ranges::all_of(file.payload.invoices, is_covered)) return true;
+  return is_sent_as_newer(services, senders_key(services, stay.report.state.record_list), file,
+                          sender);
+}
+
+/// Whether the reported bill, which arrived after the file, would have passed as its correction.
+Result<bool> corrects_overtaken(const Services& services, const StayHistory& stay,
+                                const fhir::Discharge& file, const BillSender& sender) {
+  const contracts::ClaimPayload& bill = file.payload;
+  const BillTotals& totals = *stay.totals;
+  const auto& times = stay.facts.times;
+  const auto is_reported = [&](const std::string& number) {
+    return std::ranges::count(totals.invoices, bare_number(number), bare_number) > 0;
+  };
+  const auto is_replaced = [&](const std::string& number) {
+    return !is_reported(number) && is_invoice_cancelled(services, bill, number);
+  };
+  const auto is_dropped = [&](const std::string& number) {
+    return !is_reported(number) && !is_replaced(number);
+  };
+  const auto is_revived = [&](const std::string& number) {
+    return is_reported(number) && !bare_numbers(bill).contains(bare_number(number));
+  };
+  const bool goes_further =
+      totals.is_interim && !bill.invoices.empty() &&
+      (!bill.details.is_interim || (times && times->discharged < bill.discharged));
+  if (goes_further || std::ranges::any_of(bill.invoices, is_dropped, &contracts::Invoice::number) ||
+      std::ranges::any_of(file.void_invoices, is_revived)) {
+    return false;
+  }
+  const bool is_continued = bill.details.is_interim && times &&
+                            follows_interim(totals.is_interim, times->discharged, bill.discharged);
+  const bool is_cancelled =
+      bill.invoices.empty()
+          ? std::ranges::all_of(file.void_invoices, is_replaced)
+          : std::ranges::any_of(bill.invoices, is_replaced, &contracts::Invoice::number);
+  if (std::ranges::count(totals.bills, hashes_of(bill).bill) > 0 ||
+      ((is_continued || is_cancelled) && !changes_invoice(services, bill, totals))) {
+    return true;
+  }
+  return is_sent_as_newer(services, senders_key(services, stay.report.state.record_list), file,
+                          sender);
+}
+
 /// What suggests that the bill is not meant to replace the reported one, or to stand beside it.
 Result<std::vector<BillFault>> version_faults(const Services& services,
                                               const ReportedStays& reported,
                                               const fhir::Discharge& discharge,
+                                              const BillSender& sender, BillOrder order,
                                               const std::optional<EarlierReport>& earlier) {
   const contracts::ClaimPayload& bill = discharge.payload;
   std::vector<BillFault> out;
@@ -265,6 +385,9 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
   TRY(const SourceFindings source, check_source(services, discharge));
   if (!outdated && earlier) {
     TRY(outdated, time_fault(services, discharge, source));
+  }
+  if (!outdated) {
+    TRY(outdated, order_fault(services, discharge, sender, order));
   }
   if (outdated) out.push_back(*std::move(outdated));
   if (source.overlap) out.push_back(overlap_fault(source.overlap->first, source.overlap->second));
@@ -312,10 +435,18 @@ std::optional<BillFault> death_fault(const Services& services,
                    "据保险公司登记，该被保险人可能在出院日前已身故；请核实患者身份和就诊日期"};
 }
 
+BillFault may_be_older_note() {
+  return {"may_be_older",
+          "no timestamp shows that this file is newer than the bill it replaces, so check that it "
+          "is the right one",
+          "文件中没有可判断先后的时间，请核对本次账单是否为最新版本"};
+}
+
 void index_charges(const Services& services, const contracts::ClaimPayload& bill,
                    const Hash& version, Changes& changes) {
   changes.put(kSuperseded, charges_name(services, version, charges_hash(bill)), Mark());
   changes.put(kSuperseded, charges_name(services, version, Hash{}), Mark());  // it is indexed
+  index_invoice_charges(services, bill, version, changes);
 }
 
 Result<void> BillGate::index_once() {
@@ -348,6 +479,7 @@ Result<BillGate::Locked> BillGate::lock(const std::vector<fhir::Discharge>& disc
 }
 
 Result<BillGate::Findings> BillGate::check(const Locked&, const fhir::Discharge& discharge,
+                                           const BillSender& sender,
                                            const ReportedStays::Place& place,
                                            const StaysOfFile& file) const {
   if (!services_.rules().has_settlement) return Findings{};
@@ -363,7 +495,10 @@ Result<BillGate::Findings> BillGate::check(const Locked&, const fhir::Discharge&
       out.faults.clear();
     }
   }
-  TRY(const auto of_version, version_faults(services_, reported_, discharge, place.earlier));
+  TRY(const BillOrder order, order_of_file(services_, reported_, discharge, sender, place.earlier));
+  TRY(const auto of_version,
+      version_faults(services_, reported_, discharge, sender, order, place.earlier));
+  out.may_be_older = order != BillOrder::newer && of_version.empty();
   out.faults.insert(out.faults.begin(), of_version.begin(), of_version.end());
   TRY(auto of_draft, draft_fault(services_, reported_, discharge, place.earlier));
   if (of_draft) out.faults.push_back(*std::move(of_draft));
@@ -372,35 +507,17 @@ Result<BillGate::Findings> BillGate::check(const Locked&, const fhir::Discharge&
 
 Result<std::optional<BillFault>> BillGate::check_overtaken(const Locked&,
                                                            const fhir::Discharge& discharge,
+                                                           const BillSender& sender,
                                                            const EarlierReport& newer) const {
   const contracts::ClaimPayload& bill = discharge.payload;
   TRY(const auto totals, services_.store.get(kBillTotals, newer.state.record_list));
   TRY(const auto is_older, missing_call_fault(services_, discharge));
-  if (!is_older && totals && !totals->invoices.empty()) {
-    const auto is_reported = [&](const std::string& number) {
-      return std::ranges::count(totals->invoices, bare_number(number), bare_number) > 0;
-    };
-    const auto is_dropped = [&](const contracts::Invoice& one) {
-      return !is_reported(one.number) &&
-             !services_.store.has(kSuperseded,
-                                  cancelled_invoice_name(services_, bill, bare_number(one.number)));
-    };
-    const auto times = reported_.facts_of_report(newer.encounter, newer.state).times;
-    const bool goes_further =
-        totals->is_interim && !bill.invoices.empty() &&
-        (!bill.details.is_interim || (times && times->discharged < bill.discharged));
-    const auto is_revived = [&](const std::string& number) {
-      return is_reported(number) && !bare_numbers(bill).contains(bare_number(number));
-    };
-    if (goes_further || std::ranges::any_of(bill.invoices, is_dropped) ||
-        std::ranges::any_of(discharge.void_invoices, is_revived)) {
-      return std::optional(BillFault{
-          "files_conflict",
-          "a later file of this stay was reported first, and it is no correction of this one. Send "
-          "the right bill again, with all its invoices",
-          "该次就诊另有一份后到的文件已先行上报，且并非本账单的更正；请重新发送含全部票据的正确账"
-          "单"});
-    }
+  if (!is_older && totals) {
+    const StayHistory stay{newer, totals, reported_.facts_of_report(newer.encounter, newer.state)};
+    TRY(const bool is_replaced,
+        totals->invoices.empty() ? reverses_overtaken(services_, reported_, stay, discharge, sender)
+                                 : corrects_overtaken(services_, stay, discharge, sender));
+    if (!is_replaced) return std::optional(files_conflict_fault());
   }
   Changes changes;
   for (const Hash& hash : {hashes_of(bill).bill, charges_hash(bill)}) {
@@ -410,22 +527,35 @@ Result<std::optional<BillFault>> BillGate::check_overtaken(const Locked&,
   return std::optional<BillFault>();
 }
 
+Result<std::optional<BillFault>> BillGate::check_cancelled(const Locked&,
+                                                           const fhir::Discharge& discharge,
+                                                           const BillSender& sender) const {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  const auto is_cancelled = [&](const contracts::Invoice& one) {
+    return is_invoice_cancelled(services_, bill, one.number);
+  };
+  if (!services_.rules().has_settlement || std::ranges::all_of(bill.invoices, is_cancelled))
+    return std::optional<BillFault>();
+  TRY(const bool is_covered,
+      is_sent_as_newer(services_, cancellation_key(services_, bill), discharge, sender));
+  return is_covered ? std::nullopt : std::optional(files_conflict_fault());
+}
+
 void BillGate::keep_cancelled(const Locked&, const fhir::Discharge& cancellation) const {
   // After an error the drafts stay, and a clerk discards them.
   (void)end_succeeded_drafts(services_, cancellation);
-  // The calls show an older file, and the next settlement may have the same invoice number.
-  if (!cancellation.calls.empty()) return;
+  mark_cancelled(services_, cancellation, cancelled_invoice_name);
+}
+
+Result<void> BillGate::keep_refused(const Locked&, const fhir::Discharge& refused,
+                                    const BillSender& sender) const {
+  mark_cancelled(services_, refused, refused_cancellation_name);
+  // A time in the future would stop the right files that follow.
+  if (export_time(services_, refused) > services_.clock()) return ok();
   Changes changes;
-  for (const std::string& number : cancellation.void_invoices) {
-    const auto is_issued_again = [&](const contracts::Invoice& one) {
-      return bare_number(one.number) == bare_number(number);
-    };
-    if (std::ranges::any_of(cancellation.payload.invoices, is_issued_again)) continue;
-    changes.put(kSuperseded,
-                cancelled_invoice_name(services_, cancellation.payload, bare_number(number)),
-                Mark());
-  }
+  TRY(add_sender(services_, refused, sender, refusal_key(services_, refused.payload), changes));
   if (changes.size() > 0) services_.store.commit(std::move(changes));
+  return ok();
 }
 
 }  // namespace baolian::node

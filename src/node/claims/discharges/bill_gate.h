@@ -10,6 +10,7 @@
 
 #include "formats/fhir/fhir.h"
 #include "node/claims/discharges/reported_stays.h"
+#include "node/claims/duplicates/bill_sender.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/scheduling/key_locks.h"
 
@@ -42,6 +43,9 @@ std::string faults_message(const std::vector<BillFault>& faults);
 /// For a stay's first report. Only the reporter can link the person's policies at all insurers.
 std::optional<BillFault> death_fault(const Services& services, const contracts::ClaimPayload& bill);
 
+/// The warning for BillGate::Findings::may_be_older.
+BillFault may_be_older_note();
+
 /// Keeps the invoices and items of this version, by which the gate knows it when it comes again.
 void index_charges(const Services& services, const contracts::ClaimPayload& bill,
                    const Hash& version, Changes& changes);
@@ -64,18 +68,29 @@ class BillGate {
     std::vector<BillFault> faults;
     /// The number of a stay that has the person, the time and an invoice number of this bill.
     std::optional<std::string> original;
+    /// Nothing shows that the bill is newer than the reported one, and that is no fault here.
+    bool may_be_older = false;
   };
   /// `file`: the bills that go before this one. Requires: the bill is not the reported one.
   Result<Findings> check(const Locked& locked, const fhir::Discharge& discharge,
-                         const ReportedStays::Place& place, const StaysOfFile& file) const;
+                         const BillSender& sender, const ReportedStays::Place& place,
+                         const StaysOfFile& file) const;
 
   /// For a bill whose stay a newer file has reported first. That file replaces it only if it would
   /// have passed the checks after this one. Otherwise there is a fault.
   Result<std::optional<BillFault>> check_overtaken(const Locked& locked,
                                                    const fhir::Discharge& discharge,
+                                                   const BillSender& sender,
                                                    const EarlierReport& newer) const;
+  /// The same for a stay without a report, whose cancellation arrived after this file.
+  Result<std::optional<BillFault>> check_cancelled(const Locked& locked,
+                                                   const fhir::Discharge& discharge,
+                                                   const BillSender& sender) const;
   /// This file may cancel invoices that were never reported, and whose file is still to come.
   void keep_cancelled(const Locked& locked, const fhir::Discharge& cancellation) const;
+  /// A file that is refused for its faults still shows that older ones are outdated.
+  Result<void> keep_refused(const Locked& locked, const fhir::Discharge& refused,
+                            const BillSender& sender) const;
 
  private:
   Result<void> index_once();

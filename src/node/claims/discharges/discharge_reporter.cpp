@@ -8,7 +8,6 @@
 #include "contracts/codes.h"
 #include "contracts/events.h"
 #include "core/clock.h"
-#include "core/normalized_text.h"
 #include "crypto/random.h"
 #include "formats/fhir/person_number.h"
 #include "node/claims/counter/bill_warnings.h"
@@ -48,21 +47,6 @@ void refuse_late(DischargeOutcome& outcome) {
          "the stay was reported with other content, and an insurer has decided on it. The "
          "correction is not taken; the insurers see that there is one, and their staff speaks "
          "with you");
-}
-
-/// For a stay without a report: true if this file or a newer one cancels it. Older files may still
-/// wait for the network, so the cancellation is kept.
-bool refuse_cancelled(const ReportedStays& reported, const contracts::ClaimPayload& bill,
-                      TimeMs arrived, TimeMs latest, DischargeOutcome& outcome) {
-  const TimeMs cancelled = reported.cancelled_at(bill, latest);
-  if (!bill.invoices.empty() && cancelled <= arrived) return false;
-  reported.keep_cancelled(bill, std::max(cancelled, arrived));
-  reject(outcome, contracts::Code::encounter_unknown,
-         bill.invoices.empty()
-             ? "all invoices of the stay are cancelled, and no report of it is there to reverse; "
-               "no earlier file with this stay will be reported"
-             : "a newer file has cancelled this stay, so it is not reported");
-  return true;
 }
 
 /// A stay is judged by the state, which lacks a report that has no outcome yet. The error lets the
@@ -240,6 +224,7 @@ struct DischargeReporter::Open {
   Prepared prepared;
   DischargeOutcome outcome;
   std::optional<std::string> original;  ///< of BillGate::Findings
+  std::string note;                     ///< a warning of the gate
   bool is_settled = false;              ///< the outcome is known; nothing must be sent
   bool is_new = false;                  ///< the chain had none of its invoices
   PendingOutcomes answer;
@@ -328,23 +313,27 @@ Result<bool> DischargeReporter::pass_gate(const Locked& locked, const fhir::Disc
                                           const ReportedStays::Place& place, const Source& source,
                                           const StaysOfFile& others, Open& out) const {
   if (source.made != nullptr) return true;  // a clerk has named this very stay
-  TRY(const BillGate::Findings found, gate_.check(locked, discharge, place, others));
-  out.original = found.original;
   const GateOptions& options = source.gate;
+  TRY(const auto found, gate_.check(locked, discharge, options.sender, place, others));
+  out.original = found.original;
+  if (found.may_be_older && !source.relayed) out.note = may_be_older_note().text;
   std::vector<BillFault>& faults = out.outcome.faults;
   // The counter has asked the bureau already.
   faults = source.counter.is_present || !compare_ ? options.found : compare_(discharge.payload);
   faults.insert(faults.end(), found.faults.begin(), found.faults.end());
-  const bool is_named = !options.anyway_for.empty() &&
-                        same_normalized(options.anyway_for, discharge.payload.encounter_number);
-  const bool is_confirmed = options.anyway || is_named;
+  const bool is_confirmed = options.confirms(discharge.payload.encounter_number);
+  // A clerk who selects and confirms a file says that it is the newest. A program may confirm all.
+  std::vector<BillFault> unanswered = faults;
+  if (options.sender.is_selected)
+    std::erase_if(unanswered, [](const BillFault& one) { return one.code == "order_unknown"; });
   // An office gets numbered versions, so none can be late.
   if (is_confirmed &&
-      (source.relayed || use_confirmation(services_, discharge.payload, place.earlier, faults,
+      (source.relayed || use_confirmation(services_, discharge.payload, place.earlier, unanswered,
                                           options.member, source.counter.is_present)))
     return true;
   if (faults.empty()) return true;
   if (!is_confirmed) note_shown_faults(services_, discharge.payload, place.earlier, options.member);
+  if (!source.has_second_turn) TRY(gate_.keep_refused(locked, discharge, options.sender));
   out.outcome.outcome = "rejected";
   out.outcome.code = kBillHasFaults;
   out.outcome.message = is_confirmed ? kConfirmationUsed : faults_message(faults);
@@ -373,25 +362,22 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
     return out;
   }
   TRY(keep_seen_calls(services_, discharge, /*is_accepted=*/false));
-  // Calls that wait do not go on in their order of arrival. An arrival after the present time
-  // only shows that the clock was set back.
+  // An arrival after the present time only shows that the clock was set back.
   const TimeMs latest = source.was_kept ? ReportedStays::kForEver : services_.clock();
-  if (!earlier && (discharge.calls.empty() || discharge.is_reversed) &&
-      refuse_cancelled(stores_.reported, bill, source.arrived, latest, out.outcome)) {
-    if (bill.invoices.empty()) gate_.keep_cancelled(locked, discharge);
-    stores_.reported.forget_refused(hashes.stripped,
-                                    contracts::encounter_id(services_.self, place.tag));
-    return out;
+  if (!earlier && (discharge.calls.empty() || discharge.is_reversed)) {
+    TRY(const bool is_refused, refuse_cancelled(locked, discharge, source, latest, out.outcome));
+    if (is_refused) {
+      stores_.reported.forget_refused(hashes.stripped,
+                                      contracts::encounter_id(services_.self, place.tag));
+      return out;
+    }
   }
   if (place.is_ambiguous) {
     reject(out.outcome, contracts::Code::encounter_already_reported, ambiguity_message(place));
     return out;
   }
   stores_.reported.keep_identifiers(discharge, place.tag);
-  TRY(const bool has_newer_calls,
-      continues_calls(services_, discharge, earlier ? earlier->state.record_list : Commitment{}));
-  const bool is_newer = earlier && earlier->arrived > source.arrived &&
-                        earlier->arrived <= latest && !has_newer_calls && !source.relayed;
+  TRY(const bool is_newer, is_overtaken(discharge, earlier, source, latest));
   // A reversal is repeated if the clerk learns only afterwards that the person was wrong.
   const bool is_same =
       earlier && is_repetition(*earlier, bill) && !source.counter.is_of_other_person;
@@ -476,7 +462,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
   const auto other = !earlier && services_.rules().has_settlement
                          ? stores_.reported.find_other_person(bill)
                          : std::nullopt;
-  TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source));
+  TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source, out.note));
   if (other) add_to_message(out.prepared.note, wrong_person_advice(*other));
   out.is_new = !earlier && !is_known;
   return out;
@@ -582,7 +568,7 @@ Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
 }
 
 Result<std::vector<ExaminedBill>> DischargeReporter::examine(
-    const std::vector<fhir::Discharge>& discharges) {
+    const std::vector<fhir::Discharge>& discharges, const BillSender& sender) {
   TRY(const Locked locked, gate_.lock(discharges));
   const ReportedStays& reported = stores_.reported;
   const TimeMs now = services_.clock();
@@ -599,7 +585,8 @@ Result<std::vector<ExaminedBill>> DischargeReporter::examine(
       continue;
     }
     if (one.place.is_ambiguous || (earlier && is_repetition(*earlier, bill))) continue;
-    TRY(BillGate::Findings found, gate_.check(locked, discharges[i], one.place, others));
+    TRY(BillGate::Findings found, gate_.check(locked, discharges[i], sender, one.place, others));
+    one.may_be_older = found.may_be_older;
     one.faults = std::move(found.faults);
     const EncounterId stay = contracts::encounter_id(services_.self, one.place.tag);
     if (earlier && one.faults.empty()) others.corrected.insert(stay);

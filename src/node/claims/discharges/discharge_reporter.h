@@ -10,6 +10,7 @@
 
 #include "contracts/operations.h"
 #include "core/clock.h"
+#include "core/normalized_text.h"
 #include "formats/fhir/fhir.h"
 #include "node/claims/decisions/public_contents.h"
 #include "node/claims/discharges/bill_gate.h"
@@ -29,6 +30,7 @@ namespace baolian::node {
 constexpr std::uint32_t kDraftDaysAhead = 7;
 
 class TagScope;
+struct RejectedStay;
 
 struct ReportedClaim {
   ClaimId claim;
@@ -74,7 +76,12 @@ struct GateOptions {
   std::vector<BillFault> found{};  ///< by the counter, in its one bill
   /// Of a draft. It counts as a file of that time, so it cannot undo a bill that came since.
   std::optional<TimeMs> draft_arrived{};
-  MemberId member{};  ///< the sender; zero for a file that was queued
+  MemberId member{};  ///< who asks; zero for a file that was queued
+  BillSender sender{};
+
+  bool confirms(std::string_view stay_number) const {
+    return anyway || (!anyway_for.empty() && same_normalized(anyway_for, stay_number));
+  }
 };
 
 /// What a report of a bill would meet now.
@@ -85,6 +92,7 @@ struct ExaminedBill {
   /// has the same bill, or one of its invoices.
   std::optional<std::string> reported_as;
   bool reverses_other_person = false;  ///< place.earlier names another person
+  bool may_be_older = false;           ///< as in BillGate::Findings
 };
 
 class DischargeReporter {
@@ -132,7 +140,8 @@ class DischargeReporter {
   /// Reports the version without invoices of a stay whose newest bill is `bill`. Returns: as
   /// report(), but nothing is kept for later.
   Result<DischargeReport> reverse_stay(const EncounterId& stay, const contracts::ClaimPayload& bill,
-                                       const Result<void>& network, const CounterOptions& counter);
+                                       const Result<void>& network, const CounterOptions& counter,
+                                       const MemberId& member);
 
   /// At a region's office: reports this `version` of another hospital's bill. That hospital has
   /// compared it with its own stays, and it must not touch those of others. So only the chain's
@@ -147,7 +156,8 @@ class DischargeReporter {
 
   /// The checks of report() for the stays of check(), in their order. It asks no bureau. Requires:
   /// the TagScope of check(). Returns: the errors of BillGate::lock().
-  Result<std::vector<ExaminedBill>> examine(const std::vector<fhir::Discharge>& discharges);
+  Result<std::vector<ExaminedBill>> examine(const std::vector<fhir::Discharge>& discharges,
+                                            const BillSender& sender);
 
   /// Number of stays that may still be filed with an insurer.
   std::size_t pending_count() const { return stores_.stays.size(); }
@@ -176,7 +186,8 @@ class DischargeReporter {
     GateOptions gate{};
     std::optional<contracts::RecordRef> repeats{};  ///< the version that `made` is a copy of
     std::optional<std::uint32_t> relayed{};         ///< the version of relay()
-    TimeMs picked{};                                ///< when a clerk took the draft
+    bool has_second_turn = false;  ///< in the queue, after the older files that it may need
+    TimeMs picked{};               ///< when a clerk took the draft
 
     /// A receipt from before this time does not answer a doubt that the file raises.
     TimeMs seen() const { return picked > arrived ? picked : arrived; }
@@ -201,7 +212,10 @@ class DischargeReporter {
   Result<void> report_same_bill(const EncounterId& stay);
   Result<Prepared> prepare_same_bill(fhir::Discharge same, const ReportedStays::Place& place,
                                      Source source);
-  void end_kept(const Source& source, const Result<DischargeReport>& report) const;
+  void end_kept(const UnsentDischarges::File& file, const Source& source,
+                std::vector<RejectedStay> rejected) const;
+  std::vector<RejectedStay> note_result(const Source& source,
+                                        const Result<DischargeReport>& report) const;
   std::vector<fhir::Discharge> take_reportable(fhir::DischargeFile file,
                                                const fhir::NamedCodes& named,
                                                DischargeReport& out) const;
@@ -221,6 +235,11 @@ class DischargeReporter {
   Result<DischargeOutcome> answer_again(const Locked& locked, const fhir::Discharge& discharge,
                                         const ReportedStays::Place& place, const Source& source,
                                         bool is_same, bool is_newer);
+  Result<bool> is_overtaken(const fhir::Discharge& discharge,
+                            const std::optional<EarlierReport>& earlier, const Source& source,
+                            TimeMs latest) const;
+  Result<bool> refuse_cancelled(const Locked& locked, const fhir::Discharge& discharge,
+                                const Source& source, TimeMs latest, DischargeOutcome& out) const;
   Result<Open> open_one(const Locked& locked, fhir::Discharge discharge,
                         const fhir::NamedCodes& named, const Source& source, StaysOfFile& others);
   Result<Open> open_new_bill(Open out, fhir::Discharge discharge, const ReportedStays::Place& place,
@@ -228,7 +247,7 @@ class DischargeReporter {
                              const Source& source, StaysOfFile& others);
   Result<Prepared> prepare(fhir::Discharge discharge, const ReportedStays::Place& place,
                            const BillHashes& hashes, const std::vector<InvoiceTag>& tags,
-                           const Source& source);
+                           const Source& source, const std::string& note = "");
   Result<void> seal(fhir::Discharge& discharge, const contracts::EncounterState* amended,
                     Prepared& out) const;
   Result<void> add_filings(const contracts::EncounterState* amended, Prepared& out) const;

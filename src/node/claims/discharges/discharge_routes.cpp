@@ -95,7 +95,8 @@ Result<std::string> report_discharges(const ApiCall& call) {
   TRY(const std::uint64_t is_confirmed, api::query_number(call.http, "confirm_refund", 0));
   counter.is_refund_confirmed = is_confirmed == 1;
   TRY(const BillFile file, bill_file_of(call, FileUse::report));
-  GateOptions gate{.draft_arrived = file.draft_arrived, .member = call.member.member.id};
+  GateOptions gate{
+      .draft_arrived = file.draft_arrived, .member = call.member.member.id, .sender = file.sender};
   TRY(const std::uint64_t anyway, api::query_number(call.http, "anyway", 0));
   gate.anyway = anyway == 1;
   if (const auto one = call.http.query.find("anyway_for"); one != call.http.query.end()) {

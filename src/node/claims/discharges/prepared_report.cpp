@@ -17,7 +17,7 @@
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/discharges/other_stays.h"
 #include "node/claims/discharges/stated_receipts.h"
-#include "node/claims/duplicates/late_files.h"
+#include "node/claims/duplicates/bill_order.h"
 #include "node/claims/duplicates/source_checks.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/patient_names.h"
@@ -284,11 +284,9 @@ void DischargeReporter::add_report(const contracts::ClaimPayload& bill, bool is_
   out.operations.back() = std::move(operation);
 }
 
-Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge discharge,
-                                                               const ReportedStays::Place& place,
-                                                               const BillHashes& hashes,
-                                                               const std::vector<InvoiceTag>& tags,
-                                                               const Source& source) {
+Result<DischargeReporter::Prepared> DischargeReporter::prepare(
+    fhir::Discharge discharge, const ReportedStays::Place& place, const BillHashes& hashes,
+    const std::vector<InvoiceTag>& tags, const Source& source, const std::string& note) {
   contracts::ClaimPayload& payload = discharge.payload;
   const std::optional<EarlierReport>& earlier = place.earlier;
   Prepared out;
@@ -328,8 +326,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
   if (out.corrects) out.take_back(*earlier);
   add_report(payload, out.amends.has_value(), out);
   if (amended != nullptr) note_correction(services_, *amended, discharge, out.note);
-  if (amended != nullptr && !amended->invoices.empty() && !source.relayed)
-    TRY(note_unknown_order(services_, discharge, out.note));
+  if (!note.empty()) add_to_message(out.note, note);
   if (amended != nullptr && amended->invoices.empty() && !payload.invoices.empty() &&
       source.gate.anyway && !source.relayed)
     add_to_message(out.note, "this stay was reversed, and insurers now decide on it again");
@@ -337,6 +334,8 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(fhir::Discharge d
 
   Changes changes =
       out.totals ? rows_of_version(services_, discharge, out.stay, *out.totals) : Changes();
+  if (const BillSender& sender = source.gate.sender; !sender.member.is_zero())
+    TRY(add_sender(services_, discharge, sender, senders_key(services_, out.stay.list()), changes));
   keep_doubts(of_calls, out.stay.encounter, source.seen(), changes);
   if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
   if (!earlier && out.totals) begin_receipt(out.stay.encounter, payload, *out.totals, changes);
@@ -447,6 +446,7 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare_same_bill(
   const BillHashes hashes = kept ? *kept : hashes_of(same.payload);
   TRY(Prepared out, prepare(std::move(same), place, hashes, tags, source));
   TRY(copy_reported_calls(services_, earlier->state.record_list, out.stay.list()));
+  TRY(copy_senders(services_, earlier->state.record_list, out.stay.list()));
   return out;
 }
 

@@ -53,13 +53,13 @@ void list_rejected(const Services& services, std::string_view file, TimeMs arriv
 }
 
 Result<void> close_answered(const Services& services, std::string_view file,
-                            const Result<DischargeReport>& answer) {
+                            const Result<DischargeReport>& answer, bool is_selected) {
   TRY(const auto rows, services.store.scan(kRejectedStays, std::nullopt, LocalStore::kAllRows));
   if (rows.empty()) return ok();
   const Salt name = name_of_kept_file(services, file);
   Changes changes;
   for (const auto& [key, stay] : rows) {
-    if (stay.file == name || (answer && has_new_bill(*answer, stay.number))) {
+    if (stay.file == name || (is_selected && answer && has_new_bill(*answer, stay.number))) {
       changes.erase(kRejectedStays, key);
     }
   }

@@ -19,9 +19,11 @@ std::vector<RejectedStay> rejected_stays_of(const DischargeReport& report);
 void list_rejected(const Services& services, std::string_view file, TimeMs arrived,
                    std::vector<RejectedStay> stays);
 
-/// A client gets this answer to this file. Returns: the errors of LocalStore::scan().
+/// A client gets this answer to this file. A program's next bill may be older than the rejected
+/// one, so another file ends an entry only if `is_selected` by a clerk. Returns: the errors of
+/// LocalStore::scan().
 Result<void> close_answered(const Services& services, std::string_view file,
-                            const Result<DischargeReport>& answer);
+                            const Result<DischargeReport>& answer, bool is_selected);
 
 /// For the operator; nullopt if no stay is listed.
 std::optional<std::string> rejected_stays_warning(const LocalStore& store);

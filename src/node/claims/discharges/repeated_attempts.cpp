@@ -6,14 +6,18 @@
 #include <chrono>
 #include <utility>
 
+#include "contracts/codes.h"
+#include "node/claims/discharges/call_history.h"
 #include "node/claims/discharges/prepared_report.h"
 #include "node/claims/discharges/rejected_files.h"
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/claims/discharges/stay_persons.h"
 #include "node/claims/discharges/tag_scope.h"
+#include "node/claims/duplicates/bill_order.h"
 #include "node/claims/duplicates/source_checks.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/runtime/scheduling/freed_memory.h"
+#include "node/runtime/store/store_history.h"
 #include "node/runtime/tables/office_tables.h"
 
 namespace baolian::node {
@@ -25,17 +29,21 @@ constexpr std::uint64_t kUnsentPauseMs = 600'000;
 /// For the insurers of a reversed stay to decide again.
 constexpr auto kInvoicesFreeAfter = std::chrono::seconds(8);
 
-/// The stays of a kept file that are not reported. An error of the file concerns all that it has.
-std::vector<RejectedStay> left_unreported(const Result<DischargeReport>& report,
-                                          const Result<fhir::DischargeFile>& file) {
-  if (report) return rejected_stays_of(*report);
-  const std::string code(errc_name(report.error().code));
+/// All stays of a kept file, as rejected with this code.
+std::vector<RejectedStay> stays_of(const Result<fhir::DischargeFile>& file,
+                                   const std::string& code) {
   if (!file) return {{{}, "", code, {}, {}}};
   std::vector<RejectedStay> out = rejected_stays_of({{}, file->skipped, {}});
   for (const fhir::Discharge& one : file->discharges) {
     out.push_back({{}, one.payload.encounter_number, code, {}, {}});
   }
   return out;
+}
+
+/// A restore brings such a file back, but not the cancellation or correction that came after it.
+bool is_from_backup(const Services& services, TimeMs arrived) {
+  const auto gaps = or_throw(services.store.keys(kStoreGaps, std::nullopt, LocalStore::kAllRows));
+  return std::ranges::any_of(gaps, [&](const StoreGap& gap) { return arrived < gap.second; });
 }
 
 /// Whether the stay lacks the receipt or the refund that came with a kept file.
@@ -66,7 +74,59 @@ bool is_freed(const Services& services, const DischargeOutcome& outcome) {
   return !outcome.taken_invoices.empty() && std::ranges::none_of(outcome.taken_invoices, is_held);
 }
 
+void reject_for_fault(DischargeOutcome& outcome, const BillFault& fault) {
+  outcome.outcome = "rejected";
+  outcome.code = kBillHasFaults;
+  outcome.faults = {fault};
+  outcome.message = faults_message(outcome.faults);
+}
+
 }  // namespace
+
+/// For a stay without a report: true if this file or a later one cancels it. Older files may still
+/// wait for the network, so the cancellation is kept.
+Result<bool> DischargeReporter::refuse_cancelled(const Locked& locked,
+                                                 const fhir::Discharge& discharge,
+                                                 const Source& source, TimeMs latest,
+                                                 DischargeOutcome& out) const {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  const TimeMs cancelled = stores_.reported.cancelled_at(bill, latest);
+  if (!bill.invoices.empty() && cancelled <= source.arrived) return false;
+  TRY(const auto conflict, gate_.check_cancelled(locked, discharge, source.gate.sender));
+  if (conflict) {
+    reject_for_fault(out, *conflict);
+    return true;
+  }
+  if (bill.invoices.empty()) {
+    Changes changes;
+    TRY(add_sender(services_, discharge, source.gate.sender, cancellation_key(services_, bill),
+                   changes));
+    services_.store.commit_later(std::move(changes));  // the next row follows with a sync
+  }
+  stores_.reported.keep_cancelled(bill, std::max(cancelled, source.arrived));
+  gate_.keep_cancelled(locked, discharge);
+  out.outcome = "rejected";
+  out.code = std::string(contracts::code_name(contracts::Code::encounter_unknown));
+  out.message = bill.invoices.empty()
+                    ? "all invoices of the stay are cancelled, and no report of it is there to "
+                      "reverse; no earlier file with this stay will be reported"
+                    : "a newer file has cancelled this stay, so it is not reported";
+  return true;
+}
+
+/// Whether the reported bill arrived after this file, and the file does not show that it is newer.
+Result<bool> DischargeReporter::is_overtaken(const fhir::Discharge& discharge,
+                                             const std::optional<EarlierReport>& earlier,
+                                             const Source& source, TimeMs latest) const {
+  if (!earlier || earlier->arrived <= source.arrived || earlier->arrived > latest || source.relayed)
+    return false;
+  TRY(const bool has_newer_calls,
+      continues_calls(services_, discharge, earlier->state.record_list));
+  if (has_newer_calls || !source.was_kept || earlier->bill == Hash{}) return !has_newer_calls;
+  TRY(const BillOrder order,
+      order_of_file(services_, stores_.reported, discharge, source.gate.sender, earlier));
+  return order != BillOrder::newer;
+}
 
 /// For a bill that is the reported one, or whose stay a newer file has reported.
 Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
@@ -81,17 +141,15 @@ Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
     if (source.gate.draft_arrived) return refuse(ApiCode::draft_outdated, kDraftReplaced);
     // Yet older files may share more with this version than with the newest one.
     stores_.reported.keep_version(place, bill, source.arrived + 1);
-    TRY(const auto conflict, gate_.check_overtaken(locked, discharge, earlier));
+    TRY(const auto conflict, gate_.check_overtaken(locked, discharge, source.gate.sender, earlier));
     if (conflict) {
       out.encounter_number = bill.encounter_number;
-      out.outcome = "rejected";
-      out.code = kBillHasFaults;
-      out.faults = {*conflict};
-      out.message = faults_message(out.faults);
+      reject_for_fault(out, *conflict);
       return out;
     }
-    gate_.keep_cancelled(locked, discharge);
   }
+  // Also the reported bill can come with a further cancellation.
+  if (source.made == nullptr) gate_.keep_cancelled(locked, discharge);
   // A file that is only sent again must not overtake its correction, which may still be kept.
   if (source.gate.anyway || !services_.rules().has_settlement) {
     stores_.reported.keep_repeated(earlier, source.arrived);
@@ -108,7 +166,13 @@ Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
                              {discharge.patient_name, source.arrived, source.gate.anyway});
     if (!note.empty()) add_to_message(out.message, note);
   }
-  if (is_same && services_.rules().has_settlement) TRY(raise_source_times(services_, discharge));
+  if (is_same && services_.rules().has_settlement && source.made == nullptr) {
+    Changes changes;
+    TRY(raise_source_times(services_, discharge, changes));
+    TRY(add_sender(services_, discharge, source.gate.sender,
+                   senders_key(services_, earlier.state.record_list), changes));
+    if (changes.size() > 0) services_.store.commit(std::move(changes));
+  }
   if (is_same) return out;
   out.message = "a newer file has this stay; this is its result";
   out.problems.clear();
@@ -179,7 +243,7 @@ Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
   if (out || !is_unanswered(out.error())) {
     const bool is_answered = out || out.error().code != Errc::busy;
     // The report counts also if the list cannot be read; the node's warning stays then.
-    if (is_answered) (void)close_answered(services_, source.content, out);
+    if (is_answered) (void)close_answered(services_, source.content, out, gate.sender.is_selected);
     return out;
   }
   if (source.counter.is_present && source.counter.refund) return out;
@@ -199,7 +263,8 @@ Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
   // A kept file does not record the confirmed stay, so that stay would be rejected unnoticed.
   if (!gate.anyway && !gate.anyway_for.empty()) return out;
   keep_statement(services_, source.content, source.counter);
-  if (!stores_.unsent.keep(source.content, source.base_cost_item, source.arrived, gate.anyway)) {
+  if (!stores_.unsent.keep(source.content, source.base_cost_item, source.arrived, gate.sender,
+                           gate.anyway)) {
     return out;
   }
   sender_.wake_at(services_.clock() + kUnsentEveryMs);
@@ -229,7 +294,8 @@ Result<DischargeReport> DischargeReporter::settle(std::string_view file,
 Result<DischargeReport> DischargeReporter::reverse_stay(const EncounterId& stay,
                                                         const contracts::ClaimPayload& bill,
                                                         const Result<void>& network,
-                                                        const CounterOptions& counter) {
+                                                        const CounterOptions& counter,
+                                                        const MemberId& member) {
   fhir::Discharge reversal = reversal_of(bill, bill.person.value);
   reversal.has_bill = reversal.is_reversed = true;
   TagScope tags(services_);
@@ -241,8 +307,10 @@ Result<DischargeReport> DischargeReporter::reverse_stay(const EncounterId& stay,
                 "another stay has the same number, person and time; send this one's bill with "
                 "its invoices cancelled");
   }
-  return report_file(
-      {"", fhir::BaseCostItem::leave_out, now, false, network, kWaitMs, counter, &reversal});
+  Source source{"",       fhir::BaseCostItem::leave_out, now, false, network, kWaitMs, counter,
+                &reversal};
+  source.gate.sender.member = member;
+  return report_file(source);
 }
 
 Result<DischargeOutcome> DischargeReporter::relay(const fhir::Discharge& discharge,
@@ -290,7 +358,12 @@ Next DischargeReporter::send_unsent() {
     }
     Source source{as_text(content->view()), file.base_cost_item, file.arrived, /*was_kept=*/true};
     source.counter = *stated;
-    source.gate.anyway = file.anyway;
+    source.gate = {.anyway = file.anyway, .sender = file.sender};
+    source.has_second_turn = i + 1 < count;
+    if (is_from_backup(services_, file.arrived)) {
+      end_kept(file, source, stays_of(read_source(source), "versions_unknown"));
+      continue;
+    }
     const auto report = report_file(source);
     if (!report && report.error().code == Errc::busy) {
       next = Next::retry("a stay of a kept file is busy");
@@ -318,18 +391,17 @@ Next DischargeReporter::send_unsent() {
       files.insert(files.begin() + static_cast<std::ptrdiff_t>(count), file);
       continue;
     }
-    end_kept(source, report);
-    stores_.unsent.forget(file);
-    forget_statement(services_, source.content);
+    end_kept(file, source, note_result(source, report));
   }
   return next;
 }
 
-/// The client of a kept file has gone. Numbers of stays do not belong in the log.
-void DischargeReporter::end_kept(const Source& source,
-                                 const Result<DischargeReport>& report) const {
+/// The client of a kept file has gone. Returns the stays that are not reported.
+std::vector<RejectedStay> DischargeReporter::note_result(
+    const Source& source, const Result<DischargeReport>& report) const {
   std::vector<RejectedStay> rejected =
-      left_unreported(report, report ? fhir::DischargeFile{} : read_source(source));
+      report ? rejected_stays_of(*report)
+             : stays_of(read_source(source), std::string(errc_name(report.error().code)));
   if (report && rejected.empty() && report->outcomes.size() == 1 &&
       lacks_statement(services_, source.counter, report->outcomes[0])) {
     spdlog::warn("the receipt or refund of a kept discharge was left out; see `counter show`");
@@ -345,12 +417,20 @@ void DischargeReporter::end_kept(const Source& source,
       spdlog::info("{} discharges that waited for the network were reported", reported);
     }
   }
+  return rejected;
+}
+
+/// Numbers of stays do not belong in the log.
+void DischargeReporter::end_kept(const UnsentDischarges::File& file, const Source& source,
+                                 std::vector<RejectedStay> rejected) const {
   std::map<std::string, std::size_t> counts;
   for (const RejectedStay& one : rejected) ++counts[one.code];
   for (const auto& [code, count] : counts) {
     spdlog::warn("{} discharges that waited for the network were refused with {}", count, code);
   }
   list_rejected(services_, source.content, source.arrived, std::move(rejected));
+  stores_.unsent.forget(file);
+  forget_statement(services_, source.content);
 }
 
 }  // namespace baolian::node

@@ -12,11 +12,22 @@ namespace {
 
 constexpr std::size_t kTimeDigits = 15;  // names sort by time
 constexpr std::string_view kAnywayEnding = "-anyway";
+constexpr std::string_view kSenderMark =
+    "-from-";  // then 1 if it is selected, or 0, and the member
 
 TimeMs time_of_name(const std::string& name) {
   TimeMs out;
   std::from_chars(name.data(), name.data() + std::min(name.size(), kTimeDigits), out.value);
   return out;
+}
+
+/// Release 0.3 wrote no sender.
+BillSender sender_of_name(std::string_view name) {
+  const std::size_t mark = name.find(kSenderMark);
+  if (mark == std::string_view::npos) return {.has_left = true};
+  const std::string_view text = name.substr(mark + kSenderMark.size(), 1 + 2 * MemberId::kSize);
+  const auto member = MemberId::from_hex_text(text.substr(std::min<std::size_t>(text.size(), 1)));
+  return {member ? *member : MemberId{}, text.starts_with('1'), /*has_left=*/true};
 }
 
 }  // namespace
@@ -38,8 +49,9 @@ std::string UnsentDischarges::ending_of(std::string_view content,
 }
 
 Result<void> UnsentDischarges::keep(std::string_view content, fhir::BaseCostItem base_cost_item,
-                                    TimeMs arrived, bool anyway) const {
-  std::string ending = ending_of(content, base_cost_item);
+                                    TimeMs arrived, const BillSender& sender, bool anyway) const {
+  std::string ending = fmt::format("{}{}{}{}", ending_of(content, base_cost_item), kSenderMark,
+                                   sender.is_selected ? 1 : 0, sender.member.hex());
   if (anyway) ending += kAnywayEnding;
   TRY(const std::vector<std::string> names, files_.names());
   const std::string name = fmt::format("{:0{}}", arrived.value, kTimeDigits) + ending;
@@ -66,7 +78,7 @@ std::vector<UnsentDischarges::File> UnsentDischarges::files() const {
   if (!names) return out;
   for (auto name = names->rbegin(); name != names->rend(); ++name) {
     File file{*name, time_of_name(*name), fhir::BaseCostItem::leave_out,
-              name->ends_with(kAnywayEnding)};
+              name->ends_with(kAnywayEnding), sender_of_name(*name)};
     if (name->size() < kTimeDigits + 2) continue;
     if ((*name)[kTimeDigits + 1] == '1') file.base_cost_item = fhir::BaseCostItem::add;
     out.push_back(std::move(file));

@@ -3,7 +3,7 @@
 ///
 /// Threads:     safe for concurrent use.
 /// Persistence: sealed files under `<data>/unsent-discharges`, named by time of arrival, option, a
-///              keyed hash of the content, and `-anyway` if the client gave that option.
+///              keyed hash of the content, the sender, and `-anyway` if it gave that option.
 #pragma once
 
 #include <optional>
@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "formats/fhir/fhir.h"
+#include "node/claims/duplicates/bill_sender.h"
 #include "node/runtime/base/node_keys.h"
 #include "vault/sealed_directory.h"
 
@@ -27,11 +28,12 @@ class UnsentDischarges {
     TimeMs arrived;
     fhir::BaseCostItem base_cost_item{};
     bool anyway = false;
+    BillSender sender{};
   };
   /// Durable when this returns. A file that is kept already counts as arrived again. Returns:
   /// Errc::io_failed.
   Result<void> keep(std::string_view content, fhir::BaseCostItem base_cost_item, TimeMs arrived,
-                    bool anyway) const;
+                    const BillSender& sender, bool anyway) const;
   /// When this file arrived; nullopt if it is not kept. Returns: Errc::io_failed.
   Result<std::optional<TimeMs>> arrival_of(std::string_view content,
                                            fhir::BaseCostItem base_cost_item) const;

@@ -4,17 +4,20 @@
 
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/drafts/draft_state.h"
+#include "node/claims/duplicates/bill_order.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/monitoring/monitor.h"
+#include "node/runtime/tables/correction_tables.h"
 
 namespace baolian::node {
 
 Result<BillFile> bill_file_of(const ApiCall& call, FileUse use) {
   const Services& services = call.services;
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
-  BillFile out{.body = call.http.body};
+  const bool is_program = call.member.member.kind == ledger::MemberKind::system;
+  BillFile out{.body = call.http.body, .sender = {call.member.member.id, !is_program}};
   if (adds_item == 1) out.base_cost_item = fhir::BaseCostItem::add;
   const auto named = call.http.query.find("draft_id");
   if (named == call.http.query.end()) return out;
@@ -36,6 +39,9 @@ Result<BillFile> bill_file_of(const ApiCall& call, FileUse use) {
   TRY(auto content, services.store.get(kDraftFiles, id));
   if (!content) return ended_draft_error(DraftState::outdated);
   out.draft = *std::move(content);
+  TRY(const auto senders,
+      services.store.scan_of(kBillSenders, draft_senders_key(services, id.hex()), 1));
+  out.sender = {senders.empty() ? MemberId{} : senders.front().key.second};
   // A repeated request must not undo a bill that came since. The gate judges a waiting draft.
   out.draft_arrived = state == DraftState::waiting ? services.clock() : draft.arrived;
   if (draft.adds_base_cost) out.base_cost_item = fhir::BaseCostItem::add;

@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "formats/fhir/fhir.h"
+#include "node/claims/duplicates/bill_sender.h"
 #include "node/runtime/api/api_route.h"
 
 namespace baolian::node {
@@ -18,6 +19,7 @@ struct BillFile {
   fhir::BaseCostItem base_cost_item = fhir::BaseCostItem::leave_out;
   std::string draft{};
   std::optional<TimeMs> draft_arrived{};
+  BillSender sender{};
 
   std::string_view content() const { return draft_arrived ? std::string_view(draft) : body; }
 };

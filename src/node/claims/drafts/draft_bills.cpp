@@ -13,12 +13,14 @@
 #include "node/claims/discharges/tag_scope.h"
 #include "node/claims/drafts/bill_file.h"
 #include "node/claims/drafts/draft_conflicts.h"
+#include "node/claims/duplicates/bill_order.h"
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/monitoring/monitor.h"
+#include "node/runtime/tables/correction_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -128,6 +130,8 @@ Result<v1::SendDraft::Out> DraftBills::send(const ApiCall& call, const v1::SendD
   draft.replaces = draft.replaces || replaces;
   changes.put(kDrafts, key, draft);
   changes.put(kDraftFiles, key.second, call.http.body);
+  changes.put(kBillSenders, {draft_senders_key(services_, key.second.hex()), file.sender.member},
+              TimeMs{});
   changes.erase(kEndedDrafts, key.second);
   store.commit(std::move(changes));
   return v1::SendDraft::Out{.id = key.second,

@@ -4,7 +4,6 @@
 
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/bill_versions.h"
-#include "node/claims/duplicates/source_checks.h"
 #include "node/runtime/store/bill_checks.h"
 
 namespace baolian::node {
@@ -34,7 +33,8 @@ bool knows_version(const Services& services, const EncounterId& stay, std::uint3
 
 bool says_outdated(const BillFault& fault) {
   return fault.code == "earlier_version" || fault.code == "invoice_reversed" ||
-         fault.code == "interim_after_final" || fault.code == "time_in_future";
+         fault.code == "interim_after_final" || fault.code == "time_in_future" ||
+         fault.code == "order_unknown";
 }
 
 }  // namespace
@@ -98,19 +98,6 @@ bool use_confirmation(const Services& services, const contracts::ClaimPayload& b
   for (const Salt& name : {ever, now}) changes.put(kSuperseded, name, Mark());
   services.store.commit_later(std::move(changes));  // the report's own rows follow with a sync
   return true;
-}
-
-Result<void> note_unknown_order(const Services& services, const fhir::Discharge& discharge,
-                                std::string& note) {
-  if (!discharge.calls.empty() || !discharge.void_invoices.empty() ||
-      discharge.payload.invoices.empty())
-    return ok();
-  TRY(const SourceFindings source, check_source(services, discharge));
-  if (source.is_newer) return ok();
-  add_to_message(note,
-                 "no timestamp shows that this file is newer than the bill it replaces, so check "
-                 "that it is the right one");
-  return ok();
 }
 
 }  // namespace baolian::node

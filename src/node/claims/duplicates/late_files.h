@@ -29,8 +29,4 @@ inline constexpr const char* kConfirmationUsed =
     "reversed. "
     "If it is right again, send it without --anyway, check the faults, and confirm it anew";
 
-/// For a correction: warns unless the file shows that it is newer than the reported bill.
-Result<void> note_unknown_order(const Services& services, const fhir::Discharge& discharge,
-                                std::string& note);
-
 }  // namespace baolian::node

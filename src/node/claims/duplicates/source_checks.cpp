@@ -9,6 +9,7 @@
 #include "core/normalized_text.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/json_tree.h"
+#include "formats/fhir/money.h"
 #include "formats/fhir/person_number.h"
 #include "node/runtime/store/bill_checks.h"
 #include "node/runtime/tables/correction_tables.h"
@@ -28,29 +29,41 @@ fhir::JsonNode source_tree(const fhir::Discharge& discharge) {
   return parsed ? *std::move(parsed) : fhir::JsonNode{};
 }
 
-/// The times by which a file dates itself, with their keys in kSourceTimes.
-std::vector<std::pair<Salt, TimeMs>> source_times(const Services& services,
-                                                  const fhir::Discharge& discharge,
-                                                  const fhir::JsonNode& source) {
+/// The times by which a file dates itself; zero for those that it lacks.
+struct FileTimes {
+  TimeMs exported;
+  TimeMs updated;
+  TimeMs issued;
+  TimeMs issue_day;
+};
+
+FileTimes times_of_file(const Services& services, const fhir::JsonNode& source) {
   const auto time_at = [&](const fhir::JsonNode* object, std::string_view key,
                            fhir::Precision precision = fhir::Precision::instant) {
     const auto time =
         fhir::parse_fhir_time(written_text(object, key), services.genesis.utc_offset_minutes);
     return time && time->precision == precision ? time->at : TimeMs{};
   };
-  TimeMs updated;
-  TimeMs issued;
-  TimeMs issue_day;
+  FileTimes out;
+  out.exported = time_at(&source, "timestamp");
   for (const fhir::JsonNode& entry : source.items_of("entry")) {
     const fhir::JsonNode* const resource = entry.find("resource");
     const std::string type = written_text(resource, "resourceType");
     // No items, because a correction may leave out the newest one.
     if (type != "Claim" && type != "Invoice" && type != "ExplanationOfBenefit") continue;
-    updated = std::max(updated, time_at(fhir::member_in(resource, "meta"), "lastUpdated"));
+    out.updated = std::max(out.updated, time_at(fhir::member_in(resource, "meta"), "lastUpdated"));
     const std::string_view date = type == "Invoice" ? "date" : "created";
-    issued = std::max(issued, time_at(resource, date));
-    issue_day = std::max(issue_day, time_at(resource, date, fhir::Precision::day));
+    out.issued = std::max(out.issued, time_at(resource, date));
+    out.issue_day = std::max(out.issue_day, time_at(resource, date, fhir::Precision::day));
   }
+  return out;
+}
+
+/// The times that a file has, with their keys in kSourceTimes.
+std::vector<std::pair<Salt, TimeMs>> source_times(const Services& services,
+                                                  const fhir::Discharge& discharge,
+                                                  const fhir::JsonNode& source) {
+  const FileTimes times = times_of_file(services, source);
   // The date also moves back if a correction drops an invoice, or the discharge was earlier.
   std::string invoices = std::to_string(discharge.payload.discharged.value);
   for (const contracts::Invoice& one : discharge.payload.invoices) invoices += '\n' + one.number;
@@ -59,14 +72,13 @@ std::vector<std::pair<Salt, TimeMs>> source_times(const Services& services,
     if (time != TimeMs{})
       out.emplace_back(name_of(services, discharge.payload.encounter_number, kind), time);
   };
-  add("last update", updated);
-  add("export", time_at(&source, "timestamp"));
-  add("issue " + invoices, issued);
-  add("day of issue " + invoices, issue_day);
+  add("last update", times.updated);
+  add("export", times.exported);
+  add("issue " + invoices, times.issued);
+  add("day of issue " + invoices, times.issue_day);
   return out;
 }
 
-/// In kSourceTimes: by how many ms the reported file was dated ahead of this node's clock.
 Salt lead_name(const Services& services, const fhir::Discharge& discharge) {
   return name_of(services, discharge.payload.encounter_number, "clock lead");
 }
@@ -195,6 +207,29 @@ Result<SourceFindings> check_source(const Services& services, const fhir::Discha
   return out;
 }
 
+TimeMs export_time(const Services& services, const fhir::Discharge& discharge) {
+  const FileTimes times = times_of_file(services, source_tree(discharge));
+  return std::max(times.exported, times.updated);
+}
+
+std::map<std::string, std::uint64_t> cancelled_totals(const fhir::Discharge& discharge) {
+  std::map<std::string, std::uint64_t> out;
+  if (discharge.void_invoices.empty()) return out;
+  const fhir::JsonNode source = source_tree(discharge);
+  for (const fhir::JsonNode& entry : source.items_of("entry")) {
+    const fhir::JsonNode* const resource = entry.find("resource");
+    if (written_text(resource, "status") != "cancelled") continue;
+    const auto total = fhir::parse_amount(written_text(fhir::member_in(resource, "total"), "value"),
+                                          discharge.minor_digits);
+    if (!total || *total == 0) continue;
+    for (const fhir::JsonNode& identifier : resource->items_of("identifier")) {
+      const std::string number = written_text(&identifier, "value");
+      if (std::ranges::count(discharge.void_invoices, number) > 0) out[number] = *total;
+    }
+  }
+  return out;
+}
+
 Result<bool> note_future_times(const Services& services, const fhir::Discharge& discharge) {
   TRY(const auto lead, services.store.get(kSourceTimes, lead_name(services, discharge)));
   const TimeMs latest = services.clock() + kClocksDifferMs + lead.value_or(TimeMs{}).value;
@@ -225,13 +260,12 @@ void keep_source_time(const Services& services, const fhir::Discharge& discharge
     changes.put(kSourceTimes, lead, TimeMs{latest.value - now.value});
 }
 
-Result<void> raise_source_times(const Services& services, const fhir::Discharge& discharge) {
-  Changes changes;
+Result<void> raise_source_times(const Services& services, const fhir::Discharge& discharge,
+                                Changes& changes) {
   for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge))) {
     TRY(const auto reported, services.store.get(kSourceTimes, name));
     if (!reported || *reported < time) changes.put(kSourceTimes, name, time);
   }
-  if (changes.size() > 0) services.store.commit(std::move(changes));
   return ok();
 }
 

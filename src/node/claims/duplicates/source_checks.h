@@ -1,6 +1,8 @@
 /// Faults that only the hospital's FHIR resources show, because the bill does not keep these facts.
 #pragma once
 
+#include <map>
+
 #include "node/claims/discharges/bill_gate.h"
 
 namespace baolian::node {
@@ -14,6 +16,11 @@ struct SourceFindings {
   std::optional<std::pair<std::string, std::string>> overlap{};
 };
 Result<SourceFindings> check_source(const Services& services, const fhir::Discharge& discharge);
+/// The latest time at which the file says that its bill was valid; zero if it names none. The date
+/// of an invoice does not count, because a bill can change after it.
+TimeMs export_time(const Services& services, const fhir::Discharge& discharge);
+/// The totals above zero that the file's cancelled Claims state, by invoice number.
+std::map<std::string, std::uint64_t> cancelled_totals(const fhir::Discharge& discharge);
 /// Whether a correction is dated further into the future than the reported file was. It then comes
 /// from another clock, and may be older. Such a time is stored, so that a retry stops as well.
 Result<bool> note_future_times(const Services& services, const fhir::Discharge& discharge);
@@ -21,6 +28,7 @@ Result<bool> note_future_times(const Services& services, const fhir::Discharge& 
 /// For a bill that is being reported.
 void keep_source_time(const Services& services, const fhir::Discharge& discharge, Changes& changes);
 /// For a file that repeats the reported bill, which was still valid at the file's times.
-Result<void> raise_source_times(const Services& services, const fhir::Discharge& discharge);
+Result<void> raise_source_times(const Services& services, const fhir::Discharge& discharge,
+                                Changes& changes);
 
 }  // namespace baolian::node

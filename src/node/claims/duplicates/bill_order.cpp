@@ -1,0 +1,222 @@
+#include "node/claims/duplicates/bill_order.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "node/claims/discharges/bill_versions.h"
+#include "node/claims/discharges/call_history.h"
+#include "node/claims/duplicates/source_checks.h"
+#include "node/runtime/store/bill_checks.h"
+#include "node/runtime/store/stored_bills.h"
+#include "node/runtime/tables/correction_tables.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr std::uint64_t kWholeDayMs = 24 * 3'600'000ULL;
+
+/// A time of zero says that the file has none. No wrong time zone puts two clocks a day apart.
+bool is_dated_later(TimeMs time, TimeMs than, bool is_one_sender) {
+  return than != TimeMs{} && time > than + (is_one_sender ? 0 : kWholeDayMs);
+}
+
+/// `is_file_next`: the question is whether the file is newer, and not whether the version is.
+Result<BillOrder> order_by_senders(const Services& services, const Salt& version,
+                                   const fhir::Discharge& file, const BillSender& sender,
+                                   bool is_file_next) {
+  TRY(const auto rows, services.store.scan_of(kBillSenders, version));
+  const TimeMs own = export_time(services, file);
+  BillOrder out = BillOrder::unknown;
+  for (const auto& [key, other] : rows) {
+    const bool is_one_sender = !sender.member.is_zero() && key.second == sender.member;
+    if (is_file_next ? is_dated_later(own, other, is_one_sender)
+                     : is_dated_later(other, own, is_one_sender)) {
+      return BillOrder::newer;
+    }
+    if (is_one_sender && sender.is_selected) out = BillOrder::own_file;
+  }
+  return out;
+}
+
+/// Whether the file cancels an invoice whose bare number passes `test`. A number that it issues
+/// again does not show which issue was cancelled.
+bool cancels_invoice(const fhir::Discharge& file, const auto& test) {
+  const std::set<std::string> issued = bare_numbers(file.payload);
+  return std::ranges::any_of(file.void_invoices, [&](const std::string& number) {
+    const std::string bare = bare_number(number);
+    return !issued.contains(bare) && test(bare);
+  });
+}
+
+/// What an invoice of this version charges, in any order of its items.
+Salt invoice_charges_name(const Services& services, const Hash& version,
+                          const contracts::ClaimPayload& bill, std::size_t index) {
+  const contracts::Invoice& invoice = bill.invoices[index];
+  std::string text = "invoice\n" + version.hex() + bare_number(invoice.number);
+  for (const auto& amount : {invoice.total, invoice.basic_pool, invoice.serious_illness,
+                             invoice.aid, invoice.other_funds}) {
+    text += '\n' + std::to_string(amount.value_or(0));
+  }
+  std::multiset<std::string> items;
+  for (const contracts::Item& item : bill.items) {
+    if (item.invoice != index) continue;
+    items.insert(fmt::format("\n{} {} {} {}", item.code, enum_name(item.catalogue_class),
+                             item.amount.value_or(0), item.self_pay.value_or(0)));
+  }
+  for (const std::string& item : items) text += item;
+  return name_of(services, "", text);
+}
+
+Salt invoice_total_name(const Services& services, const Hash& version, const std::string& number,
+                        std::uint64_t total) {
+  return name_of(services, "",
+                 fmt::format("total\n{}{}\n{}", version.hex(), bare_number(number), total));
+}
+
+/// Whether the file cancels a reported invoice with another total, and so another issue of it.
+bool cancels_other_issue(const Services& services, const fhir::Discharge& file,
+                         const BillTotals& reported) {
+  return !reported.bills.empty() &&
+         std::ranges::any_of(cancelled_totals(file), [&](const auto& one) {
+           return std::ranges::count(reported.invoices, bare_number(one.first), bare_number) > 0 &&
+                  !services.store.has(
+                      kSuperseded,
+                      invoice_total_name(services, reported.bills.back(), one.first, one.second));
+         });
+}
+
+/// Whether the content of the file shows that it follows the reported version.
+bool follows_version(const Services& services, const ReportedStays& reported,
+                     const fhir::Discharge& file, const EarlierReport& report,
+                     const BillTotals& totals) {
+  const contracts::ClaimPayload& bill = file.payload;
+  if (report.state.invoices.empty()) {
+    // `counter reverse` names no invoice, so it may also mean a bill that is still on its way.
+    return bill.invoices.empty() ||
+           (totals.bills.size() > 1 && cancels_invoice(file, [&](const std::string& bare) {
+              return is_invoice_cancelled(services, bill, bare) &&
+                     reported.has_invoice(totals.bills[totals.bills.size() - 2], bare);
+            }));
+  }
+  const auto is_reported = [&](const std::string& bare) {
+    return std::ranges::count(totals.invoices, bare, bare_number) > 0;
+  };
+  if (changes_invoice(services, bill, totals) || cancels_other_issue(services, file, totals))
+    return false;
+  if (cancels_invoice(file, is_reported)) return true;
+  if (!totals.is_interim || bill.invoices.empty()) return false;
+  const auto times = reported.facts_of_report(report.encounter, report.state).times;
+  return times && follows_interim(bill.details.is_interim, bill.discharged, times->discharged);
+}
+
+/// For a stay without a report. The calls of a file have their own check.
+Result<BillOrder> order_after_cancellation(const Services& services, const ReportedStays& reported,
+                                           const fhir::Discharge& file, const BillSender& sender) {
+  const contracts::ClaimPayload& bill = file.payload;
+  const auto is_cancelled = [&](const std::string& bare) {
+    return is_invoice_cancelled(services, bill, bare);
+  };
+  if (bill.invoices.empty() || !file.calls.empty() ||
+      reported.cancelled_at(bill, ReportedStays::kForEver) == TimeMs{} ||
+      cancels_invoice(file, is_cancelled)) {
+    return BillOrder::newer;
+  }
+  return order_by_senders(services, cancellation_key(services, bill), file, sender,
+                          /*is_file_next=*/true);
+}
+
+}  // namespace
+
+Salt senders_key(const Services& services, const Commitment& list) {
+  return name_of(services, "", "senders\n" + list.hex());
+}
+
+Salt draft_senders_key(const Services& services, const std::string& draft) {
+  return name_of(services, "", "senders of draft\n" + draft);
+}
+
+Salt cancellation_key(const Services& services, const contracts::ClaimPayload& bill) {
+  return name_of(services, bill.encounter_number, "senders of cancellation");
+}
+
+Salt refusal_key(const Services& services, const contracts::ClaimPayload& bill) {
+  return name_of(services, bill.encounter_number, "senders of refused files");
+}
+
+Salt cancelled_invoice_name(const Services& services, const contracts::ClaimPayload& bill,
+                            const std::string& number) {
+  return name_of(services, bill.encounter_number,
+                 "cancelled\n" + identifier_key(bill, bare_number(number)));
+}
+
+bool is_invoice_cancelled(const Services& services, const contracts::ClaimPayload& bill,
+                          const std::string& number) {
+  return services.store.has(kSuperseded, cancelled_invoice_name(services, bill, number));
+}
+
+void index_invoice_charges(const Services& services, const contracts::ClaimPayload& bill,
+                           const Hash& version, Changes& changes) {
+  for (std::size_t i = 0; i < bill.invoices.size(); ++i) {
+    const contracts::Invoice& one = bill.invoices[i];
+    changes.put(kSuperseded, invoice_charges_name(services, version, bill, i), Mark());
+    changes.put(kSuperseded,
+                invoice_total_name(services, version, one.number, one.total.value_or(0)), Mark());
+  }
+}
+
+bool changes_invoice(const Services& services, const contracts::ClaimPayload& bill,
+                     const BillTotals& reported) {
+  for (std::size_t i = 0; i < bill.invoices.size() && !reported.bills.empty(); ++i) {
+    const std::string bare = bare_number(bill.invoices[i].number);
+    if (std::ranges::count(reported.invoices, bare, bare_number) > 0 &&
+        !services.store.has(kSuperseded,
+                            invoice_charges_name(services, reported.bills.back(), bill, i))) {
+      return true;
+    }
+  }
+  return false;
+}
+
+bool follows_interim(bool is_interim, TimeMs end, TimeMs interim_end) {
+  // An interim bill may run to the end of the day on which the patient leaves.
+  return end + (is_interim ? 0 : kWholeDayMs) > interim_end;
+}
+
+Result<BillOrder> order_of_file(const Services& services, const ReportedStays& reported,
+                                const fhir::Discharge& file, const BillSender& sender,
+                                const std::optional<EarlierReport>& earlier) {
+  if (!earlier) return order_after_cancellation(services, reported, file, sender);
+  // A bill that was lost with a disk must come again, and `versions_unknown` guards its versions.
+  if (earlier->bill == Hash{}) return BillOrder::newer;
+  const Commitment& list = earlier->state.record_list;
+  TRY(const bool continues, continues_calls(services, file, list));
+  TRY(const auto totals, services.store.get(kBillTotals, list));
+  if (continues || (totals && follows_version(services, reported, file, *earlier, *totals)))
+    return BillOrder::newer;
+  return order_by_senders(services, senders_key(services, list), file, sender,
+                          /*is_file_next=*/true);
+}
+
+Result<BillOrder> order_of_version(const Services& services, const Salt& key,
+                                   const fhir::Discharge& file, const BillSender& sender) {
+  return order_by_senders(services, key, file, sender, /*is_file_next=*/false);
+}
+
+Result<void> add_sender(const Services& services, const fhir::Discharge& file,
+                        const BillSender& sender, const Salt& key, Changes& changes) {
+  const TimeMs time = export_time(services, file);
+  TRY(const auto kept, services.store.get(kBillSenders, {key, sender.member}));
+  if (!kept || *kept < time) changes.put(kBillSenders, {key, sender.member}, time);
+  return ok();
+}
+
+Result<void> copy_senders(const Services& services, const Commitment& from, const Commitment& to) {
+  TRY(const auto rows, services.store.scan_of(kBillSenders, senders_key(services, from)));
+  for (const auto& [key, time] : rows)
+    services.store.put(kBillSenders, {senders_key(services, to), key.second}, time);
+  return ok();
+}
+
+}  // namespace baolian::node

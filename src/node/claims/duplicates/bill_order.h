@@ -1,0 +1,58 @@
+/// Which of two files of a stay is newer (docs/spec/counter.md, "Which file is newer"). The order
+/// of arrival shows nothing, and two senders may have different clocks. A cancellation is a version
+/// of the bill too, also if the stay has no report.
+///
+/// The functions return the errors of LocalStore::get().
+#pragma once
+
+#include "node/claims/discharges/reported_stays.h"
+#include "node/claims/duplicates/bill_sender.h"
+
+namespace baolian::node {
+
+enum class BillOrder : std::uint8_t {
+  newer,     ///< by its content or its time
+  own_file,  ///< only the clerk who has selected both files can know
+  unknown,
+};
+
+/// Keys of kBillSenders: for the version with this record list, for the draft with this id, for
+/// a stay that was cancelled before any report, and for the refused files of a stay.
+Salt senders_key(const Services& services, const Commitment& list);
+Salt draft_senders_key(const Services& services, const std::string& draft);
+Salt cancellation_key(const Services& services, const contracts::ClaimPayload& bill);
+Salt refusal_key(const Services& services, const contracts::ClaimPayload& bill);
+
+/// In kSuperseded: a file of this stay has cancelled or replaced the invoice, and not issued it
+/// again.
+Salt cancelled_invoice_name(const Services& services, const contracts::ClaimPayload& bill,
+                            const std::string& number);
+bool is_invoice_cancelled(const Services& services, const contracts::ClaimPayload& bill,
+                          const std::string& number);
+
+/// Keeps what each invoice of this version charges.
+void index_invoice_charges(const Services& services, const contracts::ClaimPayload& bill,
+                           const Hash& version, Changes& changes);
+/// Whether the bill has a reported invoice with other charges. Its further invoices then do not
+/// show which of the two is right.
+bool changes_invoice(const Services& services, const contracts::ClaimPayload& bill,
+                     const BillTotals& reported);
+
+/// Whether a bill that ends at `end` goes beyond an interim bill that ends at `interim_end`.
+bool follows_interim(bool is_interim, TimeMs end, TimeMs interim_end);
+
+/// How the file stands to the newest version of its stay. It is `newer` if there is none.
+Result<BillOrder> order_of_file(const Services& services, const ReportedStays& reported,
+                                const fhir::Discharge& file, const BillSender& sender,
+                                const std::optional<EarlierReport>& earlier);
+/// How the version `key` stands to a file that it has overtaken, by times and senders alone.
+Result<BillOrder> order_of_version(const Services& services, const Salt& key,
+                                   const fhir::Discharge& file, const BillSender& sender);
+
+/// For a file that becomes or repeats the version `key`.
+Result<void> add_sender(const Services& services, const fhir::Discharge& file,
+                        const BillSender& sender, const Salt& key, Changes& changes);
+/// For a version that repeats the bill; both are named by their record lists.
+Result<void> copy_senders(const Services& services, const Commitment& from, const Commitment& to);
+
+}  // namespace baolian::node
