@@ -7,6 +7,7 @@
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
 #include "node/audit/employees/employees.h"
+#include "node/audit/person/question_index.h"
 #include "node/audit/person_accesses.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_fields.h"
@@ -94,6 +95,16 @@ void name_homes(const ApiParts& node, json& accesses) {
   }
 }
 
+constexpr const char* kLookAtLog = "audit staff";
+
+/// A clerk sees what colleagues did, and on which form. Their reasons can be medical.
+bool may_read_evidence(const contracts::MemberState& reader, const StaffEntry& entry) {
+  constexpr Roles kReviewers = {Role::auditor, Role::compliance, Role::audit_admin,
+                                Role::lawful_access};
+  return kReviewers.allow(reader) || entry.member == reader.member.id || entry.evidence.empty() ||
+         !entry.commitment.is_zero() || entry.evidence.starts_with(StaffEntry::kRefused);
+}
+
 struct StaffFilter {
   std::optional<MemberId> member;
   std::string action;
@@ -101,6 +112,9 @@ struct StaffFilter {
   bool only_refused = false;
 
   bool operator()(const StaffEntry& entry) const {
+    // Otherwise each day's list would show the persons of the day before again.
+    const bool is_look = entry.action == kLookAtLog && !number_asked_about(entry.about).empty();
+    if (is_look && !member && action.empty() && about.empty()) return false;
     return (!member || entry.member == *member) && entry.action.starts_with(action) &&
            entry.about.starts_with(about) &&
            (!only_refused || entry.evidence.starts_with(StaffEntry::kRefused));
@@ -133,10 +147,10 @@ Result<std::string> list_entries(const ApiCall& call) {
   TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
   TRY(const std::size_t limit, api::query_limit(call.http));
   TRY(const StaffFilter filter, read_staff_filter(call));
-  TRY(const Height recorded, services.access.record_question(call.member, "audit staff", "staff"));
+  TRY(const Height recorded, services.access.record_question(call.member, kLookAtLog, "staff"));
   TRY(const StaffLog::Page page,
       services.access.staff_log().read(after, window.from, window.to, limit, filter));
-  TRY(json entries, audit::staff_entries_json(services, page));
+  TRY(json entries, audit::show_staff_entries(services, call.member, page));
   json out = {{"entries", std::move(entries)},
               {"next", page.next == 0 ? json(nullptr) : json(page.next)},
               {"access_height", recorded.value}};
@@ -161,14 +175,23 @@ Result<void> audit::add_lost_entries(const Services& services, const audit::Wind
   return ok();
 }
 
-Result<json> audit::staff_entries_json(const Services& services, const StaffLog::Page& page) {
+Result<json> audit::show_staff_entries(const Services& services,
+                                       const contracts::MemberState& reader,
+                                       const StaffLog::Page& page) {
+  std::set<std::string> persons;
+  for (const StaffEntry& entry : page.entries) {
+    if (entry.action != StaffLog::kLost) persons.insert(number_asked_about(entry.about));
+  }
+  persons.erase("");
+  TRY(services.staff_log.add_looks({services.clock(), reader.member.id, kLookAtLog, "", "", {}},
+                                   persons));
   json entries = json::array();
   for (const StaffEntry& entry : page.entries) {
     json one = {{"time_ms", entry.at.value},
                 {"member", entry.member.hex()},
                 {"action", entry.action},
                 {"about", entry.about},
-                {"evidence", entry.evidence}};
+                {"evidence", may_read_evidence(reader, entry) ? entry.evidence : "(for auditors)"}};
     TRY(const auto name, services.store.get(kMemberNames, entry.member));
     if (name) one["member_name"] = *name;
     if (!entry.commitment.is_zero()) one["commitment"] = entry.commitment.hex();

@@ -135,6 +135,10 @@ def check_opening(net, records, source):
     check("content_base64" in open_record(net, records["own"], PATIENT, how="read"), "an own record opens, and counts as care")
     logged = [(one["action"], one["about"], one["evidence"]) for one in net.cli(OFFICER, "audit", "staff")["entries"]]
     check(("record read --emergency", records["own"], REASON) in logged, f"the staff log has its reason: {logged}")
+    seen = json.dumps(net.cli("hospital-b-registrar", "audit", "staff"), ensure_ascii=False)
+    check(PATIENT in seen and REASON not in seen, f"a clerk reads no medical reason: {seen}")
+    looks = [one for one in net.cli("bureau-auditor", "audit", "person", "--number", PATIENT)["questions"] if one["topic"] == "staff_log"]
+    check(len({one["member"] for one in looks}) == len(looks) == 2, f"the person's audit names both readers of the log, once: {looks}")
     text = net.run(net.programs.cli, "--profile", net.profile(DOCTOR), "record", "read", records["bill"], *stated(PATIENT, "复核用药")).stdout
     check(ITEMS[0][0] in text and "321.00" not in text, f"the copy as text: {text}")
     check(net.cli(DOCTOR, "record", "read", records["bill"], fine=None)["outcome"] == "denied", "the copy needs an emergency each time")

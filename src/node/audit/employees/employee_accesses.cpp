@@ -208,7 +208,7 @@ Result<v1::EmployeeAccesses::Out> list_employee_accesses(const KeptLogs& kept, c
     TRY(const StaffLog::Page page,
         services.staff_log.read(0, std::max(window.from, TimeMs{in.after}), end, SIZE_MAX,
                                 [&](const StaffEntry& one) { return one.member == who.member; }));
-    TRY(out.entries, audit::staff_entries_json(services, page));
+    TRY(out.entries, audit::show_staff_entries(services, call.member, page));
   }
   return out;
 }

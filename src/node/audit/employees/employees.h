@@ -26,7 +26,9 @@ Result<v1::EmployeePage> begin_page(const ApiCall& call, const char* question,
 void add_older_blocks(const ledger::Chain& chain, TimeMs from, json& left_out);
 
 // staff_log_routes.cpp
-Result<json> staff_entries_json(const Services& services, const StaffLog::Page& page);
+/// Logs the look for each person whom the entries name.
+Result<json> show_staff_entries(const Services& services, const contracts::MemberState& reader,
+                                const StaffLog::Page& page);
 /// Says in `left_out` when entries of this period were lost.
 Result<void> add_lost_entries(const Services& services, const Window& window, json& left_out);
 

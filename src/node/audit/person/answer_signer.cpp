@@ -48,6 +48,7 @@ AnswerLine answer_words(const std::string& code) {
       {"records", {"searched for records", "查找病历"}},
       {"stays", {"asked for the stays", "查询就诊"}},
       {"phones", {"asked for the phones", "查询已登记的手机"}},
+      {"staff_log", {"saw the person in the staff log", "查看含本人信息的工作人员日志"}},
       {"no_answer", {"did not answer", "未答复"}},
       {"questions_lost", {"questions that it no longer knows", "已无法查明的查询记录"}},
       {"questions_cut", {"further questions", "其余查询记录"}},

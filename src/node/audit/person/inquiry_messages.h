@@ -25,11 +25,12 @@ enum class QuestionTopic : std::uint8_t {
   records,
   stays,
   phones,
+  staff_log,
 };
 constexpr auto enum_names(QuestionTopic) {
   return std::to_array<std::string_view>({"other", "audit", "own", "cover", "preview", "policies",
                                           "consents", "claims", "letters", "records", "stays",
-                                          "phones"});
+                                          "phones", "staff_log"});
 }
 
 struct AskedQuestion {

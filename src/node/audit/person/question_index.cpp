@@ -31,21 +31,10 @@ QuestionTopic topic_of_command(std::string_view command) {
       {"record find", records},
       {"stay list", stays},
       {"counter drafts", stays},
+      {"audit staff", staff_log},
       {"phone list", phones}};
   const auto found = kTopics.find(command);
   return found == kTopics.end() ? other : found->second;
-}
-
-/// Empty for a word, and for a text with an id of the chain: an insurer has one for each claim,
-/// and they would overfill the groups.
-std::string number_asked_about(const std::string& about) {
-  const auto is_hex = [](char one, std::string_view digits) {
-    return digits.find(one) != std::string_view::npos;
-  };
-  const bool has_id = std::search_n(about.begin(), about.end(), int{2 * Hash::kSize},
-                                    std::string_view("0123456789abcdef"), is_hex) != about.end();
-  const bool has_digit = about.find_first_of("0123456789") != std::string::npos;
-  return has_digit && !has_id ? vault::normalize_person_id(about) : "";
 }
 
 void note_lost_questions(QuestionCursor& cursor, TimeMs from, TimeMs to) {
@@ -173,6 +162,16 @@ void drop_doubled_questions(std::vector<AskedQuestion>& all) {
 }
 
 }  // namespace
+
+std::string number_asked_about(const std::string& about) {
+  const auto is_hex = [](char one, std::string_view digits) {
+    return digits.find(one) != std::string_view::npos;
+  };
+  const bool has_id = std::search_n(about.begin(), about.end(), int{2 * Hash::kSize},
+                                    std::string_view("0123456789abcdef"), is_hex) != about.end();
+  const bool has_digit = about.find_first_of("0123456789") != std::string::npos;
+  return has_digit && !has_id ? vault::normalize_person_id(about) : "";
+}
 
 Result<bool> QuestionIndex::advance() {
   const std::lock_guard lock(mutex_);

@@ -13,6 +13,10 @@
 
 namespace baolian::node {
 
+/// The ID number. Empty for a word, and for a text with an id of the chain: an insurer has one
+/// for each claim, and they would overfill the groups.
+std::string number_asked_about(const std::string& about);
+
 /// Threads: safe for concurrent use; not for the event loop.
 class QuestionIndex {
  public:

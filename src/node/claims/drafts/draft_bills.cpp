@@ -142,15 +142,6 @@ Result<v1::SendDraft::Out> DraftBills::send(const ApiCall& call, const v1::SendD
                             .conflicts = !rivals.empty()};
 }
 
-Result<void> DraftBills::log_listed(const ApiCall& call, const std::string& person) {
-  const MutexLock hold(listing_);
-  const std::pair key(call.member.member.id, person);
-  if (listed_.contains(key)) return ok();
-  TRY(api::log_action(services_, call.member, "counter drafts", person, ""));
-  listed_.emplace(key, services_.clock());
-  return ok();
-}
-
 Result<v1::FindDrafts::Out> DraftBills::find(const ApiCall& call, const v1::FindDrafts::In& in) {
   v1::FindDrafts::Out out{.currency = services_.genesis.currency};
   TRY(const auto any, services_.store.keys(kDrafts, std::nullopt, 1));
@@ -168,12 +159,15 @@ Result<v1::FindDrafts::Out> DraftBills::find(const ApiCall& call, const v1::Find
   std::ranges::sort(found, std::greater(), [](const DraftRow* row) { return row->value.arrived; });
   out.found = found.size();
   found.resize(std::min(out.found, in.limit));
+  std::set<std::string> persons;
   for (const DraftRow* row : found) {
-    TRY(log_listed(call, row->value.person));
+    persons.insert(row->value.person);
     out.drafts.push_back(listed_draft(row->key.second, row->value));
     TRY(const auto rivals, conflicting_drafts(services_, reported_, row->value));
     out.drafts.back().conflicts = !rivals.empty();
   }
+  TRY(services_.staff_log.add_looks(
+      {services_.clock(), call.member.member.id, "counter drafts", "", "", {}}, persons));
   return out;
 }
 
@@ -194,10 +188,6 @@ Result<v1::DiscardDraft::Out> DraftBills::discard(const ApiCall& call,
 Result<Next> DraftBills::remove_ended() {
   const LocalStore& store = services_.store;
   const TimeMs now = services_.clock();
-  {
-    const MutexLock hold(listing_);
-    std::erase_if(listed_, [&](const auto& one) { return one.second + kLapseDayMs < now; });
-  }
   const MutexLock hold(writing_);
   Changes changes;
   TRY(const auto marks, store.scan(kEndedDrafts, std::nullopt, LocalStore::kAllRows));

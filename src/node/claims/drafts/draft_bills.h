@@ -26,8 +26,6 @@ class DraftBills {
  private:
   Result<v1::SendDraft::Out> send(const ApiCall& call, const v1::SendDraft::In& in);
   Result<v1::FindDrafts::Out> find(const ApiCall& call, const v1::FindDrafts::In& in);
-  /// Lets a person's audit find who saw that person in the list: once a day for each clerk.
-  Result<void> log_listed(const ApiCall& call, const std::string& person);
   Result<v1::DiscardDraft::Out> discard(const ApiCall& call, const v1::DiscardDraft::In& in);
   /// Ends the drafts that this one succeeds or repeats. Returns whether one of them waited.
   Result<bool> replace_others(const DraftKey& key, const KeptDraft& draft, Changes& changes) const;
@@ -37,8 +35,6 @@ class DraftBills {
   const Services& services_;
   const ReportedStays& reported_;
   Mutex writing_;
-  Mutex listing_;  ///< guards listed_
-  std::map<std::pair<MemberId, std::string>, TimeMs> listed_;
   Task cleaner_{services_.reconciler, {.name = "drafts", .has_low_priority = true}, [this] {
                   return remove_ended();
                 }};

@@ -75,13 +75,34 @@ Result<std::vector<StaffLog::Gap>> StaffLog::gaps(TimeMs from, TimeMs to) const 
   return out;
 }
 
+Result<void> StaffLog::append(std::vector<StaffEntry> entries) {
+  for (auto next = entries.begin(); next != entries.end();) {
+    Part part = newest_;
+    if (part.entries.size() == kEntriesOfFile) part = {{}, newest_.first + kEntriesOfFile, {}};
+    while (next != entries.end() && part.entries.size() < kEntriesOfFile)
+      part.entries.push_back(std::move(*next++));
+    TRY(files_.put_object(name_of(part.first), part));
+    newest_ = std::move(part);
+  }
+  return ok();
+}
+
 Result<void> StaffLog::add(StaffEntry entry) {
   const std::lock_guard lock(mutex_);
-  Part part = newest_;
-  if (part.entries.size() == kEntriesOfFile) part = {{}, newest_.first + kEntriesOfFile, {}};
-  part.entries.push_back(std::move(entry));
-  TRY(files_.put_object(name_of(part.first), part));
-  newest_ = std::move(part);
+  return append({std::move(entry)});
+}
+
+Result<void> StaffLog::add_looks(const StaffEntry& look, const std::set<std::string>& persons) {
+  constexpr std::uint64_t kRepeatedAfterMs = 86'400'000;
+  const std::lock_guard lock(mutex_);
+  std::erase_if(looks_, [&](const auto& one) { return one.second + kRepeatedAfterMs < look.at; });
+  std::vector<StaffEntry> entries;
+  for (const std::string& person : persons) {
+    if (!looks_.contains({look.member, look.action, person}))
+      entries.emplace_back(look).about = person;
+  }
+  TRY(append(entries));
+  for (const StaffEntry& one : entries) looks_[{one.member, one.action, one.about}] = one.at;
   return ok();
 }
 

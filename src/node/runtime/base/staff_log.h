@@ -6,9 +6,12 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
+#include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "core/codec.h"
@@ -63,6 +66,9 @@ class StaffLog {
 
   /// The entry is durable when the function returns. Returns: Errc::io_failed.
   Result<void> add(StaffEntry entry);
+  /// For a list that shows these persons to a member: adds `look` about each, unless the member has
+  /// had that entry within a day. Returns: as add().
+  Result<void> add_looks(const StaffEntry& look, const std::set<std::string>& persons);
 
   struct Page {
     std::vector<StaffEntry> entries;
@@ -90,12 +96,15 @@ class StaffLog {
       : files_(std::move(files)), directory_(std::move(directory)) {}
   /// The file that begins with this number, or the next one if it begins with the note of a loss.
   Result<Part> part_from(std::uint64_t first) const;
+  /// Requires: mutex_ is held.
+  Result<void> append(std::vector<StaffEntry> entries);
 
   const vault::SealedDirectory files_;
   const std::string directory_;
   bool is_new_ = false;  ///< no file was there
   mutable std::mutex mutex_;
   Part newest_;
+  std::map<std::tuple<MemberId, std::string, std::string>, TimeMs> looks_;  ///< of add_looks()
 };
 
 }  // namespace baolian::node

@@ -15,4 +15,5 @@ export const topicWords = defineWords({
   records: ['病历目录', 'list of records'],
   stays: ['就诊记录', 'stays'],
   phones: ['已登记的手机', 'registered phones'],
+  staff_log: ['工作人员日志', 'staff log'],
 });
