@@ -273,6 +273,9 @@ def revoked_enrolment(net):
 
 def replaced_consent(net):
     """A revocation ends the claim of an insurer that is away. The person's other consent files it again."""
+    def shown(number):
+        return net.cli(CLERK, "counter", "show", number)
+
     stay = Stay(net)
     old, = net.cli(CLERK, "consent", "list", "--person", stay.person)["consents"]
     evaluators.stop(net, "insurer-a")
@@ -280,8 +283,16 @@ def replaced_consent(net):
     net.cli(CLERK, "consent", "give", "--person", stay.person, "--grantee", net.institution("insurer-a"), "--purpose", "HPAYMT", "--form", "N-31",
             "--to", bundles.today() + datetime.timedelta(900))
     net.cli(CLERK, "consent", "revoke", old["consent"], "--form", "N-42")
+    unwanted = Stay(net)
+    number = net.cli(CLERK, "counter", "settle", unwanted.file(50000), "--wait-ms", 0)["number"]
+    net.cli(CLERK, "claim", "withdraw", shown(number)["claims"][0]["claim"], "--reference", "N-53")
+    again = net.cli(CLERK, "consent", "give", "--person", unwanted.person, "--grantee", net.institution("insurer-a"), "--encounter", number, "--form", "N-64")
+    network.wait_for("the claim is filed again", 30, lambda: shown(number)["claims"])
+    net.cli(CLERK, "consent", "revoke", again["consent"], "--form", "N-75")
+    check(shown(number)["waits_for"] == "consent", "the general consent does not bring back a claim that the person has withdrawn")
     net.start("insurer-a")
     stay.expect(patient_pays_fen=2_320_000)
+    check(not shown(number)["claims"], "also later")
 
 
 def consents(net):
@@ -307,7 +318,7 @@ def consents(net):
 def test(make, _options):
     net = make(protocol_version=4)
     net.start()
-    persons = [person_number(one) for one in range(10, 23)]
+    persons = [person_number(one) for one in range(10, 24)]
     net.product = insured_stays.publish(net, "tyynb-demo-2026")
     net.insured = {"insurer-a": list(zip(persons, net.enrol(persons, product=net.product)))}
     files = net.profile(CASHIER).with_suffix("")

@@ -110,7 +110,7 @@ struct UnfiledPolicies {
 using RankedConsents = std::multimap<int, contracts::ConsentState, std::greater<>>;
 
 /// The last entry of the claim's log.
-ClaimWithdrawal withdrawal_of(const Services& services, const ClaimId& claim) {
+ClaimWithdrawal logged_withdrawal(const Services& services, const ClaimId& claim) {
   const ledger::LogId log{ledger::LogKind::claim, contracts::id_cast<Hash>(claim)};
   const std::uint64_t count = services.chain.log_frontier(log).count;
   const auto last = count > 0
@@ -126,6 +126,16 @@ ClaimWithdrawal withdrawal_of(const Services& services, const ClaimId& claim) {
   // The entry is older than the snapshot with which this chain began.
   const auto base = services.chain.header(services.chain.base());
   return {base ? base->timestamp : TimeMs{}};
+}
+
+/// A consent for one stay asks for its claim, maybe after an earlier withdrawal. Its revocation
+/// takes that wish back, so only a newer consent for the stay counts.
+ClaimWithdrawal withdrawal_of(const Services& services, const ClaimId& id,
+                              const contracts::ClaimState& claim) {
+  const ClaimWithdrawal logged = logged_withdrawal(services, id);
+  const auto consent = contracts::find_consent(services.state(), claim.consent);
+  if (logged.is_requested || !consent || !consent->terms.encounter) return logged;
+  return {consent->attested_at};
 }
 
 /// Compares days, because the chain knows only the months of a stay. Otherwise an insurer would
@@ -153,7 +163,7 @@ UnfiledPolicies find_unfiled(const Services& services, const UnfiledEncounter& s
                                 (is_correction || contracts::is_over(claim->phase));
       if (!can_be_again) continue;
       if (claim->phase == contracts::ClaimPhase::withdrawn)
-        out.withdrawals.push_back(withdrawal_of(services, filed->claim));
+        out.withdrawals.push_back(withdrawal_of(services, filed->claim, *claim));
     }
     const auto product = contracts::find_product(state, policy->product, policy->product_version);
     const bool is_per_claim =
