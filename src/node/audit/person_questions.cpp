@@ -10,10 +10,12 @@
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
+#include "node/audit/employees/employees.h"
 #include "node/audit/invoice_search.h"
 #include "node/audit/key_rows.h"
 #include "node/audit/legal_bases.h"
 #include "node/audit/person/answer_signer.h"
+#include "node/audit/person/question_index.h"
 #include "node/audit/person_accesses.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/discharges/tag_scope.h"
@@ -367,7 +369,17 @@ Result<std::string> show_question(const ApiCall& call) {
                     institution_name(services.state(), content.originator.institution));
   }
   TRY(const KeptQuestion kept, question_of(services.store, content.query));
+  if (!kept.question.reason.empty() &&
+      !audit::may_read_reason(call.member, content.originator.member)) {
+    return fail(
+        Errc::not_authorized,
+        "a colleague has stated a reason for this question; ask a member of role audit_admin");
+  }
   TRY(api::log_action(services, call.member, "audit question", content.query.hex(), ""));
+  if (const std::string person = number_asked_about(kept.question.about); !person.empty()) {
+    TRY(services.staff_log.add_looks(
+        {services.clock(), call.member.member.id, "audit question", "", "", {}}, {person}));
+  }
   const auto header = services.chain.header(Height{*height});
   return json{{"time_ms", header ? header->timestamp.value : 0},
               {"member", content.originator.member.hex()},

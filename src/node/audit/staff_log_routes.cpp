@@ -97,11 +97,9 @@ void name_homes(const ApiParts& node, json& accesses) {
 
 constexpr const char* kLookAtLog = "audit staff";
 
-/// A clerk sees what colleagues did, and on which form. Their reasons can be medical.
+/// A clerk sees what colleagues did, and on which form.
 bool may_read_evidence(const contracts::MemberState& reader, const StaffEntry& entry) {
-  constexpr Roles kReviewers = {Role::auditor, Role::compliance, Role::audit_admin,
-                                Role::lawful_access};
-  return kReviewers.allow(reader) || entry.member == reader.member.id || entry.evidence.empty() ||
+  return audit::may_read_reason(reader, entry.member) || entry.evidence.empty() ||
          !entry.commitment.is_zero() || entry.evidence.starts_with(StaffEntry::kRefused);
 }
 
@@ -173,6 +171,12 @@ Result<void> audit::add_lost_entries(const Services& services, const audit::Wind
                         {"to_ms", gap.to.value}});
   }
   return ok();
+}
+
+bool audit::may_read_reason(const contracts::MemberState& reader, const MemberId& author) {
+  constexpr Roles kReviewers = {Role::auditor, Role::compliance, Role::audit_admin,
+                                Role::lawful_access};
+  return kReviewers.allow(reader) || author == reader.member.id;
 }
 
 Result<json> audit::show_staff_entries(const Services& services,

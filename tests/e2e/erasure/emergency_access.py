@@ -137,8 +137,15 @@ def check_opening(net, records, source):
     check(("record read --emergency", records["own"], REASON) in logged, f"the staff log has its reason: {logged}")
     seen = json.dumps(net.cli("hospital-b-registrar", "audit", "staff"), ensure_ascii=False)
     check(PATIENT in seen and REASON not in seen, f"a clerk reads no medical reason: {seen}")
-    looks = [one for one in net.cli("bureau-auditor", "audit", "person", "--number", PATIENT)["questions"] if one["topic"] == "staff_log"]
+    asked = net.cli("bureau-auditor", "audit", "person", "--number", PATIENT, "--reason", REASON)
+    looks = [one for one in asked["questions"] if one["topic"] == "staff_log"]
     check(len({one["member"] for one in looks}) == len(looks) == 2, f"the person's audit names both readers of the log, once: {looks}")
+    files = net.profile("bureau-clerk").with_suffix("")
+    net.cli("bureau-security", "member", "new", files, "--role", "data_officer")
+    net.cli("bureau-security", "member", "enrol", f"{files}.request.json")
+    opening = "audit", "question", "--height", asked["recorded"]["height"], "--leaf", asked["recorded"]["leaf"]
+    check(net.cli("bureau-clerk", *opening, fine=(1, 3))["code"] == "not_authorized", "nor an auditor's")
+    check(net.cli("bureau-compliance", *opening)["reason"] == REASON, "a supervisor opens the question")
     text = net.run(net.programs.cli, "--profile", net.profile(DOCTOR), "record", "read", records["bill"], *stated(PATIENT, "复核用药")).stdout
     check(ITEMS[0][0] in text and "321.00" not in text, f"the copy as text: {text}")
     check(net.cli(DOCTOR, "record", "read", records["bill"], fine=None)["outcome"] == "denied", "the copy needs an emergency each time")
@@ -153,6 +160,9 @@ def check_opening(net, records, source):
     open_record(net, records["bill"], PATIENT, how="read")
     wait_for_counts(net, 1)  # the review did not cover this access
     check(records["bill"] in evaluators.accessed_records(net, PATIENT), "the person's list has the access")
+    others = {one["member"] for one in net.cli("bureau-auditor", "audit", "person", "--number", PATIENT)["questions"] if one["topic"] == "other"}
+    check({json.loads(net.profile(one).read_text())["member"] for one in (OFFICER, "bureau-compliance")} <= others,
+          f"and who saw the number in the flag, or in an opened question: {others}")
 
 
 def check_misfiled_bill(net, records):

@@ -280,6 +280,11 @@ Result<v1::ShowFlag::Out> show_flag(StaffChecker& checker,
     out.emergency_reason = staff.reason;
     out.accesses->accesses = {{staff.from, staff.persons.empty() ? "" : staff.persons.front()}};
   }
+  std::set<std::string> persons;
+  for (const FlaggedAct& act : out.accesses->accesses) persons.insert(act.person);
+  persons.erase("");
+  TRY(call.services.staff_log.add_looks(
+      {call.services.clock(), call.member.member.id, "risk show", "", "", {}}, persons));
   return out;
 }
 
