@@ -203,7 +203,8 @@ def cancellation_comes_first(net):
     person = new_person()
     answer, = ask(net, REPORT, stay(person, "C", {"301": 500}, cancelled=True))["discharges"]
     check(answer["code"] == "encounter_unknown", f"{answer}")
-    is_stopped(net, stay(person, "C", {"301": 500}), "invoice_reversed")
+    for number in "C", "C-other-identifier":
+        is_stopped(net, stay(person, number, {"301": 500}), "invoice_reversed")
     passes(net, stay(person, "C", {"302": 500}))
 
 
@@ -441,6 +442,12 @@ def drafts_that_nobody_settles(net):
         send_draft(net, stay(right, number, {invoice: 300}))
         ask(net, target, stay(right, number, {invoice: 300}, cancelled=True))
         check(not waiting(net, number), f"a cancellation by {target} ends the draft")
+    early, late = ({"timestamp": f"{TODAY - datetime.timedelta(days)}T12:00:00+08:00"} for days in (2, 1))
+    for number, yuan, times in (("DR-6", 500, ({}, {})), ("DR-7", 300, (late, early))):
+        person = new_person()
+        send_draft(net, stay(person, number, {"77" + number[-1]: 300}) | times[0])
+        send_draft(net, stay(person, number, {"77" + number[-1]: yuan}, cancelled=True) | times[1])
+        check(300 in waiting(net, number), f"{number}: the cancellation of an earlier issue leaves the draft")
     estimate = send_draft(net, stay(wrong, "DR-4", {"7705": 200}, first=(1, "08:00"), last=(-3, "10:00")))
     check(ask(net, f"/v1/counter/preview?draft_id={estimate}", {})["total"] == 20000, "an estimate has a preview")
     status, answer = net.post(CLERK, f"{SETTLE}?draft_id={estimate}", {})
@@ -499,6 +506,9 @@ def order_of_files(net):
     net.post(program, REPORT, file(6, 900, 5, invoice="2", cancelled=True))
     check(faults(program, file(6, 9000, 6)) == unknown, "a cancellation that arrives first stops an older invoice")
     check(not faults(program, file(6, 800, 4, invoice="3")) and totals(net, "OF-6") == [800], "and no later one")
+    for bundle in file(13, 900), file(13, 900, cancelled=True), file(13, 700, invoice="3", cancelled=True):
+        check(not faults(program, bundle), "a bill, its cancellation, and that of a later invoice")
+    check(faults(program, file(13, 800, invoice="2", replaces="1")) == unknown, "a file between the two is missing")
     check(not faults(program, file(7, 900)), "the first bill")
 
     check(not faults(program, file(2, 900, 50)) and not faults(program, file(2, 800, 49)), "one sender has one clock")
@@ -525,12 +535,13 @@ def order_of_files(net):
 
     queued = file(3, 900), file(3, 9000), file(4, 900, 5), file(4, 9000, 6), file(5, 9000, 6), file(5, 900, 5)
     queued += *(file(number, 800, 5, invoice="2", replaces="1") for number in (7, 8)), file(9, 900), file(9, 800, invoice="2", replaces="1")
+    queued += file(14, 800, 5, invoice="2"), file(14, 900, 6)
     delayed = [file(number, 900, 6, cancelled=True) for number in (7, 8)]  # of the old invoices
     send_without_quorum(net, program, queued, [*delayed, file(9, 800, invoice="2", cancelled=True)])
     rejected = sorted((one["number"], one["code"]) for one in net.cli(CLERK, "stay", "rejected")["stays"])
-    check(rejected == [("OF-3", "files_conflict"), ("OF-8", "files_conflict")], f"a clerk is asked: {rejected}")
-    check([totals(net, f"OF-{number}") for number in (4, 5, 7, 9)] == [[900], [900], [800], []], "in the queue too, the newer file counts")
-    check(not faults(program, file(3, 700, invoice="2", replaces="1")) and len(net.cli(CLERK, "stay", "rejected")["stays"]) == 2,
+    check(rejected == [("OF-14", "files_conflict"), ("OF-3", "files_conflict"), ("OF-8", "files_conflict")], f"a clerk is asked: {rejected}")
+    check([totals(net, f"OF-{number}") for number in (4, 5, 7, 9, 14)] == [[900], [900], [800], [], [800]], "in the queue too, the newer file counts")
+    check(not faults(program, file(3, 700, invoice="2", replaces="1")) and len(net.cli(CLERK, "stay", "rejected")["stays"]) == 3,
           "a program's next bill ends no entry")
 
 

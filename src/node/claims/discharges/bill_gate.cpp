@@ -44,21 +44,33 @@ Salt charges_name(const Services& services, const Hash& version, const Hash& cha
   return name_of(services, "", "charges\n" + version.hex() + charges.hex());
 }
 
-/// A refused file has cancelled the invoice. That stops a bill, and lets none pass.
-Salt refused_cancellation_name(const Services& services, const contracts::ClaimPayload& bill,
-                               const std::string& number) {
-  return name_of(services, bill.encounter_number, "refused cancellation\n" + bare_number(number));
+/// Some file has cancelled the invoice. That stops a bill, and lets none pass. The file may have
+/// had another person, or another of the stay's identifiers, so there is a row for each.
+Salt seen_cancelled_of_stay(const Services& services, const contracts::ClaimPayload& bill,
+                            const std::string& bare) {
+  return name_of(services, bill.encounter_number, "seen cancelled\n" + bare);
 }
 
-void mark_cancelled(const Services& services, const fhir::Discharge& file, const auto& name_for) {
+Salt seen_cancelled_of_person(const Services& services, const contracts::ClaimPayload& bill,
+                              const std::string& bare) {
+  return name_of(services, "",
+                 "seen cancelled\n" + bare + '\n' + vault::normalize_person_id(bill.person.value));
+}
+
+void mark_cancelled(const Services& services, const fhir::Discharge& file, bool is_accepted) {
   // The calls show an older file, and the next settlement may have the same invoice number.
   if (!file.calls.empty()) return;
-  const std::set<std::string> issued = bare_numbers(file.payload);
+  const contracts::ClaimPayload& bill = file.payload;
+  const std::set<std::string> issued = bare_numbers(bill);
   Changes changes;
   for (const std::string& number : file.void_invoices) {
-    const Salt name = name_for(services, file.payload, number);
-    if (!issued.contains(bare_number(number)) && !services.store.has(kSuperseded, name))
-      changes.put(kSuperseded, name, Mark());
+    const std::string bare = bare_number(number);
+    if (issued.contains(bare)) continue;
+    const Salt of_stay = is_accepted ? cancelled_invoice_name(services, bill, bare)
+                                     : seen_cancelled_of_stay(services, bill, bare);
+    for (const Salt& name : {of_stay, seen_cancelled_of_person(services, bill, bare)}) {
+      if (!services.store.has(kSuperseded, name)) changes.put(kSuperseded, name, Mark());
+    }
   }
   if (changes.size() > 0) services.store.commit(std::move(changes));
 }
@@ -151,10 +163,13 @@ Result<std::optional<std::string>> reversed_invoice(const Services& services,
       continue;
     }
     if (is_invoice_cancelled(services, bill, invoice.number) ||
-        services.store.has(kSuperseded, refused_cancellation_name(services, bill, bare))) {
+        services.store.has(kSuperseded, seen_cancelled_of_stay(services, bill, bare))) {
       return std::optional(invoice.number);
     }
     if (!outline.numbers.contains(bare)) continue;
+    if (services.store.has(kSuperseded, seen_cancelled_of_person(services, bill, bare))) {
+      return std::optional(invoice.number);
+    }
     TRY(std::set<EncounterId> stays, stays_of_invoice(services, bare));
     if (stay) stays.insert(stay->report.encounter);
     for (const EncounterId& id : stays) {
@@ -544,12 +559,12 @@ Result<std::optional<BillFault>> BillGate::check_cancelled(const Locked&,
 void BillGate::keep_cancelled(const Locked&, const fhir::Discharge& cancellation) const {
   // After an error the drafts stay, and a clerk discards them.
   (void)end_succeeded_drafts(services_, cancellation);
-  mark_cancelled(services_, cancellation, cancelled_invoice_name);
+  mark_cancelled(services_, cancellation, /*is_accepted=*/true);
 }
 
 Result<void> BillGate::keep_refused(const Locked&, const fhir::Discharge& refused,
                                     const BillSender& sender) const {
-  mark_cancelled(services_, refused, refused_cancellation_name);
+  mark_cancelled(services_, refused, /*is_accepted=*/false);
   // A time in the future would stop the right files that follow.
   if (export_time(services_, refused) > services_.clock()) return ok();
   Changes changes;

@@ -333,7 +333,7 @@ Result<bool> DischargeReporter::pass_gate(const Locked& locked, const fhir::Disc
     return true;
   if (faults.empty()) return true;
   if (!is_confirmed) note_shown_faults(services_, discharge.payload, place.earlier, options.member);
-  if (!source.has_second_turn) TRY(gate_.keep_refused(locked, discharge, options.sender));
+  TRY(keep_refused(locked, discharge, place.earlier, source));
   out.outcome.outcome = "rejected";
   out.outcome.code = kBillHasFaults;
   out.outcome.message = is_confirmed ? kConfirmationUsed : faults_message(faults);
@@ -633,9 +633,12 @@ Result<DischargeReport> DischargeReporter::report_once(const Locked& locked, Rep
   const Stopwatch& watch = file.watch;
   DischargeReport out = std::move(file.report);
   TRY(wait_for_earlier_reports(services_.submitter, source.network));
-  auto discharges = skip_refused(std::move(file.discharges), out, [&](const fhir::Discharge& one) {
-    return stores_.reported.check_number(one);
-  });
+  auto discharges =
+      skip_refused(std::move(file.discharges), out, [&](const auto& one) -> Result<void> {
+        const Result<void> checked = stores_.reported.check_number(one);
+        if (!checked) TRY(keep_refused(locked, one, std::nullopt, source));
+        return checked;
+      });
   if (discharges.empty()) return out.skipped.front().error;
   TRY(std::vector<Open> open, prepare_all(locked, std::move(discharges), file.named, source));
   if (open.size() > 10) return_freed_memory(source.content.size());  // single bills come too often

@@ -201,6 +201,7 @@ class DischargeReporter {
     Stopwatch watch;
   };
 
+  Result<TimeMs> place_in_queue(const Source& source) const;
   Result<DischargeReport> report_or_keep(Source source);
   Result<DischargeReport> report_file(const Source& source);
   Result<fhir::DischargeFile> read_source(const Source& source) const;
@@ -238,6 +239,9 @@ class DischargeReporter {
   Result<bool> is_overtaken(const fhir::Discharge& discharge,
                             const std::optional<EarlierReport>& earlier, const Source& source,
                             TimeMs latest) const;
+  Result<void> keep_refused(const Locked& locked, const fhir::Discharge& discharge,
+                            const std::optional<EarlierReport>& earlier,
+                            const Source& source) const;
   Result<bool> refuse_cancelled(const Locked& locked, const fhir::Discharge& discharge,
                                 const Source& source, TimeMs latest, DischargeOutcome& out) const;
   Result<Open> open_one(const Locked& locked, fhir::Discharge discharge,

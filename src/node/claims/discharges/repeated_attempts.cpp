@@ -83,6 +83,14 @@ void reject_for_fault(DischargeOutcome& outcome, const BillFault& fault) {
 
 }  // namespace
 
+Result<void> DischargeReporter::keep_refused(const Locked& locked, const fhir::Discharge& discharge,
+                                             const std::optional<EarlierReport>& earlier,
+                                             const Source& source) const {
+  if (source.has_second_turn || !services_.rules().has_settlement) return ok();
+  note_missing_file(services_, stores_.reported, discharge, earlier);
+  return gate_.keep_refused(locked, discharge, source.gate.sender);
+}
+
 /// For a stay without a report: true if this file or a later one cancels it. Older files may still
 /// wait for the network, so the cancellation is kept.
 Result<bool> DischargeReporter::refuse_cancelled(const Locked& locked,
@@ -103,6 +111,8 @@ Result<bool> DischargeReporter::refuse_cancelled(const Locked& locked,
                    changes));
     services_.store.commit_later(std::move(changes));  // the next row follows with a sync
   }
+  if (cancelled != TimeMs{})
+    note_missing_file(services_, stores_.reported, discharge, std::nullopt);
   stores_.reported.keep_cancelled(bill, std::max(cancelled, source.arrived));
   gate_.keep_cancelled(locked, discharge);
   out.outcome = "rejected";
@@ -149,6 +159,7 @@ Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
     }
   }
   // Also the reported bill can come with a further cancellation.
+  if (is_same) note_missing_file(services_, stores_.reported, discharge, earlier);
   if (source.made == nullptr) gate_.keep_cancelled(locked, discharge);
   // A file that is only sent again must not overtake its correction, which may still be kept.
   if (source.gate.anyway || !services_.rules().has_settlement) {
@@ -231,6 +242,26 @@ Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
   return out;
 }
 
+/// The time of arrival, as which a file is kept. A file that is dated before a kept one counts as
+/// the first, or the queue would begin with it and report it.
+Result<TimeMs> DischargeReporter::place_in_queue(const Source& source) const {
+  TimeMs out = source.arrived;
+  const auto file = read_source(source);
+  TRY(const auto first, stores_.unsent.arrival_of(source.content, source.base_cost_item));
+  if (!file || first || !services_.rules().has_settlement) return out;
+  const std::vector<UnsentDischarges::File> kept = stores_.unsent.files();
+  Changes changes;
+  for (const fhir::Discharge& one : file->discharges) {
+    const Salt key = name_of(services_, one.payload.encounter_number, "senders of kept files");
+    TRY(const BillOrder of_kept, order_of_version(services_, key, one, source.gate.sender));
+    if (of_kept == BillOrder::newer && !kept.empty())
+      out = std::min(out, TimeMs{kept.back().arrived.value - 1});
+    TRY(add_sender(services_, one, source.gate.sender, key, changes));
+  }
+  if (changes.size() > 0) services_.store.commit(std::move(changes));
+  return out;
+}
+
 Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
   const GateOptions& gate = source.gate;
   if (gate.draft_arrived) source.picked = std::exchange(source.arrived, *gate.draft_arrived);
@@ -263,7 +294,8 @@ Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
   // A kept file does not record the confirmed stay, so that stay would be rejected unnoticed.
   if (!gate.anyway && !gate.anyway_for.empty()) return out;
   keep_statement(services_, source.content, source.counter);
-  if (!stores_.unsent.keep(source.content, source.base_cost_item, source.arrived, gate.sender,
+  TRY(const TimeMs place, place_in_queue(source));
+  if (!stores_.unsent.keep(source.content, source.base_cost_item, place, gate.sender,
                            gate.anyway)) {
     return out;
   }

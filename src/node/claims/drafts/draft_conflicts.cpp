@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "node/claims/discharges/call_history.h"
+#include "node/claims/duplicates/source_checks.h"
 
 namespace baolian::node {
 namespace {
@@ -43,6 +44,19 @@ Result<bool> was_draft_passed_over(const Services& services, const ReportedStays
   });
 }
 
+/// Whether `next` is dated before the draft, or cancels another issue of the draft's invoices.
+bool may_precede(const KeptDraft& next, const KeptDraft& draft) {
+  if (next.source.exported != TimeMs{} && next.source.exported < draft.source.exported) return true;
+  std::uint64_t cancelled = 0;
+  for (const DraftInvoice& one : draft.invoices) {
+    const auto found =
+        std::ranges::find(next.source.cancelled, one.number, &CancelledInvoice::number);
+    if (found == next.source.cancelled.end()) return false;
+    cancelled += found->total;
+  }
+  return cancelled != draft.total;
+}
+
 }  // namespace
 
 KeptDraft as_draft(const Services& services, const fhir::Discharge& read) {
@@ -66,6 +80,9 @@ KeptDraft as_draft(const Services& services, const fhir::Discharge& read) {
   for (const std::string& number : read.void_invoices)
     out.void_invoices.push_back({bare_number(number)});
   for (const std::string& call : read.calls) out.calls.push_back({call});
+  out.source.exported = export_time(services, read);
+  for (const auto& [number, total] : cancelled_totals(read))
+    out.source.cancelled.push_back({bare_number(number), total});
   return out;
 }
 
@@ -86,7 +103,7 @@ bool succeeds(const KeptDraft& next, const KeptDraft& draft) {
   }
   const auto& replaced = draft.is_reversal ? draft.void_invoices : draft.invoices;
   // A number that is issued again does not show which issue was cancelled.
-  return next.bill != draft.bill && !replaced.empty() &&
+  return next.bill != draft.bill && !replaced.empty() && !may_precede(next, draft) &&
          shared_draft_invoices(replaced, next.void_invoices) == replaced.size() &&
          shared_draft_invoices(next.invoices, draft.void_invoices) == 0 &&
          shared_draft_invoices(draft.invoices, draft.void_invoices) == 0 &&

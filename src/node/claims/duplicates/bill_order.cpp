@@ -87,11 +87,18 @@ bool cancels_other_issue(const Services& services, const fhir::Discharge& file,
          });
 }
 
+Salt missing_file_name(const Services& services, const contracts::ClaimPayload& bill,
+                       const Commitment& list) {
+  return name_of(services, bill.encounter_number, "missing file\n" + list.hex());
+}
+
 /// Whether the content of the file shows that it follows the reported version.
 bool follows_version(const Services& services, const ReportedStays& reported,
                      const fhir::Discharge& file, const EarlierReport& report,
                      const BillTotals& totals) {
   const contracts::ClaimPayload& bill = file.payload;
+  if (services.store.has(kSuperseded, missing_file_name(services, bill, report.state.record_list)))
+    return false;
   if (report.state.invoices.empty()) {
     // `counter reverse` names no invoice, so it may also mean a bill that is still on its way.
     return bill.invoices.empty() ||
@@ -120,7 +127,8 @@ Result<BillOrder> order_after_cancellation(const Services& services, const Repor
   };
   if (bill.invoices.empty() || !file.calls.empty() ||
       reported.cancelled_at(bill, ReportedStays::kForEver) == TimeMs{} ||
-      cancels_invoice(file, is_cancelled)) {
+      (cancels_invoice(file, is_cancelled) &&
+       !services.store.has(kSuperseded, missing_file_name(services, bill, Commitment{})))) {
     return BillOrder::newer;
   }
   return order_by_senders(services, cancellation_key(services, bill), file, sender,
@@ -182,6 +190,19 @@ bool changes_invoice(const Services& services, const contracts::ClaimPayload& bi
 bool follows_interim(bool is_interim, TimeMs end, TimeMs interim_end) {
   // An interim bill may run to the end of the day on which the patient leaves.
   return end + (is_interim ? 0 : kWholeDayMs) > interim_end;
+}
+
+void note_missing_file(const Services& services, const ReportedStays& reported,
+                       const fhir::Discharge& file, const std::optional<EarlierReport>& earlier) {
+  const Commitment list = earlier ? earlier->state.record_list : Commitment{};
+  const auto totals = or_throw(services.store.get(kBillTotals, list));
+  const auto is_unseen = [&](const std::string& bare) {
+    const auto has_it = [&](const Hash& version) { return reported.has_invoice(version, bare); };
+    return !is_invoice_cancelled(services, file.payload, bare) &&
+           !(totals && std::ranges::any_of(totals->bills, has_it));
+  };
+  if (file.calls.empty() && cancels_invoice(file, is_unseen))
+    services.store.put(kSuperseded, missing_file_name(services, file.payload, list), Mark());
 }
 
 Result<BillOrder> order_of_file(const Services& services, const ReportedStays& reported,

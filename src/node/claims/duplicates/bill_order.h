@@ -41,6 +41,11 @@ bool changes_invoice(const Services& services, const contracts::ClaimPayload& bi
 /// Whether a bill that ends at `end` goes beyond an interim bill that ends at `interim_end`.
 bool follows_interim(bool is_interim, TimeMs end, TimeMs interim_end);
 
+/// For a file that makes no new version. If it cancels an invoice that this node has never seen,
+/// a file is missing, and the invoices of the next one do not show that it is the newest.
+void note_missing_file(const Services& services, const ReportedStays& reported,
+                       const fhir::Discharge& file, const std::optional<EarlierReport>& earlier);
+
 /// How the file stands to the newest version of its stay. It is `newer` if there is none.
 Result<BillOrder> order_of_file(const Services& services, const ReportedStays& reported,
                                 const fhir::Discharge& file, const BillSender& sender,

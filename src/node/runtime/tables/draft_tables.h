@@ -31,6 +31,27 @@ struct DraftInvoice {
   FIELDS(DraftInvoice){FIELD(number, at_most(1024), "without code and leading zeros")};
 };
 
+struct CancelledInvoice {
+  std::string number;
+  std::uint64_t total = 0;
+
+  FIELDS(CancelledInvoice){
+      FIELD(number, at_most(1024), "without code and leading zeros"),
+      FIELD(total, "minor units"),
+  };
+};
+
+/// What a draft's file says beside its bill.
+struct DraftSource {
+  TimeMs exported{};
+  std::vector<CancelledInvoice> cancelled{};
+
+  FIELDS(DraftSource){
+      FIELD(exported, "by the sender's clock; zero if the file has no time"),
+      FIELD(cancelled, at_most(65536), "those whose total it states"),
+  };
+};
+
 struct KeptDraft {
   Version<1> version;
   TimeMs arrived;
@@ -49,6 +70,7 @@ struct KeptDraft {
   bool replaces = false;
   std::vector<DraftInvoice> void_invoices;
   std::vector<KeptCall> calls;
+  DraftSource source{};
 
   FIELDS(KeptDraft){
       FIELD(arrived, "by this node's clock"),
@@ -68,6 +90,7 @@ struct KeptDraft {
       FIELD(void_invoices, at_most(65536), "those that its file cancels or replaces"),
       FIELD(calls, at_most(65536), "of the national interface, sorted"),
   };
+  ADDED_FIELD(source, "shows that it does not succeed a newer draft");
 };
 
 struct EndedDraft {
