@@ -9,6 +9,7 @@
 #include "node/records/reports/export_check.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
+#include "node/runtime/base/staff_log.h"
 
 namespace baolian::node {
 namespace {
@@ -169,6 +170,7 @@ Result<std::string> open_report(const KeptLogs& logs, const ApiCall& call) {
   TRY(record_look(call, "original of report", system.name + " " + std::to_string(number)));
   json lines = json::array();
   Bytes hashes;
+  std::set<std::string> persons;
   for (const PartName& name : opening.parts) {
     TRY(const auto part, call.services.store.get(kLogParts, part_key(id, name.hour, name.id)));
     if (!part) return gone;
@@ -176,7 +178,11 @@ Result<std::string> open_report(const KeptLogs& logs, const ApiCall& call) {
       lines.push_back(line);
       append(hashes, crypto::sha256(as_bytes(line)).view());
     }
+    for (const KeptAccess& one : part->accesses) persons.insert(one.person);
   }
+  persons.erase("");
+  TRY(call.services.staff_log.add_looks(
+      {call.services.clock(), call.member.member.id, "access original", "", "", {}}, persons));
   return json{{"first_report", opening.first_report},
               {"last_report", rows[0].key.second.value},
               {"salt", opening.salt.hex()},

@@ -126,6 +126,8 @@ def check_evidence(net):
     hashes = b"".join(hashlib.sha256(line.encode()).digest() for line in opened["lines"])
     check(hashlib.sha256(b"salted" + bytes.fromhex(opened["salt"]) + hashes).hexdigest() in values, "the original opens the hash")
     wait_for("both looks on the chain", 10, lambda: net.cli(AUDITOR, "audit", "log", "--id", net.institution("hospital-a"))["count"] == asked + 2)
+    topics = [one["topic"] for one in net.cli(AUDITOR, "audit", "person", "--number", PERSON)["questions"]]
+    check(topics.count("other") == 1, f"the original shows the person, so that look is listed: {topics}")
     text = for_people(net, AUDITOR, "audit", "person", "--number", PERSON)
     check("REPORTED: opened, 2 times" in text and "3 only reported by" in text, text)
     for_people(net, AUDITOR, "audit", "person", "--number", PERSON, "--prove", net.root / "unnamed.json", "--show-number", "--single-file")
