@@ -285,7 +285,10 @@ def replaced_consent(net):
     net.cli(CLERK, "consent", "revoke", old["consent"], "--form", "N-42")
     unwanted = Stay(net)
     number = net.cli(CLERK, "counter", "settle", unwanted.file(50000), "--wait-ms", 0)["number"]
-    net.cli(CLERK, "claim", "withdraw", shown(number)["claims"][0]["claim"], "--reference", "N-53")
+    withdrawal = "claim", "withdraw", shown(number)["claims"][0]["claim"], "--reference", "N-53"
+    refused(net, "data_officer", "hospital-a-doctor", *withdrawal)
+    net.cli(CLERK, *withdrawal)
+    check("was withdrawn" in net.cli(CLERK, "counter", "settle", unwanted.file(50000), "--wait-ms", 0)["message"], "the counter says why nobody pays")
     again = net.cli(CLERK, "consent", "give", "--person", unwanted.person, "--grantee", net.institution("insurer-a"), "--encounter", number, "--form", "N-64")
     network.wait_for("the claim is filed again", 30, lambda: shown(number)["claims"])
     net.cli(CLERK, "consent", "revoke", again["consent"], "--form", "N-75")

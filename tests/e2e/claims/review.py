@@ -50,8 +50,8 @@ def request_elsewhere(net, claim):
     for profile, evidence in ((stranger, []), ("hospital-b-registrar", ["--form", "none"])):
         refused = net.cli(profile, "consent", "revoke", consent["consent"], *evidence, fine=(1, 2, 3))
         network.check("nothing shows that the person wants this" in refused["message"], f"no evidence: {refused}")
-    for request in ("withdraw", "request-review"):
-        refused = net.cli(stranger, "claim", request, claim, "--reference", "R-0009", fine=(1, 2, 3))
+    for profile, request in (("hospital-b-registrar", "withdraw"), (stranger, "request-review")):
+        refused = net.cli(profile, "claim", request, claim, "--reference", "R-0009", fine=(1, 2, 3))
         network.check("the hospital that reported the claim" in refused["message"], f"another hospital's claim: {refused}")
     listed = net.cli("bureau-officer", "consent", "list", "--person", PERSON)
     network.check(listed["access_height"] > 0 and listed["consents"][0] == consent, f"an officer's question: {listed}")

@@ -698,6 +698,15 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
                    "another request has replaced this bill meanwhile, so check whether the split "
                    "shows the right one");
   }
+  const auto is_withdrawn = [](const auto& one) {
+    return one.claim.phase == contracts::ClaimPhase::withdrawn;
+  };
+  if (sent && std::ranges::any_of(claims::claims_of_stay(call.services.state(), outcome.encounter),
+                                  is_withdrawn)) {
+    add_to_message(message,
+                   "a claim of this stay was withdrawn, and is filed again only if the patient "
+                   "consents for this stay");
+  }
   return v1::ReportedSplit{.split = split,
                            .repeated = outcome.is_repeated,
                            .corrected = outcome.is_corrected,

@@ -520,6 +520,8 @@ Result<v1::SupplementClaim::Out> supplement_claim(const ApiCall& call,
 }
 
 Result<v1::WrittenOrToSign> withdraw_claim(const ApiCall& call, const v1::ClaimRequest& in) {
+  // A form is only the employee's word, and a withdrawal costs the person a payout.
+  if (!in.evidence.form.value_or("").empty()) TRY(Roles{Role::data_officer}.require(call.member));
   contracts::ClaimsWithdraw content;
   content.claim = in.claim;
   return api::write_request(call, in.evidence, content, contracts::id_cast<Hash>(content.claim),

@@ -47,6 +47,10 @@ export const REMARKS: Phrase[] = [
     "another person's stay has this number on these days…counter reverse {} --wrong-person'",
     '同期另一人的就诊也使用了此住院号。如那次就诊登记错人，请将其冲红：baolian counter reverse $1 --wrong-person。',
   ],
+  [
+    'a claim of this stay was withdrawn…consents for this stay',
+    '本次就诊有理赔申请已撤回；患者就本次就诊单独授权后方可重新申请。',
+  ],
   ['no timestamp shows that this file is newer…the right one', '文件中没有可判断先后的时间，请核对本次账单是否为最新版本。'],
   [
     "no payment is recorded for this stay…leave --paid'",
