@@ -509,6 +509,10 @@ def order_of_files(net):
     for bundle in file(13, 900), file(13, 900, cancelled=True), file(13, 700, invoice="3", cancelled=True):
         check(not faults(program, bundle), "a bill, its cancellation, and that of a later invoice")
     check(faults(program, file(13, 800, invoice="2", replaces="1")) == unknown, "a file between the two is missing")
+    persons[15] = persons[16] = new_person()
+    net.post(program, "/v1/drafts", file(15, 900, 5, cancelled=True))
+    check(faults(program, file(16, 900, 6)) == unknown, "a cancellation holds under another number of the stay")
+    check(not faults(program, file(16, 800, 4)), "until a later file comes")
     check(not faults(program, file(7, 900)), "the first bill")
 
     check(not faults(program, file(2, 900, 50)) and not faults(program, file(2, 800, 49)), "one sender has one clock")

@@ -20,6 +20,7 @@
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/claims/discharges/stay_persons.h"
 #include "node/claims/discharges/tag_scope.h"
+#include "node/claims/duplicates/bill_order.h"
 #include "node/claims/duplicates/late_files.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/scheduling/freed_memory.h"
@@ -635,6 +636,8 @@ Result<DischargeReport> DischargeReporter::report_once(const Locked& locked, Rep
   TRY(wait_for_earlier_reports(services_.submitter, source.network));
   auto discharges =
       skip_refused(std::move(file.discharges), out, [&](const auto& one) -> Result<void> {
+        if (!source.relayed && !source.repeats)
+          TRY(note_cancellation(services_, one, source.gate.sender));
         const Result<void> checked = stores_.reported.check_number(one);
         if (!checked) TRY(keep_refused(locked, one, std::nullopt, source));
         return checked;

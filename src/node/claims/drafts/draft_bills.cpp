@@ -35,6 +35,7 @@ Result<KeptDraft> read_sent_draft(const ApiCall& call, const BillFile& file) {
   const Services& services = call.services;
   TagScope tags(services);
   TRY(const fhir::Discharge read, only_bill(call, file, tags, kDraftDaysAhead));
+  TRY(note_cancellation(services, read, file.sender));
   KeptDraft out = as_draft(services, read);
   out.adds_base_cost = file.base_cost_item == fhir::BaseCostItem::add;
   // A report ignores a pre-settlement, and would send an earlier bill of the same file.

@@ -11,6 +11,7 @@
 #include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/stored_bills.h"
 #include "node/runtime/tables/correction_tables.h"
+#include "vault/subject_keys.h"
 
 namespace baolian::node {
 namespace {
@@ -118,6 +119,16 @@ bool follows_version(const Services& services, const ReportedStays& reported,
   return times && follows_interim(bill.details.is_interim, bill.discharged, times->discharged);
 }
 
+/// A stay's number has many spellings, and a stay many numbers. An inpatient has only one stay at a
+/// time, so the person and the first or last day name it in every file.
+std::vector<Salt> keys_of_cancelled_days(const Services& services,
+                                         const contracts::ClaimPayload& bill) {
+  if (bill.details.kind != contracts::ReportKind::inpatient_discharge) return {};
+  const std::string person = vault::normalize_person_id(bill.person.value);
+  return {name_of(services, "", fmt::format("cancelled from {}\n{}", bill.admitted_day, person)),
+          name_of(services, "", fmt::format("cancelled to {}\n{}", bill.discharged_day, person))};
+}
+
 /// For a stay without a report. The calls of a file have their own check.
 Result<BillOrder> order_after_cancellation(const Services& services, const ReportedStays& reported,
                                            const fhir::Discharge& file, const BillSender& sender) {
@@ -126,13 +137,24 @@ Result<BillOrder> order_after_cancellation(const Services& services, const Repor
     return is_invoice_cancelled(services, bill, bare);
   };
   if (bill.invoices.empty() || !file.calls.empty() ||
-      reported.cancelled_at(bill, ReportedStays::kForEver) == TimeMs{} ||
       (cancels_invoice(file, is_cancelled) &&
        !services.store.has(kSuperseded, missing_file_name(services, bill, Commitment{})))) {
     return BillOrder::newer;
   }
-  return order_by_senders(services, cancellation_key(services, bill), file, sender,
-                          /*is_file_next=*/true);
+  std::vector<Salt> cancellations;
+  for (const Salt& key : keys_of_cancelled_days(services, bill)) {
+    TRY(const auto senders, services.store.scan_of(kBillSenders, key, 1));
+    if (!senders.empty()) cancellations.push_back(key);
+  }
+  if (reported.cancelled_at(bill, ReportedStays::kForEver) != TimeMs{})
+    cancellations.push_back(cancellation_key(services, bill));
+  BillOrder out = BillOrder::newer;
+  for (const Salt& key : cancellations) {
+    TRY(const BillOrder order,
+        order_by_senders(services, key, file, sender, /*is_file_next=*/true));
+    out = std::max(out, order);
+  }
+  return out;
 }
 
 }  // namespace
@@ -190,6 +212,16 @@ bool changes_invoice(const Services& services, const contracts::ClaimPayload& bi
 bool follows_interim(bool is_interim, TimeMs end, TimeMs interim_end) {
   // An interim bill may run to the end of the day on which the patient leaves.
   return end + (is_interim ? 0 : kWholeDayMs) > interim_end;
+}
+
+Result<void> note_cancellation(const Services& services, const fhir::Discharge& file,
+                               const BillSender& sender) {
+  if (!file.payload.invoices.empty() || !services.rules().has_settlement) return ok();
+  Changes changes;
+  for (const Salt& key : keys_of_cancelled_days(services, file.payload))
+    TRY(add_sender(services, file, sender, key, changes));
+  if (changes.size() > 0) services.store.commit(std::move(changes));
+  return ok();
 }
 
 void note_missing_file(const Services& services, const ReportedStays& reported,

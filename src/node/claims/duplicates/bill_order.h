@@ -10,6 +10,7 @@
 
 namespace baolian::node {
 
+/// The less certain, the higher.
 enum class BillOrder : std::uint8_t {
   newer,     ///< by its content or its time
   own_file,  ///< only the clerk who has selected both files can know
@@ -41,6 +42,10 @@ bool changes_invoice(const Services& services, const contracts::ClaimPayload& bi
 /// Whether a bill that ends at `end` goes beyond an interim bill that ends at `interim_end`.
 bool follows_interim(bool is_interim, TimeMs end, TimeMs interim_end);
 
+/// For every file that the node reads, whatever becomes of it. If it cancels an inpatient's stay,
+/// a first bill of that stay must show that it is newer, under any stay number.
+Result<void> note_cancellation(const Services& services, const fhir::Discharge& file,
+                               const BillSender& sender);
 /// For a file that makes no new version. If it cancels an invoice that this node has never seen,
 /// a file is missing, and the invoices of the next one do not show that it is the newest.
 void note_missing_file(const Services& services, const ReportedStays& reported,
