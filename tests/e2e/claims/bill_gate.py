@@ -504,14 +504,16 @@ def order_of_files(net):
     check(faults(program, file(1, 9000, invoice="0")) == unknown, "an invoice that the node has never seen does not undo that")
     check(not faults(program, file(1, 600, invoice="4", replaces="3")) and totals(net, "OF-1") == [600], "its successor does")
     net.post(program, REPORT, file(6, 900, 5, invoice="2", cancelled=True))
-    check(faults(program, file(6, 9000, 6)) == unknown, "a cancellation that arrives first stops an older invoice")
+    check(faults(program, file(6, 9000, 6)) == ["earlier_version"], "a cancellation that arrives first stops an older invoice")
     check(not faults(program, file(6, 800, 4, invoice="3")) and totals(net, "OF-6") == [800], "and no later one")
     for bundle in file(13, 900), file(13, 900, cancelled=True), file(13, 700, invoice="3", cancelled=True):
         check(not faults(program, bundle), "a bill, its cancellation, and that of a later invoice")
     check(faults(program, file(13, 800, invoice="2", replaces="1")) == unknown, "a file between the two is missing")
+    net.post(CLERK, REPORT, file(17, 900, 5, invoice="2", cancelled=True))
+    is_stopped(net, file(17, 9000, 6), "earlier_version")  # also if one clerk has selected both
     persons[15] = persons[16] = new_person()
     net.post(program, "/v1/drafts", file(15, 900, 5, cancelled=True))
-    check(faults(program, file(16, 900, 6)) == unknown, "a cancellation holds under another number of the stay")
+    check(faults(program, file(16, 900)) == unknown, "a cancellation holds under another number of the stay")
     check(not faults(program, file(16, 800, 4)), "until a later file comes")
     check(not faults(program, file(7, 900)), "the first bill")
 

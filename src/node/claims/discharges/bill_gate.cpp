@@ -290,6 +290,12 @@ Result<std::optional<BillFault>> order_fault(const Services& services, const fhi
         "faults. Correct or confirm that one",
         "按导出时间，该文件早于本次就诊另一份因存在问题而被拒收的文件；请更正或确认那份文件"});
   }
+  if (order == BillOrder::older) {
+    return std::optional(BillFault{
+        "earlier_version",
+        "by its timestamp, this file is older than another bill or a cancellation of this stay",
+        "按导出时间，该文件早于本次就诊的另一份账单或冲红记录"});
+  }
   if (order != BillOrder::unknown || !needs_known_order(services, sender))
     return std::optional<BillFault>();
   return std::optional(order_unknown_fault());
@@ -300,7 +306,8 @@ Result<bool> is_sent_as_newer(const Services& services, const Salt& version,
                               const fhir::Discharge& file, const BillSender& sender) {
   TRY(const SourceFindings source, check_source(services, file));
   TRY(const BillOrder order, order_of_version(services, version, file, sender));
-  return !source.is_newer && (order != BillOrder::unknown || !needs_known_order(services, sender));
+  return !source.is_newer && order != BillOrder::older &&
+         (order != BillOrder::unknown || !needs_known_order(services, sender));
 }
 
 /// Whether the reported reversal, which arrived after the file, covers it.

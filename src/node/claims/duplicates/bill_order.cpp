@@ -29,16 +29,18 @@ Result<BillOrder> order_by_senders(const Services& services, const Salt& version
                                    bool is_file_next) {
   TRY(const auto rows, services.store.scan_of(kBillSenders, version));
   const TimeMs own = export_time(services, file);
-  BillOrder out = BillOrder::unknown;
+  bool is_file_later = false;
+  bool is_version_later = false;
+  bool is_own = false;
   for (const auto& [key, other] : rows) {
     const bool is_one_sender = !sender.member.is_zero() && key.second == sender.member;
-    if (is_file_next ? is_dated_later(own, other, is_one_sender)
-                     : is_dated_later(other, own, is_one_sender)) {
-      return BillOrder::newer;
-    }
-    if (is_one_sender && sender.is_selected) out = BillOrder::own_file;
+    is_file_later = is_file_later || is_dated_later(own, other, is_one_sender);
+    is_version_later = is_version_later || is_dated_later(other, own, is_one_sender);
+    is_own = is_own || (is_one_sender && sender.is_selected);
   }
-  return out;
+  if (is_version_later) return is_file_next ? BillOrder::older : BillOrder::newer;
+  if (is_file_later) return is_file_next ? BillOrder::newer : BillOrder::older;
+  return is_own ? BillOrder::own_file : BillOrder::unknown;
 }
 
 /// Whether the file cancels an invoice whose bare number passes `test`. A number that it issues

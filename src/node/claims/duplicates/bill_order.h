@@ -15,6 +15,7 @@ enum class BillOrder : std::uint8_t {
   newer,     ///< by its content or its time
   own_file,  ///< only the clerk who has selected both files can know
   unknown,
+  older,  ///< by its time
 };
 
 /// Keys of kBillSenders: for the version with this record list, for the draft with this id, for
