@@ -106,6 +106,19 @@ Result<audit::RecordedQuestion> record_look(const ApiCall& call, const char* que
                                 contracts::Purpose::hoperat);
 }
 
+/// A line shows the patient whom the list names now, also if it was reported for another person.
+void add_persons_of(const KeptLogs& logs, const std::string& system, const KeptAccess& access,
+                    std::set<std::string>& persons) {
+  persons.insert(access.person);
+  if (logs.is_withdrawn(system, access)) persons.insert(logs.person_of(system, access.patient));
+}
+
+Result<void> log_looks(const ApiCall& call, const char* action, std::set<std::string> persons) {
+  persons.erase("");
+  return call.services.staff_log.add_looks(
+      {call.services.clock(), call.member.member.id, action, "", "", {}}, persons);
+}
+
 json kept_line_json(const KeptLogs& logs, const std::string& system, const LogPart& part,
                     const KeptAccess& access) {
   const LoginHolder reader = logs.reader_of(access.login).at(access.time);
@@ -140,6 +153,7 @@ Result<std::string> find_kept_lines(const KeptLogs& logs, const ApiCall& call) {
   }
   TRY(record_look(call, "kept lines", wants_unassigned ? "unassigned" : person));
   std::multimap<TimeMs, json> found;
+  std::set<std::string> persons;
   const auto& table = wants_unassigned ? kHeldLogParts : kLogParts;
   TRY(each_log_part(call.services.store, table, system.name, hour_at(call, TimeMs{from_ms}),
                     TimeMs{to_ms}, [&](const LogPart& part) {
@@ -147,11 +161,14 @@ Result<std::string> find_kept_lines(const KeptLogs& logs, const ApiCall& call) {
                         if (one.person != person || one.time.value < from_ms ||
                             one.time.value >= to_ms)
                           continue;
-                        if (found.size() < api::kPageMax)
-                          found.emplace(one.time, kept_line_json(logs, system.name, part, one));
+                        if (found.size() == api::kPageMax) break;
+                        found.emplace(one.time, kept_line_json(logs, system.name, part, one));
+                        add_persons_of(logs, system.name, one, persons);
                       }
                       return found.size() < api::kPageMax;
                     }));
+  persons.erase(person);  // the question names that one
+  TRY(log_looks(call, "access lines", std::move(persons)));
   json out = {{"lines", json::array()}, {"more", found.size() == api::kPageMax}};
   for (auto& [time, line] : found) out["lines"].push_back(std::move(line));
   return out.dump();
@@ -178,11 +195,9 @@ Result<std::string> open_report(const KeptLogs& logs, const ApiCall& call) {
       lines.push_back(line);
       append(hashes, crypto::sha256(as_bytes(line)).view());
     }
-    for (const KeptAccess& one : part->accesses) persons.insert(one.person);
+    for (const KeptAccess& one : part->accesses) add_persons_of(logs, system.name, one, persons);
   }
-  persons.erase("");
-  TRY(call.services.staff_log.add_looks(
-      {call.services.clock(), call.member.member.id, "access original", "", "", {}}, persons));
+  TRY(log_looks(call, "access original", std::move(persons)));
   return json{{"first_report", opening.first_report},
               {"last_report", rows[0].key.second.value},
               {"salt", opening.salt.hex()},

@@ -159,6 +159,13 @@ Result<void> check_reported(const ApiCall& call, const std::string& number,
         "These institutions did not answer and may have a bill without a claim: " +
             silent);
   }
+  for (const auto& [id, gap] : inquiry.stated_gaps) {
+    if (std::string_view(gap) != "late_accesses") continue;
+    return fail(Errc::not_found,
+                "the chain connects no policy, consent, record or access with this number yet. " +
+                    institution_name(call.services.state(), id) +
+                    " has late or corrected lines of a log to report; ask again later");
+  }
   if (audit::is_authority(call.services)) {
     return fail(Errc::not_found,
                 "the chain connects no policy, consent, record or access with this number, and no "

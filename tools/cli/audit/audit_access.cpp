@@ -123,6 +123,9 @@ void print_left_out(const json& answer) {
   for (const auto& [what, text] :
        {std::pair{"no_answer", "corrections, bills and questions of those who did not answer"},
         std::pair{"questions_lost", "questions that these institutions no longer know"},
+        std::pair{"late_accesses", "late or corrected lines of logs; ask again later"},
+        std::pair{"looks_at_log_lines",
+                  "looks at log lines whose patient was unknown or corrected"},
         std::pair{"questions_cut", "further questions; ask for shorter periods"}}) {
     const std::string names = names_of(what);
     if (!names.empty()) fmt::print("NOT INCLUDED: {}: {}\n", text, names);

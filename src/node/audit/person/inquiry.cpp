@@ -96,7 +96,9 @@ Result<Inquiry> ask_all_institutions(const Services& services, const std::string
     const auto& [from, reply] = *one;
     const auto own = crypto::oprf::evaluate_sums(blinding, 1, {&reply.evaluated, 1});
     if (!reply.is_answered || !own) continue;
-    if (reply.has_lost_questions) out.with_lost_questions.insert(from);
+    if (reply.has_lost_questions) out.stated_gaps.emplace(from, "questions_lost");
+    if (reply.log_gaps.has_late_accesses) out.stated_gaps.emplace(from, "late_accesses");
+    if (reply.log_gaps.has_unlinked_looks) out.stated_gaps.emplace(from, "looks_at_log_lines");
     if (std::ranges::count(reply.persons, own->front()) > 0) {
       concerned.insert(from);
     } else {
@@ -148,7 +150,7 @@ void Inquiry::add_to(audit::json& answer, const Services& services) const {
       continue;
     }
     const PersonAnswerReply& reply = found->second;
-    if (with_lost_questions.contains(id)) lacks("questions_lost");
+    for (auto [gap, end] = stated_gaps.equal_range(id); gap != end; ++gap) lacks(gap->second);
     if (reply.has_more) lacks("questions_cut");
     if (!reply.bills.in_doubt.empty()) lacks("reversed_bills");
     for (const RecordId& bill : reply.bills.in_doubt)

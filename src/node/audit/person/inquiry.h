@@ -14,7 +14,7 @@ namespace baolian::node {
 struct Inquiry {
   std::set<InstitutionId> asked;
   std::map<InstitutionId, PersonAnswerReply> answers;
-  std::set<InstitutionId> with_lost_questions;
+  std::multimap<InstitutionId, const char*> stated_gaps;
 
   /// Whether an institution states that the record is in this list of its bills.
   bool states(std::vector<RecordId> StatedBills::*list, const RecordId& record) const;

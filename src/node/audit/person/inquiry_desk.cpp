@@ -4,13 +4,30 @@
 
 #include "contracts/operations.h"
 #include "crypto/oprf.h"
+#include "formats/access_log/log_time.h"
 #include "node/audit/person_accesses.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/reports/kept_logs.h"
 #include "node/runtime/tables/person_groups.h"
 
 namespace baolian::node {
 namespace {
+
+/// The chain says until when a log is complete, but a late or corrected line is reported later.
+Result<bool> has_late_accesses(const Services& services, const InquiryScope& scope) {
+  TRY(const auto systems, services.store.scan(kLogSystems, std::nullopt, LocalStore::kAllRows));
+  for (const auto& [id, system] : systems) {
+    const auto first = part_key(
+        id, TimeMs{scope.from.value - std::min(scope.from.value, access_log::kHourMs - 1)});
+    TRY(const auto queued, services.store.keys(kQueuedLogParts, first, 1));
+    if (!queued.empty() && queued.front().first == id &&
+        hour_of(queued.front()) < std::min(scope.to, system.reported.complete_until)) {
+      return true;
+    }
+  }
+  return false;
+}
 
 /// One question of a phone serves for ten minutes.
 constexpr std::uint64_t kInquiryMs = 900'000;
@@ -70,6 +87,8 @@ Result<PersonListReply> InquiryDesk::answer(const InstitutionId& from,
   }
   TRY(const auto asked, questions_.find(request.group, request.scope.from, request.scope.to));
   out.has_lost_questions = asked.has_lost;
+  out.log_gaps.has_unlinked_looks = asked.has_unlinked_looks;
+  TRY(out.log_gaps.has_late_accesses, has_late_accesses(services_, request.scope));
   for (const auto& one : asked.by_person) persons.insert(one.first);
   if (persons.size() > PersonListReply::kPersonsMax) return PersonListReply{};
   // An evaluation divides by its key, and a blinding multiplies.

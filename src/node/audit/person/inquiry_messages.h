@@ -96,6 +96,17 @@ struct PersonListRequest {
   };
 };
 
+/// What a hospital's access logs may hide about any person, in the period.
+struct LogGaps {
+  bool has_late_accesses = false;
+  bool has_unlinked_looks = false;
+
+  FIELDS(LogGaps){
+      FIELD(has_late_accesses, "lines of hours that the chain calls complete wait for a report"),
+      FIELD(has_unlinked_looks, "staff read lines whose patient was unknown, or may be corrected"),
+  };
+};
+
 struct PersonListReply {
   static constexpr std::uint32_t kPersonsMax = 8192;
   Version<kPersonListReply> version{};
@@ -105,6 +116,7 @@ struct PersonListReply {
   std::vector<GroupElement> persons{};
   StatedBills bills{};
   bool has_lost_questions = false;
+  LogGaps log_gaps{};
 
   FIELDS(PersonListReply){
       FIELD(request, "of the request"),
@@ -113,6 +125,7 @@ struct PersonListReply {
       FIELD(persons, at_most(kPersonsMax), "numbers under that key"),
       FIELD(bills, "the answer for all other persons"),
       FIELD(has_lost_questions, "in the period"),
+      FIELD(log_gaps, "of its access logs"),
   };
 };
 

@@ -7,12 +7,16 @@
 #include "core/clock.h"
 #include "node/audit/ask.h"
 #include "node/runtime/base/staff_log.h"
+#include "node/runtime/tables/correction_tables.h"
 #include "node/runtime/tables/person_groups.h"
 
 namespace baolian::node {
 namespace {
 
 constexpr std::size_t kQuestionPage = 1000;
+/// No person is in these groups. They have the looks at the lines of an access log.
+constexpr std::uint16_t kLooksAtUnassignedLines = 0xFFFF;
+constexpr std::uint16_t kLooksAtAssignedLines = 0xFFFE;
 
 QuestionTopic topic_of_command(std::string_view command) {
   using enum QuestionTopic;
@@ -80,10 +84,15 @@ Result<bool> index_chain_questions(const Services& services, QuestionCursor& cur
       note_lost_questions(cursor, entry.time, entry.time);
       continue;
     }
-    index_question(
-        services, kept->question.about,
-        {{}, entry.time, asked->originator.member, entry.height, entry.operation, asked->query},
-        changes);
+    const QuestionPlace place{{},           entry.time,      asked->originator.member,
+                              entry.height, entry.operation, asked->query};
+    const AuditQuestion& question = kept->question;
+    index_question(services, question.about, place, changes);
+    if (question.question == "kept lines" || question.question == "original of report") {
+      const auto group =
+          question.about == "unassigned" ? kLooksAtUnassignedLines : kLooksAtAssignedLines;
+      changes.put(kQuestionsOfGroups, key_in_group(services.keys, group, encode(place)), place);
+    }
   }
   return entries.size() < kQuestionPage;
 }
@@ -134,6 +143,21 @@ Result<std::optional<AuditQuestion>> question_at(const Services& services,
     if (kept) out = kept->question;
   }
   return out;
+}
+
+/// A correction after the look can give a line to a person whose audit does not have that look.
+Result<bool> has_unlinked_looks(const Services& services, TimeMs from, TimeMs to) {
+  TRY(const auto corrected, services.store.keys(kMisreportedRows, std::nullopt, 1));
+  for (const std::uint16_t group : {kLooksAtUnassignedLines, kLooksAtAssignedLines}) {
+    if (group == kLooksAtAssignedLines && corrected.empty()) continue;
+    TRY(const auto looks,
+        services.store.scan_of(kQuestionsOfGroups, key_of_group(services.keys, group)));
+    const auto is_in_period = [&](const auto& row) {
+      return row.value.at >= from && row.value.at < to;
+    };
+    if (std::ranges::any_of(looks, is_in_period)) return true;
+  }
+  return false;
 }
 
 /// A phone asks in the name of the gateway. A person who types the same reason is no phone.
@@ -202,6 +226,7 @@ Result<QuestionIndex::Found> QuestionIndex::find(std::uint16_t group, TimeMs fro
   Found out;
   TRY(const auto cursor, services_.store.get(kQuestionCursor, Height{}));
   out.has_lost = cursor && cursor->lost_from < to && from <= cursor->lost_to;
+  TRY(out.has_unlinked_looks, has_unlinked_looks(services_, from, to));
   TRY(const auto rows,
       services_.store.scan_of(kQuestionsOfGroups, key_of_group(services_.keys, group)));
   for (const auto& row : rows) {

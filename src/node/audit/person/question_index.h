@@ -23,6 +23,7 @@ class QuestionIndex {
   struct Found {
     std::map<std::string, std::vector<AskedQuestion>> by_person;  ///< the oldest first
     bool has_lost = false;
+    bool has_unlinked_looks = false;  ///< as in LogGaps
   };
 
   explicit QuestionIndex(const Services& services) : services_(services) {}

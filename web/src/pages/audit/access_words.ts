@@ -82,6 +82,14 @@ export const gapWords = defineWords({
     `以下机构已无法查明的部分查询记录：${names}。`,
     `Questions that these institutions no longer know: ${names}.`,
   ],
+  late_accesses: (names: string) => [
+    `以下机构的日志中有补报或更正的调阅尚未上报，请稍后重新查询：${names}。`,
+    `Late or corrected lines in the logs of ${names}. Ask again later.`,
+  ],
+  looks_at_log_lines: (names: string) => [
+    `以下机构的工作人员查看过患者不明或已更正的日志原文，其中可能有此人：${names}。`,
+    `Staff of ${names} read log lines whose patient was unknown or corrected, and may be this person.`,
+  ],
   questions_cut: (names: string) => [
     `以下机构的查询记录过多，请缩短期间：${names}。`,
     `Further questions of ${names}. Ask for shorter periods.`,

@@ -31,6 +31,8 @@ function leftOutTexts(all: LeftOut[]): string[] {
       case 'no_answer':
       case 'questions_lost':
       case 'questions_cut':
+      case 'late_accesses':
+      case 'looks_at_log_lines':
       case 'bills_without_claim':
       case 'letters_and_decisions':
         return gapWords[what](namesOf(all.filter((one) => one.what === what)));
