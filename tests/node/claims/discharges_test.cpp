@@ -28,6 +28,21 @@ TEST_CASE("a stay that was lost with the disk is reported again", "[node][discha
   CHECK(hospital.result_of(bill) == "unfiled repeated");
 }
 
+TEST_CASE("a file does not replace a lost bill unasked", "[node][discharges]") {
+  Hospital hospital;
+  hospital.upgrade(4);
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  const LocalStore& store = hospital.services().store;
+  const auto bills = store.scan(kBills, std::nullopt, 10).value();
+  for (const auto& row : bills) store.erase(kBills, row.key);
+  for (const auto& file : std::filesystem::directory_iterator(hospital.path("vault/records"))) {
+    std::filesystem::remove(file);
+  }
+  const DischargeOutcome older = hospital.report({.amount = 300});
+  REQUIRE(older.faults.size() == 1);
+  CHECK(older.faults[0].code == "order_unknown");
+}
+
 TEST_CASE("an invoice with a code is reported once, with any number of leading zeros",
           "[node][discharges]") {
   Hospital hospital;

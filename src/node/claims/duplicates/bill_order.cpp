@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/bill_versions.h"
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/duplicates/source_checks.h"
@@ -119,6 +120,15 @@ bool follows_version(const Services& services, const ReportedStays& reported,
   if (!totals.is_interim || bill.invoices.empty()) return false;
   const auto times = reported.facts_of_report(report.encounter, report.state).times;
   return times && follows_interim(bill.details.is_interim, bill.discharged, times->discharged);
+}
+
+/// A bill that was lost with a disk must come again. The decisions on it show only its open amount.
+BillOrder order_after_loss(const Services& services, const fhir::Discharge& file,
+                           const contracts::EncounterState& stay) {
+  const std::uint64_t open = bill_versions(services, stay).back().open;
+  const bool is_same = stay.invoices.empty() ? file.payload.invoices.empty()
+                                             : open > 0 && open == amounts_of(file.payload).open;
+  return is_same ? BillOrder::newer : BillOrder::unknown;
 }
 
 /// A stay's number has many spellings, and a stay many numbers. An inpatient has only one stay at a
@@ -243,8 +253,7 @@ Result<BillOrder> order_of_file(const Services& services, const ReportedStays& r
                                 const fhir::Discharge& file, const BillSender& sender,
                                 const std::optional<EarlierReport>& earlier) {
   if (!earlier) return order_after_cancellation(services, reported, file, sender);
-  // A bill that was lost with a disk must come again, and `versions_unknown` guards its versions.
-  if (earlier->bill == Hash{}) return BillOrder::newer;
+  if (earlier->bill == Hash{}) return order_after_loss(services, file, earlier->state);
   const Commitment& list = earlier->state.record_list;
   TRY(const bool continues, continues_calls(services, file, list));
   TRY(const auto totals, services.store.get(kBillTotals, list));
