@@ -367,6 +367,19 @@ Result<void> check_count(const FoundStays& found, const FhirOptions& options) {
   return fail(Errc::fhir_no_encounter, std::move(what));
 }
 
+SkippedStay unread_stay(const Stay& stay, const FhirOptions& options, Error error) {
+  Discharge known;
+  if (!read_period(stay, options, known)) known = {};
+  if (auto number = encounter_number(*stay.encounter))
+    known.payload.encounter_number = *std::move(number);
+  if (auto all = identifiers_of(*stay.encounter)) known.identifiers = *std::move(all);
+  known.has_bill = stay.has_bill;
+  SkippedStay out = skipped_stay(known, std::move(error));
+  out.cancels = !stay.void_bills.empty() ||
+                std::ranges::any_of(stay.claims, [](auto* bill) { return is_credit_note(*bill); });
+  return out;
+}
+
 Result<DischargeFile> read_bundle(std::string_view text, const FhirOptions& options) {
   TRY(const Bundle bundle, Bundle::parse(text));
   FoundStays found = find_stays(bundle, options);
@@ -379,10 +392,7 @@ Result<DischargeFile> read_bundle(std::string_view text, const FhirOptions& opti
   for (const Stay& stay : found.stays) {
     Result<Discharge> discharge = read_stay(bundle, stay, effective, text, out.passed_over);
     if (!discharge.has_value()) {
-      const auto number = encounter_number(*stay.encounter);
-      out.skipped.push_back({number ? *number : std::string(), discharge.error(), stay.has_bill});
-      if (auto all = identifiers_of(*stay.encounter))
-        out.skipped.back().identifiers = *std::move(all);
+      out.skipped.push_back(unread_stay(stay, effective, discharge.error()));
       continue;
     }
     source_bytes += discharge->source_bundle.size();
@@ -397,12 +407,13 @@ Result<DischargeFile> read_bundle(std::string_view text, const FhirOptions& opti
     }
     out.discharges.push_back(*std::move(discharge));
   }
-  if (out.discharges.empty()) return out.skipped.front().error;
+  if (out.discharges.empty() && !options.may_skip_all) return out.skipped.front().error;
   return out;
 }
 
-Result<Discharge> read_national_stay(const StayCalls& calls, const FhirOptions& options,
+Result<Discharge> read_national_stay(const StayCalls& calls, FhirOptions options,
                                      std::vector<std::string>& notes) {
+  options.may_skip_all = false;
   TRY(NationalStay stay, replay_calls(calls, options.is_draft));
   TRY(const std::string bundle, national_bundle(calls.number, stay, options));
   const std::string place = stay.invoices.back().call->place();
@@ -439,9 +450,11 @@ Result<DischargeFile> read_national_calls(std::string_view text, const FhirOptio
       out.discharges.push_back(*std::move(discharge));
     } else {
       out.skipped.push_back({stay.number, discharge.error(), /*has_bill=*/true});
+      out.skipped.back().cancels =
+          std::ranges::any_of(stay.calls, [](const auto& call) { return call.infno == "2305"; });
     }
   }
-  if (out.discharges.empty()) return out.skipped.front().error;
+  if (out.discharges.empty() && !options.may_skip_all) return out.skipped.front().error;
   return out;
 }
 
@@ -450,6 +463,17 @@ Result<DischargeFile> read_national_calls(std::string_view text, const FhirOptio
 std::vector<std::string> default_person_id_systems() {
   return {"urn:oid:2.16.156.10011.1.3", "http://hl7.org/fhir/sid/us-ssn",
           "https://github.com/synthetichealth/synthea"};
+}
+
+SkippedStay skipped_stay(const Discharge& read, Error error) {
+  const ClaimPayload& bill = read.payload;
+  return {.encounter_number = bill.encounter_number,
+          .error = std::move(error),
+          .has_bill = read.has_bill,
+          .identifiers = read.identifiers,
+          .admitted_day = std::min(bill.admitted_day, bill.discharged_day),
+          .discharged_day = std::max(bill.admitted_day, bill.discharged_day),
+          .cancels = !read.void_invoices.empty()};
 }
 
 Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& options) {

@@ -48,8 +48,9 @@ struct FhirOptions {
   BaseCostItem base_cost_item = BaseCostItem::leave_out;
   /// Whether bills may have format 3: all kinds, interim and reversed ones. Protocol version 3.
   bool has_settlement = false;
-  bool may_sell = true;   ///< false: pharmacy sales are passed over, as in a hospital's export
-  bool is_draft = false;  ///< a 2303 (预结算) counts as the last settlement
+  bool may_sell = true;       ///< false: pharmacy sales are passed over, as in a hospital's export
+  bool is_draft = false;      ///< a 2303 (预结算) counts as the last settlement
+  bool may_skip_all = false;  ///< a file whose stays are all skipped is no error
 };
 
 /// An inpatient stay that has ended; with has_settlement, a bill of any kind.
@@ -88,17 +89,22 @@ struct SkippedStay {
   Error error;
   bool has_bill = false;
   std::vector<std::string> identifiers = {};  ///< as those of a Discharge, if they can be read
+  std::uint32_t admitted_day = 0;             ///< both are 0 if they cannot be read
+  std::uint32_t discharged_day = 0;
+  bool cancels = false;  ///< it has a cancellation or a credit note
 };
 
+SkippedStay skipped_stay(const Discharge& read, Error error);
+
 struct DischargeFile {
-  std::vector<Discharge> discharges;     ///< in the order of the Bundle; at least one
+  std::vector<Discharge> discharges;     ///< in the order of the Bundle
   std::vector<SkippedStay> skipped;      ///< in the order of the Bundle
   std::vector<std::string> passed_over;  ///< notes, mostly about resources that were ignored
 };
 
 /// Reads all discharges of a file.
-/// Returns, if no discharge can be read, the error of the first one. For a file that cannot be read
-/// at all:
+/// Returns, if no discharge can be read and not `may_skip_all`, the error of the first one. For a
+/// file that cannot be read at all:
 /// - Errc::fhir_too_large above bytes_max, before parsing;
 /// - Errc::bad_json or limit_exceeded if the text is not JSON or exceeds a limit;
 /// - Errc::fhir_invalid for wrong types of resources or elements, times and references;

@@ -319,6 +319,8 @@ def large_file(net):
 
 def send_without_quorum(net, sender, files, refused=()):
     """`refused`: sent last; the node needs no network to reject them."""
+    for one in net.cli(CLERK, "stay", "rejected")["stays"]:  # of the stories before
+        ask(net, f"/v1/rejected-stays/{one['id']}/close", {})
     away = "hospital-b", "insurer-b"
     evaluators.stop(net, "hospital-a", *away)
     net.start("hospital-a")  # a node that has just seen blocks would wait for the next one
@@ -340,7 +342,6 @@ def kept_files(net):
     files += stay(added, "P", {"1401": 30000}), stay(added, "P", {"1402": 500})
     send_without_quorum(net, CLERK, files)
     check(totals(net, "M") == [900], "a file that was sent again does not overtake its correction")
-    is_stopped(net, first, "earlier_version")
     check(len(stays_of(net, "N") + stays_of(net, "N2")) == 1, "a kept copy is stopped too")
 
     def rejected(*options):
@@ -350,7 +351,9 @@ def kept_files(net):
         return any("stay rejected" in text for text in net.status("hospital-a")["warnings"])
 
     check(("P", "files_conflict") in rejected(), f"a later file with another invoice replaces no bill silently: {rejected()}")
-    rejected("--close", "P")
+    check(("M", "files_conflict") in rejected(), f"in the queue, a clerk's own files need an order too: {rejected()}")
+    for number in "PM":
+        rejected("--close", number)
     check(rejected() == [("N", "second_stay"), ("N3", "second_stay")], f"their senders do not know it, so they are listed: {rejected()}")
     network.wait_for("the node warns", 10, is_warned)
     is_stopped(net, files[3], "second_stay")
@@ -470,12 +473,17 @@ def reversal_in_backlog(net):
     check(payer["by_bank_fen"] == 279_980, f"it bears the deductible: {payer}")
 
 
-def order_of_files(net):
-    """Version 4: a file that the node has never seen can still be older than the reported bill."""
-    admin, program = "hospital-a-security", "hospital-a-his"
+def enrol_program(net, program):
+    admin = "hospital-a-security"
     net.cli(admin, "member", "new", net.profile(program).with_suffix(""), "--role", "data_officer", "--program", "HIS 1",
             "--responsible", json.loads(net.profile(admin).read_text())["member"])
     net.cli(admin, "member", "enrol", net.profile(program).with_suffix(".request.json"))
+
+
+def order_of_files(net):
+    """Version 4: a file that the node has never seen can still be older than the reported bill."""
+    program = "hospital-a-his"
+    enrol_program(net, program)
     persons = collections.defaultdict(new_person)
 
     def file(number, yuan, hours_ago=None, invoice="1", replaces=None, **details):

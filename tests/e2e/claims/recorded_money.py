@@ -45,6 +45,8 @@ class Stay:
         self.person, self.policy = net.insured[insurer].pop()
         self.id = self.claim = ""
 
+    exports = None  # if a dictionary: each new amount gets a later timestamp
+
     def file(self, yuan, funds=0, interim=False):
         """`funds` None: the invoice does not say what they paid."""
         bundle = insured_stays.settled_bundle(self.net, self.number, self.person, [("implant", yuan, "C", "X1")], {"basic-pool": funds or 0})
@@ -52,6 +54,8 @@ class Stay:
             del bundles.resources(bundle, "Claim")[0]["extension"]
         if interim:
             bundle = bundles.with_details(bundle, interim=True)
+        if self.exports is not None:
+            bundle["timestamp"] = self.exports.setdefault(yuan, f"{bundles.today() - datetime.timedelta(1)}T12:00:{len(self.exports):02}+08:00")
         file = self.net.root / f"bill-{self.number}.json"
         file.write_text(json.dumps(bundle), encoding="utf-8")
         return file
@@ -327,6 +331,7 @@ def interim_receipts(net):
 def kept_files(net):
     """The amounts wait with their files, also over a restart."""
     new, corrected, overtaken = Stay(net), Stay(net), Stay(net)
+    corrected.exports, overtaken.exports = {}, {}  # a queued correction must show that it is newer
     corrected.report_and_pay(50000)
     evaluators.stop(net, "insurer-a", "insurer-b")
     wait_for("no quorum", 60, lambda: not net.status("hospital-a")["ready"])

@@ -275,11 +275,12 @@ def outage(scene: Scene) -> None:
     city = scene.city
     wrong, right, reissued = (Patient(scene, TOWN) for _ in range(3))
     wrong.settle_and_leave()
+    city.settle(HOSPITAL, wrong.bundle(BILL) | {"timestamp": f"{wrong.day}T00:01:00+08:00"})  # a queued file must be dated later
     reissued.settle_and_leave()
     right.number = wrong.number
     city.pause(TOWN)
     evaluators.stop(city.net, "hospital-a", "hospital-b")
-    why = city.try_to_ask(CLERK, "/v1/discharges", right.bundle(BILL))[1] or ""
+    why = city.try_to_ask(CLERK, "/v1/discharges", right.bundle(BILL) | {"timestamp": f"{right.day}T00:02:00+08:00"})[1] or ""
     check("keeps the file" in why and "Nothing was done" not in why, f"the file is kept: {why}")
     city.wait("no quorum", lambda: not city.net.status(HOSPITAL)["ready"])
     reversal = (CLERK, f"/v1/stays/{reissued.stay}/reverse", {"request_id": "5a" * 16})
@@ -602,9 +603,9 @@ def restored_hospital(scene: Scene) -> None:
     check("still fetches the amounts" in why, f"a bill waits for the amounts of its stay: {why}")
     city.resume(INDEMNITY)
     expect(refunded.wait(), paid_is_assumed=True, receipt_missing=True)
-    patient.wait()
+    expect(patient.wait("agreed", "agreed"), file_refused=True)  # until the refused bill comes again
     city.wait("the payment is assumed, a moment after the amounts are back", lambda: patient.split()["paid_fen"] == paid)
-    expect(patient.wait(), to_hospital_fen=[BY_TOWN, BY_INDEMNITY], paid_fen=paid, paid_is_assumed=True, due_now_fen=0, total=0)
+    expect(patient.split(), to_hospital_fen=[BY_TOWN, BY_INDEMNITY], paid_fen=paid, paid_is_assumed=True, due_now_fen=0, total=0)
     screen = net.run(net.programs.cli, "--profile", net.profile(CLERK), "counter", "show", patient.stay).stdout
     check("public funds: not known" in screen, f"no figure is invented: {screen}")
     expect(undecided.split(), share_is_unknown=True, due_now_fen=0)

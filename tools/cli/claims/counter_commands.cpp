@@ -200,17 +200,16 @@ Result<json> ask_for_rejected(Context& context, const CounterOptions& options) {
 }
 
 void add_rejected_command(CLI::App& group, Context& context) {
-  auto* rejected =
-      group.add_subcommand("rejected", "Stays that were rejected after waiting for the network");
+  auto* rejected = group.add_subcommand("rejected", "Stays whose newest file may not be reported");
   rejected->footer(
-      "The node keeps a file while the network does not answer. If it has to reject a stay later,\n"
-      "it lists the stay here. Send the same file again to see why, or send a corrected bill;\n"
-      "either ends the entry.\n\n"
+      "The node lists a stay if it has refused a correction or a queued file, or if nothing shows\n"
+      "that the reported bill is the newest (may_be_older). Compare the stay with the billing\n"
+      "system. Send the right bill, or close the entry if the reported one is right.\n\n"
       "Examples:\n  baolian stay rejected\n  baolian stay rejected --close ZY-2026-0311");
   auto* options =
       add_action<CounterOptions>(*rejected, context, ask_for_rejected,
                                  counter_table("stays", {"id", "number", "arrived_ms", "code"}));
-  rejected->add_option("--close", options->id, "number or id of a stay that needs no report");
+  rejected->add_option("--close", options->id, "number or id of a stay that needs no other bill");
 }
 
 void add_stay_commands(CLI::App& group, Context& context) {

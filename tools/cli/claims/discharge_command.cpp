@@ -6,6 +6,7 @@
 #include "cli/claims/settlement_commands.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/terminal.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/fhir.h"
 #include "formats/fhir/money.h"
@@ -205,8 +206,13 @@ Result<json> post(Context& context, const DischargeOptions& options) {
   TRY(add_payment_statement(context, options, sources.size(), target));
   json out;
   for (const Source& source : sources) {
+    const Result<void> asked =
+        options.anyway || !options.anyway_for.empty()
+            ? ok()
+            : ask_about_order(context, client, source.text, options.base_cost_item);
     const auto answer =
-        client.request_text("POST", target, source.text, "application/fhir+json", prefer);
+        asked ? client.request_text("POST", target, source.text, "application/fhir+json", prefer)
+              : Result<std::string>(asked.error());
     if (!answer) {
       Error error = in_file(answer.error(), source, sources);
       if (!out.is_null()) error.context += "; the files before it were reported";
@@ -286,6 +292,27 @@ void print_discharges(const json& answer) {
 }
 
 }  // namespace
+
+Result<void> ask_about_order(const Context& context, ApiClient& client, const std::string& file,
+                             bool base_cost_item) {
+  if (context.json || !can_ask_user()) return ok();
+  const auto answer = client.request_text(
+      "POST", base_cost_item ? "/v1/discharges/check?base_cost_item=1" : "/v1/discharges/check",
+      file, "application/fhir+json");
+  // The report names the same error, or the node queues the file.
+  const json checked = answer ? json::parse(*answer, nullptr, false) : json();
+  if (!checked.is_object()) return ok();
+  for (const json& bill : checked.value("bills", json::array())) {
+    for (const json& note : bill.value("notes", json::array())) {
+      if (!user_agrees(fmt::format("Stay {}, total {}: {}.\nReport this bill?",
+                                   text_at(bill, "number"), money_at(bill, "total_fen", ""),
+                                   text_at(note, "text")))) {
+        return fail(Errc::bad_argument, "this file was not sent");
+      }
+    }
+  }
+  return ok();
+}
 
 void add_discharge_command(CLI::App& app, Context& context) {
   auto* command =

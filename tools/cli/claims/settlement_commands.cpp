@@ -91,12 +91,14 @@ void print_cover(const json& answer) {
 }
 
 Result<json> post_counter_bill(Context& context, const SettleOptions& options,
-                               const std::string& target) {
+                               const std::string& target, bool is_report = false) {
   auto bill = options.is_draft
                   ? Result<std::string>(std::string("{}"))
                   : fhir::read_bundle_file(options.file == "-" ? "/dev/stdin" : options.file);
   if (!bill) return fail(bill.error().code, options.file + ": " + bill.error().context);
   TRY(ApiClient client, context.connect());
+  if (is_report && !options.anyway && !options.is_draft)
+    TRY(ask_about_order(context, client, *bill, options.base_cost_item));
   TRY(const std::string answer,
       client.request_text("POST", target, *std::move(bill), "application/fhir+json"));
   json out = json::parse(answer, nullptr, false);
@@ -212,7 +214,7 @@ Result<json> settle_bill(Context& context, const SettleOptions& options) {
                 "give the draft's id, which 'baolian counter preview --draft STAY' shows. A stay's "
                 "number could mean a newer bill than you saw");
   }
-  auto out = post_counter_bill(context, options, v1::target_of<v1::Settle>(in));
+  auto out = post_counter_bill(context, options, v1::target_of<v1::Settle>(in), /*is_report=*/true);
   if (out || out.error().code != Errc::closed) return out;
   return fail(Errc::closed,
               "the node did not answer, and the bill may be reported. Send the same "

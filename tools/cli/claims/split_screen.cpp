@@ -67,6 +67,14 @@ class SplitScreen {
       out += say({"本次就诊另有一份不同的账单待结算，金额尚未确定。请先结算或移除该账单。\n",
                   "not final: a different draft of this stay waits; settle or discard it\n"});
     }
+    if (split_.value("file_refused", false)) {
+      out += say({"本次就诊另有一份文件未能上报，金额尚未确定。请与收费系统核对。\n",
+                  "not final: another file of this stay is not reported, and may be newer; see "
+                  "'baolian stay rejected'\n"});
+    } else if (split_.value("may_be_older", false)) {
+      out += say({"尚未核实本账单是否为最新版本。请与收费系统核对。\n",
+                  "to check: this bill may not be the newest; see 'baolian stay rejected'\n"});
+    }
     if (split_.value("premium_pending", false)) {
       out +=
           say({"另有保单保费未到账；扣费成功后将自动提交理赔申请\n",
@@ -98,6 +106,8 @@ class SplitScreen {
         all.push_back(text_at(payer, "insurer_name") + ": " + state(payer));
     }
     if (split_.value("draft_waits", false)) all.emplace_back("another bill waits");
+    if (split_.value("file_refused", false)) all.emplace_back("another file is not reported");
+    if (split_.value("may_be_older", false)) all.emplace_back("check that the bill is the newest");
     if (split_.value("consent_missing", false)) all.emplace_back("consent missing");
     const bool is_unconfirmed = split_.value("refund_unconfirmed", false);
     if (is_unconfirmed) all.emplace_back("refund not confirmed");
@@ -294,7 +304,8 @@ class SplitScreen {
                  {amount(signed_at(split_, "patient_pays_at_most_fen"))});
     }
     if (split_.value("complete", true)) return "";
-    if (awaits_office() || split_.value("draft_waits", false))
+    if (awaits_office() || split_.value("draft_waits", false) ||
+        split_.value("file_refused", false))
       return say({"尚未确定", "not final yet"});
     if (!split_.contains("stay")) return say({"可能更少", "or less"});
     for (const json& payer : split_["payers"]) {

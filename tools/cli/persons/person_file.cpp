@@ -2,13 +2,12 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
-#include <iostream>
 
 #include "attestation/person_number.h"
+#include "cli/runtime/terminal.h"
 #include "formats/input/row_sources.h"
 #include "formats/input/table_cells.h"
 #include "ledger/genesis.h"
@@ -88,18 +87,13 @@ Result<input::PersonList::Open> opener_of(const std::string& path) {
 Result<void> ask_about_list(const Context& context, const std::string& path, const Error& stop,
                             input::TableChoices& choices) {
   std::error_code ignored;
-  if (!input::is_question(stop) || context.json || ::isatty(STDIN_FILENO) == 0 ||
-      ::isatty(STDERR_FILENO) == 0 || !std::filesystem::is_regular_file(path, ignored))
+  if (!input::is_question(stop) || context.json || !can_ask_user() ||
+      !std::filesystem::is_regular_file(path, ignored))
     return stop;
   std::string places = stop.context.substr(stop.context.find("; "));
   input::replace_all(places, "; ", "\n  ");
-  fmt::print(stderr,
-             "The command cannot tell what these parts of the list mean:{}\nGo on as if they were "
-             "not there? [y/N] ",
-             places);
-  std::string typed;
-  std::getline(std::cin, typed);
-  if (!input::is_any(typed, {"y", "Y", "yes", "是"}))
+  if (!user_agrees("The command cannot tell what these parts of the list mean:" + places +
+                   "\nGo on as if they were not there?"))
     return fail(Errc::bad_argument, "nothing was sent");
   choices.rows.insert(0, fmt::format("{},", input::kIgnoreUnread));
   return ok();

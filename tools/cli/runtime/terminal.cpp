@@ -1,10 +1,12 @@
 #include "cli/runtime/terminal.h"
 
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
+#include <iostream>
 
 #include "formats/input/table.h"
 
@@ -72,6 +74,15 @@ void guard_terminal() {
   static Terminal& errors = *new Terminal{STDERR_FILENO, {}};
   stdout = guarded(stdout, output);
   stderr = guarded(stderr, errors);
+}
+
+bool can_ask_user() { return ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILENO) != 0; }
+
+bool user_agrees(std::string_view question) {
+  fmt::print(stderr, "{} [y/N] ", question);
+  std::string typed;
+  std::getline(std::cin, typed);
+  return typed == "y" || typed == "Y" || typed == "yes" || typed == "是";
 }
 
 }  // namespace baolian::cli

@@ -21,4 +21,9 @@ class TerminalText {
 /// and pipes get every byte unchanged.
 void guard_terminal();
 
+/// Whether standard input and standard error are a terminal.
+bool can_ask_user();
+/// Asks a question whose default answer is no.
+bool user_agrees(std::string_view question);
+
 }  // namespace baolian::cli

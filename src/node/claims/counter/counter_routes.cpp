@@ -21,6 +21,7 @@
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/tag_scope.h"
 #include "node/claims/drafts/bill_file.h"
+#include "node/claims/duplicates/bill_conflicts.h"
 #include "node/claims/duplicates/late_files.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/correspondence/patient_names.h"
@@ -91,7 +92,8 @@ void wait_for_payers(const SplitReader& splits, const EncounterId& stay, Steady:
     if (split && split->two_persons && !split->wrong_person_paid_fen)
       return true;  // a clerk's turn
     return !split || split->is_exported() || split->complete || split->receipt_missing ||
-           split->draft_waits.has_value() || !std::ranges::all_of(split->payers, is_agreed);
+           split->draft_waits.has_value() || split->file_refused.has_value() ||
+           !std::ranges::all_of(split->payers, is_agreed);
   };
   if (Steady::now() < end) services.submitter.wait_until(have_answered, end);
 }
@@ -466,7 +468,10 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
     out.notes.push_back(
         region_note("not_sent", is_new_person ? kNewStayHasNoPreview : kSettledHere));
   if (examined.reverses_other_person) out.notes.push_back(other_person_note(stay));
-  if (examined.may_be_older) out.notes.push_back(may_be_older_note());
+  if (examined.may_be_older) {
+    out.notes.push_back(may_be_older_note());
+    note_order_warning(services, bill, examined.place.earlier, call.member.member.id);
+  }
   for (BillFault& one : bill_warnings(services, bill)) out.warnings.push_back(std::move(one));
   keep_preview(services, stay, out);
   return v1::NamedPreview{std::move(out), draft.patient_name};
@@ -751,6 +756,8 @@ Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& 
       std::ranges::any_of(before->payers, [](const auto& one) { return one.kept_fen > 0; });
   const Result<bool> is_new = stays_.leave(stay, paid, may_exceed_bill, seen);
   if (!is_new) return amounts_error(is_new.error());
+  if (*is_new && call.member.member.kind != ledger::MemberKind::system)
+    TRY(confirm_bill_order(call.services, stay));
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));
   if (locked) TRY(homes_.exchange(*locked, stay, sender));

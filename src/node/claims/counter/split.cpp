@@ -15,6 +15,7 @@
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/reported_stays.h"
 #include "node/claims/drafts/draft_conflicts.h"
+#include "node/claims/duplicates/bill_conflicts.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/notice_channel.h"
@@ -217,12 +218,15 @@ void add_person_and_days(const Services& services, const std::optional<StayTimes
   out.discharged = contracts::civil_date_text(contracts::civil_day(times->discharged, offset));
 }
 
-Result<void> add_waiting_draft(const SplitReader& reader, const EncounterId& stay, Split& out) {
+Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay, Split& out) {
   const ClaimantIndex claimants(reader.services.store);
   const ReportedStays reported(reader.services, reader.unfiled, claimants);
   TRY(const bool waits, has_waiting_draft(reader.services, reported, stay, out.number));
   out.draft_waits = waits ? std::optional(true) : std::nullopt;
-  out.complete = out.complete && !waits;
+  TRY(const StayConflicts conflicts, conflicts_of_stay(reader.services, stay));
+  if (conflicts.has_refused_file) out.file_refused = true;
+  if (conflicts.may_be_older) out.may_be_older = true;
+  out.complete = out.complete && !waits && !conflicts.has_refused_file;
   return ok();
 }
 
@@ -326,7 +330,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   if (bill.is_of_other_person) add_owners_of_money(services, account, out);
   TRY(out, with_home_split(services, std::move(out)));
   add_previewed(services, out);
-  TRY(add_waiting_draft(*this, stay, out));
+  TRY(add_other_bills(*this, stay, out));
   return out;
 }
 

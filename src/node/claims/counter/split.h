@@ -128,6 +128,8 @@ struct Split {
   std::optional<std::uint64_t> patient_pays_at_most_fen{};
   std::optional<SplitRegion> region{};
   std::optional<bool> draft_waits{};
+  std::optional<bool> file_refused{};
+  std::optional<bool> may_be_older{};
   std::optional<bool> two_persons{};
   std::optional<std::int64_t> wrong_person_paid_fen{};
 
@@ -136,7 +138,7 @@ struct Split {
   /// Whether the counter still has to look at the stay.
   bool is_open() const {
     return at_counter || !complete || receipt_missing || refund_unconfirmed || due_now_fen != 0 ||
-           wrong_person_paid_fen.value_or(paid_fen) != paid_fen;
+           wrong_person_paid_fen.value_or(paid_fen) != paid_fen || may_be_older.has_value();
   }
 
   FIELDS(Split){
@@ -174,6 +176,11 @@ struct Split {
       OMITTED_FIELD(draft_waits, "true if a different bill waits; the split is then not complete"),
       OMITTED_FIELD(two_persons, "true if a wrongly named person may have money in this stay too"),
       OMITTED_FIELD(wrong_person_paid_fen, "then that person's part of paid_fen, if it is known"),
+  };
+  // Regions store and exchange the fields above.
+  ANSWER_FIELDS{
+      OMITTED_FIELD(file_refused, "true if a file that may be newer is not reported; not complete"),
+      OMITTED_FIELD(may_be_older, "true until a clerk has checked that this bill is the newest"),
   };
 };
 

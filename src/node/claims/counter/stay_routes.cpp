@@ -395,6 +395,11 @@ Result<std::string> check_discharges(const ApiCall& call) {
     bill["patient_name"] = one.patient_name;
     bill["bill_version"] = earlier ? earlier->state.payload.version : 0;
     bill["faults"] = api::answer_json(examined[i].faults);
+    bill["notes"] = json::array();
+    if (examined[i].may_be_older) {
+      bill["notes"].push_back(api::answer_json(may_be_older_note()));
+      note_order_warning(call.services, one.payload, earlier, call.member.member.id);
+    }
     bill["warnings"] = api::answer_json(bill_warnings(call.services, one.payload));
     bill["report"] = !earlier                               ? "new"
                      : is_repetition(*earlier, one.payload) ? "repeated"
@@ -422,6 +427,7 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        /// Stores no bill. `draft=1` reads the file as a preview does. `report` is `new`,
        /// `repeated`, `correction` or `too_late`. `aid_fen` includes other funds. `faults` lacks
        /// those that only a bureau can find. `bill_version` is that of the reported bill, or 0.
+       /// `notes` can have `may_be_older`: ask the clerk before you report such a bill.
        .summary = "Checks the stays of a file without reporting them.",
        .roles = {Role::clinician, Role::data_officer},
        .retry = Retry::runs_again,
@@ -430,7 +436,8 @@ std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEn
        .allows_token = true,
        .answer = "bills:[{...BillSummary bill_version:int "
                  "report:'new'|'repeated'|'correction'|'too_late' faults:[" +
-                 api::shape_of<BillFault>() + "] warnings:[" + api::shape_of<BillFault>() +
+                 api::shape_of<BillFault>() + "] notes:[" + api::shape_of<BillFault>() +
+                 "] warnings:[" + api::shape_of<BillFault>() +
                  "]}] "
                  "skipped:[{encounter error message}] passed_over:[text]",
        .handler = check_discharges},

@@ -186,6 +186,11 @@ BillFault earlier_version_fault() {
           "这是该账单的旧版本，此后已被更正或冲红"};
 }
 
+bool proves_outdated(const BillFault& fault) {
+  return fault.code == "earlier_version" || fault.code == "invoice_reversed" ||
+         fault.code == "interim_after_final";
+}
+
 BillFault overlap_fault(const std::string& a, const std::string& b) {
   return {"invoices_overlap",
           "invoices " + a + " and " + b +
@@ -259,10 +264,12 @@ Result<std::optional<BillFault>> time_fault(const Services& services,
 BillFault order_unknown_fault() {
   return {
       "order_unknown",
-      "this stay has another bill or a cancellation, and nothing shows that this file is "
-      "newer: it replaces none of those invoices, and has no later timestamp from the same "
-      "sender. Compare it with the billing system, and confirm it only if it is the newest",
-      "本次就诊已有其他账单或冲红记录，而该文件既未注明替换原票据，也没有同一发送方更晚的导出时间，"
+      "this stay has another bill or a cancellation, or a restore may have lost one, and nothing "
+      "shows that this file is newer: it replaces none of those invoices, and has no later "
+      "timestamp from the same sender. Compare it with the billing system, and confirm it only if "
+      "it is the newest",
+      "本次就诊已有其他账单或冲红记录（或从备份恢复时可能丢失了此类记录），"
+      "而该文件既未注明替换原票据，也没有同一发送方更晚的导出时间，"
       "无法判断先后；请与收费系统核对，确认是最新账单后再上报"};
 }
 
@@ -276,7 +283,7 @@ BillFault files_conflict_fault() {
 
 /// Otherwise the sender gets a warning, as released programs gave it.
 bool needs_known_order(const Services& services, const BillSender& sender) {
-  return needs_present_state(services) || (sender.has_left && !services.config.region_office);
+  return needs_present_state(services) || (sender.was_queued && !services.config.region_office);
 }
 
 Result<std::optional<BillFault>> order_fault(const Services& services, const fhir::Discharge& file,
@@ -459,8 +466,8 @@ std::optional<BillFault> death_fault(const Services& services,
 
 BillFault may_be_older_note() {
   return {"may_be_older",
-          "no timestamp shows that this file is newer than the bill it replaces, so check that it "
-          "is the right one",
+          "no timestamp shows that this file is the newest of its stay, so check that it is the "
+          "right one",
           "文件中没有可判断先后的时间，请核对本次账单是否为最新版本"};
 }
 
@@ -521,6 +528,7 @@ Result<BillGate::Findings> BillGate::check(const Locked&, const fhir::Discharge&
   TRY(const auto of_version,
       version_faults(services_, reported_, discharge, sender, order, place.earlier));
   out.may_be_older = order != BillOrder::newer && of_version.empty();
+  out.is_outdated = order != BillOrder::newer && std::ranges::any_of(of_version, proves_outdated);
   out.faults.insert(out.faults.begin(), of_version.begin(), of_version.end());
   TRY(auto of_draft, draft_fault(services_, reported_, discharge, place.earlier));
   if (of_draft) out.faults.push_back(*std::move(of_draft));

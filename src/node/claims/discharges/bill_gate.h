@@ -70,6 +70,7 @@ class BillGate {
     std::optional<std::string> original;
     /// Nothing shows that the bill is newer than the reported one, and that is no fault here.
     bool may_be_older = false;
+    bool is_outdated = false;  ///< a fault says so, and nothing in the file contradicts it
   };
   /// `file`: the bills that go before this one. Requires: the bill is not the reported one.
   Result<Findings> check(const Locked& locked, const fhir::Discharge& discharge,

@@ -6,7 +6,6 @@
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "contracts/codes.h"
-#include "contracts/events.h"
 #include "core/clock.h"
 #include "crypto/random.h"
 #include "formats/fhir/person_number.h"
@@ -20,6 +19,7 @@
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/claims/discharges/stay_persons.h"
 #include "node/claims/discharges/tag_scope.h"
+#include "node/claims/duplicates/bill_conflicts.h"
 #include "node/claims/duplicates/bill_order.h"
 #include "node/claims/duplicates/late_files.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -36,20 +36,6 @@ constexpr std::size_t kReportsInFlight = 2;
 /// the answer.
 constexpr std::uint64_t kLastReportMs = 10'000;
 
-void reject(DischargeOutcome& outcome, contracts::Code code, std::string message) {
-  outcome.outcome = "rejected";
-  outcome.code = std::string(contracts::code_name(code));
-  outcome.message = std::move(message);
-}
-
-/// The result for a correction that came after an insurer had decided on a claim of the stay.
-void refuse_late(DischargeOutcome& outcome) {
-  reject(outcome, contracts::Code::payable_already_decided,
-         "the stay was reported with other content, and an insurer has decided on it. The "
-         "correction is not taken; the insurers see that there is one, and their staff speaks "
-         "with you");
-}
-
 /// A stay is judged by the state, which lacks a report that has no outcome yet. The error lets the
 /// file be kept.
 Result<void> wait_for_earlier_reports(Submitter& submitter, const Result<void>& network) {
@@ -57,17 +43,6 @@ Result<void> wait_for_earlier_reports(Submitter& submitter, const Result<void>& 
   if (!network) return network.error();
   if (submitter.wait_for_unanswered()) return ok();
   return fail(Errc::not_certified, "an earlier write of this node has no outcome yet");
-}
-
-/// For a rejection by the chain of which this node knows only the code.
-std::string rejection_message(std::uint16_t code) {
-  if (contracts::Code{code} == contracts::Code::invoice_already_reported) {
-    return "an invoice of this bill was reported with another stay; check its code and number, or "
-           "correct that stay first";
-  }
-  const contracts::CodeEntry* const known = contracts::find_code(code);
-  if (known == nullptr) return "the chain refused the report";
-  return std::string(known->sentence) + " " + std::string(known->advice);
 }
 
 fhir::FhirOptions fhir_options(const Services& services, fhir::BaseCostItem base_cost_item) {
@@ -79,6 +54,7 @@ fhir::FhirOptions fhir_options(const Services& services, fhir::BaseCostItem base
   out.utc_offset_minutes = genesis.utc_offset_minutes;
   out.today = contracts::civil_day(services.clock(), genesis.utc_offset_minutes);
   out.base_cost_item = base_cost_item;
+  out.may_skip_all = true;
   out.has_settlement = services.rules().has_settlement;
   const auto own = contracts::find_institution(services.state(), services.self);
   out.may_sell = own && own->is(ledger::InstitutionKind::pharmacy);
@@ -135,23 +111,20 @@ bool follows_wrong_person(const Services& services, const EarlierReport& report)
   return first && is_wrong_persons_stay(services, contracts::encounter_id(services.self, *first));
 }
 
-/// Names the stay that has an invoice of a refused report; empty if there is none.
-std::string holder_message(const Services& services, const ReportedStays& reported,
-                           const DischargeOutcome& refused) {
-  if (waits_for_invoice(services, refused.taken_invoices)) {
-    return "the invoice was reported for another person, and that bill is reversed. It is free "
-           "once that person's insurers have decided again; send this bill again then";
-  }
-  const auto holder = reported.holder_of(refused.taken_invoices, refused.encounter);
-  return holder ? taken_invoice_advice(*holder) : "";
-}
-
 constexpr const char* kBillErased =
     "the bill of this stay was erased at the person's request, so it gets no claim and no "
     "correction";
 
 bool has_erased_bill(const Services& services, const std::optional<EarlierReport>& report) {
   return report && contracts::is_erased(services.state(), report->state.payload.record);
+}
+
+/// Returns: the error of the first stay, if the file has no stay that can be read.
+Result<void> refuse_unread(const Services& services, const ReportedStays& reported,
+                           const fhir::DischargeFile& file, const BillSender* sender) {
+  if (!file.discharges.empty()) return ok();
+  if (sender != nullptr) TRY(note_skipped(services, reported, file.skipped, *sender));
+  return file.skipped.front().error;
 }
 
 /// The discharges that pass `check`. The report lists the others as skipped.
@@ -164,8 +137,7 @@ std::vector<fhir::Discharge> skip_refused(std::vector<fhir::Discharge> discharge
     if (const Result<void> checked = check(one)) {
       out.push_back(std::move(one));
     } else {
-      report.skipped.push_back(
-          {one.payload.encounter_number, checked.error(), one.has_bill, one.identifiers});
+      report.skipped.push_back(fhir::skipped_stay(one, checked.error()));
     }
   }
   return out;
@@ -228,6 +200,7 @@ struct DischargeReporter::Open {
   std::string note;                     ///< a warning of the gate
   bool is_settled = false;              ///< the outcome is known; nothing must be sent
   bool is_new = false;                  ///< the chain had none of its invoices
+  std::optional<Correction> correction;
   PendingOutcomes answer;
 };
 
@@ -328,11 +301,27 @@ Result<bool> DischargeReporter::pass_gate(const Locked& locked, const fhir::Disc
   if (options.sender.is_selected)
     std::erase_if(unanswered, [](const BillFault& one) { return one.code == "order_unknown"; });
   // An office gets numbered versions, so none can be late.
-  if (is_confirmed &&
-      (source.relayed || use_confirmation(services_, discharge.payload, place.earlier, unanswered,
-                                          options.member, source.counter.is_present)))
-    return true;
-  if (faults.empty()) return true;
+  const bool passes =
+      (is_confirmed &&
+       (source.relayed || use_confirmation(services_, discharge.payload, place.earlier, unanswered,
+                                           options.member, source.counter.is_present))) ||
+      faults.empty();
+  const bool is_unordered =
+      found.may_be_older &&
+      !(options.sender.is_selected &&
+        had_order_warning(services_, discharge.payload, place.earlier, options.member));
+  if (!place.earlier) {
+    const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
+    TRY(const StayConflicts listed, conflicts_of_stay(services_, stay));
+    if ((is_unordered && passes) || listed.has_refused_file)
+      out.correction.emplace(services_, stay, discharge, options.sender);
+  }
+  if (out.correction && found.is_outdated && !passes) {
+    out.correction->forget();
+  } else if (out.correction) {
+    TRY(out.correction->begin(is_unordered));
+  }
+  if (passes) return true;
   if (!is_confirmed) note_shown_faults(services_, discharge.payload, place.earlier, options.member);
   TRY(keep_refused(locked, discharge, place.earlier, source));
   out.outcome.outcome = "rejected";
@@ -362,9 +351,11 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
     TRY(out.prepared, prepare_same_bill(std::move(discharge), place, source));
     return out;
   }
+  if (earlier && !is_final(services_, place) && services_.rules().has_settlement && !source.relayed)
+    out.correction.emplace(services_, earlier->encounter, discharge, source.gate.sender);
   TRY(keep_seen_calls(services_, discharge, /*is_accepted=*/false));
   // An arrival after the present time only shows that the clock was set back.
-  const TimeMs latest = source.was_kept ? ReportedStays::kForEver : services_.clock();
+  const TimeMs latest = source.was_queued() ? ReportedStays::kForEver : services_.clock();
   if (!earlier && (discharge.calls.empty() || discharge.is_reversed)) {
     TRY(const bool is_refused, refuse_cancelled(locked, discharge, source, latest, out.outcome));
     if (is_refused) {
@@ -375,6 +366,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
   }
   if (place.is_ambiguous) {
     reject(out.outcome, contracts::Code::encounter_already_reported, ambiguity_message(place));
+    if (out.correction) TRY(out.correction->begin());
     return out;
   }
   stores_.reported.keep_identifiers(discharge, place.tag);
@@ -384,12 +376,13 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
       earlier && is_repetition(*earlier, bill) && !source.counter.is_of_other_person;
   if (is_same || is_newer) {
     TRY(out.outcome, answer_again(locked, discharge, place, source, is_same, is_newer));
+    if (out.correction && out.outcome.outcome == "rejected") TRY(out.correction->begin());
     return out;
   }
   TRY(const bool has_passed, pass_gate(locked, discharge, place, source, others, out));
   if (!has_passed) return out;
   TRY(keep_seen_calls(services_, discharge, /*is_accepted=*/true));
-  if (source.counter.refund && !earlier && !source.was_kept) {
+  if (source.counter.refund && !earlier && !source.was_queued()) {
     return fail(
         Errc::bad_argument,
         "a refund goes with a corrected bill, and this stay is new or still waits for the network");
@@ -469,6 +462,20 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
   return out;
 }
 
+/// A bill that has no outcome stays listed.
+Result<void> DischargeReporter::end_correction(const Open& open, const Source& source) {
+  const DischargeOutcome& outcome = open.outcome;
+  if (!open.correction || outcome.outcome.empty()) return ok();
+  if (outcome.outcome == "rejected" && !outcome.is_corrected)
+    return open.correction->rejected(outcome.code == kBillHasFaults ? outcome.faults[0].code
+                                                                    : outcome.code);
+  const bool is_confirmed =
+      source.made != nullptr ||
+      (source.gate.sender.is_selected && source.gate.confirms(outcome.encounter_number));
+  return open.correction->accepted(!outcome.is_repeated,
+                                   is_confirmed ? std::optional(source.seen()) : std::nullopt);
+}
+
 void DischargeReporter::send(const Locked&, Open& open) {
   services_.submitter.submit(services_.gateway_key(), open.prepared.operations,
                              completion_of(open.answer));
@@ -489,17 +496,17 @@ std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeF
   std::vector<fhir::Discharge> reportable;
   reportable.reserve(valid.size());
   for (std::size_t i = 0; i < valid.size(); ++i) {
-    const std::string& number = valid[i].payload.encounter_number;
     if (versions.contains(i)) {
-      out.skipped.push_back(
-          {number, fail(Errc::fhir_invalid,
-                        "the file has this stay in two versions; send the right one alone. Two "
-                        "stays of one person at one time must not share an identifier")});
+      out.skipped.push_back(fhir::skipped_stay(
+          valid[i], fail(Errc::fhir_invalid,
+                         "the file has this stay in two versions; send the right one alone. Two "
+                         "stays of one person at one time must not share an identifier")));
     } else if (unread.contains(i)) {
-      out.skipped.push_back(
-          {number, fail(Errc::fhir_invalid,
-                        "a skipped stay with one of its identifiers may be another version of this "
-                        "one; correct that stay, or send this one alone")});
+      out.skipped.push_back(fhir::skipped_stay(
+          valid[i],
+          fail(Errc::fhir_invalid,
+               "a skipped stay with one of its identifiers may be another version of this "
+               "one; correct that stay, or send this one alone")));
     } else {
       reportable.push_back(std::move(valid[i]));
     }
@@ -553,23 +560,27 @@ DischargeReporter::DischargeReporter(const Services& services, const Stores& sto
 
 Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
                                                      fhir::BaseCostItem base_cost_item,
-                                                     TagScope& tags, std::uint32_t days_ahead) {
+                                                     TagScope& tags, std::uint32_t days_ahead,
+                                                     const BillSender* sender) {
   if (!can_report()) return fail(Errc::not_authorized, "this node cannot report discharges");
   fhir::FhirOptions options = fhir_options(services_, base_cost_item);
   *options.today += days_ahead;
   options.is_draft = days_ahead > 0;
   TRY(auto read, fhir::read_discharges(file, options));
+  TRY(refuse_unread(services_, stores_.reported, read, sender));
   TRY(ask_for_stays(services_, read.discharges, tags));
   DischargeReport out;
   const auto named =
       services_.rules().has_second_formats ? fhir::NamedCodes{} : version1_.named_codes();
   auto valid = skip_refused(take_reportable(std::move(read), named, out), out,
                             [&](const auto& one) { return stores_.reported.check_number(one); });
+  if (sender != nullptr) TRY(note_skipped(services_, stores_.reported, out.skipped, *sender));
   return fhir::DischargeFile{std::move(valid), std::move(out.skipped), std::move(out.passed_over)};
 }
 
 Result<std::vector<ExaminedBill>> DischargeReporter::examine(
-    const std::vector<fhir::Discharge>& discharges, const BillSender& sender) {
+    const std::vector<fhir::Discharge>& discharges, BillSender sender) {
+  sender.is_batch = discharges.size() > 1;
   TRY(const Locked locked, gate_.lock(discharges));
   const ReportedStays& reported = stores_.reported;
   const TimeMs now = services_.clock();
@@ -623,6 +634,7 @@ Result<DischargeReporter::Reportable> DischargeReporter::read_reportable(const S
         "node status` says how a hospital gets them");
   }
   TRY(fhir::DischargeFile read, read_source(source));
+  TRY(refuse_unread(services_, stores_.reported, read, &source.gate.sender));
   TRY(ask_for_stays(services_, read.discharges, tags));
   if (!services_.rules().has_second_formats) out.named = version1_.named_codes();
   out.discharges = take_reportable(std::move(read), out.named, out.report);
@@ -642,6 +654,8 @@ Result<DischargeReport> DischargeReporter::report_once(const Locked& locked, Rep
         if (!checked) TRY(keep_refused(locked, one, std::nullopt, source));
         return checked;
       });
+  if (source.made == nullptr)
+    TRY(note_skipped(services_, stores_.reported, out.skipped, source.gate.sender));
   if (discharges.empty()) return out.skipped.front().error;
   TRY(std::vector<Open> open, prepare_all(locked, std::move(discharges), file.named, source));
   if (open.size() > 10) return_freed_memory(source.content.size());  // single bills come too often
@@ -675,115 +689,13 @@ Result<DischargeReport> DischargeReporter::report_once(const Locked& locked, Rep
         if (!first_error) first_error = outcomes.error();
       }
     }
+    TRY(end_correction(next, source));
     next.outcome.started = file.started;
     next.outcome.certified_ms = watch.ms();
     out.outcomes.push_back(std::move(next.outcome));
   }
   if (first_error) return *std::move(first_error);
   return out;
-}
-
-/// What differs for the next version of a bill.
-void DischargeReporter::conclude_amendment(const Prepared& prepared, const ledger::Receipt& receipt,
-                                           DischargeOutcome& result) {
-  const auto amended = contracts::find_event<contracts::EncounterAmended>(receipt);
-  if (contracts::Code{receipt.code} == contracts::Code::invoice_frozen) {
-    result.message =
-        "an insurer decided while this node was away, and has not sent the amounts yet; send the "
-        "correction again later";
-  }
-  if (contracts::Code{receipt.code} == contracts::Code::record_erased) {
-    drop_refused_version(services_, prepared.report.payload, prepared.stay.records);
-  }
-  if (!amended) return;
-  place_bill(services_, {prepared.report.payload.record, amended->payload_version});
-  stores_.stays.keep(prepared.stay);  // it may have been taken for the stay of a refused report
-  watch_stay(services_, prepared.stay.encounter);
-  result.is_corrected = true;
-  if (prepared.is_of_other_person) result.reversed = prepared.amends->state.invoices;
-  if (prepared.is_copy) return;
-  for (const auto& claim : amended->claims) result.claims.push_back({claim.claim, claim.insurer});
-}
-
-void DischargeReporter::conclude(const Prepared& prepared,
-                                 const std::vector<OperationOutcome>& outcomes,
-                                 DischargeOutcome& result) {
-  const OperationOutcome& reported = outcomes.back();
-  result.encounter = prepared.stay.encounter;
-  result.payload = prepared.report.payload.record;
-  result.problems = prepared.problems;
-  result.height = reported.height;
-  result.leaf = reported.leaf;
-  const auto amended =
-      prepared.corrects
-          ? contracts::find_event<contracts::DischargeAmended>(outcomes.front().receipt)
-          : std::nullopt;
-  if (amended && !amended->taken_back) {
-    refuse_late(result);
-    // prepare() has given the stay to the person of the correction.
-    if (const auto person = stores_.claimants.find(prepared.corrects->state.payload.record)) {
-      stores_.claimants.keep(prepared.corrects->encounter, *person);
-    }
-    stores_.reported.keep_late_bill(prepared.corrects->state.record_list, prepared.hashes.bill);
-    stores_.stays.forget(prepared.stay);
-    return;
-  }
-  result.is_corrected = amended.has_value();
-  if (prepared.amends) conclude_amendment(prepared, reported.receipt, result);
-  if (prepared.is_copy) {
-    if (result.is_corrected) {
-      result.message += amended ? "; the earlier report of this stay and its claims are void"
-                                : "; the earlier bill of this stay is reversed";
-    }
-    return;
-  }
-  if (reported.receipt.status != ledger::ReceiptStatus::applied) {
-    result.outcome = "rejected";
-    result.code = std::string(contracts::code_name(reported.receipt.code));
-    if (result.is_corrected) {
-      result.message =
-          "the earlier report and its claims are void, and this one was not taken; correct the "
-          "cause and send the stay again";
-    } else if (contracts::Code{reported.receipt.code} ==
-               contracts::Code::encounter_already_reported) {
-      result.message =
-          "a report with this number exists, and this bill cannot replace it. For a correction, "
-          "speak with the insurer; give another stay a number of its own";
-    } else if (is_duplicate(result.code) && services_.rules().has_settlement) {
-      for (const auto& one : prepared.report.invoices) result.taken_invoices.push_back(one.tag);
-      result.message = holder_message(services_, stores_.reported, result);
-    }
-    if (result.message.empty()) result.message = rejection_message(reported.receipt.code);
-    stores_.reported.forget_refused(prepared.hashes.stripped, prepared.stay.encounter);
-    stores_.stays.forget(prepared.stay);
-    return;
-  }
-  for (const auto& event : reported.receipt.events) {
-    if (const auto filed = contracts::event_as<contracts::Filed>(event)) {
-      for (const auto& claim : filed->claims) result.claims.push_back({claim.claim, claim.insurer});
-    }
-  }
-  const ClaimFiler::Fileable left = filings_.find(prepared.stay);
-  result.outcome = !result.claims.empty() ? "filed" : left.lacks_consent ? "invited" : "unfiled";
-  result.message = prepared.note;
-  if (result.outcome == "unfiled" && result.message.empty()) result.message = wait_for_keys();
-  for (const InstitutionId& insurer : left.gone) {
-    result.message += (result.message.empty() ? "" : "; ") +
-                      institution_name(services_.state(), insurer) +
-                      " was removed from the network or suspended, so no claim was filed there: "
-                      "tell the person to ask that insurer";
-  }
-  if (!left.own_policies.empty()) add_to_message(result.message, kOwnPolicyNote);
-  // A consent may have arrived while the report was in progress.
-  filings_.look_at(prepared.stay);
-}
-
-/// What a clerk should know about a stay without a claim. Empty if this node has all keys.
-std::string DischargeReporter::wait_for_keys() const {
-  const std::string& insurers = filings_.insurers_without_key();
-  if (insurers.empty()) return "";
-  return "this node cannot see yet who is insured with " + insurers +
-         "; if this person is, the claim is filed when the node has the pseudonym key";
 }
 
 }  // namespace baolian::node

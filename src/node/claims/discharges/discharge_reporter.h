@@ -151,13 +151,15 @@ class DischargeReporter {
 
   /// The stays of a file that report() would take, and those that it would skip. Stores no bill.
   /// `days_ahead`: how far a discharge may lie in the future; above 0, the file is a draft.
+  /// `sender`: has sent the file, so a skipped stay is listed as by report().
   Result<fhir::DischargeFile> check(std::string_view file, fhir::BaseCostItem base_cost_item,
-                                    TagScope& tags, std::uint32_t days_ahead = 0);
+                                    TagScope& tags, std::uint32_t days_ahead = 0,
+                                    const BillSender* sender = nullptr);
 
   /// The checks of report() for the stays of check(), in their order. It asks no bureau. Requires:
   /// the TagScope of check(). Returns: the errors of BillGate::lock().
   Result<std::vector<ExaminedBill>> examine(const std::vector<fhir::Discharge>& discharges,
-                                            const BillSender& sender);
+                                            BillSender sender);
 
   /// Number of stays that may still be filed with an insurer.
   std::size_t pending_count() const { return stores_.stays.size(); }
@@ -178,7 +180,6 @@ class DischargeReporter {
     std::string_view content;
     fhir::BaseCostItem base_cost_item;
     TimeMs arrived;
-    bool was_kept = false;
     Result<void> network = ok();  ///< an error: no blocks are made, so nothing is sent
     std::uint64_t wait_ms = kWaitMs;
     CounterOptions counter{};
@@ -189,6 +190,7 @@ class DischargeReporter {
     bool has_second_turn = false;  ///< in the queue, after the older files that it may need
     TimeMs picked{};               ///< when a clerk took the draft
 
+    bool was_queued() const { return gate.sender.was_queued; }
     /// A receipt from before this time does not answer a doubt that the file raises.
     TimeMs seen() const { return picked > arrived ? picked : arrived; }
   };
@@ -203,7 +205,7 @@ class DischargeReporter {
 
   Result<TimeMs> place_in_queue(const Source& source) const;
   Result<DischargeReport> report_or_keep(Source source);
-  Result<DischargeReport> report_file(const Source& source);
+  Result<DischargeReport> report_file(Source source);
   Result<fhir::DischargeFile> read_source(const Source& source) const;
   Result<Reportable> read_reportable(const Source& source, TagScope& tags);
   Result<DischargeReport> report_once(const Locked& locked, Reportable file, const Source& source);
@@ -259,6 +261,7 @@ class DischargeReporter {
   Result<Prepared> reverse(const contracts::ClaimPayload& bill, const ReportedStays::Place& place,
                            const Source& source);
   Result<void> check_repeated(const EarlierReport& earlier, const Source& source) const;
+  static Result<void> end_correction(const Open& open, const Source& source);
   void close_counter(const Prepared& prepared) const;
   void send(const Locked& locked, Open& open);
   Result<void> confirm_report(const EarlierReport& report,

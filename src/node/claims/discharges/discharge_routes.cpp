@@ -8,12 +8,12 @@
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/claims/drafts/bill_file.h"
 #include "node/claims/duplicates/late_files.h"
+#include "node/claims/duplicates/rejected_files.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/monitoring/monitor.h"
-#include "node/runtime/store/rejected_stays.h"
 
 namespace baolian::node {
 
@@ -146,8 +146,7 @@ Result<std::string> report_discharges(const ApiCall& call) {
 }
 
 Result<std::string> list_rejected_stays(const ApiCall& call) {
-  TRY(auto rows, call.services.store.scan(kRejectedStays, std::nullopt, LocalStore::kAllRows));
-  std::ranges::stable_sort(rows, {}, [](const auto& row) { return row.value.arrived; });
+  TRY(const auto rows, listed_stays(call.services.store));
   json stays = json::array();
   for (const auto& [key, stay] : rows) {
     stays.push_back({{"id", key.hex()},
@@ -160,11 +159,13 @@ Result<std::string> list_rejected_stays(const ApiCall& call) {
 
 Result<std::string> close_rejected_stay(const ApiCall& call) {
   TRY(const Salt id, api::id_from<Salt>(call.path[2], "the rejected stay"));
-  TRY(const auto stay, call.services.store.get(kRejectedStays, id));
-  if (!stay) return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");
-  TRY(api::log_action(call.services, call.member, "stay rejected --close", stay->number, ""));
-  call.services.store.erase(kRejectedStays, id);
-  return json{{"number", stay->number}}.dump();
+  TRY(const auto rows, listed_stays(call.services.store));
+  const auto stay = std::ranges::find(rows, id, &ListedStay::key);
+  if (stay == rows.end())
+    return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");
+  TRY(api::log_action(call.services, call.member, "stay rejected --close", stay->value.number, ""));
+  TRY(close_listed(call.services.store, *stay));
+  return json{{"number", stay->value.number}}.dump();
 }
 
 }  // namespace
@@ -197,7 +198,7 @@ std::vector<ApiRoute> discharge_routes() {
        .handler = report_discharges},
       {.method = "GET",
        .path = "/v1/rejected-stays",
-       .summary = "Stays of kept files that were rejected after their sender had gone.",
+       .summary = "Stays that a clerk must check, because their newest file may not be reported.",
        .roles = {Role::clinician, Role::data_officer},
        .retry = Retry::runs_again,
        .allows_token = true,
@@ -205,7 +206,7 @@ std::vector<ApiRoute> discharge_routes() {
        .handler = list_rejected_stays},
       {.method = "POST",
        .path = "/v1/rejected-stays/*/close",
-       .summary = "Takes a stay that needs no report off that list.",
+       .summary = "Takes a stay off that list: its reported bill is right, or it needs none.",
        .roles = {Role::data_officer},
        .retry = Retry::kept_answer,
        .answer = "number",

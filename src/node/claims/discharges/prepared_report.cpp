@@ -307,12 +307,12 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(
   if (services_.rules().has_settlement) {
     CounterOptions counter = source.counter;
     // The refund of a kept file went with the reversal of a wrong person's stay.
-    if (source.was_kept && !out.amends) counter.refund.reset();
+    if (source.was_queued() && !out.amends) counter.refund.reset();
     TRY(out.totals, add_version(services_, out.amends, counter, payload));
     out.totals->bills.push_back(hashes.bill);
     TRY(of_calls, implied_receipt(services_, out.amends, *out.totals, discharge, counter));
     if (!discharge.calls.empty()) state_implied_receipt(of_calls, source.arrived, counter);
-    TRY(receipt, next_receipt(services_, out.amends, *out.totals, counter, source.was_kept));
+    TRY(receipt, next_receipt(services_, out.amends, *out.totals, counter, source.was_queued()));
   }
   TRY(out.report, unsealed_report(services_, place.tag, tags, payload));
   TRY(seal(discharge, amended, out));

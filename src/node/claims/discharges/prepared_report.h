@@ -52,4 +52,8 @@ struct DischargeReporter::Prepared {
   }
 };
 
+void reject(DischargeOutcome& outcome, contracts::Code code, std::string message);
+/// The result for a correction that came after an insurer had decided on a claim of the stay.
+void refuse_late(DischargeOutcome& outcome);
+
 }  // namespace baolian::node

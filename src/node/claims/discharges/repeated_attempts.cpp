@@ -9,11 +9,12 @@
 #include "contracts/codes.h"
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/discharges/prepared_report.h"
-#include "node/claims/discharges/rejected_files.h"
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/claims/discharges/stay_persons.h"
 #include "node/claims/discharges/tag_scope.h"
+#include "node/claims/duplicates/bill_conflicts.h"
 #include "node/claims/duplicates/bill_order.h"
+#include "node/claims/duplicates/rejected_files.h"
 #include "node/claims/duplicates/source_checks.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/runtime/scheduling/freed_memory.h"
@@ -119,7 +120,7 @@ Result<bool> DischargeReporter::refuse_cancelled(const Locked& locked,
   out.code = std::string(contracts::code_name(contracts::Code::encounter_unknown));
   out.message = bill.invoices.empty()
                     ? "all invoices of the stay are cancelled, and no report of it is there to "
-                      "reverse; no earlier file with this stay will be reported"
+                      "reverse; a bill of this stay must now show that it is newer"
                     : "a newer file has cancelled this stay, so it is not reported";
   return true;
 }
@@ -132,7 +133,7 @@ Result<bool> DischargeReporter::is_overtaken(const fhir::Discharge& discharge,
     return false;
   TRY(const bool has_newer_calls,
       continues_calls(services_, discharge, earlier->state.record_list));
-  if (has_newer_calls || !source.was_kept || earlier->bill == Hash{}) return !has_newer_calls;
+  if (has_newer_calls || !source.was_queued() || earlier->bill == Hash{}) return !has_newer_calls;
   TRY(const BillOrder order,
       order_of_file(services_, stores_.reported, discharge, source.gate.sender, earlier));
   return order != BillOrder::newer;
@@ -167,7 +168,7 @@ Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
   }
   if (!is_newer) TRY(confirm_report(earlier, bill));
   TRY(check_repeated(earlier, source));
-  TRY(restate_receipt(services_, earlier, source.counter, source.was_kept || is_newer));
+  TRY(restate_receipt(services_, earlier, source.counter, source.was_queued() || is_newer));
   if (source.relayed)
     services_.store.put(kRelayedVersions, earlier.state.record_list, *source.relayed);
   out = first_result(earlier, bill);
@@ -203,12 +204,13 @@ void DischargeReporter::wait_for_invoices(const DischargeReport& report) const {
 /// Another report can overtake one of this file: another hospital's with the same invoice number
 /// and no code, or this node's own from before a restart. The second attempt finds it on the chain.
 /// It also reports a bill for the right person, after the first one has reversed the wrong stay.
-Result<DischargeReport> DischargeReporter::report_file(const Source& source) {
+Result<DischargeReport> DischargeReporter::report_file(Source source) {
   const auto is_unfinished = [](const DischargeOutcome& one) {
     return one.was_overtaken || one.reversed;
   };
   TagScope tags(services_);
   TRY(Reportable file, read_reportable(source, tags));
+  source.gate.sender.is_batch = file.discharges.size() > 1;
   // Single bills come too often for it.
   if (file.discharges.size() > 10) return_freed_memory(source.content.size());
   // For both attempts: between them, a stay can be half corrected.
@@ -271,8 +273,12 @@ Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
     source.arrived = first.value_or(source.arrived);
   }
   auto out = report_file(source);
+  const bool is_answered = out || (out.error().code != Errc::busy && !is_unanswered(out.error()));
+  if (!is_answered) {
+    if (auto file = read_source(source))
+      TRY(note_unreported(services_, stores_.reported, *std::move(file), gate.sender));
+  }
   if (out || !is_unanswered(out.error())) {
-    const bool is_answered = out || out.error().code != Errc::busy;
     // The report counts also if the list cannot be read; the node's warning stays then.
     if (is_answered) (void)close_answered(services_, source.content, out, gate.sender.is_selected);
     return out;
@@ -309,7 +315,7 @@ Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
 Result<DischargeReport> DischargeReporter::report(
     std::string_view file, fhir::BaseCostItem base_cost_item, const Result<void>& network,
     std::uint64_t wait_ms, const CounterOptions& counter, const GateOptions& gate) {
-  return report_or_keep({file, base_cost_item, services_.clock(), false, network,
+  return report_or_keep({file, base_cost_item, services_.clock(), network,
                          std::max(wait_ms, kWaitMs), counter, nullptr, gate});
 }
 
@@ -318,7 +324,7 @@ Result<DischargeReport> DischargeReporter::settle(std::string_view file,
                                                   const Result<void>& network,
                                                   CounterOptions counter, const GateOptions& gate) {
   counter.is_present = true;
-  Source source{file, base_cost_item, services_.clock(), false, network, kWaitMs, counter};
+  Source source{file, base_cost_item, services_.clock(), network, kWaitMs, counter};
   source.gate = gate;
   return report_or_keep(std::move(source));
 }
@@ -339,8 +345,7 @@ Result<DischargeReport> DischargeReporter::reverse_stay(const EncounterId& stay,
                 "another stay has the same number, person and time; send this one's bill with "
                 "its invoices cancelled");
   }
-  Source source{"",       fhir::BaseCostItem::leave_out, now, false, network, kWaitMs, counter,
-                &reversal};
+  Source source{"", fhir::BaseCostItem::leave_out, now, network, kWaitMs, counter, &reversal};
   source.gate.sender.member = member;
   return report_file(source);
 }
@@ -388,7 +393,7 @@ Next DischargeReporter::send_unsent() {
                     errc_name(stated.error().code));
       continue;
     }
-    Source source{as_text(content->view()), file.base_cost_item, file.arrived, /*was_kept=*/true};
+    Source source{as_text(content->view()), file.base_cost_item, file.arrived};
     source.counter = *stated;
     source.gate = {.anyway = file.anyway, .sender = file.sender};
     source.has_second_turn = i + 1 < count;

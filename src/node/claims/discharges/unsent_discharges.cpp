@@ -24,10 +24,10 @@ TimeMs time_of_name(const std::string& name) {
 /// Release 0.3 wrote no sender.
 BillSender sender_of_name(std::string_view name) {
   const std::size_t mark = name.find(kSenderMark);
-  if (mark == std::string_view::npos) return {.has_left = true};
+  if (mark == std::string_view::npos) return {.was_queued = true};
   const std::string_view text = name.substr(mark + kSenderMark.size(), 1 + 2 * MemberId::kSize);
   const auto member = MemberId::from_hex_text(text.substr(std::min<std::size_t>(text.size(), 1)));
-  return {member ? *member : MemberId{}, text.starts_with('1'), /*has_left=*/true};
+  return {member ? *member : MemberId{}, text.starts_with('1'), /*was_queued=*/true};
 }
 
 }  // namespace

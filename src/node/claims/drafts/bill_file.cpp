@@ -18,6 +18,7 @@ Result<BillFile> bill_file_of(const ApiCall& call, FileUse use) {
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
   const bool is_program = call.member.member.kind == ledger::MemberKind::system;
   BillFile out{.body = call.http.body, .sender = {call.member.member.id, !is_program}};
+  out.is_sent = use == FileUse::report;
   if (adds_item == 1) out.base_cost_item = fhir::BaseCostItem::add;
   const auto named = call.http.query.find("draft_id");
   if (named == call.http.query.end()) return out;
@@ -51,7 +52,8 @@ Result<BillFile> bill_file_of(const ApiCall& call, FileUse use) {
 Result<fhir::Discharge> only_bill(const ApiCall& call, const BillFile& file, TagScope& tags,
                                   std::uint32_t days_ahead) {
   TRY(fhir::DischargeFile read,
-      call.node.discharges.check(file.content(), file.base_cost_item, tags, days_ahead));
+      call.node.discharges.check(file.content(), file.base_cost_item, tags, days_ahead,
+                                 file.is_sent ? &file.sender : nullptr));
   if (read.discharges.size() + read.skipped.size() > 1) {
     return api::bad_body("the counter settles one stay at a time, and this file has " +
                          std::to_string(read.discharges.size() + read.skipped.size()));

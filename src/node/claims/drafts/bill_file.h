@@ -20,6 +20,7 @@ struct BillFile {
   std::string draft{};
   std::optional<TimeMs> draft_arrived{};
   BillSender sender{};
+  bool is_sent = false;  ///< for a report or as a draft, and not only for a check
 
   std::string_view content() const { return draft_arrived ? std::string_view(draft) : body; }
 };

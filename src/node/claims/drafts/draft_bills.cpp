@@ -31,15 +31,17 @@ constexpr std::uint64_t kDraftsCleanedEveryMs = 600'000;
 /// A clerk who got no answer settles the same draft again.
 constexpr std::uint64_t kReportedDraftStaysMs = 3'600'000;
 
-Result<KeptDraft> read_sent_draft(const ApiCall& call, const BillFile& file) {
+Result<KeptDraft> read_sent_draft(const ApiCall& call, BillFile file) {
   const Services& services = call.services;
   TagScope tags(services);
+  file.is_sent = true;
   TRY(const fhir::Discharge read, only_bill(call, file, tags, kDraftDaysAhead));
   TRY(note_cancellation(services, read, file.sender));
   KeptDraft out = as_draft(services, read);
   out.adds_base_cost = file.base_cost_item == fhir::BaseCostItem::add;
   // A report ignores a pre-settlement, and would send an earlier bill of the same file.
   TagScope final_tags(services);
+  file.is_sent = false;
   const Result<fhir::Discharge> as_report = only_bill(call, file, final_tags);
   out.is_final = as_report && hashes_of(as_report->payload).bill == out.bill;
   return out;

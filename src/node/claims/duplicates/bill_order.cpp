@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 #include "node/claims/decisions/stay_ledger.h"
@@ -10,6 +11,7 @@
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/duplicates/source_checks.h"
 #include "node/runtime/store/bill_checks.h"
+#include "node/runtime/store/store_history.h"
 #include "node/runtime/store/stored_bills.h"
 #include "node/runtime/tables/correction_tables.h"
 #include "vault/subject_keys.h"
@@ -37,7 +39,7 @@ Result<BillOrder> order_by_senders(const Services& services, const Salt& version
     const bool is_one_sender = !sender.member.is_zero() && key.second == sender.member;
     is_file_later = is_file_later || is_dated_later(own, other, is_one_sender);
     is_version_later = is_version_later || is_dated_later(other, own, is_one_sender);
-    is_own = is_own || (is_one_sender && sender.is_selected);
+    is_own = is_own || (is_one_sender && sender.is_attended());
   }
   if (is_version_later) return is_file_next ? BillOrder::older : BillOrder::newer;
   if (is_file_later) return is_file_next ? BillOrder::newer : BillOrder::older;
@@ -122,46 +124,80 @@ bool follows_version(const Services& services, const ReportedStays& reported,
   return times && follows_interim(bill.details.is_interim, bill.discharged, times->discharged);
 }
 
+/// A lost disk may have had a newer file or a cancellation of each stay that had ended by then.
+Result<BillOrder> order_after_loss(const Services& services, const fhir::Discharge& file,
+                                   const BillSender& sender) {
+  TRY(const TimeMs lost, last_loss(services.store));
+  if (file.payload.discharged >= lost ||
+      is_exported_since(services, export_time(services, file), lost)) {
+    return BillOrder::newer;
+  }
+  return sender.is_attended() ? BillOrder::own_file : BillOrder::unknown;
+}
+
 /// A bill that was lost with a disk must come again. The decisions on it show only its open amount.
-BillOrder order_after_loss(const Services& services, const fhir::Discharge& file,
-                           const contracts::EncounterState& stay) {
+Result<BillOrder> order_of_lost_bill(const Services& services, const fhir::Discharge& file,
+                                     const BillSender& sender,
+                                     const contracts::EncounterState& stay) {
+  if (stay.invoices.empty())
+    return file.payload.invoices.empty() ? BillOrder::newer : BillOrder::unknown;
   const std::uint64_t open = bill_versions(services, stay).back().open;
-  const bool is_same = stay.invoices.empty() ? file.payload.invoices.empty()
-                                             : open > 0 && open == amounts_of(file.payload).open;
-  return is_same ? BillOrder::newer : BillOrder::unknown;
+  if (open == 0 || open != amounts_of(file.payload).open) return BillOrder::unknown;
+  return order_after_loss(services, file, sender);
 }
 
-/// A stay's number has many spellings, and a stay many numbers. An inpatient has only one stay at a
-/// time, so the person and the first or last day name it in every file.
+/// A stay's number has many spellings, and a stay many numbers. The person and the first or last
+/// day name it in every file. `by_calls`: a file of national calls has cancelled it.
 std::vector<Salt> keys_of_cancelled_days(const Services& services,
-                                         const contracts::ClaimPayload& bill) {
-  if (bill.details.kind != contracts::ReportKind::inpatient_discharge) return {};
-  const std::string person = vault::normalize_person_id(bill.person.value);
-  return {name_of(services, "", fmt::format("cancelled from {}\n{}", bill.admitted_day, person)),
-          name_of(services, "", fmt::format("cancelled to {}\n{}", bill.discharged_day, person))};
+                                         const contracts::ClaimPayload& bill, bool by_calls) {
+  std::string of = vault::normalize_person_id(bill.person.value) + (by_calls ? "\ncalls" : "");
+  // An outpatient can have several visits on one day.
+  if (bill.details.kind != contracts::ReportKind::inpatient_discharge)
+    of += fmt::format("\n{} {}", enum_name(bill.details.kind), bill.admitted.value);
+  return {name_of(services, "", fmt::format("cancelled from {}\n{}", bill.admitted_day, of)),
+          name_of(services, "", fmt::format("cancelled to {}\n{}", bill.discharged_day, of))};
 }
 
-/// For a stay without a report. The calls of a file have their own check.
+Salt unread_cancellation_key(const Services& services, const std::string& number,
+                             std::uint32_t first_day) {
+  return name_of(services, number, fmt::format("unread cancellation from {}", first_day));
+}
+
+/// The keys of kBillSenders under which a cancellation of the file's stay may be kept.
+std::vector<Salt> keys_of_cancellations(const Services& services, const ReportedStays& reported,
+                                        const fhir::Discharge& file) {
+  const contracts::ClaimPayload& bill = file.payload;
+  std::vector<Salt> out = keys_of_cancelled_days(services, bill, /*by_calls=*/false);
+  if (file.void_invoices.empty()) {
+    for (const std::uint32_t day : {0U, bill.admitted_day})
+      out.push_back(unread_cancellation_key(services, bill.encounter_number, day));
+  }
+  // Calls have their own check against other calls.
+  if (!file.calls.empty()) return out;
+  std::ranges::copy(keys_of_cancelled_days(services, bill, /*by_calls=*/true),
+                    std::back_inserter(out));
+  if (reported.cancelled_at(bill, ReportedStays::kForEver) != TimeMs{})
+    out.push_back(cancellation_key(services, bill));
+  return out;
+}
+
+/// For a stay without a report.
 Result<BillOrder> order_after_cancellation(const Services& services, const ReportedStays& reported,
                                            const fhir::Discharge& file, const BillSender& sender) {
   const contracts::ClaimPayload& bill = file.payload;
   const auto is_cancelled = [&](const std::string& bare) {
     return is_invoice_cancelled(services, bill, bare);
   };
-  if (bill.invoices.empty() || !file.calls.empty() ||
-      (cancels_invoice(file, is_cancelled) &&
-       !services.store.has(kSuperseded, missing_file_name(services, bill, Commitment{})))) {
-    return BillOrder::newer;
+  if (bill.invoices.empty()) return BillOrder::newer;
+  TRY(BillOrder out, order_after_loss(services, file, sender));
+  if (cancels_invoice(file, is_cancelled) &&
+      !services.store.has(kSuperseded, missing_file_name(services, bill, Commitment{}))) {
+    return out;
   }
-  std::vector<Salt> cancellations;
-  for (const Salt& key : keys_of_cancelled_days(services, bill)) {
+  for (const Salt& key : keys_of_cancellations(services, reported, file)) {
     TRY(const auto senders, services.store.scan_of(kBillSenders, key, 1));
-    if (!senders.empty()) cancellations.push_back(key);
-  }
-  if (reported.cancelled_at(bill, ReportedStays::kForEver) != TimeMs{})
-    cancellations.push_back(cancellation_key(services, bill));
-  BillOrder out = BillOrder::newer;
-  for (const Salt& key : cancellations) {
+    // Release 0.3 kept a cancellation without its sender.
+    if (senders.empty() && key != cancellation_key(services, bill)) continue;
     TRY(const BillOrder order,
         order_by_senders(services, key, file, sender, /*is_file_next=*/true));
     out = std::max(out, order);
@@ -230,10 +266,16 @@ Result<void> note_cancellation(const Services& services, const fhir::Discharge& 
                                const BillSender& sender) {
   if (!file.payload.invoices.empty() || !services.rules().has_settlement) return ok();
   Changes changes;
-  for (const Salt& key : keys_of_cancelled_days(services, file.payload))
+  for (const Salt& key : keys_of_cancelled_days(services, file.payload, !file.calls.empty()))
     TRY(add_sender(services, file, sender, key, changes));
   if (changes.size() > 0) services.store.commit(std::move(changes));
   return ok();
+}
+
+void note_unread_cancellation(const Services& services, const fhir::SkippedStay& stay,
+                              const BillSender& sender) {
+  const Salt key = unread_cancellation_key(services, stay.encounter_number, stay.admitted_day);
+  services.store.put(kBillSenders, {key, sender.member}, services.clock());
 }
 
 void note_missing_file(const Services& services, const ReportedStays& reported,
@@ -253,7 +295,7 @@ Result<BillOrder> order_of_file(const Services& services, const ReportedStays& r
                                 const fhir::Discharge& file, const BillSender& sender,
                                 const std::optional<EarlierReport>& earlier) {
   if (!earlier) return order_after_cancellation(services, reported, file, sender);
-  if (earlier->bill == Hash{}) return order_after_loss(services, file, earlier->state);
+  if (earlier->bill == Hash{}) return order_of_lost_bill(services, file, sender, earlier->state);
   const Commitment& list = earlier->state.record_list;
   TRY(const bool continues, continues_calls(services, file, list));
   TRY(const auto totals, services.store.get(kBillTotals, list));

@@ -43,10 +43,13 @@ bool changes_invoice(const Services& services, const contracts::ClaimPayload& bi
 /// Whether a bill that ends at `end` goes beyond an interim bill that ends at `interim_end`.
 bool follows_interim(bool is_interim, TimeMs end, TimeMs interim_end);
 
-/// For every file that the node reads, whatever becomes of it. If it cancels an inpatient's stay,
+/// For every file that the node reads, whatever becomes of it. If it cancels a stay,
 /// a first bill of that stay must show that it is newer, under any stay number.
 Result<void> note_cancellation(const Services& services, const fhir::Discharge& file,
                                const BillSender& sender);
+/// The same for a stay that the node cannot read, and so knows only by its number and first day.
+void note_unread_cancellation(const Services& services, const fhir::SkippedStay& stay,
+                              const BillSender& sender);
 /// For a file that makes no new version. If it cancels an invoice that this node has never seen,
 /// a file is missing, and the invoices of the next one do not show that it is the newest.
 void note_missing_file(const Services& services, const ReportedStays& reported,

@@ -19,6 +19,11 @@ std::string reported_version_text(const std::optional<EarlierReport>& earlier) {
   return earlier ? earlier->encounter.hex() + std::to_string(earlier->state.payload.version) : "0";
 }
 
+Salt order_warning_name(const Services& services, const contracts::ClaimPayload& bill,
+                        const std::optional<EarlierReport>& earlier, const MemberId& member) {
+  return confirmation_name(services, bill, "order" + reported_version_text(earlier) + member.hex());
+}
+
 Salt known_version_name(const Services& services, const EncounterId& stay, std::uint32_t version,
                         const MemberId& member) {
   return name_of(services, "", "known\n" + stay.hex() + member.hex() + std::to_string(version));
@@ -47,6 +52,16 @@ void note_shown_faults(const Services& services, const contracts::ClaimPayload& 
   services.store.put(
       kSuperseded, confirmation_name(services, bill, reported_version_text(earlier) + member.hex()),
       Mark());
+}
+
+void note_order_warning(const Services& services, const contracts::ClaimPayload& bill,
+                        const std::optional<EarlierReport>& earlier, const MemberId& member) {
+  services.store.put(kSuperseded, order_warning_name(services, bill, earlier, member), Mark());
+}
+
+bool had_order_warning(const Services& services, const contracts::ClaimPayload& bill,
+                       const std::optional<EarlierReport>& earlier, const MemberId& member) {
+  return services.store.has(kSuperseded, order_warning_name(services, bill, earlier, member));
 }
 
 void note_known_version(const Services& services, const EncounterId& stay, std::uint32_t version,

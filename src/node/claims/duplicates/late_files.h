@@ -9,6 +9,12 @@ namespace baolian::node {
 void note_shown_faults(const Services& services, const contracts::ClaimPayload& bill,
                        const std::optional<EarlierReport>& earlier, const MemberId& member);
 
+/// The member is warned before the report that this bill may be older than the reported version.
+void note_order_warning(const Services& services, const contracts::ClaimPayload& bill,
+                        const std::optional<EarlierReport>& earlier, const MemberId& member);
+bool had_order_warning(const Services& services, const contracts::ClaimPayload& bill,
+                       const std::optional<EarlierReport>& earlier, const MemberId& member);
+
 /// The member has sent or opened this version of the stay's bill.
 void note_known_version(const Services& services, const EncounterId& stay, std::uint32_t version,
                         const MemberId& member);

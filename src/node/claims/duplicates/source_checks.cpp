@@ -212,6 +212,12 @@ TimeMs export_time(const Services& services, const fhir::Discharge& discharge) {
   return std::max(times.exported, times.updated);
 }
 
+bool is_exported_since(const Services& services, TimeMs exported, TimeMs since) {
+  // Most files state whole seconds.
+  return exported.value / 1000 >= since.value / 1000 &&
+         exported <= services.clock() + kClocksDifferMs;
+}
+
 std::map<std::string, std::uint64_t> cancelled_totals(const fhir::Discharge& discharge) {
   std::map<std::string, std::uint64_t> out;
   if (discharge.void_invoices.empty()) return out;

@@ -19,6 +19,8 @@ Result<SourceFindings> check_source(const Services& services, const fhir::Discha
 /// The latest time at which the file says that its bill was valid; zero if it names none. The date
 /// of an invoice does not count, because a bill can change after it.
 TimeMs export_time(const Services& services, const fhir::Discharge& discharge);
+/// Whether this export_time() lies between `since` and now, by this node's clock.
+bool is_exported_since(const Services& services, TimeMs exported, TimeMs since);
 /// The totals above zero that the file's cancelled Claims state, by invoice number.
 std::map<std::string, std::uint64_t> cancelled_totals(const fhir::Discharge& discharge);
 /// Whether a correction is dated further into the future than the reported file was. It then comes

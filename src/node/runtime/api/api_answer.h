@@ -39,6 +39,15 @@ struct OmittedJson : ShapedField<Class, nlohmann::json> {
 /// The fields of this struct stand among those of the outer one; of an optional one, all or none.
 #define INLINE_FIELDS(member) ::baolian::field("", &Self::member, "")
 
+/// After FIELDS: members that only answers have, so that a stored or signed struct keeps its bytes.
+#define ANSWER_FIELDS static constexpr auto kAnswerFields = ::baolian::FieldList
+
+template <typename T, typename Visit>
+void visit_answer_fields(const Visit& visit) {
+  visit_fields<T>(visit);
+  if constexpr (requires { T::kAnswerFields; }) T::kAnswerFields.apply(visit);
+}
+
 template <typename F>
 concept IsOmitted = F::kIsOmitted;
 
@@ -66,7 +75,7 @@ nlohmann::json answer_json(const T& value) {
     return out;
   } else if constexpr (CodecStruct<T>) {
     auto out = nlohmann::json::object();
-    visit_fields<T>([&](const auto&... f) {
+    visit_answer_fields<T>([&](const auto&... f) {
       (put_member(out, f.name, answer_json(value.*(f.member)),
                   IsOmitted<std::remove_cvref_t<decltype(f)>>),
        ...);
@@ -112,7 +121,8 @@ void read_json(const nlohmann::json& from, T& out) {
     if (!from.is_array()) return;
     for (const nlohmann::json& item : from) read_json(item, out.emplace_back());
   } else if constexpr (CodecStruct<T>) {
-    visit_fields<T>([&](const auto&... f) { (read_member(from, f.name, out.*(f.member)), ...); });
+    visit_answer_fields<T>(
+        [&](const auto&... f) { (read_member(from, f.name, out.*(f.member)), ...); });
   } else if constexpr (std::same_as<T, nlohmann::json>) {
     out = from;
   } else if constexpr (std::same_as<T, std::string_view>) {
@@ -175,7 +185,8 @@ std::string shape_of_field(const F& f, bool may_be_missing) {
 template <CodecStruct T>
 std::string members_of(bool may_be_missing) {
   std::string out;
-  visit_fields<T>([&](const auto&... f) { (out.append(shape_of_field(f, may_be_missing)), ...); });
+  visit_answer_fields<T>(
+      [&](const auto&... f) { (out.append(shape_of_field(f, may_be_missing)), ...); });
   return out;
 }
 

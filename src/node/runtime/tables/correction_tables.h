@@ -1,6 +1,7 @@
 /// What a hospital keeps to tell corrected data from the data that it replaces.
 #pragma once
 
+#include <string>
 #include <utility>
 
 #include "node/runtime/store/tables.h"
@@ -16,5 +17,30 @@ inline constexpr Table<std::pair<Salt, MemberId>, TimeMs> kBillSenders{169, "bil
 /// By the start of their day: rows on the chain with an access that was another person's
 /// (records/reports/misreported_rows.h).
 inline constexpr Table<std::pair<TimeMs, LogMark>, Mark> kMisreportedRows{158, "misreported_rows"};
+
+/// A file that may be newer than its stay's reported bill (claims/duplicates/bill_conflicts.h).
+struct BillConflict {
+  Version<1> version{};
+  std::string number{};
+  std::string code{};
+  MemberId sender{};
+  TimeMs arrived{};
+  TimeMs exported{};
+  bool is_unread = false;
+  bool is_unordered = false;
+
+  FIELDS(BillConflict){
+      FIELD(number, at_most(1024), "of the stay"),
+      FIELD(code, at_most(64), "of the first fault, the rejection or the error"),
+      FIELD(sender, "zero if it is not known"),
+      FIELD(arrived, "when the file came, ms"),
+      FIELD(exported, "the time that the file states, ms; zero if it states none"),
+      FIELD(is_unread, "the node could not read the bill"),
+      FIELD(is_unordered, "a clerk must check the bill also if it is reported"),
+  };
+};
+/// The stay, and a keyed hash of the bill or the error.
+using BillConflictKey = std::pair<EncounterId, Salt>;
+inline constexpr Table<BillConflictKey, BillConflict> kBillConflicts{177, "bill_conflicts"};
 
 }  // namespace baolian::node

@@ -42,7 +42,7 @@ export const ROUTES_IN_CHINESE: Record<string, string> = {
   'POST /v1/records/*/read': '调阅本机构的病历',
   'POST /v1/records/*/request': '向保管机构调取病历',
   'GET /v1/regions': '查询地区名录和待发送的异地就诊',
-  'GET /v1/rejected-stays': '查询补报时被退回的就诊',
+  'GET /v1/rejected-stays': '查询待核对的账单',
   'GET /v1/status': '查询节点状态',
   'GET /v1/stays': '查询已上报的就诊',
   'GET /v1/stays/*': '查询单次就诊及费用分担',

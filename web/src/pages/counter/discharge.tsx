@@ -203,6 +203,9 @@ function Bills({ bills }: Pick<Checked, 'bills'>) {
                     {one.where} · {one.what}
                   </p>
                 ))}
+                {row.notes.map((one) => (
+                  <p class="warn small">{inLanguage([one.text_zh, one.text])}</p>
+                ))}
                 {row.warnings.map((one) => (
                   <p class="warn small">
                     {words.riskWarnings} · {inLanguage([one.text_zh, one.text])}
@@ -319,7 +322,7 @@ function Findings({ files, only, preview, isDraft, home }: FindingsProps) {
       <div class="stack">
         <Skipped files={files} />
         {only && only.report !== 'new' && <Notice tone="warn">{reportText(only.report)}</Notice>}
-        {preview.data?.notes.map((one) => (
+        {(preview.data ?? only)?.notes.map((one) => (
           <Notice tone="warn">{inLanguage([one.text_zh, one.text])}</Notice>
         ))}
         {only ? <Faults bill={only} found={preview.data?.faults ?? only.faults} /> : bills.length > 0 && <Bills bills={bills} />}

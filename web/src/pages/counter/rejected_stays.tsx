@@ -3,7 +3,7 @@ import { Panel, Table, WriteState } from '../../ui';
 import { maySettle } from './stay';
 import { words } from './words';
 
-/** Shown only if there are any: nobody else tells the clerk that these bills have no claim. */
+/** Shown only if there are any: nobody else tells the clerk that these files are not reported. */
 export function RejectedStays() {
   const rows = useLoad(async () => (await api.get('/v1/rejected-stays', {})).stays, []);
   useReloadOn(['stay.'], rows.reload);

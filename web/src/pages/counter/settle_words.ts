@@ -24,6 +24,11 @@ export const settleWords = defineWords({
   preview: ['预结算', 'Preview'],
   draft: ['仅供预结算，暂不能结算', 'Preview only: this bill is not final'],
   draftWaits: ['另有账单待结算', 'Another bill is waiting'],
+  checkBill: ['账单待核对', 'The bill needs a check'],
+  checkBillAdvice: [
+    '本账单可能不是最新版本。请与收费系统核对，并在“待核对的账单”中处理。',
+    'This bill may not be the newest. Compare it with the billing system, and see “Bills to check” under Stays.',
+  ],
   draftWaitsAdvice: [
     '本次就诊另有一份不同的账单待结算，金额尚未确定。请先结算或移除该账单。',
     'A different bill of this stay is waiting, so no amount is final. Settle or discard it first.',

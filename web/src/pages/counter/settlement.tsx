@@ -48,6 +48,7 @@ const sharesOf = (split: Split) => ({ total: split.total, funds: split.public, s
 function headline(split: Split): string {
   const due = split.due_now_fen;
   if (split.draft_waits) return settleWords.draftWaits;
+  if (split.file_refused) return settleWords.checkBill;
   const missing = missingOf(split).length;
   if (awaitsTwoPersons(split) && !missing && !officeDelay(split)) return settleWords.twoPersons;
   if (!split.complete) return officeDelay(split) || (missing ? settleWords.missing(missing) : settleWords.notFinal);
@@ -233,6 +234,8 @@ function Print({ split, bill, isNext, onPrinted }: Props & { isNext: boolean; on
 function Waiting({ split }: { split: Split }) {
   const { ownFen } = advancesOf(split);
   if (split.draft_waits) return <Notice tone="warn">{settleWords.draftWaitsAdvice}</Notice>;
+  if (split.file_refused || (split.may_be_older && split.complete))
+    return <Notice tone="warn">{settleWords.checkBillAdvice}</Notice>;
   if (split.complete) return null;
   const names = listed(missingOf(split).map((one) => one.insurer_name));
   return (

@@ -86,6 +86,7 @@ function openPoints(row: Row) {
       .filter((one) => isAgreed(one) && one.granted_fen && one.reason)
       .map((one) => `${one.insurer_name} · ${inLanguage([one.reason_zh ?? '', one.reason ?? ''])}`),
     row.draft_waits && settleWords.draftWaits,
+    (row.file_refused || row.may_be_older) && settleWords.checkBill,
     consent_missing && settleWords.lacksConsent,
     lacksReceipt(row) && settleWords.receiptMissing,
     row.two_persons

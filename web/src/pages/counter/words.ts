@@ -153,10 +153,10 @@ export const words = defineWords({
   searchStays: ['姓名、住院号、证件号码、理赔号或核验码', 'Stay, person, name, claim or code'],
   openingIsRecorded: ['点开查看金额，会记一次调阅。', 'Opening a stay shows amounts and is recorded.'],
   noStays: ['暂无记录。出院上报后自动显示。', 'There is no such stay. Reported ones appear by themselves.'],
-  rejectedStays: ['未能上报的住院', 'Stays that were not reported'],
+  rejectedStays: ['待核对的账单', 'Bills to check'],
   rejectedAdvice: [
-    '这些文件因网络中断暂存，补报时被退回。请重新上报同一文件以查看原因，或上报更正后的账单。',
-    'These files waited for the network and were then rejected. Send the same file again to see why, or send a corrected bill.',
+    '以下就诊的最新文件可能尚未上报。请与收费系统核对后上报正确的账单；如无需重报，请点“已处理”。',
+    'The newest file of these stays may not be reported. Compare them with the billing system. Send the right bill, or press Done if none is needed.',
   ],
   fileArrived: ['文件接收时间', 'File arrived'],
   rejectionCode: ['原因代码', 'Code'],

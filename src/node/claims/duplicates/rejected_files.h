@@ -25,7 +25,13 @@ void list_rejected(const Services& services, std::string_view file, TimeMs arriv
 Result<void> close_answered(const Services& services, std::string_view file,
                             const Result<DischargeReport>& answer, bool is_selected);
 
-/// For the operator; nullopt if no stay is listed.
+using ListedStay = LocalStore::Row<Salt, RejectedStay>;
+/// With the conflicts of bill_conflicts.h, the oldest first. Returns: as LocalStore::scan().
+Result<std::vector<ListedStay>> listed_stays(const LocalStore& store);
+/// Returns: as LocalStore::scan().
+Result<void> close_listed(const LocalStore& store, const ListedStay& stay);
+
+/// For the operator; nullopt if no stay of a kept file is listed.
 std::optional<std::string> rejected_stays_warning(const LocalStore& store);
 
 }  // namespace baolian::node

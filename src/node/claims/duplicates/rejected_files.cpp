@@ -1,8 +1,9 @@
-#include "node/claims/discharges/rejected_files.h"
+#include "node/claims/duplicates/rejected_files.h"
 
 #include <algorithm>
 
 #include "core/normalized_text.h"
+#include "node/runtime/tables/correction_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -19,6 +20,12 @@ bool has_new_bill(const DischargeReport& report, const std::string& number) {
     return one.outcome != "rejected" && !one.is_repeated &&
            same_normalized(one.encounter_number, number);
   });
+}
+
+/// A kept file that is rejected can also be a conflict of its stay. The list shows it once.
+bool shows_conflict(const RejectedStay& kept, const BillConflict& conflict) {
+  return !kept.file.is_zero() && kept.code == conflict.code &&
+         same_normalized(kept.number, conflict.number);
 }
 
 }  // namespace
@@ -64,6 +71,32 @@ Result<void> close_answered(const Services& services, std::string_view file,
     }
   }
   if (changes.size() > 0) services.store.commit(std::move(changes));
+  return ok();
+}
+
+Result<std::vector<ListedStay>> listed_stays(const LocalStore& store) {
+  TRY(const auto kept, store.scan(kRejectedStays, std::nullopt, LocalStore::kAllRows));
+  TRY(const auto conflicts, store.scan(kBillConflicts, std::nullopt, LocalStore::kAllRows));
+  std::vector<ListedStay> out = kept;
+  for (const auto& row : conflicts) {
+    const BillConflict& one = row.value;
+    if (std::ranges::none_of(kept,
+                             [&](const auto& stay) { return shows_conflict(stay.value, one); }))
+      out.push_back({row.key.second, {{}, one.number, one.code, {}, one.arrived}});
+  }
+  std::ranges::stable_sort(out, {}, [](const ListedStay& row) { return row.value.arrived; });
+  return out;
+}
+
+Result<void> close_listed(const LocalStore& store, const ListedStay& stay) {
+  TRY(const auto conflicts, store.scan(kBillConflicts, std::nullopt, LocalStore::kAllRows));
+  Changes changes;
+  changes.erase(kRejectedStays, stay.key);
+  for (const auto& [key, one] : conflicts) {
+    if (key.second == stay.key || shows_conflict(stay.value, one))
+      changes.erase(kBillConflicts, key);
+  }
+  store.commit(std::move(changes));
   return ok();
 }
 

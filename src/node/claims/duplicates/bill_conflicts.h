@@ -1,0 +1,61 @@
+/// Files that may be newer than the reported bill of their stay (docs/spec/counter.md, "Bills to
+/// check"). A sender can ignore a refusal or a warning, so the node lists the stay until a newer
+/// bill or a clerk resolves the conflict.
+///
+/// The functions return the errors of LocalStore::get().
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "node/claims/discharges/reported_stays.h"
+#include "node/claims/duplicates/bill_sender.h"
+#include "node/runtime/tables/correction_tables.h"
+
+namespace baolian::node {
+
+/// A bill that is to replace another version of its stay. Its conflict is stored before the report
+/// and ends after it, so no error or crash in between can hide that the bill is missing.
+class Correction {
+ public:
+  Correction(const Services& services, const EncounterId& stay, const fhir::Discharge& file,
+             const BillSender& sender);
+
+  /// `is_unordered`: nothing shows that the bill is newer, and no clerk was asked.
+  Result<void> begin(bool is_unordered = false) const;
+  /// For a bill that is known to be outdated.
+  void forget() const;
+  /// Does nothing without begin().
+  Result<void> rejected(const std::string& code) const;
+  /// `is_new`: it has become a version of the stay. `confirmed`: when a clerk called it the newest.
+  Result<void> accepted(bool is_new, std::optional<TimeMs> confirmed) const;
+  bool has_begun() const { return services_->store.has(kBillConflicts, key_); }
+
+ private:
+  bool follows(const BillConflict& other) const;
+
+  const Services* services_;
+  BillConflictKey key_;
+  BillConflict row_;
+  bool is_attended_;
+  bool has_calls_;
+};
+
+/// Lists the reported stays that these may be. Without one, it keeps a cancellation for the gate.
+Result<void> note_skipped(const Services& services, const ReportedStays& reported,
+                          const std::vector<fhir::SkippedStay>& skipped, const BillSender& sender);
+
+/// For a file whose request has failed, perhaps before the gate has seen its bills.
+Result<void> note_unreported(const Services& services, const ReportedStays& reported,
+                             fhir::DischargeFile file, const BillSender& sender);
+
+struct StayConflicts {
+  bool has_refused_file = false;
+  bool may_be_older = false;  ///< the reported bill, than the version that it replaced
+};
+Result<StayConflicts> conflicts_of_stay(const Services& services, const EncounterId& stay);
+
+/// A clerk has settled with the patient on the reported bill, which ends `may_be_older`.
+Result<void> confirm_bill_order(const Services& services, const EncounterId& stay);
+
+}  // namespace baolian::node

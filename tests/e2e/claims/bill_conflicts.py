@@ -1,0 +1,162 @@
+"""A file that may be newer than the reported bill keeps its stay listed, and a file that may be older stops or is checked by a clerk."""
+
+import datetime
+import json
+import os
+import pathlib
+import pty
+import shutil
+import subprocess
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from claims.bill_gate import CLERK, REPORT, SETTLE, ask, codes, enrol_program, file_of, new_person, passes, stay, totals
+from support import evaluators, network
+from support.network import bundles, check
+
+PROGRAM, UNKNOWN = "hospital-a-his", ["order_unknown"]
+
+
+def faults(net, bundle, sender=PROGRAM):
+    return [code for one in net.post(sender, REPORT, bundle)[1]["discharges"] for code in codes(one)]
+
+
+def exported(bundle, hours_ago=0):
+    return bundle | {"timestamp": (datetime.datetime.now(bundles.ZONE) - datetime.timedelta(hours=hours_ago)).isoformat()}
+
+
+def credit_note(bundle):
+    claim, = bundles.resources(bundle, "Claim")
+    for money in claim["total"], claim["item"][0]["net"]:
+        money["value"] = -money["value"]
+    return bundle
+
+
+def expect(net, number, *listed):
+    found = [one["code"] for one in net.cli(CLERK, "stay", "rejected")["stays"] if one["number"] == number]
+    check(found == list(listed), f"{number} is listed with {found}, not with {listed}")
+    split, is_refused = net.cli(CLERK, "counter", "show", number), bool(set(listed) - {"may_be_older"})
+    check((split["complete"], "file_refused" in split, "may_be_older" in split) == (not is_refused, is_refused, "may_be_older" in listed), split)
+    check(not listed or number in [one["number"] for one in net.cli(CLERK, "counter", "show")["stays"]], f"{number} is an open point")
+
+
+def unread_files(net):
+    for serial, route in enumerate((REPORT, SETTLE, "/v1/drafts")):
+        person, number, invoices = new_person(), f"U{serial}", {f"10{serial}": 900}
+        faults(net, stay(person, number, invoices))
+        net.post(PROGRAM, REPORT + "/check", credit_note(stay(person, number, invoices)))
+        net.post(PROGRAM, route, credit_note(stay(person, number, invoices, first=(5, "08:00"), last=(4, "08:00"))))
+        expect(net, number)  # a check sends nothing, and the other days are another stay
+        for _ in range(2):
+            check(net.post(PROGRAM, route, credit_note(stay(person, number, invoices)))[0] == 400, "a credit note needs its original")
+        faults(net, exported(stay(person, number, invoices)))
+        expect(net, number, "bad_amount")
+    net.cli(CLERK, "counter", "reverse", "U0")
+    net.cli(CLERK, "stay", "rejected", "--close", "U1")
+    faults(net, exported(stay(person, "U2", invoices, cancelled=True)))
+    for number in "U0", "U1", "U2":
+        expect(net, number)
+    person = new_person()
+    net.post(PROGRAM, REPORT, credit_note(stay(person, "U3", {"103": 900})))
+    check(faults(net, stay(person, "U3", {"103": 900})) == UNKNOWN, "a credit note that comes first stops its original")
+
+
+def refused_corrections(net):
+    person = new_person()
+    faults(net, exported(stay(person, "R", {"201": 900}), 9))
+    check(faults(net, exported(stay(person, "R", {"201": 950}), 10)) == ["earlier_version"], "an old export")
+    expect(net, "R")
+    faults(net, stay(person, "R", {"201": 700}))
+    check(not faults(net, exported(stay(person, "R", {"201": 800}), 8)), "this is newer than the first bill, but perhaps not the newest")
+    expect(net, "R", "order_unknown")
+    check(faults(net, exported(stay(person, "R", {"201": 900}), 7)) == ["earlier_version"], "the first bill with a later time")
+    expect(net, "R", "order_unknown", "earlier_version")
+    ask(net, "/v1/counter/preview", stay(person, "R", {"201": 700}))
+    passes(net, stay(person, "R", {"201": 700}), "?anyway=1")
+    expect(net, "R")
+
+
+def in_terminal(net, answer, bundle, *command):
+    file = net.root / "selected.json"
+    file.write_text(json.dumps(bundle), encoding="utf-8")
+    keyboard, terminal = pty.openpty()
+    os.write(keyboard, answer)
+    done = subprocess.run([net.programs.cli, "--profile", net.profile(CLERK), *command, file], stdin=terminal, stderr=terminal,
+                          stdout=subprocess.DEVNULL, timeout=120, check=False)
+    os.close(terminal)
+    shown = os.read(keyboard, 65536).decode()
+    os.close(keyboard)
+    check("Report this bill?" in shown, shown)
+    return done.returncode
+
+
+def own_files(net):
+    person = new_person()
+    first, second, third, fourth = (stay(person, "O", {"301": yuan}) for yuan in (900, 800, 700, 600))
+    for bundle in first, second, second:
+        passes(net, bundle)
+    expect(net, "O", "may_be_older")
+    net.cli(CLERK, "counter", "leave", "O", "--paid", "800.00")
+    expect(net, "O")
+    for command in ["discharge"], ["counter", "settle"]:
+        check(in_terminal(net, b"\n", third, *command) == 2 and totals(net, "O") == [800], "the clerk declines")
+    check(in_terminal(net, b"y\n", third, "discharge") == 0 and totals(net, "O") == [700], "the clerk agrees")
+    expect(net, "O")
+    check(faults(net, file_of(fourth, stay(new_person(), "O2", {"302": 50})), CLERK) == UNKNOWN, "nobody has chosen one bill of many")
+
+
+def cancelled_first(net):
+    person, visit = new_person(), {"first": (3, "08:00"), "last": (3, "09:00"), "kind": "special_outpatient"}
+    faults(net, stay(person, "C1", {"401": 900}, cancelled=True, **visit))
+    check(faults(net, stay(person, "C2", {"400": 950}, **visit)) == UNKNOWN, "an outpatient's old bill under another number")
+    later = visit | {"first": (3, "14:00"), "last": (3, "15:00")}
+    check(not faults(net, stay(person, "C4", {"404": 60}, **later)), "another visit on that day")
+    calls = json.loads((bundles.EXAMPLES / "national-interface" / "corrected.json").read_text(encoding="utf-8"))[:4]
+    bill, = ask(net, REPORT + "/check", calls)["bills"]
+    first, last = (((bundles.today() - datetime.date.fromisoformat(bill[day])).days, "09:00") for day in ("admitted", "discharged"))
+    faults(net, stay(bill["person"], "C3", {"403": 900}, first, last, cancelled=True))
+    check(faults(net, calls) == UNKNOWN, "national calls after a cancellation in FHIR")
+
+
+def without_network(net):
+    """The request fails before the gate sees the bill, because no evaluator answers."""
+    person, others = new_person(), [name for name in net.processes if name != "hospital-a"]
+    faults(net, exported(stay(person, "Q", {"601": 900}), 2))
+    evaluators.stop(net, "hospital-a", *others)
+    net.start("hospital-a")
+    correction = exported(stay(person, "Q", {"601": 800}), 1)
+    check(net.post(PROGRAM, SETTLE + "?refund=100", correction)[0] == 503, "a request with a refund is not queued")
+    net.start(*others)
+    network.wait_for("the node reads bills", 60, lambda: net.post(PROGRAM, REPORT + "/check", correction)[0] == 200)
+    expect(net, "Q", "not_reported")
+    check(not faults(net, correction), "the correction comes again")
+    expect(net, "Q")
+
+
+def lost_cancellation(net):
+    person, folder = new_person(), net.data("hospital-a").parent
+    backup = net.cli(CLERK, "backup", "--config", folder / "node.toml", "--to", net.root / "backups")["backup"]
+    old = exported(stay(person, "L", {"501": 900}), 1)
+    faults(net, stay(person, "L", {"501": 900}, cancelled=True))
+    height = net.status("hospital-a")["certified_height"]
+    net.kill("hospital-a")
+    lost = folder.rename(net.root / "lost")
+    net.run(net.programs.cli, "restore", backup, "--to", folder)
+    shutil.copy(lost / "passphrase", folder)
+    net.start("hospital-a")
+    network.wait_for("the chain is back", 60, lambda: (net.status("hospital-a", quiet=True) or {}).get("certified_height", 0) >= height)
+    network.wait_for("the node reads bills", 60, lambda: net.post(PROGRAM, REPORT + "/check", old)[0] == 200)
+    check(faults(net, old) == UNKNOWN, "a file from before the restore may be cancelled")
+    check(not faults(net, exported(stay(new_person(), "L2", {"502": 900}))), "a new export passes")
+
+
+def test(make_network, _):
+    net = make_network()
+    net.start()
+    enrol_program(net, PROGRAM)
+    for story in unread_files, refused_corrections, own_files, cancelled_first, without_network, lost_cancellation:
+        story(net)
+        print(f"{story.__name__}: ok", flush=True)
+
+
+network.main(test)
