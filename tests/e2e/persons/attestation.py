@@ -168,6 +168,8 @@ def revocation_holds(desk):
     codes.write_text(f"{number},{desk.code(number)}\n")
     confirmed = net.cli("insurer-a-adjuster", "policy", "confirm", again["policies"][0], "--codes", codes)
     network.check(confirmed["confirmed"] == 1, f"a new code: {confirmed}")
+    basis = net.cli("bureau-officer", "consent", "form", desk.effective(number)[0]["consent"], fine=None)
+    network.check("one-time code" in basis.get("message", ""), f"the old list is not the basis of that consent: {basis}")
 
 
 def codes_work(desk):

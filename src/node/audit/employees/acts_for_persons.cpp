@@ -13,6 +13,7 @@
 #include "node/audit/employees/employees.h"
 #include "node/audit/operation_search.h"
 #include "node/persons/attestation/attestation_client.h"
+#include "node/persons/attestation/code_uses.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/store/consent_forms.h"
 #include "node/runtime/store/tables.h"
@@ -50,6 +51,7 @@ class ActReader {
 
   /// Call it before of_consent(). A code is stored under its hash, so all are read.
   Result<void> load_codes() {
+    TRY(uses_, CodeUses::load(services_.store));
     for (std::optional<Hash> after;;) {
       TRY(const auto codes, services_.store.scan(kCodes, after, api::kPageMax));
       if (codes.empty()) return ok();
@@ -97,7 +99,8 @@ class ActReader {
     if (consent.attested_by != services_.self || out.signed_by_person) return out;
     if (const auto issuer = issuers_.find(out.about); issuer != issuers_.end()) {
       add(out, issuer->second, Involvement::code);
-    } else if (Attestor& attestor = call_.node.attestation.attestor(); attestor.can_attest()) {
+    } else if (Attestor& attestor = call_.node.attestation.attestor();
+               attestor.can_attest() && !lacks_issuer(consent)) {
       TRY(const auto noted, services_.store.get(kListsOfPseudonyms, terms.subject.value));
       const auto heads =
           noted ? noted->heads : attestor.lists().heads(terms.subject, terms.grantee);
@@ -107,6 +110,13 @@ class ActReader {
       }
     }
     return out;
+  }
+
+  /// A restore removes the codes, and with them who gave them.
+  bool lacks_issuer(const contracts::ConsentState& consent) const {
+    return call_.node.attestation.attestor().can_attest() &&
+           consent.attested_by == services_.self && uses_.may_have_confirmed(consent) &&
+           !issuers_.contains(contracts::id_cast<Hash>(consent.terms.id));
   }
 
   bool gives_effect(const contracts::ConsentState& consent) const {
@@ -157,6 +167,7 @@ class ActReader {
   const ApiCall& call_;
   const Services& services_;
   std::map<Hash, MemberId> issuers_;
+  CodeUses uses_;
   std::map<Commitment, PublicKey> takers_;
   ledger::SharedLeaves leaves_;
   ledger::Operation operation_;
@@ -176,7 +187,7 @@ Result<void> add_attested(const Services& services, ActReader& reader,
     const auto is_asked = [&](const auto& one) { return one.member == out.page.employee.member; };
     if (std::ranges::any_of(act.employees, is_asked)) {
       out.acts.push_back(std::move(act));
-    } else if (act.employees.empty() && !act.signed_by_person) {
+    } else if ((act.employees.empty() || reader.lacks_issuer(*consent)) && !act.signed_by_person) {
       ++out.page.unattributed;
     }
   }

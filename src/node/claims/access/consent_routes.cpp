@@ -13,6 +13,7 @@
 #include "node/claims/discharges/tag_scope.h"
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
+#include "node/persons/attestation/code_uses.h"
 #include "node/persons/attestation/shown_persons.h"
 #include "node/persons/consents/api_attestation.h"
 #include "node/persons/consents/consent_request.h"
@@ -221,14 +222,17 @@ Result<std::string> agreed_lists_of(const ApiCall& call, const contracts::Consen
   for (const AgreedListHead& head :
        noted ? noted->heads
              : call.node.attestation.attestor().lists().heads(terms.subject, terms.grantee)) {
+    if (head.taken_at > consent.attested_at) continue;
     lists.push_back({{"agreed_ms", head.agreed_at.value},
                      {"taken_ms", head.taken_at.value},
                      {"taken_by", head.officer.hex()}});
   }
-  if (lists.empty()) {
-    return fail(Errc::not_found,
-                "this institution confirmed the consent with a one-time code: `baolian audit "
-                "staff` names who gave it");
+  TRY(const CodeUses codes, CodeUses::load(call.services.store));
+  if (lists.empty() || codes.may_have_confirmed(consent)) {
+    return fail(
+        Errc::not_found,
+        "this institution confirmed the consent with a one-time code, or a restore has lost "
+        "how: `baolian audit staff` names who gave codes");
   }
   return json{{"consent", consent.terms.id.hex()}, {"agreed_lists", std::move(lists)}}.dump();
 }

@@ -47,7 +47,7 @@ export const OTHER_REFUSALS: Phrase[] = [
 
   // Consents, phones and erasure.
   ['a consent for one stay is taken down', '单次就诊的授权须在就诊医院办理。'],
-  ['confirmed the consent with a one-time code', '该授权凭一次性授权码确认，没有授权书。'],
+  ['confirmed the consent with a one-time code', '该授权凭一次性授权码确认（或确认方式已在恢复备份时丢失），没有授权书。'],
   ['the form of this consent is not kept here. Ask {}, which', '该授权书由$1保存，请向其查询。'],
   ['the person has not consented', '被保险人尚未授权。'],
   ['the person has revoked the consent', '被保险人已撤回授权。'],
