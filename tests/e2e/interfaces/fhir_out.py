@@ -88,6 +88,7 @@ def check_accesses(net, paid, waiting):
     for command in ("claim-response", "explanation"):
         check(not fetch(net, ADJUSTER, command, waiting, fine=(3,)), "nothing after a withdrawal")
     events = fetch(net, AUDITOR, "audit-event", "--person", PERSON)
+    check("questions about the person" in json.dumps(seen[-1]), f"the Bundle names the rows that it lacks: {seen[-1]}")
     accesses = net.post(AUDITOR, "/v1/audit/person", {"person": {"value": PERSON}})[1]["accesses"]
     check([one["id"] for one in events] == [f"{one['height']}.{one['leaf']}" for one in accesses], "an event for each access")
     check(claim["reporter"] in [one["reader"] for one in accesses], "the hospital's look was recorded")

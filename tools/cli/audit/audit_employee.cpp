@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
@@ -42,6 +43,10 @@ Result<json> ask_employee_pages(const Context& context, ApiClient& client,
     for (const char* rows : {"accesses", "reported", "entries", "acts"}) {
       count += page[rows].size();
       for (json& row : page[rows]) answer[rows].push_back(std::move(row));
+    }
+    for (json& gap : page["left_out"]) {
+      if (std::ranges::count(answer["left_out"], gap) == 0)
+        answer["left_out"].push_back(std::move(gap));
     }
     answer["unattributed"] = number_at(answer, "unattributed") + number_at(page, "unattributed");
     answer["next"] = std::move(page["next"]);

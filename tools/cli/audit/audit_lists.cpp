@@ -100,6 +100,7 @@ void print_overdue(const json& answer) {
 void run_overdue(Context& context, const AuditQuery& query) {
   show(context, ask_overdue(context, query), [&](const json& answer) {
     print_overdue(answer);
+    if (!answer["next"].is_null()) fmt::print("INCOMPLETE: ask for shorter periods\n");
     print_evidence(context, answer);
   });
 }

@@ -265,6 +265,18 @@ void warn_of_gaps(const Services& services, const json& answer, SearchSet& out) 
   }
 }
 
+/// These rows of a person's list are no accesses to a record, so they have no AuditEvent.
+void warn_of_other_rows(const json& answer, SearchSet& out) {
+  if (!answer.contains("questions"))
+    out.warn("incomplete", "not included: who asked about the person; the bureau's list has it");
+  for (const auto& [name, what] : {std::pair("questions", "questions about the person"),
+                                   std::pair("keys", "changes of the person's keys")}) {
+    if (!answer.contains(name) || answer.at(name).empty()) continue;
+    out.warn("incomplete", fmt::format("not included: {} {}; `baolian audit person` lists them",
+                                       answer.at(name).size(), what));
+  }
+}
+
 Result<std::string> search_audit_events(const std::vector<ApiRoute>& questions,
                                         const ApiCall& call) {
   const Services& services = call.services;
@@ -300,6 +312,7 @@ Result<std::string> search_audit_events(const std::vector<ApiRoute>& questions,
     out.add(std::move(event));
   }
   warn_of_gaps(services, answer, out);
+  if (!person.is_null()) warn_of_other_rows(answer, out);
   return std::move(out).text(more.is_null() ? "" : call.http.path + "?from_ms=" + more.dump());
 }
 

@@ -115,7 +115,7 @@ export function AccessAnswer({ title, about, answer }: { title: string; about: s
           )}
         </Panel>
         {note}
-        <WhoAsked rows={answer.questions} />
+        {answer.keys && <WhoAsked rows={answer.questions} />}
         <KeyChanges rows={answer.keys} />
       </Beside>
     </>

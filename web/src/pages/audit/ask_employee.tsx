@@ -29,7 +29,16 @@ async function allPages<One extends Page>(ask: (after?: number) => Promise<One>)
   const { first, pages, isCut } = await ofEmployee(readPages<number, One>(ask)).catch(
     explained('not_authorized', employeeWords.askEmployer),
   );
-  return { pages, whole: { ...first, lacksPages: isCut, unattributed: pages.reduce((sum, page) => sum + page.unattributed, 0) } };
+  const gaps = new Map(pages.flatMap((page) => page.left_out).map((gap) => [JSON.stringify(gap), gap]));
+  return {
+    pages,
+    whole: {
+      ...first,
+      left_out: [...gaps.values()],
+      lacksPages: isCut,
+      unattributed: pages.reduce((sum, page) => sum + page.unattributed, 0),
+    },
+  };
 }
 
 async function askNode({ employee, institution, list, days }: Asked) {

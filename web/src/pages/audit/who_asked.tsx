@@ -18,6 +18,10 @@ const words = defineWords({
   institution: ['机构', 'Institution'],
   who: ['查询人', 'Who'],
   what: ['查询内容', 'Asked for'],
+  onlyAtBureau: [
+    '本清单不含未调阅病历的查询记录，此类记录请向医保局查询。',
+    'This list lacks who only asked about the person. The bureau’s list has that too.',
+  ],
   none: ['已答复的机构未列出查询记录。', 'The institutions that answered list no question.'],
 });
 
@@ -39,4 +43,6 @@ export const WhoAsked = ({ rows }: { rows?: Asked[] }) =>
         ]}
       />
     </Panel>
-  ) : null;
+  ) : (
+    <p class="soft">{words.onlyAtBureau}</p>
+  );

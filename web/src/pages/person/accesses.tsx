@@ -171,7 +171,11 @@ function List({ answer, person }: { answer: Answer; person: string }) {
             ? words.noneListed(RECENT_DAYS)
             : words.summary(RECENT_DAYS, institutions(false), institutions(true))}
         </h1>
-        <p class="soft">{hasGaps || elsewhere.length || answer.systems?.length ? words.unchangeable : words.complete}</p>
+        <p class="soft">
+          {hasGaps || elsewhere.length || answer.systems?.length || answer.hospitals_without_log
+            ? words.unchangeable
+            : words.complete}
+        </p>
       </div>
       {withheld.length > 0 && <Notice tone="warn">{words.withheld(listed(withheld))}</Notice>}
       {hasGaps && <Notice tone="warn">{words.incomplete}</Notice>}
