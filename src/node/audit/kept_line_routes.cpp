@@ -9,6 +9,7 @@
 #include "node/records/reports/export_check.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
+#include "node/runtime/api/log_action.h"
 #include "node/runtime/base/staff_log.h"
 
 namespace baolian::node {
@@ -114,9 +115,7 @@ void add_persons_of(const KeptLogs& logs, const std::string& system, const KeptA
 }
 
 Result<void> log_looks(const ApiCall& call, const char* action, std::set<std::string> persons) {
-  persons.erase("");
-  return call.services.staff_log.add_looks(
-      {call.services.clock(), call.member.member.id, action, "", "", {}}, persons);
+  return api::log_looks(call.services, call.member, action, persons);
 }
 
 json kept_line_json(const KeptLogs& logs, const std::string& system, const LogPart& part,

@@ -24,6 +24,7 @@
 #include "node/records/access/record_access.h"
 #include "node/records/reports/reported_lists.h"
 #include "node/runtime/api/api_fields.h"
+#include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/scheduling/thread_pool.h"
 #include "vault/subject_keys.h"
@@ -384,8 +385,7 @@ Result<std::string> show_question(const ApiCall& call) {
   }
   TRY(api::log_action(services, call.member, "audit question", content.query.hex(), ""));
   if (const std::string person = number_asked_about(kept.question.about); !person.empty()) {
-    TRY(services.staff_log.add_looks(
-        {services.clock(), call.member.member.id, "audit question", "", "", {}}, {person}));
+    TRY(api::log_looks(services, call.member, "audit question", {person}));
   }
   const auto header = services.chain.header(Height{*height});
   return json{{"time_ms", header ? header->timestamp.value : 0},

@@ -11,6 +11,7 @@
 #include "node/audit/person_accesses.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_fields.h"
+#include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/store/tables.h"
 
@@ -186,9 +187,7 @@ Result<json> audit::show_staff_entries(const Services& services,
   for (const StaffEntry& entry : page.entries) {
     if (entry.action != StaffLog::kLost) persons.insert(number_asked_about(entry.about));
   }
-  persons.erase("");
-  TRY(services.staff_log.add_looks({services.clock(), reader.member.id, kLookAtLog, "", "", {}},
-                                   persons));
+  TRY(api::log_looks(services, reader, kLookAtLog, persons));
   json entries = json::array();
   for (const StaffEntry& entry : page.entries) {
     json one = {{"time_ms", entry.at.value},

@@ -193,6 +193,8 @@ def end_early(office, file, policies):
         table = office.write("dated.csv", ["身份证号,累计费用,已赔付,某日", f"{pupil},0,0,2027-02-01"])
         check("ignore=D" in net.cli(OFFICE, "policy", *command, table, fine=(2,))["message"], f"a day stops {command[0]}")
     net.cli("bureau-officer", "policy", "approve", notice)
+    looks = net.cli("bureau-auditor", "audit", "staff", "--action", "policy approve")["entries"]
+    check(pupil in [one["about"] for one in looks], f"the officer has seen this person: {looks}")
     net.cli(OFFICE, "policy", "send", notice)
     check([one["to"] for one in office.listed("--state", "ended")] == ["2027-03-31"], "the ended policy is listed")
     check(state_at(pupil) == "ended", "the person's policy has ended")

@@ -293,6 +293,8 @@ def monthly_money(w):
     expect(owed[B], sum_fen=BY_TOWN_LATER - BY_TOWN, state="open")
     (row,) = csv.DictReader(w.printed(f"{B}-registrar", "region", "account", "--csv").splitlines())
     expect(row, stay=patient.number, payout="3000.00", difference="-3000.00")
+    looks = w.away.net.cli(f"{B}-compliance", "audit", "staff", "--action", "region account")["entries"]
+    check(patient.person in [one["about"] for one in looks], f"the clerk has seen this patient's payout: {looks}")
     for day, state in ((25, "due"), (26, "overdue")):
         w.days.go_to(date(2026, 4, day))
         expect(w.accounts(B, "2026-03")["Ningbo"], state=state, sum_fen=BY_TOWN)

@@ -28,6 +28,7 @@ QuestionTopic topic_of_command(std::string_view command) {
       {"after-revocation", QuestionTopic::audit},
       {"kept lines", QuestionTopic::audit},
       {"policy list", policies},
+      {"policy approve", policies},
       {"consent list", consents},
       {"consent form", consents},
       {"claim search", QuestionTopic::claims},
@@ -35,6 +36,7 @@ QuestionTopic topic_of_command(std::string_view command) {
       {"record find", records},
       {"stay list", stays},
       {"counter drafts", stays},
+      {"region account", stays},
       {"audit staff", staff_log},
       {"phone list", phones}};
   const auto found = kTopics.find(command);

@@ -169,8 +169,7 @@ Result<v1::FindDrafts::Out> DraftBills::find(const ApiCall& call, const v1::Find
     TRY(const auto rivals, conflicting_drafts(services_, reported_, row->value));
     out.drafts.back().conflicts = !rivals.empty();
   }
-  TRY(services_.staff_log.add_looks(
-      {services_.clock(), call.member.member.id, "counter drafts", "", "", {}}, persons));
+  TRY(api::log_looks(services_, call.member, "counter drafts", persons));
   return out;
 }
 

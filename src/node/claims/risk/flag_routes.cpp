@@ -20,6 +20,7 @@
 #include "node/risk/published_rules.h"
 #include "node/risk/staff_checker.h"
 #include "node/runtime/api/api_json.h"
+#include "node/runtime/api/log_action.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node {
@@ -282,9 +283,7 @@ Result<v1::ShowFlag::Out> show_flag(StaffChecker& checker,
   }
   std::set<std::string> persons;
   for (const FlaggedAct& act : out.accesses->accesses) persons.insert(act.person);
-  persons.erase("");
-  TRY(call.services.staff_log.add_looks(
-      {call.services.clock(), call.member.member.id, "risk show", "", "", {}}, persons));
+  TRY(api::log_looks(call.services, call.member, "risk show", persons));
   return out;
 }
 

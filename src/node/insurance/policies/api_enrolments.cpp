@@ -185,12 +185,15 @@ Result<v1::CheckPastCover::Out> check_past_cover(AttestationClient& client, cons
       services, call.member, "policy approve", institution_name(services.state(), insurer),
       "cover in the past of " + std::to_string(cover.content.lines.size()) + " persons"));
   std::vector<v1::ShownCover> lines;
+  std::set<std::string> persons;
   for (std::size_t i = 0; i < cover.content.lines.size(); ++i) {
     const auto& line = cover.content.lines[i];
     lines.push_back({cover.forms.forms[i].kept.form.person,
                      contracts::civil_date_text(line.from_day),
                      contracts::civil_date_text(line.to_day)});
+    persons.insert(cover.forms.forms[i].kept.form.person);
   }
+  TRY(api::log_looks(services, call.member, "policy approve", persons));
   return v1::CheckPastCover::Out{institution_name(services.state(), insurer), cover.content.product,
                                  officer_signature_ms(services), std::move(lines)};
 }

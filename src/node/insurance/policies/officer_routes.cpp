@@ -157,6 +157,9 @@ Result<v1::CheckChange::Out> check_change(const ApiCall& call, const v1::CheckCh
   const std::string name = institution_name(services.state(), insurer);
   TRY(api::log_action(services, call.member, "policy approve", name,
                       fmt::format("{} of {} policies", end ? "end" : "balances", lines.size())));
+  std::set<std::string> shown;
+  for (const v1::ChangeLine& line : lines) shown.insert(persons.at(line.policy));
+  TRY(api::log_looks(services, call.member, "policy approve", shown));
   return v1::CheckChange::Out{name, services.genesis.currency, kChangeSignatureMs,
                               std::move(lines)};
 }

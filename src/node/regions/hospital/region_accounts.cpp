@@ -9,6 +9,7 @@
 #include "contracts/calendar.h"
 #include "core/clock.h"
 #include "node/claims/accounts/account_routes.h"
+#include "node/persons/correspondence/claimant_index.h"
 #include "node/records/access/record_access.h"
 #include "node/regions/office/office_accounts.h"
 #include "node/runtime/api/api_json.h"
@@ -40,6 +41,16 @@ void show_account(Account account, TimeMs at, v1::RegionAccount& out) {
   out.may_lack_stays = account.may_lack_stays;
   out.as_of_ms = at;
   out.rows = std::move(account.rows);
+}
+
+void add_persons(const Services& services, const v1::RegionAccount& shown,
+                 std::set<std::string>& persons) {
+  const ClaimantIndex claimants(services.store);
+  const auto add = [&](const auto& row) {
+    if (const auto person = claimants.find(row.stay)) persons.insert(*person);
+  };
+  std::ranges::for_each(shown.rows, add);
+  std::ranges::for_each(shown.differences, add);
 }
 
 }  // namespace
@@ -225,6 +236,7 @@ Result<std::vector<RegionAccounts::Entry>> RegionAccounts::at_hospital(const Api
   // Before the accounts, so that these have each credit.
   TRY(auto credited, credited_stays());
   const Stopwatch spent;
+  std::set<std::string> persons;
   for (const auto& [age, home] : by_age) {
     v1::RegionAccount& shown = out.emplace_back(Entry{.party = {home, InstitutionId{}}}).shown;
     const Result<Region> region = directory_.home(home);
@@ -242,7 +254,9 @@ Result<std::vector<RegionAccounts::Entry>> RegionAccounts::at_hospital(const Api
     shown.signed_answer = std::move(kept->signed_answer);
     TRY(shown.differences,
         differences(call, home, month, credited[home], shown.failure.empty() ? &spent : nullptr));
+    add_persons(services_, shown, persons);
   }
+  TRY(api::log_looks(services_, call.member, "region account", persons));
   std::ranges::sort(out, {}, [](const Entry& one) { return one.shown.party; });
   return out;
 }

@@ -92,17 +92,18 @@ Result<void> StaffLog::add(StaffEntry entry) {
   return append({std::move(entry)});
 }
 
-Result<void> StaffLog::add_looks(const StaffEntry& look, const std::set<std::string>& persons) {
-  constexpr std::uint64_t kRepeatedAfterMs = 86'400'000;
+Result<void> StaffLog::add_looks(const StaffEntry& look, std::uint32_t day,
+                                 const std::set<std::string>& persons) {
   const std::lock_guard lock(mutex_);
-  std::erase_if(looks_, [&](const auto& one) { return one.second + kRepeatedAfterMs < look.at; });
+  if (day != day_of_looks_) looks_.clear();
+  day_of_looks_ = day;
   std::vector<StaffEntry> entries;
   for (const std::string& person : persons) {
-    if (!looks_.contains({look.member, look.action, person}))
+    if (!person.empty() && !looks_.contains({look.member, look.action, person}))
       entries.emplace_back(look).about = person;
   }
   TRY(append(entries));
-  for (const StaffEntry& one : entries) looks_[{one.member, one.action, one.about}] = one.at;
+  for (const StaffEntry& one : entries) looks_.emplace(one.member, one.action, one.about);
   return ok();
 }
 

@@ -66,9 +66,10 @@ class StaffLog {
 
   /// The entry is durable when the function returns. Returns: Errc::io_failed.
   Result<void> add(StaffEntry entry);
-  /// For a list that shows these persons to a member: adds `look` about each, unless the member has
-  /// had that entry within a day. Returns: as add().
-  Result<void> add_looks(const StaffEntry& look, const std::set<std::string>& persons);
+  /// Adds `look` about each person, unless the member has had that entry on this `day`. Returns: as
+  /// add().
+  Result<void> add_looks(const StaffEntry& look, std::uint32_t day,
+                         const std::set<std::string>& persons);
 
   struct Page {
     std::vector<StaffEntry> entries;
@@ -104,7 +105,8 @@ class StaffLog {
   bool is_new_ = false;  ///< no file was there
   mutable std::mutex mutex_;
   Part newest_;
-  std::map<std::tuple<MemberId, std::string, std::string>, TimeMs> looks_;  ///< of add_looks()
+  std::set<std::tuple<MemberId, std::string, std::string>> looks_;  ///< of add_looks()
+  std::uint32_t day_of_looks_ = 0;
 };
 
 }  // namespace baolian::node
