@@ -84,6 +84,15 @@ bool may_send(const ledger::StateReader& state, const Attestor& attestor,
     const auto change = contracts::content_of<contracts::ConsentRegisterKey>(operation);
     return sender.has(ledger::Role::data_officer) || (change && !change->key);
   }
+  // Only the node knows the form, the time to cancel, and what its vault still holds.
+  if (kind == Kind::records_erase || kind == Kind::records_erase_receipt) return false;
+  const bool ends_claims = kind == Kind::consent_revoke || kind == Kind::claims_withdraw;
+  if (ends_claims && sender.member.kind == ledger::MemberKind::system &&
+      !sender.has(ledger::Role::data_officer) &&
+      std::ranges::count(operation.cosignatures, ledger::Capacity::person,
+                         &ledger::Cosignature::capacity) == 0) {
+    return false;
+  }
   for (const ledger::Cosignature& one : operation.cosignatures) {
     if (one.capacity != ledger::Capacity::person) continue;
     if (!attestor.has_evidence_of(one.key) || !attestor.check_not_stopped(one.key)) return false;
