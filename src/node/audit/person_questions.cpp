@@ -178,6 +178,26 @@ Result<void> check_reported(const ApiCall& call, const std::string& number,
               "there");
 }
 
+/// A mistyped number or curiosity must not show a hospital's clerk where a stranger was treated.
+Result<void> check_person_has_asked(const ApiCall& call, const std::string& number) {
+  const Services& services = call.services;
+  if (audit::is_authority(services) || !services.rules().replays_years ||
+      !api::text_or(call.body, "reason", "").empty()) {
+    return ok();
+  }
+  TRY(call.node.index.wait_for_records());
+  TRY(const Person person, services.pseudonyms.find(number));
+  TRY(const RecordsOfVisits visits, records_of_visits(services, person));
+  const auto is_own = [&](const RecordId& id) {
+    const auto record = contracts::find_record(services.state(), id);
+    return record && record->custodian == services.self;
+  };
+  if (std::ranges::any_of(visits.records, is_own)) return ok();
+  return fail(Errc::not_found,
+              "this hospital has no record of this person; check the number. If the person has "
+              "asked for the list, give the number of the request form as the reason (--reason)");
+}
+
 /// Records the question, then checks that the person is known. The response covers the time until
 /// the question was recorded, even if the question is repeated under the same request id.
 Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
@@ -200,6 +220,7 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
     TRY(const bool as_typed, find_person(services, typed, out));
     if (as_typed && !as_read) number = std::move(typed);
   }
+  TRY(check_person_has_asked(call, number));
   TRY(const audit::RecordedQuestion recorded,
       audit::record_question(services, call, call.body, {{}, question, number, {}}, purpose));
   TRY(call.node.index.wait_for_records());  // the list ends with the block of the question

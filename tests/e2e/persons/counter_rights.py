@@ -23,7 +23,7 @@ from support.phone import CARE, SODIUM, Phone
 PERSON, OTHER = "999999198504040046", "999999198806150011"
 A, B, BUREAU, AUDITOR = "hospital-a-registrar", "hospital-b-registrar", "bureau-officer", "bureau-compliance"
 DOCTOR = "hospital-b-doctor"
-REGISTER_KEY, SUPPLEMENT, WITHDRAW = 104, 404, 406
+REVOKE, REGISTER_KEY, ERASE, ERASE_RECEIPT, SUPPLEMENT, WITHDRAW = 103, 104, 211, 212, 404, 406
 NONCES = itertools.count(100)
 
 
@@ -85,6 +85,17 @@ def only_officers_register(net):
     wait_for("the notice of the key", 30, lambda: notices(net, "hospital-b", "key_registered") == 1)
 
 
+def programs_end_nothing(net, claim):
+    admin, program = "hospital-a-security", "hospital-a-ward"
+    net.cli(admin, "member", "new", net.directory / "profiles" / program, "--role", "agent", "--program", "Ward 1",
+            "--responsible", member_of(net, admin))
+    net.cli(admin, "member", "enrol", net.directory / "profiles" / f"{program}.request.json")
+    content = b"\1" + bytes.fromhex(claim) + bytes(32)
+    check(is_passed_on(net, program, 202, content), "the node passes on this program's accesses")
+    for kind in REVOKE, WITHDRAW, ERASE, ERASE_RECEIPT:
+        check(not is_passed_on(net, program, kind, content), f"operation {kind} of a program")
+
+
 def strangers_write_nothing(net, claim):
     for profile in ("insurer-b-adjuster", B):
         status, answer = net.post(profile, f"/v1/claims/{claim}/supplement", {"content_base64": "eA=="})
@@ -127,7 +138,8 @@ def key_of_another_hospital(net, claim):
     b = net.institution("hospital-b")
     check(rows == [("registered", net.institution("bureau")), *[("removed", b), ("registered", b)] * 2], rows)
     net.cli("hospital-b-security", "member", "name", member_of(net, B), "Desk 2")
-    text = said(net, B, "audit", "person", "--number", PERSON)
+    check("request form" in net.cli(B, "audit", "person", "--number", PERSON, fine=(1, 3))["message"], "the person is no patient of B")
+    text = said(net, B, "audit", "person", "--number", PERSON, "--reason", "form 17")
     check("KEY registered" in text and "Desk 2" in text and "Desk 2" in said(net, B, "audit", "staff"), text)
 
 
@@ -259,7 +271,7 @@ def unreadable_lines(net):
 
 def unreadable_file(net):
     send(net, log((yesterday(8), "R")), system="ris")
-    text = said(net, A, "audit", "person", "--number", person(1), "--from", yesterday(20))
+    text = said(net, A, "audit", "person", "--number", person(1), "--reason", "form 18", "--from", yesterday(20))
     check("none found in what" in text and "no access" not in text, f"a list with gaps denies no access: {text}")
     check(" ris a" in text and "his after" in text, f"it names the logs that end before its period: {text}")
     for _ in range(2):
@@ -305,6 +317,7 @@ def test(make, _options):
     wait_for("the claim waits for a paper", 60, lambda: net.cli(A, "claim", "show", claim)["state"] == "waiting_paper")
     only_officers_register(net)
     strangers_write_nothing(net, claim)
+    programs_end_nothing(net, claim)
     key_of_another_hospital(net, claim)
     key = keys_of_an_officer_who_left(net, claim)
     codes_of_an_officer_who_left(net)

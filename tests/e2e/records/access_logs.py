@@ -31,7 +31,7 @@ def example(name):
 
 
 def ask(net, profile=AUDITOR, number=PERSON, *more):
-    return net.cli(profile, "audit", "person", "--number", number, *more)
+    return net.cli(profile, "audit", "person", "--number", number, "--reason", "form 1", *more)
 
 
 def brief(answer):
@@ -282,7 +282,7 @@ def check_old_lines(net):
     for _ in range(2):
         check(send(net, lines(41, 40, 39), "--now", system="pacs")["too_old"] == 3, "all three are too old")
     send(net, f"{HEADING}62,{yesterday(9)},D1,{person(9020)},R\n", "--now", system="pacs")
-    said = for_people(net, OFFICER, "audit", "person", "--number", person(9020))
+    said = for_people(net, OFFICER, "audit", "person", "--number", person(9020), "--reason", "form 1")
     day = yesterday(0)[:10]
     check(f"pacs: log from {day} until {day} 09:00, at least 2 lines missing" in said, said)
 

@@ -153,6 +153,7 @@ export const words = defineWords({
   searchStays: ['姓名、住院号、证件号码、理赔号或核验码', 'Stay, person, name, claim or code'],
   openingIsRecorded: ['点开查看金额，会记一次调阅。', 'Opening a stay shows amounts and is recorded.'],
   noStays: ['暂无记录。出院上报后自动显示。', 'There is no such stay. Reported ones appear by themselves.'],
+  requestForm: ['本人查询申请表编号', 'Number of the person’s request form'],
   rejectedStays: ['待核对的账单', 'Bills to check'],
   rejectedAdvice: [
     '以下就诊的最新文件可能尚未上报。请与收费系统核对后上报正确的账单；如无需重报，请点“已处理”。',
