@@ -1,5 +1,5 @@
 /// Converts the files that hospital programs export to one Bundle in JSON (docs/spec/bills.md,
-/// section 1). Internal to fhir/.
+/// section 1).
 #pragma once
 
 #include <string>

@@ -45,7 +45,7 @@ def unread_files(net):
         person, number, invoices = new_person(), f"U{serial}", {f"10{serial}": 900}
         faults(net, stay(person, number, invoices))
         net.post(PROGRAM, REPORT + "/check", credit_note(stay(person, number, invoices)))
-        net.post(PROGRAM, route, credit_note(stay(person, number, invoices, first=(5, "08:00"), last=(4, "08:00"))))
+        net.post(PROGRAM, route, credit_note(stay(person, number, {"99": 900}, first=(5, "08:00"), last=(4, "08:00"))))
         expect(net, number)  # a check sends nothing, and the other days are another stay
         for _ in range(2):
             check(net.post(PROGRAM, route, credit_note(stay(person, number, invoices)))[0] == 400, "a credit note needs its original")
@@ -64,16 +64,104 @@ def unread_files(net):
 def refused_corrections(net):
     person = new_person()
     faults(net, exported(stay(person, "R", {"201": 900}), 9))
-    check(faults(net, exported(stay(person, "R", {"201": 950}), 10)) == ["earlier_version"], "an old export")
-    expect(net, "R")
+    check(faults(net, exported(stay(person, "R", {"201": 950}), 10)) == ["earlier_version"], "an old export, or a slow clock")
+    expect(net, "R", "earlier_version")
+    net.cli(CLERK, "stay", "rejected", "--close", "R")
     faults(net, stay(person, "R", {"201": 700}))
     check(not faults(net, exported(stay(person, "R", {"201": 800}), 8)), "this is newer than the first bill, but perhaps not the newest")
     expect(net, "R", "order_unknown")
     check(faults(net, exported(stay(person, "R", {"201": 900}), 7)) == ["earlier_version"], "the first bill with a later time")
     expect(net, "R", "order_unknown", "earlier_version")
     ask(net, "/v1/counter/preview", stay(person, "R", {"201": 700}))
+    check("2 entries" in net.cli(CLERK, "stay", "rejected", "--close", "R", fine=(2,))["message"], "the clerk may have seen only one")
     passes(net, stay(person, "R", {"201": 700}), "?anyway=1")
+    expect(net, "R", "earlier_version")  # it came after the confirmed file
+    net.cli(CLERK, "stay", "rejected", "--close", "R")
+    check(faults(net, exported(stay(person, "R", {"201": 800}), 8), CLERK) == ["earlier_version"], "a bill that was replaced")
     expect(net, "R")
+
+
+def with_text_as_total(bundle):
+    bundles.resources(bundle, "Claim")[0]["total"]["value"] = "700"
+    return bundle
+
+
+def unread_first_files(net):
+    for number, hours_ago, stopped in ("F1", 2, ["earlier_version"]), ("F2", 0, []), ("F3", None, []):
+        person, invoice = new_person(), f"7{number[1]}"
+        check(net.post(PROGRAM, REPORT, exported(with_text_as_total(stay(person, number, {invoice: 700})), 1))[0] == 400, "unread")
+        bill = stay(person, number, {invoice: 900})
+        check(faults(net, bill if hours_ago is None else exported(bill, hours_ago)) == stopped, number)
+    person = new_person()
+    faulty = exported(stay(person, "F4", {"74": 700}), 1)
+    del bundles.resources(faulty, "Claim")[0]["item"]
+    check(net.post(CLERK, SETTLE, faulty)[0] != 200, "the counter refuses a bill without items")
+    faults(net, exported(stay(person, "F4", {"74": 900}), 2))
+    expect(net, "F4", "may_be_older")  # two senders can have different clocks
+    expect(net, "F2")
+    expect(net, "F3", "may_be_older")
+
+
+def other_numbers(net):
+    person = new_person()
+    faults(net, stay(person, "0077", {"801": 900}))
+    faults(net, stay(person, "X77", {"801": 900}))
+    expect(net, "0077")  # a mere copy
+    answer, = net.post(PROGRAM, REPORT, stay(person, "77", {"801": 900}, cancelled=True))[1]["discharges"]
+    check("stay 0077" in answer["message"], answer)
+    expect(net, "0077", "encounter_unknown")
+    person = new_person()
+    faults(net, stay(person, "N1", {"802": 900}))
+    second = stay(person, "N2", {"803": 900})
+    check(faults(net, second, CLERK) == ["second_stay"], "perhaps a correction under a new number")
+    expect(net, "N1", "second_stay")
+    passes(net, second, "?anyway=1")
+    check("N1" not in [one["number"] for one in net.cli(CLERK, "stay", "rejected")["stays"]], "it is another stay")
+
+
+def whole_files(net):
+    def withdrawn(bundle):
+        bundles.resources(bundle, "Encounter")[0]["status"] = "entered-in-error"
+        return bundle
+
+    person = new_person()
+    faults(net, stay(person, "W1", {"901": 900}))
+    page = {"type": "searchset", "link": [{"relation": "next", "url": "https://his.example/2"}]}
+    check(net.post(PROGRAM, REPORT, stay(person, "W1", {"901": 900}) | page)[0] == 400, "one page of a search")
+    expect(net, "W1", "not_reported")
+    faults(net, exported(stay(person, "W1", {"901": 900})))
+    expect(net, "W1")
+    faults(net, file_of(withdrawn(stay(person, "W1", {"901": 900})), stay(new_person(), "W2", {"902": 50})))
+    expect(net, "W1", "fhir_no_encounter")
+    person = new_person()
+    net.post(PROGRAM, REPORT, withdrawn(stay(person, "W3", {"903": 900})))
+    check(faults(net, stay(person, "W3", {"903": 900})) == UNKNOWN, "a cancelled Encounter that comes first stops its bill")
+
+
+def mentioned_stays(net):
+    def changed(bundle, kind, **elements):
+        bundles.resources(bundle, kind)[0].update(elements)
+        return bundle
+
+    def without_encounter(bundle):
+        return bundle | {"entry": [one for one in bundle["entry"] if one["resource"]["resourceType"] != "Encounter"]}
+
+    defects = (lambda person, number, invoice: changed(stay(person, number, {"1" + invoice: 700}), "Encounter", status="unknown"),
+               lambda person, number, invoice: changed(stay(person, number, {"1" + invoice: 700}), "Claim", item=[]),
+               lambda person, _, invoice: with_text_as_total(stay(person, "NEW", {"1" + invoice: 700})),
+               lambda person, number, invoice: without_encounter(stay(person, number, {invoice: 900}, cancelled=True)))
+    for serial, defect in enumerate(defects):
+        person, number, invoice = new_person(), f"D{serial}", f"95{serial}"
+        faults(net, stay(person, number, {invoice: 900}))
+        check(net.post(PROGRAM, REPORT, defect(person, number, invoice))[0] == 400, number)
+        check(net.cli(CLERK, "counter", "show", number).get("file_refused"), f"{number} is listed")
+    person = new_person()
+    net.post(PROGRAM, REPORT, exported(with_text_as_total(stay(person, "D7", {"954": 700})), 1))
+    check(faults(net, exported(stay(person, "D8", {"955": 900}), 2)) == ["earlier_version"], "its correction came under another number")
+    person = new_person()
+    for bundle in exported(stay(person, "D6", {"956": 900}), 2), exported(stay(person, "D6", {"956": 700}), 1), stay(person, "D6", {"956": 900}):
+        faults(net, bundle)
+    expect(net, "D6", "earlier_version")  # the correction may be taken back
 
 
 def in_terminal(net, answer, bundle, *command):
@@ -124,10 +212,11 @@ def without_network(net):
     faults(net, exported(stay(person, "Q", {"601": 900}), 2))
     evaluators.stop(net, "hospital-a", *others)
     net.start("hospital-a")
+    network.wait_for("no quorum", 60, lambda: any("no quorum" in text for text in net.status("hospital-a")["warnings"]))
     correction = exported(stay(person, "Q", {"601": 800}), 1)
     check(net.post(PROGRAM, SETTLE + "?refund=100", correction)[0] == 503, "a request with a refund is not queued")
     net.start(*others)
-    network.wait_for("the node reads bills", 60, lambda: net.post(PROGRAM, REPORT + "/check", correction)[0] == 200)
+    network.wait_for("the network is back", 60, lambda: (status := net.status("hospital-a"))["ready"] and status["evaluators_answering"] == 3)
     expect(net, "Q", "not_reported")
     check(not faults(net, correction), "the correction comes again")
     expect(net, "Q")
@@ -154,7 +243,8 @@ def test(make_network, _):
     net = make_network()
     net.start()
     enrol_program(net, PROGRAM)
-    for story in unread_files, refused_corrections, own_files, cancelled_first, without_network, lost_cancellation:
+    for story in (unread_files, refused_corrections, unread_first_files, other_numbers, whole_files, mentioned_stays, own_files,
+                  cancelled_first, without_network, lost_cancellation):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

@@ -339,7 +339,7 @@ def kept_files(net):
     first, second = (stay(corrected, "M", {"1201": yuan}) for yuan in (9000, 900))
     files = first, second, first, *(stay(doubled, number, {f"130{yuan}": yuan}) for number, yuan in (("N", 500), ("N3", 480), ("N2", 490)))
     added = new_person()
-    files += stay(added, "P", {"1401": 30000}), stay(added, "P", {"1402": 500})
+    files += stay(added, "PK", {"1401": 30000}), stay(added, "PK", {"1402": 500})
     send_without_quorum(net, CLERK, files)
     check(totals(net, "M") == [900], "a file that was sent again does not overtake its correction")
     check(len(stays_of(net, "N") + stays_of(net, "N2")) == 1, "a kept copy is stopped too")
@@ -350,14 +350,16 @@ def kept_files(net):
     def is_warned():
         return any("stay rejected" in text for text in net.status("hospital-a")["warnings"])
 
-    check(("P", "files_conflict") in rejected(), f"a later file with another invoice replaces no bill silently: {rejected()}")
+    check(("PK", "files_conflict") in rejected(), f"a later file with another invoice replaces no bill silently: {rejected()}")
     check(("M", "files_conflict") in rejected(), f"in the queue, a clerk's own files need an order too: {rejected()}")
-    for number in "PM":
-        rejected("--close", number)
+    check(rejected().count(("N2", "second_stay")) == 2, f"each refused bill may correct the reported one: {rejected()}")
+    for one in net.cli(CLERK, "stay", "rejected")["stays"]:
+        if one["number"] in ("PK", "M", "N2"):
+            rejected("--close", one["id"][:8])
     check(rejected() == [("N", "second_stay"), ("N3", "second_stay")], f"their senders do not know it, so they are listed: {rejected()}")
     network.wait_for("the node warns", 10, is_warned)
     is_stopped(net, files[3], "second_stay")
-    check(rejected() == [("N3", "second_stay")] and rejected("--close", "N3") == [], "an answer or a clerk ends an entry")
+    check(rejected("--close", "N2") == [("N3", "second_stay")] and rejected("--close", "N3") == [], "an answer or a clerk ends an entry")
     network.wait_for("the warning ends", 10, lambda: not is_warned())
 
 

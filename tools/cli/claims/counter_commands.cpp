@@ -186,17 +186,23 @@ Result<json> ask_for_rejected(Context& context, const CounterOptions& options) {
   const std::string target = "/v1/rejected-stays";
   TRY(json listed, context.get(target));
   if (options.id.empty()) return listed;
-  bool is_found = false;
+  std::vector<std::string> ids;
   for (const json& one : listed["stays"]) {
     const std::string id = exact_text_at(one, "id");
-    if (one["number"] != options.id && (options.id.size() < 8 || !id.starts_with(options.id))) {
-      continue;
-    }
-    TRY(context.post(fmt::format("{}/{}/close", target, id), json::object()));
-    is_found = true;
+    if (one["number"] == options.id || (options.id.size() >= 8 && id.starts_with(options.id)))
+      ids.push_back(id);
   }
-  if (is_found) return context.get(target);
-  return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");
+  if (ids.empty())
+    return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");
+  // One of them may have come since the clerk looked.
+  if (ids.size() > 1) {
+    return fail(Errc::bad_argument,
+                fmt::format("nothing was closed: this stay has {} entries. Check each in 'baolian "
+                            "stay rejected', and close it by the first 8 digits of its id",
+                            ids.size()));
+  }
+  TRY(context.post(fmt::format("{}/{}/close", target, ids.front()), json::object()));
+  return context.get(target);
 }
 
 void add_rejected_command(CLI::App& group, Context& context) {

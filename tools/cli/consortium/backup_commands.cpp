@@ -167,8 +167,8 @@ void show_restored(Context& context, const RestoreArguments& arguments,
   if (arguments.missing) fmt::print("- Give the files to the node's user (chown -R).\n");
   fmt::print(
       "- Only at a hospital: before you report new stays, send the newest bill of each stay\n"
-      "  since that backup again, unchanged; also of older stays that were corrected or reversed\n"
-      "  since. The node stops a corrected stay: check the file, and send it with --anyway.\n"
+      "  since that backup again, as a new export; also of older stays that were corrected or\n"
+      "  reversed since. If the node stops a bill, check it, and then send it with --anyway.\n"
       "- Only at an insurer: payouts are paused. Enter payees, deaths and marks for manual review\n"
       "  since that backup again; then an adjuster runs 'baolian payment resume'.\n"
       "- Marks, results of flags and risk rules since that backup are lost. Publish newer rules\n"

@@ -186,11 +186,6 @@ BillFault earlier_version_fault() {
           "这是该账单的旧版本，此后已被更正或冲红"};
 }
 
-bool proves_outdated(const BillFault& fault) {
-  return fault.code == "earlier_version" || fault.code == "invoice_reversed" ||
-         fault.code == "interim_after_final";
-}
-
 BillFault overlap_fault(const std::string& a, const std::string& b) {
   return {"invoices_overlap",
           "invoices " + a + " and " + b +
@@ -377,7 +372,8 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
                                               const ReportedStays& reported,
                                               const fhir::Discharge& discharge,
                                               const BillSender& sender, BillOrder order,
-                                              const std::optional<EarlierReport>& earlier) {
+                                              const std::optional<EarlierReport>& earlier,
+                                              bool& is_outdated) {
   const contracts::ClaimPayload& bill = discharge.payload;
   std::vector<BillFault> out;
   std::optional<StayHistory> stay;
@@ -411,6 +407,11 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
         are_calls_replaced(services, discharge, earlier->state.record_list));
     if (is_replaced) outdated = earlier_version_fault();
   }
+  // Times alone do not prove it, because a clock can be slow. Nor do old amounts alone, because a
+  // correction can be taken back.
+  is_outdated = outdated && outdated->code != "versions_unknown" && order != BillOrder::newer &&
+                (outdated->code != "earlier_version" || !discharge.calls.empty() ||
+                 order == BillOrder::older || sender.is_attended());
   TRY(const SourceFindings source, check_source(services, discharge));
   if (!outdated && earlier) {
     TRY(outdated, time_fault(services, discharge, source));
@@ -525,10 +526,9 @@ Result<BillGate::Findings> BillGate::check(const Locked&, const fhir::Discharge&
     }
   }
   TRY(const BillOrder order, order_of_file(services_, reported_, discharge, sender, place.earlier));
-  TRY(const auto of_version,
-      version_faults(services_, reported_, discharge, sender, order, place.earlier));
+  TRY(const auto of_version, version_faults(services_, reported_, discharge, sender, order,
+                                            place.earlier, out.is_outdated));
   out.may_be_older = order != BillOrder::newer && of_version.empty();
-  out.is_outdated = order != BillOrder::newer && std::ranges::any_of(of_version, proves_outdated);
   out.faults.insert(out.faults.begin(), of_version.begin(), of_version.end());
   TRY(auto of_draft, draft_fault(services_, reported_, discharge, place.earlier));
   if (of_draft) out.faults.push_back(*std::move(of_draft));

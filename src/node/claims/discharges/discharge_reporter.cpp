@@ -22,6 +22,7 @@
 #include "node/claims/duplicates/bill_conflicts.h"
 #include "node/claims/duplicates/bill_order.h"
 #include "node/claims/duplicates/late_files.h"
+#include "node/claims/duplicates/unreported_files.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/scheduling/freed_memory.h"
 #include "node/runtime/store/tables.h"
@@ -119,12 +120,18 @@ bool has_erased_bill(const Services& services, const std::optional<EarlierReport
   return report && contracts::is_erased(services.state(), report->state.payload.record);
 }
 
-/// Returns: the error of the first stay, if the file has no stay that can be read.
+/// `sender`: null for a check. Returns: the error of the first stay, if no stay can be read.
 Result<void> refuse_unread(const Services& services, const ReportedStays& reported,
-                           const fhir::DischargeFile& file, const BillSender* sender) {
-  if (!file.discharges.empty()) return ok();
-  if (sender != nullptr) TRY(note_skipped(services, reported, file.skipped, *sender));
-  return file.skipped.front().error;
+                           std::string_view content, const Result<fhir::DischargeFile>& read,
+                           const BillSender* sender) {
+  if (sender != nullptr) {
+    const UnreportedFile file(services, reported, content, *sender);
+    TRY(file.note_passed_over(read));
+    if (read && read->discharges.empty()) TRY(file.note_skipped(read->skipped));
+  }
+  if (!read) return read.error();
+  if (read->discharges.empty()) return read->skipped.front().error;
+  return ok();
 }
 
 /// The discharges that pass `check`. The report lists the others as skipped.
@@ -566,15 +573,16 @@ Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
   fhir::FhirOptions options = fhir_options(services_, base_cost_item);
   *options.today += days_ahead;
   options.is_draft = days_ahead > 0;
-  TRY(auto read, fhir::read_discharges(file, options));
-  TRY(refuse_unread(services_, stores_.reported, read, sender));
-  TRY(ask_for_stays(services_, read.discharges, tags));
+  auto read = fhir::read_discharges(file, options);
+  TRY(refuse_unread(services_, stores_.reported, file, read, sender));
+  TRY(ask_for_stays(services_, read->discharges, tags));
   DischargeReport out;
   const auto named =
       services_.rules().has_second_formats ? fhir::NamedCodes{} : version1_.named_codes();
-  auto valid = skip_refused(take_reportable(std::move(read), named, out), out,
+  auto valid = skip_refused(take_reportable(*std::move(read), named, out), out,
                             [&](const auto& one) { return stores_.reported.check_number(one); });
-  if (sender != nullptr) TRY(note_skipped(services_, stores_.reported, out.skipped, *sender));
+  if (sender != nullptr)
+    TRY(UnreportedFile(services_, stores_.reported, file, *sender).note_skipped(out.skipped));
   return fhir::DischargeFile{std::move(valid), std::move(out.skipped), std::move(out.passed_over)};
 }
 
@@ -617,10 +625,7 @@ Result<std::vector<ExaminedBill>> DischargeReporter::examine(
 
 Result<fhir::DischargeFile> DischargeReporter::read_source(const Source& source) const {
   if (source.made != nullptr) return fhir::DischargeFile{{*source.made}, {}, {}};
-  TRY(fhir::DischargeFile out,
-      fhir::read_discharges(source.content, fhir_options(services_, source.base_cost_item)));
-  TRY(check_one_stay(source.counter, out));
-  return out;
+  return fhir::read_discharges(source.content, fhir_options(services_, source.base_cost_item));
 }
 
 Result<DischargeReporter::Reportable> DischargeReporter::read_reportable(const Source& source,
@@ -633,11 +638,12 @@ Result<DischargeReporter::Reportable> DischargeReporter::read_reportable(const S
         "this node cannot report discharges: it lacks the care, invoice or day key; `baolian "
         "node status` says how a hospital gets them");
   }
-  TRY(fhir::DischargeFile read, read_source(source));
-  TRY(refuse_unread(services_, stores_.reported, read, &source.gate.sender));
-  TRY(ask_for_stays(services_, read.discharges, tags));
+  auto read = read_source(source);
+  if (read && source.made == nullptr) TRY(check_one_stay(source.counter, *read));
+  TRY(refuse_unread(services_, stores_.reported, source.content, read, &source.gate.sender));
+  TRY(ask_for_stays(services_, read->discharges, tags));
   if (!services_.rules().has_second_formats) out.named = version1_.named_codes();
-  out.discharges = take_reportable(std::move(read), out.named, out.report);
+  out.discharges = take_reportable(*std::move(read), out.named, out.report);
   return out;
 }
 
@@ -654,8 +660,8 @@ Result<DischargeReport> DischargeReporter::report_once(const Locked& locked, Rep
         if (!checked) TRY(keep_refused(locked, one, std::nullopt, source));
         return checked;
       });
-  if (source.made == nullptr)
-    TRY(note_skipped(services_, stores_.reported, out.skipped, source.gate.sender));
+  const UnreportedFile unreported(services_, stores_.reported, source.content, source.gate.sender);
+  if (source.made == nullptr) TRY(unreported.note_skipped(out.skipped));
   if (discharges.empty()) return out.skipped.front().error;
   TRY(std::vector<Open> open, prepare_all(locked, std::move(discharges), file.named, source));
   if (open.size() > 10) return_freed_memory(source.content.size());  // single bills come too often

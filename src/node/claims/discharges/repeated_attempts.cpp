@@ -12,10 +12,10 @@
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/claims/discharges/stay_persons.h"
 #include "node/claims/discharges/tag_scope.h"
-#include "node/claims/duplicates/bill_conflicts.h"
 #include "node/claims/duplicates/bill_order.h"
 #include "node/claims/duplicates/rejected_files.h"
 #include "node/claims/duplicates/source_checks.h"
+#include "node/claims/duplicates/unreported_files.h"
 #include "node/persons/correspondence/patient_names.h"
 #include "node/runtime/scheduling/freed_memory.h"
 #include "node/runtime/store/store_history.h"
@@ -73,6 +73,12 @@ bool is_freed(const Services& services, const DischargeOutcome& outcome) {
     return contracts::find_invoice(services.state(), tag, services.self).has_value();
   };
   return !outcome.taken_invoices.empty() && std::ranges::none_of(outcome.taken_invoices, is_held);
+}
+
+/// Other files are not read a second time.
+bool may_change_other_stays(const DischargeReport& report, const GateOptions& gate) {
+  return gate.anyway || !gate.anyway_for.empty() ||
+         std::ranges::count(report.outcomes, "rejected", &DischargeOutcome::outcome) > 0;
 }
 
 void reject_for_fault(DischargeOutcome& outcome, const BillFault& fault) {
@@ -274,9 +280,10 @@ Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
   }
   auto out = report_file(source);
   const bool is_answered = out || (out.error().code != Errc::busy && !is_unanswered(out.error()));
-  if (!is_answered) {
-    if (auto file = read_source(source))
-      TRY(note_unreported(services_, stores_.reported, *std::move(file), gate.sender));
+  if (out ? may_change_other_stays(*out, gate) : !is_answered) {
+    const UnreportedFile file(services_, stores_.reported, source.content, gate.sender);
+    if (auto read = read_source(source))
+      TRY(out ? file.note_outcomes(*std::move(read), *out) : file.note_failed(*std::move(read)));
   }
   if (out || !is_unanswered(out.error())) {
     // The report counts also if the list cannot be read; the node's warning stays then.
@@ -436,6 +443,11 @@ Next DischargeReporter::send_unsent() {
 /// The client of a kept file has gone. Returns the stays that are not reported.
 std::vector<RejectedStay> DischargeReporter::note_result(
     const Source& source, const Result<DischargeReport>& report) const {
+  if (report && may_change_other_stays(*report, source.gate)) {
+    const UnreportedFile file(services_, stores_.reported, source.content, source.gate.sender);
+    DischargeReport unanswered = *report;
+    if (auto read = read_source(source)) (void)file.note_outcomes(*std::move(read), unanswered);
+  }
   std::vector<RejectedStay> rejected =
       report ? rejected_stays_of(*report)
              : stays_of(read_source(source), std::string(errc_name(report.error().code)));

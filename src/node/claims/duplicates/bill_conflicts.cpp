@@ -1,12 +1,8 @@
 #include "node/claims/duplicates/bill_conflicts.h"
 
 #include <algorithm>
-#include <set>
 
-#include "node/claims/discharges/stay_persons.h"
-#include "node/claims/duplicates/bill_order.h"
 #include "node/claims/duplicates/source_checks.h"
-#include "node/records/access/search_words.h"
 
 namespace baolian::node {
 namespace {
@@ -19,34 +15,9 @@ BillConflictKey conflict_key(const Services& services, const EncounterId& stay,
   return {stay, name_of(services, "", "conflict\n" + stay.hex() + content)};
 }
 
-void store_conflict(const Services& services, const BillConflictKey& key, const BillConflict& row) {
-  Changes changes;
+void add_conflict(const BillConflictKey& key, const BillConflict& row, Changes& changes) {
   changes.put(kBillConflicts, key, row);
   changes.put(kCounterStays, key.first, Mark());
-  services.store.commit(std::move(changes));
-}
-
-/// A hospital may use a number again, so the days count too.
-Result<std::set<EncounterId>> reported_stays_like(const Services& services,
-                                                  const ReportedStays& reported,
-                                                  const fhir::SkippedStay& skipped) {
-  std::set<std::string> numbers(skipped.identifiers.begin(), skipped.identifiers.end());
-  numbers.insert(skipped.encounter_number);
-  numbers.erase("");
-  std::set<EncounterId> out;
-  for (const std::string& number : numbers) {
-    TRY(const std::vector<Hash> ids, stays_with_number(services, number));
-    for (const Hash& id : ids) {
-      const auto report = reported.report_of(contracts::id_cast<EncounterId>(id));
-      if (!report || report->state.reporter != services.self || report->has_decision) continue;
-      const StayFacts facts = reported.facts_of_report(report->encounter, report->state);
-      const bool is_apart = skipped.admitted_day > 0 && !facts.person.empty() && facts.has_days &&
-                            (skipped.discharged_day < facts.admitted_day ||
-                             facts.discharged_day < skipped.admitted_day);
-      if (!is_apart) out.insert(report->encounter);
-    }
-  }
-  return out;
 }
 
 }  // namespace
@@ -69,7 +40,9 @@ Result<void> Correction::begin(bool is_unordered) const {
   // A retry makes the file no newer.
   if (first && first->exported == row.exported) row.arrived = first->arrived;
   row.is_unordered = is_unordered;
-  store_conflict(*services_, key_, row);
+  Changes changes;
+  add_conflict(key_, row, changes);
+  services_->store.commit(std::move(changes));
   return ok();
 }
 
@@ -85,24 +58,29 @@ Result<void> Correction::rejected(const std::string& code) const {
   return ok();
 }
 
-bool Correction::follows(const BillConflict& other) const {
+/// `arrived`: when this bill came first. A clerk who sends it again has not chosen between it and
+/// the files that came after it.
+bool Correction::follows(const BillConflict& other, TimeMs arrived) const {
   if (is_exported_since(*services_, row_.exported, other.arrived)) return true;
   if (row_.sender != other.sender) return false;
   // The gate has checked that the file has all calls that the node could read.
-  return is_attended_ || (has_calls_ && !other.is_unread) ||
+  return (is_attended_ && other.arrived <= arrived) || (has_calls_ && !other.is_unread) ||
          (other.exported != TimeMs{} && row_.exported >= other.exported);
 }
 
 Result<void> Correction::accepted(bool is_new, std::optional<TimeMs> confirmed) const {
   TRY(auto rows, services_->store.scan_of(kBillConflicts, key_.first));
+  TRY(const auto own, services_->store.get(kBillConflicts, key_));
+  const TimeMs arrived = own.value_or(row_).arrived;
   Changes changes;
   for (auto& [key, row] : rows) {
-    // A file can wait in the queue while others arrive that its clerk has not seen.
-    const bool is_checked = confirmed && row.arrived <= *confirmed;
+    const bool is_checked = confirmed && row.arrived <= std::min(*confirmed, arrived);
+    // Most stays of a file that was refused as a whole have not changed.
+    const bool may_end = is_new || (row.is_unread && row.code == kNotReportedCode);
     if (key == key_ && row.is_unordered && !confirmed) {
       row.code = kMayBeOlderCode;
       changes.put(kBillConflicts, key, row);
-    } else if (key == key_ || (is_new && (is_checked || follows(row)))) {
+    } else if (key == key_ || (may_end && (is_checked || follows(row, arrived)))) {
       changes.erase(kBillConflicts, key);
     }
   }
@@ -110,45 +88,16 @@ Result<void> Correction::accepted(bool is_new, std::optional<TimeMs> confirmed) 
   return ok();
 }
 
-Result<void> note_skipped(const Services& services, const ReportedStays& reported,
-                          const std::vector<fhir::SkippedStay>& skipped, const BillSender& sender) {
-  if (!services.rules().has_settlement) return ok();
-  for (const fhir::SkippedStay& one : skipped) {
-    if (!one.has_bill && !one.cancels) continue;
-    TRY(const std::set<EncounterId> stays, reported_stays_like(services, reported, one));
-    if (stays.empty() && one.cancels) note_unread_cancellation(services, one, sender);
-    const std::string code(errc_name(one.error.code));
-    for (const EncounterId& stay : stays) {
-      const auto state = contracts::find_encounter(services.state(), stay);
-      if (!state) continue;
-      store_conflict(services, conflict_key(services, stay, code + sender.member.hex()),
-                     {.number = stay_number(services, stay, state->record_list),
-                      .code = code,
-                      .sender = sender.member,
-                      .arrived = services.clock(),
-                      .is_unread = true});
-    }
-  }
-  return ok();
-}
-
-Result<void> note_unreported(const Services& services, const ReportedStays& reported,
-                             fhir::DischargeFile file, const BillSender& sender) {
-  if (!services.rules().has_settlement) return ok();
-  for (fhir::Discharge& one : file.discharges) {
-    (void)settle_person(services, one.payload.person);  // as a report does, for the same hash
-    TRY(const std::set<EncounterId> stays,
-        reported_stays_like(services, reported, fhir::skipped_stay(one, {})));
-    const bool is_reported = std::ranges::any_of(stays, [&](const EncounterId& stay) {
-      const auto report = reported.report_of(stay);
-      return report && is_repetition(*report, one.payload);
-    });
-    for (const EncounterId& stay : stays) {
-      const Correction correction(services, stay, one, sender);
-      if (!is_reported && !correction.has_begun()) TRY(correction.begin());
-    }
-  }
-  return note_skipped(services, reported, file.skipped, sender);
+void list_unread_file(const Services& services, const EarlierReport& report, const Salt& file,
+                      Errc error, const BillSender& sender, TimeMs exported, Changes& changes) {
+  add_conflict(conflict_key(services, report.encounter, file.hex()),
+               {.number = stay_number(services, report.encounter, report.state.record_list),
+                .code = std::string(error == Errc::rejected ? kNotReportedCode : errc_name(error)),
+                .sender = sender.member,
+                .arrived = services.clock(),
+                .exported = exported,
+                .is_unread = true},
+               changes);
 }
 
 Result<StayConflicts> conflicts_of_stay(const Services& services, const EncounterId& stay) {

@@ -6,7 +6,6 @@
 #pragma once
 
 #include <optional>
-#include <vector>
 
 #include "node/claims/discharges/reported_stays.h"
 #include "node/claims/duplicates/bill_sender.h"
@@ -32,7 +31,7 @@ class Correction {
   bool has_begun() const { return services_->store.has(kBillConflicts, key_); }
 
  private:
-  bool follows(const BillConflict& other) const;
+  bool follows(const BillConflict& other, TimeMs arrived) const;
 
   const Services* services_;
   BillConflictKey key_;
@@ -41,13 +40,10 @@ class Correction {
   bool has_calls_;
 };
 
-/// Lists the reported stays that these may be. Without one, it keeps a cancellation for the gate.
-Result<void> note_skipped(const Services& services, const ReportedStays& reported,
-                          const std::vector<fhir::SkippedStay>& skipped, const BillSender& sender);
-
-/// For a file whose request has failed, perhaps before the gate has seen its bills.
-Result<void> note_unreported(const Services& services, const ReportedStays& reported,
-                             fhir::DischargeFile file, const BillSender& sender);
+/// `file`: a keyed hash of it, so that a clerk who closes one entry closes no other file's.
+/// `error`: Errc::rejected if the reader has named no fault of this stay.
+void list_unread_file(const Services& services, const EarlierReport& report, const Salt& file,
+                      Errc error, const BillSender& sender, TimeMs exported, Changes& changes);
 
 struct StayConflicts {
   bool has_refused_file = false;

@@ -158,9 +158,36 @@ std::vector<Salt> keys_of_cancelled_days(const Services& services,
           name_of(services, "", fmt::format("cancelled to {}\n{}", bill.discharged_day, of))};
 }
 
-Salt unread_cancellation_key(const Services& services, const std::string& number,
-                             std::uint32_t first_day) {
-  return name_of(services, number, fmt::format("unread cancellation from {}", first_day));
+Salt unread_file_key(const Services& services, const std::string& number, std::uint32_t first_day,
+                     bool cancels) {
+  return name_of(services, number,
+                 fmt::format("unread {} from {}", cancels ? "cancellation" : "bill", first_day));
+}
+
+std::string patient_as_number(const std::string& person) {
+  return "patient " + vault::normalize_person_id(person);
+}
+
+/// A first bill is most often the repair of a refused one, but it may also be its delayed original.
+/// So only its time stops it, and without one a clerk checks it.
+Result<BillOrder> order_after_refusal(const Services& services, const fhir::Discharge& file,
+                                      const BillSender& sender) {
+  BillOrder out = BillOrder::newer;
+  if (!file.calls.empty()) return out;  // they show their order themselves
+  const contracts::ClaimPayload& bill = file.payload;
+  for (const Salt& key :
+       {refusal_key(services, bill), unread_file_key(services, bill.encounter_number, 0, false),
+        unread_file_key(services, bill.encounter_number, bill.admitted_day, false),
+        unread_file_key(services, patient_as_number(bill.person.value), bill.admitted_day,
+                        false)}) {
+    TRY(const auto senders, services.store.scan_of(kBillSenders, key, 1));
+    if (senders.empty()) continue;
+    TRY(const BillOrder order,
+        order_by_senders(services, key, file, sender, /*is_file_next=*/true));
+    if (order == BillOrder::older) return order;
+    if (order == BillOrder::unknown) out = BillOrder::own_file;
+  }
+  return out;
 }
 
 /// The keys of kBillSenders under which a cancellation of the file's stay may be kept.
@@ -170,7 +197,7 @@ std::vector<Salt> keys_of_cancellations(const Services& services, const Reported
   std::vector<Salt> out = keys_of_cancelled_days(services, bill, /*by_calls=*/false);
   if (file.void_invoices.empty()) {
     for (const std::uint32_t day : {0U, bill.admitted_day})
-      out.push_back(unread_cancellation_key(services, bill.encounter_number, day));
+      out.push_back(unread_file_key(services, bill.encounter_number, day, /*cancels=*/true));
   }
   // Calls have their own check against other calls.
   if (!file.calls.empty()) return out;
@@ -190,6 +217,8 @@ Result<BillOrder> order_after_cancellation(const Services& services, const Repor
   };
   if (bill.invoices.empty()) return BillOrder::newer;
   TRY(BillOrder out, order_after_loss(services, file, sender));
+  TRY(const BillOrder after_refusal, order_after_refusal(services, file, sender));
+  out = std::max(out, after_refusal);
   if (cancels_invoice(file, is_cancelled) &&
       !services.store.has(kSuperseded, missing_file_name(services, bill, Commitment{}))) {
     return out;
@@ -272,10 +301,24 @@ Result<void> note_cancellation(const Services& services, const fhir::Discharge& 
   return ok();
 }
 
-void note_unread_cancellation(const Services& services, const fhir::SkippedStay& stay,
-                              const BillSender& sender) {
-  const Salt key = unread_cancellation_key(services, stay.encounter_number, stay.admitted_day);
-  services.store.put(kBillSenders, {key, sender.member}, services.clock());
+void note_unread_file(const Services& services, const fhir::SkippedStay& stay,
+                      const BillSender& sender, TimeMs exported, Changes& changes) {
+  std::set<std::string> numbers(stay.identifiers.begin(), stay.identifiers.end());
+  if (!stay.encounter_number.empty()) numbers = {stay.encounter_number};
+  for (const std::string& number : numbers) {
+    const std::pair key(unread_file_key(services, number, stay.admitted_day, stay.cancels),
+                        sender.member);
+    const TimeMs before = or_throw(services.store.get(kBillSenders, key)).value_or(TimeMs{});
+    changes.put(kBillSenders, key, stay.cancels ? services.clock() : std::max(before, exported));
+  }
+}
+
+void note_unread_patient(const Services& services, const std::vector<std::string>& persons,
+                         std::uint32_t first_day, const BillSender& sender, TimeMs exported,
+                         Changes& changes) {
+  fhir::SkippedStay stay{.encounter_number = "", .error = {}, .admitted_day = first_day};
+  std::ranges::transform(persons, std::back_inserter(stay.identifiers), patient_as_number);
+  note_unread_file(services, stay, sender, exported, changes);
 }
 
 void note_missing_file(const Services& services, const ReportedStays& reported,

@@ -47,9 +47,14 @@ bool follows_interim(bool is_interim, TimeMs end, TimeMs interim_end);
 /// a first bill of that stay must show that it is newer, under any stay number.
 Result<void> note_cancellation(const Services& services, const fhir::Discharge& file,
                                const BillSender& sender);
-/// The same for a stay that the node cannot read, and so knows only by its number and first day.
-void note_unread_cancellation(const Services& services, const fhir::SkippedStay& stay,
-                              const BillSender& sender);
+/// For an unreported stay that the node cannot read, and so knows only by number and first day.
+/// `exported`: the time that the file states, or zero.
+void note_unread_file(const Services& services, const fhir::SkippedStay& stay,
+                      const BillSender& sender, TimeMs exported, Changes& changes);
+/// The same under any stay number, for an inpatient with one of these ID numbers.
+void note_unread_patient(const Services& services, const std::vector<std::string>& persons,
+                         std::uint32_t first_day, const BillSender& sender, TimeMs exported,
+                         Changes& changes);
 /// For a file that makes no new version. If it cancels an invoice that this node has never seen,
 /// a file is missing, and the invoices of the next one do not show that it is the newest.
 void note_missing_file(const Services& services, const ReportedStays& reported,

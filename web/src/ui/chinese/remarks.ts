@@ -4,6 +4,7 @@ import type { Phrase } from './phrases';
 
 export const REMARKS: Phrase[] = [
   // A reported or settled stay.
+  ['this file may be about stay {}, which is now a bill to check', '该文件可能属于就诊 $1，该就诊已列入待核对的账单。'],
   ['no bureau has confirmed the public settlement', '医保部门未确认本次医保结算。'],
   ['it confirms no settlements', '未开通结算确认。'],
   ['it knows no settlement with this number', '查无此结算单号，请核对。'],

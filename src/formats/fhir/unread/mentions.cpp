@@ -1,0 +1,88 @@
+#include "formats/fhir/unread/mentions.h"
+
+#include <map>
+
+#include "formats/fhir/dates.h"
+#include "formats/fhir/fhir_file.h"
+#include "formats/fhir/json_tree.h"
+
+namespace baolian::fhir {
+namespace {
+
+using PatientNumbers = std::map<std::string, std::vector<std::string>>;
+
+std::string mentioned_text(const JsonNode* object, std::string_view key) {
+  const JsonNode* const value = member_in(object, key);
+  return value == nullptr ? "" : value->text;
+}
+
+void add_number(const JsonNode* identifier, std::vector<std::string>& out) {
+  if (std::string value = mentioned_text(identifier, "value"); !value.empty())
+    out.push_back(std::move(value));
+}
+
+std::vector<std::string> mentioned_numbers(const JsonNode& resource) {
+  constexpr std::size_t kNumbersMax = 16;
+  std::vector<std::string> out;
+  for (const JsonNode& identifier : resource.items_of("identifier")) add_number(&identifier, out);
+  for (const JsonNode& related : resource.items_of("related")) {
+    add_number(related.find("reference"), out);
+    add_number(member_in(related.find("claim"), "identifier"), out);
+  }
+  if (out.size() > kNumbersMax) out.resize(kNumbersMax);
+  return out;
+}
+
+/// The last part of a reference or of a fullUrl.
+std::string bare_id(const std::string& url) { return url.substr(url.find_last_of("/:") + 1); }
+
+std::vector<std::string> mentioned_persons(const JsonNode& resource,
+                                           const PatientNumbers& patients) {
+  const JsonNode* subject = resource.find("subject");
+  if (subject == nullptr) subject = resource.find("patient");
+  const auto found = patients.find(bare_id(mentioned_text(subject, "reference")));
+  std::vector<std::string> out;
+  if (found != patients.end()) out = found->second;
+  add_number(member_in(subject, "identifier"), out);
+  return out;
+}
+
+std::uint32_t mentioned_day(const JsonNode& resource, std::string_view key, int offset) {
+  const auto time = parse_fhir_time(mentioned_text(resource.find("period"), key), offset);
+  const auto day = time ? civil_day(time->at, offset) : time.error();
+  return day ? *day : 0;
+}
+
+}  // namespace
+
+std::vector<Mention> find_mentions(std::string_view file, int utc_offset_minutes) {
+  const auto text = read_fhir_file(file);
+  const auto tree = text ? parse_json(*text) : text.error();
+  if (!tree) return {};
+  PatientNumbers patients;
+  for (const JsonNode& entry : tree->items_of("entry")) {
+    const JsonNode* const resource = entry.find("resource");
+    if (mentioned_text(resource, "resourceType") != "Patient") continue;
+    patients[mentioned_text(resource, "id")] = mentioned_numbers(*resource);
+    patients[bare_id(mentioned_text(&entry, "fullUrl"))] = mentioned_numbers(*resource);
+  }
+  std::vector<Mention> out;
+  for (const JsonNode& entry : tree->items_of("entry")) {
+    const JsonNode* const resource = entry.find("resource");
+    const std::string type = mentioned_text(resource, "resourceType");
+    if (type != "Encounter" && type != "Claim" && type != "Invoice") continue;
+    const std::string kind = mentioned_text(resource->find("class"), "code");
+    Mention one{.is_encounter = type == "Encounter",
+                .is_inpatient = kind == "IMP" || kind == "ACUTE" || kind == "NONAC" || kind == "SS",
+                .status = mentioned_text(resource, "status"),
+                .numbers = mentioned_numbers(*resource),
+                .persons = mentioned_persons(*resource, patients),
+                .first_day = mentioned_day(*resource, "start", utc_offset_minutes),
+                .last_day = mentioned_day(*resource, "end", utc_offset_minutes)};
+    if (one.numbers.empty()) one.numbers.push_back(mentioned_text(resource, "id"));
+    out.push_back(std::move(one));
+  }
+  return out;
+}
+
+}  // namespace baolian::fhir

@@ -1,0 +1,39 @@
+/// Finds the stays to which a refused file may belong, so that they become bills to check
+/// (bill_conflicts.h). For a stay without a report, the gate remembers the file.
+///
+/// The functions return the errors of LocalStore::get().
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "node/claims/discharges/discharge_reporter.h"
+
+namespace baolian::node {
+
+class UnreportedFile {
+ public:
+  /// All arguments outlive this object.
+  UnreportedFile(const Services& services, const ReportedStays& reported, std::string_view content,
+                 const BillSender& sender)
+      : services_(&services), reported_(&reported), content_(content), sender_(sender) {}
+
+  /// Goes by the numbers that the file mentions, whatever has kept the reader from using them.
+  Result<void> note_passed_over(const Result<fhir::DischargeFile>& read) const;
+  Result<void> note_skipped(const std::vector<fhir::SkippedStay>& skipped) const;
+  /// For a request that has failed, perhaps before the gate has seen its bills.
+  Result<void> note_failed(fhir::DischargeFile read) const;
+  /// A rejected bill may correct a stay with another number. Its outcome then names that stay. A
+  /// bill that is reported after all ends those entries.
+  Result<void> note_outcomes(fhir::DischargeFile read, DischargeReport& report) const;
+
+ private:
+  TimeMs exported() const;
+
+  const Services* services_;
+  const ReportedStays* reported_;
+  std::string_view content_;
+  BillSender sender_;
+};
+
+}  // namespace baolian::node
