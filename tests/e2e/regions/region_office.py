@@ -39,7 +39,8 @@ class Offices(World):
         for hospital in (A, B):
             agent, security = net.profile(f"{hospital}-agent"), f"{hospital}-security"
             responsible = json.loads(net.profile(security).read_text())["member"]
-            net.cli(security, "member", "new", agent.with_suffix(""), "--role", "agent", "--program", "test 1", "--responsible", responsible)
+            net.cli(security, "member", "new", agent.with_suffix(""), "--role", "agent", "--role", "data_officer", "--program", "test 1",
+                    "--responsible", responsible)
             self.other_operation = net.cli(security, "member", "enrol", agent.with_suffix(".request.json"))
 
     def evidence(self, hospital, done):

@@ -86,7 +86,9 @@ bool may_send(const ledger::StateReader& state, const Attestor& attestor,
   }
   // Only the node knows the form, the time to cancel, and what its vault still holds.
   if (kind == Kind::records_erase || kind == Kind::records_erase_receipt) return false;
-  const bool ends_claims = kind == Kind::consent_revoke || kind == Kind::claims_withdraw;
+  const auto exported = contracts::content_of<contracts::RecordsExport>(operation);
+  const bool ends_claims =
+      kind == Kind::consent_revoke || kind == Kind::claims_withdraw || (exported && exported->stay);
   if (ends_claims && sender.member.kind == ledger::MemberKind::system &&
       !sender.has(ledger::Role::data_officer) &&
       std::ranges::count(operation.cosignatures, ledger::Capacity::person,
