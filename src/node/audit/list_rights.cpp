@@ -37,6 +37,12 @@ Result<void> ListRights::admit(const ApiCall& call, const ledger::LogId& log) {
   TRY(const contracts::Purpose purpose, audit::purpose_of_person_question(services_, call.member));
   const MemberId& member = call.member.member.id;
   if (was_asked(member, log.id)) return ok();
+  // A pseudonym shows neither whether the person has asked, nor about whom the question is.
+  if (!audit::is_authority(services_) && services_.rules().replays_years) {
+    return fail(
+        Errc::not_authorized,
+        "a hospital asks about a person by the ID number: run 'baolian audit person' first");
+  }
   // Protocol version 1 cannot record questions. Authorities could always see these lists there, so
   // the node keeps who asked.
   if (!audit::can_record(services_) && audit::is_authority(services_)) {

@@ -182,7 +182,7 @@ Result<void> check_reported(const ApiCall& call, const std::string& number,
 Result<void> check_person_has_asked(const ApiCall& call, const std::string& number) {
   const Services& services = call.services;
   if (audit::is_authority(services) || !services.rules().replays_years ||
-      !api::text_or(call.body, "reason", "").empty()) {
+      api::text_or(call.body, "reason", "").find_first_of("0123456789") != std::string::npos) {
     return ok();
   }
   TRY(call.node.index.wait_for_records());

@@ -138,7 +138,13 @@ def key_of_another_hospital(net, claim):
     b = net.institution("hospital-b")
     check(rows == [("registered", net.institution("bureau")), *[("removed", b), ("registered", b)] * 2], rows)
     net.cli("hospital-b-security", "member", "name", member_of(net, B), "Desk 2")
-    check("request form" in net.cli(B, "audit", "person", "--number", PERSON, fine=(1, 3))["message"], "the person is no patient of B")
+    check("request form" in net.cli(B, "audit", "person", "--number", PERSON, fine=(1,))["message"], "the person is no patient of B")
+    net.cli(B, "audit", "person", "--number", PERSON, "--reason", " ", fine=(1,))
+    pseudonym = net.cli(AUDITOR, "audit", "person", "--number", PERSON)["lists"][0]["id"]
+    net.cli(B, "audit", "log", "--kind", "reads_of_subject", "--id", pseudonym, fine=(3,))
+    net.cli(A, "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-a"), "--purpose", "TREAT", "--form", "T-1")
+    hidden = [net.cli(profile, "consent", "list", "--person", PERSON).get("to_other_hospitals") for profile in (A, BUREAU, B)]
+    check(hidden == [None, None, 1], f"a stranger does not learn where the person is treated: {hidden}")
     text = said(net, B, "audit", "person", "--number", PERSON, "--reason", "form 17")
     check("KEY registered" in text and "Desk 2" in text and "Desk 2" in said(net, B, "audit", "staff"), text)
 

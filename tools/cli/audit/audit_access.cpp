@@ -276,7 +276,8 @@ struct PersonOptions {
 
   void add_to(CLI::App& command) {
     person.add_to(command, "number of the person");
-    command.add_option("--reason", reason, "why you ask: kept by your institution, sealed");
+    command.add_option("--reason", reason,
+                       "why you ask, or the number of the person's form; kept sealed");
     add_period_options(command, query);
     command
         .add_flag("--show-number", shows_number,

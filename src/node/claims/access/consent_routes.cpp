@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <array>
 
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
@@ -293,6 +294,30 @@ void add_served_policy(const ApiCall& call, const ConsentId& consent, json& out)
   }
 }
 
+/// A consent to a hospital shows where the person is treated. So only those who took part in it,
+/// and the authorities, find it in a list of all consents.
+void leave_out_other_hospitals(const Services& services, json& answer) {
+  if (!services.rules().replays_years ||
+      api::is_own_kind(services, ledger::InstitutionKind::medical_insurance) ||
+      api::is_own_kind(services, ledger::InstitutionKind::regulator))
+    return;
+  json shown = json::array();
+  for (json& row : answer["consents"]) {
+    const auto id = ConsentId::from_hex_text(row.value("consent", ""));
+    const auto consent = contracts::find_consent(services.state(), id ? *id : ConsentId{});
+    if (!consent) continue;
+    const auto grantee = contracts::find_institution(services.state(), consent->terms.grantee);
+    const std::array parties = {consent->terms.grantee, consent->submitted_by,
+                                consent->attested_by};
+    if (!grantee || !grantee->is(ledger::InstitutionKind::hospital) ||
+        std::ranges::count(parties, services.self) > 0)
+      shown.push_back(std::move(row));
+  }
+  if (shown.size() < answer["consents"].size())
+    answer["to_other_hospitals"] = answer["consents"].size() - shown.size();
+  answer["consents"] = std::move(shown);
+}
+
 Result<std::string> query_consents(const ApiCall& call) {
   TRY(const std::string person, api::person_number(call.services, call.body));
   const bool is_for_all = api::text_or(call.body, "grantee", "").empty();
@@ -300,6 +325,7 @@ Result<std::string> query_consents(const ApiCall& call) {
   TRY(const Height recorded,
       call.services.access.record_question(call.member, "consent list", person));
   TRY(json out, consents_json(call, person, is_for_all ? std::nullopt : std::optional(grantee)));
+  if (is_for_all) leave_out_other_hospitals(call.services, out);
   if (recorded.value > 0) out["access_height"] = recorded.value;
   return out.dump();
 }
@@ -374,7 +400,8 @@ std::vector<ApiRoute> consent_routes() {
            "classes:[RecordClass] level_max:int giver revoked_ms?:int from_ms:int to_ms:int "
            "encounter? policy? product_name? product_name_en? "
            "attestation state:'revoked'|'expired'|'not_confirmed'|'not_yet_valid'|'effective'}] "
-           "not_confirmed_left_out?:int consents_left_out?:int access_height?:int",
+           "not_confirmed_left_out?:int consents_left_out?:int to_other_hospitals?:int "
+           "access_height?:int",
        .handler = query_consents},
       v1::route<v1::RevokeConsent>(revoke_consent),
       {.method = "GET",

@@ -304,6 +304,7 @@ export function Consents({ person }: ForPerson) {
           <NodeText of={causeOf(warning) ?? warning} />
         </Notice>
       )}
+      {load.data?.to_other_hospitals && <Notice tone="warn">{words.toOtherHospitals}</Notice>}
       {load.data?.consents_left_out && <Notice tone="warn">{common.incomplete}</Notice>}
       <Loaded of={load}>
         {({ consents }) => (

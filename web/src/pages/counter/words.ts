@@ -153,6 +153,10 @@ export const words = defineWords({
   searchStays: ['姓名、住院号、证件号码、理赔号或核验码', 'Stay, person, name, claim or code'],
   openingIsRecorded: ['点开查看金额，会记一次调阅。', 'Opening a stay shows amounts and is recorded.'],
   noStays: ['暂无记录。出院上报后自动显示。', 'There is no such stay. Reported ones appear by themselves.'],
+  toOtherHospitals: [
+    '对其他医院的授权未列出，请到该医院或医保局查询。',
+    'Consents to other hospitals are not listed. Ask there, or at the bureau.',
+  ],
   requestForm: ['本人查询申请表编号', 'Number of the person’s request form'],
   rejectedStays: ['待核对的账单', 'Bills to check'],
   rejectedAdvice: [
