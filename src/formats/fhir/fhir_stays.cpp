@@ -159,6 +159,7 @@ class StayFinder {
     }
     for (Stay& stay : found_.stays) check_charged_once(stay);
     if (options_.has_settlement) find_reversed();
+    if (options_.has_settlement) refuse_partial_bills();
     for (const Stay& stay : found_.stays) {
       if (stay.progress == Progress::finished || is_reported(stay)) continue;
       count_unfinished(*facts_of(*stay.encounter, true));
@@ -197,6 +198,31 @@ class StayFinder {
       stay.is_reversed = std::ranges::none_of(persons, [&](const BundleEntry* person) {
         return person == nullptr || own == nullptr || same_patient(bundle_, person, own);
       });
+    }
+  }
+
+  /// Without one of its invoices, a bill would pass as complete with too low an amount.
+  void refuse_partial_bills() {
+    const auto day = [](const JsonNode* period, std::string_view key) {
+      return text_in(period, key).substr(0, 10);
+    };
+    for (Stay& stay : found_.stays) {
+      if (unlinked_.empty() || stay.claims.empty() || stay.encounter->type != "Encounter") continue;
+      const BundleEntry* own = bundle_.follow(*stay.encounter, subject_key(*stay.encounter));
+      const JsonNode* const days = stay.encounter->resource->find("period");
+      for (const BundleEntry* bill : unlinked_) {
+        const BundleEntry* person = bundle_.follow(*bill, "patient");
+        const JsonNode* const billed = bill->resource->find("billablePeriod");
+        const bool is_apart =
+            (!day(billed, "end").empty() && day(billed, "end") < day(days, "start")) ||
+            (!day(days, "end").empty() && day(days, "end") < day(billed, "start"));
+        if (own == nullptr || person == nullptr || is_apart || !same_patient(bundle_, person, own))
+          continue;
+        stay.refuse(
+            invalid_at(bill->place(),
+                       "this invoice of the patient names no Encounter of the file; give it "
+                       "an item.encounter, or leave it out"));
+      }
     }
   }
 
@@ -361,6 +387,7 @@ class StayFinder {
     const bool is_bill = no_bill.has_value() && no_bill->empty();
     if (is_bill && encounters.empty()) {
       no_bills_["no item.encounter leads to an Encounter of the file"].push_back(entry.place());
+      if (!is_credit_note(entry)) unlinked_.push_back(&entry);
     }
     if (!is_of_sale && is_sale(entry)) {
       no_bills_["only a pharmacy reports sales, and only since protocol version 3"].push_back(
@@ -541,6 +568,7 @@ class StayFinder {
   std::multimap<std::string, const BundleEntry*> by_number_;  ///< Encounters
   std::size_t conditions_astray_ = 0;
   std::vector<UnreadBill> unread_;
+  std::vector<const BundleEntry*> unlinked_;  ///< valid invoices that name no Encounter
   std::map<const BundleEntry*, const BundleEntry*> invoice_of_;  ///< of a converted one
   std::set<const BundleEntry*> charged_;
   std::map<const BundleEntry*, std::size_t> stay_of_;

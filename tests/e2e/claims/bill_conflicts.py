@@ -97,6 +97,7 @@ def unread_first_files(net):
     del bundles.resources(faulty, "Claim")[0]["item"]
     check(net.post(CLERK, SETTLE, faulty)[0] != 200, "the counter refuses a bill without items")
     faults(net, exported(stay(person, "F4", {"74": 900}), 2))
+    net.cli(CLERK, "counter", "leave", "F4", "--paid", "900.00")  # this clerk has not seen the warning
     expect(net, "F4", "may_be_older")  # two senders can have different clocks
     expect(net, "F2")
     expect(net, "F3", "may_be_older")
@@ -155,6 +156,21 @@ def mentioned_stays(net):
         faults(net, stay(person, number, {invoice: 900}))
         check(net.post(PROGRAM, REPORT, defect(person, number, invoice))[0] == 400, number)
         check(net.cli(CLERK, "counter", "show", number).get("file_refused"), f"{number} is listed")
+    person = new_person()
+    faults(net, stay(person, "0096", {"9600001": 900}))
+    net.post(PROGRAM, REPORT, stay("9.99999E+17", "96", {"9600001": 700}))
+    expect(net, "0096", "not_reported")  # a spreadsheet has damaged both numbers
+    for serial, is_reported in enumerate((True, False)):
+        person, number = new_person(), f"E{serial}"
+        original = exported(stay(person, number, {f"97{serial}": 900}), 2)
+        if is_reported:
+            faults(net, original)
+        cancellation = without_encounter(stay(person, number, {f"97{serial}": 900}, cancelled=True))
+        check(not faults(net, exported(file_of(cancellation, stay(new_person(), f"G{serial}", {f"98{serial}": 50})), 1)), "the other stay")
+        check(net.cli(CLERK, "counter", "show", number).get("file_refused") if is_reported else faults(net, original) == ["earlier_version"], number)
+    partial = stay(new_person(), "E2", {"972": 900, "973": 50})
+    del bundles.resources(partial, "Claim")[1]["item"][0]["encounter"]
+    check("names no Encounter" in net.post(PROGRAM, REPORT, partial)[1]["message"], "a bill without one of its invoices is not reported")
     person = new_person()
     net.post(PROGRAM, REPORT, exported(with_text_as_total(stay(person, "D7", {"954": 700})), 1))
     check(faults(net, exported(stay(person, "D8", {"955": 900}), 2)) == ["earlier_version"], "its correction came under another number")

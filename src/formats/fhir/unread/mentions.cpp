@@ -1,6 +1,8 @@
 #include "formats/fhir/unread/mentions.h"
 
+#include <algorithm>
 #include <map>
+#include <set>
 
 #include "formats/fhir/dates.h"
 #include "formats/fhir/fhir_file.h"
@@ -48,9 +50,26 @@ std::vector<std::string> mentioned_persons(const JsonNode& resource,
 }
 
 std::uint32_t mentioned_day(const JsonNode& resource, std::string_view key, int offset) {
-  const auto time = parse_fhir_time(mentioned_text(resource.find("period"), key), offset);
+  const JsonNode* period = resource.find("period");
+  if (period == nullptr) period = resource.find("billablePeriod");
+  const auto time = parse_fhir_time(mentioned_text(period, key), offset);
   const auto day = time ? civil_day(time->at, offset) : time.error();
   return day ? *day : 0;
+}
+
+bool is_unlinked_claim(const JsonNode& claim, const std::set<std::string>& encounters) {
+  const auto is_institutional = [](const JsonNode& coding) {
+    return mentioned_text(&coding, "code") == "institutional";
+  };
+  const JsonNode* const type = claim.find("type");
+  if (type == nullptr || std::ranges::none_of(type->items_of("coding"), is_institutional))
+    return false;
+  for (const JsonNode& item : claim.items_of("item")) {
+    for (const JsonNode& link : item.items_of("encounter")) {
+      if (encounters.contains(bare_id(mentioned_text(&link, "reference")))) return false;
+    }
+  }
+  return true;
 }
 
 }  // namespace
@@ -60,11 +79,15 @@ std::vector<Mention> find_mentions(std::string_view file, int utc_offset_minutes
   const auto tree = text ? parse_json(*text) : text.error();
   if (!tree) return {};
   PatientNumbers patients;
+  std::set<std::string> encounters;
   for (const JsonNode& entry : tree->items_of("entry")) {
     const JsonNode* const resource = entry.find("resource");
-    if (mentioned_text(resource, "resourceType") != "Patient") continue;
-    patients[mentioned_text(resource, "id")] = mentioned_numbers(*resource);
-    patients[bare_id(mentioned_text(&entry, "fullUrl"))] = mentioned_numbers(*resource);
+    const std::string type = mentioned_text(resource, "resourceType");
+    for (const std::string& id :
+         {mentioned_text(resource, "id"), bare_id(mentioned_text(&entry, "fullUrl"))}) {
+      if (type == "Patient") patients[id] = mentioned_numbers(*resource);
+      if (type == "Encounter") encounters.insert(id);
+    }
   }
   std::vector<Mention> out;
   for (const JsonNode& entry : tree->items_of("entry")) {
@@ -74,6 +97,7 @@ std::vector<Mention> find_mentions(std::string_view file, int utc_offset_minutes
     const std::string kind = mentioned_text(resource->find("class"), "code");
     Mention one{.is_encounter = type == "Encounter",
                 .is_inpatient = kind == "IMP" || kind == "ACUTE" || kind == "NONAC" || kind == "SS",
+                .is_unlinked = type == "Claim" && is_unlinked_claim(*resource, encounters),
                 .status = mentioned_text(resource, "status"),
                 .numbers = mentioned_numbers(*resource),
                 .persons = mentioned_persons(*resource, patients),

@@ -13,6 +13,7 @@ namespace baolian::fhir {
 struct Mention {
   bool is_encounter = false;
   bool is_inpatient = false;
+  bool is_unlinked = false;  ///< a Claim for a stay that names no Encounter of the file
   std::string status{};
   std::vector<std::string> numbers{};  ///< its own; of a Claim also those that it replaces
   std::vector<std::string> persons{};  ///< all identifiers of its patient

@@ -757,7 +757,7 @@ Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& 
   const Result<bool> is_new = stays_.leave(stay, paid, may_exceed_bill, seen);
   if (!is_new) return amounts_error(is_new.error());
   if (*is_new && call.member.member.kind != ledger::MemberKind::system)
-    TRY(confirm_bill_order(call.services, stay));
+    TRY(confirm_bill_order(call.services, stay, call.member.member.id));
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));
   if (locked) TRY(homes_.exchange(*locked, stay, sender));

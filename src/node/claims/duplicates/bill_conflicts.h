@@ -51,7 +51,9 @@ struct StayConflicts {
 };
 Result<StayConflicts> conflicts_of_stay(const Services& services, const EncounterId& stay);
 
-/// A clerk has settled with the patient on the reported bill, which ends `may_be_older`.
-Result<void> confirm_bill_order(const Services& services, const EncounterId& stay);
+/// A clerk has settled with the patient on the reported bill. That ends `may_be_older` if this
+/// clerk sent the bill, and so got the warning.
+Result<void> confirm_bill_order(const Services& services, const EncounterId& stay,
+                                const MemberId& clerk);
 
 }  // namespace baolian::node

@@ -178,8 +178,8 @@ Result<BillOrder> order_after_refusal(const Services& services, const fhir::Disc
   for (const Salt& key :
        {refusal_key(services, bill), unread_file_key(services, bill.encounter_number, 0, false),
         unread_file_key(services, bill.encounter_number, bill.admitted_day, false),
-        unread_file_key(services, patient_as_number(bill.person.value), bill.admitted_day,
-                        false)}) {
+        unread_file_key(services, patient_as_number(bill.person.value), bill.admitted_day, false),
+        unread_file_key(services, patient_as_number(bill.person.value), 0, false)}) {
     TRY(const auto senders, services.store.scan_of(kBillSenders, key, 1));
     if (senders.empty()) continue;
     TRY(const BillOrder order,

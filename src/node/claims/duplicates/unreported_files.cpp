@@ -7,6 +7,7 @@
 #include "formats/fhir/fhir_file.h"
 #include "formats/fhir/unread/mentions.h"
 #include "node/claims/discharges/bill_versions.h"
+#include "node/claims/discharges/other_stays.h"
 #include "node/claims/discharges/stay_persons.h"
 #include "node/claims/duplicates/bill_conflicts.h"
 #include "node/claims/duplicates/bill_order.h"
@@ -103,7 +104,15 @@ Result<Reports> mentioned_reports(const Services& services, const ReportedStays&
   }
   for (const std::string& person : one.persons) {
     own.person = vault::normalize_person_id(person);
-    out.merge(reports_of_patient(services, reported, own, one.is_inpatient));
+    out.merge(reports_of_patient(services, reported, own, one.is_inpatient || one.is_unlinked));
+  }
+  // The patient's number may be damaged too. A short invoice number can be that of many stays.
+  for (const std::string& bare : own.numbers) {
+    TRY(const std::set<EncounterId> stays, stays_of_invoice(services, bare));
+    const auto report =
+        stays.size() == 1 ? correctable_report(services, reported, *stays.begin()) : std::nullopt;
+    if (report && report->bill && reported.has_invoice(*report->bill, bare))
+      out.emplace(report->encounter, *report);
   }
   return out;
 }
@@ -152,12 +161,8 @@ TimeMs UnreportedFile::exported() const {
 
 Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>& read) const {
   const Services& services = *services_;
-  if (!services.rules().has_settlement ||
-      (read ? read->passed_over.empty() && read->skipped.empty() &&
-                  std::ranges::none_of(read->discharges, lacks_bill)
-            : read.error().code == Errc::fhir_too_large)) {
+  if (!services.rules().has_settlement || (!read && read.error().code == Errc::fhir_too_large))
     return ok();
-  }
   const ReadNumbers taken(read);
   auto unread = fhir::find_mentions(content_, services.genesis.utc_offset_minutes);
   std::erase_if(unread, [&](const fhir::Mention& one) { return taken.has(one); });
@@ -174,12 +179,13 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
     // An export may name a patient's other stays, without their bills.
     if (!is_refused && !has_unread_bill && !stay.cancels) continue;
     TRY(const Reports reports, mentioned_reports(services, *reported_, one));
-    if (reports.empty() && one.is_encounter &&
-        (stay.cancels || (is_refused && one.status != "in-progress"))) {
-      note_unread_file(services, stay, sender_, time, changes);
-      if (one.is_inpatient && !stay.cancels)
-        note_unread_patient(services, one.persons, one.first_day, sender_, time, changes);
-    }
+    const bool may_have_bill =
+        one.is_encounter &&
+        (stay.cancels || (one.status != "in-progress" && (is_refused || one.is_inpatient)));
+    if (reports.empty() && may_have_bill) note_unread_file(services, stay, sender_, time, changes);
+    if (reports.empty() &&
+        (one.is_unlinked || (may_have_bill && one.is_inpatient && !stay.cancels)))
+      note_unread_patient(services, one.persons, one.first_day, sender_, time, changes);
     for (const auto& [id, report] : reports) {
       const bool is_cancelled = stay.cancels && report.state.invoices.empty();
       if (is_cancelled || taken.stays.contains(stay_number(services, id, report.state.record_list)))
