@@ -143,6 +143,8 @@ def key_of_another_hospital(net, claim):
     pseudonym = net.cli(AUDITOR, "audit", "person", "--number", PERSON)["lists"][0]["id"]
     net.cli(B, "audit", "log", "--kind", "reads_of_subject", "--id", pseudonym, fine=(3,))
     net.cli(A, "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-a"), "--purpose", "TREAT", "--form", "T-1")
+    blank = net.cli(A, "consent", "give", "--person", OTHER, "--grantee", net.institution("insurer-b"), "--form", " ", fine=None)
+    check("no signed form" in str(blank), f"blanks name no form: {blank}")
     hidden = [net.cli(profile, "consent", "list", "--person", PERSON).get("to_other_hospitals") for profile in (A, BUREAU, B)]
     check(hidden == [None, None, 1], f"a stranger does not learn where the person is treated: {hidden}")
     text = said(net, B, "audit", "person", "--number", PERSON, "--reason", "form 17")

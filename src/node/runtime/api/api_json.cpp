@@ -7,6 +7,7 @@
 #include "attestation/person_number.h"
 #include "contracts/codes.h"
 #include "core/bytes.h"
+#include "core/normalized_text.h"
 #include "crypto/base64.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
@@ -243,7 +244,8 @@ Result<std::string> form_reference(const json& object) {
   if (reference.size() > ConsentForm::kReferenceBytesMax) {
     return bad_body("'form' may have 128 bytes at most");
   }
-  return reference;
+  // Blanks name no form, and so must not count as evidence.
+  return normalized(reference).empty() ? std::string() : reference;
 }
 
 Result<std::uint32_t> civil_day_or(const json& object, const char* name,
