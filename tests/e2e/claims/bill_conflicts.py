@@ -160,6 +160,13 @@ def mentioned_stays(net):
     faults(net, stay(person, "0096", {"9600001": 900}))
     net.post(PROGRAM, REPORT, stay("9.99999E+17", "96", {"9600001": 700}))
     expect(net, "0096", "not_reported")  # a spreadsheet has damaged both numbers
+    person = new_person()
+    faults(net, stay(person, "0095", {"9500001": 900}))
+    net.post(PROGRAM, REPORT, stay(person[:-1] + ("1" if person[-1] == "0" else "0"), "95", {"9500001": 700}))
+    expect(net, "0095", "not_reported")  # only the check digit is wrong
+    person = new_person()
+    check(faults(net, exported(stay(person, "0095", {"941": 700}), 1)) != [], "the number of another person's stay")
+    check(faults(net, exported(stay(person, "94", {"940": 900}), 2)) == ["earlier_version"], "its original under the right number")
     for serial, is_reported in enumerate((True, False)):
         person, number = new_person(), f"E{serial}"
         original = exported(stay(person, number, {f"97{serial}": 900}), 2)

@@ -584,6 +584,11 @@ Result<void> BillGate::keep_refused(const Locked&, const fhir::Discharge& refuse
   if (export_time(services_, refused) > services_.clock()) return ok();
   Changes changes;
   TRY(add_sender(services_, refused, sender, refusal_key(services_, refused.payload), changes));
+  if (const auto& bill = refused.payload;
+      bill.details.kind == contracts::ReportKind::inpatient_discharge) {
+    note_unread_patient(services_, {bill.person.value}, bill.admitted_day, sender,
+                        export_time(services_, refused), changes);
+  }
   if (changes.size() > 0) services_.store.commit(std::move(changes));
   return ok();
 }

@@ -581,9 +581,13 @@ Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
       services_.rules().has_second_formats ? fhir::NamedCodes{} : version1_.named_codes();
   auto valid = skip_refused(take_reportable(*std::move(read), named, out), out,
                             [&](const auto& one) { return stores_.reported.check_number(one); });
-  if (sender != nullptr)
-    TRY(UnreportedFile(services_, stores_.reported, file, *sender).note_skipped(out.skipped));
-  return fhir::DischargeFile{std::move(valid), std::move(out.skipped), std::move(out.passed_over)};
+  read = fhir::DischargeFile{std::move(valid), std::move(out.skipped), std::move(out.passed_over)};
+  if (sender != nullptr && !read->skipped.empty()) {
+    const UnreportedFile unreported(services_, stores_.reported, file, *sender);
+    TRY(unreported.note_passed_over(read));
+    TRY(unreported.note_skipped(read->skipped));
+  }
+  return read;
 }
 
 Result<std::vector<ExaminedBill>> DischargeReporter::examine(
@@ -643,7 +647,12 @@ Result<DischargeReporter::Reportable> DischargeReporter::read_reportable(const S
   TRY(refuse_unread(services_, stores_.reported, source.content, read, &source.gate.sender));
   TRY(ask_for_stays(services_, read->discharges, tags));
   if (!services_.rules().has_second_formats) out.named = version1_.named_codes();
+  const std::size_t count = read->discharges.size();
   out.discharges = take_reportable(*std::move(read), out.named, out.report);
+  if (out.discharges.size() < count) {
+    const UnreportedFile file(services_, stores_.reported, source.content, source.gate.sender);
+    TRY(file.note_passed_over(fhir::DischargeFile{out.discharges, {}, {}}));
+  }
   return out;
 }
 
