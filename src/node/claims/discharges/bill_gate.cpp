@@ -371,9 +371,11 @@ Result<bool> corrects_overtaken(const Services& services, const StayHistory& sta
 Result<std::vector<BillFault>> version_faults(const Services& services,
                                               const ReportedStays& reported,
                                               const fhir::Discharge& discharge,
-                                              const BillSender& sender, BillOrder order,
+                                              const BillSender& sender,
                                               const std::optional<EarlierReport>& earlier,
-                                              bool& is_outdated) {
+                                              BillGate::Findings& found) {
+  TRY(const BillOrder order, order_of_file(services, reported, discharge, sender, earlier));
+  found.may_be_older = order != BillOrder::newer;
   const contracts::ClaimPayload& bill = discharge.payload;
   std::vector<BillFault> out;
   std::optional<StayHistory> stay;
@@ -409,9 +411,10 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
   }
   // Times alone do not prove it, because a clock can be slow. Nor do old amounts alone, because a
   // correction can be taken back.
-  is_outdated = outdated && outdated->code != "versions_unknown" && order != BillOrder::newer &&
-                (outdated->code != "earlier_version" || !discharge.calls.empty() ||
-                 order == BillOrder::older || sender.is_attended());
+  found.is_outdated = outdated && outdated->code != "versions_unknown" &&
+                      order != BillOrder::newer &&
+                      (outdated->code != "earlier_version" || !discharge.calls.empty() ||
+                       order == BillOrder::older || sender.is_attended());
   TRY(const SourceFindings source, check_source(services, discharge));
   if (!outdated && earlier) {
     TRY(outdated, time_fault(services, discharge, source));
@@ -525,10 +528,9 @@ Result<BillGate::Findings> BillGate::check(const Locked&, const fhir::Discharge&
       out.faults.clear();
     }
   }
-  TRY(const BillOrder order, order_of_file(services_, reported_, discharge, sender, place.earlier));
-  TRY(const auto of_version, version_faults(services_, reported_, discharge, sender, order,
-                                            place.earlier, out.is_outdated));
-  out.may_be_older = order != BillOrder::newer && of_version.empty();
+  TRY(const auto of_version,
+      version_faults(services_, reported_, discharge, sender, place.earlier, out));
+  out.may_be_older = out.may_be_older && of_version.empty();
   out.faults.insert(out.faults.begin(), of_version.begin(), of_version.end());
   TRY(auto of_draft, draft_fault(services_, reported_, discharge, place.earlier));
   if (of_draft) out.faults.push_back(*std::move(of_draft));

@@ -88,14 +88,14 @@ Result<void> Correction::accepted(bool is_new, std::optional<TimeMs> confirmed) 
   return ok();
 }
 
-void list_unread_file(const Services& services, const EarlierReport& report, const Salt& file,
-                      Errc error, const BillSender& sender, TimeMs exported, Changes& changes) {
-  add_conflict(conflict_key(services, report.encounter, file.hex()),
+void list_unread_file(const Services& services, const EarlierReport& report, const UnreadFile& file,
+                      Errc error, Changes& changes) {
+  add_conflict(conflict_key(services, report.encounter, file.hash.hex()),
                {.number = stay_number(services, report.encounter, report.state.record_list),
                 .code = std::string(error == Errc::rejected ? kNotReportedCode : errc_name(error)),
-                .sender = sender.member,
+                .sender = file.sender,
                 .arrived = services.clock(),
-                .exported = exported,
+                .exported = file.exported,
                 .is_unread = true},
                changes);
 }

@@ -40,10 +40,14 @@ class Correction {
   bool has_calls_;
 };
 
-/// `file`: a keyed hash of it, so that a clerk who closes one entry closes no other file's.
+struct UnreadFile {
+  Salt hash;  ///< keyed; a clerk who closes one entry closes no other file's
+  MemberId sender;
+  TimeMs exported;
+};
 /// `error`: Errc::rejected if the reader has named no fault of this stay.
-void list_unread_file(const Services& services, const EarlierReport& report, const Salt& file,
-                      Errc error, const BillSender& sender, TimeMs exported, Changes& changes);
+void list_unread_file(const Services& services, const EarlierReport& report, const UnreadFile& file,
+                      Errc error, Changes& changes);
 
 struct StayConflicts {
   bool has_refused_file = false;

@@ -9,7 +9,6 @@
 #include "node/claims/discharges/bill_versions.h"
 #include "node/claims/discharges/other_stays.h"
 #include "node/claims/discharges/stay_persons.h"
-#include "node/claims/duplicates/bill_conflicts.h"
 #include "node/claims/duplicates/bill_order.h"
 #include "node/claims/duplicates/source_checks.h"
 #include "node/records/access/search_words.h"
@@ -151,12 +150,13 @@ bool repeats_one(const Reports& reports, const contracts::ClaimPayload& bill) {
 
 }  // namespace
 
-TimeMs UnreportedFile::exported() const {
+UnreadFile UnreportedFile::identity() const {
   fhir::Discharge whole;
   if (auto text = fhir::read_fhir_file(content_)) whole.source_bundle = *std::move(text);
-  const TimeMs out = export_time(*services_, whole);
+  const TimeMs time = export_time(*services_, whole);
   // A time in the future would stop the right files that follow.
-  return out > services_->clock() ? TimeMs{} : out;
+  return {services_->keys.keyed_hash("unread file", as_bytes(content_)), sender_.member,
+          time > services_->clock() ? TimeMs{} : time};
 }
 
 Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>& read) const {
@@ -168,11 +168,11 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
   std::erase_if(unread, [&](const fhir::Mention& one) { return taken.has(one); });
   if (unread.empty()) return ok();
   // A stay has one entry for the file, and a cancellation decides its code.
-  std::ranges::stable_partition(unread, [](const auto& one) { return !as_skipped(one).cancels; });
+  std::stable_partition(unread.begin(), unread.end(),
+                        [](const auto& one) { return !as_skipped(one).cancels; });
   const bool is_refused = taken.stays.empty();
   const bool has_unread_bill = !std::ranges::all_of(unread, &fhir::Mention::is_encounter);
-  const Salt file = services.keys.keyed_hash("unread file", as_bytes(content_));
-  const TimeMs time = exported();
+  const UnreadFile file = identity();
   Changes changes;
   for (const fhir::Mention& one : unread) {
     const fhir::SkippedStay stay = as_skipped(one);
@@ -182,17 +182,17 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
     const bool may_have_bill =
         one.is_encounter &&
         (stay.cancels || (one.status != "in-progress" && (is_refused || one.is_inpatient)));
-    if (reports.empty() && may_have_bill) note_unread_file(services, stay, sender_, time, changes);
+    if (reports.empty() && may_have_bill)
+      note_unread_file(services, stay, sender_, file.exported, changes);
     if (reports.empty() &&
         (one.is_unlinked || (may_have_bill && one.is_inpatient && !stay.cancels)))
-      note_unread_patient(services, one.persons, one.first_day, sender_, time, changes);
+      note_unread_patient(services, one.persons, one.first_day, sender_, file.exported, changes);
     for (const auto& [id, report] : reports) {
       const bool is_cancelled = stay.cancels && report.state.invoices.empty();
       if (is_cancelled || taken.stays.contains(stay_number(services, id, report.state.record_list)))
         continue;
       list_unread_file(services, report, file,
-                       stay.cancels ? Errc::fhir_no_encounter : Errc::rejected, sender_, time,
-                       changes);
+                       stay.cancels ? Errc::fhir_no_encounter : Errc::rejected, changes);
     }
   }
   if (changes.size() > 0) services.store.commit(std::move(changes));
@@ -202,15 +202,14 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
 Result<void> UnreportedFile::note_skipped(const std::vector<fhir::SkippedStay>& skipped) const {
   const Services& services = *services_;
   if (skipped.empty() || !services.rules().has_settlement) return ok();
-  const Salt file = services.keys.keyed_hash("unread file", as_bytes(content_));
-  const TimeMs time = exported();
+  const UnreadFile file = identity();
   Changes changes;
   for (const fhir::SkippedStay& one : skipped) {
     if (!one.has_bill && !one.cancels) continue;
     TRY(const Reports reports, reports_with_number(services, *reported_, one));
-    if (reports.empty()) note_unread_file(services, one, sender_, time, changes);
+    if (reports.empty()) note_unread_file(services, one, sender_, file.exported, changes);
     for (const auto& [stay, report] : reports)
-      list_unread_file(services, report, file, one.error.code, sender_, time, changes);
+      list_unread_file(services, report, file, one.error.code, changes);
   }
   if (changes.size() > 0) services.store.commit(std::move(changes));
   return ok();

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "node/claims/discharges/discharge_reporter.h"
+#include "node/claims/duplicates/bill_conflicts.h"
 
 namespace baolian::node {
 
@@ -28,7 +29,7 @@ class UnreportedFile {
   Result<void> note_outcomes(fhir::DischargeFile read, DischargeReport& report) const;
 
  private:
-  TimeMs exported() const;
+  UnreadFile identity() const;
 
   const Services* services_;
   const ReportedStays* reported_;
