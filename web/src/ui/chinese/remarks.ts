@@ -52,7 +52,7 @@ export const REMARKS: Phrase[] = [
     'a claim of this stay was withdrawn…consents for this stay',
     '本次就诊有理赔申请已撤回；患者就本次就诊单独授权后方可重新申请。',
   ],
-  ['no timestamp shows that this file is newer…the right one', '文件中没有可判断先后的时间，请核对本次账单是否为最新版本。'],
+  ['no timestamp shows that this file is the newest…the right one', '文件中没有可判断先后的时间，请核对本次账单是否为最新版本。'],
   [
     "no payment is recorded for this stay…leave --paid'",
     '本次就诊尚未登记收款。如患者尚未付款，请按显示的已付金额收取，再登记收款。',
