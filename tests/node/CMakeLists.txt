@@ -38,6 +38,7 @@ baolian_test(baolian_node_attestation_test LABEL unit
 baolian_test(baolian_person_file_test LABEL unit
   SOURCES insurance/person_file_test.cpp insurance/person_list_test.cpp
   ALONE ${CMAKE_SOURCE_DIR}/tools/cli/persons/person_file.cpp ${CMAKE_SOURCE_DIR}/tools/cli/runtime/client.cpp
+    ${CMAKE_SOURCE_DIR}/tools/cli/runtime/terminal.cpp
   LINK baolian::node nlohmann_json::nlohmann_json fmt::fmt)
 target_include_directories(baolian_person_file_test PRIVATE ${CMAKE_SOURCE_DIR}/tools)
 set_tests_properties(baolian_node_verify_test PROPERTIES COST 100)
