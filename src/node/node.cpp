@@ -300,7 +300,7 @@ void Node::State::open_transactions() {
     const Attestor& attestor = institution->api_parts().attestation.attestor();
     return member && (member->institution == config.institution || is_governance(body)) &&
            std::ranges::all_of(body.operations, [&](const ledger::Operation& operation) {
-             return may_send(now, attestor, *member, operation);
+             return may_send(institution->services(), attestor, *member, operation);
            });
   };
   ports.now_ms = steady_ms;

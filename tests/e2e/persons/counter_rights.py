@@ -24,6 +24,7 @@ PERSON, OTHER = "999999198504040046", "999999198806150011"
 A, B, BUREAU, AUDITOR = "hospital-a-registrar", "hospital-b-registrar", "bureau-officer", "bureau-compliance"
 DOCTOR = "hospital-b-doctor"
 REVOKE, REGISTER_KEY, ERASE, ERASE_RECEIPT, SUPPLEMENT, WITHDRAW = 103, 104, 211, 212, 404, 406
+END_POLICY, PAY, AMEND, SETTLE_ACCOUNT = 312, 405, 417, 501
 NONCES = itertools.count(100)
 
 
@@ -92,7 +93,7 @@ def programs_end_nothing(net, claim):
     net.cli(admin, "member", "enrol", net.directory / "profiles" / f"{program}.request.json")
     content = b"\1" + bytes.fromhex(claim) + bytes(32)
     check(is_passed_on(net, program, 202, content), "the node passes on this program's accesses")
-    for kind in REVOKE, WITHDRAW, ERASE, ERASE_RECEIPT:
+    for kind in REVOKE, WITHDRAW, ERASE, ERASE_RECEIPT, END_POLICY, PAY, AMEND, SETTLE_ACCOUNT:
         check(not is_passed_on(net, program, kind, content), f"operation {kind} of a program")
 
 

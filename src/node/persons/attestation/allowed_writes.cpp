@@ -76,10 +76,15 @@ bool serves_claim(const ledger::StateReader& state, const InstitutionId& institu
          is_bureau_of_chain(state, institution);
 }
 
-bool may_send(const ledger::StateReader& state, const Attestor& attestor,
+bool may_send(const Services& services, const Attestor& attestor,
               const contracts::MemberState& sender, const ledger::Operation& operation) {
   using Kind = contracts::OperationKind;
+  const ledger::StateReader& state = services.state();
   const auto kind = static_cast<Kind>(operation.kind);
+  // The other operations state what only the node knows: its bills, policies and bank orders.
+  const bool is_of_members = kind < Kind::product_register || kind == Kind::claims_supplement ||
+                             kind == Kind::claims_withdraw || kind == Kind::claims_request_review;
+  if (!is_of_members && services.rules().replays_years) return false;
   if (kind == Kind::consent_register_key) {
     const auto change = contracts::content_of<contracts::ConsentRegisterKey>(operation);
     return sender.has(ledger::Role::data_officer) || (change && !change->key);

@@ -28,7 +28,7 @@ class Attestor;
 
 /// Whether the node passes on this operation of a transaction that the member has signed. It cannot
 /// wait for another node here, so it takes only those keys of persons that `attestor` registered.
-bool may_send(const ledger::StateReader& state, const Attestor& attestor,
+bool may_send(const Services& services, const Attestor& attestor,
               const contracts::MemberState& sender, const ledger::Operation& operation);
 
 }  // namespace baolian::node
