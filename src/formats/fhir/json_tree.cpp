@@ -99,6 +99,11 @@ class TreeBuilder {
     if (error_) return *std::move(error_);
     return std::move(root_);
   }
+  JsonNode take_start() {
+    // The text may end between a key and its value.
+    for (JsonNode* node : open_) node->keys.resize(std::min(node->keys.size(), node->items.size()));
+    return std::move(root_);
+  }
 
  private:
   bool refuse(Errc code, const char* what) {
@@ -171,6 +176,15 @@ Result<JsonNode> parse_json(std::string_view text) {
   Result<JsonNode> tree = builder.take();
   ASSERT(parsed == tree.has_value());
   return tree;
+}
+
+JsonNode parse_json_start(std::string_view text) {
+  ASSERT(text.size() <= UINT32_MAX);
+  std::size_t taken = 0;
+  TreeBuilder builder(text, taken);
+  json::sax_parse(CountingIterator(text.data(), &taken),
+                  CountingIterator(text.data() + text.size(), &taken), &builder);
+  return builder.take_start();
 }
 
 std::string json_quoted(std::string_view text) {

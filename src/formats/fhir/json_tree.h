@@ -40,10 +40,18 @@ inline const JsonNode* member_in(const JsonNode* node, std::string_view key) {
   return node == nullptr ? nullptr : node->find(key);
 }
 
+/// A text, number or boolean as it is written; empty if member_in() is null.
+inline std::string written_text(const JsonNode* node, std::string_view key) {
+  const JsonNode* const value = member_in(node, key);
+  return value == nullptr ? "" : value->text;
+}
+
 /// Parses a whole text of at most 4 GiB.
 /// Returns: Errc::bad_json with line and column of the error; Errc::limit_exceeded above the
 /// bounds. The error contains at most one character of the text.
 Result<JsonNode> parse_json(std::string_view text);
+/// The values before the first error, for a file that is cut off or damaged.
+JsonNode parse_json_start(std::string_view text);
 
 /// The text as a JSON string, with quotation marks and escapes.
 std::string json_quoted(std::string_view text);

@@ -187,6 +187,58 @@ def mentioned_stays(net):
     expect(net, "D6", "earlier_version")  # the correction may be taken back
 
 
+def send_file(net, content, command=("discharge",)):
+    file = net.root / "sent.json"
+    file.write_bytes(content)
+    return net.cli(PROGRAM, *command, file, fine=None)
+
+
+def damaged_files(net):
+    def as_xml(bundle):
+        return f'<Bundle xmlns="http://hl7.org/fhir"><entry><resource><Invoice><identifier><value value="{invoice_of(bundle)}"/>'.encode()
+
+    def invoice_of(bundle):
+        return bundles.resources(bundle, "Claim")[0]["identifier"][1]["value"]
+
+    damages = (lambda bundle: json.dumps(bundle).encode()[:-40],
+               lambda bundle: json.dumps(bundle).encode("utf-16")[:-41],
+               lambda bundle: json.dumps(bundle).replace(",", ",,", 1).encode(),
+               lambda bundle: json.dumps(bundle).encode() + bytes(4096),
+               lambda bundle: json.dumps(bundles.resources(bundle, "Claim")[0]).encode(),
+               as_xml)
+    for serial, damage in enumerate(damages):
+        person, number, invoice = new_person(), f"K{serial}", f"880000{serial}"
+        faults(net, exported(stay(person, number, {invoice: 900}), 2))
+        send_file(net, damage(exported(stay(person, number, {invoice: 700}), 1)))
+        expect(net, number, "not_reported")
+        check(not faults(net, exported(stay(person, number, {invoice: 700}))), "the whole file")
+        expect(net, number)
+    send_file(net, f'"stay","invoice"\n"{number}","{invoice}"\n'.encode())
+    send_file(net, json.dumps(stay(new_person(), number, {"1": 50}, first=(9, "08:00"), last=(8, "08:00"))).encode()[:-40])
+    expect(net, number)  # a table is no bill, and the short number is that of another patient's stay
+    person = new_person()
+    send_file(net, json.dumps({"timestamp": None} | exported(stay(person, "K9", {"889": 700}), 1)).encode()[:-40])
+    check(faults(net, exported(stay(person, "K9", {"889": 900}), 2)) == ["earlier_version"], "its correction was cut off")
+
+
+def refused_requests(net):
+    for serial, route in enumerate((REPORT + "?anway=1", REPORT + "?paid=1.5", SETTLE + "?wait_ms=x", "/v1/drafts?x=1")):
+        person, number, invoice = new_person(), f"P{serial}", f"87{serial}"
+        first, correction = exported(stay(person, number, {invoice: 900}), 2), exported(stay(person, number, {invoice: 700}), 1)
+        faults(net, first)
+        check(net.post(PROGRAM, route, first)[0] == 400, route)
+        check(net.post("hospital-a-compliance", route, correction)[0] == 400, route)
+        expect(net, number)  # the same bill, and a member who may report nothing
+        net.post(PROGRAM, route, correction)
+        expect(net, number, "not_reported")
+        check(not faults(net, correction), "the right request")
+        expect(net, number)
+    bare = stay(person, number, {invoice: 600})
+    bare["entry"] = [one for one in bare["entry"] if one["resource"]["resourceType"] != "Claim"]
+    faults(net, file_of(bare, stay(new_person(), "P9", {"879": 50})))
+    expect(net, number, "not_reported")  # the export has lost this stay's bill
+
+
 def in_terminal(net, answer, bundle, *command):
     file = net.root / "selected.json"
     file.write_text(json.dumps(bundle), encoding="utf-8")
@@ -266,8 +318,8 @@ def test(make_network, _):
     net = make_network()
     net.start()
     enrol_program(net, PROGRAM)
-    for story in (unread_files, refused_corrections, unread_first_files, other_numbers, whole_files, mentioned_stays, own_files,
-                  cancelled_first, without_network, lost_cancellation):
+    for story in (unread_files, refused_corrections, unread_first_files, other_numbers, whole_files, mentioned_stays,
+                  damaged_files, refused_requests, own_files, cancelled_first, without_network, lost_cancellation):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

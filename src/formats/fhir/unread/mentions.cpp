@@ -2,24 +2,19 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "formats/fhir/dates.h"
 #include "formats/fhir/fhir_file.h"
 #include "formats/fhir/json_tree.h"
+#include "formats/fhir/text_encoding.h"
 
 namespace baolian::fhir {
 namespace {
 
 using PatientNumbers = std::map<std::string, std::vector<std::string>>;
 
-std::string mentioned_text(const JsonNode* object, std::string_view key) {
-  const JsonNode* const value = member_in(object, key);
-  return value == nullptr ? "" : value->text;
-}
-
 void add_number(const JsonNode* identifier, std::vector<std::string>& out) {
-  if (std::string value = mentioned_text(identifier, "value"); !value.empty())
+  if (std::string value = written_text(identifier, "value"); !value.empty())
     out.push_back(std::move(value));
 }
 
@@ -42,7 +37,7 @@ std::vector<std::string> mentioned_persons(const JsonNode& resource,
                                            const PatientNumbers& patients) {
   const JsonNode* subject = resource.find("subject");
   if (subject == nullptr) subject = resource.find("patient");
-  const auto found = patients.find(bare_id(mentioned_text(subject, "reference")));
+  const auto found = patients.find(bare_id(written_text(subject, "reference")));
   std::vector<std::string> out;
   if (found != patients.end()) out = found->second;
   add_number(member_in(subject, "identifier"), out);
@@ -52,21 +47,21 @@ std::vector<std::string> mentioned_persons(const JsonNode& resource,
 std::uint32_t mentioned_day(const JsonNode& resource, std::string_view key, int offset) {
   const JsonNode* period = resource.find("period");
   if (period == nullptr) period = resource.find("billablePeriod");
-  const auto time = parse_fhir_time(mentioned_text(period, key), offset);
+  const auto time = parse_fhir_time(written_text(period, key), offset);
   const auto day = time ? civil_day(time->at, offset) : time.error();
   return day ? *day : 0;
 }
 
 bool is_unlinked_claim(const JsonNode& claim, const std::set<std::string>& encounters) {
   const auto is_institutional = [](const JsonNode& coding) {
-    return mentioned_text(&coding, "code") == "institutional";
+    return written_text(&coding, "code") == "institutional";
   };
   const JsonNode* const type = claim.find("type");
   if (type == nullptr || std::ranges::none_of(type->items_of("coding"), is_institutional))
     return false;
   for (const JsonNode& item : claim.items_of("item")) {
     for (const JsonNode& link : item.items_of("encounter")) {
-      if (encounters.contains(bare_id(mentioned_text(&link, "reference")))) return false;
+      if (encounters.contains(bare_id(written_text(&link, "reference")))) return false;
     }
   }
   return true;
@@ -76,35 +71,57 @@ bool is_unlinked_claim(const JsonNode& claim, const std::set<std::string>& encou
 
 std::vector<Mention> find_mentions(std::string_view file, int utc_offset_minutes) {
   const auto text = read_fhir_file(file);
-  const auto tree = text ? parse_json(*text) : text.error();
-  if (!tree) return {};
+  if (!text) return {};
+  JsonNode tree = parse_json_start(*text);
+  if (tree.find("entry") == nullptr) {
+    tree = parse_json_start(R"({"entry":[{"resource":)" + *text + "}]}");
+  }
   PatientNumbers patients;
   std::set<std::string> encounters;
-  for (const JsonNode& entry : tree->items_of("entry")) {
+  for (const JsonNode& entry : tree.items_of("entry")) {
     const JsonNode* const resource = entry.find("resource");
-    const std::string type = mentioned_text(resource, "resourceType");
+    const std::string type = written_text(resource, "resourceType");
     for (const std::string& id :
-         {mentioned_text(resource, "id"), bare_id(mentioned_text(&entry, "fullUrl"))}) {
+         {written_text(resource, "id"), bare_id(written_text(&entry, "fullUrl"))}) {
       if (type == "Patient") patients[id] = mentioned_numbers(*resource);
       if (type == "Encounter") encounters.insert(id);
     }
   }
   std::vector<Mention> out;
-  for (const JsonNode& entry : tree->items_of("entry")) {
+  for (const JsonNode& entry : tree.items_of("entry")) {
     const JsonNode* const resource = entry.find("resource");
-    const std::string type = mentioned_text(resource, "resourceType");
+    const std::string type = written_text(resource, "resourceType");
     if (type != "Encounter" && type != "Claim" && type != "Invoice") continue;
-    const std::string kind = mentioned_text(resource->find("class"), "code");
+    const std::string kind = written_text(resource->find("class"), "code");
     Mention one{.is_encounter = type == "Encounter",
                 .is_inpatient = kind == "IMP" || kind == "ACUTE" || kind == "NONAC" || kind == "SS",
                 .is_unlinked = type == "Claim" && is_unlinked_claim(*resource, encounters),
-                .status = mentioned_text(resource, "status"),
+                .status = written_text(resource, "status"),
                 .numbers = mentioned_numbers(*resource),
                 .persons = mentioned_persons(*resource, patients),
                 .first_day = mentioned_day(*resource, "start", utc_offset_minutes),
                 .last_day = mentioned_day(*resource, "end", utc_offset_minutes)};
-    if (one.numbers.empty()) one.numbers.push_back(mentioned_text(resource, "id"));
+    if (one.numbers.empty()) one.numbers.push_back(written_text(resource, "id"));
     out.push_back(std::move(one));
+  }
+  return out;
+}
+
+std::set<std::string> find_quoted_texts(std::string_view file) {
+  constexpr std::size_t kTextMax = 64;
+  constexpr std::size_t kTextsMax = 200'000;
+  // A cut can fall inside a character. Numbers in ASCII then survive in every encoding.
+  auto converted = to_utf8(file);
+  std::string text = converted ? *std::move(converted) : std::string(file);
+  std::erase(text, '\0');
+  const std::size_t first = text.find_first_not_of(" \t\r\n\xEF\xBB\xBF\xFE\xFF");
+  if (first == std::string::npos || first != text.find_first_of("{[<")) return {};
+  std::set<std::string> out;
+  // Damage can remove a quotation mark, so what lies between two texts counts too.
+  for (std::size_t begin = first, end = 0;
+       out.size() < kTextsMax && (end = text.find_first_of("\"'", begin)) != std::string::npos;
+       begin = end + 1) {
+    if (end > begin && end - begin <= kTextMax) out.insert(text.substr(begin, end - begin));
   }
   return out;
 }

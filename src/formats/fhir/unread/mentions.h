@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -21,7 +22,11 @@ struct Mention {
   std::uint32_t last_day = 0;
 };
 
-/// Empty if the file is no FHIR Bundle.
+/// Of a Bundle or of a single resource. JSON counts up to its first error.
 std::vector<Mention> find_mentions(std::string_view file, int utc_offset_minutes);
+
+/// All short texts between quotation marks, for JSON or XML whose structure is lost. Any of them
+/// may be a number. Empty for other formats, because a table names many stays and is no bill.
+std::set<std::string> find_quoted_texts(std::string_view file);
 
 }  // namespace baolian::fhir

@@ -590,6 +590,15 @@ Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
   return read;
 }
 
+Result<void> DischargeReporter::note_refused(std::string_view file,
+                                             fhir::BaseCostItem base_cost_item,
+                                             const BillSender& sender) const {
+  auto read = fhir::read_discharges(file, fhir_options(services_, base_cost_item));
+  const UnreportedFile unreported(services_, stores_.reported, file, sender);
+  TRY(unreported.note_passed_over(read));
+  return read ? unreported.note_failed(*std::move(read)) : ok();
+}
+
 Result<std::vector<ExaminedBill>> DischargeReporter::examine(
     const std::vector<fhir::Discharge>& discharges, BillSender sender) {
   sender.is_batch = discharges.size() > 1;

@@ -156,6 +156,11 @@ class DischargeReporter {
                                     TagScope& tags, std::uint32_t days_ahead = 0,
                                     const BillSender* sender = nullptr);
 
+  /// Lists the reported stays that a file would have changed, if its request has failed. Returns:
+  /// the errors of LocalStore::get().
+  Result<void> note_refused(std::string_view file, fhir::BaseCostItem base_cost_item,
+                            const BillSender& sender) const;
+
   /// The checks of report() for the stays of check(), in their order. It asks no bureau. Requires:
   /// the TagScope of check(). Returns: the errors of BillGate::lock().
   Result<std::vector<ExaminedBill>> examine(const std::vector<fhir::Discharge>& discharges,

@@ -1,5 +1,7 @@
 #include "node/claims/drafts/bill_file.h"
 
+#include <spdlog/spdlog.h>
+
 #include <utility>
 
 #include "node/claims/discharges/discharge_reporter.h"
@@ -12,12 +14,18 @@
 #include "node/runtime/tables/correction_tables.h"
 
 namespace baolian::node {
+namespace {
+
+BillSender bill_sender_of(const ledger::Member& member) {
+  return {member.id, member.kind != ledger::MemberKind::system};
+}
+
+}  // namespace
 
 Result<BillFile> bill_file_of(const ApiCall& call, FileUse use) {
   const Services& services = call.services;
   TRY(const std::uint64_t adds_item, api::query_number(call.http, "base_cost_item", 0));
-  const bool is_program = call.member.member.kind == ledger::MemberKind::system;
-  BillFile out{.body = call.http.body, .sender = {call.member.member.id, !is_program}};
+  BillFile out{.body = call.http.body, .sender = bill_sender_of(call.member.member)};
   out.is_sent = use == FileUse::report;
   if (adds_item == 1) out.base_cost_item = fhir::BaseCostItem::add;
   const auto named = call.http.query.find("draft_id");
@@ -60,6 +68,24 @@ Result<fhir::Discharge> only_bill(const ApiCall& call, const BillFile& file, Tag
   }
   if (read.discharges.empty()) return read.skipped.front().error;
   return std::move(read.discharges.front());
+}
+
+void note_refused_request(const DischargeReporter& reporter, const ApiRoute& route,
+                          const net::HttpRequest& request, const contracts::MemberState& member,
+                          unsigned status) {
+  const bool sends_bills =
+      route.method == "POST" && (route.path == "/v1/discharges" ||
+                                 route.path == "/v1/counter/settle" || route.path == "/v1/drafts");
+  // The gate has compared these files, and knows which of them are only old.
+  const bool is_judged = status == errc_entry(Errc::rejected).http_status;
+  if (!sends_bills || is_judged || request.body.empty() || !route.roles.require(member)) return;
+  const auto option = request.query.find("base_cost_item");
+  const bool adds_item = option != request.query.end() && option->second != "0";
+  const auto noted = reporter.note_refused(
+      request.body, adds_item ? fhir::BaseCostItem::add : fhir::BaseCostItem::leave_out,
+      bill_sender_of(member.member));
+  if (!noted)
+    spdlog::error("the stays of a refused file are not listed: {}", noted.error().context);
 }
 
 }  // namespace baolian::node

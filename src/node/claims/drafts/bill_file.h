@@ -12,6 +12,7 @@
 
 namespace baolian::node {
 
+class DischargeReporter;
 class TagScope;
 
 struct BillFile {
@@ -38,5 +39,11 @@ Result<BillFile> bill_file_of(const ApiCall& call, FileUse use);
 /// Returns: the errors of DischargeReporter::check(); Errc::bad_argument for several stays.
 Result<fhir::Discharge> only_bill(const ApiCall& call, const BillFile& file, TagScope& tags,
                                   std::uint32_t days_ahead = 0);
+
+/// Sees every refused request of a member. If the request has sent bills, their stays become bills
+/// to check, whatever has stopped it: a wrong option, a missing right, a full disk.
+void note_refused_request(const DischargeReporter& reporter, const ApiRoute& route,
+                          const net::HttpRequest& request, const contracts::MemberState& member,
+                          unsigned status);
 
 }  // namespace baolian::node

@@ -88,7 +88,7 @@ Result<void> Correction::accepted(bool is_new, std::optional<TimeMs> confirmed) 
   return ok();
 }
 
-void list_unread_file(const Services& services, const EarlierReport& report, const UnreadFile& file,
+void list_unread_file(const Services& services, const EarlierReport& report, const FileOrigin& file,
                       Errc error, Changes& changes) {
   add_conflict(conflict_key(services, report.encounter, file.hash.hex()),
                {.number = stay_number(services, report.encounter, report.state.record_list),

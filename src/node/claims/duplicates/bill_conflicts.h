@@ -40,13 +40,13 @@ class Correction {
   bool has_calls_;
 };
 
-struct UnreadFile {
+struct FileOrigin {
   Salt hash;  ///< keyed; a clerk who closes one entry closes no other file's
   MemberId sender;
   TimeMs exported;
 };
 /// `error`: Errc::rejected if the reader has named no fault of this stay.
-void list_unread_file(const Services& services, const EarlierReport& report, const UnreadFile& file,
+void list_unread_file(const Services& services, const EarlierReport& report, const FileOrigin& file,
                       Errc error, Changes& changes);
 
 struct StayConflicts {

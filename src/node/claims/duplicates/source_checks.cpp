@@ -19,14 +19,10 @@ namespace {
 
 constexpr std::uint64_t kClocksDifferMs = 5'000;
 
-std::string written_text(const fhir::JsonNode* object, std::string_view key) {
-  const fhir::JsonNode* const value = fhir::member_in(object, key);
-  return value == nullptr ? "" : value->text;
-}
+using fhir::written_text;
 
 fhir::JsonNode source_tree(const fhir::Discharge& discharge) {
-  auto parsed = fhir::parse_json(discharge.source_bundle);
-  return parsed ? *std::move(parsed) : fhir::JsonNode{};
+  return fhir::parse_json_start(discharge.source_bundle);
 }
 
 /// The times by which a file dates itself; zero for those that it lacks.

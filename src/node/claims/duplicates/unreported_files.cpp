@@ -124,11 +124,13 @@ bool lacks_bill(const fhir::Discharge& one) {
 struct ReadNumbers {
   std::set<std::string> stays;
   std::set<std::string> invoices;
+  std::set<std::string> persons;
 
   explicit ReadNumbers(const Result<fhir::DischargeFile>& read) {
     if (!read) return;
     for (const fhir::Discharge& one : read->discharges) {
       if (lacks_bill(one)) continue;
+      persons.insert(vault::normalize_person_id(one.payload.person.value));
       stays.insert(one.payload.encounter_number);
       stays.insert(one.identifiers.begin(), one.identifiers.end());
       invoices.merge(bare_numbers(one.payload));
@@ -141,7 +143,24 @@ struct ReadNumbers {
       return one.is_encounter ? stays.contains(number) : invoices.contains(bare_number(number));
     });
   }
+
+  bool has_patient_of(const fhir::Mention& one) const {
+    return std::ranges::any_of(one.persons, [&](const std::string& person) {
+      return persons.contains(vault::normalize_person_id(person));
+    });
+  }
 };
+
+/// The reports with this text as stay number or invoice number.
+Result<Reports> reports_with_text(const Services& services, const ReportedStays& reported,
+                                  const std::string& text) {
+  fhir::Mention one{.is_encounter = true, .numbers = {text}};
+  TRY(Reports out, mentioned_reports(services, reported, one));
+  one.is_encounter = false;
+  TRY(Reports of_invoice, mentioned_reports(services, reported, one));
+  out.merge(of_invoice);
+  return out;
+}
 
 bool repeats_one(const Reports& reports, const contracts::ClaimPayload& bill) {
   return std::ranges::any_of(reports,
@@ -150,7 +169,7 @@ bool repeats_one(const Reports& reports, const contracts::ClaimPayload& bill) {
 
 }  // namespace
 
-UnreadFile UnreportedFile::identity() const {
+FileOrigin UnreportedFile::identity() const {
   fhir::Discharge whole;
   if (auto text = fhir::read_fhir_file(content_)) whole.source_bundle = *std::move(text);
   const TimeMs time = export_time(*services_, whole);
@@ -159,12 +178,33 @@ UnreadFile UnreportedFile::identity() const {
           time > services_->clock() ? TimeMs{} : time};
 }
 
+Result<void> UnreportedFile::note_damaged() const {
+  // A shorter text can be a code or an amount, so it needs the patient's ID number beside it.
+  constexpr std::size_t kDistinctiveSize = 6;
+  const std::set<std::string> texts = fhir::find_quoted_texts(content_);
+  std::set<std::string> persons;
+  for (const std::string& text : texts) persons.insert(vault::normalize_person_id(text));
+  const FileOrigin file = identity();
+  Changes changes;
+  for (const std::string& text : texts) {
+    TRY(const Reports reports, reports_with_text(*services_, *reported_, text));
+    for (const auto& [stay, report] : reports) {
+      if (text.size() >= kDistinctiveSize ||
+          persons.contains(reported_->facts_of_report(stay, report.state).person))
+        list_unread_file(*services_, report, file, Errc::rejected, changes);
+    }
+  }
+  if (changes.size() > 0) services_->store.commit(std::move(changes));
+  return ok();
+}
+
 Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>& read) const {
   const Services& services = *services_;
   if (!services.rules().has_settlement || (!read && read.error().code == Errc::fhir_too_large))
     return ok();
   const ReadNumbers taken(read);
   auto unread = fhir::find_mentions(content_, services.genesis.utc_offset_minutes);
+  if (!read && (unread.empty() || read.error().code == Errc::bad_json)) TRY(note_damaged());
   std::erase_if(unread, [&](const fhir::Mention& one) { return taken.has(one); });
   if (unread.empty()) return ok();
   // A stay has one entry for the file, and a cancellation decides its code.
@@ -172,13 +212,15 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
                         [](const auto& one) { return !as_skipped(one).cancels; });
   const bool is_refused = taken.stays.empty();
   const bool has_unread_bill = !std::ranges::all_of(unread, &fhir::Mention::is_encounter);
-  const UnreadFile file = identity();
+  const FileOrigin file = identity();
   Changes changes;
   for (const fhir::Mention& one : unread) {
     const fhir::SkippedStay stay = as_skipped(one);
-    // An export may name a patient's other stays, without their bills.
-    if (!is_refused && !has_unread_bill && !stay.cancels) continue;
+    // An export may name a patient's other stays, and stays that have no bill yet.
+    const bool lacks_only_bill = !is_refused && !has_unread_bill && !stay.cancels;
+    if (lacks_only_bill && taken.has_patient_of(one)) continue;
     TRY(const Reports reports, mentioned_reports(services, *reported_, one));
+    if (lacks_only_bill && reports.empty()) continue;
     const bool may_have_bill =
         one.is_encounter &&
         (stay.cancels || (one.status != "in-progress" && (is_refused || one.is_inpatient)));
@@ -202,7 +244,7 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
 Result<void> UnreportedFile::note_skipped(const std::vector<fhir::SkippedStay>& skipped) const {
   const Services& services = *services_;
   if (skipped.empty() || !services.rules().has_settlement) return ok();
-  const UnreadFile file = identity();
+  const FileOrigin file = identity();
   Changes changes;
   for (const fhir::SkippedStay& one : skipped) {
     if (!one.has_bill && !one.cancels) continue;

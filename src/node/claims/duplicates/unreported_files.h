@@ -29,7 +29,8 @@ class UnreportedFile {
   Result<void> note_outcomes(fhir::DischargeFile read, DischargeReport& report) const;
 
  private:
-  UnreadFile identity() const;
+  FileOrigin identity() const;
+  Result<void> note_damaged() const;
 
   const Services* services_;
   const ReportedStays* reported_;

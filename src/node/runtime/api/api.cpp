@@ -225,7 +225,8 @@ std::vector<ApiRoute> with_list_of_routes(const std::vector<ApiRoute>& routes) {
 
 Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions,
          Height recovered_at, const Hash& certificate_fingerprint, std::vector<ApiRoute> routes,
-         ApiDescription description, TokenCheck check_token, OpenRoute open_route)
+         ApiDescription description, TokenCheck check_token, OpenRoute open_route,
+         RefusalHandler on_refusal)
     : services_(services),
       parts_(std::move(parts)),
       transactions_(transactions),
@@ -240,7 +241,8 @@ Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions
       routes_(std::move(routes)),
       description_(std::move(description)),
       check_token_(std::move(check_token)),
-      open_route_(std::move(open_route)) {}
+      open_route_(std::move(open_route)),
+      on_refusal_(std::move(on_refusal)) {}
 
 Api::~Api() { stop(); }
 
@@ -542,29 +544,37 @@ net::HttpResponse Api::answer_signed(Job& job) {
   const auto key = token ? check_token_(*token, request, route) : authenticate(request);
   if (!key)
     return token ? refused_token_response(key.error()) : api::unsigned_response(key.error());
-  auto member = route != nullptr && route->roles.is_person() ? admit_person(*key) : admit(*key);
+  const auto member =
+      route != nullptr && route->roles.is_person() ? admit_person(*key) : admit(*key);
   if (!member) return error_response(member.error());
   if (route == nullptr) return no_route(path);
-  const Result<json> body = api::check_fields(*route, request);
+  net::HttpResponse out = answer_member(*route, *member, token ? PublicKey{} : *key, job);
+  if (out.status >= 400) on_refusal_(*route, request, *member, out.status);
+  return out;
+}
+
+/// `key`: zero for a token.
+net::HttpResponse Api::answer_member(const ApiRoute& route, const contracts::MemberState& member,
+                                     const PublicKey& key, Job& job) {
+  const net::HttpRequest& request = job.request;
+  const Result<json> body = api::check_fields(route, request);
   if (!body) return error_response(body.error());
-  if (route->method == "GET") {
+  if (route.method == "GET") {
     if (auto reached = reach_min_height(request); !reached) {
       return error_response(reached.error());
     }
-  } else if (!request.body.empty() && !has_readable_type(*route, request)) {
+  } else if (!request.body.empty() && !has_readable_type(route, request)) {
     net::HttpResponse out =
         error_response(fail(Errc::bad_argument, "the body's Content-Type is not JSON"), {},
                        "send JSON, with Content-Type: application/json");
     out.status = 415;
     return out;
   }
-  if (!route->names_its_height) {
+  if (!route.names_its_height) {
     if (auto recovered = reach_recovered(); !recovered) return error_response(recovered.error());
   }
   return answer_route(
-      *route,
-      {services_, parts_, request, *body, std::move(*member), path, token ? PublicKey{} : *key},
-      job);
+      route, {services_, parts_, request, *body, member, segments(request.path), key}, job);
 }
 
 /// Refuses new work while the disk is almost full, or while no block can be made. With a full disk,

@@ -41,6 +41,10 @@ struct ApiDescription {
 using TokenCheck = std::function<Result<PublicKey>(std::string_view token, const net::HttpRequest&,
                                                    const ApiRoute*)>;
 
+/// Sees each error that a member gets from a route, with its HTTP status, before it is sent.
+using RefusalHandler = std::function<void(const ApiRoute&, const net::HttpRequest&,
+                                          const contracts::MemberState&, unsigned status)>;
+
 /// Threads: four pools, which grow as needed. Writes wait until they are certified: up to a minute
 /// if the network has no quorum. So do accesses, of which hundreds wait for the same block. The
 /// third pool is for questions and pre-signed transactions, which never queue behind the others.
@@ -49,7 +53,7 @@ class Api {
  public:
   Api(const Services& services, ApiParts parts, SubmissionQueue& transactions, Height recovered_at,
       const Hash& certificate_fingerprint, std::vector<ApiRoute> routes, ApiDescription description,
-      TokenCheck check_token, OpenRoute open_route);
+      TokenCheck check_token, OpenRoute open_route, RefusalHandler on_refusal);
   ~Api();
 
   /// The handler for net::HttpsServer. Stop the server before destroying this object.
@@ -82,6 +86,8 @@ class Api {
   bool is_of_stranger(const net::HttpRequest& request) const;
   net::HttpResponse answer_stranger(const net::HttpRequest& request);
   net::HttpResponse answer_signed(Job& job);
+  net::HttpResponse answer_member(const ApiRoute& route, const contracts::MemberState& member,
+                                  const PublicKey& key, Job& job);
   Result<void> accept_work(const ApiRoute& route, const ApiCall& call, const RequestId& id) const;
   net::HttpResponse answer_route(const ApiRoute& route, ApiCall call, Job& job);
   net::HttpResponse route_response(const ApiRoute& route, Result<std::string> body,
@@ -112,6 +118,7 @@ class Api {
   mutable Result<std::string> openapi_ = std::string();
   const TokenCheck check_token_;
   const OpenRoute open_route_;
+  const RefusalHandler on_refusal_;
   KeptRequests kept_{services_};
   std::atomic<std::size_t> waiting_{0};
   std::mutex mutex_;  // guards all below
