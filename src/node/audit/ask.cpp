@@ -4,6 +4,7 @@
 
 #include "contracts/membership/membership.h"
 #include "contracts/operations.h"
+#include "node/runtime/api/log_action.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/tables.h"
 
@@ -46,6 +47,17 @@ Result<Id> find_id(const ledger::StateReader& state, const Bytes& prefix, std::s
   return contracts::id_cast<Id>(*found);
 }
 
+bool begins_before_rule(const ledger::Chain& chain, const Window& window,
+                        bool contracts::Rules::*rule) {
+  Epoch number;
+  auto epoch = chain.epoch(number);
+  const auto has_rule = [&] { return contracts::Rules{epoch->protocol_version}.*rule; };
+  if (epoch && has_rule()) return false;
+  while (epoch && !has_rule()) epoch = chain.epoch(number = number.next());
+  const auto first = epoch ? chain.header(epoch->first_height) : std::nullopt;
+  return !first || first->timestamp > window.from;
+}
+
 }  // namespace
 
 Result<Window> read_window(const net::HttpRequest& request) {
@@ -63,16 +75,14 @@ Result<Window> read_window(const json& body) {
 }
 
 void add_unrecorded_denials(const ledger::Chain& chain, const Window& window, json& left_out) {
-  Epoch number;
-  auto epoch = chain.epoch(number);
-  const auto records_denials = [&] {
-    return contracts::Rules{epoch->protocol_version}.records_denials;
-  };
-  if (epoch && records_denials()) return;
-  while (epoch && !records_denials()) epoch = chain.epoch(number = number.next());
-  const auto first = epoch ? chain.header(epoch->first_height) : std::nullopt;
-  if (first && first->timestamp <= window.from) return;
-  left_out.push_back(left_out_row("own_denials_of_version_1"));
+  if (begins_before_rule(chain, window, &contracts::Rules::records_denials))
+    left_out.push_back(left_out_row("own_denials_of_version_1"));
+}
+
+void add_unlogged_questions(const ledger::Chain& chain, const Window& window, json& left_out) {
+  // The node does not know when its program was upgraded, but no earlier one runs version 4.
+  if (begins_before_rule(chain, window, &contracts::Rules::reads_name_asker))
+    left_out.push_back(left_out_row("earlier_questions"));
 }
 
 json left_out_row(const char* what) {
@@ -151,6 +161,12 @@ Result<RecordedQuestion> record_question(const Services& services, const ApiCall
     return RecordedQuestion{before->outcome, /*repeated=*/true};
   }
   services.store.put(kAuditQuestions, commitment_of(kept), kept);
+  // A phone asks through the gateway, and `audit claim` makes its own entry.
+  const AuditQuestion& asked = kept.question;
+  if (call.member.member.kind == ledger::MemberKind::person && asked.question != "claim") {
+    TRY(api::log_action(services, call.member, "audit " + asked.question, asked.about,
+                        asked.reason.empty() ? "no reason" : "reason: " + asked.reason));
+  }
   TRY(OperationOutcome outcome, api::send(services, contracts::make_operation(content, id)));
   return RecordedQuestion{std::move(outcome), /*repeated=*/false};
 }

@@ -25,6 +25,8 @@ Result<Window> read_window(const json& body);
 /// Says in `left_out` if a part of the window lies before protocol version 2. Until then, the chain
 /// did not record what an institution refused to its own members.
 void add_unrecorded_denials(const ledger::Chain& chain, const Window& window, json& left_out);
+/// Programs before release 0.4 kept the questions of auditing roles out of the staff log.
+void add_unlogged_questions(const ledger::Chain& chain, const Window& window, json& left_out);
 /// A part of the answer that no institution can be named for.
 json left_out_row(const char* what);
 /// An institution that knows more of the answer, and whether it can still be asked.

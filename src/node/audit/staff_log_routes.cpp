@@ -108,6 +108,7 @@ struct StaffFilter {
   std::optional<MemberId> member;
   std::string action;
   std::string about;
+  std::string person;  ///< `about` as an ID number, in any spelling
   bool only_refused = false;
 
   bool operator()(const StaffEntry& entry) const {
@@ -115,7 +116,8 @@ struct StaffFilter {
     const bool is_look = entry.action == kLookAtLog && !number_asked_about(entry.about).empty();
     if (is_look && !member && action.empty() && about.empty()) return false;
     return (!member || entry.member == *member) && entry.action.starts_with(action) &&
-           entry.about.starts_with(about) &&
+           (entry.about.starts_with(about) ||
+            (!person.empty() && number_asked_about(entry.about) == person)) &&
            (!only_refused || entry.evidence.starts_with(StaffEntry::kRefused));
   }
 };
@@ -131,8 +133,9 @@ Result<StaffFilter> read_staff_filter(const ApiCall& call) {
   }
   if (query.contains("action")) out.action = query.at("action");
   if (query.contains("about")) out.about = query.at("about");
-  if (out.about.find_first_not_of("0123456789abcdef") != std::string::npos) {
-    return api::bad_body("'about' is an id or its first digits, in lower case");
+  out.person = number_asked_about(out.about);
+  if (out.person.empty() && out.about.find_first_not_of("0123456789abcdef") != std::string::npos) {
+    return api::bad_body("'about' is an ID number, or an id or its first digits in lower case");
   }
   TRY(const std::uint64_t refused, api::query_number(call.http, "refused", 0));
   out.only_refused = refused != 0;
@@ -156,6 +159,7 @@ Result<std::string> list_entries(const ApiCall& call) {
   audit::add_window(out, window);
   out["left_out"] = json::array();
   TRY(audit::add_lost_entries(services, window, out["left_out"]));
+  audit::add_unlogged_questions(services.chain, window, out["left_out"]);
   return out.dump();
 }
 

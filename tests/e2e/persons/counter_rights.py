@@ -97,6 +97,14 @@ def programs_end_nothing(net, claim):
         check(not is_passed_on(net, program, kind, content), f"operation {kind} of a program")
 
 
+def questions_of_officers(net):
+    net.cli(A, "audit", "person", "--number", PERSON, "--reason", "F-7 " + "申请" * 60)
+    net.cli(A, "consent", "list", "--person", PERSON)
+    answer = net.cli("hospital-a-compliance", "audit", "staff", "--about", PERSON, "--employee", member_of(net, A))
+    found = {one["action"]: one["evidence"] for one in answer["entries"]}
+    check(found["audit person"].startswith("reason: F-7 申请") and "consent list" in found and not answer["left_out"], answer)
+
+
 def strangers_write_nothing(net, claim):
     for profile in ("insurer-b-adjuster", B):
         status, answer = net.post(profile, f"/v1/claims/{claim}/supplement", {"content_base64": "eA=="})
@@ -327,6 +335,7 @@ def test(make, _options):
     only_officers_register(net)
     strangers_write_nothing(net, claim)
     programs_end_nothing(net, claim)
+    questions_of_officers(net)
     key_of_another_hospital(net, claim)
     key = keys_of_an_officer_who_left(net, claim)
     codes_of_an_officer_who_left(net)

@@ -322,6 +322,11 @@ void print_recorded(const json& answer) {
 
 void print_lost(const json& answer) {
   for (const json& one : answer.value("left_out", json::array())) {
+    if (text_at(one, "what") == "earlier_questions") {
+      fmt::print(
+          "NOT INCLUDED: questions of officers and auditors from before release 0.4; see\n"
+          "baolian audit log --kind reads_by_institution\n");
+    }
     if (text_at(one, "what") != "staff_entries_lost") continue;
     const std::uint64_t from = number_at(one, "from_ms");
     fmt::print("INCOMPLETE: this institution lost its list of what its staff did {} {}\n",

@@ -61,9 +61,7 @@ void add_staff_command(CLI::App& group, Context& context) {
       "Consents, revocations, withdrawals, reviews, letters and one-time codes at this\n"
       "institution's counters, with the employee and the evidence, also attempts that the\n"
       "chain or the attestor refused. Adjusters' decisions, also to ask for a paper, as\n"
-      "\"claim review\". Questions about persons by clinicians and adjusters.\n"
-      "Questions by auditing roles are on the chain:\n"
-      "baolian audit log --kind reads_by_institution.\n\n"
+      "\"claim review\". All employees' questions about persons.\n\n"
       "Example:\n  baolian audit staff --from 2026-12-01 --to 2026-12-31");
   auto* query = add_action<StaffQuery>(*command, context, ask_staff, print_staff);
   command->add_option("--from", query->from, "first day");
@@ -71,7 +69,7 @@ void add_staff_command(CLI::App& group, Context& context) {
   command->add_option("--employee", query->filters["employee"], "name, or first digits of the id");
   command->add_option("--action", query->filters["action"], "its beginning, such as consent");
   command->add_option("--about", query->filters["about"],
-                      "first digits of a consent, claim or record");
+                      "ID number, or first digits of a consent, claim or record");
   command->add_flag("--refused", query->only_refused, "only what was refused");
 }
 

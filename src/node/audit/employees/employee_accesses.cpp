@@ -204,6 +204,7 @@ Result<v1::EmployeeAccesses::Out> list_employee_accesses(const KeptLogs& kept, c
   } else if (who.institution != services.self) {
     left_out.push_back(audit::left_out_row(services, "staff_log_elsewhere", who.institution));
   } else {
+    audit::add_unlogged_questions(services.chain, window, left_out);
     const TimeMs end = std::min(window.to, TimeMs{out.page.next.value_or(UINT64_MAX)});
     TRY(const StaffLog::Page page,
         services.staff_log.read(0, std::max(window.from, TimeMs{in.after}), end, SIZE_MAX,

@@ -128,8 +128,9 @@ Result<Height> RecordAccess::record_question(const contracts::MemberState& membe
                 "persons");
   }
   const bool is_on_chain = may_act && may_ask_on_chain(parts_.chain, member);
-  // The institution's auditors find all that the staff did in one list.
-  if (!is_on_chain || !has_auditing_role(member)) {
+  // The institution's auditors find all that the staff did in one list. An auditor who pages
+  // through that list must reach its end.
+  if (!is_on_chain || question != "audit staff") {
     TRY(parts_.staff_log.add({wall_clock(), member.member.id, question, about, {}, {}}));
   }
   if (!is_on_chain) return Height{0};
@@ -161,7 +162,6 @@ Result<Height> RecordAccess::record_letter(const contracts::MemberState& member,
                          {contracts::make_operation(reading, crypto::random_id<RequestId>())}));
   } else {
     if (!may_ask_on_chain(parts_.chain, member)) return Height{0};
-    if (has_auditing_role(member)) return record_question(member, "letter deliver", id.hex());
     // The counter makes its own entry in the staff log.
     TRY(ledger::Operation asked, question_operation(member, "letter deliver", id.hex()));
     TRY(outcomes, record(key_name::kGateway, {std::move(asked)}));

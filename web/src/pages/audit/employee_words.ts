@@ -75,5 +75,9 @@ export const employeeGapWords = defineWords({
     '工作人员日志，其中有未上链的通知书送达和拒绝记录。请向其所在机构查询。',
     'The staff log, with letters and refusals that are not on the chain. Ask the employer.',
   ],
+  earlier_questions: [
+    '0.4 版之前经办人员和审计人员的查询。这些查询记录在链上的本机构调阅清单中。',
+    "Questions of officers and auditors from before release 0.4. The chain has them in the institution's list of reads.",
+  ],
   acts_of_others: ['本机构未参与的操作，请向医保局查询。', 'Operations in which your institution takes no part. Ask the bureau.'],
 });

@@ -52,6 +52,7 @@ function leftOutTexts(all: LeftOut[]): string[] {
       case 'no_member':
       case 'staff_log_elsewhere':
       case 'acts_of_others':
+      case 'earlier_questions':
         return employeeGapWords[what];
       case 'staff_entries_lost':
         return gapWords.lost(from ? dayTime(from) : '', dayTime(to ?? 0));
