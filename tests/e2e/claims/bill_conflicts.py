@@ -1,6 +1,7 @@
 """A file that may be newer than the reported bill keeps its stay listed, and a file that may be older stops or is checked by a clerk."""
 
 import datetime
+import gzip
 import json
 import os
 import pathlib
@@ -205,6 +206,9 @@ def damaged_files(net):
                lambda bundle: json.dumps(bundle).replace(",", ",,", 1).encode(),
                lambda bundle: json.dumps(bundle).encode() + bytes(4096),
                lambda bundle: json.dumps(bundles.resources(bundle, "Claim")[0]).encode(),
+               lambda bundle: b"Warning: export slow\n" + json.dumps(bundle).encode()[40:],
+               lambda bundle: json.dumps(json.dumps(bundle)).encode(),
+               lambda bundle: f"MSH|^~\\&\rPID|||{person}\rPV1|||{number}".encode(),
                as_xml)
     for serial, damage in enumerate(damages):
         person, number, invoice = new_person(), f"K{serial}", f"880000{serial}"
@@ -216,9 +220,13 @@ def damaged_files(net):
     send_file(net, f'"stay","invoice"\n"{number}","{invoice}"\n'.encode())
     send_file(net, json.dumps(stay(new_person(), number, {"1": 50}, first=(9, "08:00"), last=(8, "08:00"))).encode()[:-40])
     expect(net, number)  # a table is no bill, and the short number is that of another patient's stay
+    for _ in range(2):
+        entry, = (one for one in net.cli(CLERK, "stay", "rejected")["stays"] if not one["number"])
+        net.cli(CLERK, "stay", "rejected", "--close", entry["id"])
+        send_file(net, gzip.compress(json.dumps(stay(person, number, {invoice: 600})).encode()))
     person = new_person()
-    send_file(net, json.dumps({"timestamp": None} | exported(stay(person, "K9", {"889": 700}), 1)).encode()[:-40])
-    check(faults(net, exported(stay(person, "K9", {"889": 900}), 2)) == ["earlier_version"], "its correction was cut off")
+    send_file(net, json.dumps({"timestamp": None} | exported(stay(person, "K99", {"889": 700}), 1)).encode()[:-40])
+    check(faults(net, exported(stay(person, "K99", {"889": 900}), 2)) == ["earlier_version"], "its correction was cut off")
 
 
 def refused_requests(net):
@@ -237,6 +245,16 @@ def refused_requests(net):
     bare["entry"] = [one for one in bare["entry"] if one["resource"]["resourceType"] != "Claim"]
     faults(net, file_of(bare, stay(new_person(), "P9", {"879": 50})))
     expect(net, number, "not_reported")  # the export has lost this stay's bill
+    person = new_person()
+    correction = exported(stay(person, "P10", {"861": 700}), 1)
+    net.post(PROGRAM, REPORT + "?anway=1", correction)
+    check(faults(net, exported(stay(person, "P10", {"860": 900}), 2)) == ["earlier_version"], "its correction came first")
+    for number, refused, listed in ("P11", [900, 900], []), ("P12", [900, 700], ["may_be_older"]):
+        person = new_person()
+        for yuan in refused:
+            net.post(PROGRAM, REPORT + "?anway=1", stay(person, number, {"85" + number[1:]: yuan}))
+        check(not faults(net, stay(person, number, {"85" + number[1:]: 900})), "a retry without a time")
+        expect(net, number, *listed)
 
 
 def in_terminal(net, answer, bundle, *command):

@@ -210,7 +210,8 @@ void add_rejected_command(CLI::App& group, Context& context) {
   rejected->footer(
       "The node lists a stay if it has refused a correction or a queued file, or if nothing shows\n"
       "that the reported bill is the newest (may_be_older). Compare the stay with the billing\n"
-      "system. Send the right bill, or close the entry if the reported one is right.\n\n"
+      "system. Send the right bill, or close the entry if the reported one is right.\n"
+      "An entry without a number stands for a program's unreadable files: ask your IT.\n\n"
       "Examples:\n  baolian stay rejected\n  baolian stay rejected --close ZY-2026-0311");
   auto* options =
       add_action<CounterOptions>(*rejected, context, ask_for_rejected,

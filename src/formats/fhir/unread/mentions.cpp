@@ -14,8 +14,10 @@ namespace {
 using PatientNumbers = std::map<std::string, std::vector<std::string>>;
 
 void add_number(const JsonNode* identifier, std::vector<std::string>& out) {
-  if (std::string value = written_text(identifier, "value"); !value.empty())
-    out.push_back(std::move(value));
+  // Each resource gets a copy of its patient's numbers.
+  constexpr std::size_t kNumberBytesMax = 128;
+  std::string value = written_text(identifier, "value");
+  if (!value.empty() && value.size() <= kNumberBytesMax) out.push_back(std::move(value));
 }
 
 std::vector<std::string> mentioned_numbers(const JsonNode& resource) {
@@ -107,21 +109,23 @@ std::vector<Mention> find_mentions(std::string_view file, int utc_offset_minutes
   return out;
 }
 
-std::set<std::string> find_quoted_texts(std::string_view file) {
-  constexpr std::size_t kTextMax = 64;
-  constexpr std::size_t kTextsMax = 200'000;
+FileWords find_words(std::string_view file) {
+  constexpr std::size_t kWordMax = 64;
+  constexpr std::size_t kWordsMax = 20'000;
   // A cut can fall inside a character. Numbers in ASCII then survive in every encoding.
   auto converted = to_utf8(file);
   std::string text = converted ? *std::move(converted) : std::string(file);
   std::erase(text, '\0');
-  const std::size_t first = text.find_first_not_of(" \t\r\n\xEF\xBB\xBF\xFE\xFF");
-  if (first == std::string::npos || first != text.find_first_of("{[<")) return {};
-  std::set<std::string> out;
-  // Damage can remove a quotation mark, so what lies between two texts counts too.
-  for (std::size_t begin = first, end = 0;
-       out.size() < kTextsMax && (end = text.find_first_of("\"'", begin)) != std::string::npos;
-       begin = end + 1) {
-    if (end > begin && end - begin <= kTextMax) out.insert(text.substr(begin, end - begin));
+  FileWords out;
+  for (const std::string_view mark : {"resourceType", "hl7.org/fhir", "infno"})
+    out.is_bill_format = out.is_bill_format || text.find(mark) != std::string::npos;
+  // The first pass keeps a quoted number whole, also if it has a space or a comma.
+  for (const std::string_view ends : {"\"", "\"'\\<>|^,;: \t\r\n"}) {
+    for (std::size_t begin = 0; begin < text.size() && out.words.size() < kWordsMax;) {
+      const std::size_t end = std::min(text.find_first_of(ends, begin), text.size());
+      if (end > begin && end - begin <= kWordMax) out.words.insert(text.substr(begin, end - begin));
+      begin = end + 1;
+    }
   }
   return out;
 }

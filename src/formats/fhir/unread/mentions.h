@@ -25,8 +25,11 @@ struct Mention {
 /// Of a Bundle or of a single resource. JSON counts up to its first error.
 std::vector<Mention> find_mentions(std::string_view file, int utc_offset_minutes);
 
-/// All short texts between quotation marks, for JSON or XML whose structure is lost. Any of them
-/// may be a number. Empty for other formats, because a table names many stays and is no bill.
-std::set<std::string> find_quoted_texts(std::string_view file);
+/// Of a file whose structure is lost or unknown. Any word may be a number.
+struct FileWords {
+  std::set<std::string> words;
+  bool is_bill_format = false;  ///< it has traces of FHIR or of the national interface
+};
+FileWords find_words(std::string_view file);
 
 }  // namespace baolian::fhir

@@ -596,7 +596,10 @@ Result<void> DischargeReporter::note_refused(std::string_view file,
   auto read = fhir::read_discharges(file, fhir_options(services_, base_cost_item));
   const UnreportedFile unreported(services_, stores_.reported, file, sender);
   TRY(unreported.note_passed_over(read));
-  return read ? unreported.note_failed(*std::move(read)) : ok();
+  if (!read) return ok();
+  TRY(const auto queued, stores_.unsent.arrival_of(file, base_cost_item));
+  if (!queued) TRY(unreported.note_first_bills(*read));
+  return unreported.note_failed(*std::move(read));
 }
 
 Result<std::vector<ExaminedBill>> DischargeReporter::examine(

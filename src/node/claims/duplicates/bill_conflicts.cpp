@@ -100,6 +100,16 @@ void list_unread_file(const Services& services, const EarlierReport& report, con
                changes);
 }
 
+void list_unassigned_file(const Services& services, const MemberId& sender, Errc error) {
+  services.store.put(kBillConflicts, conflict_key(services, EncounterId{}, sender.hex()),
+                     {.number = "",
+                      .code = std::string(errc_name(error)),
+                      .sender = sender,
+                      .arrived = services.clock(),
+                      .exported = {},
+                      .is_unread = true});
+}
+
 Result<StayConflicts> conflicts_of_stay(const Services& services, const EncounterId& stay) {
   TRY(const auto rows, services.store.scan_of(kBillConflicts, stay));
   StayConflicts out;

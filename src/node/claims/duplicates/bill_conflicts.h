@@ -49,6 +49,10 @@ struct FileOrigin {
 void list_unread_file(const Services& services, const EarlierReport& report, const FileOrigin& file,
                       Errc error, Changes& changes);
 
+/// For a program's file that may be about stays which the node cannot name. The entry has no stay
+/// number. A program has one, because one fault often repeats in all its files.
+void list_unassigned_file(const Services& services, const MemberId& sender, Errc error);
+
 struct StayConflicts {
   bool has_refused_file = false;
   bool may_be_older = false;  ///< the reported bill, than the version that it replaced

@@ -168,6 +168,30 @@ std::string patient_as_number(const std::string& person) {
   return "patient " + vault::normalize_person_id(person);
 }
 
+/// The bills of a stay whose requests have failed. While they are all equal, that bill is only a
+/// retry when it comes again.
+struct FailedBills {
+  Salt senders;   ///< key of kBillSenders
+  Salt has_bill;  ///< this and the next are marks of kSuperseded
+  Salt has_several;
+};
+
+std::vector<FailedBills> failed_bills_of(const Services& services,
+                                         const contracts::ClaimPayload& bill) {
+  std::vector<std::string> numbers{bill.encounter_number};
+  if (bill.details.kind == contracts::ReportKind::inpatient_discharge)
+    numbers.push_back(patient_as_number(bill.person.value));
+  const std::string hash = hashes_of(bill).bill.hex();
+  std::vector<FailedBills> out;
+  for (const std::string& number : numbers) {
+    const auto name = [&](std::string_view what) {
+      return name_of(services, number, fmt::format("failed from {}\n{}", bill.admitted_day, what));
+    };
+    out.push_back({name("senders"), name(hash), name("several")});
+  }
+  return out;
+}
+
 /// A first bill is most often the repair of a refused one, but it may also be its delayed original.
 /// So only its time stops it, and without one a clerk checks it.
 Result<BillOrder> order_after_refusal(const Services& services, const fhir::Discharge& file,
@@ -175,11 +199,16 @@ Result<BillOrder> order_after_refusal(const Services& services, const fhir::Disc
   BillOrder out = BillOrder::newer;
   if (!file.calls.empty()) return out;  // they show their order themselves
   const contracts::ClaimPayload& bill = file.payload;
-  for (const Salt& key :
-       {refusal_key(services, bill), unread_file_key(services, bill.encounter_number, 0, false),
-        unread_file_key(services, bill.encounter_number, bill.admitted_day, false),
-        unread_file_key(services, patient_as_number(bill.person.value), bill.admitted_day, false),
-        unread_file_key(services, patient_as_number(bill.person.value), 0, false)}) {
+  std::vector<Salt> keys{
+      refusal_key(services, bill), unread_file_key(services, bill.encounter_number, 0, false),
+      unread_file_key(services, bill.encounter_number, bill.admitted_day, false),
+      unread_file_key(services, patient_as_number(bill.person.value), bill.admitted_day, false),
+      unread_file_key(services, patient_as_number(bill.person.value), 0, false)};
+  for (const FailedBills& failed : failed_bills_of(services, bill)) {
+    const auto has = [&](const Salt& mark) { return services.store.has(kSuperseded, mark); };
+    if (!has(failed.has_bill) || has(failed.has_several)) keys.push_back(failed.senders);
+  }
+  for (const Salt& key : keys) {
     TRY(const auto senders, services.store.scan_of(kBillSenders, key, 1));
     if (senders.empty()) continue;
     TRY(const BillOrder order,
@@ -319,6 +348,19 @@ void note_unread_patient(const Services& services, const std::vector<std::string
   fhir::SkippedStay stay{.encounter_number = "", .error = {}, .admitted_day = first_day};
   std::ranges::transform(persons, std::back_inserter(stay.identifiers), patient_as_number);
   note_unread_file(services, stay, sender, exported, changes);
+}
+
+Result<void> note_failed_bill(const Services& services, const fhir::Discharge& file,
+                              const BillSender& sender) {
+  Changes changes;
+  for (const FailedBills& failed : failed_bills_of(services, file.payload)) {
+    TRY(const auto senders, services.store.scan_of(kBillSenders, failed.senders, 1));
+    if (!services.store.has(kSuperseded, failed.has_bill))
+      changes.put(kSuperseded, senders.empty() ? failed.has_bill : failed.has_several, Mark());
+    TRY(add_sender(services, file, sender, failed.senders, changes));
+  }
+  if (changes.size() > 0) services.store.commit(std::move(changes));
+  return ok();
 }
 
 void note_missing_file(const Services& services, const ReportedStays& reported,

@@ -55,6 +55,9 @@ void note_unread_file(const Services& services, const fhir::SkippedStay& stay,
 void note_unread_patient(const Services& services, const std::vector<std::string>& persons,
                          std::uint32_t first_day, const BillSender& sender, TimeMs exported,
                          Changes& changes);
+/// For the bill of an unreported stay whose request has failed before the gate saw it.
+Result<void> note_failed_bill(const Services& services, const fhir::Discharge& file,
+                              const BillSender& sender);
 /// For a file that makes no new version. If it cancels an invoice that this node has never seen,
 /// a file is missing, and the invoices of the next one do not show that it is the newest.
 void note_missing_file(const Services& services, const ReportedStays& reported,

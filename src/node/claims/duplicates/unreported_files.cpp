@@ -178,10 +178,11 @@ FileOrigin UnreportedFile::identity() const {
           time > services_->clock() ? TimeMs{} : time};
 }
 
-Result<void> UnreportedFile::note_damaged() const {
-  // A shorter text can be a code or an amount, so it needs the patient's ID number beside it.
-  constexpr std::size_t kDistinctiveSize = 6;
-  const std::set<std::string> texts = fhir::find_quoted_texts(content_);
+Result<bool> UnreportedFile::note_damaged() const {
+  // A shorter word can be a postcode or an amount, and a table can name stays without their bills.
+  // Both need the patient's ID number too.
+  constexpr std::size_t kDistinctiveSize = 7;
+  const auto [texts, is_bill_format] = fhir::find_words(content_);
   std::set<std::string> persons;
   for (const std::string& text : texts) persons.insert(vault::normalize_person_id(text));
   const FileOrigin file = identity();
@@ -189,22 +190,30 @@ Result<void> UnreportedFile::note_damaged() const {
   for (const std::string& text : texts) {
     TRY(const Reports reports, reports_with_text(*services_, *reported_, text));
     for (const auto& [stay, report] : reports) {
-      if (text.size() >= kDistinctiveSize ||
+      if ((is_bill_format && text.size() >= kDistinctiveSize) ||
           persons.contains(reported_->facts_of_report(stay, report.state).person))
         list_unread_file(*services_, report, file, Errc::rejected, changes);
     }
   }
-  if (changes.size() > 0) services_->store.commit(std::move(changes));
-  return ok();
+  if (changes.size() == 0) return false;
+  services_->store.commit(std::move(changes));
+  return true;
 }
 
 Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>& read) const {
   const Services& services = *services_;
-  if (!services.rules().has_settlement || (!read && read.error().code == Errc::fhir_too_large))
-    return ok();
+  if (!services.rules().has_settlement) return ok();
+  const bool is_too_large = !read && read.error().code == Errc::fhir_too_large;
+  const bool is_damaged = !read && read.error().code == Errc::bad_json;
   const ReadNumbers taken(read);
-  auto unread = fhir::find_mentions(content_, services.genesis.utc_offset_minutes);
-  if (!read && (unread.empty() || read.error().code == Errc::bad_json)) TRY(note_damaged());
+  std::vector<fhir::Mention> unread;
+  if (!is_too_large) unread = fhir::find_mentions(content_, services.genesis.utc_offset_minutes);
+  if (is_damaged || (!read && unread.empty())) {
+    TRY(const bool is_assigned, is_too_large ? Result<bool>(false) : note_damaged());
+    // The lost part of a file can be about any stay. A clerk sees the refusal at once.
+    if ((is_damaged || !is_assigned) && !sender_.is_selected)
+      list_unassigned_file(services, sender_.member, read.error().code);
+  }
   std::erase_if(unread, [&](const fhir::Mention& one) { return taken.has(one); });
   if (unread.empty()) return ok();
   // A stay has one entry for the file, and a cancellation decides its code.
@@ -270,6 +279,18 @@ Result<void> UnreportedFile::note_failed(fhir::DischargeFile read) const {
     }
   }
   return note_skipped(read.skipped);
+}
+
+Result<void> UnreportedFile::note_first_bills(fhir::DischargeFile read) const {
+  if (!services_->rules().has_settlement) return ok();
+  for (fhir::Discharge& one : read.discharges) {
+    (void)settle_person(*services_, one.payload.person);
+    if (lacks_bill(one) || !one.calls.empty()) continue;
+    TRY(const Reports reports,
+        reports_with_number(*services_, *reported_, fhir::skipped_stay(one, {})));
+    if (reports.empty()) TRY(note_failed_bill(*services_, one, sender_));
+  }
+  return ok();
 }
 
 Result<void> UnreportedFile::note_outcomes(fhir::DischargeFile read,

@@ -24,13 +24,16 @@ class UnreportedFile {
   Result<void> note_skipped(const std::vector<fhir::SkippedStay>& skipped) const;
   /// For a request that has failed, perhaps before the gate has seen its bills.
   Result<void> note_failed(fhir::DischargeFile read) const;
+  /// For a failed request whose file the node does not keep: an older bill may come first.
+  Result<void> note_first_bills(fhir::DischargeFile read) const;
   /// A rejected bill may correct a stay with another number. Its outcome then names that stay. A
   /// bill that is reported after all ends those entries.
   Result<void> note_outcomes(fhir::DischargeFile read, DischargeReport& report) const;
 
  private:
   FileOrigin identity() const;
-  Result<void> note_damaged() const;
+  /// Returns whether a stay was listed.
+  Result<bool> note_damaged() const;
 
   const Services* services_;
   const ReportedStays* reported_;
