@@ -193,6 +193,7 @@ Result<void> check_person_has_asked(const ApiCall& call, const std::string& numb
     return record && record->custodian == services.self;
   };
   if (std::ranges::any_of(visits.records, is_own)) return ok();
+  TRY(services.access.record_question(call.member, "audit person", number));
   return fail(Errc::not_found,
               "this hospital has no record of this person; check the number. If the person has "
               "asked for the list, give the number of the request form as the reason (--reason)");

@@ -3,6 +3,8 @@
 #include <functional>
 
 #include "contracts/claims/state.h"
+#include "contracts/membership/membership.h"
+#include "formats/fhir/person_number.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
@@ -104,6 +106,17 @@ bool may_read_evidence(const contracts::MemberState& reader, const StaffEntry& e
          !entry.commitment.is_zero() || entry.evidence.starts_with(StaffEntry::kRefused);
 }
 
+constexpr Roles kReviewers = {Role::auditor, Role::compliance, Role::audit_admin,
+                              Role::lawful_access};
+
+/// A clerk must not learn whom an auditor investigates.
+bool may_read_subject(const Services& services, const contracts::MemberState& reader,
+                      const StaffEntry& entry) {
+  if (audit::may_read_reason(reader, entry.member) || !entry.commitment.is_zero()) return true;
+  const auto author = contracts::find_member(services.state(), services.self, entry.member);
+  return !author || !kReviewers.allow(*author);
+}
+
 struct StaffFilter {
   std::optional<MemberId> member;
   std::string action;
@@ -150,8 +163,15 @@ Result<std::string> list_entries(const ApiCall& call) {
   TRY(const std::size_t limit, api::query_limit(call.http));
   TRY(const StaffFilter filter, read_staff_filter(call));
   TRY(const Height recorded, services.access.record_question(call.member, kLookAtLog, "staff"));
+  const auto is_selected = [&](const StaffEntry& entry) {
+    return filter(entry) &&
+           (filter.about.empty() || may_read_subject(services, call.member, entry));
+  };
   TRY(const StaffLog::Page page,
-      services.access.staff_log().read(after, window.from, window.to, limit, filter));
+      services.access.staff_log().read(after, window.from, window.to, limit, is_selected));
+  // A search for a person counts also if it finds nothing.
+  if (fhir::has_resident_form(filter.person))
+    TRY(api::log_looks(services, call.member, kLookAtLog, {filter.person}));
   TRY(json entries, audit::show_staff_entries(services, call.member, page));
   json out = {{"entries", std::move(entries)},
               {"next", page.next == 0 ? json(nullptr) : json(page.next)},
@@ -179,8 +199,6 @@ Result<void> audit::add_lost_entries(const Services& services, const audit::Wind
 }
 
 bool audit::may_read_reason(const contracts::MemberState& reader, const MemberId& author) {
-  constexpr Roles kReviewers = {Role::auditor, Role::compliance, Role::audit_admin,
-                                Role::lawful_access};
   return kReviewers.allow(reader) || author == reader.member.id;
 }
 
@@ -189,16 +207,18 @@ Result<json> audit::show_staff_entries(const Services& services,
                                        const StaffLog::Page& page) {
   std::set<std::string> persons;
   for (const StaffEntry& entry : page.entries) {
-    if (entry.action != StaffLog::kLost) persons.insert(number_asked_about(entry.about));
+    if (entry.action != StaffLog::kLost && may_read_subject(services, reader, entry))
+      persons.insert(number_asked_about(entry.about));
   }
   TRY(api::log_looks(services, reader, kLookAtLog, persons));
   json entries = json::array();
   for (const StaffEntry& entry : page.entries) {
-    json one = {{"time_ms", entry.at.value},
-                {"member", entry.member.hex()},
-                {"action", entry.action},
-                {"about", entry.about},
-                {"evidence", may_read_evidence(reader, entry) ? entry.evidence : "(for auditors)"}};
+    json one = {
+        {"time_ms", entry.at.value},
+        {"member", entry.member.hex()},
+        {"action", entry.action},
+        {"about", may_read_subject(services, reader, entry) ? entry.about : "(for auditors)"},
+        {"evidence", may_read_evidence(reader, entry) ? entry.evidence : "(for auditors)"}};
     TRY(const auto name, services.store.get(kMemberNames, entry.member));
     if (name) one["member_name"] = *name;
     if (!entry.commitment.is_zero()) one["commitment"] = entry.commitment.hex();

@@ -103,6 +103,17 @@ def questions_of_officers(net):
     answer = net.cli("hospital-a-compliance", "audit", "staff", "--about", PERSON, "--employee", member_of(net, A))
     found = {one["action"]: one["evidence"] for one in answer["entries"]}
     check(found["audit person"].startswith("reason: F-7 申请") and "consent list" in found and not answer["left_out"], answer)
+    net.cli("hospital-a-compliance", "consent", "list", "--person", OTHER)
+    asked = "audit", "staff", "--action", "consent list", "--employee", member_of(net, "hospital-a-compliance")
+    check([one["about"] for one in net.cli(A, *asked)["entries"]] == ["(for auditors)"], "a clerk does not see whom an auditor asked about")
+    check(not net.cli(A, *asked, "--about", OTHER)["entries"], "nor does a filter show it")
+    stranger = person(7)
+    net.cli("hospital-a-doctor", "record", "put", write(net, "note.txt", "a note"), "--person", stranger)
+    net.cli(B, "counter", "drafts", stranger)
+    net.cli(B, "audit", "person", "--number", stranger, fine=(1, 2, 3))
+    net.cli("hospital-b-compliance", "audit", "staff", "--about", stranger)
+    questions = net.cli("bureau-compliance", "audit", "person", "--number", stranger)["questions"]
+    check(sum(one["institution"] == net.status("hospital-b")["institution"] for one in questions) == 3, f"questions that found nothing: {questions}")
 
 
 def strangers_write_nothing(net, claim):

@@ -9,6 +9,7 @@
 #include "contracts/calendar.h"
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
+#include "formats/fhir/person_number.h"
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/tag_scope.h"
 #include "node/claims/drafts/bill_file.h"
@@ -147,10 +148,13 @@ Result<v1::SendDraft::Out> DraftBills::send(const ApiCall& call, const v1::SendD
 
 Result<v1::FindDrafts::Out> DraftBills::find(const ApiCall& call, const v1::FindDrafts::In& in) {
   v1::FindDrafts::Out out{.currency = services_.genesis.currency};
+  // A search for a person is a question about that person, also if it finds nothing.
+  const std::string number = vault::normalize_person_id(in.text);
+  const bool names_person = fhir::has_resident_form(number);
   TRY(const auto any, services_.store.keys(kDrafts, std::nullopt, 1));
-  if (any.empty()) return out;
+  if (any.empty() && !names_person) return out;
   TRY(call.node.monitor.expect_blocks());
-  TRY(services_.access.record_question(call.member, "counter drafts", ""));
+  TRY(services_.access.record_question(call.member, "counter drafts", names_person ? number : ""));
   TRY(const auto rows, services_.store.scan(kDrafts, std::nullopt, LocalStore::kAllRows));
   const std::string text = normalized(in.text);
   std::vector<const DraftRow*> found;
@@ -169,7 +173,7 @@ Result<v1::FindDrafts::Out> DraftBills::find(const ApiCall& call, const v1::Find
     TRY(const auto rivals, conflicting_drafts(services_, reported_, row->value));
     out.drafts.back().conflicts = !rivals.empty();
   }
-  TRY(api::log_looks(services_, call.member, "counter drafts", persons));
+  if (!names_person) TRY(api::log_looks(services_, call.member, "counter drafts", persons));
   return out;
 }
 

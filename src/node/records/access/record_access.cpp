@@ -180,8 +180,10 @@ Result<RecordAccess::Outcomes> RecordAccess::record_readings(
     TRY(ledger::Operation asked, question_operation(*person, "claims", std::string(question)));
     operations.push_back(std::move(asked));
   }
-  // Before protocol version 3 the chain takes questions only from persons.
-  if (by_program && person != nullptr && person->member.kind == ledger::MemberKind::system) {
+  // Before protocol version 3 the chain takes questions only from persons. An adjuster reads claims
+  // all day, which the list of accesses shows.
+  if (by_program && person != nullptr &&
+      (is_named || person->member.kind == ledger::MemberKind::system)) {
     TRY(parts_.staff_log.add(
         {wall_clock(), person->member.id, "claim read", std::string(question), {}, {}}));
   }
