@@ -144,7 +144,7 @@ def facts_of_source(net):
 def wrong_clocks(net):
     def exported(number, yuan, lead_s):
         moment = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=lead_s)
-        return stay(person, f"WC-{number}", {f"860{number}": yuan}) | {"timestamp": moment.isoformat(timespec="seconds")}
+        return stay(person, f"WC-{number}", {f"860{number}": yuan}) | {"timestamp": moment.isoformat(timespec="milliseconds")}
 
     person = new_person()
     passes(net, exported(1, 300, 0))
