@@ -220,10 +220,14 @@ def damaged_files(net):
     send_file(net, f'"stay","invoice"\n"{number}","{invoice}"\n'.encode())
     send_file(net, json.dumps(stay(new_person(), number, {"1": 50}, first=(9, "08:00"), last=(8, "08:00"))).encode()[:-40])
     expect(net, number)  # a table is no bill, and the short number is that of another patient's stay
-    for _ in range(2):
-        entry, = (one for one in net.cli(CLERK, "stay", "rejected")["stays"] if not one["number"])
-        net.cli(CLERK, "stay", "rejected", "--close", entry["id"])
-        send_file(net, gzip.compress(json.dumps(stay(person, number, {invoice: 600})).encode()))
+    for content in (gzip.compress(json.dumps(stay(person, number, {invoice: 600})).encode()),
+                    json.dumps(stay("9.99999E+17", "2.02604E+15", {"3.30602E+17": 600})).encode()):
+        seen, = (one["id"] for one in net.cli(CLERK, "stay", "rejected")["stays"] if not one["number"])
+        send_file(net, content)
+        net.cli(CLERK, "stay", "rejected", "--close", seen, fine=(1, 2, 3))  # the clerk has not seen this file
+    net.cli(CLERK, "stay", "rejected", "--close", *(one["id"] for one in net.cli(CLERK, "stay", "rejected")["stays"] if not one["number"]))
+    send_file(net, json.dumps(with_text_as_total(stay(new_person(), "K98", {"888": 700}))).encode())
+    check(all(one["number"] for one in net.cli(CLERK, "stay", "rejected")["stays"]), "a refused first bill corrects no stay")
     person = new_person()
     send_file(net, json.dumps({"timestamp": None} | exported(stay(person, "K99", {"889": 700}), 1)).encode()[:-40])
     check(faults(net, exported(stay(person, "K99", {"889": 900}), 2)) == ["earlier_version"], "its correction was cut off")

@@ -564,7 +564,12 @@ Result<void> Counter::check_bill(const ApiCall& call, const v1::Settle::In& in,
   bool is_checked = false;
   if (task || in.home.is_given()) {
     out.locked.emplace(homes_.lock(out.stay));
-    TRY(is_checked, check_at_home(call, in, discharge, out));
+    const Result<bool> at_home = check_at_home(call, in, discharge, out);
+    if (!at_home) {
+      TRY(call.node.discharges.note_refused(out.file.content(), out.file.base_cost_item,
+                                            out.file.sender));
+    }
+    TRY(is_checked, at_home);
   }
   if (in.anyway || out.is_repeated) return ok();
   CheckedBill checked = previews_.check(bill, out.stay);

@@ -78,7 +78,9 @@ void note_refused_request(const DischargeReporter& reporter, const ApiRoute& rou
                                  route.path == "/v1/counter/settle" || route.path == "/v1/drafts");
   // The gate has compared these files, and knows which of them are only old.
   const bool is_judged = status == errc_entry(Errc::rejected).http_status;
-  if (!sends_bills || is_judged || request.body.empty() || !route.roles.require(member)) return;
+  const bool has_file =
+      !request.body.empty() && (request.body != "{}" || !request.query.contains("draft_id"));
+  if (!sends_bills || is_judged || !has_file || !route.roles.require(member)) return;
   const auto option = request.query.find("base_cost_item");
   const bool adds_item = option != request.query.end() && option->second != "0";
   const auto noted = reporter.note_refused(

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "crypto/random.h"
 #include "node/claims/duplicates/source_checks.h"
 
 namespace baolian::node {
@@ -100,14 +101,26 @@ void list_unread_file(const Services& services, const EarlierReport& report, con
                changes);
 }
 
-void list_unassigned_file(const Services& services, const MemberId& sender, Errc error) {
-  services.store.put(kBillConflicts, conflict_key(services, EncounterId{}, sender.hex()),
-                     {.number = "",
-                      .code = std::string(errc_name(error)),
-                      .sender = sender,
-                      .arrived = services.clock(),
-                      .exported = {},
-                      .is_unread = true});
+Result<void> list_unassigned_file(const Services& services, const BillSender& sender, Errc error) {
+  if (sender.is_selected) return ok();
+  TRY(const auto rows, services.store.scan_of(kBillConflicts, EncounterId{}));
+  TimeMs first = services.clock();
+  Changes changes;
+  for (const auto& [key, row] : rows) {
+    if (row.sender != sender.member) continue;
+    first = std::min(first, row.arrived);
+    changes.erase(kBillConflicts, key);
+  }
+  // With a new id, a clerk who has seen only the earlier files cannot close the entry.
+  changes.put(kBillConflicts, {EncounterId{}, crypto::random_id<Salt>()},
+              {.number = "",
+               .code = std::string(errc_name(error)),
+               .sender = sender.member,
+               .arrived = first,
+               .exported = {},
+               .is_unread = true});
+  services.store.commit(std::move(changes));
+  return ok();
 }
 
 Result<StayConflicts> conflicts_of_stay(const Services& services, const EncounterId& stay) {

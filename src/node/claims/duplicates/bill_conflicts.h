@@ -50,8 +50,9 @@ void list_unread_file(const Services& services, const EarlierReport& report, con
                       Errc error, Changes& changes);
 
 /// For a program's file that may be about stays which the node cannot name. The entry has no stay
-/// number. A program has one, because one fault often repeats in all its files.
-void list_unassigned_file(const Services& services, const MemberId& sender, Errc error);
+/// number. A program has one, because one fault often repeats in all its files. A clerk's file gets
+/// none, because the clerk sees the refusal.
+Result<void> list_unassigned_file(const Services& services, const BillSender& sender, Errc error);
 
 struct StayConflicts {
   bool has_refused_file = false;

@@ -197,13 +197,13 @@ std::vector<FailedBills> failed_bills_of(const Services& services,
 Result<BillOrder> order_after_refusal(const Services& services, const fhir::Discharge& file,
                                       const BillSender& sender) {
   BillOrder out = BillOrder::newer;
-  if (!file.calls.empty()) return out;  // they show their order themselves
   const contracts::ClaimPayload& bill = file.payload;
   std::vector<Salt> keys{
       refusal_key(services, bill), unread_file_key(services, bill.encounter_number, 0, false),
       unread_file_key(services, bill.encounter_number, bill.admitted_day, false),
       unread_file_key(services, patient_as_number(bill.person.value), bill.admitted_day, false),
       unread_file_key(services, patient_as_number(bill.person.value), 0, false)};
+  if (!file.calls.empty()) keys.clear();  // the gate compares the calls that it has seen
   for (const FailedBills& failed : failed_bills_of(services, bill)) {
     const auto has = [&](const Salt& mark) { return services.store.has(kSuperseded, mark); };
     if (!has(failed.has_bill) || has(failed.has_several)) keys.push_back(failed.senders);

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "formats/fhir/fhir_file.h"
+#include "formats/fhir/person_number.h"
 #include "formats/fhir/unread/mentions.h"
 #include "node/claims/discharges/bill_versions.h"
 #include "node/claims/discharges/other_stays.h"
@@ -116,6 +117,14 @@ Result<Reports> mentioned_reports(const Services& services, const ReportedStays&
   return out;
 }
 
+/// Only a sound ID number and a day show that a bill with unknown numbers is of a new stay.
+bool names_patient_and_day(const Services& services, const fhir::Mention& one) {
+  return one.first_day > 0 && std::ranges::any_of(one.persons, [&](const std::string& person) {
+           const auto read = fhir::read_person_number(person, services.genesis.person_id_systems);
+           return read && read->defect.empty();
+         });
+}
+
 bool lacks_bill(const fhir::Discharge& one) {
   return one.payload.invoices.empty() && !one.is_reversed;
 }
@@ -185,6 +194,7 @@ Result<bool> UnreportedFile::note_damaged() const {
   const auto [texts, is_bill_format] = fhir::find_words(content_);
   std::set<std::string> persons;
   for (const std::string& text : texts) persons.insert(vault::normalize_person_id(text));
+  persons.erase("");  // as of a report whose bill was lost
   const FileOrigin file = identity();
   Changes changes;
   for (const std::string& text : texts) {
@@ -210,9 +220,8 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
   if (!is_too_large) unread = fhir::find_mentions(content_, services.genesis.utc_offset_minutes);
   if (is_damaged || (!read && unread.empty())) {
     TRY(const bool is_assigned, is_too_large ? Result<bool>(false) : note_damaged());
-    // The lost part of a file can be about any stay. A clerk sees the refusal at once.
-    if ((is_damaged || !is_assigned) && !sender_.is_selected)
-      list_unassigned_file(services, sender_.member, read.error().code);
+    // The lost part of a file can be about any stay.
+    if (is_damaged || !is_assigned) TRY(list_unassigned_file(services, sender_, read.error().code));
   }
   std::erase_if(unread, [&](const fhir::Mention& one) { return taken.has(one); });
   if (unread.empty()) return ok();
@@ -223,6 +232,7 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
   const bool has_unread_bill = !std::ranges::all_of(unread, &fhir::Mention::is_encounter);
   const FileOrigin file = identity();
   Changes changes;
+  bool is_unassigned = false;
   for (const fhir::Mention& one : unread) {
     const fhir::SkippedStay stay = as_skipped(one);
     // An export may name a patient's other stays, and stays that have no bill yet.
@@ -233,6 +243,8 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
     const bool may_have_bill =
         one.is_encounter &&
         (stay.cancels || (one.status != "in-progress" && (is_refused || one.is_inpatient)));
+    is_unassigned = is_unassigned || (reports.empty() && (may_have_bill || one.is_unlinked) &&
+                                      !names_patient_and_day(services, one));
     if (reports.empty() && may_have_bill)
       note_unread_file(services, stay, sender_, file.exported, changes);
     if (reports.empty() &&
@@ -247,7 +259,9 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
     }
   }
   if (changes.size() > 0) services.store.commit(std::move(changes));
-  return ok();
+  return is_unassigned && !is_damaged
+             ? list_unassigned_file(services, sender_, Errc::fhir_no_person)
+             : ok();
 }
 
 Result<void> UnreportedFile::note_skipped(const std::vector<fhir::SkippedStay>& skipped) const {
@@ -285,7 +299,7 @@ Result<void> UnreportedFile::note_first_bills(fhir::DischargeFile read) const {
   if (!services_->rules().has_settlement) return ok();
   for (fhir::Discharge& one : read.discharges) {
     (void)settle_person(*services_, one.payload.person);
-    if (lacks_bill(one) || !one.calls.empty()) continue;
+    if (lacks_bill(one)) continue;
     TRY(const Reports reports,
         reports_with_number(*services_, *reported_, fhir::skipped_stay(one, {})));
     if (reports.empty()) TRY(note_failed_bill(*services_, one, sender_));
