@@ -405,6 +405,10 @@ Result<std::string> show_question(const ApiCall& call) {
         Errc::not_authorized,
         "a colleague has stated a reason for this question; ask a member of role audit_admin");
   }
+  if (!audit::may_read_question(services, call.member, content.originator.member)) {
+    return fail(Errc::not_authorized,
+                "an auditor has asked this question; ask a member of role audit_admin");
+  }
   TRY(api::log_action(services, call.member, "audit question", content.query.hex(), ""));
   if (const std::string person = number_asked_about(kept.question.about); !person.empty()) {
     TRY(api::log_looks(services, call.member, "audit question", {person}));

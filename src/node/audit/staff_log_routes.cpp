@@ -109,12 +109,9 @@ bool may_read_evidence(const contracts::MemberState& reader, const StaffEntry& e
 constexpr Roles kReviewers = {Role::auditor, Role::compliance, Role::audit_admin,
                               Role::lawful_access};
 
-/// A clerk must not learn whom an auditor investigates.
 bool may_read_subject(const Services& services, const contracts::MemberState& reader,
                       const StaffEntry& entry) {
-  if (audit::may_read_reason(reader, entry.member) || !entry.commitment.is_zero()) return true;
-  const auto author = contracts::find_member(services.state(), services.self, entry.member);
-  return !author || !kReviewers.allow(*author);
+  return !entry.commitment.is_zero() || audit::may_read_question(services, reader, entry.member);
 }
 
 struct StaffFilter {
@@ -200,6 +197,13 @@ Result<void> audit::add_lost_entries(const Services& services, const audit::Wind
 
 bool audit::may_read_reason(const contracts::MemberState& reader, const MemberId& author) {
   return kReviewers.allow(reader) || author == reader.member.id;
+}
+
+bool audit::may_read_question(const Services& services, const contracts::MemberState& reader,
+                              const MemberId& author) {
+  if (may_read_reason(reader, author)) return true;
+  const auto member = contracts::find_member(services.state(), services.self, author);
+  return !member || !kReviewers.allow(*member);
 }
 
 Result<json> audit::show_staff_entries(const Services& services,

@@ -390,8 +390,8 @@ def drafts(net):
     check(net.status("hospital-a")["certified_height"] > before, "a block records the look at the list")
     check(row["patient_name"] == "欧阳待结" and row["person"].lstrip("*") == person[-4:] and not stays_of(net, "DR-1"), row)
     check([waiting(net, text) for text in (person, person[-4:], "dr-1", person[:-1])] == [[9000]] * 3 + [[]], "the search")
-    logged = [one["about"] for one in net.cli(CLERK, "audit", "staff")["entries"] if one["action"] == "counter drafts"]
-    check(len(logged) == 1 and logged[0].endswith(person[-4:]), f"the staff log names the listed patient once: {logged}")
+    logged = [one["about"] for one in net.cli(CLERK, "audit", "staff")["entries"] if one["action"] == "counter drafts" and one["about"]]
+    check(logged == [person] * 2, f"the staff log names the patient once for all lists, and for the search by ID number: {logged}")
     seen = net.cli(CLERK, "counter", "preview", "--draft", "DR-1")
     check(seen["total"] == 900000 and seen["draft_id"] == row["id"], seen)
     newer = send_draft(net, second)

@@ -103,7 +103,8 @@ def questions_of_officers(net):
     answer = net.cli("hospital-a-compliance", "audit", "staff", "--about", PERSON, "--employee", member_of(net, A))
     found = {one["action"]: one["evidence"] for one in answer["entries"]}
     check(found["audit person"].startswith("reason: F-7 申请") and "consent list" in found and not answer["left_out"], answer)
-    net.cli("hospital-a-compliance", "consent", "list", "--person", OTHER)
+    height = net.cli("hospital-a-compliance", "consent", "list", "--person", OTHER)["access_height"]
+    check("an auditor" in net.cli(A, "audit", "question", "--height", height, "--leaf", 0, fine=(3,))["message"], "a clerk opens the question")
     asked = "audit", "staff", "--action", "consent list", "--employee", member_of(net, "hospital-a-compliance")
     check([one["about"] for one in net.cli(A, *asked)["entries"]] == ["(for auditors)"], "a clerk does not see whom an auditor asked about")
     check(not net.cli(A, *asked, "--about", OTHER)["entries"], "nor does a filter show it")

@@ -254,6 +254,9 @@ void print_who_asked(const json& answer) {
              number_at(answer["institutions"], "answered"),
              number_at(answer["institutions"], "asked"),
              counted(questions.size(), "question", "questions"));
+  fmt::print(
+      "NOT INCLUDED: requests to enrol, to change a policy, key or consent, or to check a bill.\n"
+      "Their answers can show that a person is insured or has a stay\n");
 }
 
 void print_evidence(const Context& context, const json& answer) {

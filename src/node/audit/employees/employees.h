@@ -28,6 +28,9 @@ void add_older_blocks(const ledger::Chain& chain, TimeMs from, json& left_out);
 // staff_log_routes.cpp
 /// A reason can be medical, or name a suspect, so a clerk reads only the own ones.
 bool may_read_reason(const contracts::MemberState& reader, const MemberId& author);
+/// A clerk must not learn whom an auditor investigates.
+bool may_read_question(const Services& services, const contracts::MemberState& reader,
+                       const MemberId& author);
 /// Logs the look for each person whom the entries name.
 Result<json> show_staff_entries(const Services& services, const contracts::MemberState& reader,
                                 const StaffLog::Page& page);

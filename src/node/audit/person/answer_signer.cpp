@@ -56,6 +56,9 @@ AnswerLine answer_words(const std::string& code) {
       {"looks_at_log_lines",
        {"looks at log lines of an unknown or corrected patient",
         "对患者不明或已更正的日志原文的查看"}},
+      {"other_requests",
+       {"requests to enrol, to change a policy, key or consent, or to check a bill",
+        "投保、变更保单、密钥或授权以及检查账单的请求"}},
       {"questions_cut", {"further questions", "其余查询记录"}},
       {"bills_without_claim", {"unclaimed or corrected bills", "未立案或已更正的账单"}},
       {"reversed_bills", {"reversed bills of uncertain persons", "身份存疑的已冲红账单"}},
@@ -215,6 +218,7 @@ class AnswerStatementWriter {
       out_.gaps.push_back(
           name.empty() ? words : AnswerLine{name + ": " + words.en, name + "：" + words.zh});
     }
+    if (!only_denials_) out_.gaps.push_back(answer_words("other_requests"));
     for (const char* name :
          {"missing", "unreadable", "consents_left_out", "more_from_ms", "reported_more_from_ms"}) {
       if (number(answer_, name) > 0) out_.gaps.push_back(answer_words(name));

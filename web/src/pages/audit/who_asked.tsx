@@ -22,6 +22,10 @@ const words = defineWords({
     '本清单不含未调阅病历的查询记录，此类记录请向医保局查询。',
     'This list lacks who only asked about the person. The bureau’s list has that too.',
   ],
+  otherRequests: [
+    '不含投保、变更保单、密钥或授权以及检查账单的请求。这些请求的答复也可能显示此人是否参保或就诊。',
+    'Not included: requests to enrol, to change a policy, key or consent, or to check a bill. Their answers can show that a person is insured or has a stay.',
+  ],
   none: ['已答复的机构未列出查询记录。', 'The institutions that answered list no question.'],
 });
 
@@ -42,6 +46,7 @@ export const WhoAsked = ({ rows }: { rows?: Asked[] }) =>
           { title: words.what, cell: (row) => wordFor(topicWords, row.topic) },
         ]}
       />
+      <p class="soft small">{words.otherRequests}</p>
     </Panel>
   ) : (
     <p class="soft">{words.onlyAtBureau}</p>
