@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import pty
+import re
 import shutil
 import subprocess
 import sys
@@ -188,10 +189,10 @@ def mentioned_stays(net):
     expect(net, "D6", "earlier_version")  # the correction may be taken back
 
 
-def send_file(net, content, command=("discharge",)):
+def send_file(net, content, sender=PROGRAM):
     file = net.root / "sent.json"
     file.write_bytes(content)
-    return net.cli(PROGRAM, *command, file, fine=None)
+    return net.cli(sender, "discharge", file, fine=None)
 
 
 def damaged_files(net):
@@ -226,8 +227,12 @@ def damaged_files(net):
         send_file(net, content)
         net.cli(CLERK, "stay", "rejected", "--close", seen, fine=(1, 2, 3))  # the clerk has not seen this file
     net.cli(CLERK, "stay", "rejected", "--close", *(one["id"] for one in net.cli(CLERK, "stay", "rejected")["stays"] if not one["number"]))
-    send_file(net, json.dumps(with_text_as_total(stay(new_person(), "K98", {"888": 700}))).encode())
-    check(all(one["number"] for one in net.cli(CLERK, "stay", "rejected")["stays"]), "a refused first bill corrects no stay")
+    check(all(one["number"] for one in net.cli(CLERK, "stay", "rejected")["stays"]), "the clerk has seen them all")
+    calls = (bundles.EXAMPLES / "national-interface" / "corrected.json").read_text(encoding="utf-8")
+    rounded = re.sub(r'("(?:mdtrt_id|invono)": ?)"[^"]*"', r'\1"7.78874E+06"', calls)
+    for sender, content in (PROGRAM, rounded), (CLERK, calls[:-40]):
+        send_file(net, content.encode(), sender)
+        net.cli(CLERK, "stay", "rejected", "--close", *(one["id"] for one in net.cli(CLERK, "stay", "rejected")["stays"] if not one["number"]))
     person = new_person()
     send_file(net, json.dumps({"timestamp": None} | exported(stay(person, "K99", {"889": 700}), 1)).encode()[:-40])
     check(faults(net, exported(stay(person, "K99", {"889": 900}), 2)) == ["earlier_version"], "its correction was cut off")

@@ -192,8 +192,11 @@ Result<json> ask_for_rejected(Context& context, const CounterOptions& options) {
     if (one["number"] == options.id || (options.id.size() >= 8 && id.starts_with(options.id)))
       ids.push_back(id);
   }
-  if (ids.empty())
-    return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");
+  if (ids.empty()) {
+    return fail(Errc::not_found,
+                "no such entry is listed, or a further file has changed its id; see 'baolian stay "
+                "rejected'");
+  }
   // One of them may have come since the clerk looked.
   if (ids.size() > 1) {
     return fail(Errc::bad_argument,
@@ -211,7 +214,8 @@ void add_rejected_command(CLI::App& group, Context& context) {
       "The node lists a stay if it has refused a correction or a queued file, or if nothing shows\n"
       "that the reported bill is the newest (may_be_older). Compare the stay with the billing\n"
       "system. Send the right bill, or close the entry if the reported one is right.\n"
-      "An entry without a number stands for a program's unreadable files: ask your IT.\n\n"
+      "An entry without a number stands for unreadable files since that time: have them sent "
+      "again.\n\n"
       "Examples:\n  baolian stay rejected\n  baolian stay rejected --close ZY-2026-0311");
   auto* options =
       add_action<CounterOptions>(*rejected, context, ask_for_rejected,

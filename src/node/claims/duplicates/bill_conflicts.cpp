@@ -101,13 +101,12 @@ void list_unread_file(const Services& services, const EarlierReport& report, con
                changes);
 }
 
-Result<void> list_unassigned_file(const Services& services, const BillSender& sender, Errc error) {
-  if (sender.is_selected) return ok();
+Result<void> list_unassigned_file(const Services& services, const MemberId& sender, Errc error) {
   TRY(const auto rows, services.store.scan_of(kBillConflicts, EncounterId{}));
   TimeMs first = services.clock();
   Changes changes;
   for (const auto& [key, row] : rows) {
-    if (row.sender != sender.member) continue;
+    if (row.sender != sender) continue;
     first = std::min(first, row.arrived);
     changes.erase(kBillConflicts, key);
   }
@@ -115,7 +114,7 @@ Result<void> list_unassigned_file(const Services& services, const BillSender& se
   changes.put(kBillConflicts, {EncounterId{}, crypto::random_id<Salt>()},
               {.number = "",
                .code = std::string(errc_name(error)),
-               .sender = sender.member,
+               .sender = sender,
                .arrived = first,
                .exported = {},
                .is_unread = true});

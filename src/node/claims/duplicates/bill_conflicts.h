@@ -49,10 +49,9 @@ struct FileOrigin {
 void list_unread_file(const Services& services, const EarlierReport& report, const FileOrigin& file,
                       Errc error, Changes& changes);
 
-/// For a program's file that may be about stays which the node cannot name. The entry has no stay
-/// number. A program has one, because one fault often repeats in all its files. A clerk's file gets
-/// none, because the clerk sees the refusal.
-Result<void> list_unassigned_file(const Services& services, const BillSender& sender, Errc error);
+/// For a refused file that may be about stays which the node cannot name. The entry has no stay
+/// number. A sender has one, because a program often repeats one fault in all its files.
+Result<void> list_unassigned_file(const Services& services, const MemberId& sender, Errc error);
 
 struct StayConflicts {
   bool has_refused_file = false;

@@ -5,7 +5,6 @@
 #include <set>
 
 #include "formats/fhir/fhir_file.h"
-#include "formats/fhir/person_number.h"
 #include "formats/fhir/unread/mentions.h"
 #include "node/claims/discharges/bill_versions.h"
 #include "node/claims/discharges/other_stays.h"
@@ -117,14 +116,6 @@ Result<Reports> mentioned_reports(const Services& services, const ReportedStays&
   return out;
 }
 
-/// Only a sound ID number and a day show that a bill with unknown numbers is of a new stay.
-bool names_patient_and_day(const Services& services, const fhir::Mention& one) {
-  return one.first_day > 0 && std::ranges::any_of(one.persons, [&](const std::string& person) {
-           const auto read = fhir::read_person_number(person, services.genesis.person_id_systems);
-           return read && read->defect.empty();
-         });
-}
-
 bool lacks_bill(const fhir::Discharge& one) {
   return one.payload.invoices.empty() && !one.is_reversed;
 }
@@ -210,6 +201,12 @@ Result<bool> UnreportedFile::note_damaged() const {
   return true;
 }
 
+/// A bill whose numbers match no report may be a first one, or a correction with damaged numbers.
+Result<void> UnreportedFile::note_unassigned(Errc error) const {
+  // A clerk is told which stay was refused.
+  return sender_.is_selected ? ok() : list_unassigned_file(*services_, sender_.member, error);
+}
+
 Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>& read) const {
   const Services& services = *services_;
   if (!services.rules().has_settlement) return ok();
@@ -221,7 +218,8 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
   if (is_damaged || (!read && unread.empty())) {
     TRY(const bool is_assigned, is_too_large ? Result<bool>(false) : note_damaged());
     // The lost part of a file can be about any stay.
-    if (is_damaged || !is_assigned) TRY(list_unassigned_file(services, sender_, read.error().code));
+    if (is_damaged || !is_assigned)
+      TRY(list_unassigned_file(services, sender_.member, read.error().code));
   }
   std::erase_if(unread, [&](const fhir::Mention& one) { return taken.has(one); });
   if (unread.empty()) return ok();
@@ -243,8 +241,9 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
     const bool may_have_bill =
         one.is_encounter &&
         (stay.cancels || (one.status != "in-progress" && (is_refused || one.is_inpatient)));
-    is_unassigned = is_unassigned || (reports.empty() && (may_have_bill || one.is_unlinked) &&
-                                      !names_patient_and_day(services, one));
+    if (reports.empty() &&
+        (one.is_unlinked || (one.is_encounter && (is_refused || one.status != "in-progress"))))
+      is_unassigned = true;
     if (reports.empty() && may_have_bill)
       note_unread_file(services, stay, sender_, file.exported, changes);
     if (reports.empty() &&
@@ -260,7 +259,7 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
   }
   if (changes.size() > 0) services.store.commit(std::move(changes));
   return is_unassigned && !is_damaged
-             ? list_unassigned_file(services, sender_, Errc::fhir_no_person)
+             ? note_unassigned(read ? Errc::fhir_invalid : read.error().code)
              : ok();
 }
 
@@ -269,15 +268,17 @@ Result<void> UnreportedFile::note_skipped(const std::vector<fhir::SkippedStay>& 
   if (skipped.empty() || !services.rules().has_settlement) return ok();
   const FileOrigin file = identity();
   Changes changes;
+  std::optional<Errc> unassigned;
   for (const fhir::SkippedStay& one : skipped) {
-    if (!one.has_bill && !one.cancels) continue;
     TRY(const Reports reports, reports_with_number(services, *reported_, one));
+    if (reports.empty()) unassigned = one.error.code;
+    if (!one.has_bill && !one.cancels) continue;
     if (reports.empty()) note_unread_file(services, one, sender_, file.exported, changes);
     for (const auto& [stay, report] : reports)
       list_unread_file(services, report, file, one.error.code, changes);
   }
   if (changes.size() > 0) services.store.commit(std::move(changes));
-  return ok();
+  return unassigned ? note_unassigned(*unassigned) : ok();
 }
 
 Result<void> UnreportedFile::note_failed(fhir::DischargeFile read) const {

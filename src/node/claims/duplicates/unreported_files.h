@@ -34,6 +34,7 @@ class UnreportedFile {
   FileOrigin identity() const;
   /// Returns whether a stay was listed.
   Result<bool> note_damaged() const;
+  Result<void> note_unassigned(Errc error) const;
 
   const Services* services_;
   const ReportedStays* reported_;

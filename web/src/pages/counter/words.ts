@@ -160,8 +160,8 @@ export const words = defineWords({
   requestForm: ['本人查询申请表编号', 'Number of the person’s request form'],
   rejectedStays: ['待核对的账单', 'Bills to check'],
   rejectedAdvice: [
-    '以下就诊的最新文件可能尚未上报。请与收费系统核对后上报正确的账单；如无需重报，请点“已处理”。没有就诊号的条目表示院内系统发来的文件无法读取，请联系信息科。',
-    'The newest file of these stays may not be reported. Compare them with the billing system. Send the right bill, or press Done if none is needed. An entry without a number stands for unreadable files of a hospital system: ask your IT.',
+    '以下就诊的最新文件可能尚未上报。请与收费系统核对后上报正确的账单；如无需重报，请点“已处理”。没有就诊号的条目表示自该时间起有文件无法读取，请重新发送或联系信息科。',
+    'The newest file of these stays may not be reported. Compare them with the billing system. Send the right bill, or press Done if none is needed. An entry without a number stands for unreadable files since that time: have them sent again.',
   ],
   fileArrived: ['文件接收时间', 'File arrived'],
   rejectionCode: ['原因代码', 'Code'],
