@@ -71,7 +71,8 @@ def complete_bill(step: Json, first: Json) -> None:
     step.setdefault("by", first.get("by", "hospital-a"))
     need(step["kind"] in KINDS, f"`kind` must be one of {', '.join(KINDS)}")
     for end in ("from", "to"):
-        date.fromisoformat(step.setdefault(end, first.get(end, step["on"])))
+        step.setdefault(end, first.get(end, step["on"]))
+        date.fromisoformat(step[end])
     for invoice in step.setdefault("invoices", []):
         invoice["number"] = str(invoice["number"])
         fen(invoice.setdefault("public", "0.00"))
