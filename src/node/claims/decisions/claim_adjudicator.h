@@ -320,7 +320,7 @@ class ClaimAdjudicator {
   Result<Comparison> compare_bill(const CaseFile& file, bool for_program);
   Result<bool> has_bill_doubt(const Draft& draft, const contracts::DecisionInput& input);
   Result<Proposal> with_doubts(Proposal proposal, const CaseFile& file,
-                               const std::optional<contracts::Ruling>& ruling);
+                               const contracts::DecisionInput& input);
   Result<OperationOutcome> finish(const ClaimId& id, const Hash& name);
   Result<OperationOutcome> try_to_post(const Hash& name);
   Result<OperationOutcome> post_applied(const contracts::ClaimsDecide& content,

@@ -13,6 +13,7 @@
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/term_facts.h"
+#include "node/claims/desk/missing_facts.h"
 #include "node/claims/years/held_years.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/refusal.h"
@@ -265,14 +266,16 @@ Result<bool> ClaimAdjudicator::has_bill_doubt(const Draft& draft,
 
 /// An adjuster who signs for another reason must not pay a duplicate unawares.
 Result<Proposal> ClaimAdjudicator::with_doubts(Proposal proposal, const CaseFile& file,
-                                               const std::optional<contracts::Ruling>& ruling) {
-  const bool accepts = ruling && ruling->verdict == contracts::ReviewDecision::accept;
+                                               const contracts::DecisionInput& input) {
+  const bool accepts = input.ruling && input.ruling->verdict == contracts::ReviewDecision::accept;
   // Also a verdict that upholds a grant can raise it, and counts as the answer to a warning.
   if (accepts || proposal.decision.granted() > 0) {
     TRY(const auto death, doubt_of_death(services_, file));
     if (death) proposal.doubts.push_back(*death);
   }
   if (!accepts) return proposal;
+  if (const auto doubt = doubt_of_facts(services_, {file.id, file.claim}, input))
+    proposal.doubts.push_back(*doubt);
   TRY(const Comparison comparison, compare_bill(file, /*for_program=*/false));
   if (comparison.similar.empty()) return proposal;
   std::ranges::move(duplicate_doubts(comparison), std::back_inserter(proposal.doubts));
@@ -376,7 +379,7 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
         {"diagnosis_not_chosen", "赔付金额取决于有歧义的诊断，请先认定诊断",
          "the payout depends on an ambiguous diagnosis, and no candidate is chosen"});
   }
-  return with_doubts(std::move(out), drafted.file, ruled);
+  return with_doubts(std::move(out), drafted.file, input);
 }
 
 Result<Proposal> ClaimAdjudicator::proposed(const ClaimId& id, const Hash& content_hash,
@@ -394,7 +397,7 @@ Result<Proposal> ClaimAdjudicator::proposed(const ClaimId& id, const Hash& conte
   TRY(check_decider(services_, file.claim, adjuster.member.signing_key));
   TRY(const contracts::Decision decision, decode<contracts::Decision>(kept.file.decision));
   return with_doubts(shown_proposal(content_hash, *found, file, kept, decision), file,
-                     kept.file.ruling);
+                     file.input(kept.file.standings, decision.before, kept.file.ruling));
 }
 
 Result<Approval> ClaimAdjudicator::approve(const ClaimId& id, const Hash& content_hash,

@@ -14,6 +14,7 @@
 #include "node/claims/decisions/recompute.h"
 #include "node/claims/desk/claims_api.h"
 #include "node/claims/desk/details_api.h"
+#include "node/claims/desk/missing_facts.h"
 #include "node/claims/payments/decision_json.h"
 #include "node/claims/payments/payment_outbox.h"
 #include "node/claims/risk/flag_sentences.h"
@@ -486,6 +487,7 @@ Result<v1::SupplementClaim::Out> supplement_claim(const ApiCall& call,
 
   contracts::RecordsRegister record;
   record.record = {crypto::random_id<RecordId>(), 1};
+  TRY(action.step(admit_supplement(call.services, {id, *claim}, record.record.record, plain)));
   record.subject = *encounter->care_subject;
   record.record_class = contracts::RecordClass::bill;
   record.level = contracts::Level::three;

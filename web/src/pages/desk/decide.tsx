@@ -21,7 +21,23 @@ import {
 import { More } from './more';
 import { Questions } from './questions';
 
-const DEATH_DOUBTS = ['possible_death', 'death_unchecked'];
+/** They can arise between two signatures, so each signer confirms them. */
+const LATE_DOUBTS = ['possible_death', 'death_unchecked', 'facts_elsewhere'];
+
+/** Stops a signature once for each new set of doubts with these codes. */
+function confirmDoubts(
+  doubts: { code: string; text_zh: string; text_en: string }[],
+  codes: string[],
+  shown: { current: string },
+) {
+  const text = doubts
+    .filter((one) => codes.includes(one.code))
+    .map((one) => inLanguage([`${one.text_zh}。`, `${one.text_en}. `]))
+    .join('');
+  if (!text || text === shown.current) return;
+  shown.current = text;
+  throw badInput(words.signInSpiteOf(text));
+}
 
 export type OnSigned = (signed: { outcome: string; payout: Payout }) => void;
 
@@ -124,14 +140,7 @@ export function Decide({ trial, onSigned }: { trial: Trial; onSigned: OnSigned }
       load.reload();
       throw badInput(words.sumChanged);
     }
-    const doubts = proposal.doubts
-      .filter((one) => ['earlier_ruling', 'refusal_after_payer', ...DEATH_DOUBTS].includes(one.code))
-      .map((one) => inLanguage([`${one.text_zh}。`, `${one.text_en}. `]))
-      .join('');
-    if (doubts && doubts !== shownDoubts.current) {
-      shownDoubts.current = doubts;
-      throw badInput(words.signInSpiteOf(doubts));
-    }
+    confirmDoubts(proposal.doubts, ['earlier_ruling', 'refusal_after_payer', ...LATE_DOUBTS], shownDoubts);
     onSigned({ outcome: await signDecision(client, look.claim, proposal, selected), payout: { ...selected, ruling } });
   };
   // "Try again" would sign what was selected before the change.
@@ -198,15 +207,11 @@ export function SignedProposal({
   const write = useWrite();
   const work = proposalWork(proposal);
   const maySign = look.verdicts.length > 0;
-  const isWarned = useRef(false);
+  const shownDoubts = useRef('');
   const sign = async (client: Client) => {
     const body = { content_hash: proposal.content_hash, access: trial.access.current };
     const prepared = await api.post('/v1/claims/{id}/proposal', { path: { id: look.claim }, body });
-    const death = prepared.doubts.find((one) => DEATH_DOUBTS.includes(one.code));
-    if (death && !isWarned.current) {
-      isWarned.current = true;
-      throw badInput(words.signInSpiteOf(inLanguage([`${death.text_zh}。`, `${death.text_en}. `])));
-    }
+    confirmDoubts(prepared.doubts, LATE_DOUBTS, shownDoubts);
     onSigned({ outcome: await signDecision(client, look.claim, prepared, proposal), payout: proposal });
   };
   return (

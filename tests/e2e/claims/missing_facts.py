@@ -1,0 +1,93 @@
+"""Protocol version 4: the insurers of a stay do not decide on different classes of an item unless a person was stopped."""
+from __future__ import annotations
+
+import argparse
+import json
+import sys
+from datetime import date
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+from claims.returned_rulings import FIRST, SECOND, Patient
+from support import network
+from support.network import check
+from support.settlement_files import ROOT
+from support.settlement_network import City, calendar
+
+# Of 20,000.00, the first insurer pays 2,800.00 for class C, and the second 12,600.00 for class B.
+PRODUCTS = {FIRST: "counter-city", SECOND: "counter-copayment"}
+
+
+def waiting_claim(one, node):
+    claim = one.payer(node, 6)["claim"]
+    for at in node, "hospital-a":
+        one.city.wait(f"{node} asks for the class", lambda: one.city.claim(at, claim).get("state") == "waiting_paper")
+    return claim
+
+
+def supply(one, node, item_class, is_refused=False):
+    net = one.city.net
+    file = net.root / "facts.json"
+    file.write_text(json.dumps({"items": [{"item": 0, "class": item_class}], "note": node}), encoding="utf-8")
+    answer = net.cli("hospital-a-registrar", "claim", "supplement", waiting_claim(one, node), "--facts", file, fine=(3,) if is_refused else (0,))
+    check(not is_refused or "facts_elsewhere" in answer["message"], answer)
+
+
+def take_over(one, node):
+    one.city.net.cli(f"{node}-adjuster", "claim", "to-person", waiting_claim(one, node))
+
+
+def facts_after_ruling(one):
+    take_over(one, FIRST)
+    one.review(FIRST, 6, "--item-class=0=C")
+    one.is_granted(FIRST, 6, 2800)
+    supply(one, SECOND, "B", is_refused=True)
+    one.report(6, "B", 20000)
+    one.review(FIRST, 6, "--pay-nothing", "--anyway")
+    one.is_granted(FIRST, 6, 0)
+    one.is_granted(SECOND, 6, 12600)
+
+
+def facts_after_facts(one):
+    supply(one, FIRST, "B")
+    one.is_granted(FIRST, 6, 0)
+    supply(one, SECOND, "C", is_refused=True)
+    supply(one, SECOND, "B")
+    one.is_granted(SECOND, 6, 12600)
+
+
+def ruling_after_facts(one):
+    supply(one, FIRST, "C")
+    one.is_granted(FIRST, 6, 2800)
+    take_over(one, SECOND)
+    one.review(SECOND, 6, "--item-class=0=B", doubt="another insurer has got a supplement")
+    one.review(SECOND, 6, "--item-class=0=C", "--pay-nothing", "--anyway")
+    one.is_granted(SECOND, 6, 0)
+
+
+def ruling_after_ruling(one):
+    take_over(one, FIRST)
+    one.review(FIRST, 6, "--item-class=0=C")
+    take_over(one, SECOND)
+    one.review(SECOND, 6, "--item-class=0=B", doubt="or made a ruling")
+
+
+def test(_network: object, options: argparse.Namespace) -> None:
+    stories = facts_after_ruling, facts_after_facts, ruling_after_facts, ruling_after_ruling
+    with calendar(options, date(2025, 12, 31)) as days:
+        city = City(options, 2, {"hospital-a": "hospital"}, protocol_version=4)
+        try:
+            city.start()
+            products = {node: city.net.publish(json.loads((ROOT / f"examples/products/{name}.json").read_text("utf-8")), node)
+                        for node, name in PRODUCTS.items()}
+            patients = [Patient(city, number, products) for number in range(len(stories))]
+            days.go_to(date(2026, 6, 10))
+            for story, one in zip(stories, patients):
+                one.report(6, "", 20000)
+                story(one)
+                print(f"{story.__name__}: ok", flush=True)
+        finally:
+            city.close(options.keep)
+
+
+network.main(test)
