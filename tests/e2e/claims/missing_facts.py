@@ -12,7 +12,7 @@ from claims.returned_rulings import FIRST, SECOND, Patient
 from support import network
 from support.network import check
 from support.settlement_files import ROOT
-from support.settlement_network import City, calendar
+from support.settlement_network import City, bill, calendar
 
 # Of 20,000.00, the first insurer pays 2,800.00 for class C, and the second 12,600.00 for class B.
 PRODUCTS = {FIRST: "counter-city", SECOND: "counter-copayment"}
@@ -72,8 +72,33 @@ def ruling_after_ruling(one):
     one.review(SECOND, 6, "--item-class=0=B", doubt="or made a ruling")
 
 
+def ruling_against_facts(one):
+    waiting_claim(one, FIRST)  # under manual review the node would not ask
+    one.city.ask(f"{FIRST}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[FIRST]], "reason": "sample"})
+    supply(one, FIRST, "B")
+    one.review(FIRST, 6, "--item-class=0=C", doubt='gives "item 0" another class')
+    one.report(6, "A", 20000)
+    one.review(FIRST, 6, "--item-class=0=C", doubt='gives "item 0" another class')
+    one.review(FIRST, 6, "--item-class=0=A", "--pay-nothing")
+    one.is_granted(SECOND, 6, 12600)
+
+
+def proposal_for_earlier_bill(one):
+    city, adjuster = one.city, f"{FIRST}-adjuster"
+    claim = waiting_claim(one, FIRST)
+    take_over(one, FIRST)
+    proposal = city.ask(adjuster, f"/v1/claims/{claim}/proposal", {"verdict": "accept", "reason": "checked"})
+    invoices = [{"number": number, "public": "0", "items": [{"name": f"item {number}", "class": "", "amount": f"{number}000"}]} for number in (1, 7)]
+    city.settle("hospital-a", bill(f"S{one.number[-6:]}-6", one.number, {"from": "2026-06-01", "to": "2026-06-05", "invoices": invoices}), anyway=True)
+    city.follow(FIRST, "hospital-a")
+    city.wait("the insurer has the new bill", lambda: city.claim(FIRST, claim)["state"] in ("waiting_paper", "in_review"))
+    status, answer = city.net.post(adjuster, f"/v1/claims/{claim}/proposal", {"content_hash": proposal["content_hash"]})
+    check(status == 409 and "was corrected" in answer["message"], answer)
+
+
 def test(_network: object, options: argparse.Namespace) -> None:
-    stories = facts_after_ruling, facts_after_facts, ruling_after_facts, ruling_after_ruling
+    stories = (facts_after_ruling, facts_after_facts, ruling_after_facts, ruling_after_ruling, ruling_against_facts,
+               proposal_for_earlier_bill)
     with calendar(options, date(2025, 12, 31)) as days:
         city = City(options, 2, {"hospital-a": "hospital"}, protocol_version=4)
         try:

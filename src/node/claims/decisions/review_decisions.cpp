@@ -395,6 +395,10 @@ Result<Proposal> ClaimAdjudicator::proposed(const ClaimId& id, const Hash& conte
   TRY(const KeptDecision kept, services_.openings.find(content->decision));
   TRY(CaseFile file, open_case(services_, contents_, id, &adjuster, look));
   TRY(check_decider(services_, file.claim, adjuster.member.signing_key));
+  if (content->payload_version != file.claim.payload.version) {
+    return fail(Errc::request_conflict,
+                "the bill was corrected after this proposal; review the claim again");
+  }
   TRY(const contracts::Decision decision, decode<contracts::Decision>(kept.file.decision));
   return with_doubts(shown_proposal(content_hash, *found, file, kept, decision), file,
                      file.input(kept.file.standings, decision.before, kept.file.ruling));

@@ -1,8 +1,11 @@
 #include "node/claims/desk/missing_facts.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
+#include "contracts/adjudication/rules.h"
 #include "node/claims/decisions/case_file.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/tables/supplied_facts.h"
@@ -26,6 +29,28 @@ std::vector<contracts::ClaimOfStay> completed_claims(const Services& services,
       out.push_back(std::move(one));
   }
   return out;
+}
+
+/// Needs no other claim, because one can be filed later. Requires: `input` has no ruling.
+std::optional<BillDoubt> overridden_class(const contracts::DecisionInput& input,
+                                          const contracts::Ruling& ruling) {
+  const contracts::AssembledBill bill = contracts::assemble(input);
+  for (const contracts::ItemClass& entry : ruling.entries.item_classes) {
+    if (entry.item >= bill.items.size()) continue;
+    const contracts::BillItem& stated = bill.items[entry.item];
+    if (stated.catalogue_class == contracts::CatalogueClass::unknown ||
+        stated.catalogue_class == entry.catalogue_class)
+      continue;
+    return BillDoubt{
+        "class_overridden",
+        fmt::format("为“{}”录入的医保类别与账单或补充材料不符，其他保险公司仍按原类别核定。"
+                    "如原类别有误，请医院更正账单",
+                    stated.item->name),
+        fmt::format("the bill or a supplement gives \"{}\" another class, on which other insurers "
+                    "decide; if that class is wrong, ask the hospital for a corrected bill",
+                    stated.item->name)};
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -55,6 +80,8 @@ std::optional<BillDoubt> doubt_of_facts(const Services& services, const contract
                                         contracts::DecisionInput input) {
   const auto ruling = std::exchange(input.ruling, std::nullopt);
   if (!ruling || ruling->verdict != contracts::ReviewDecision::accept) return std::nullopt;
+  if (auto doubt = overridden_class(input, *ruling); doubt && services.rules().replays_years)
+    return doubt;
   const bool settles_facts = !ruling->entries.item_classes.empty() ||
                              contracts::decide(input).outcome == contracts::Outcome::needs_paper;
   if (!settles_facts || completed_claims(services, own).empty()) return std::nullopt;

@@ -16,7 +16,8 @@ namespace baolian::node {
 Result<void> admit_supplement(const Services& services, const contracts::ClaimOfStay& own,
                               const RecordId& record, BytesView content);
 
-/// For a ruling that settles missing facts, if another claim of the stay may rest on other ones.
+/// For a ruling that overrides a stated class, or that settles missing facts while another claim of
+/// the stay may rest on other ones.
 std::optional<BillDoubt> doubt_of_facts(const Services& services, const contracts::ClaimOfStay& own,
                                         contracts::DecisionInput input);
 
