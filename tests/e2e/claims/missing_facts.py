@@ -4,13 +4,15 @@ from __future__ import annotations
 import argparse
 import json
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from datetime import date
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from claims.returned_rulings import FIRST, SECOND, Patient
-from support import network
+from support import network, ports
 from support.network import check
+from support.operator_view import metrics
 from support.settlement_files import ROOT
 from support.settlement_network import City, bill, calendar
 
@@ -27,7 +29,7 @@ def waiting_claim(one, node):
 
 def supply(one, node, item_class, is_refused=False):
     net = one.city.net
-    file = net.root / "facts.json"
+    file = net.root / f"facts-{node}.json"
     file.write_text(json.dumps({"items": [{"item": 0, "class": item_class}], "note": node}), encoding="utf-8")
     answer = net.cli("hospital-a-registrar", "claim", "supplement", waiting_claim(one, node), "--facts", file, fine=(3,) if is_refused else (0,))
     check(not is_refused or "facts_elsewhere" in answer["message"], answer)
@@ -54,6 +56,52 @@ def facts_after_facts(one):
     supply(one, SECOND, "C", is_refused=True)
     supply(one, SECOND, "B")
     one.is_granted(SECOND, 6, 12600)
+
+
+def pool_size(city):
+    return metrics(city.net, "hospital-a")[1]["baolian_pool_transactions"]
+
+
+def supply_at_once(one, classes):
+    """While the chain stands still, neither request can see the other."""
+    city = one.city
+    for node in classes:
+        waiting_claim(one, node)
+    city.pause("bureau")
+    with ThreadPoolExecutor() as threads:
+        requests = []
+        for node, item_class in classes.items():
+            before = pool_size(city)
+            requests.append(threads.submit(supply, one, node, item_class))
+            city.wait("the request waits for a block", lambda before=before: pool_size(city) > before)
+        city.resume("bureau")
+    for request in requests:
+        request.result()
+
+
+def other_facts_at_once(one):
+    supply_at_once(one, {FIRST: "C", SECOND: "B"})
+    one.city.wait("the first insurer decides or stops", lambda: one.payer(FIRST, 6)["state"] in ("agreed", "person_decides"))
+    if one.payer(FIRST, 6)["state"] == "person_decides":  # unless its facts were a block ahead
+        one.review(FIRST, 6, doubt="another insurer has got a supplement")
+        one.review(FIRST, 6, "--anyway")
+    one.review(SECOND, 6, doubt="another insurer has got a supplement")
+
+
+def same_facts_at_once(one):
+    supply_at_once(one, {FIRST: "B", SECOND: "B"})
+    one.is_granted(SECOND, 6, 12600)
+
+
+def facts_before_confirmed_ruling(one):
+    supply(one, SECOND, "B")
+    take_over(one, FIRST)
+    one.review(FIRST, 6, "--item-class=0=C", "--anyway")
+    one.is_granted(FIRST, 6, 2800)
+    one.review(SECOND, 6, doubt="or made a ruling")
+    claim = one.payer(SECOND, 6)["claim"]
+    doubts = one.city.ask(f"{SECOND}-adjuster", f"/v1/claims/{claim}/options", {})["doubts"]
+    check("facts_elsewhere" in [doubt["code"] for doubt in doubts], doubts)
 
 
 def ruling_after_facts(one):
@@ -98,17 +146,21 @@ def proposal_for_earlier_bill(one):
 
 def test(_network: object, options: argparse.Namespace) -> None:
     stories = (facts_after_ruling, facts_after_facts, ruling_after_facts, ruling_after_ruling, ruling_against_facts,
-               proposal_for_earlier_bill)
+               proposal_for_earlier_bill, other_facts_at_once, same_facts_at_once, facts_before_confirmed_ruling)
     with calendar(options, date(2025, 12, 31)) as days:
         city = City(options, 2, {"hospital-a": "hospital"}, protocol_version=4)
         try:
+            city.net.configure("hospital-a", metrics_listen=f'"127.0.0.1:{ports.free_range(1)}"')
             city.start()
             products = {node: city.net.publish(json.loads((ROOT / f"examples/products/{name}.json").read_text("utf-8")), node)
                         for node, name in PRODUCTS.items()}
             patients = [Patient(city, number, products) for number in range(len(stories))]
             days.go_to(date(2026, 6, 10))
-            for story, one in zip(stories, patients):
+            for one in patients:
                 one.report(6, "", 20000)
+            for story, one in zip(stories, patients):
+                if story is other_facts_at_once:
+                    days.go_to(date(2026, 6, 14))  # the second insurer stops waiting for the first, and asks too
                 story(one)
                 print(f"{story.__name__}: ok", flush=True)
         finally:

@@ -243,10 +243,13 @@ Result<Comparison> ClaimAdjudicator::compare_bill(const CaseFile& file, bool for
 }
 
 /// Whether a person must decide although the engine has computed a payout. A bill is looked at once
-/// for each version. A duplicate that pays nothing still counts if it uses up a deductible, and a
-/// payout may always fall.
+/// for each version, but its added facts each time. A duplicate that pays nothing still counts if
+/// it uses up a deductible, and its payout may always fall.
 Result<bool> ClaimAdjudicator::has_bill_doubt(const Draft& draft,
                                               const contracts::DecisionInput& input) {
+  if (draft.decision.outcome == Outcome::payable && !input.ruling &&
+      has_facts_of_its_own(services_, draft.file))
+    return true;
   if (draft.standing && !draft.file.settlement.is_corrected) {
     // No adjuster has seen a bill that had no cover or no expense then.
     const contracts::Decision& then = *draft.file.settlement.standing;
@@ -274,8 +277,7 @@ Result<Proposal> ClaimAdjudicator::with_doubts(Proposal proposal, const CaseFile
     if (death) proposal.doubts.push_back(*death);
   }
   if (!accepts) return proposal;
-  if (const auto doubt = doubt_of_facts(services_, {file.id, file.claim}, input))
-    proposal.doubts.push_back(*doubt);
+  if (const auto doubt = doubt_of_facts(services_, file, input)) proposal.doubts.push_back(*doubt);
   TRY(const Comparison comparison, compare_bill(file, /*for_program=*/false));
   if (comparison.similar.empty()) return proposal;
   std::ranges::move(duplicate_doubts(comparison), std::back_inserter(proposal.doubts));

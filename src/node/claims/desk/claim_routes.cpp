@@ -485,9 +485,9 @@ Result<v1::SupplementClaim::Out> supplement_claim(const ApiCall& call,
   const api::StaffAction action{call, "claim supplement", id.hex()};
   TRY(action.step(check_waits_for_paper(call.services, id)));
 
+  TRY(const RecordId record_id, action.step(admit_supplement(call.services, {id, *claim}, plain)));
   contracts::RecordsRegister record;
-  record.record = {crypto::random_id<RecordId>(), 1};
-  TRY(action.step(admit_supplement(call.services, {id, *claim}, record.record.record, plain)));
+  record.record = {record_id, 1};
   record.subject = *encounter->care_subject;
   record.record_class = contracts::RecordClass::bill;
   record.level = contracts::Level::three;

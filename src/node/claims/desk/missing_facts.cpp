@@ -6,12 +6,13 @@
 #include <utility>
 
 #include "contracts/adjudication/rules.h"
-#include "node/claims/decisions/case_file.h"
+#include "crypto/random.h"
 #include "node/runtime/base/refusal.h"
-#include "node/runtime/tables/supplied_facts.h"
 
 namespace baolian::node {
 namespace {
+
+constexpr std::size_t kFactsHashBytes = 16;
 
 /// The other claims of the stay that have a supplement or a ruling. Only their insurers know what
 /// those say. A ruling on an earlier version counts, because its entries carry over.
@@ -29,6 +30,16 @@ std::vector<contracts::ClaimOfStay> completed_claims(const Services& services,
       out.push_back(std::move(one));
   }
   return out;
+}
+
+bool all_have_facts(const std::vector<contracts::ClaimOfStay>& claims, const RecordId& record) {
+  const auto is_same = [&](const contracts::RecordRef& one) {
+    return std::equal(record.bytes.begin(), record.bytes.begin() + kFactsHashBytes,
+                      one.record.bytes.begin());
+  };
+  return std::ranges::all_of(claims, [&](const contracts::ClaimOfStay& one) {
+    return std::ranges::any_of(one.claim.supplements, is_same);
+  });
 }
 
 /// Needs no other claim, because one can be filed later. Requires: `input` has no ruling.
@@ -55,28 +66,31 @@ std::optional<BillDoubt> overridden_class(const contracts::DecisionInput& input,
 
 }  // namespace
 
-Result<void> admit_supplement(const Services& services, const contracts::ClaimOfStay& own,
-                              const RecordId& record, BytesView content) {
+Result<RecordId> admit_supplement(const Services& services, const contracts::ClaimOfStay& own,
+                                  BytesView content) {
+  auto id = crypto::random_id<RecordId>();
   auto facts = decode<contracts::BillSupplement>(content);
-  if (!facts || is_paper(*facts)) return ok();
+  if (!facts || is_paper(*facts)) return id;
   facts->note = own.claim.encounter.hex();  // the note is no fact, and stays must not look alike
   const Salt hash = services.keys.keyed_hash("supplied facts", encode(*facts));
-  for (const contracts::ClaimOfStay& other : completed_claims(services, own)) {
-    bool has_same = false;
-    for (const contracts::RecordRef& one : other.claim.supplements) {
-      TRY(const auto supplied, services.store.get(kSuppliedFacts, one.record));
-      has_same = has_same || supplied == hash;
-    }
-    if (has_same) continue;
-    return refuse(ApiCode::facts_elsewhere,
-                  "another insurer of this stay may have decided on other facts, and would not get "
-                  "these; nothing was stored. Have the hospital send a corrected bill with them");
-  }
-  services.store.put(kSuppliedFacts, record, hash);
-  return ok();
+  std::copy_n(hash.bytes.begin(), kFactsHashBytes, id.bytes.begin());
+  if (all_have_facts(completed_claims(services, own), id)) return id;
+  return refuse(ApiCode::facts_elsewhere,
+                "another insurer of this stay may have decided on other facts, and would not get "
+                "these; nothing was stored. Have the hospital send a corrected bill with them");
 }
 
-std::optional<BillDoubt> doubt_of_facts(const Services& services, const contracts::ClaimOfStay& own,
+bool has_facts_of_its_own(const Services& services, const CaseFile& file) {
+  for (std::size_t i = 0; i < file.supplements.size(); ++i) {
+    if (!is_paper(file.supplements[i]) &&
+        !all_have_facts(completed_claims(services, {file.id, file.claim}),
+                        file.claim.supplements[i].record))
+      return true;
+  }
+  return false;
+}
+
+std::optional<BillDoubt> doubt_of_facts(const Services& services, const CaseFile& file,
                                         contracts::DecisionInput input) {
   const auto ruling = std::exchange(input.ruling, std::nullopt);
   if (!ruling || ruling->verdict != contracts::ReviewDecision::accept) return std::nullopt;
@@ -84,7 +98,9 @@ std::optional<BillDoubt> doubt_of_facts(const Services& services, const contract
     return doubt;
   const bool settles_facts = !ruling->entries.item_classes.empty() ||
                              contracts::decide(input).outcome == contracts::Outcome::needs_paper;
-  if (!settles_facts || completed_claims(services, own).empty()) return std::nullopt;
+  const bool may_differ = settles_facts ? !completed_claims(services, {file.id, file.claim}).empty()
+                                        : has_facts_of_its_own(services, file);
+  if (!may_differ) return std::nullopt;
   return BillDoubt{
       "facts_elsewhere",
       "账单缺少医保类别或明细，其他保险公司已收到补充材料或已人工核定，认定结果可能不同。"

@@ -6,19 +6,25 @@
 
 #include "contracts/adjudication/decision.h"
 #include "contracts/claims/payers.h"
+#include "node/claims/decisions/case_file.h"
 #include "node/claims/duplicates/bill_doubts.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node {
 
-/// Checks a supplement before it is stored as `record`, and notes its facts. Documents always pass.
-/// Returns: Errc::rejected if another claim of the stay may rest on other facts.
-Result<void> admit_supplement(const Services& services, const contracts::ClaimOfStay& own,
-                              const RecordId& record, BytesView content);
+/// The id for the record of a new supplement. Equal facts that one node hands in for one stay get
+/// ids with the same first half, so every insurer can compare them without opening a record.
+/// Returns: Errc::rejected if another claim of the stay may rest on other facts. Documents pass.
+Result<RecordId> admit_supplement(const Services& services, const contracts::ClaimOfStay& own,
+                                  BytesView content);
 
-/// For a ruling that overrides a stated class, or that settles missing facts while another claim of
+/// Whether the claim has facts in a supplement that another completed claim of the stay lacks.
+/// Two supplements can pass admit_supplement() at the same time, so each decision asks again.
+bool has_facts_of_its_own(const Services& services, const CaseFile& file);
+
+/// For a ruling that overrides a stated class, or that rests on added facts while another claim of
 /// the stay may rest on other ones.
-std::optional<BillDoubt> doubt_of_facts(const Services& services, const contracts::ClaimOfStay& own,
+std::optional<BillDoubt> doubt_of_facts(const Services& services, const CaseFile& file,
                                         contracts::DecisionInput input);
 
 }  // namespace baolian::node

@@ -13,6 +13,7 @@
 #include "node/claims/desk/case_json.h"
 #include "node/claims/desk/claim_questions.h"
 #include "node/claims/desk/desk_routes.h"
+#include "node/claims/desk/missing_facts.h"
 #include "node/claims/desk/similar_bills.h"
 #include "node/claims/payments/decision_json.h"
 #include "node/claims/risk/flag_sentences.h"
@@ -240,13 +241,14 @@ Result<void> add_questions(const ApiCall& call, const v1::ShowOptions::In& in, c
   return ok();
 }
 
-json doubts_json(const CaseLook& look) {
+json doubts_json(const Services& services, const CaseLook& look) {
   if (look.verdicts.empty()) return json::array();
   std::vector<BillDoubt> of_node = duplicate_doubts(look.comparison);
   const DecisionInput accepted = input_of(look, Ruling{ReviewDecision::accept, "…"});
   std::ranges::move(ruling_doubts(accepted, look.earlier_ruling), std::back_inserter(of_node));
   std::ranges::move(self_pay_doubts(accepted), std::back_inserter(of_node));
   if (look.death) of_node.push_back(*look.death);
+  if (const auto doubt = doubt_of_facts(services, look.file, accepted)) of_node.push_back(*doubt);
   json out = bill_doubts_json(of_node);
   if (const auto& ruled = look.against_bureau) {
     const std::string claim = ruled->claim.hex().substr(0, 8);
@@ -365,7 +367,7 @@ Result<v1::ClaimOptions> show_options(const PendingDecisions& pending, const Api
                            policy ? file.product.for_class(policy->premium_class) : file.product),
                        .person_above_fen = file.product.additions.person_above,
                        .bill = desk::bill_json(file),
-                       .doubts = doubts_json(look),
+                       .doubts = doubts_json(services, look),
                        .verdicts = api::enum_list(look.verdicts),
                        .questions = json::array(),
                        .decisions = earlier_decisions(call, file),

@@ -30,7 +30,6 @@
 #include "node/runtime/tables/office_tables.h"
 #include "node/runtime/tables/phone_tables.h"
 #include "node/runtime/tables/staff_checks.h"
-#include "node/runtime/tables/supplied_facts.h"
 
 namespace baolian::node {
 
@@ -140,7 +139,6 @@ inline constexpr std::array kTables = {
     info_of(kPayees, "", true),
     info_of(kReportedDeaths, "", false),
     info_of(kShownDeaths, "", false),
-    info_of(kSuppliedFacts, "", true),
     info_of(kDeathWarnings, "", true),
     info_of(kUnconfirmedWarnings, "", false),
     info_of(kLastPolicyEnds, "", true),
