@@ -205,6 +205,8 @@ def refuse_harmful_proposals(net):
                     ("--leave", net.institution("insurer-b"), "--remove", net.institution("insurer-b"))):
         refused = net.cli("hospital-a-security", "gov", "propose", *options, fine=(2,))
         network.check(refused["code"] == "bad_argument", f"{options}: {refused}")
+    refused = net.cli("hospital-a-security", "gov", "propose", "--attestors", "hospital,clinic", fine=(2,))
+    network.check("is called clinic" in refused["message"], f"commas separate the kinds: {refused}")
 
 
 def refuse_harm_of_two(net):

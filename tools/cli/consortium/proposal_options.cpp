@@ -243,7 +243,8 @@ std::shared_ptr<ProposalOptions> add_proposal_options(CLI::App& command) {
   command.add_option("--member-keys", out->member_keys,
                      "file by 'baolian member new-keys', if the institution cannot do it itself");
   command.add_option("--parameter", out->parameters, "NAME=VALUE");
-  command.add_option("--attestors", out->attestors, "kinds of institutions that attest consents");
+  command.add_option("--attestors", out->attestors, "kinds of institutions that attest consents")
+      ->delimiter(',');
   command.add_option("--protocol-version", out->protocol_version,
                      "the next version of the rules; upgrade all nodes first");
   command
