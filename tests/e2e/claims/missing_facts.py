@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import argparse
+import base64
 import json
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -54,7 +55,12 @@ def facts_after_facts(one):
     supply(one, FIRST, "B")
     one.is_granted(FIRST, 6, 0)
     supply(one, SECOND, "C", is_refused=True)
-    supply(one, SECOND, "B")
+    claim, file = waiting_claim(one, SECOND), one.city.net.root / "empty.json"
+    file.write_text("{}", encoding="utf-8")
+    answer = one.city.net.cli("hospital-a-registrar", "claim", "supplement", claim, "--facts", file, fine=(2,))
+    check("has no items" in answer["message"], answer)
+    as_json = base64.b64encode(b'{"items": [{"item": 0, "class": "B"}]}').decode()
+    one.city.ask("hospital-a-registrar", f"/v1/claims/{claim}/supplement", {"content_base64": as_json})
     one.is_granted(SECOND, 6, 12600)
 
 
@@ -120,15 +126,51 @@ def ruling_after_ruling(one):
     one.review(SECOND, 6, "--item-class=0=B", doubt="or made a ruling")
 
 
+def old_entry_after_newer_ruling(one):
+    take_over(one, FIRST)
+    one.review(FIRST, 6, "--item-class=0=B", "--pay-nothing")
+    take_over(one, SECOND)
+    one.review(SECOND, 6, "--item-class=0=B", "--anyway")
+    one.is_granted(SECOND, 6, 12600)
+    one.report(6, "", 20000, days=("01", "06"))
+    one.review(FIRST, 6, "--item-class=0=C", "--anyway")
+    one.is_granted(FIRST, 6, 2800)
+    one.review(SECOND, 6, "--item-class=0=B", doubt="or made a ruling")
+
+
 def ruling_against_facts(one):
-    waiting_claim(one, FIRST)  # under manual review the node would not ask
-    one.city.ask(f"{FIRST}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[FIRST]], "reason": "sample"})
-    supply(one, FIRST, "B")
+    hold_with_facts(one, "B")
     one.review(FIRST, 6, "--item-class=0=C", doubt='gives "item 0" another class')
     one.report(6, "A", 20000)
     one.review(FIRST, 6, "--item-class=0=C", doubt='gives "item 0" another class')
     one.review(FIRST, 6, "--item-class=0=A", "--pay-nothing")
     one.is_granted(SECOND, 6, 12600)
+
+
+def hold_with_facts(one, item_class):
+    claim = waiting_claim(one, FIRST)  # under manual review the node would not ask
+    one.city.ask(f"{FIRST}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[FIRST]], "reason": "sample"})
+    supply(one, FIRST, item_class)
+    one.city.wait("an adjuster has the claim", lambda: one.city.claim(FIRST, claim)["state"] == "in_review")
+    return claim
+
+
+def facts_that_were_not_applied(one):
+    claim = hold_with_facts(one, "C")
+    one.city.net.cli(f"{FIRST}-adjuster", "claim", "ask-paper", claim, "--reason=confirm the class")
+    supply(one, FIRST, "B")
+    one.review(FIRST, 6)
+    one.is_granted(FIRST, 6, 2800)
+    supply(one, SECOND, "B")
+    one.review(SECOND, 6, doubt="or made a ruling")
+
+
+def facts_that_were_overridden(one):
+    hold_with_facts(one, "B")
+    one.review(FIRST, 6, "--item-class=0=C", "--anyway")
+    one.is_granted(FIRST, 6, 2800)
+    supply(one, SECOND, "B")
+    one.review(SECOND, 6, doubt="or made a ruling")
 
 
 def proposal_for_earlier_bill(one):
@@ -146,7 +188,8 @@ def proposal_for_earlier_bill(one):
 
 def test(_network: object, options: argparse.Namespace) -> None:
     stories = (facts_after_ruling, facts_after_facts, ruling_after_facts, ruling_after_ruling, ruling_against_facts,
-               proposal_for_earlier_bill, other_facts_at_once, same_facts_at_once, facts_before_confirmed_ruling)
+               old_entry_after_newer_ruling, facts_that_were_not_applied, facts_that_were_overridden, proposal_for_earlier_bill,
+               other_facts_at_once, same_facts_at_once, facts_before_confirmed_ruling)
     with calendar(options, date(2025, 12, 31)) as days:
         city = City(options, 2, {"hospital-a": "hospital"}, protocol_version=4)
         try:

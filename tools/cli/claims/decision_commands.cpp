@@ -113,6 +113,9 @@ Result<json> supplement(Context& context, const std::string& claim, const std::s
     TRY(const std::string text, read_text_file(file, kPaperBytesMax));
     TRY(const contracts::BillSupplement facts,
         input::read_supplement_json(text, genesis.minor_digits));
+    if (facts.items.empty() && facts.item_classes.empty() && facts.note.empty())
+      return fail(Errc::bad_argument,
+                  file + " has no items and no lines; see the example in --help");
     content = encode(facts);
   } else {
     TRY(const std::string bytes, read_text_file(paper, kPaperBytesMax));

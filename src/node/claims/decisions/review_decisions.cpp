@@ -247,8 +247,7 @@ Result<Comparison> ClaimAdjudicator::compare_bill(const CaseFile& file, bool for
 /// it uses up a deductible, and its payout may always fall.
 Result<bool> ClaimAdjudicator::has_bill_doubt(const Draft& draft,
                                               const contracts::DecisionInput& input) {
-  if (draft.decision.outcome == Outcome::payable && !input.ruling &&
-      has_facts_of_its_own(services_, draft.file))
+  if (draft.decision.outcome == Outcome::payable && may_facts_differ(services_, draft.file, input))
     return true;
   if (draft.standing && !draft.file.settlement.is_corrected) {
     // No adjuster has seen a bill that had no cover or no expense then.

@@ -8,6 +8,7 @@
 #include "core/clock.h"
 #include "crypto/commitment.h"
 #include "crypto/random.h"
+#include "formats/input/supplement_json.h"
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/public_contents.h"
@@ -479,8 +480,11 @@ Result<v1::SupplementClaim::Out> supplement_claim(const ApiCall& call,
                 "no such claim here; its insurer, its hospital and the bureau take papers");
   }
   TRY(check_insurer_stays(call.services.state(), claim->insurer()));
-  TRY(const Bytes plain, v1::bytes_of_base64(in.content_base64, "content_base64"));
+  TRY(Bytes plain, v1::bytes_of_base64(in.content_base64, "content_base64"));
   if (plain.empty()) return api::bad_body("the paper is empty; scan it again");
+  const auto facts =
+      input::read_supplement_json(as_text(plain), call.services.genesis.minor_digits);
+  if (facts && !is_paper(*facts)) plain = encode(*facts);
   const std::string& reference = in.form;
   const api::StaffAction action{call, "claim supplement", id.hex()};
   TRY(action.step(check_waits_for_paper(call.services, id)));

@@ -256,7 +256,8 @@ struct SupplementClaim {
 
     FIELDS(In){
         INPUT(claim, "id of the claim", .place = Place::path),
-        INPUT(content_base64, "the paper", .is_required = true),
+        INPUT(content_base64, "a document, or the JSON file of claim supplement --facts",
+              .is_required = true),
         INPUT(form, "its reference", .max = ConsentForm::kReferenceBytesMax),
     };
   };

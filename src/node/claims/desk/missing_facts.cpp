@@ -12,34 +12,49 @@
 namespace baolian::node {
 namespace {
 
-constexpr std::size_t kFactsHashBytes = 16;
+/// People name a record by the start of its id, so that half stays random.
+constexpr std::size_t kFactsHashAt = 16;
 
-/// The other claims of the stay that have a supplement or a ruling. Only their insurers know what
-/// those say. A ruling on an earlier version counts, because its entries carry over.
-std::vector<contracts::ClaimOfStay> completed_claims(const Services& services,
-                                                     const contracts::ClaimOfStay& own) {
-  const auto is_ruling = [](const PostedDecision& one) {
-    return !one.adjusters.empty() && one.content.outcome == contracts::Outcome::payable;
-  };
-  std::vector<contracts::ClaimOfStay> out;
-  if (!services.rules().replays_years) return out;  // a correction would not replace the payouts
-  for (contracts::ClaimOfStay& one : contracts::payers_of(services.state(), own.claim.encounter)) {
-    if (one.id == own.id) continue;
-    const auto posted = decisions_of(services.chain, one.id);
-    if (!one.claim.supplements.empty() || !posted || std::ranges::any_of(*posted, is_ruling))
-      out.push_back(std::move(one));
+/// Zero without a ruling. One on an earlier version counts, because its entries carry over.
+TimeMs last_ruling(const Services& services, const ClaimId& id, TimeMs if_unknown) {
+  const auto posted = decisions_of(services.chain, id);
+  if (!posted) return if_unknown;
+  TimeMs out{};
+  for (const PostedDecision& one : *posted) {
+    if (!one.adjusters.empty() && one.content.outcome == contracts::Outcome::payable)
+      out = std::max(out, one.at);
   }
   return out;
 }
 
-bool all_have_facts(const std::vector<contracts::ClaimOfStay>& claims, const RecordId& record) {
-  const auto is_same = [&](const contracts::RecordRef& one) {
-    return std::equal(record.bytes.begin(), record.bytes.begin() + kFactsHashBytes,
-                      one.record.bytes.begin());
-  };
-  return std::ranges::all_of(claims, [&](const contracts::ClaimOfStay& one) {
-    return std::ranges::any_of(one.claim.supplements, is_same);
-  });
+/// Another claim of the stay with a supplement or a ruling. Only its insurer knows what those say.
+struct CompletedClaim {
+  std::vector<contracts::RecordRef> supplements;
+  TimeMs ruled_at;
+};
+
+std::vector<CompletedClaim> completed_claims(const Services& services,
+                                             const contracts::ClaimOfStay& own) {
+  std::vector<CompletedClaim> out;
+  if (!services.rules().replays_years) return out;  // a correction would not replace the payouts
+  for (contracts::ClaimOfStay& one : contracts::payers_of(services.state(), own.claim.encounter)) {
+    if (one.id == own.id) continue;
+    const TimeMs ruled_at = last_ruling(services, one.id, services.clock());
+    if (ruled_at != TimeMs{} || !one.claim.supplements.empty())
+      out.push_back({std::move(one.claim.supplements), ruled_at});
+  }
+  return out;
+}
+
+bool are_same_facts(const contracts::RecordRef& a, const contracts::RecordRef& b) {
+  return std::equal(a.record.bytes.begin() + kFactsHashAt, a.record.bytes.end(),
+                    b.record.bytes.begin() + kFactsHashAt);
+}
+
+/// Whether the ruling stands in for facts that the bill lacks. Requires: `input` has no ruling.
+bool settles_facts(const contracts::DecisionInput& input, const contracts::Ruling& ruling) {
+  return !ruling.entries.item_classes.empty() ||
+         contracts::decide(input).outcome == contracts::Outcome::needs_paper;
 }
 
 /// Needs no other claim, because one can be filed later. Requires: `input` has no ruling.
@@ -73,21 +88,37 @@ Result<RecordId> admit_supplement(const Services& services, const contracts::Cla
   if (!facts || is_paper(*facts)) return id;
   facts->note = own.claim.encounter.hex();  // the note is no fact, and stays must not look alike
   const Salt hash = services.keys.keyed_hash("supplied facts", encode(*facts));
-  std::copy_n(hash.bytes.begin(), kFactsHashBytes, id.bytes.begin());
-  if (all_have_facts(completed_claims(services, own), id)) return id;
+  std::copy(hash.bytes.begin() + kFactsHashAt, hash.bytes.end(), id.bytes.begin() + kFactsHashAt);
+  const auto has_them = [&](const CompletedClaim& other) {
+    return std::ranges::any_of(other.supplements, [&](const contracts::RecordRef& one) {
+      return are_same_facts(one, {id, 1});
+    });
+  };
+  if (std::ranges::all_of(completed_claims(services, own), has_them)) return id;
   return refuse(ApiCode::facts_elsewhere,
                 "another insurer of this stay may have decided on other facts, and would not get "
                 "these; nothing was stored. Have the hospital send a corrected bill with them");
 }
 
-bool has_facts_of_its_own(const Services& services, const CaseFile& file) {
-  for (std::size_t i = 0; i < file.supplements.size(); ++i) {
-    if (!is_paper(file.supplements[i]) &&
-        !all_have_facts(completed_claims(services, {file.id, file.claim}),
-                        file.claim.supplements[i].record))
-      return true;
+bool may_facts_differ(const Services& services, const CaseFile& file,
+                      const contracts::DecisionInput& input) {
+  const bool has_facts = !std::ranges::all_of(file.supplements, is_paper);
+  if (!has_facts && !input.ruling) return false;
+  const std::vector<CompletedClaim> others = completed_claims(services, {file.id, file.claim});
+  if (!input.ruling) {
+    // The order counts: facts that contradict earlier ones are not applied.
+    return std::ranges::any_of(others, [&](const CompletedClaim& other) {
+      return other.ruled_at != TimeMs{} ||
+             !std::ranges::equal(other.supplements, file.claim.supplements, are_same_facts);
+    });
   }
-  return false;
+  // Beside this ruling, no program has decided on added facts. So only a newer ruling is news.
+  const TimeMs own = last_ruling(services, file.id, TimeMs{1});
+  if (std::ranges::none_of(others, [&](const auto& other) { return other.ruled_at >= own; }))
+    return false;
+  contracts::DecisionInput unruled = input;
+  unruled.ruling.reset();
+  return has_facts || settles_facts(unruled, *input.ruling);
 }
 
 std::optional<BillDoubt> doubt_of_facts(const Services& services, const CaseFile& file,
@@ -96,17 +127,16 @@ std::optional<BillDoubt> doubt_of_facts(const Services& services, const CaseFile
   if (!ruling || ruling->verdict != contracts::ReviewDecision::accept) return std::nullopt;
   if (auto doubt = overridden_class(input, *ruling); doubt && services.rules().replays_years)
     return doubt;
-  const bool settles_facts = !ruling->entries.item_classes.empty() ||
-                             contracts::decide(input).outcome == contracts::Outcome::needs_paper;
-  const bool may_differ = settles_facts ? !completed_claims(services, {file.id, file.claim}).empty()
-                                        : has_facts_of_its_own(services, file);
+  const bool may_differ = settles_facts(input, *ruling)
+                              ? !completed_claims(services, {file.id, file.claim}).empty()
+                              : may_facts_differ(services, file, input);
   if (!may_differ) return std::nullopt;
   return BillDoubt{
       "facts_elsewhere",
       "账单缺少医保类别或明细，其他保险公司已收到补充材料或已人工核定，认定结果可能不同。"
-      "请向医院核实，或请医院更正账单",
+      "请向医院核实。只有医院更正账单，各保险公司才会按同一内容重新核定",
       "the bill lacks facts, and another insurer has got a supplement or made a ruling "
-      "that may differ; check with the hospital, or ask it for a corrected bill"};
+      "that may differ; check with the hospital. Only a corrected bill reaches all insurers"};
 }
 
 }  // namespace baolian::node

@@ -13,14 +13,16 @@
 namespace baolian::node {
 
 /// The id for the record of a new supplement. Equal facts that one node hands in for one stay get
-/// ids with the same first half, so every insurer can compare them without opening a record.
+/// ids with the same second half, so every insurer can compare them without opening a record.
 /// Returns: Errc::rejected if another claim of the stay may rest on other facts. Documents pass.
 Result<RecordId> admit_supplement(const Services& services, const contracts::ClaimOfStay& own,
                                   BytesView content);
 
-/// Whether the claim has facts in a supplement that another completed claim of the stay lacks.
-/// Two supplements can pass admit_supplement() at the same time, so each decision asks again.
-bool has_facts_of_its_own(const Services& services, const CaseFile& file);
+/// Whether a program would decide on added facts that no person has checked against the other
+/// claims of the stay: supplements beside a ruling or other supplements, or a carried ruling beside
+/// a newer one. admit_supplement() only refuses early; each decision asks this.
+bool may_facts_differ(const Services& services, const CaseFile& file,
+                      const contracts::DecisionInput& input);
 
 /// For a ruling that overrides a stated class, or that rests on added facts while another claim of
 /// the stay may rest on other ones.
