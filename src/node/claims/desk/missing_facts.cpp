@@ -15,7 +15,7 @@ namespace {
 /// People name a record by the start of its id, so that half stays random.
 constexpr std::size_t kFactsHashAt = 16;
 
-/// Zero without a ruling. One on an earlier version counts, because its entries carry over.
+/// Zero without a ruling. Rulings on all versions of the bill count, because entries carry over.
 TimeMs last_ruling(const Services& services, const ClaimId& id, TimeMs if_unknown) {
   const auto posted = decisions_of(services.chain, id);
   if (!posted) return if_unknown;
@@ -112,7 +112,7 @@ bool may_facts_differ(const Services& services, const CaseFile& file,
              !std::ranges::equal(other.supplements, file.claim.supplements, are_same_facts);
     });
   }
-  // Beside this ruling, no program has decided on added facts. So only a newer ruling is news.
+  // This ruling keeps other programs from deciding on added facts, so only newer rulings matter.
   const TimeMs own = last_ruling(services, file.id, TimeMs{1});
   if (std::ranges::none_of(others, [&](const auto& other) { return other.ruled_at >= own; }))
     return false;
