@@ -1,14 +1,22 @@
 #include "core/bytes.h"
 
+#include <array>
+
 namespace baolian {
 namespace {
 
-int hex_digit(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
+/// A table, because the processor cannot predict branches on the digits of a hash.
+constexpr auto kHexValues = [] {
+  std::array<std::int8_t, 256> out{};
+  out.fill(-1);
+  for (std::int8_t value = 0; value < 16; ++value) {
+    out[static_cast<std::size_t>("0123456789abcdef"[value])] = value;
+    out[static_cast<std::size_t>("0123456789ABCDEF"[value])] = value;
+  }
+  return out;
+}();
+
+int hex_digit(char c) { return kHexValues[static_cast<std::uint8_t>(c)]; }
 
 /// The length of the well-formed UTF-8 sequence at the start of `text`, or 0 (Unicode table 3-7).
 std::size_t utf8_sequence_length(std::string_view text) {
@@ -34,11 +42,11 @@ std::size_t utf8_sequence_length(std::string_view text) {
 
 std::string to_hex(BytesView bytes) {
   static constexpr char kDigits[] = "0123456789abcdef";
-  std::string out;
-  out.reserve(bytes.size() * 2);
+  std::string out(bytes.size() * 2, '0');
+  char* at = out.data();
   for (const std::uint8_t b : bytes) {
-    out.push_back(kDigits[b >> 4]);
-    out.push_back(kDigits[b & 15]);
+    *at++ = kDigits[b >> 4];
+    *at++ = kDigits[b & 15];
   }
   return out;
 }

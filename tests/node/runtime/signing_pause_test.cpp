@@ -14,11 +14,11 @@ TEST_CASE("a key waits for most of many callers, and never for a single one", "[
 
   pause.on_call(50);
   pause.on_signed(now, {.calls = 41, .operations = 41});
-  CHECK(pause.end(39) == now + milliseconds(80));
-  CHECK(pause.end(40) <= now);
+  CHECK(pause.end(44) == now + milliseconds(80));
+  CHECK(pause.end(45) <= now);
   pause.on_call(60);
-  CHECK(pause.end(47) > now);
-  CHECK(pause.end(48) <= now);
+  CHECK(pause.end(53) > now);
+  CHECK(pause.end(54) <= now);
 
   pause.on_signed(now, {.calls = 41, .operations = 820});
   CHECK(pause.end(41) == now + milliseconds(30));

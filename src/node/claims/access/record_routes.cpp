@@ -383,6 +383,38 @@ std::string newer_version_advice(const ApiCall& call, RecordRef record, const Re
   return "";
 }
 
+/// A read whose entry is on its way to the chain.
+struct AskedRead {
+  Stopwatch watch;
+  contracts::RecordsRead content;
+  std::optional<ClaimId> claim;
+  std::optional<Emergency> emergency;
+  std::string advice;
+  bool is_own = false;
+};
+
+Result<std::string> answer_read(const ApiCall& call, const AskedRead& asked,
+                                const RecordReading& reading) {
+  const RecordRef& record = asked.content.record;
+  json out = access_fields(api::Written<contracts::RecordsRead>{reading.outcome, asked.content},
+                           asked.watch.ms());
+  const std::string advice = asked.advice.empty() && reading.denied
+                                 ? newer_version_advice(call, record, reading)
+                                 : asked.advice;
+  if (!advice.empty()) out["advice"] = advice;
+  if (reading.denied) return out.dump();
+  out["outcome"] = "read";
+  if (asked.claim) out["papers"] = papers_of(call.services, *asked.claim);
+  // An opened record takes several times its size, and many threads may be here.
+  static std::mutex one_large;
+  std::unique_lock large(one_large, std::defer_lock);
+  if (call.services.records.size_of(record) > kLargeRecordBytes) large.lock();
+  // After a crash, the vault may not have this version of a corrected bill yet.
+  if (asked.is_own) place_bill(call.services, record);
+  TRY(const crypto::Secret plain, call.services.access.open_read(record, reading.outcome));
+  return with_content(call, std::move(out), plain, asked.emergency);
+}
+
 Result<std::string> read_record(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const auto emergency, read_emergency(call));
@@ -431,23 +463,16 @@ Result<std::string> read_record(const ApiCall& call) {
   content.originator = {call.services.self, call.member.member.id,
                         contracts::SignedBy::institution};
   content.vault = call.services.vault_member;
-  TRY(const RecordReading reading, call.services.access.read(content, id));
-  json out =
-      access_fields(api::Written<contracts::RecordsRead>{reading.outcome, content}, watch.ms());
-  if (advice.empty() && reading.denied)
-    advice = newer_version_advice(call, content.record, reading);
-  if (!advice.empty()) out["advice"] = advice;
-  if (reading.denied) return out.dump();
-  out["outcome"] = "read";
-  if (named.claim) out["papers"] = papers_of(call.services, *named.claim);
-  // An opened record takes several times its size, and many threads may be here.
-  static std::mutex one_large;
-  std::unique_lock large(one_large, std::defer_lock);
-  if (call.services.records.size_of(content.record) > kLargeRecordBytes) large.lock();
-  // After a crash, the vault may not have this version of a corrected bill yet.
-  if (is_own) place_bill(call.services, content.record);
-  TRY(const crypto::Secret plain, call.services.access.open_read(content.record, reading.outcome));
-  return with_content(call, std::move(out), plain, emergency);
+  auto asked = std::make_shared<const AskedRead>(
+      AskedRead{watch, content, named.claim, emergency, std::move(advice), is_own});
+  call.services.access.read(
+      content, id, [&call, asked, reply = call.answer_later()](Result<RecordReading> reading) {
+        reply([&call, asked, reading = std::move(reading)]() -> Result<std::string> {
+          if (!reading) return reading.error();
+          return answer_read(call, *asked, *reading);
+        });
+      });
+  return std::string();
 }
 
 /// Errc::busy while parts arrive: the client sends the same request again.

@@ -87,10 +87,12 @@ Result<std::string> list_feed(Feed& feed, const ApiCall& call) {
     return feed_page_text(call.services, page);
   }
   query.after = page->next;
-  feed.wait({call.member.member.id, std::move(query),
-             std::chrono::steady_clock::now() + std::chrono::milliseconds(wait_ms),
-             [&services = call.services, reply = call.answer_later()](
-                 const Result<Feed::Page>& later) { reply(feed_page_text(services, later)); }});
+  feed.wait(
+      {call.member.member.id, std::move(query),
+       std::chrono::steady_clock::now() + std::chrono::milliseconds(wait_ms),
+       [&services = call.services, reply = call.answer_later()](const Result<Feed::Page>& later) {
+         reply([&services, later] { return feed_page_text(services, later); });
+       }});
   return std::string();
 }
 

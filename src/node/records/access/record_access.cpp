@@ -71,6 +71,20 @@ contracts::SignedBy signer_of_access(const NodeKeys& keys, const contracts::Memb
   return is_gateway ? contracts::SignedBy::member : contracts::SignedBy::institution;
 }
 
+Result<RecordReading> reading_of(const RequestId& id, Result<std::vector<OperationOutcome>> sent) {
+  if (!sent && sent.error().code == Errc::already_exists) {
+    return fail(Errc::not_certified, "this request is being carried out; ask again shortly");
+  }
+  TRY(auto outcomes, std::move(sent));
+  RecordReading out;
+  out.outcome = std::move(outcomes.front());
+  out.outcome.request_id = id;
+  const ledger::Receipt& receipt = out.outcome.receipt;
+  if (receipt.status != ledger::ReceiptStatus::applied) return receipt_error(receipt);
+  out.denied = contracts::find_event<contracts::Denied>(receipt);
+  return out;
+}
+
 }  // namespace
 
 Result<void> RecordAccess::check_not_destroyed(const RecordRef& record) const {
@@ -250,19 +264,17 @@ Result<crypto::Secret> RecordAccess::decrypt(const RecordRef& record,
 
 Result<RecordReading> RecordAccess::read(const contracts::RecordsRead& content,
                                          const RequestId& id) const {
-  auto sent = parts_.submitter.submit_and_wait(parts_.keys.member(key_name::kGateway),
-                                               {contracts::make_operation(content, id)});
-  if (!sent && sent.error().code == Errc::already_exists) {
-    return fail(Errc::not_certified, "this request is being carried out; ask again shortly");
-  }
-  TRY(Outcomes outcomes, std::move(sent));
-  RecordReading out;
-  out.outcome = std::move(outcomes.front());
-  out.outcome.request_id = id;
-  const ledger::Receipt& receipt = out.outcome.receipt;
-  if (receipt.status != ledger::ReceiptStatus::applied) return receipt_error(receipt);
-  out.denied = contracts::find_event<contracts::Denied>(receipt);
-  return out;
+  return reading_of(id, parts_.submitter.submit_and_wait(parts_.keys.member(key_name::kGateway),
+                                                         {contracts::make_operation(content, id)}));
+}
+
+void RecordAccess::read(const contracts::RecordsRead& content, const RequestId& id,
+                        std::function<void(Result<RecordReading>)> done) const {
+  parts_.submitter.submit(parts_.keys.member(key_name::kGateway),
+                          {contracts::make_operation(content, id)},
+                          [id, done = std::move(done)](Result<std::vector<OperationOutcome>> sent) {
+                            done(reading_of(id, std::move(sent)));
+                          });
 }
 
 Result<crypto::Secret> RecordAccess::open_read(const RecordRef& record,

@@ -63,11 +63,14 @@ class RecordAccess {
   };
   explicit RecordAccess(const Parts& parts) : parts_(parts) {}
 
-  /// Records the access, waits until it is certified, and decrypts the record. A refusal is
+  /// Records the access, and waits until it is certified. A refusal is
   /// returned as `denied` if the chain records refusals (protocol version 2), otherwise as
   /// Errc::rejected. Returns also: Errc::not_certified while another call with this request id is
   /// running; the errors of the submitter.
   Result<RecordReading> read(const contracts::RecordsRead& content, const RequestId& id) const;
+  /// The same without waiting. `done` runs as Submitter::Done does, and must not block.
+  void read(const contracts::RecordsRead& content, const RequestId& id,
+            std::function<void(Result<RecordReading>)> done) const;
   /// Decrypts the record of such an access. Returns: the errors of the vault.
   Result<crypto::Secret> open_read(const contracts::RecordRef& record,
                                    const OperationOutcome& read) const;

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "core/thread_name.h"
 #include "crypto/hash.h"
 #include "node/runtime/api/api_errors.h"
 #include "node/runtime/api/api_fields.h"
@@ -171,24 +170,51 @@ void mark_created(const net::HttpRequest& request, net::HttpResponse& response) 
                                 "/v1/accesses/" + segments(request.path)[2] + "/AuditEvent/" + id);
 }
 
-/// Ends the request ids that api::request_id() began, on every way out of the call.
-class RequestEnd {
- public:
-  RequestEnd(Submitter& submitter, const ApiCall& call) : submitter_(submitter), call_(call) {}
-  ~RequestEnd() {
-    for (const RequestId& id : begun) submitter_.end_request(id, call_.waits_for_person);
+/// An exception in a handler must not end the node.
+net::HttpResponse answer_safely(const net::HttpRequest& request, const auto& answer) {
+  try {
+    return answer();
+  } catch (const UnreadableRow& row) {
+    return error_response(fail(row.code, row.what()));
+  } catch (const std::exception& error) {
+    spdlog::error("{} {}: {}", request.method, request.path, error.what());
+    return error_response(fail(Errc::internal, "this node could not handle the request"));
   }
-  RequestEnd(const RequestEnd&) = delete;
-  RequestEnd& operator=(const RequestEnd&) = delete;
-
-  std::vector<RequestId> begun;
-
- private:
-  Submitter& submitter_;
-  const ApiCall& call_;
-};
+}
 
 }  // namespace
+
+/// A request until its answer. If it is dropped before, its responder answers 500.
+struct Api::Job : std::enable_shared_from_this<Job> {
+  Job(net::HttpRequest asked, net::Responder to, RequestPool& on)
+      : request(std::move(asked)), responder(std::move(to)), pool(on) {}
+  ~Job() {
+    end_requests();
+    if (waiting_accesses != nullptr) --*waiting_accesses;
+  }
+  Job(const Job&) = delete;
+  Job& operator=(const Job&) = delete;
+
+  void respond(net::HttpResponse response) {
+    end_requests();
+    responder.respond(std::move(response));
+  }
+
+  void end_requests() {
+    for (const RequestId& id : std::exchange(begun, {}))
+      call->services.submitter.end_request(id, call->waits_for_person);
+  }
+
+  net::HttpRequest request;
+  net::Responder responder;
+  RequestPool& pool;
+  json body;
+  std::optional<ApiCall> call;
+  std::vector<RequestId> begun;  ///< by api::request_id()
+  /// The first thread must then leave `call` and `begun` alone.
+  bool is_answered_later = false;
+  std::atomic<std::size_t>* waiting_accesses = nullptr;  ///< that count this one
+};
 
 std::string route_name(const ApiRoute& route) {
   return std::string(route.method).append(" ").append(route.path);
@@ -247,20 +273,10 @@ Api::Api(const Services& services, ApiParts parts, SubmissionQueue& transactions
 Api::~Api() { stop(); }
 
 void Api::stop() {
-  {
-    const std::lock_guard lock(mutex_);
-    stopping_ = true;
-    for (Queue* queue : {&writes_, &accesses_, &questions_, &strangers_}) {
-      queue->jobs.clear();  // destroyed responders answer 500
-      queue->wake.notify_all();
-    }
-  }
-  for (auto& thread : threads_) {
-    if (thread.joinable()) thread.join();
-  }
+  for (RequestPool* pool : {&writes_, &accesses_, &questions_, &strangers_}) pool->stop();
 }
 
-Api::Queue& Api::queue_of(const net::HttpRequest& request) {
+RequestPool& Api::pool_of(const net::HttpRequest& request) {
   if (is_of_stranger(request)) return strangers_;
   if (is_transactions(request) || is_open(request)) return questions_;
   const ApiRoute* const route = find_route(routed_method(request), segments(request.path));
@@ -279,52 +295,26 @@ net::HttpHandler Api::handler() {
       responder.respond(std::move(running));
       return;
     }
-    Queue& queue = queue_of(request);
-    bool refused = false;
-    {
-      const std::lock_guard lock(mutex_);
-      refused = stopping_ || (&queue == &questions_ || &queue == &strangers_
-                                  ? queue.jobs.size() >= kJobsMax
-                                  : writes_.jobs.size() + accesses_.jobs.size() >= kWritesMax);
-      if (!refused) queue.jobs.push_back({std::move(request), responder});
-      if (!refused && queue.jobs.size() > queue.idle && queue.threads_left > 0) {
-        --queue.threads_left;
-        ++queue.idle;
-        threads_.emplace_back([this, &queue] { run(queue); });
-      }
-    }
-    if (refused) {
+    RequestPool& pool = pool_of(request);
+    const bool is_full =
+        &pool == &questions_ || &pool == &strangers_
+            ? pool.waiting() >= kJobsMax
+            : writes_.waiting() + accesses_.waiting() + waiting_accesses_ >= kWritesMax;
+    auto job = std::make_shared<Job>(std::move(request), responder, pool);
+    if (is_full || !pool.add([this, job = std::move(job)] { run(*job); }))
       responder.respond(error_response(fail(Errc::busy, "too many requests wait")));
-    } else {
-      queue.wake.notify_one();
-    }
   };
 }
 
-void Api::run(Queue& queue) {
-  name_thread("api");
-  std::unique_lock lock(mutex_);
-  while (true) {
-    queue.wake.wait(lock, [&] { return stopping_ || !queue.jobs.empty(); });
-    if (stopping_) return;
-    Job job = std::move(queue.jobs.front());
-    queue.jobs.pop_front();
-    --queue.idle;
-    lock.unlock();
-    if (is_transactions(job.request)) {
-      take_transactions(std::move(job));
-    } else {
-      net::HttpResponse out = answer_safely(job);
-      if (!job.is_answered_later) job.responder.respond(std::move(out));
-    }
-    lock.lock();
-    ++queue.idle;
-  }
+void Api::run(Job& job) {
+  if (is_transactions(job.request)) return take_transactions(job);
+  net::HttpResponse out = answer_safely(job.request, [&] { return answer(job); });
+  if (!job.is_answered_later) job.respond(std::move(out));
 }
 
 /// Each transaction has its own signature, so the request needs none. The response is sent when the
 /// last transaction is certified; no thread waits for it.
-void Api::take_transactions(Job job) {
+void Api::take_transactions(Job& job) {
   auto message = decode<SignedTransactions>(as_bytes(job.request.body));
   if (message && message->transactions.empty()) {
     message = fail(Errc::bad_argument, "the call holds no transaction");
@@ -407,18 +397,6 @@ net::HttpHeaderCheck Api::header_check() {
     request.admission = *std::move(admitted);
     return std::nullopt;
   };
-}
-
-/// An exception in a handler must not end the node.
-net::HttpResponse Api::answer_safely(Job& job) {
-  try {
-    return answer(job);
-  } catch (const UnreadableRow& row) {
-    return error_response(fail(row.code, row.what()));
-  } catch (const std::exception& error) {
-    spdlog::error("{} {}: {}", job.request.method, job.request.path, error.what());
-    return error_response(fail(Errc::internal, "this node could not handle the request"));
-  }
 }
 
 Result<void> Api::reach_certified(Height height, std::chrono::milliseconds patience) {
@@ -511,14 +489,26 @@ net::HttpResponse Api::answer_stranger(const net::HttpRequest& request) {
 net::HttpResponse Api::answer(Job& job) {
   if (is_of_stranger(job.request)) return answer_stranger(job.request);
   if (is_open(job.request)) return answer_open(job.request);
-  return with_chain_headers(answer_signed(job), only_asks(job.request));
+  net::HttpResponse out = answer_signed(job);
+  return job.is_answered_later ? out : with_chain_headers(std::move(out), only_asks(job.request));
 }
 
-LaterAnswer Api::answer_later(const ApiRoute& route, Job& job) const {
+LaterAnswer Api::answer_later(const ApiRoute& route, Job& job) {
   job.is_answered_later = true;
-  return [this, &route, responder = job.responder,
-          is_question = only_asks(job.request)](Result<std::string> body) {
-    responder.respond(with_chain_headers(route_response(route, std::move(body), {}), is_question));
+  if (route.is_frequent) {
+    job.waiting_accesses = &waiting_accesses_;
+    ++waiting_accesses_;
+  }
+  const auto finish = [this, &route](const ApiCall& call, const auto& rest) {
+    const ServedMember served(call.member.member.id);
+    net::HttpResponse out = route_response(route, rest(), call.request_id);
+    if (out.status >= 400) on_refusal_(route, call.http, call.member, out.status);
+    return with_chain_headers(std::move(out), only_asks(call.http));
+  };
+  return [finish, kept = job.shared_from_this()](std::function<Result<std::string>()> rest) {
+    kept->pool.add([finish, kept, rest = std::move(rest)] {
+      kept->respond(answer_safely(kept->request, [&] { return finish(*kept->call, rest); }));
+    });
   };
 }
 
@@ -557,7 +547,7 @@ net::HttpResponse Api::answer_signed(Job& job) {
 net::HttpResponse Api::answer_member(const ApiRoute& route, const contracts::MemberState& member,
                                      const PublicKey& key, Job& job) {
   const net::HttpRequest& request = job.request;
-  const Result<json> body = api::check_fields(route, request);
+  Result<json> body = api::check_fields(route, request);
   if (!body) return error_response(body.error());
   if (route.method == "GET") {
     if (auto reached = reach_min_height(request); !reached) {
@@ -573,8 +563,10 @@ net::HttpResponse Api::answer_member(const ApiRoute& route, const contracts::Mem
   if (!route.names_its_height) {
     if (auto recovered = reach_recovered(); !recovered) return error_response(recovered.error());
   }
-  return answer_route(
-      route, {services_, parts_, request, *body, member, segments(request.path), key}, job);
+  job.body = *std::move(body);
+  job.call.emplace(
+      ApiCall{services_, parts_, request, job.body, member, segments(request.path), key});
+  return answer_route(route, job);
 }
 
 /// Refuses new work while the disk is almost full, or while no block can be made. With a full disk,
@@ -593,14 +585,14 @@ Result<void> Api::accept_work(const ApiRoute& route, const ApiCall& call,
 }
 
 /// Runs the handler. While it works, request ids are bound to the content of the request.
-net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call, Job& job) {
+net::HttpResponse Api::answer_route(const ApiRoute& route, Job& job) {
+  ApiCall& call = *job.call;
   if (const auto checked = kept_.check_id(route, call); !checked) {
     return error_response(checked.error(), call.request_id);
   }
   auto allowed = route.roles.is_person() ? ok() : route.roles.require(call.member);
   if (allowed) allowed = api::check_required(route, call.body);
   if (!allowed) return error_response(allowed.error(), {});
-  RequestEnd end(services_.submitter, call);
   call.answer_later = [&] { return answer_later(route, job); };
   call.reach_certified = std::bind_front(&Api::reach_certified, this);
   call.begin_change = [](std::uint32_t) -> Result<void> { return ok(); };
@@ -614,7 +606,7 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, ApiCall call, Job& jo
     } else {
       TRY(services_.submitter.begin_request(id, content));
     }
-    end.begun.push_back(id);
+    job.begun.push_back(id);
     return ok();
   };
   auto accepted = route.is_known_by_content ? parts_.monitor.accept_work() : ok();

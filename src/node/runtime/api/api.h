@@ -4,17 +4,16 @@
 
 #include <atomic>
 #include <chrono>
-#include <condition_variable>
-#include <deque>
+#include <memory>
 #include <mutex>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include "net/https_server.h"
 #include "node/runtime/api/api_auth.h"
 #include "node/runtime/api/kept_requests.h"
 #include "node/runtime/api/open_route.h"
+#include "node/runtime/api/request_pool.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/submit/submission_queue.h"
@@ -46,9 +45,9 @@ using RefusalHandler = std::function<void(const ApiRoute&, const net::HttpReques
                                           const contracts::MemberState&, unsigned status)>;
 
 /// Threads: four pools, which grow as needed. Writes wait until they are certified: up to a minute
-/// if the network has no quorum. So do accesses, of which hundreds wait for the same block. The
-/// third pool is for questions and pre-signed transactions, which never queue behind the others.
-/// The fourth is for the OpenRoute.
+/// if the network has no quorum. The second pool is for accesses, which wait for their block
+/// without a thread. The third is for questions and pre-signed transactions, which never queue
+/// behind the others. The fourth is for the OpenRoute.
 class Api {
  public:
   Api(const Services& services, ApiParts parts, SubmissionQueue& transactions, Height recovered_at,
@@ -65,23 +64,12 @@ class Api {
   Result<std::string> openapi() const;
 
  private:
-  struct Job {
-    net::HttpRequest request;
-    net::Responder responder;
-    bool is_answered_later = false;
-  };
-  struct Queue {
-    std::size_t threads_left;  ///< that may still be started
-    std::size_t idle = 0;
-    std::deque<Job> jobs = {};
-    std::condition_variable wake = {};
-  };
-  Queue& queue_of(const net::HttpRequest& request);
-  void run(Queue& queue);
-  net::HttpResponse answer_safely(Job& job);
+  struct Job;
+  RequestPool& pool_of(const net::HttpRequest& request);
+  void run(Job& job);
   net::HttpResponse answer(Job& job);
   net::HttpResponse with_chain_headers(net::HttpResponse out, bool is_question) const;
-  LaterAnswer answer_later(const ApiRoute& route, Job& job) const;
+  LaterAnswer answer_later(const ApiRoute& route, Job& job);
   net::HttpResponse answer_open(const net::HttpRequest& request) const;
   bool is_of_stranger(const net::HttpRequest& request) const;
   net::HttpResponse answer_stranger(const net::HttpRequest& request);
@@ -89,7 +77,7 @@ class Api {
   net::HttpResponse answer_member(const ApiRoute& route, const contracts::MemberState& member,
                                   const PublicKey& key, Job& job);
   Result<void> accept_work(const ApiRoute& route, const ApiCall& call, const RequestId& id) const;
-  net::HttpResponse answer_route(const ApiRoute& route, ApiCall call, Job& job);
+  net::HttpResponse answer_route(const ApiRoute& route, Job& job);
   net::HttpResponse route_response(const ApiRoute& route, Result<std::string> body,
                                    const std::optional<RequestId>& request_id) const;
   net::HttpResponse no_route(const std::vector<std::string>& path) const;
@@ -99,7 +87,7 @@ class Api {
   Result<void> reach_certified(Height height, std::chrono::milliseconds patience);
   Result<void> reach_recovered();
   Result<void> reach_min_height(const net::HttpRequest& request);
-  void take_transactions(Job job);
+  void take_transactions(Job& job);
   /// Returns nullptr if no route matches.
   const ApiRoute* find_route(std::string_view method, const std::vector<std::string>& path) const;
   Result<PublicKey> authenticate(const net::HttpRequest& request);
@@ -121,13 +109,11 @@ class Api {
   const RefusalHandler on_refusal_;
   KeptRequests kept_{services_};
   std::atomic<std::size_t> waiting_{0};
-  std::mutex mutex_;  // guards all below
-  Queue writes_{24};
-  Queue accesses_{192};
-  Queue questions_{32};
-  Queue strangers_{OpenRoute::kThreads};
-  bool stopping_ = false;
-  std::vector<std::thread> threads_;
+  std::atomic<std::size_t> waiting_accesses_{0};  ///< for their block, without a thread
+  RequestPool writes_{24};
+  RequestPool accesses_{192, /*for_throughput=*/true};
+  RequestPool questions_{32};
+  RequestPool strangers_{OpenRoute::kThreads};
 };
 
 }  // namespace baolian::node

@@ -21,8 +21,9 @@ using ledger::Role;
 struct ApiParts;
 struct Services;
 
-/// Takes what a handler would return. Call it once, on any thread, while the API exists.
-using LaterAnswer = std::function<void(Result<std::string>)>;
+/// Takes the rest of a handler, and runs it on a thread of the API. Call it once, on any thread,
+/// while the API exists.
+using LaterAnswer = std::function<void(std::function<Result<std::string>()>)>;
 
 /// An authenticated request.
 struct ApiCall {
@@ -33,7 +34,7 @@ struct ApiCall {
   contracts::MemberState member;  ///< empty in a route for kPerson
   std::vector<std::string> path;  ///< segments, "v1" first
   PublicKey key = {};             ///< that signed the request; zeros with a token
-  /// Frees the thread: what the handler returns is ignored. This ApiCall ends with the handler.
+  /// Frees the thread: what the handler returns is ignored. This ApiCall lasts until the answer.
   std::function<LaterAnswer()> answer_later = {};
   /// Binds a request id to the content of the request, until the call ends and for everything
   /// written in the meantime (Submitter::begin_request).
@@ -153,7 +154,7 @@ struct ApiRoute {
   /// The response may contain medical facts, so the access is recorded first (record_access.h).
   /// Then even a GET waits for a certificate.
   bool records_access = false;
-  /// Systems send thousands a second, so the route has many threads, and only it uses them.
+  /// Systems send thousands a second, so the route has threads of its own.
   bool is_frequent = false;
   /// The answer says for which block it holds, so it does not wait for the recovery after a crash.
   bool names_its_height = false;

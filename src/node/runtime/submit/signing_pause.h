@@ -36,9 +36,9 @@ class SigningPause {
     end_ = transaction.is_full ? now : now + pause;
   }
 
-  /// Four fifths are enough, so that the node works on the other requests while a block is made.
+  /// Nine tenths are enough, so that a few slow callers do not hold up the others.
   bool has_enough(std::size_t waiting) const {
-    return callers_ > kMany && waiting * 5 >= std::max(callers_, peak_) * 4;
+    return callers_ > kMany && waiting * 10 >= std::max(callers_, peak_) * 9;
   }
 
   Instant end(std::size_t waiting) const { return has_enough(waiting) ? Instant{} : end_; }
