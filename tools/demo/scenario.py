@@ -390,7 +390,7 @@ class Story:
         self.network.ask("hospital-b-registrar", "access", "patients", str(patients))
         sent = self.network.ask("hospital-b-registrar", "access", "send", str(log), "--system", "his", "--now")
         self.detail(f"the system's log has {sent['accesses']} accesses; the chain gets one row, without patient, login or document")
-        answer = self.network.ask("hospital-a-registrar", "audit", "person", "--number", person, "--reason", "form A-17")
+        answer = self.network.ask("hospital-a-registrar", "audit", "person", "--number", person)
         expect(answer["accesses"] and [row["count"] for row in answer["reported"]] == [2], "the list lacks one kind of access")
         for access in answer["accesses"]:
             self.detail(f"{access['reader_name']}, vault, enforced: {access['outcome']}")

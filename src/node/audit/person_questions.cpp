@@ -140,14 +140,21 @@ Result<void> add_statements(const Services& services, const std::string& number,
   return ok();
 }
 
-/// A person may be known only by reported accesses of another period.
+/// A person may be known only by reported accesses of another period. Empty if the question is
+/// about all time.
+Result<ReportedLists::List> reported_ever(const ApiCall& call, const std::string& number,
+                                          const OperationOutcome& question) {
+  if (call.body.value("from_ms", std::uint64_t{0}) == 0 &&
+      call.body.value("to_ms", UINT64_MAX) >= question.block_time.value)
+    return ReportedLists::List();
+  return call.node.reported->find(number, {}, question.block_time, &question);
+}
+
+/// For a person of whom the question has found nothing.
 Result<void> check_reported(const ApiCall& call, const std::string& number,
                             const OperationOutcome& question, const Inquiry& inquiry) {
-  if (call.body.value("from_ms", std::uint64_t{0}) > 0 ||
-      call.body.value("to_ms", UINT64_MAX) < question.block_time.value) {
-    TRY(const auto ever, call.node.reported->find(number, {}, question.block_time, &question));
-    if (ever.may_have_rows()) return ok();
-  }
+  TRY(const auto ever, reported_ever(call, number, question));
+  if (ever.may_have_rows()) return ok();
   std::string silent;
   for (const InstitutionId& id : inquiry.asked) {
     if (inquiry.answers.contains(id) || !active_institution(call.services, id)) continue;
@@ -178,25 +185,22 @@ Result<void> check_reported(const ApiCall& call, const std::string& number,
               "there");
 }
 
-/// A mistyped number or curiosity must not show a hospital's clerk where a stranger was treated.
-Result<void> check_person_has_asked(const ApiCall& call, const std::string& number) {
+/// No node can check that a person has asked. So a hospital tells only its own patients where they
+/// were treated.
+Result<void> check_own_patient(const ApiCall& call, const std::string& number,
+                               const OperationOutcome& question, const PersonQuestion& asked) {
   const Services& services = call.services;
+  const auto is_own = [&](const FoundRow& one) { return one.place.reporter == services.self; };
   if (audit::is_authority(services) || !services.rules().replays_years ||
-      api::text_or(call.body, "reason", "").find_first_of("0123456789") != std::string::npos) {
+      has_own_record(services, asked.records) ||
+      std::ranges::any_of(asked.reported.found.rows, is_own)) {
     return ok();
   }
-  TRY(call.node.index.wait_for_records());
-  TRY(const Person person, services.pseudonyms.find(number));
-  TRY(const RecordsOfVisits visits, records_of_visits(services, person));
-  const auto is_own = [&](const RecordId& id) {
-    const auto record = contracts::find_record(services.state(), id);
-    return record && record->custodian == services.self;
-  };
-  if (std::ranges::any_of(visits.records, is_own)) return ok();
-  TRY(services.access.record_question(call.member, "audit person", number));
+  TRY(const auto ever, reported_ever(call, number, question));
+  if (std::ranges::any_of(ever.found.rows, is_own)) return ok();
   return fail(Errc::not_found,
-              "this hospital has no record of this person; check the number. If the person has "
-              "asked for the list, give the number of the request form as the reason (--reason)");
+              "this hospital has no record of this person, and answers only its own patients. "
+              "Others can ask at the bureau");
 }
 
 /// Records the question, then checks that the person is known. The response covers the time until
@@ -221,7 +225,6 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
     TRY(const bool as_typed, find_person(services, typed, out));
     if (as_typed && !as_read) number = std::move(typed);
   }
-  TRY(check_person_has_asked(call, number));
   TRY(const audit::RecordedQuestion recorded,
       audit::record_question(services, call, call.body, {{}, question, number, {}}, purpose));
   TRY(call.node.index.wait_for_records());  // the list ends with the block of the question
@@ -241,6 +244,7 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
   TRY(out.inquiry, std::move(inquiry));
   TRY(const bool knows, std::move(found));
   TRY(out.reported, std::move(reported));
+  TRY(check_own_patient(call, number, recorded.outcome, out));
   if (!knows && !out.reported.may_have_rows() && !out.inquiry.knows_person()) {
     TRY(check_reported(call, number, recorded.outcome, out.inquiry));
   }

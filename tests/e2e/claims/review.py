@@ -46,7 +46,8 @@ def look_at_payments(net):
 def request_elsewhere(net, claim):
     """Staff of a hospital where the person never was can end nothing of his without his one-time code, and is named."""
     stranger, before = "hospital-b-doctor", state(net, claim)
-    consent = net.cli(stranger, "consent", "list", "--person", PERSON)["consents"][0]
+    net.cli(stranger, "consent", "list", "--person", PERSON)
+    consent = net.cli("hospital-b-registrar", "consent", "list", "--person", PERSON)["consents"][0]
     for profile, evidence in ((stranger, []), ("hospital-b-registrar", ["--form", "none"])):
         refused = net.cli(profile, "consent", "revoke", consent["consent"], *evidence, fine=(1, 2, 3))
         network.check("nothing shows that the person wants this" in refused["message"], f"no evidence: {refused}")

@@ -159,16 +159,21 @@ def key_of_another_hospital(net, claim):
     b = net.institution("hospital-b")
     check(rows == [("registered", net.institution("bureau")), *[("removed", b), ("registered", b)] * 2], rows)
     net.cli("hospital-b-security", "member", "name", member_of(net, B), "Desk 2")
-    check("request form" in net.cli(B, "audit", "person", "--number", PERSON, fine=(1,))["message"], "the person is no patient of B")
-    net.cli(B, "audit", "person", "--number", PERSON, "--reason", " ", fine=(1,))
+    refused = net.cli(B, "audit", "person", "--number", PERSON, "--reason", "form 17", fine=(1,))
+    check("no record of this person" in refused["message"], "the person is no patient of B")
     pseudonym = net.cli(AUDITOR, "audit", "person", "--number", PERSON)["lists"][0]["id"]
     net.cli(B, "audit", "log", "--kind", "reads_of_subject", "--id", pseudonym, fine=(3,))
     net.cli(A, "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-a"), "--purpose", "TREAT", "--form", "T-1")
     blank = net.cli(A, "consent", "give", "--person", OTHER, "--grantee", net.institution("insurer-b"), "--form", " ", fine=None)
     check("no signed form" in str(blank), f"blanks name no form: {blank}")
-    hidden = [net.cli(profile, "consent", "list", "--person", PERSON).get("to_other_hospitals") for profile in (A, BUREAU, B)]
+    hidden = [net.cli(profile, "consent", "list", "--person", PERSON).get("to_other_institutions") for profile in (A, BUREAU, B)]
     check(hidden == [None, None, 1], f"a stranger does not learn where the person is treated: {hidden}")
-    text = said(net, B, "audit", "person", "--number", PERSON, "--reason", "form 17")
+    for profile, more in ("hospital-b-doctor", {}), (B, {"grantee": net.institution("hospital-a")}):
+        listed = net.post(profile, "/v1/consents/query", {"person": {"value": PERSON}} | more)[1]
+        check(not listed["consents"] and listed["to_other_institutions"], f"{profile} sees no stranger's consent: {listed}")
+    net.cli("hospital-b-doctor", "record", "put", "--person", PERSON, __file__)
+    check(net.cli("hospital-b-doctor", "consent", "list", "--person", PERSON)["to_other_institutions"] == 1, "a patient's insurers")
+    text = said(net, B, "audit", "person", "--number", PERSON)
     check("KEY registered" in text and "Desk 2" in text and "Desk 2" in said(net, B, "audit", "staff"), text)
 
 
@@ -300,7 +305,7 @@ def unreadable_lines(net):
 
 def unreadable_file(net):
     send(net, log((yesterday(8), "R")), system="ris")
-    text = said(net, A, "audit", "person", "--number", person(1), "--reason", "form 18", "--from", yesterday(20))
+    text = said(net, A, "audit", "person", "--number", person(1), "--from", yesterday(20))
     check("none found in what" in text and "no access" not in text, f"a list with gaps denies no access: {text}")
     check(" ris a" in text and "his after" in text, f"it names the logs that end before its period: {text}")
     for _ in range(2):

@@ -166,7 +166,7 @@ def end_keys(net, clock):
     check(insured_stays.report(net, 1, WANG, steps.BILL, hospital="hospital-b")["outcome"] == "unfiled", "the hospital works without them")
     check_invoice_is_taken(net, 1, 12)  # although hospital B has just reported it under the new key
     wait_for("keys are destroyed", 60, lambda: steps.key_states(net, "hospital-b")[:2] == ["destroyed"] * 2)
-    left_out = {one["what"] for one in net.cli("hospital-b-registrar", "audit", "person", "--number", LI, "--reason", "form 1")["left_out"]}
+    left_out = {one["what"] for one in net.cli("hospital-b-registrar", "audit", "person", "--number", LI)["left_out"]}
     check({"visits_under_old_keys", "visits_under_destroyed_keys"} <= left_out, f"a list says what it lacks: {left_out}")
 
 

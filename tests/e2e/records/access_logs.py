@@ -31,7 +31,7 @@ def example(name):
 
 
 def ask(net, profile=AUDITOR, number=PERSON, *more):
-    return net.cli(profile, "audit", "person", "--number", number, "--reason", "form 1", *more)
+    return net.cli(profile, "audit", "person", "--number", number, *more)
 
 
 def brief(answer):
@@ -282,7 +282,7 @@ def check_old_lines(net):
     for _ in range(2):
         check(send(net, lines(41, 40, 39), "--now", system="pacs")["too_old"] == 3, "all three are too old")
     send(net, f"{HEADING}62,{yesterday(9)},D1,{person(9020)},R\n", "--now", system="pacs")
-    said = for_people(net, OFFICER, "audit", "person", "--number", person(9020), "--reason", "form 1")
+    said = for_people(net, OFFICER, "audit", "person", "--number", person(9020))
     day = yesterday(0)[:10]
     check(f"pacs: log from {day} until {day} 09:00, at least 2 lines missing" in said, said)
 
@@ -357,6 +357,8 @@ def check_share_of_limit(net):
     net.configure("bureau", phone_portal=json.dumps([json.loads(net.profile(portal).read_text())["member"], "https://portal.example/"]))
     net.start()
     send(net, HEADING + "".join(f"{n},{yesterday(9)},D1,{person(n)},R\n" for n in range(11)), "--now")
+    for n in range(11):
+        evaluators.put_record(net, person(n), "hospital-b")
     net.equal_roots()
     served = ["reported_elsewhere" not in str(ask(net, "hospital-b-registrar", person(n))["left_out"]) for n in [*range(11), 0]]
     check(served == [True] * 10 + [False, False], f"the share ends, also for a repeated question: {served}")

@@ -67,8 +67,7 @@ def check_syslog(net: Network) -> None:
 def check_issuers(net: Network) -> None:
     def counts() -> list[int]:
         report(net, "ecg")
-        lists = [net.cli(OFFICER, "audit", "person", "--number", person(n), "--reason", "form 1", fine=None).get("reported", [])
-                 for n in (1, 2, 3)]
+        lists = [net.cli(OFFICER, "audit", "person", "--number", person(n), fine=None).get("reported", []) for n in (1, 2, 3)]
         return [sum(row["count"] for row in rows if row["system"] == "ecg") for rows in lists]
 
     patients(net, "patient,number\n" + "".join(f"P{n},{person(n)}\n" for n in (4, 5, 6)))
@@ -101,7 +100,7 @@ def check_wrong_guess(net: Network) -> None:
     check(name_own() == [1, 3, 3] and name_own() == [0, 0, 3], "the foreign accesses are unassigned again, once")
     patients(net, f"patient,issuer,number\nP5,far,{person(7)}")
     report(net, "mr")
-    rows = net.cli(OFFICER, "audit", "person", "--number", person(7), "--reason", "form 1")["reported"]
+    rows = net.cli(OFFICER, "audit", "person", "--number", person(7))["reported"]
     check([row["count"] for row in rows if row["system"] == "mr"] == [1] and at_node(net, "mr", "unassigned") == [2], rows)
 
 

@@ -92,8 +92,8 @@ void print_consents(const json& answer) {
     fmt::print("{} further consents are not confirmed and have no effect; they are not shown\n",
                left_out);
   }
-  if (const auto others = number_at(answer, "to_other_hospitals")) {
-    fmt::print("NOT INCLUDED: {} to other hospitals; ask there, or at the bureau\n",
+  if (const auto others = number_at(answer, "to_other_institutions")) {
+    fmt::print("NOT INCLUDED: {} to other institutions; ask there, or at the bureau\n",
                counted(others, "consent", "consents"));
   }
   print_gaps(answer);

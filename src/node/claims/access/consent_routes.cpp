@@ -9,6 +9,7 @@
 #include "core/clock.h"
 #include "formats/fhir/text_encoding.h"
 #include "node/claims/access/revoked_forms.h"
+#include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/public_contents.h"
 #include "node/claims/discharges/reported_stays.h"
 #include "node/claims/discharges/tag_scope.h"
@@ -21,6 +22,7 @@
 #include "node/persons/consents/write_request.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
+#include "node/records/access/record_index.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
@@ -294,28 +296,44 @@ void add_served_policy(const ApiCall& call, const ConsentId& consent, json& out)
   }
 }
 
-/// A consent to a hospital shows where the person is treated. So only those who took part in it,
-/// and the authorities, find it in a list of all consents.
-void leave_out_other_hospitals(const Services& services, json& answer) {
+Result<bool> is_own_patient(const ApiCall& call, const std::string& number) {
+  if (!call.services.pseudonyms.can_derive(kCare)) return false;
+  TRY(call.node.index.wait_for_records());
+  TRY(const Person person, call.services.pseudonyms.find(number));
+  TRY(const RecordsOfVisits visits, records_of_visits(call.services, person));
+  return has_own_record(call.services, visits);
+}
+
+/// A consent shows where the person is treated or insured. Those who took part in it and the
+/// authorities may see it. A clerk sees the insurers too, as in the cover of a new patient.
+/// Otherwise the person must be a patient here, and another hospital must be named.
+Result<void> leave_out_other_institutions(const ApiCall& call, const std::string& number,
+                                          bool names_grantee, json& answer) {
+  const Services& services = call.services;
   if (!services.rules().replays_years ||
       api::is_own_kind(services, ledger::InstitutionKind::medical_insurance) ||
       api::is_own_kind(services, ledger::InstitutionKind::regulator))
-    return;
+    return ok();
+  TRY(const bool is_patient, is_own_patient(call, number));
+  const bool sees_insurers =
+      is_patient || Roles{Role::claims_adjuster, Role::data_officer}.allow(call.member);
   json shown = json::array();
   for (json& row : answer["consents"]) {
     const auto id = ConsentId::from_hex_text(row.value("consent", ""));
     const auto consent = contracts::find_consent(services.state(), id ? *id : ConsentId{});
     if (!consent) continue;
     const auto grantee = contracts::find_institution(services.state(), consent->terms.grantee);
+    const bool is_to_insurer = grantee && grantee->is(ledger::InstitutionKind::insurer);
     const std::array parties = {consent->terms.grantee, consent->submitted_by,
                                 consent->attested_by};
-    if (!grantee || !grantee->is(ledger::InstitutionKind::hospital) ||
-        std::ranges::count(parties, services.self) > 0)
+    if (std::ranges::count(parties, services.self) > 0 ||
+        (is_to_insurer ? sees_insurers : is_patient && names_grantee))
       shown.push_back(std::move(row));
   }
   if (shown.size() < answer["consents"].size())
-    answer["to_other_hospitals"] = answer["consents"].size() - shown.size();
+    answer["to_other_institutions"] = answer["consents"].size() - shown.size();
   answer["consents"] = std::move(shown);
+  return ok();
 }
 
 Result<std::string> query_consents(const ApiCall& call) {
@@ -325,7 +343,7 @@ Result<std::string> query_consents(const ApiCall& call) {
   TRY(const Height recorded,
       call.services.access.record_question(call.member, "consent list", person));
   TRY(json out, consents_json(call, person, is_for_all ? std::nullopt : std::optional(grantee)));
-  if (is_for_all) leave_out_other_hospitals(call.services, out);
+  TRY(leave_out_other_institutions(call, person, !is_for_all, out));
   if (recorded.value > 0) out["access_height"] = recorded.value;
   return out.dump();
 }
@@ -400,7 +418,7 @@ std::vector<ApiRoute> consent_routes() {
            "classes:[RecordClass] level_max:int giver revoked_ms?:int from_ms:int to_ms:int "
            "encounter? policy? product_name? product_name_en? "
            "attestation state:'revoked'|'expired'|'not_confirmed'|'not_yet_valid'|'effective'}] "
-           "not_confirmed_left_out?:int consents_left_out?:int to_other_hospitals?:int "
+           "not_confirmed_left_out?:int consents_left_out?:int to_other_institutions?:int "
            "access_height?:int",
        .handler = query_consents},
       v1::route<v1::RevokeConsent>(revoke_consent),

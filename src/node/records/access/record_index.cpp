@@ -294,6 +294,13 @@ Result<RecordsOfVisits> records_of_visits(const Services& services, const Person
   return out;
 }
 
+bool has_own_record(const Services& services, const RecordsOfVisits& visits) {
+  return std::ranges::any_of(visits.records, [&](const RecordId& id) {
+    const auto record = contracts::find_record(services.state(), id);
+    return record && record->custodian == services.self;
+  });
+}
+
 Result<std::vector<RecordId>> records_of_subject(const Services& services,
                                                  const contracts::SubjectId& subject) {
   TRY(const auto found,

@@ -45,7 +45,9 @@ struct RecordsOfVisits {
   bool has(const std::optional<contracts::SubjectId>& subject) const;
 };
 Result<RecordsOfVisits> records_of_visits(const Services& services, const Person& person);
-/// The same for one pseudonym.
+/// Whether this institution has registered one of them.
+bool has_own_record(const Services& services, const RecordsOfVisits& visits);
+/// The records of one pseudonym.
 Result<std::vector<RecordId>> records_of_subject(const Services& services,
                                                  const contracts::SubjectId& subject);
 /// Refused accesses do not count.

@@ -1,7 +1,7 @@
 import type { ComponentType } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
 import { route as address, api, config, go, hasRole, isKind, normalized, type PageProps, useLoad } from '../../core';
-import { causeOf, Form, Head, Loaded, NodeText, Notice, Panel, PrintButton, SearchField, Tabs, TextField } from '../../ui';
+import { causeOf, Form, Head, Loaded, NodeText, Notice, Panel, PrintButton, Tabs, TextField } from '../../ui';
 import type { PersonAnswer } from '../audit/access_words';
 import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
 import { KeyChanges } from '../audit/key_changes';
@@ -51,17 +51,8 @@ function AccessList({ answer }: { answer: PersonAnswer }) {
 }
 
 function Accesses({ person }: ForPerson) {
-  const [reason, setReason] = useState('');
-  const asked = useLoad(
-    () => api.post('/v1/audit/person', { body: { person, all: true, reason: reason || undefined } }),
-    [reason],
-  );
-  return (
-    <>
-      <Loaded of={asked}>{(answer) => <AccessList answer={answer} />}</Loaded>
-      {asked.error && <SearchField label={words.requestForm} value={reason} onSearch={setReason} />}
-    </>
-  );
+  const asked = useLoad(() => api.post('/v1/audit/person', { body: { person, all: true } }), []);
+  return <Loaded of={asked}>{(answer) => <AccessList answer={answer} />}</Loaded>;
 }
 
 function Tasks({ person }: ForPerson) {

@@ -153,15 +153,14 @@ export const words = defineWords({
   searchStays: ['姓名、住院号、证件号码、理赔号或核验码', 'Stay, person, name, claim or code'],
   openingIsRecorded: ['点开查看金额，会记一次调阅。', 'Opening a stay shows amounts and is recorded.'],
   noStays: ['暂无记录。出院上报后自动显示。', 'There is no such stay. Reported ones appear by themselves.'],
-  toOtherHospitals: [
-    '对其他医院的授权未列出，请到该医院或医保局查询。',
-    'Consents to other hospitals are not listed. Ask there, or at the bureau.',
+  toOtherInstitutions: [
+    '对其他机构的授权未列出，请到该机构或医保局查询。',
+    'Consents to other institutions are not listed. Ask there, or at the bureau.',
   ],
-  requestForm: ['本人查询申请表编号', 'Number of the person’s request form'],
   rejectedStays: ['待核对的账单', 'Bills to check'],
   rejectedAdvice: [
-    '以下就诊的最新文件可能尚未上报。请与收费系统核对后上报正确的账单；如无需重报，请点“已处理”。没有就诊号的条目表示自该时间起有文件无法读取，请重新发送或联系信息科。',
-    'The newest file of these stays may not be reported. Compare them with the billing system. Send the right bill, or press Done if none is needed. An entry without a number stands for unreadable files since that time: have them sent again.',
+    '以下就诊的最新文件可能尚未上报。请与收费系统核对后上报正确的账单；如无需重报，请点“已处理”。没有就诊号的条目表示自该时间起有文件无法读取，请重新发送或联系信息科。facts_differ 表示各保险公司认定的医保类别或明细可能不同，请更正账单或向保险公司核实。',
+    'The newest file of these stays may not be reported. Compare them with the billing system. Send the right bill, or press Done if none is needed. An entry without a number stands for unreadable files since that time: have them sent again. For facts_differ, the insurers may have used different classes or items: correct the bill, or ask the insurer.',
   ],
   fileArrived: ['文件接收时间', 'File arrived'],
   rejectionCode: ['原因代码', 'Code'],

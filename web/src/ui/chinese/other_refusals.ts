@@ -49,7 +49,7 @@ export const OTHER_REFUSALS: Phrase[] = [
   ['a consent for one stay is taken down', '单次就诊的授权须在就诊医院办理。'],
   ['this invoice of the patient names no Encounter', '该患者有一张票据未关联就诊记录。请补全关联或去掉该票据后重新上报。'],
   ['a hospital asks about a person by the ID number', '请先按证件号码查询此人的调阅记录。'],
-  ['this hospital has no record of this person', '本院没有此人的病历，请核对证件号码。如系本人申请查询，请填写申请表编号。'],
+  ['this hospital has no record of this person', '本院没有此人的病历，请核对证件号码。本人可到就诊过的医院或医保局查询。'],
   ['confirmed the consent with a one-time code', '该授权凭一次性授权码确认（或确认方式已在恢复备份时丢失），没有授权书。'],
   ['the form of this consent is not kept here. Ask {}, which', '该授权书由$1保存，请向其查询。'],
   ['the person has not consented', '被保险人尚未授权。'],
