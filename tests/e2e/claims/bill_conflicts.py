@@ -195,6 +195,29 @@ def send_file(net, content, sender=PROGRAM):
     return net.cli(sender, "discharge", file, fine=None)
 
 
+def close_unnumbered(net):
+    listed = [one["id"] for one in net.cli(CLERK, "stay", "rejected")["stays"] if not one["number"]]
+    check(listed, "an entry stands for the unreadable files")
+    for one in listed:
+        net.cli(CLERK, "stay", "rejected", "--close", one)
+
+
+def files_without_stay(net):
+    def is_complete(number):
+        split = net.cli(CLERK, "counter", "show", number)
+        check(split["complete"] != ("file_refused" in split), split)
+        return split["complete"]
+
+    faults(net, stay(new_person(), "J1", {"871001": 900}))
+    send_file(net, b'{"resourceType": "Bun', CLERK)
+    check(is_complete("J1"), "the clerk knows which stay the file was for")
+    send_file(net, b'{"resourceType": "Bun')
+    faults(net, stay(new_person(), "J2", {"871002": 900}))
+    check(not is_complete("J1") and is_complete("J2"), "a program's file may correct any earlier bill")
+    close_unnumbered(net)
+    check(is_complete("J1"), "a clerk has checked")
+
+
 def damaged_files(net):
     def as_xml(bundle):
         return f'<Bundle xmlns="http://hl7.org/fhir"><entry><resource><Invoice><identifier><value value="{invoice_of(bundle)}"/>'.encode()
@@ -218,21 +241,23 @@ def damaged_files(net):
         expect(net, number, "not_reported")
         check(not faults(net, exported(stay(person, number, {invoice: 700}))), "the whole file")
         expect(net, number)
+    close_unnumbered(net)
     send_file(net, f'"stay","invoice"\n"{number}","{invoice}"\n'.encode())
     send_file(net, json.dumps(stay(new_person(), number, {"1": 50}, first=(9, "08:00"), last=(8, "08:00"))).encode()[:-40])
-    expect(net, number)  # a table is no bill, and the short number is that of another patient's stay
+    listed = [one["number"] for one in net.cli(CLERK, "stay", "rejected")["stays"]]
+    check(number not in listed, "a table is no bill, and the short number is that of another patient's stay")
     for content in (gzip.compress(json.dumps(stay(person, number, {invoice: 600})).encode()),
                     json.dumps(stay("9.99999E+17", "2.02604E+15", {"3.30602E+17": 600})).encode()):
         seen, = (one["id"] for one in net.cli(CLERK, "stay", "rejected")["stays"] if not one["number"])
         send_file(net, content)
         net.cli(CLERK, "stay", "rejected", "--close", seen, fine=(1, 2, 3))  # the clerk has not seen this file
-    net.cli(CLERK, "stay", "rejected", "--close", *(one["id"] for one in net.cli(CLERK, "stay", "rejected")["stays"] if not one["number"]))
+    close_unnumbered(net)
     check(all(one["number"] for one in net.cli(CLERK, "stay", "rejected")["stays"]), "the clerk has seen them all")
     calls = (bundles.EXAMPLES / "national-interface" / "corrected.json").read_text(encoding="utf-8")
     rounded = re.sub(r'("(?:mdtrt_id|invono)": ?)"[^"]*"', r'\1"7.78874E+06"', calls)
     for sender, content in (PROGRAM, rounded), (CLERK, calls[:-40]):
         send_file(net, content.encode(), sender)
-        net.cli(CLERK, "stay", "rejected", "--close", *(one["id"] for one in net.cli(CLERK, "stay", "rejected")["stays"] if not one["number"]))
+        close_unnumbered(net)
     person = new_person()
     send_file(net, json.dumps({"timestamp": None} | exported(stay(person, "K99", {"889": 700}), 1)).encode()[:-40])
     check(faults(net, exported(stay(person, "K99", {"889": 900}), 2)) == ["earlier_version"], "its correction was cut off")
@@ -346,7 +371,7 @@ def test(make_network, _):
     net.start()
     enrol_program(net, PROGRAM)
     for story in (unread_files, refused_corrections, unread_first_files, other_numbers, whole_files, mentioned_stays,
-                  damaged_files, refused_requests, own_files, cancelled_first, without_network, lost_cancellation):
+                  damaged_files, files_without_stay, refused_requests, own_files, cancelled_first, without_network, lost_cancellation):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

@@ -40,6 +40,15 @@ def take_over(one, node):
     one.city.net.cli(f"{node}-adjuster", "claim", "to-person", waiting_claim(one, node))
 
 
+def is_listed(one, wanted):
+    """Whether the counter is told that the insurers may have decided on different facts."""
+    net, stay = one.city.net, one.stays[6]
+    codes = [row["code"] for row in net.cli("hospital-a-registrar", "stay", "rejected")["stays"] if row["number"] == stay["number"]]
+    check(set(codes) == ({"facts_differ"} if wanted else set()), codes)
+    split = one.city.ask("hospital-a-registrar", f"/v1/stays/{stay['stay']}")
+    check(split["complete"] != wanted and ("different classes" in str(split["payers"])) == wanted, split)
+
+
 def facts_after_ruling(one):
     take_over(one, FIRST)
     one.review(FIRST, 6, "--item-class=0=C")
@@ -62,6 +71,19 @@ def facts_after_facts(one):
     as_json = base64.b64encode(b'{"items": [{"item": 0, "class": "B"}]}').decode()
     one.city.ask("hospital-a-registrar", f"/v1/claims/{claim}/supplement", {"content_base64": as_json})
     one.is_granted(SECOND, 6, 12600)
+    is_listed(one, False)
+
+
+def correction_after_facts(one):
+    supply(one, FIRST, "C")
+    one.is_granted(FIRST, 6, 2800)
+    one.report(6, "", 20000, days=("01", "06"))
+    one.city.follow(FIRST, "hospital-a")
+    waiting_claim(one, FIRST)
+
+
+def facts_on_corrected_bill(one):
+    supply(one, SECOND, "B", is_refused=True)  # the first payout still rests on class C
 
 
 def pool_size(city):
@@ -117,6 +139,22 @@ def ruling_after_facts(one):
     one.review(SECOND, 6, "--item-class=0=B", doubt="another insurer has got a supplement")
     one.review(SECOND, 6, "--item-class=0=C", "--pay-nothing", "--anyway")
     one.is_granted(SECOND, 6, 0)
+    is_listed(one, True)
+    one.city.net.cli("hospital-a-registrar", "stay", "rejected", "--close", one.stays[6]["number"])
+    is_listed(one, False)
+
+
+def confirmed_override(one):
+    one.city.ask(f"{FIRST}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[FIRST]], "reason": "sample"})
+    one.report(6, "B", 20000)
+    one.review(FIRST, 6, "--item-class=0=C", "--anyway")
+    one.is_granted(FIRST, 6, 2800)
+    one.city.wait("the second insurer pays on class B", lambda: one.payer(SECOND, 6).get("granted_fen"))
+    is_listed(one, True)
+    one.report(6, "C", 20000)
+    one.review(FIRST, 6, "--anyway")
+    one.is_granted(SECOND, 6, 0)
+    is_listed(one, False)
 
 
 def ruling_after_ruling(one):
@@ -189,7 +227,7 @@ def proposal_for_earlier_bill(one):
 def test(_network: object, options: argparse.Namespace) -> None:
     stories = (facts_after_ruling, facts_after_facts, ruling_after_facts, ruling_after_ruling, ruling_against_facts,
                old_entry_after_newer_ruling, facts_that_were_not_applied, facts_that_were_overridden, proposal_for_earlier_bill,
-               other_facts_at_once, same_facts_at_once, facts_before_confirmed_ruling)
+               confirmed_override, correction_after_facts, other_facts_at_once, same_facts_at_once, facts_before_confirmed_ruling)
     with calendar(options, date(2025, 12, 31)) as days:
         city = City(options, 2, {"hospital-a": "hospital"}, protocol_version=4)
         try:
@@ -204,6 +242,7 @@ def test(_network: object, options: argparse.Namespace) -> None:
             for story, one in zip(stories, patients):
                 if story is other_facts_at_once:
                     days.go_to(date(2026, 6, 14))  # the second insurer stops waiting for the first, and asks too
+                    facts_on_corrected_bill(patients[stories.index(correction_after_facts)])
                 story(one)
                 print(f"{story.__name__}: ok", flush=True)
         finally:

@@ -214,8 +214,10 @@ void add_rejected_command(CLI::App& group, Context& context) {
       "The node lists a stay if it has refused a correction or a queued file, or if nothing shows\n"
       "that the reported bill is the newest (may_be_older). Compare the stay with the billing\n"
       "system. Send the right bill, or close the entry if the reported one is right.\n"
-      "An entry without a number stands for unreadable files since that time: have them sent "
-      "again.\n\n"
+      "An entry without a number stands for unreadable files since that time: have them sent\n"
+      "again, and close it. facts_differ says that the insurers may have used different classes "
+      "or\n"
+      "items: send a bill with the right ones, or check with the insurer and close the entry.\n\n"
       "Examples:\n  baolian stay rejected\n  baolian stay rejected --close ZY-2026-0311");
   auto* options =
       add_action<CounterOptions>(*rejected, context, ask_for_rejected,

@@ -28,10 +28,9 @@ bool is_given(const json& object, const char* name) {
   return object.contains(name) && !object[name].is_null();
 }
 
-/// A payer with money at stake has a reason only while its amount can still fall.
+/// Other reasons explain an amount that is final.
 bool is_in_doubt(const json& payer) {
-  return is_given(payer, "reason") &&
-         (signed_at(payer, "kept_fen") > 0 || signed_at(payer, "granted_fen") > 0);
+  return is_given(payer, "reason") && text_at(payer, "reason").starts_with("not final");
 }
 
 class SplitScreen {
@@ -68,9 +67,10 @@ class SplitScreen {
                   "not final: a different draft of this stay waits; settle or discard it\n"});
     }
     if (split_.value("file_refused", false)) {
-      out += say({"本次就诊另有一份文件未能上报，金额尚未确定。请与收费系统核对。\n",
-                  "not final: another file of this stay is not reported, and may be newer; see "
-                  "'baolian stay rejected'\n"});
+      out +=
+          say({"另有一份文件未能上报，可能是本次就诊的新账单，金额尚未确定。请与收费系统核对。\n",
+               "not final: another file is not reported, and may be a newer bill of this stay; see "
+               "'baolian stay rejected'\n"});
     } else if (split_.value("may_be_older", false)) {
       out += say({"尚未核实本账单是否为最新版本。请与收费系统核对。\n",
                   "to check: this bill may not be the newest; see 'baolian stay rejected'\n"});

@@ -176,6 +176,8 @@ const CounterText* why_not_final(const Services& services, const claims::ClaimOf
                                  const claims::PatientAccount& account, const SplitPayer& payer) {
   if (times && decided_before_death_record(services, one, *times, payer)) return &kMayHaveDied;
   if (falls_again(services.state(), one, account, payer)) return &kFallsAgain;
+  if (payer.state == PayerState::agreed && may_have_other_facts(services, one))
+    return &kFactsDiffer;
   if (times || !services.rules().replays_years || payer.state != PayerState::agreed ||
       payer.granted_fen.value_or(0) == 0)
     return nullptr;
@@ -218,15 +220,17 @@ void add_person_and_days(const Services& services, const std::optional<StayTimes
   out.discharged = contracts::civil_date_text(contracts::civil_day(times->discharged, offset));
 }
 
-Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay, Split& out) {
+Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay,
+                             const Commitment& record_list, Split& out) {
   const ClaimantIndex claimants(reader.services.store);
   const ReportedStays reported(reader.services, reader.unfiled, claimants);
   TRY(const bool waits, has_waiting_draft(reader.services, reported, stay, out.number));
   out.draft_waits = waits ? std::optional(true) : std::nullopt;
   TRY(const StayConflicts conflicts, conflicts_of_stay(reader.services, stay));
-  if (conflicts.has_refused_file) out.file_refused = true;
+  TRY(const bool has_unassigned, has_later_unassigned_file(reader.services, record_list));
+  if (conflicts.has_refused_file || has_unassigned) out.file_refused = true;
   if (conflicts.may_be_older) out.may_be_older = true;
-  out.complete = out.complete && !waits && !conflicts.has_refused_file;
+  out.complete = out.complete && !waits && !out.file_refused.has_value();
   return ok();
 }
 
@@ -330,7 +334,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   if (bill.is_of_other_person) add_owners_of_money(services, account, out);
   TRY(out, with_home_split(services, std::move(out)));
   add_previewed(services, out);
-  TRY(add_other_bills(*this, stay, out));
+  TRY(add_other_bills(*this, stay, reported->record_list, out));
   return out;
 }
 

@@ -15,6 +15,7 @@
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/decisions/standing_decisions.h"
 #include "node/claims/decisions/term_facts.h"
+#include "node/claims/desk/missing_facts.h"
 #include "node/claims/years/held_years.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/refusal.h"
@@ -632,6 +633,8 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
     TRY(check_outside_money(holds, out.decision, payee == contracts::PayeeKind::institution));
   }
   TRY(complete(out));
+  if (ruling || out.file.settlement.is_corrected)
+    note_doubt_of_facts(services_, out.file, input, out.content.decision);
   return out;
 }
 

@@ -51,12 +51,14 @@ struct CountersignGrant {
   Bytes body;
   std::uint64_t overpayment = 0;
   contracts::DecisionCause cause{};
+  bool facts_may_differ = false;
 
   FIELDS(CountersignGrant){
       FIELD(body, at_most(6 * 1024 * 1024), "CountersignBody"),
       FIELD(overpayment, "of the claim, minor units"),
       FIELD(cause, "of the decision"),
   };
+  ADDED_FIELD(facts_may_differ, "other insurers of the stay may decide on other classes or items");
 };
 
 struct CountersignRequest {

@@ -14,6 +14,7 @@
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/readiness.h"
+#include "node/runtime/tables/correction_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -99,8 +100,12 @@ Result<CountersignRequest> Countersignatures::message_to(const InstitutionId& wh
   if (!vault) return fail(Errc::not_found, "it has no vault to seal to");
   Bytes plain = encode(body);
   if (own && own->facts.grant) {
-    plain =
-        encode(CountersignGrant{{}, std::move(plain), own->overpayment, own->facts.grant->cause});
+    TRY(const auto content, decode<contracts::ClaimsDecide>(decision.file.content));
+    plain = encode(CountersignGrant{{},
+                                    std::move(plain),
+                                    own->overpayment,
+                                    own->facts.grant->cause,
+                                    services_.store.has(kDecisionsOnOtherFacts, content.decision)});
   }
   TRY(Bytes sealed, crypto::seal(*vault, plain));
   return CountersignRequest{{}, {}, height, std::move(sealed)};

@@ -18,6 +18,7 @@
 #include "node/claims/cases/death_warnings.h"
 #include "node/claims/decisions/standing_decisions.h"
 #include "node/claims/decisions/term_facts.h"
+#include "node/claims/duplicates/bill_conflicts.h"
 #include "node/claims/years/grant_checks.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/disk_space.h"
@@ -42,6 +43,7 @@ constexpr std::uint64_t kRepeatedEscrowBytesMax = 8U << 20U;
 /// A request to countersign, of either version.
 struct OpenedRequest : CountersignBody {
   SettlementFile stated{};  ///< as the hospital keeps it
+  bool facts_may_differ = false;
 };
 
 Result<OpenedRequest> open_request(const Services& services, const CountersignRequest& request) {
@@ -49,7 +51,7 @@ Result<OpenedRequest> open_request(const Services& services, const CountersignRe
       crypto::open_sealed(services.keys.vault_encryption(), request.sealed));
   std::optional<CountersignGrant> grant;
   if (!opened.view().empty() &&
-      opened.view().front() == decltype(CountersignGrant::version)::kValue) {
+      opened.view().front() >= decltype(CountersignGrant::version)::kValue) {
     TRY(grant, decode<CountersignGrant>(opened.view()));
   }
   TRY(CountersignBody body,
@@ -59,7 +61,7 @@ Result<OpenedRequest> open_request(const Services& services, const CountersignRe
     stated.overpayment = grant->overpayment;
     stated.facts.grant.emplace().cause = grant->cause;
   }
-  return OpenedRequest{std::move(body), std::move(stated)};
+  return OpenedRequest{std::move(body), std::move(stated), grant && grant->facts_may_differ};
 }
 
 bool states_same(const SettlementFile& a, const SettlementFile& b) {
@@ -634,6 +636,8 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
                      ? open_by_balances(services_, claim, content, body)
                      : open_from_escrow(services_, content, body));
   TRY(take_room(from, body.escrow.size()));
+  if (body.facts_may_differ && content.payload_version == claim.payload.version)
+    list_other_facts(services_, {content.claim, claim});
   if (is_on_chain) {
     TRY(check_late_grant(services_, *decided, content, kept.file));
     Changes changes;

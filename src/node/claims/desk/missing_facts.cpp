@@ -6,8 +6,10 @@
 #include <utility>
 
 #include "contracts/adjudication/rules.h"
+#include "contracts/operations.h"
 #include "crypto/random.h"
 #include "node/runtime/base/refusal.h"
+#include "node/runtime/tables/correction_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -27,6 +29,23 @@ TimeMs last_ruling(const Services& services, const ClaimId& id, TimeMs if_unknow
   return out;
 }
 
+/// A correction takes the supplements from a claim, but its payout rests on them until it is
+/// decided again.
+std::vector<contracts::RecordRef> supplements_in_force(const Services& services,
+                                                       const contracts::ClaimOfStay& one) {
+  std::vector<contracts::RecordRef> out = one.claim.supplements;
+  const auto payout = contracts::find_payout(services.state(), one.id);
+  if (!out.empty() || !payout || payout->payload_version == one.claim.payload.version) return out;
+  const auto add = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
+    if (const auto content = contracts::content_of<contracts::ClaimsSupplement>(operation))
+      out.insert(out.end(), content->records.begin(), content->records.end());
+    return false;
+  };
+  find_entry(services.chain, {ledger::LogKind::claim, contracts::id_cast<Hash>(one.id)},
+             contracts::ClaimsSupplement::kKind, add);
+  return out;
+}
+
 /// Another claim of the stay with a supplement or a ruling. Only its insurer knows what those say.
 struct CompletedClaim {
   std::vector<contracts::RecordRef> supplements;
@@ -37,11 +56,11 @@ std::vector<CompletedClaim> completed_claims(const Services& services,
                                              const contracts::ClaimOfStay& own) {
   std::vector<CompletedClaim> out;
   if (!services.rules().replays_years) return out;  // a correction would not replace the payouts
-  for (contracts::ClaimOfStay& one : contracts::payers_of(services.state(), own.claim.encounter)) {
+  for (const auto& one : contracts::payers_of(services.state(), own.claim.encounter)) {
     if (one.id == own.id) continue;
-    const TimeMs ruled_at = last_ruling(services, one.id, services.clock());
-    if (ruled_at != TimeMs{} || !one.claim.supplements.empty())
-      out.push_back({std::move(one.claim.supplements), ruled_at});
+    CompletedClaim other{supplements_in_force(services, one),
+                         last_ruling(services, one.id, services.clock())};
+    if (other.ruled_at != TimeMs{} || !other.supplements.empty()) out.push_back(std::move(other));
   }
   return out;
 }
@@ -137,6 +156,12 @@ std::optional<BillDoubt> doubt_of_facts(const Services& services, const CaseFile
       "请向医院核实。只有医院更正账单，各保险公司才会按同一内容重新核定",
       "the bill lacks facts, and another insurer has got a supplement or made a ruling "
       "that may differ; check with the hospital. Only a corrected bill reaches all insurers"};
+}
+
+void note_doubt_of_facts(const Services& services, const CaseFile& file,
+                         const contracts::DecisionInput& input, const Commitment& decision) {
+  if (input.ruling && doubt_of_facts(services, file, input))
+    services.store.put(kDecisionsOnOtherFacts, decision, Mark());
 }
 
 }  // namespace baolian::node

@@ -146,7 +146,7 @@ Result<std::string> report_discharges(const ApiCall& call) {
 }
 
 Result<std::string> list_rejected_stays(const ApiCall& call) {
-  TRY(const auto rows, listed_stays(call.services.store));
+  TRY(const auto rows, listed_stays(call.services));
   json stays = json::array();
   for (const auto& [key, stay] : rows) {
     stays.push_back({{"id", key.hex()},
@@ -159,7 +159,7 @@ Result<std::string> list_rejected_stays(const ApiCall& call) {
 
 Result<std::string> close_rejected_stay(const ApiCall& call) {
   TRY(const Salt id, api::id_from<Salt>(call.path[2], "the rejected stay"));
-  TRY(const auto rows, listed_stays(call.services.store));
+  TRY(const auto rows, listed_stays(call.services));
   const auto stay = std::ranges::find(rows, id, &ListedStay::key);
   if (stay == rows.end())
     return fail(Errc::not_found, "no such stay is listed; see 'baolian stay rejected'");

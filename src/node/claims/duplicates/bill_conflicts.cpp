@@ -10,6 +10,7 @@ namespace {
 
 constexpr const char* kNotReportedCode = "not_reported";
 constexpr const char* kMayBeOlderCode = "may_be_older";
+constexpr const char* kFactsDifferCode = "facts_differ";
 
 BillConflictKey conflict_key(const Services& services, const EncounterId& stay,
                              const std::string& content) {
@@ -81,7 +82,8 @@ Result<void> Correction::accepted(bool is_new, std::optional<TimeMs> confirmed) 
     if (key == key_ && row.is_unordered && !confirmed) {
       row.code = kMayBeOlderCode;
       changes.put(kBillConflicts, key, row);
-    } else if (key == key_ || (may_end && (is_checked || follows(row, arrived)))) {
+    } else if (key == key_ ||
+               (may_end && (is_checked || row.code == kFactsDifferCode || follows(row, arrived)))) {
       changes.erase(kBillConflicts, key);
     }
   }
@@ -101,13 +103,16 @@ void list_unread_file(const Services& services, const EarlierReport& report, con
                changes);
 }
 
-Result<void> list_unassigned_file(const Services& services, const MemberId& sender, Errc error) {
+Result<void> list_unassigned_file(const Services& services, const MemberId& sender, Errc error,
+                                  bool may_correct_any) {
   TRY(const auto rows, services.store.scan_of(kBillConflicts, EncounterId{}));
   TimeMs first = services.clock();
+  TimeMs doubted_until = may_correct_any ? first : TimeMs{};
   Changes changes;
   for (const auto& [key, row] : rows) {
     if (row.sender != sender) continue;
     first = std::min(first, row.arrived);
+    doubted_until = std::max(doubted_until, row.doubted_until);
     changes.erase(kBillConflicts, key);
   }
   // With a new id, a clerk who has seen only the earlier files cannot close the entry.
@@ -117,16 +122,51 @@ Result<void> list_unassigned_file(const Services& services, const MemberId& send
                .sender = sender,
                .arrived = first,
                .exported = {},
-               .is_unread = true});
+               .is_unread = true,
+               .doubted_until = doubted_until});
   services.store.commit(std::move(changes));
   return ok();
+}
+
+Result<bool> has_later_unassigned_file(const Services& services, const Commitment& list) {
+  TRY(const auto rows, services.store.scan_of(kBillConflicts, EncounterId{}));
+  if (rows.empty()) return false;
+  TRY(const auto arrived, services.store.get(kArrivals, list));
+  return std::ranges::any_of(
+      rows, [&](const auto& row) { return row.value.doubted_until > arrived.value_or(TimeMs{}); });
+}
+
+void list_other_facts(const Services& services, const contracts::ClaimOfStay& one) {
+  const EncounterId& stay = one.claim.encounter;
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported || reported->reporter != services.self) return;
+  Changes changes;
+  add_conflict(conflict_key(services, stay, one.id.hex()),
+               {.number = stay_number(services, stay, reported->record_list),
+                .code = kFactsDifferCode,
+                .arrived = services.clock()},
+               changes);
+  services.store.commit(std::move(changes));
+}
+
+bool may_have_other_facts(const Services& services, const contracts::ClaimOfStay& one) {
+  const EncounterId& stay = one.claim.encounter;
+  const auto row =
+      or_throw(services.store.get(kBillConflicts, conflict_key(services, stay, one.id.hex())));
+  return row && !is_dormant(services, stay, *row);
+}
+
+bool is_dormant(const Services& services, const EncounterId& stay, const BillConflict& row) {
+  return row.code == kFactsDifferCode && contracts::payers_of(services.state(), stay).size() < 2;
 }
 
 Result<StayConflicts> conflicts_of_stay(const Services& services, const EncounterId& stay) {
   TRY(const auto rows, services.store.scan_of(kBillConflicts, stay));
   StayConflicts out;
-  for (const auto& row : rows)
-    (row.value.code == kMayBeOlderCode ? out.may_be_older : out.has_refused_file) = true;
+  for (const auto& [key, row] : rows) {
+    if (row.code != kFactsDifferCode)
+      (row.code == kMayBeOlderCode ? out.may_be_older : out.has_refused_file) = true;
+  }
   return out;
 }
 

@@ -1,12 +1,13 @@
-/// Files that may be newer than the reported bill of their stay (docs/spec/counter.md, "Bills to
-/// check"). A sender can ignore a refusal or a warning, so the node lists the stay until a newer
-/// bill or a clerk resolves the conflict.
+/// Files that may be newer than the reported bill of their stay, and decisions that may rest on
+/// other facts (docs/spec/counter.md, "Bills to check"). A sender can ignore a refusal or a
+/// warning, so the node lists the stay until a newer bill or a clerk resolves the conflict.
 ///
 /// The functions return the errors of LocalStore::get().
 #pragma once
 
 #include <optional>
 
+#include "contracts/claims/payers.h"
 #include "node/claims/discharges/reported_stays.h"
 #include "node/claims/duplicates/bill_sender.h"
 #include "node/runtime/tables/correction_tables.h"
@@ -51,7 +52,18 @@ void list_unread_file(const Services& services, const EarlierReport& report, con
 
 /// For a refused file that may be about stays which the node cannot name. The entry has no stay
 /// number. A sender has one, because a program often repeats one fault in all its files.
-Result<void> list_unassigned_file(const Services& services, const MemberId& sender, Errc error);
+/// `may_correct_any`: the file puts all earlier bills in doubt.
+Result<void> list_unassigned_file(const Services& services, const MemberId& sender, Errc error,
+                                  bool may_correct_any);
+/// Whether such a file came after the bill with this record list.
+Result<bool> has_later_unassigned_file(const Services& services, const Commitment& list);
+
+/// For a decision on the newest bill whose insurer states that others may decide on other facts.
+/// Does nothing except at the stay's hospital.
+void list_other_facts(const Services& services, const contracts::ClaimOfStay& one);
+bool may_have_other_facts(const Services& services, const contracts::ClaimOfStay& one);
+/// Such an entry waits while the stay has only one insurer.
+bool is_dormant(const Services& services, const EncounterId& stay, const BillConflict& row);
 
 struct StayConflicts {
   bool has_refused_file = false;

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/normalized_text.h"
-#include "node/runtime/tables/correction_tables.h"
+#include "node/claims/duplicates/bill_conflicts.h"
 
 namespace baolian::node {
 namespace {
@@ -74,13 +74,15 @@ Result<void> close_answered(const Services& services, std::string_view file,
   return ok();
 }
 
-Result<std::vector<ListedStay>> listed_stays(const LocalStore& store) {
+Result<std::vector<ListedStay>> listed_stays(const Services& services) {
+  const LocalStore& store = services.store;
   TRY(const auto kept, store.scan(kRejectedStays, std::nullopt, LocalStore::kAllRows));
   TRY(const auto conflicts, store.scan(kBillConflicts, std::nullopt, LocalStore::kAllRows));
   std::vector<ListedStay> out = kept;
   for (const auto& row : conflicts) {
     const BillConflict& one = row.value;
-    if (std::ranges::none_of(kept,
+    if (!is_dormant(services, row.key.first, one) &&
+        std::ranges::none_of(kept,
                              [&](const auto& stay) { return shows_conflict(stay.value, one); }))
       out.push_back({row.key.second, {{}, one.number, one.code, {}, one.arrived}});
   }

@@ -27,7 +27,7 @@ Result<void> close_answered(const Services& services, std::string_view file,
 
 using ListedStay = LocalStore::Row<Salt, RejectedStay>;
 /// With the conflicts of bill_conflicts.h, the oldest first. Returns: as LocalStore::scan().
-Result<std::vector<ListedStay>> listed_stays(const LocalStore& store);
+Result<std::vector<ListedStay>> listed_stays(const Services& services);
 /// Returns: as LocalStore::scan().
 Result<void> close_listed(const LocalStore& store, const ListedStay& stay);
 

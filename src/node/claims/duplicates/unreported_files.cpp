@@ -204,7 +204,9 @@ Result<bool> UnreportedFile::note_damaged() const {
 /// A bill whose numbers match no report may be a first one, or a correction with damaged numbers.
 Result<void> UnreportedFile::note_unassigned(Errc error) const {
   // A clerk is told which stay was refused.
-  return sender_.is_selected ? ok() : list_unassigned_file(*services_, sender_.member, error);
+  return sender_.is_selected
+             ? ok()
+             : list_unassigned_file(*services_, sender_.member, error, /*may_correct_any=*/false);
 }
 
 Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>& read) const {
@@ -217,9 +219,9 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
   if (!is_too_large) unread = fhir::find_mentions(content_, services.genesis.utc_offset_minutes);
   if (is_damaged || (!read && unread.empty())) {
     TRY(const bool is_assigned, is_too_large ? Result<bool>(false) : note_damaged());
-    // The lost part of a file can be about any stay.
+    // The lost part of a file can be about any stay. A clerk knows which stay the file was for.
     if (is_damaged || !is_assigned)
-      TRY(list_unassigned_file(services, sender_.member, read.error().code));
+      TRY(list_unassigned_file(services, sender_.member, read.error().code, !sender_.is_selected));
   }
   std::erase_if(unread, [&](const fhir::Mention& one) { return taken.has(one); });
   if (unread.empty()) return ok();

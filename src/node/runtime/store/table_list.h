@@ -151,6 +151,7 @@ inline constexpr std::array kTables = {
     info_of(kSourceTimes, "", true),
     info_of(kBillSenders, "", true),
     info_of(kBillConflicts, "", false),
+    info_of(kDecisionsOnOtherFacts, "", true),
     info_of(kMisreportedRows, "", false),
     info_of(kSuperseded, "", true),
     info_of(kCallHistories, "", true),

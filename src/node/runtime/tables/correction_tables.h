@@ -17,8 +17,10 @@ inline constexpr Table<std::pair<Salt, MemberId>, TimeMs> kBillSenders{169, "bil
 /// By the start of their day: rows on the chain with an access that was another person's
 /// (records/reports/misreported_rows.h).
 inline constexpr Table<std::pair<TimeMs, LogMark>, Mark> kMisreportedRows{158, "misreported_rows"};
+/// At an insurer, by their commitments (claims/desk/missing_facts.h).
+inline constexpr Table<Commitment, Mark> kDecisionsOnOtherFacts{251, "decisions_on_other_facts"};
 
-/// A file that may be newer than its stay's reported bill (claims/duplicates/bill_conflicts.h).
+/// Why a clerk must check the reported bill of a stay (claims/duplicates/bill_conflicts.h).
 struct BillConflict {
   Version<1> version{};
   std::string number{};
@@ -28,6 +30,7 @@ struct BillConflict {
   TimeMs exported{};
   bool is_unread = false;
   bool is_unordered = false;
+  TimeMs doubted_until{};
 
   FIELDS(BillConflict){
       FIELD(number, at_most(1024), "of the stay"),
@@ -38,6 +41,7 @@ struct BillConflict {
       FIELD(is_unread, "the node could not read the bill"),
       FIELD(is_unordered, "a clerk must check the bill also if it is reported"),
   };
+  ADDED_FIELD(doubted_until, "without a stay: the file may correct any bill that came by then, ms");
 };
 /// The stay, and a keyed hash of the bill or the error.
 using BillConflictKey = std::pair<EncounterId, Salt>;
