@@ -151,6 +151,20 @@ def late_insurer(w):
     expect(patient.show(), by_bank_fen=[BY_TOWN], due_now_fen=0)
 
 
+def decision_before_receipt_arrives(w):
+    patient = Patient(w, TOWN)
+    w.home.pause(TOWN)
+    claim = patient.settle(wait_ms=0)["payers"][0]["claim"]
+    w.proxy.set("cut")
+    patient.leave(BILL)
+    w.home.resume(TOWN)
+    w.home.wait("the insurer decides", lambda: w.home.claim(OFFICE, claim)["state"] in ("decided", "paid", "closed"))
+    w.reconnect()
+    patient.until(patient.show, complete=True, to_hospital_fen=[BY_TOWN], due_now_fen=-BY_TOWN)
+    check(patient.open_point(), "the hospital owes the patient what it was credited")
+    patient.leave(BILL - BY_TOWN)
+
+
 def corrections_in_order(w):
     patient = Patient(w, TOWN)
     patient.settle_and_leave()
@@ -218,8 +232,9 @@ def reversal_at_home(w):
     w.pass_days(1)
     patient.day = w.days.today.isoformat()
     claim = expect(patient.settle_and_leave(SMALLER), granted_fen=[450_000])["payers"][0]["claim"]
+    shows = count_shows(w)
     w.home.ask(f"{AT_HOME}-registrar", f"/v1/stays/{stay}/reverse", {})
-    arrives_within_a_day(w, patient, claim, granted_fen=[BY_TOWN_LATER])
+    arrives_within_a_day(w, patient, claim, shows, granted_fen=[BY_TOWN_LATER])
 
 
 def rise_at_home(w):
@@ -231,16 +246,21 @@ def rise_at_home(w):
     patient.day = w.days.today.isoformat()
     claim = expect(patient.settle_and_leave(SMALLER), granted_fen=[BY_TOWN_LATER])["payers"][0]["claim"]
     w.home.follow(AT_HOME, TOWN)
+    shows = count_shows(w)
     w.home.settle(AT_HOME, earlier.bundle(500_000), wait_ms=20_000)
-    arrives_within_a_day(w, patient, claim, by_bank_fen=[450_000 - BY_TOWN_LATER])
+    arrives_within_a_day(w, patient, claim, shows, by_bank_fen=[450_000 - BY_TOWN_LATER])
 
 
-def arrives_within_a_day(w, patient, claim, **amounts):
+def count_shows(w):
+    return sum(one["action"] == "region show" for one in w.staff_log())
+
+
+def arrives_within_a_day(w, patient, claim, shows, **amounts):
+    """`shows` is from before the change, because today's fetch of the accounts can already find it."""
     at_office = w.home.claim(OFFICE, claim)["encounter"]
     patient.until(lambda: w.home.ask(f"{OFFICE}-registrar", f"/v1/stays/{at_office}"), **amounts)
-    shows = sum(one["action"] == "region show" for one in w.staff_log())
     w.pass_days(1)
-    w.home.wait("the node asks", lambda: sum(one["action"] == "region show" for one in w.staff_log()) > shows)
+    w.home.wait("the node asks", lambda: count_shows(w) > shows)
     w.reconnect()
     w.proxy.set("cut")
     expect(patient.show(), **amounts)
@@ -407,7 +427,7 @@ def death_at_the_counter(w):
 SCENES = [story, nothing_to_send, one_region_for_each_stay, silent_at_preview, lost_bill, lost_answer, late_insurer, corrections_in_order,
           wrong_person, two_persons,
           invoice_of_another_hospital, reversal_at_home, rise_at_home, losses_and_crashes, restored_hospital, monthly_money, erasure,
-          death_at_the_counter]
+          decision_before_receipt_arrives, death_at_the_counter]
 
 if __name__ == "__main__":
     network.main(lambda _, options: play(Cities, SCENES, options), first=0)
