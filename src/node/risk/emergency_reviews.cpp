@@ -38,20 +38,57 @@ std::string number_behind_record(const Services& services, const RecordId& id) {
   return {};
 }
 
+/// A search has no record, and does not count as an access.
 void add_emergency(const EmergencyAccess& access, const std::string& reason, FlaggedStaff& to) {
   constexpr std::size_t kReasonsBytesMax = 60'000;
   constexpr std::size_t kRecordsOfFlagMax = 10'000;
-  if (to.count++ == 0) to.from = access.at;
-  to.to = access.at;
-  if (std::ranges::count(to.records, access.record) == 0 && to.records.size() < kRecordsOfFlagMax) {
-    to.records.push_back(access.record);
+  if (to.from == TimeMs{}) to.from = access.at;
+  to.to = std::max(to.to, access.at);
+  if (!access.record.is_zero()) {
+    ++to.count;
+    if (std::ranges::count(to.records, access.record) == 0 && to.records.size() < kRecordsOfFlagMax)
+      to.records.push_back(access.record);
   }
   if (to.reason.find(reason) == std::string::npos && to.reason.size() < kReasonsBytesMax) {
     to.reason.append(to.reason.empty() ? "" : " / ").append(reason);
   }
 }
 
+Result<void> flag_emergency(const Services& services, const EmergencyAccess& access,
+                            const StatedEmergency& stated, Changes also) {
+  const std::uint32_t day = contracts::civil_day(access.at, services.genesis.utc_offset_minutes);
+  Bytes name = encode(day);
+  append(name, access.doctor.member.view());
+  append(name, stated.person.empty() ? access.record.view() : as_bytes(stated.person));
+  const Flags::Locked locked = services.flags.lock_day(day);
+  FlagId id;
+  std::optional<Flag> found;
+  // A review covers only what the officer saw, so an access after it gets the next flag.
+  do {
+    id = contracts::id_cast<Hash>(services.keys.keyed_hash("emergency flag", name));
+    TRY(found, services.flags.find(id));
+    name = encode(id);
+  } while (found && found->state != FlagState::open);
+  Flag out = found.value_or(Flag{.id = id,
+                                 .topic = FlagTopic::emergency,
+                                 .rule = "emergency",
+                                 .opened_at = access.at,
+                                 .due_at = access.at + kEmergencyFlagDueMs});
+  if (!out.staff) out.staff = FlaggedStaff{.member = access.doctor.member, .day = day};
+  if (!stated.person.empty()) out.staff->persons = {stated.person};
+  add_emergency(access, stated.reason, *out.staff);
+  return services.flags.put(locked, {out}, std::move(also));
+}
+
 }  // namespace
+
+Result<void> flag_emergency_search(const Services& services, const MemberId& doctor,
+                                   const std::string& person, const std::string& reason) {
+  EmergencyAccess search;
+  search.at = services.clock();
+  search.doctor.member = doctor;
+  return flag_emergency(services, search, {.person = person, .reason = reason}, {});
+}
 
 EmergencyReviews::EmergencyReviews(const Services& services, NotificationOutbox& notices, Warn warn)
     : services_(services),
@@ -117,7 +154,7 @@ Result<void> EmergencyReviews::follow_up(LogKind log, const EmergencyAccess& acc
   cursor.next = access.index + 1;
   Changes changes;
   changes.put(kEmergencyCursors, log, cursor);
-  return flag(access, stated, std::move(changes));
+  return flag_emergency(services_, access, stated, std::move(changes));
 }
 
 Result<void> EmergencyReviews::notify(const EmergencyAccess& access, const std::string& person) {
@@ -129,32 +166,6 @@ Result<void> EmergencyReviews::notify(const EmergencyAccess& access, const std::
       contracts::civil_day(access.at, services_.genesis.utc_offset_minutes));
   const NoticePlaces places = notice_places(service_counters(services_, services_.self, {}));
   return notices_.post({{}, id, kKind, person, notice_text(kKind, "", places)});
-}
-
-Result<void> EmergencyReviews::flag(const EmergencyAccess& access, const StatedEmergency& stated,
-                                    Changes also) {
-  const std::uint32_t day = contracts::civil_day(access.at, services_.genesis.utc_offset_minutes);
-  Bytes name = encode(day);
-  append(name, access.doctor.member.view());
-  append(name, stated.person.empty() ? access.record.view() : as_bytes(stated.person));
-  const Flags::Locked locked = services_.flags.lock_day(day);
-  FlagId id;
-  std::optional<Flag> found;
-  // A review covers only what the officer saw, so an access after it gets the next flag.
-  do {
-    id = contracts::id_cast<Hash>(services_.keys.keyed_hash("emergency flag", name));
-    TRY(found, services_.flags.find(id));
-    name = encode(id);
-  } while (found && found->state != FlagState::open);
-  Flag out = found.value_or(Flag{.id = id,
-                                 .topic = FlagTopic::emergency,
-                                 .rule = "emergency",
-                                 .opened_at = access.at,
-                                 .due_at = access.at + kEmergencyFlagDueMs});
-  if (!out.staff) out.staff = FlaggedStaff{.member = access.doctor.member, .day = day};
-  if (!stated.person.empty()) out.staff->persons = {stated.person};
-  add_emergency(access, stated.reason, *out.staff);
-  return services_.flags.put(locked, {out}, std::move(also));
 }
 
 void EmergencyReviews::warn(LogKind log, const EmergencyCursor& cursor) const {

@@ -15,6 +15,11 @@
 
 namespace baolian::node {
 
+/// For a search that shows where a person was treated. The chain has it only as a question, so the
+/// node opens the flag before it answers. Later accesses of that day join the flag.
+Result<void> flag_emergency_search(const Services& services, const MemberId& doctor,
+                                   const std::string& person, const std::string& reason);
+
 class EmergencyReviews {
  public:
   /// Sets or ends the warning of `node status` with this subject.
@@ -29,7 +34,6 @@ class EmergencyReviews {
   Result<void> follow_up(ledger::LogKind log, const EmergencyAccess& access,
                          EmergencyCursor& cursor);
   Result<void> notify(const EmergencyAccess& access, const std::string& person);
-  Result<void> flag(const EmergencyAccess& access, const StatedEmergency& stated, Changes also);
   void warn(ledger::LogKind log, const EmergencyCursor& cursor) const;
 
   const Services& services_;

@@ -47,8 +47,9 @@ def notices(net, node, person):
     return [text for text in texts if f"*{person[-4:]}" in text]
 
 
-def flags(net):
-    return [net.cli(OFFICER, "risk", "show", one["flag"]) for one in net.cli(OFFICER, "risk", "list")["flags"] if one["topic"] == "emergency"]
+def flags(net, of_searches=False):
+    found = [net.cli(OFFICER, "risk", "show", one["flag"]) for one in net.cli(OFFICER, "risk", "list")["flags"] if one["topic"] == "emergency"]
+    return [one for one in found if (one["count"] == 0) == of_searches]
 
 
 def wait_for_counts(net, *counts):
@@ -70,6 +71,7 @@ def make_records(net):
 
 def check_lists(net, records):
     found = find(net, PATIENT)
+    check([one["emergency_reason"] for one in flags(net, of_searches=True)] == [REASON], "a search alone is reviewed too")
     listed = {one["record"]: one["opens"] for one in found["records"] if not one["is_source"]}
     check(listed == {records[name]: name != "secret" for name in ("bill", "note", "secret", "own")}, f"the patient's records: {found}")
     check(len(found["records"]) == 5 and found["corrected"] >= 2 and found["at_others"] == 1, f"what is left out is counted: {found}")

@@ -13,6 +13,7 @@
 #include "node/records/access/corrected_reports.h"
 #include "node/records/access/record_access.h"
 #include "node/records/access/record_index.h"
+#include "node/risk/emergency_reviews.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
@@ -245,6 +246,8 @@ Result<v1::FindRecords::Out> find_patient_records(const ApiCall& call,
   }
   for (v1::PatientRecord& one : out.records) one.opens = one.opens || in.consented;
   if (!asked && out.records.empty()) return failed(asked.error());
+  if (in.emergency && !std::ranges::all_of(out.records, &v1::PatientRecord::is_own))
+    TRY(flag_emergency_search(services, call.member.member.id, number, *in.emergency));
   std::ranges::stable_sort(out.records, [](const auto& a, const auto& b) {
     return std::tie(b.day, a.custodian_name, a.record_class) <
            std::tie(a.day, b.custodian_name, b.record_class);

@@ -276,8 +276,8 @@ Result<v1::ShowFlag::Out> show_flag(StaffChecker& checker,
   out.sentence_zh = staff.sentence_zh;
   out.sentence_en = staff.sentence_en;
   if (flag.topic == FlagTopic::emergency) {
-    out.sentence_zh = "该医生以紧急救治为由调阅了一名患者的病历。";
-    out.sentence_en = "This doctor stated an emergency to open the records of one patient.";
+    out.sentence_zh = "该医生以紧急救治为由查找或调阅了一名患者的病历。";
+    out.sentence_en = "This doctor stated an emergency to find or open the records of one patient.";
     out.emergency_reason = staff.reason;
     out.accesses->accesses = {{staff.from, staff.persons.empty() ? "" : staff.persons.front()}};
   }
