@@ -4,6 +4,7 @@
 #include "ledger/evidence/evidence_texts.h"
 #include "node/audit/ask.h"
 #include "node/records/access/record_access.h"
+#include "node/records/access/record_index.h"
 
 namespace baolian::node {
 namespace {
@@ -22,14 +23,7 @@ bool takes_part(const Services& services, const ClaimId& id) {
 }  // namespace
 
 bool ListRights::holds_record(const RecordId& id) const {
-  const ledger::StateReader& state = services_.state();
-  const auto record = contracts::find_record(state, id);
-  if (!record || record->custodian == services_.self) return record.has_value();
-  Bytes holders = to_bytes("holder/");
-  append(holders, id.view());
-  return ledger::find_row(state, holders, [&](const ledger::KeyValue& row) {
-    return contracts::keys::last_id<InstitutionId>(row.key) == services_.self;
-  });
+  return node::holds_record(services_, id);
 }
 
 Result<void> ListRights::admit(const ApiCall& call, const ledger::LogId& log) {

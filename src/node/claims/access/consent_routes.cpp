@@ -13,6 +13,7 @@
 #include "node/claims/decisions/public_contents.h"
 #include "node/claims/discharges/reported_stays.h"
 #include "node/claims/discharges/tag_scope.h"
+#include "node/persons/attestation/allowed_writes.h"
 #include "node/persons/attestation/attestation_client.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"
 #include "node/persons/attestation/code_uses.h"
@@ -263,9 +264,14 @@ Result<std::string> consent_form(const ApiCall& call) {
   }
   if (!operation && operation.error().code == Errc::not_found && !consent->attested_by.is_zero() &&
       consent->attested_by != call.services.self) {
-    return fail(Errc::not_found, "the form of this consent is not kept here. Ask " +
-                                     institution_name(call.services.state(), consent->attested_by) +
-                                     ", which confirmed it");
+    const std::string keeper = institution_name(call.services.state(), consent->attested_by);
+    const bool has_part =
+        consent->terms.grantee == call.services.self || consent->submitted_by == call.services.self;
+    return fail(Errc::not_found,
+                "the form of this consent is not kept here. Ask " +
+                    (has_part || counter_name(call.services, consent->attested_by) == keeper
+                         ? keeper + ", which confirmed it"
+                         : "the bureau"));
   }
   if (!operation) return operation.error();
   json out = form_json(call.services, *operation, evidence);
@@ -326,8 +332,9 @@ Result<void> leave_out_other_institutions(const ApiCall& call, const std::string
     const bool is_to_insurer = grantee && grantee->is(ledger::InstitutionKind::insurer);
     const std::array parties = {consent->terms.grantee, consent->submitted_by,
                                 consent->attested_by};
-    if (std::ranges::count(parties, services.self) > 0 ||
-        (is_to_insurer ? sees_insurers : is_patient && names_grantee))
+    const bool has_part = std::ranges::count(parties, services.self) > 0;
+    if (!has_part) row.erase("encounter");  // the id of a stay leads to its hospital
+    if (has_part || (is_to_insurer ? sees_insurers : is_patient && names_grantee))
       shown.push_back(std::move(row));
   }
   if (shown.size() < answer["consents"].size())

@@ -74,7 +74,7 @@ Result<std::string> find_phone(const ApiCall& call) {
          {"audience_name",
           subject.is_care() ? "care" : institution_name(services.state(), subject.audience)},
          {"registered_ms", key->registered_at.value},
-         {"attested_by_name", institution_name(services.state(), key->attested_by)}});
+         {"attested_by_name", counter_name(services, key->attested_by)}});
   }
   return json{{"keys", keys}, {"access_height", recorded.value}}.dump();
 }

@@ -57,6 +57,19 @@ Result<void> check_person_signature(const ledger::StateReader& state,
   return has_signed ? check_counter_serves(state, *request, registered->attested_by) : ok();
 }
 
+std::string counter_name(const Services& services, const InstitutionId& counter) {
+  using ledger::InstitutionKind;
+  const auto is_one_of = [&](const InstitutionId& id, InstitutionKind a, InstitutionKind b) {
+    const auto found = contracts::find_institution(services.state(), id);
+    return found && (found->is(a) || found->is(b));
+  };
+  const bool is_hidden =
+      counter != services.self &&
+      is_one_of(counter, InstitutionKind::hospital, InstitutionKind::pharmacy) &&
+      !is_one_of(services.self, InstitutionKind::medical_insurance, InstitutionKind::regulator);
+  return is_hidden ? "another institution" : institution_name(services.state(), counter);
+}
+
 Result<void> check_may_replace_key(const Services& services, const contracts::SubjectId& subject) {
   const auto present = key_of_subject(services, subject);
   if (!present || present->attested_by == services.self ||
@@ -64,8 +77,7 @@ Result<void> check_may_replace_key(const Services& services, const contracts::Su
     return ok();
   }
   return fail(Errc::already_exists,
-              "this person has a key that " +
-                  institution_name(services.state(), present->attested_by) +
+              "this person has a key that " + counter_name(services, present->attested_by) +
                   " registered, and it stays valid. If the person no longer wants it, remove it "
                   "first: baolian phone remove");
 }

@@ -16,6 +16,10 @@ Result<void> check_counter_serves(const ledger::StateReader& state, const Person
 Result<void> check_person_signature(const ledger::StateReader& state,
                                     const ledger::Operation& operation);
 
+/// The name of the institution that took a person's form. Another hospital or a pharmacy stays
+/// unnamed except at an authority, because its name tells where the person was treated.
+std::string counter_name(const Services& services, const InstitutionId& counter);
+
 /// A hospital does not replace the key that another institution registered.
 /// Returns: Errc::already_exists.
 Result<void> check_may_replace_key(const Services& services, const contracts::SubjectId& subject);

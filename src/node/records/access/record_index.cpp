@@ -294,10 +294,21 @@ Result<RecordsOfVisits> records_of_visits(const Services& services, const Person
   return out;
 }
 
+bool holds_record(const Services& services, const RecordId& id) {
+  const ledger::StateReader& state = services.state();
+  const auto record = contracts::find_record(state, id);
+  if (!record || record->custodian == services.self) return record.has_value();
+  return ledger::find_row(
+      state, contracts::keys::holders_of_record(id), [&](const ledger::KeyValue& row) {
+        return contracts::keys::last_id<InstitutionId>(row.key) == services.self;
+      });
+}
+
 bool has_own_record(const Services& services, const RecordsOfVisits& visits) {
   return std::ranges::any_of(visits.records, [&](const RecordId& id) {
     const auto record = contracts::find_record(services.state(), id);
-    return record && record->custodian == services.self;
+    return record && holds_record(services, id) && !is_of_reversed_stay(services, id) &&
+           visits.has(person_of_record(services, id, *record));
   });
 }
 

@@ -45,7 +45,9 @@ struct RecordsOfVisits {
   bool has(const std::optional<contracts::SubjectId>& subject) const;
 };
 Result<RecordsOfVisits> records_of_visits(const Services& services, const Person& person);
-/// Whether this institution has registered one of them.
+/// Whether this institution has registered the record, or received a copy.
+bool holds_record(const Services& services, const RecordId& id);
+/// Whether it holds one of these that is still this person's.
 bool has_own_record(const Services& services, const RecordsOfVisits& visits);
 /// The records of one pseudonym.
 Result<std::vector<RecordId>> records_of_subject(const Services& services,

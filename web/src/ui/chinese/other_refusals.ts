@@ -51,6 +51,7 @@ export const OTHER_REFUSALS: Phrase[] = [
   ['a hospital asks about a person by the ID number', '请先按证件号码查询此人的调阅记录。'],
   ['this hospital has no record of this person', '本院没有此人的病历，请核对证件号码。本人可到就诊过的医院或医保局查询。'],
   ['confirmed the consent with a one-time code', '该授权凭一次性授权码确认（或确认方式已在恢复备份时丢失），没有授权书。'],
+  ['the form of this consent is not kept here. Ask the bureau', '本机构未保管该授权书，请向医保局查询。'],
   ['the form of this consent is not kept here. Ask {}, which', '该授权书由$1保存，请向其查询。'],
   ['the person has not consented', '被保险人尚未授权。'],
   ['the person has revoked the consent', '被保险人已撤回授权。'],
