@@ -211,7 +211,11 @@ def files_without_stay(net):
     faults(net, stay(new_person(), "J1", {"871001": 900}))
     send_file(net, b'{"resourceType": "Bun', CLERK)
     check(is_complete("J1"), "the clerk knows which stay the file was for")
+    draft = net.post(PROGRAM, "/v1/drafts", stay(new_person(), "J3", {"871003": 900}))[1]["id"]
+    net.cli(CLERK, "counter", "show")
     send_file(net, b'{"resourceType": "Bun')
+    check(net.cli(CLERK, "counter", "show")["has_unread_files"], "the daily list names the file")
+    check("file_refused" in net.cli(CLERK, "counter", "settle", "--draft", draft), "the draft came before the file")
     faults(net, stay(new_person(), "J2", {"871002": 900}))
     check(not is_complete("J1") and is_complete("J2"), "a program's file may correct any earlier bill")
     close_unnumbered(net)

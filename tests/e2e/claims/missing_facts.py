@@ -144,10 +144,14 @@ def ruling_after_facts(one):
     is_listed(one, False)
 
 
-def confirmed_override(one):
+def entered_expense(one):
+    confirmed_override(one, "--expense=1=20000.00")
+
+
+def confirmed_override(one, entry="--item-class=0=C"):
     one.city.ask(f"{FIRST}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[FIRST]], "reason": "sample"})
     one.report(6, "B", 20000)
-    one.review(FIRST, 6, "--item-class=0=C", "--anyway")
+    one.review(FIRST, 6, entry, "--anyway")
     one.is_granted(FIRST, 6, 2800)
     one.city.wait("the second insurer pays on class B", lambda: one.payer(SECOND, 6).get("granted_fen"))
     is_listed(one, True)
@@ -227,7 +231,8 @@ def proposal_for_earlier_bill(one):
 def test(_network: object, options: argparse.Namespace) -> None:
     stories = (facts_after_ruling, facts_after_facts, ruling_after_facts, ruling_after_ruling, ruling_against_facts,
                old_entry_after_newer_ruling, facts_that_were_not_applied, facts_that_were_overridden, proposal_for_earlier_bill,
-               confirmed_override, correction_after_facts, other_facts_at_once, same_facts_at_once, facts_before_confirmed_ruling)
+               confirmed_override, entered_expense, correction_after_facts,
+               other_facts_at_once, same_facts_at_once, facts_before_confirmed_ruling)
     with calendar(options, date(2025, 12, 31)) as days:
         city = City(options, 2, {"hospital-a": "hospital"}, protocol_version=4)
         try:

@@ -280,13 +280,25 @@ Result<json> read_split(Context& context, const std::string& stay, StayUse use) 
 Result<json> ask_splits(Context& context, const SettleOptions& options) {
   if (!options.stay.empty()) return read_split(context, options.stay, StayUse::look);
   TRY(ApiClient client, context.connect());
-  return client.request_list(v1::target_of<v1::ListStays>({.state = "open"}), "stays");
+  TRY(json out, client.request_list(v1::target_of<v1::ListStays>({.state = "open"}), "stays"));
+  // Such a file can be about a stay that was finished.
+  TRY(const json listed, context.get("/v1/rejected-stays"));
+  for (const json& entry : listed["stays"]) {
+    if (text_at(entry, "number").empty()) out["has_unread_files"] = true;
+  }
+  return out;
 }
 
 void print_splits(const json& answer) {
   if (answer.value("erased", false)) fmt::print("The bill was erased. Its amounts stay.\n");
   if (!answer.contains("stays")) return print_split(answer);
-  if (answer["stays"].empty()) return fmt::print("no stay has an open point\n");
+  const bool has_unread = answer.contains("has_unread_files");
+  if (has_unread) {
+    fmt::print(
+        "NOT COMPLETE: unreadable files may correct further stays; see 'baolian stay rejected'\n");
+  }
+  if (answer["stays"].empty())
+    return fmt::print("{}", has_unread ? "" : "no stay has an open point\n");
   input::Table table({{"stay"}, {"id"}, {"name"}, {"open"}});
   for (const json& split : answer["stays"]) {
     table.add_row({text_at(split, "number"), text_at(split, "id"), text_at(split, "patient_name"),

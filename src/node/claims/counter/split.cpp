@@ -176,8 +176,6 @@ const CounterText* why_not_final(const Services& services, const claims::ClaimOf
                                  const claims::PatientAccount& account, const SplitPayer& payer) {
   if (times && decided_before_death_record(services, one, *times, payer)) return &kMayHaveDied;
   if (falls_again(services.state(), one, account, payer)) return &kFallsAgain;
-  if (payer.state == PayerState::agreed && may_have_other_facts(services, one))
-    return &kFactsDiffer;
   if (times || !services.rules().replays_years || payer.state != PayerState::agreed ||
       payer.granted_fen.value_or(0) == 0)
     return nullptr;
@@ -230,7 +228,15 @@ Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay,
   TRY(const bool has_unassigned, has_later_unassigned_file(reader.services, record_list));
   if (conflicts.has_refused_file || has_unassigned) out.file_refused = true;
   if (conflicts.may_be_older) out.may_be_older = true;
-  out.complete = out.complete && !waits && !out.file_refused.has_value();
+  for (SplitPayer& payer : out.payers) {
+    if (!conflicts.facts_may_differ || payer.state != PayerState::agreed ||
+        payer.reason == kMayHaveDied.en)
+      continue;
+    payer.reason = kFactsDiffer.en;
+    payer.reason_zh = kFactsDiffer.zh;
+  }
+  out.complete =
+      out.complete && !waits && !out.file_refused.has_value() && !conflicts.facts_may_differ;
   return ok();
 }
 

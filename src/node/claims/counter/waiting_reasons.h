@@ -43,9 +43,8 @@ inline const CounterText kMayHaveDied{
 inline const CounterText kFallsAgain{"尚非最终金额，保险公司即将收回多付部分",
                                      "not final, the insurer is about to take back kept money"};
 inline const CounterText kFactsDiffer{
-    "尚非最终金额，各保险公司认定的医保类别或明细可能不同，请更正账单或向该保险公司核实",
-    "not final, the insurers may have used different classes or items; correct the bill, or ask "
-    "this insurer"};
+    "尚非最终金额，各保单认定的医保类别或明细可能不同，待医院核对",
+    "not final, the policies may be paid on different classes or items; the hospital must check"};
 inline const CounterText kBillLost{"尚非最终金额，本节点已丢失该账单，请重新发送",
                                    "not final, this node has lost the bill; send it again"};
 inline const CounterText kInsurerOffline{"保险公司节点未连接",

@@ -637,7 +637,7 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
                      : open_from_escrow(services_, content, body));
   TRY(take_room(from, body.escrow.size()));
   if (body.facts_may_differ && content.payload_version == claim.payload.version)
-    list_other_facts(services_, {content.claim, claim});
+    list_other_facts(services_, claim.encounter, content.decision);
   if (is_on_chain) {
     TRY(check_late_grant(services_, *decided, content, kept.file));
     Changes changes;

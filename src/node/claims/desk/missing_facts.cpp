@@ -98,6 +98,17 @@ std::optional<BillDoubt> overridden_class(const contracts::DecisionInput& input,
   return std::nullopt;
 }
 
+/// An expense that replaces the computed one can have the effect of another class.
+bool overrides_expense(const contracts::DecisionInput& input) {
+  if (input.ruling->entries.expenses.empty()) return false;
+  contracts::DecisionInput computed = input;
+  computed.ruling->entries.expenses.clear();
+  const contracts::Decision by_bill = contracts::decide(computed);
+  const contracts::Decision ruled = contracts::decide(input);
+  return by_bill.outcome == contracts::Outcome::payable &&
+         (by_bill.granted() != ruled.granted() || by_bill.after != ruled.after);
+}
+
 }  // namespace
 
 Result<RecordId> admit_supplement(const Services& services, const contracts::ClaimOfStay& own,
@@ -160,7 +171,7 @@ std::optional<BillDoubt> doubt_of_facts(const Services& services, const CaseFile
 
 void note_doubt_of_facts(const Services& services, const CaseFile& file,
                          const contracts::DecisionInput& input, const Commitment& decision) {
-  if (input.ruling && doubt_of_facts(services, file, input))
+  if (input.ruling && (doubt_of_facts(services, file, input) || overrides_expense(input)))
     services.store.put(kDecisionsOnOtherFacts, decision, Mark());
 }
 

@@ -29,8 +29,9 @@ bool may_facts_differ(const Services& services, const CaseFile& file,
 std::optional<BillDoubt> doubt_of_facts(const Services& services, const CaseFile& file,
                                         contracts::DecisionInput input);
 
-/// Adjusters can confirm that doubt, but only the hospital can end it. So the request for the
-/// countersignature of this decision names it (CountersignGrant::facts_may_differ).
+/// Adjusters can confirm that doubt, or enter another expense, but only the hospital can tell all
+/// insurers. So the request for this decision's countersignature says so
+/// (CountersignGrant::facts_may_differ).
 void note_doubt_of_facts(const Services& services, const CaseFile& file,
                          const contracts::DecisionInput& input, const Commitment& decision);
 

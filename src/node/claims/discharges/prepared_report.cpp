@@ -347,6 +347,8 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(
     changes.put(kCounterStays, out.stay.encounter, Mark());
   if (out.totals) services_.store.commit_later(std::move(changes));
   stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, source.arrived);
+  if (const TimeMs drafted = source.gate.sender.drafted_at; drafted != TimeMs{})
+    note_draft_arrival(services_, out.stay.list(), drafted);
   if (!earlier) stores_.claimants.keep_later(out.stay.encounter, out.stay.person);
   stores_.stays.keep(out.stay);  // its sync makes the rows above durable
   if (out.corrects) TRY(keep_earlier(*earlier, out.stay.person));

@@ -52,6 +52,7 @@ Result<BillFile> bill_file_of(const ApiCall& call, FileUse use) {
       services.store.scan_of(kBillSenders, draft_senders_key(services, id.hex()), 1));
   out.sender = {senders.empty() ? MemberId{} : senders.front().key.second};
   // A repeated request must not undo a bill that came since. The gate judges a waiting draft.
+  out.sender.drafted_at = draft.arrived;
   out.draft_arrived = state == DraftState::waiting ? services.clock() : draft.arrived;
   if (draft.adds_base_cost) out.base_cost_item = fhir::BaseCostItem::add;
   return out;

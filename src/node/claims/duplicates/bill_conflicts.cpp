@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "contracts/claims/payers.h"
 #include "crypto/random.h"
 #include "node/claims/duplicates/source_checks.h"
 
@@ -15,6 +16,10 @@ constexpr const char* kFactsDifferCode = "facts_differ";
 BillConflictKey conflict_key(const Services& services, const EncounterId& stay,
                              const std::string& content) {
   return {stay, name_of(services, "", "conflict\n" + stay.hex() + content)};
+}
+
+Salt draft_arrival_key(const Services& services, const Commitment& list) {
+  return name_of(services, "", "draft arrival\n" + list.hex());
 }
 
 void add_conflict(const BillConflictKey& key, const BillConflict& row, Changes& changes) {
@@ -131,17 +136,26 @@ Result<void> list_unassigned_file(const Services& services, const MemberId& send
 Result<bool> has_later_unassigned_file(const Services& services, const Commitment& list) {
   TRY(const auto rows, services.store.scan_of(kBillConflicts, EncounterId{}));
   if (rows.empty()) return false;
-  TRY(const auto arrived, services.store.get(kArrivals, list));
+  TRY(auto arrived, services.store.get(kSourceTimes, draft_arrival_key(services, list)));
+  if (!arrived) {
+    TRY(arrived, services.store.get(kArrivals, list));
+  }
   return std::ranges::any_of(
       rows, [&](const auto& row) { return row.value.doubted_until > arrived.value_or(TimeMs{}); });
 }
 
-void list_other_facts(const Services& services, const contracts::ClaimOfStay& one) {
-  const EncounterId& stay = one.claim.encounter;
+void note_draft_arrival(const Services& services, const Commitment& list, TimeMs arrived) {
+  Changes changes;
+  changes.put(kSourceTimes, draft_arrival_key(services, list), arrived);
+  services.store.commit_later(std::move(changes));
+}
+
+void list_other_facts(const Services& services, const EncounterId& stay,
+                      const Commitment& decision) {
   const auto reported = contracts::find_encounter(services.state(), stay);
   if (!reported || reported->reporter != services.self) return;
   Changes changes;
-  add_conflict(conflict_key(services, stay, one.id.hex()),
+  add_conflict(conflict_key(services, stay, decision.hex()),
                {.number = stay_number(services, stay, reported->record_list),
                 .code = kFactsDifferCode,
                 .arrived = services.clock()},
@@ -149,23 +163,28 @@ void list_other_facts(const Services& services, const contracts::ClaimOfStay& on
   services.store.commit(std::move(changes));
 }
 
-bool may_have_other_facts(const Services& services, const contracts::ClaimOfStay& one) {
-  const EncounterId& stay = one.claim.encounter;
-  const auto row =
-      or_throw(services.store.get(kBillConflicts, conflict_key(services, stay, one.id.hex())));
-  return row && !is_dormant(services, stay, *row);
-}
-
-bool is_dormant(const Services& services, const EncounterId& stay, const BillConflict& row) {
-  return row.code == kFactsDifferCode && contracts::payers_of(services.state(), stay).size() < 2;
+bool is_dormant(const Services& services, const BillConflictKey& key, const BillConflict& row) {
+  if (row.code != kFactsDifferCode) return false;
+  const auto payers = contracts::payers_of(services.state(), key.first);
+  const auto has_decision = [&](const contracts::ClaimOfStay& one) {
+    for (std::uint16_t number = 1; number < one.claim.next_decision; ++number) {
+      const auto found = contracts::find_decision(services.state(), one.id, number);
+      if (found && conflict_key(services, key.first, found->decision.hex()) == key) return true;
+    }
+    return false;
+  };
+  return payers.size() < 2 || std::ranges::none_of(payers, has_decision);
 }
 
 Result<StayConflicts> conflicts_of_stay(const Services& services, const EncounterId& stay) {
   TRY(const auto rows, services.store.scan_of(kBillConflicts, stay));
   StayConflicts out;
   for (const auto& [key, row] : rows) {
-    if (row.code != kFactsDifferCode)
+    if (row.code == kFactsDifferCode) {
+      out.facts_may_differ = out.facts_may_differ || !is_dormant(services, key, row);
+    } else {
       (row.code == kMayBeOlderCode ? out.may_be_older : out.has_refused_file) = true;
+    }
   }
   return out;
 }

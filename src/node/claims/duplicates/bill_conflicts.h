@@ -7,7 +7,6 @@
 
 #include <optional>
 
-#include "contracts/claims/payers.h"
 #include "node/claims/discharges/reported_stays.h"
 #include "node/claims/duplicates/bill_sender.h"
 #include "node/runtime/tables/correction_tables.h"
@@ -57,17 +56,20 @@ Result<void> list_unassigned_file(const Services& services, const MemberId& send
                                   bool may_correct_any);
 /// Whether such a file came after the bill with this record list.
 Result<bool> has_later_unassigned_file(const Services& services, const Commitment& list);
+/// A bill that waited as a draft counts from then.
+void note_draft_arrival(const Services& services, const Commitment& list, TimeMs arrived);
 
 /// For a decision on the newest bill whose insurer states that others may decide on other facts.
 /// Does nothing except at the stay's hospital.
-void list_other_facts(const Services& services, const contracts::ClaimOfStay& one);
-bool may_have_other_facts(const Services& services, const contracts::ClaimOfStay& one);
-/// Such an entry waits while the stay has only one insurer.
-bool is_dormant(const Services& services, const EncounterId& stay, const BillConflict& row);
+void list_other_facts(const Services& services, const EncounterId& stay,
+                      const Commitment& decision);
+/// Such an entry waits until the chain has its decision, and the stay has a second insurer.
+bool is_dormant(const Services& services, const BillConflictKey& key, const BillConflict& row);
 
 struct StayConflicts {
   bool has_refused_file = false;
   bool may_be_older = false;  ///< the reported bill, than the version that it replaced
+  bool facts_may_differ = false;
 };
 Result<StayConflicts> conflicts_of_stay(const Services& services, const EncounterId& stay);
 

@@ -10,6 +10,7 @@ struct BillSender {
   bool is_selected = false;  ///< a clerk has selected the file for this very request
   bool was_queued = false;
   bool is_batch = false;  ///< the file has several stays
+  TimeMs drafted_at{};    ///< when a draft came; zero for another file
 
   /// Whether a clerk has chosen this very bill, and waits for the answer.
   bool is_attended() const { return is_selected && !was_queued && !is_batch; }

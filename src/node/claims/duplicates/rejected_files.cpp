@@ -81,9 +81,9 @@ Result<std::vector<ListedStay>> listed_stays(const Services& services) {
   std::vector<ListedStay> out = kept;
   for (const auto& row : conflicts) {
     const BillConflict& one = row.value;
-    if (!is_dormant(services, row.key.first, one) &&
-        std::ranges::none_of(kept,
-                             [&](const auto& stay) { return shows_conflict(stay.value, one); }))
+    if (!is_dormant(services, row.key, one) && std::ranges::none_of(kept, [&](const auto& stay) {
+          return shows_conflict(stay.value, one);
+        }))
       out.push_back({row.key.second, {{}, one.number, one.code, {}, one.arrived}});
   }
   std::ranges::stable_sort(out, {}, [](const ListedStay& row) { return row.value.arrived; });
