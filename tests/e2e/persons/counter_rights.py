@@ -171,10 +171,12 @@ def key_of_another_hospital(net, claim):
     for profile, more in ("hospital-b-doctor", {}), (B, {"grantee": net.institution("hospital-a")}):
         listed = net.post(profile, "/v1/consents/query", {"person": {"value": PERSON}} | more)[1]
         check(not listed["consents"] and listed["to_other_institutions"], f"{profile} sees no stranger's consent: {listed}")
-    at_a = net.cli(A, "consent", "give", "--person", PERSON, "--grantee", net.institution("insurer-b"), "--form", "T-2")["consent"]
+    at_a = net.cli(A, "consent", "give", "--person", PERSON, "--grantee", net.institution("insurer-b"), "--form", "T-2",
+                   "--encounter", "ZY-T2")["consent"]
+    check(at_a not in str(net.cli(B, "consent", "list", "--person", PERSON)), "a consent for one stay concerns only its hospital")
     check("Ask the bureau" in net.cli(B, "consent", "form", at_a, fine=(1,))["message"], "the keeper of a form is the person's hospital")
     net.cli("hospital-b-doctor", "record", "put", "--person", PERSON, __file__)
-    check(net.cli("hospital-b-doctor", "consent", "list", "--person", PERSON)["to_other_institutions"] == 1, "a patient's insurers")
+    check(net.cli("hospital-b-doctor", "consent", "list", "--person", PERSON)["to_other_institutions"] == 2, "a patient's insurers")
     text = said(net, B, "audit", "person", "--number", PERSON)
     check("KEY registered" in text and "Desk 2" in text and "Desk 2" in said(net, B, "audit", "staff"), text)
 

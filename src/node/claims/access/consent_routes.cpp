@@ -333,9 +333,9 @@ Result<void> leave_out_other_institutions(const ApiCall& call, const std::string
     const std::array parties = {consent->terms.grantee, consent->submitted_by,
                                 consent->attested_by};
     const bool has_part = std::ranges::count(parties, services.self) > 0;
-    if (!has_part) row.erase("encounter");  // the id of a stay leads to its hospital
-    if (has_part || (is_to_insurer ? sees_insurers : is_patient && names_grantee))
-      shown.push_back(std::move(row));
+    const bool may_see = is_to_insurer ? sees_insurers : is_patient && names_grantee;
+    // The id of a stay leads to its hospital, and without it the consent would seem to cover all.
+    if (has_part || (may_see && !consent->terms.encounter)) shown.push_back(std::move(row));
   }
   if (shown.size() < answer["consents"].size())
     answer["to_other_institutions"] = answer["consents"].size() - shown.size();
