@@ -211,10 +211,12 @@ def ask_about_bill(net, ask, bill):
     network.check([row["record"] for row in at_hospital["accesses"]] == [bill, bill],
                   f"the accesses to the first bill are about this person: {at_hospital}")
     network.check([row["record"] for row in ask.ask(AUDITOR, "person", "--number", RIGHT)["accesses"]] == [bill, bill], "also at the bureau")
-    for profile in (AUDITOR, "hospital-a-registrar"):
-        for number, mark in ((RIGHT, "from_other_person"), (UNINSURED, "to_other_person")):
-            rows = ask.ask(profile, "person", "--number", number)["accesses"]
-            network.check(rows and all(row.get("corrected") == (mark if row["record"] == bill else None) for row in rows), f"{mark}: {rows}")
+    for profile, number, mark in ((AUDITOR, RIGHT, "from_other_person"), (AUDITOR, UNINSURED, "to_other_person"),
+                                  ("hospital-a-registrar", RIGHT, "from_other_person")):
+        rows = ask.ask(profile, "person", "--number", number)["accesses"]
+        network.check(rows and all(row.get("corrected") == (mark if row["record"] == bill else None) for row in rows), f"{mark}: {rows}")
+    refused = ask.ask("hospital-a-registrar", "person", "--number", UNINSURED, fine=(0, 1))
+    network.check(("own patients" in refused.get("message", "")) == (net.protocol_version >= 4), f"a wrong number makes no patient: {refused}")
 
 
 def one_file(net, ask):
