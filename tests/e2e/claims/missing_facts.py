@@ -12,7 +12,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from claims.returned_rulings import FIRST, SECOND, Patient
 from support import network, ports
-from support.network import check
+from support.network import bundles, check
 from support.operator_view import metrics
 from support.settlement_files import ROOT
 from support.settlement_network import City, bill, calendar
@@ -228,6 +228,18 @@ def proposal_for_earlier_bill(one):
     check(status == 409 and "was corrected" in answer["message"], answer)
 
 
+def missing_fund_payment(one):
+    """Public funds have paid 40,000.00, which the bill does not say."""
+    invoice = {"number": 1, "public": "0", "items": [{"name": "surgery", "class": "A", "amount": "50000"}]}
+    bundle = bill("NO-FUNDS", one.number, {"from": "2026-06-01", "to": "2026-06-05", "invoices": [invoice]})
+    del bundles.resources(bundle, "Claim")[0]["extension"]
+    one.stays[6] = one.city.settle("hospital-a", bundle, anyway=True)
+    take_over(one, SECOND)
+    one.review(SECOND, 6, doubt="What is missing counts as zero")
+    one.review(SECOND, 6, "--expense=1=10000.00")
+    one.is_granted(SECOND, 6, 5600)
+
+
 def test(_network: object, options: argparse.Namespace) -> None:
     stories = (facts_after_ruling, facts_after_facts, ruling_after_facts, ruling_after_ruling, ruling_against_facts,
                old_entry_after_newer_ruling, facts_that_were_not_applied, facts_that_were_overridden, proposal_for_earlier_bill,
@@ -241,7 +253,9 @@ def test(_network: object, options: argparse.Namespace) -> None:
             products = {node: city.net.publish(json.loads((ROOT / f"examples/products/{name}.json").read_text("utf-8")), node)
                         for node, name in PRODUCTS.items()}
             patients = [Patient(city, number, products) for number in range(len(stories))]
+            single = Patient(city, len(stories), {SECOND: products[SECOND]})
             days.go_to(date(2026, 6, 10))
+            missing_fund_payment(single)
             for one in patients:
                 one.report(6, "", 20000)
             for story, one in zip(stories, patients):

@@ -337,7 +337,9 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
     return fail(Errc::not_found, "this insurer has no such claim");
   }
   if (claim->phase != ClaimPhase::in_review) {
-    return fail(Errc::bad_argument, "the claim is not in review");
+    return fail(Errc::bad_argument,
+                "the claim is not in review. If it waits for a document that you do not need, take "
+                "it over with 'baolian claim to-person'");
   }
   TRY(check_decider(services_, *claim, adjuster.member.signing_key));
   TRY(check_expressible(services_, *claim, ruling));

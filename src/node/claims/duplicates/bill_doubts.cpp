@@ -104,6 +104,34 @@ std::optional<std::uint64_t> other_result(contracts::DecisionInput input,
   return amount;
 }
 
+/// The engine takes an amount that the bill lacks as zero. Entered expenses replace the bill.
+std::optional<BillDoubt> missing_amount(const contracts::DecisionInput& input,
+                                        const std::vector<contracts::DecisionReason>& doubts) {
+  using enum contracts::ReasonCode;
+  using contracts::Language;
+  const auto missing = std::ranges::find_if(doubts, [](const contracts::DecisionReason& one) {
+    return one.code == invoice_without_total || one.code == payment_parts_mismatch ||
+           one.code == items_total_mismatch || one.code == item_without_amount ||
+           one.code == payment_split_missing;
+  });
+  if (missing == doubts.end()) return std::nullopt;
+  const auto is_entered = [&](const contracts::DecisionLine& line) {
+    return line.invoice == contracts::kNoInvoice ||
+           contracts::entered_expense(input, line.liability);
+  };
+  if (!input.ruling->entries.expenses.empty() &&
+      std::ranges::all_of(contracts::decide(input).lines, is_entered))
+    return std::nullopt;
+  const auto cause = [&](Language language) {
+    return contracts::reason_text(input.product, input.payload, *missing, language);
+  };
+  return BillDoubt{"amount_not_entered",
+                   cause(Language::zh) + "。缺少的金额按零计算，请录入认定费用，或请医院更正账单",
+                   cause(Language::en) +
+                       ". What is missing counts as zero; enter the expense, or ask the hospital "
+                       "for a corrected bill"};
+}
+
 }  // namespace
 
 BillDoubt death_doubt() {
@@ -214,8 +242,10 @@ std::vector<BillDoubt> missing_entry_doubts(const contracts::DecisionInput& inpu
     add_expenses(input.product, with_returns.entries.expenses, out.back());
   }
   if (input.engine < 5) return out;
+  const std::vector<contracts::DecisionReason> doubts = desk::all_doubts(input);
+  if (auto doubt = missing_amount(input, doubts)) out.push_back(*std::move(doubt));
   desk::Question classes{desk::Topic::item_class};
-  for (const contracts::DecisionReason& one : desk::all_doubts(input)) {
+  for (const contracts::DecisionReason& one : doubts) {
     if (one.code == contracts::ReasonCode::class_unknown)
       classes.items.push_back(static_cast<std::uint16_t>(one.detail));
   }
