@@ -484,7 +484,20 @@ Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& 
                                           " are read; split it");
   }
   TRY(const std::string text, read_fhir_file(file));
-  return has_national_calls(text) ? read_national_calls(text, options) : read_bundle(text, options);
+  if (has_national_calls(text)) return read_national_calls(text, options);
+  TRY(DischargeFile out, read_bundle(text, options));
+  const FileEnd end = text == file ? FileEnd::whole : end_of_file(file);
+  for (Discharge& one : out.discharges) one.lacks_end_mark = end != FileEnd::whole;
+  if (end == FileEnd::cut) {
+    out.skipped.push_back(
+        {.encounter_number = "",
+         .error = fail(Errc::bad_json,
+                       "the file seems cut off, because no stay follows its last Patient. Send the "
+                       "whole file, with the last line " +
+                           std::string(kEndMark)),
+         .is_lost_end = true});
+  }
+  return out;
 }
 
 Result<std::string> read_bundle_file(const std::string& path, std::size_t bytes_max) {

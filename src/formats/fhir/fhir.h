@@ -74,6 +74,7 @@ struct Discharge {
   std::vector<std::string> calls = {};
   /// The most that these calls left to the patient at any time, with settlements since cancelled.
   std::uint64_t highest_receipt = 0;
+  bool lacks_end_mark = false;    ///< its file may have lost a further invoice
   std::string patient_name = {};  ///< as shown_name() gives it; empty if the file has none
 };
 
@@ -91,7 +92,8 @@ struct SkippedStay {
   std::vector<std::string> identifiers = {};  ///< as those of a Discharge, if they can be read
   std::uint32_t admitted_day = 0;             ///< both are 0 if they cannot be read
   std::uint32_t discharged_day = 0;
-  bool cancels = false;  ///< it has a cancellation or a credit note
+  bool cancels = false;      ///< it has a cancellation or a credit note
+  bool is_lost_end = false;  ///< it stands for all that a file has lost at its end
 };
 
 SkippedStay skipped_stay(const Discharge& read, Error error);

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "formats/fhir/fhir_xml.h"
+#include "formats/fhir/json_tree.h"
 #include "formats/fhir/national/calls.h"
 #include "formats/fhir/text_encoding.h"
 
@@ -69,7 +70,42 @@ Result<std::string> joined(const std::vector<std::string_view>& lines) {
   return out + "]}";
 }
 
+std::string member_of_line(std::string_view line, std::string_view key) {
+  const JsonNode resource = parse_json_start(line);
+  return written_text(&resource, key);
+}
+
+bool is_patient_or_stay(std::string_view line) {
+  const std::string type = member_of_line(line, "resourceType");
+  return type == "Patient" || type == "Encounter" || type == "Claim" || type == "Invoice";
+}
+
+bool is_cut_after_patient(const std::vector<std::string_view>& lines) {
+  const auto first = std::ranges::find_if(lines, is_patient_or_stay);
+  if (first == lines.end() || member_of_line(*first, "resourceType") != "Patient") return false;
+  const auto last = std::find_if(lines.rbegin(), lines.rend(), is_patient_or_stay);
+  if (member_of_line(*last, "resourceType") != "Patient") return false;
+  // An earlier stay may name it, for example as a newborn's mother.
+  const std::string reference = "Patient/" + member_of_line(*last, "id") + '"';
+  const auto has_reference = [&](std::string_view line) {
+    return line.find(reference) != std::string_view::npos;
+  };
+  return std::ranges::count(lines, *last) > 1 || std::none_of(last, lines.rend(), has_reference);
+}
+
 }  // namespace
+
+FileEnd end_of_file(std::string_view bytes) {
+  const auto text = to_utf8(bytes);
+  if (!text) return FileEnd::whole;
+  const std::vector<std::string_view> lines = lines_of(*text);
+  const auto is_as_in_mark = [&](std::string_view key) {
+    return member_of_line(lines.back(), key) == member_of_line(kEndMark, key);
+  };
+  if (!is_one_a_line(lines) || (is_as_in_mark("resourceType") && is_as_in_mark("id")))
+    return FileEnd::whole;
+  return is_cut_after_patient(lines) ? FileEnd::cut : FileEnd::unmarked;
+}
 
 Result<std::string> read_fhir_file(std::string_view bytes) {
   TRY(std::string text, to_utf8(bytes));

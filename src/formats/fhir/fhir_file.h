@@ -2,6 +2,7 @@
 /// section 1).
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
@@ -14,5 +15,15 @@ namespace baolian::fhir {
 /// to_utf8(). Calls of the national interface stay as they are.
 /// Returns: Errc::bad_json, naming the format, for other files.
 Result<std::string> read_fhir_file(std::string_view bytes);
+
+/// The last line by which an export in NDJSON shows that it has finished.
+inline constexpr std::string_view kEndMark = R"({"resourceType":"Basic","id":"end-of-file"})";
+
+enum class FileEnd : std::uint8_t {
+  whole,     ///< also of every format that cannot end early without an error
+  unmarked,  ///< NDJSON without kEndMark
+  cut,       ///< its stays begin with their Patient, and no stay follows the last Patient
+};
+FileEnd end_of_file(std::string_view bytes);
 
 }  // namespace baolian::fhir

@@ -13,7 +13,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from claims.bill_gate import CLERK, REPORT, SETTLE, ask, codes, enrol_program, file_of, new_person, passes, stay, totals
-from support import evaluators, network
+from support import evaluators, network, shifted_clock
 from support.network import bundles, check
 
 PROGRAM, UNKNOWN = "hospital-a-his", ["order_unknown"]
@@ -222,6 +222,78 @@ def files_without_stay(net):
     check(is_complete("J1"), "a clerk has checked")
 
 
+def cut_lines(net):
+    def lines(bundle, suffix):
+        text = json.dumps([entry["resource"] for entry in bundle["entry"]])
+        for entry in bundle["entry"]:
+            one = entry["resource"]
+            text = text.replace(entry.get("fullUrl", "no URL"), f"{one['resourceType']}/{one['id']}{suffix}")
+        meta = {"lastUpdated": exported({})["timestamp"]}
+        return [json.dumps(one | {"id": one["id"] + suffix, "meta": meta}).encode() + b"\n" for one in json.loads(text)]
+
+    person = new_person()
+    faults(net, exported(stay(person, "CUT", {"881001": 900}), 1))
+    first = lines(stay(new_person(), "CUT0", {"881000": 50}), "-a")
+    whole = first + lines(stay(person, "CUT", {"881001": 700}), "-b")
+    for end in range(len(first) + 1, len(whole)):
+        answer = send_file(net, b"".join(whole[:end]))
+        check("skipped" in answer and not net.cli(CLERK, "counter", "show", "CUT")["complete"], f"cut after line {end}: {answer}")
+        for one in net.cli(CLERK, "stay", "rejected")["stays"]:
+            if one["number"] in ("", "CUT"):
+                net.cli(CLERK, "stay", "rejected", "--close", one["id"])
+    end_mark, patient = b'{"id": "end-of-file", "resourceType": "Basic"}\r\n', lines(stay(new_person(), "CUT1", {"881002": 50}), "-c")[0]
+    check(not send_file(net, b"".join([*whole, patient, end_mark]))["skipped"], "a whole file may have further patients")
+    expect(net, "CUT")
+    check(not send_file(net, b"".join([*whole[::-1], patient]))["skipped"], "a table of all patients comes last")
+    two_invoices = lines(stay(new_person(), "CUT2", {"881003": 900, "881004": 50}), "-d")
+    answer = send_file(net, b"".join(two_invoices[:-1]))
+    check("no end mark" in str(answer), f"the sender is warned: {answer}")
+    expect(net, "CUT2", "may_be_older")
+    send_file(net, b"".join([*lines(stay(person, "CUT", {"881001": 700}, cancelled=True), "-b")]))
+    expect(net, "CUT", "may_be_older")  # the new invoice may have followed
+
+
+def waiting_draft(net):
+    def is_listed():
+        return "WAITS" in [one["number"] for one in net.cli(CLERK, "counter", "show")["stays"]]
+
+    person = new_person()
+    faults(net, stay(person, "WAITS", {"885": 900}))
+    check(not is_listed(), "the stay is finished")
+    net.post(PROGRAM, "/v1/drafts", stay(person, "WAITS", {"885": 700}))
+    check(is_listed(), "its correction waits")
+
+
+def untrusted_times(net):
+    """A converter can give an old bill the time at which it sends it."""
+    first = person = new_person()
+    faults(net, exported(stay(person, "T", {"891": 700}), 2))
+    faults(net, exported(stay(person, "T", {"891": 700}), 1.5))
+    expect(net, "T")
+    check(not faults(net, exported(stay(person, "T", {"891": 900}), 1)), "most such bills are corrections")
+    expect(net, "T", "may_be_older")
+    net.cli(CLERK, "stay", "rejected", "--close", "T")
+    replacing, (old,) = stay(person, "T", {"892": 800}), bundles.resources(stay(person, "T", {"891": 900}), "Claim")
+    bundles.resources(replacing, "Claim")[0]["related"] = [{"claim": {"identifier": old["identifier"][1]},
+                                                            "relationship": {"coding": [{"code": "prior"}]}}]
+    check(not faults(net, exported(replacing)), "its invoices show the order")
+    expect(net, "T")
+    person = new_person()
+    net.post(PROGRAM, REPORT, exported(with_text_as_total(stay(person, "T2", {"893": 700})), 1))
+    faults(net, exported(stay(person, "T2", {"893": 900})))
+    expect(net, "T2", "may_be_older")  # it may be the original of the refused bill
+    close_unnumbered(net)
+    visit = stay(new_person(), "T4", {"895": 20})
+    bundles.resources(visit, "Encounter")[0]["class"]["code"] = "AMB"
+    faults(net, file_of(stay(new_person(), "T3", {"894": 50}), visit))
+    check("has_unread_files" not in net.cli(CLERK, "counter", "show"), "an export may have ordinary visits")
+    net.stop()
+    net.configure("hospital-a", trust_bill_times="true")
+    net.start()
+    faults(net, exported(stay(first, "T", {"892": 750})))
+    expect(net, "T")
+
+
 def damaged_files(net):
     def as_xml(bundle):
         return f'<Bundle xmlns="http://hl7.org/fhir"><entry><resource><Invoice><identifier><value value="{invoice_of(bundle)}"/>'.encode()
@@ -370,12 +442,24 @@ def lost_cancellation(net):
     check(not faults(net, exported(stay(new_person(), "L2", {"502": 900}))), "a new export passes")
 
 
+def expired_draft(net):
+    person = new_person()
+    faults(net, exported(stay(person, "EXPIRES", {"886": 900})))
+    net.post(PROGRAM, "/v1/drafts", stay(person, "EXPIRES", {"886": 700}))
+    net.stop()
+    shifted_clock.install(net.programs, net.root).move(15 * 86400, pause=0)
+    net.start()
+    network.wait_for("the draft expires", 30, lambda: "timed_out" in str(net.cli(CLERK, "stay", "rejected")))
+    expect(net, "EXPIRES", "timed_out")
+
+
 def test(make_network, _):
     net = make_network()
     net.start()
     enrol_program(net, PROGRAM)
-    for story in (unread_files, refused_corrections, unread_first_files, other_numbers, whole_files, mentioned_stays,
-                  damaged_files, files_without_stay, refused_requests, own_files, cancelled_first, without_network, lost_cancellation):
+    for story in (untrusted_times, unread_files, refused_corrections, unread_first_files, other_numbers, whole_files, mentioned_stays,
+                  damaged_files, files_without_stay, cut_lines, waiting_draft, refused_requests, own_files, cancelled_first, without_network,
+                  lost_cancellation, expired_draft):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
 

@@ -109,7 +109,7 @@ def old_file(net):
     is_stopped(net, stay(person, "A", {"0101": 800}, **today), "invoice_reversed")
     accepted, = net.cli(CLERK, "discharge", file, "--anyway")["discharges"]
     check(accepted["corrected"] and codes(accepted) == ["earlier_version"] and totals(net, "A") == [9000], f"a person insists: {accepted}")
-    check("no timestamp" in passes(net, stay(person, "A", {"101": 7000}, **today))["message"], "an unknown order is named")
+    check("no trusted timestamp" in passes(net, stay(person, "A", {"101": 7000}, **today))["message"], "an unknown order is named")
     for _ in range(2):
         repeated, = ask(net, REPORT + "?anyway_for=A", first)["discharges"]
         check("confirmed before" in repeated["message"] and totals(net, "A") == [7000], f"a late retry undoes no correction: {repeated}")
@@ -131,7 +131,7 @@ def facts_of_source(net):
         passes(net, version(field, 2))
         is_stopped(net, version(field, 1), "earlier_version")
         newer = passes(net, version(field, 3))
-        check(newer["corrected"] and ("no timestamp" in newer["message"]) == (field == "created"), "a newer version corrects the bill")
+        check(newer["corrected"] and ("no trusted timestamp" in newer["message"]) == (field == "created"), "a newer version corrects the bill")
     passes(net, version("created", 3) | {"timestamp": f"{day}T05:00:00+08:00"})  # the same bill
     for created, exported in (4, 4), (1, 6):
         is_stopped(net, version("created", created) | {"timestamp": f"{day}T0{exported}:00:00+08:00"}, "earlier_version")
@@ -529,9 +529,9 @@ def order_of_files(net):
 
     check(not faults(program, file(2, 900, 50)) and not faults(program, file(2, 800, 49)), "one sender has one clock")
     is_stopped(net, file(2, 9000, 41), "order_unknown")  # an old export whose clock is eight hours ahead
-    check("no timestamp" not in passes(net, file(2, 700, 24))["message"], "no clock is more than a day ahead")
+    check("no trusted timestamp" not in passes(net, file(2, 700, 24))["message"], "no clock is more than a day ahead")
     check([one["code"] for one in ask(net, "/v1/counter/preview", file(2, 600))["notes"]] == ["may_be_older"], "the clerk is warned first")
-    check("no timestamp" in passes(net, file(2, 600))["message"], "a clerk corrects the own file")
+    check("no trusted timestamp" in passes(net, file(2, 600))["message"], "a clerk corrects the own file")
     check(faults(program, file(2, 9002, 23)) == unknown, "the time of an earlier version shows nothing")
     status, refusal = net.post(CLERK, f"{SETTLE}?draft_id={send_draft(net, file(2, 500))}", {})
     check(status == 409 and codes(refusal) == unknown, f"the clerk has not selected a draft's file: {refusal}")

@@ -212,7 +212,7 @@ void add_rejected_command(CLI::App& group, Context& context) {
   auto* rejected = group.add_subcommand("rejected", "Stays whose newest file may not be reported");
   rejected->footer(
       "The node lists a stay if it has refused a correction or a queued file, or if nothing shows\n"
-      "that the reported bill is the newest (may_be_older). Compare the stay with the billing\n"
+      "that its bill is whole and the newest (may_be_older). Compare the stay with the billing\n"
       "system. Send the right bill, or close the entry if the reported one is right.\n"
       "An entry without a number stands for unreadable files since that time: have them sent\n"
       "again, and close it. facts_differ says that the insurers may have used different classes "

@@ -302,15 +302,17 @@ Result<void> ask_about_order(const Context& context, ApiClient& client, const st
   // The report names the same error, or the node queues the file.
   const json checked = answer ? json::parse(*answer, nullptr, false) : json();
   if (!checked.is_object()) return ok();
-  for (const json& bill : checked.value("bills", json::array())) {
+  std::string question;
+  const json bills = checked.value("bills", json::array());
+  for (const json& bill : bills) {
     for (const json& note : bill.value("notes", json::array())) {
-      if (!user_agrees(fmt::format("Stay {}, total {}: {}.\nReport this bill?",
-                                   text_at(bill, "number"), money_at(bill, "total_fen", ""),
-                                   text_at(note, "text")))) {
-        return fail(Errc::bad_argument, "this file was not sent");
-      }
+      question += fmt::format("Stay {}, total {}: {}.\n", text_at(bill, "number"),
+                              money_at(bill, "total_fen", ""), text_at(note, "text"));
     }
   }
+  const char* const end = bills.size() > 1 ? "Report this file?" : "Report this bill?";
+  if (!question.empty() && !user_agrees(question + end))
+    return fail(Errc::bad_argument, "this file was not sent");
   return ok();
 }
 

@@ -280,13 +280,7 @@ Result<json> read_split(Context& context, const std::string& stay, StayUse use) 
 Result<json> ask_splits(Context& context, const SettleOptions& options) {
   if (!options.stay.empty()) return read_split(context, options.stay, StayUse::look);
   TRY(ApiClient client, context.connect());
-  TRY(json out, client.request_list(v1::target_of<v1::ListStays>({.state = "open"}), "stays"));
-  // Such a file can be about a stay that was finished.
-  TRY(const json listed, context.get("/v1/rejected-stays"));
-  for (const json& entry : listed["stays"]) {
-    if (text_at(entry, "number").empty()) out["has_unread_files"] = true;
-  }
-  return out;
+  return client.request_list(v1::target_of<v1::ListStays>({.state = "open"}), "stays");
 }
 
 void print_splits(const json& answer) {

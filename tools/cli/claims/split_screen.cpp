@@ -72,8 +72,8 @@ class SplitScreen {
                "not final: another file is not reported, and may be a newer bill of this stay; see "
                "'baolian stay rejected'\n"});
     } else if (split_.value("may_be_older", false)) {
-      out += say({"尚未核实本账单是否为最新版本。请与收费系统核对。\n",
-                  "to check: this bill may not be the newest; see 'baolian stay rejected'\n"});
+      out += say({"尚未核实本账单是否完整、是否为最新版本。请与收费系统核对。\n",
+                  "to check: this bill may be old or incomplete; see 'baolian stay rejected'\n"});
     }
     if (split_.value("premium_pending", false)) {
       out +=
@@ -107,7 +107,8 @@ class SplitScreen {
     }
     if (split_.value("draft_waits", false)) all.emplace_back("another bill waits");
     if (split_.value("file_refused", false)) all.emplace_back("another file is not reported");
-    if (split_.value("may_be_older", false)) all.emplace_back("check that the bill is the newest");
+    if (split_.value("may_be_older", false))
+      all.emplace_back("check that the bill is whole and the newest");
     if (split_.value("consent_missing", false)) all.emplace_back("consent missing");
     const bool is_unconfirmed = split_.value("refund_unconfirmed", false);
     if (is_unconfirmed) all.emplace_back("refund not confirmed");

@@ -97,6 +97,7 @@ std::vector<Mention> find_mentions(std::string_view file, int utc_offset_minutes
     const std::string kind = written_text(resource->find("class"), "code");
     Mention one{.is_encounter = type == "Encounter",
                 .is_inpatient = kind == "IMP" || kind == "ACUTE" || kind == "NONAC" || kind == "SS",
+                .is_outpatient = kind == "AMB",
                 .is_unlinked = type == "Claim" && is_unlinked_claim(*resource, encounters),
                 .status = written_text(resource, "status"),
                 .numbers = mentioned_numbers(*resource),

@@ -14,6 +14,7 @@ namespace baolian::fhir {
 struct Mention {
   bool is_encounter = false;
   bool is_inpatient = false;
+  bool is_outpatient = false;
   bool is_unlinked = false;  ///< a Claim for a stay that names no Encounter of the file
   std::string status{};
   std::vector<std::string> numbers{};  ///< its own; of a Claim also those that it replaces

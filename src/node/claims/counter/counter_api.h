@@ -353,10 +353,13 @@ struct ListStays {
   struct Out {
     std::vector<Stay> stays = {};
     std::optional<std::string> next = {};
+    std::optional<bool> has_unread_files = {};
 
     FIELDS(Out){
         FIELD(stays, kAnyLength, "one page"),
         FIELD(next, "for `after`; null on the last page"),
+        OMITTED_FIELD(has_unread_files,
+                      "with `open`: true if further stays may be open; see /v1/rejected-stays"),
     };
   };
 };

@@ -391,17 +391,21 @@ Result<v1::ListStays::Out> Counter::list_open(const ApiCall& call,
       in.after ? api::id_from<EncounterId>(*in.after, "'after'") : EncounterId());
   TRY(services.access.record_question(call.member, "counter show", ""));
   v1::ListStays::Out out;
-  Changes done;
+  TRY(const bool has_unread, has_unassigned_file(services));
+  if (has_unread) out.has_unread_files = true;
+  std::vector<EncounterId> finished;
   const auto end = Steady::now() + kReasonsWait;
   TRY(services.store.find_key(kCounterStays, after, [&](const EncounterId& stay) {
     auto split = splits_.read(stay);
     if (split) add_reasons(*split, end);
     if (split && split->is_open()) out.stays.emplace_back().split = *split;
-    if (split && !split->is_open()) done.erase(kCounterStays, stay);
+    if (split && !split->is_open()) finished.push_back(stay);
     if (out.stays.size() < limit) return false;
     out.next = stay.hex();
     return true;
   }));
+  splits_.unlist(finished);
+  Changes done;
   for (const auto& one : out.stays) TRY(record_listed(call, *one.split, done));
   services.store.commit_later(std::move(done));
   return out;
@@ -469,7 +473,7 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
         region_note("not_sent", is_new_person ? kNewStayHasNoPreview : kSettledHere));
   if (examined.reverses_other_person) out.notes.push_back(other_person_note(stay));
   if (examined.may_be_older) {
-    out.notes.push_back(may_be_older_note());
+    out.notes.push_back(may_be_older_note(draft));
     note_order_warning(services, bill, examined.place.earlier, call.member.member.id);
   }
   for (BillFault& one : bill_warnings(services, bill)) out.warnings.push_back(std::move(one));

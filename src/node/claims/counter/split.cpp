@@ -279,6 +279,16 @@ void add_correction(const claims::StayMoney& money, Split& out) {
 
 }  // namespace
 
+void SplitReader::unlist(const std::vector<EncounterId>& stays) const {
+  Changes finished;
+  for (const EncounterId& stay : stays) finished.erase(kCounterStays, stay);
+  services.store.commit_later(std::move(finished));
+  for (const EncounterId& stay : stays) {
+    const auto split = read(stay);
+    if (!split || split->is_open()) services.store.put(kCounterStays, stay, Mark());
+  }
+}
+
 Result<Split> SplitReader::read(const EncounterId& stay) const {
   TRY(const claims::StayMoney money, read_stay_money(services, stay));
   const auto reported = contracts::find_encounter(services.state(), stay);

@@ -193,6 +193,8 @@ struct SplitReader {
 
   /// Returns: the errors of read_stay_money().
   Result<Split> read(const EncounterId& stay) const;
+  /// Takes finished stays off the counter's list, unless they have opened again meanwhile.
+  void unlist(const std::vector<EncounterId>& stays) const;
 };
 
 /// Whether programs are still at work on the stay. A payer that waits for papers or a person holds

@@ -397,7 +397,7 @@ Result<std::string> check_discharges(const ApiCall& call) {
     bill["faults"] = api::answer_json(examined[i].faults);
     bill["notes"] = json::array();
     if (examined[i].may_be_older) {
-      bill["notes"].push_back(api::answer_json(may_be_older_note()));
+      bill["notes"].push_back(api::answer_json(may_be_older_note(one)));
       note_order_warning(call.services, one.payload, earlier, call.member.member.id);
     }
     bill["warnings"] = api::answer_json(bill_warnings(call.services, one.payload));

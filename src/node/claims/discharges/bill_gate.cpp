@@ -6,6 +6,7 @@
 #include "contracts/claims/encounter_id.h"
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
+#include "formats/fhir/fhir_file.h"
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/bill_versions.h"
 #include "node/claims/discharges/call_history.h"
@@ -375,7 +376,8 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
                                               const std::optional<EarlierReport>& earlier,
                                               BillGate::Findings& found) {
   TRY(const BillOrder order, order_of_file(services, reported, discharge, sender, earlier));
-  found.may_be_older = order != BillOrder::newer;
+  found.may_be_older =
+      order != BillOrder::newer || (discharge.lacks_end_mark && services.rules().replays_years);
   const contracts::ClaimPayload& bill = discharge.payload;
   std::vector<BillFault> out;
   std::optional<StayHistory> stay;
@@ -412,7 +414,7 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
   // Times alone do not prove it, because a clock can be slow. Nor do old amounts alone, because a
   // correction can be taken back.
   found.is_outdated = outdated && outdated->code != "versions_unknown" &&
-                      order != BillOrder::newer &&
+                      order > BillOrder::dated_later &&
                       (outdated->code != "earlier_version" || !discharge.calls.empty() ||
                        order == BillOrder::older || sender.is_attended());
   TRY(const SourceFindings source, check_source(services, discharge));
@@ -468,11 +470,18 @@ std::optional<BillFault> death_fault(const Services& services,
                    "据保险公司登记，该被保险人可能在出院日前已身故；请核实患者身份和就诊日期"};
 }
 
-BillFault may_be_older_note() {
+BillFault may_be_older_note(const fhir::Discharge& file) {
+  if (file.lacks_end_mark) {
+    return {"may_be_older",
+            "this NDJSON file has no end mark, so it may be cut off. Check that the bill is whole "
+            "and the newest, and let the export end with the line " +
+                std::string(fhir::kEndMark),
+            "该 NDJSON 文件没有结束标记，内容可能不全；请核对本次账单是否完整、是否为最新版本"};
+  }
   return {"may_be_older",
-          "no timestamp shows that this file is the newest of its stay, so check that it is the "
-          "right one",
-          "文件中没有可判断先后的时间，请核对本次账单是否为最新版本"};
+          "no trusted timestamp shows that this file is the newest of its stay, so check that it "
+          "is the right one",
+          "文件中没有可据以判断先后的可靠时间，请核对本次账单是否为最新版本"};
 }
 
 void index_charges(const Services& services, const contracts::ClaimPayload& bill,

@@ -44,7 +44,7 @@ std::string faults_message(const std::vector<BillFault>& faults);
 std::optional<BillFault> death_fault(const Services& services, const contracts::ClaimPayload& bill);
 
 /// The warning for BillGate::Findings::may_be_older.
-BillFault may_be_older_note();
+BillFault may_be_older_note(const fhir::Discharge& file);
 
 /// Keeps the invoices and items of this version, by which the gate knows it when it comes again.
 void index_charges(const Services& services, const contracts::ClaimPayload& bill,

@@ -297,7 +297,7 @@ Result<bool> DischargeReporter::pass_gate(const Locked& locked, const fhir::Disc
   const GateOptions& options = source.gate;
   TRY(const auto found, gate_.check(locked, discharge, options.sender, place, others));
   out.original = found.original;
-  if (found.may_be_older && !source.relayed) out.note = may_be_older_note().text;
+  if (found.may_be_older && !source.relayed) out.note = may_be_older_note(discharge).text;
   std::vector<BillFault>& faults = out.outcome.faults;
   // The counter has asked the bureau already.
   faults = source.counter.is_present || !compare_ ? options.found : compare_(discharge.payload);

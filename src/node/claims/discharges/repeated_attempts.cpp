@@ -142,7 +142,7 @@ Result<bool> DischargeReporter::is_overtaken(const fhir::Discharge& discharge,
   if (has_newer_calls || !source.was_queued() || earlier->bill == Hash{}) return !has_newer_calls;
   TRY(const BillOrder order,
       order_of_file(services_, stores_.reported, discharge, source.gate.sender, earlier));
-  return order != BillOrder::newer;
+  return order > BillOrder::dated_later;
 }
 
 /// For a bill that is the reported one, or whose stay a newer file has reported.

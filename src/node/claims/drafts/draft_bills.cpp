@@ -14,6 +14,7 @@
 #include "node/claims/discharges/tag_scope.h"
 #include "node/claims/drafts/bill_file.h"
 #include "node/claims/drafts/draft_conflicts.h"
+#include "node/claims/duplicates/bill_conflicts.h"
 #include "node/claims/duplicates/bill_order.h"
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/records/access/record_access.h"
@@ -85,6 +86,17 @@ Error resent_draft_error() {
                 "send it with --anyway (anyway=1)");
 }
 
+/// Without an entry, the stay would be complete again on its old bill.
+Result<void> list_expired_draft(const Services& services, const ReportedStays& reported,
+                                const DraftRow& row, Changes& changes) {
+  TRY(const auto corrected, reports_of_draft(services, reported, row.value));
+  const FileOrigin file{
+      draft_senders_key(services, row.key.second.hex()), {}, row.value.source.exported};
+  for (const EarlierReport& one : corrected)
+    list_unread_file(services, one, file, Errc::timed_out, changes);
+  return ok();
+}
+
 }  // namespace
 
 void DraftBills::end(const DraftKey& key, DraftState state, Changes& changes) const {
@@ -137,6 +149,8 @@ Result<v1::SendDraft::Out> DraftBills::send(const ApiCall& call, const v1::SendD
   changes.put(kBillSenders, {draft_senders_key(services_, key.second.hex()), file.sender.member},
               TimeMs{});
   changes.erase(kEndedDrafts, key.second);
+  TRY(const auto corrected, reports_of_draft(services_, reported_, draft));
+  for (const EarlierReport& one : corrected) changes.put(kCounterStays, one.encounter, Mark());
   store.commit(std::move(changes));
   return v1::SendDraft::Out{.id = key.second,
                             .number = draft.number,
@@ -207,6 +221,8 @@ Result<Next> DraftBills::remove_ended() {
     const bool is_settled = noticed && noticed->at + kReportedDraftStaysMs < now;
     if (has_expired(services_, row.value) || is_settled) {
       erase_draft(row.key, changes);
+      if (state == DraftState::waiting && !noticed)
+        TRY(list_expired_draft(services_, reported_, row, changes));
     } else if (state == DraftState::outdated || state == DraftState::erased) {
       end(row.key, state, changes);
     } else if (state == DraftState::reported && !noticed) {

@@ -6,6 +6,7 @@
 
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/duplicates/source_checks.h"
+#include "node/records/access/search_words.h"
 
 namespace baolian::node {
 namespace {
@@ -166,6 +167,21 @@ Result<void> end_succeeded_drafts(const Services& services, const fhir::Discharg
   }
   if (changes.size() > 0) services.store.commit(std::move(changes));
   return ok();
+}
+
+Result<std::vector<EarlierReport>> reports_of_draft(const Services& services,
+                                                    const ReportedStays& reported,
+                                                    const KeptDraft& draft) {
+  std::vector<EarlierReport> out;
+  if (!draft.is_final) return out;
+  TRY(const std::vector<Hash> stays, stays_with_number(services, draft.number));
+  for (const Hash& id : stays) {
+    auto report = reported.report_of(contracts::id_cast<EncounterId>(id));
+    if (report && report->state.reporter == services.self &&
+        is_draft_of(services, reported, draft, *report))
+      out.push_back(*std::move(report));
+  }
+  return out;
 }
 
 Result<bool> has_waiting_draft(const Services& services, const ReportedStays& reported,

@@ -31,6 +31,10 @@ Result<std::optional<BillFault>> draft_fault(const Services& services,
 /// For a bill or cancellation that has passed the gate.
 Result<void> end_succeeded_drafts(const Services& services, const fhir::Discharge& discharge);
 
+/// The reported stays that the draft would correct.
+Result<std::vector<EarlierReport>> reports_of_draft(const Services& services,
+                                                    const ReportedStays& reported,
+                                                    const KeptDraft& draft);
 /// Whether a draft may still change this reported stay.
 Result<bool> has_waiting_draft(const Services& services, const ReportedStays& reported,
                                const EncounterId& stay, const std::string& number);

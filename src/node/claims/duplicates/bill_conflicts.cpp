@@ -133,6 +133,11 @@ Result<void> list_unassigned_file(const Services& services, const MemberId& send
   return ok();
 }
 
+Result<bool> has_unassigned_file(const Services& services) {
+  TRY(const auto rows, services.store.scan_of(kBillConflicts, EncounterId{}, 1));
+  return !rows.empty();
+}
+
 Result<bool> has_later_unassigned_file(const Services& services, const Commitment& list) {
   TRY(const auto rows, services.store.scan_of(kBillConflicts, EncounterId{}));
   if (rows.empty()) return false;

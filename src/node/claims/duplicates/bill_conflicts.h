@@ -54,6 +54,8 @@ void list_unread_file(const Services& services, const EarlierReport& report, con
 /// `may_correct_any`: the file puts all earlier bills in doubt.
 Result<void> list_unassigned_file(const Services& services, const MemberId& sender, Errc error,
                                   bool may_correct_any);
+/// Whether such an entry is listed.
+Result<bool> has_unassigned_file(const Services& services);
 /// Whether such a file came after the bill with this record list.
 Result<bool> has_later_unassigned_file(const Services& services, const Commitment& list);
 /// A bill that waited as a draft counts from then.

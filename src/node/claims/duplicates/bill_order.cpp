@@ -26,6 +26,11 @@ bool is_dated_later(TimeMs time, TimeMs than, bool is_one_sender) {
   return than != TimeMs{} && time > than + (is_one_sender ? 0 : kWholeDayMs);
 }
 
+/// A saved file keeps its times. Earlier protocol versions keep the behaviour of their releases.
+bool is_time_trusted(const Services& services, const BillSender& sender) {
+  return sender.is_selected || services.config.trust_bill_times || !services.rules().replays_years;
+}
+
 /// `is_file_next`: the question is whether the file is newer, and not whether the version is.
 Result<BillOrder> order_by_senders(const Services& services, const Salt& version,
                                    const fhir::Discharge& file, const BillSender& sender,
@@ -42,7 +47,9 @@ Result<BillOrder> order_by_senders(const Services& services, const Salt& version
     is_own = is_own || (is_one_sender && sender.is_attended());
   }
   if (is_version_later) return is_file_next ? BillOrder::older : BillOrder::newer;
-  if (is_file_later) return is_file_next ? BillOrder::newer : BillOrder::older;
+  if (is_file_later && !is_file_next) return BillOrder::older;
+  if (is_file_later)
+    return is_time_trusted(services, sender) ? BillOrder::newer : BillOrder::dated_later;
   return is_own ? BillOrder::own_file : BillOrder::unknown;
 }
 
@@ -214,7 +221,7 @@ Result<BillOrder> order_after_refusal(const Services& services, const fhir::Disc
     TRY(const BillOrder order,
         order_by_senders(services, key, file, sender, /*is_file_next=*/true));
     if (order == BillOrder::older) return order;
-    if (order == BillOrder::unknown) out = BillOrder::own_file;
+    out = std::max(out, std::min(order, BillOrder::own_file));
   }
   return out;
 }

@@ -12,8 +12,9 @@ namespace baolian::node {
 
 /// The less certain, the higher.
 enum class BillOrder : std::uint8_t {
-  newer,     ///< by its content or its time
-  own_file,  ///< only the clerk who has selected both files can know
+  newer,        ///< by its content, or by a time that the hospital vouches for
+  dated_later,  ///< by a time that a program may have set when it sent an old bill
+  own_file,     ///< only the clerk who has selected both files can know
   unknown,
   older,  ///< by its time
 };

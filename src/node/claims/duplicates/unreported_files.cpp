@@ -243,8 +243,8 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
     const bool may_have_bill =
         one.is_encounter &&
         (stay.cancels || (one.status != "in-progress" && (is_refused || one.is_inpatient)));
-    if (reports.empty() &&
-        (one.is_unlinked || (one.is_encounter && (is_refused || one.status != "in-progress"))))
+    const bool is_expected = one.status == "in-progress" || one.is_outpatient;
+    if (reports.empty() && (one.is_unlinked || (one.is_encounter && (is_refused || !is_expected))))
       is_unassigned = true;
     if (reports.empty() && may_have_bill)
       note_unread_file(services, stay, sender_, file.exported, changes);
@@ -272,6 +272,10 @@ Result<void> UnreportedFile::note_skipped(const std::vector<fhir::SkippedStay>& 
   Changes changes;
   std::optional<Errc> unassigned;
   for (const fhir::SkippedStay& one : skipped) {
+    if (one.is_lost_end) {
+      TRY(list_unassigned_file(services, sender_.member, one.error.code, !sender_.is_selected));
+      continue;
+    }
     TRY(const Reports reports, reports_with_number(services, *reported_, one));
     if (reports.empty()) unassigned = one.error.code;
     if (!one.has_bill && !one.cancels) continue;

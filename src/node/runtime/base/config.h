@@ -66,6 +66,7 @@ struct Config {
   std::string lab_folder;
   std::uint32_t lab_budget_hundredths = 1'000;
   bool region_office = false;
+  bool trust_bill_times = false;
   MemberId phone_portal_member;
   std::string phone_portal_address;  ///< empty: no portal
   std::string console_listen;

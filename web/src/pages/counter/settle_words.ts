@@ -26,8 +26,8 @@ export const settleWords = defineWords({
   draftWaits: ['另有账单待结算', 'Another bill is waiting'],
   checkBill: ['账单待核对', 'The bill needs a check'],
   checkBillAdvice: [
-    '本账单可能不是最新版本。请与收费系统核对，并在“待核对的账单”中处理。',
-    'This bill may not be the newest. Compare it with the billing system, and see “Bills to check” under Stays.',
+    '本账单可能不完整，或不是最新版本。请与收费系统核对，并在“待核对的账单”中处理。',
+    'This bill may be old or incomplete. Compare it with the billing system, and see “Bills to check” under Stays.',
   ],
   draftWaitsAdvice: [
     '本次就诊另有一份不同的账单待结算，金额尚未确定。请先结算或移除该账单。',

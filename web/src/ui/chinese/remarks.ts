@@ -52,7 +52,12 @@ export const REMARKS: Phrase[] = [
     'a claim of this stay was withdrawn…consents for this stay',
     '本次就诊有理赔申请已撤回；患者就本次就诊单独授权后方可重新申请。',
   ],
-  ['no timestamp shows that this file is the newest…the right one', '文件中没有可判断先后的时间，请核对本次账单是否为最新版本。'],
+  ['this NDJSON file has no end mark', '该 NDJSON 文件没有结束标记，内容可能不全。请核对本次账单是否完整、是否为最新版本。'],
+  ['the file seems cut off', '文件末尾的患者没有就诊记录，文件可能不完整。请重新导出完整文件。'],
+  [
+    'no trusted timestamp shows that this file is the newest…the right one',
+    '文件中没有可据以判断先后的可靠时间，请核对本次账单是否为最新版本。',
+  ],
   [
     "no payment is recorded for this stay…leave --paid'",
     '本次就诊尚未登记收款。如患者尚未付款，请按显示的已付金额收取，再登记收款。',
