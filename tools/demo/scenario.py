@@ -381,7 +381,7 @@ class Story:
         self.conclude("An auditor or a court can check this list on any computer, without trusting the hospital or the insurer.")
 
     def own_system(self) -> None:
-        self.chapter("院内调阅 A doctor opens a chart in hospital B's own system; the patient asks at hospital A who has read it")
+        self.chapter("院内调阅 A doctor opens a chart in hospital B's own system; the patient asks at the bureau who has read it")
         person = person_of("second_hospital")
         now = f"{datetime.datetime.now(bundles.ZONE):%Y-%m-%d %H:%M:%S}"
         patients, log = self.network.directory / "patients.csv", self.network.directory / "his-log.csv"
@@ -390,7 +390,7 @@ class Story:
         self.network.ask("hospital-b-registrar", "access", "patients", str(patients))
         sent = self.network.ask("hospital-b-registrar", "access", "send", str(log), "--system", "his", "--now")
         self.detail(f"the system's log has {sent['accesses']} accesses; the chain gets one row, without patient, login or document")
-        answer = self.network.ask("hospital-a-registrar", "audit", "person", "--number", person)
+        answer = self.network.ask("bureau-officer", "audit", "person", "--number", person)
         expect(answer["accesses"] and [row["count"] for row in answer["reported"]] == [2], "the list lacks one kind of access")
         for access in answer["accesses"]:
             self.detail(f"{access['reader_name']}, vault, enforced: {access['outcome']}")

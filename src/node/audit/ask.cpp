@@ -108,14 +108,6 @@ void add_window(json& answer, const Window& window) {
   answer["to_ms"] = window.to.value == UINT64_MAX ? json(nullptr) : json(window.to.value);
 }
 
-bool is_authority(const Services& services, const InstitutionId& id) {
-  const auto found = contracts::find_institution(services.state(), id);
-  return found &&
-         (found->is(InstitutionKind::medical_insurance) || found->is(InstitutionKind::regulator));
-}
-
-bool is_authority(const Services& services) { return is_authority(services, services.self); }
-
 Result<contracts::Purpose> purpose_of_person_question(const Services& services,
                                                       const contracts::MemberState& member) {
   if (is_authority(services) && kAuditRoles.allow(member)) return contracts::Purpose::hoperat;

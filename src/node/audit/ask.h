@@ -36,9 +36,6 @@ json left_out_row(const Services& services, const char* what, const InstitutionI
 void add_letter_readers(const Services& services, json& left_out);
 void add_window(json& answer, const Window& window);
 
-/// Whether an institution is a bureau or regulator; without `id`, this one.
-bool is_authority(const Services& services, const InstitutionId& id);
-bool is_authority(const Services& services);
 /// The purpose for which this member may ask about a person. Allowed are officers and auditors of a
 /// bureau or regulator, and a hospital's data officer for a person who is present.
 /// Returns: Errc::not_authorized with the members who may ask.

@@ -103,7 +103,7 @@ json median_wait(std::vector<std::uint64_t>& waits_ms) {
 
 Result<std::string> list_counter_times(const ApiCall& call) {
   const Services& services = call.services;
-  if (!audit::is_authority(services)) {
+  if (!is_authority(services)) {
     return fail(Errc::not_authorized, "only a bureau or a regulator compares the insurers");
   }
   const std::int16_t zone = services.genesis.utc_offset_minutes;

@@ -40,7 +40,7 @@ void add_emergencies_of(const Services& services, EmergencyLog& log, const Insti
 Result<v1::CountEmergencies::Out> count_emergencies(const ApiCall& call,
                                                     const v1::CountEmergencies::In& in) {
   const Services& services = call.services;
-  if (!audit::is_authority(services)) {
+  if (!is_authority(services)) {
     return fail(Errc::not_authorized,
                 "only a bureau or a regulator compares the hospitals. A hospital finds its own "
                 "emergency accesses with `baolian risk list`");

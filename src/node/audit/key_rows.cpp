@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "node/persons/attestation/allowed_writes.h"
 #include "node/persons/attestation/key_history.h"
 #include "node/persons/attestation/shown_persons.h"
 #include "node/runtime/store/tables.h"
@@ -23,6 +24,14 @@ Result<audit::json> key_row(const Services& services, const KeyChange& change) {
       {"institution_name", institution_name(services.state(), change.attested_by)},
       {"audience_name",
        subject.is_care() ? "care" : institution_name(services.state(), subject.audience)}};
+  if (const std::string name = counter_name(services, change.attested_by);
+      hides_other_hospitals(services) && out["institution_name"] != name) {
+    // The block leads to the institution too.
+    out.update({{"institution", InstitutionId{}.hex()},
+                {"institution_name", name},
+                {"height", nullptr},
+                {"leaf", 0}});
+  }
   if (change.attested_by != services.self) return out;
   TRY(const auto member, taker_of_form(services, change.content.evidence));
   if (!member) return out;

@@ -9,6 +9,7 @@
 #include "contracts/consent/consent.h"
 #include "contracts/operations.h"
 #include "node/audit/ask.h"
+#include "node/persons/attestation/allowed_writes.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/base/audit_log_page.h"
 
@@ -25,6 +26,8 @@ json consent_basis(const Services& services, const contracts::ConsentState& cons
               {"attested_by_name", institution_name(services.state(), consent.attested_by)},
               {"from_ms", std::max(consent.terms.from, consent.attested_at).value},
               {"to_ms", consent.terms.to.value}};
+  if (hides_other_hospitals(services))
+    out["attested_by_name"] = counter_name(services, consent.attested_by);
   if (end_of(consent) == consent.revoked_at) out["ended_ms"] = consent.revoked_at.value;
   return out;
 }
@@ -83,7 +86,8 @@ void add_bases(json& answer, const Services& services, const AccessList& accesse
   for (const contracts::SubjectId& subject : subjects) {
     for (const auto& consent : consents_of(services.state(), subject, &left_out)) {
       const bool had_effect = consent.attested_at.value > 0;
-      if (had_effect && readers.contains(consent.terms.grantee)) consents.insert(consent.terms.id);
+      if (had_effect && readers.contains(consent.terms.grantee) && shows_consent(services, consent))
+        consents.insert(consent.terms.id);
     }
   }
   json bases = json::array();

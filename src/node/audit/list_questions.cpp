@@ -17,6 +17,7 @@
 #include "node/audit/legal_bases.h"
 #include "node/claims/decisions/held_payments.h"
 #include "node/records/access/record_access.h"
+#include "node/records/access/record_index.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/base/audit_log_page.h"
 #include "node/runtime/store/commitment_openings.h"
@@ -208,19 +209,19 @@ AccessList all_refused(const Services& services, const audit::Window& window) {
                      window.to);
 }
 
-/// Refused accesses by this institution's members, and by others to records that it holds.
-AccessList refused_here(const Services& services, const ListRights& rights,
-                        const audit::Window& window) {
+/// Refused accesses by this institution's members, and by others to its own records.
+AccessList refused_here(const Services& services, const audit::Window& window) {
   AccessList out = all_refused(services, window);
   std::erase_if(out.rows, [&](const AccessRow& row) {
-    return row.originator.institution != services.self && !rights.holds_record(row.record.record);
+    return row.originator.institution != services.self &&
+           !is_own_record(services, row.record.record);
   });
   return out;
 }
 
 /// These are in lists that this institution cannot prove.
 std::size_t of_others(const Services& services, const AccessList& list) {
-  if (audit::is_authority(services)) return 0;
+  if (is_authority(services)) return 0;
   return static_cast<std::size_t>(std::ranges::count_if(list.rows, [&](const AccessRow& row) {
     return row.originator.institution != services.self;
   }));
@@ -273,7 +274,7 @@ Result<std::string> list_denials(ListRights& rights, const ApiCall& call) {
     TRY(const InstitutionId one, read_institution(services, call.http, "institution"));
     logs.front().id = contracts::id_cast<Hash>(one);
     TRY(rights.admit(call, logs.front()));
-  } else if (audit::is_authority(services)) {
+  } else if (is_authority(services)) {
     logs = audit::all_denial_logs(services.state());
   }
   json out;
@@ -284,11 +285,11 @@ Result<std::string> list_denials(ListRights& rights, const ApiCall& call) {
     TRY(rights.admit(call, log_of(LogKind::reads_of_record, id)));
     const AccessList found = refused_accesses(services, id, window);
     out = listed_accesses(services, logs, found);
-    if (!audit::is_authority(services)) out["not_in_evidence"] = of_others(services, found);
+    if (!is_authority(services)) out["not_in_evidence"] = of_others(services, found);
     out["record"] = id.hex();
   } else {
-    const bool is_here = !call.http.query.contains("institution") && !audit::is_authority(services);
-    const AccessList found = is_here ? refused_here(services, rights, window)
+    const bool is_here = !call.http.query.contains("institution") && !is_authority(services);
+    const AccessList found = is_here ? refused_here(services, window)
                                      : accesses_of(services.chain, logs, window.from, window.to);
     out = listed_accesses(services, logs, found);
     out["not_in_evidence"] = of_others(services, found);

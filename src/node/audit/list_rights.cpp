@@ -22,24 +22,25 @@ bool takes_part(const Services& services, const ClaimId& id) {
 
 }  // namespace
 
-bool ListRights::holds_record(const RecordId& id) const {
-  return node::holds_record(services_, id);
-}
-
 Result<void> ListRights::admit(const ApiCall& call, const ledger::LogId& log) {
   if (!ledger::is_of_subject(log.kind)) return check_own(log);
   TRY(const contracts::Purpose purpose, audit::purpose_of_person_question(services_, call.member));
+  if (hides_other_hospitals(services_) && log.kind == LogKind::consents_of_subject) {
+    return fail(
+        Errc::not_authorized,
+        "this list can name other hospitals; run 'baolian consent list', or ask the bureau");
+  }
   const MemberId& member = call.member.member.id;
   if (was_asked(member, log.id)) return ok();
   // A pseudonym shows neither whether the person has asked, nor about whom the question is.
-  if (!audit::is_authority(services_) && services_.rules().replays_years) {
+  if (hides_other_hospitals(services_)) {
     return fail(
         Errc::not_authorized,
         "a hospital asks about a person by the ID number: run 'baolian audit person' first");
   }
   // Protocol version 1 cannot record questions. Authorities could always see these lists there, so
   // the node keeps who asked.
-  if (!audit::can_record(services_) && audit::is_authority(services_)) {
+  if (!audit::can_record(services_) && is_authority(services_)) {
     TRY(services_.access.record_question(call.member, "audit log", log.id.hex()));
   } else {
     const std::string about = std::string(enum_name(log.kind)) + " " + log.id.hex();
@@ -51,12 +52,12 @@ Result<void> ListRights::admit(const ApiCall& call, const ledger::LogId& log) {
 }
 
 Result<void> ListRights::check_own(const ledger::LogId& log) const {
-  if (audit::is_authority(services_)) return ok();
+  if (is_authority(services_)) return ok();
   bool is_own = log.id == contracts::id_cast<Hash>(services_.self);
   if (log.kind == LogKind::alarms) {
     is_own = true;
   } else if (log.kind == LogKind::reads_of_record) {
-    is_own = holds_record(contracts::id_cast<RecordId>(log.id));
+    is_own = is_own_record(services_, contracts::id_cast<RecordId>(log.id));
   } else if (log.kind == LogKind::claim) {
     is_own = takes_part(services_, contracts::id_cast<ClaimId>(log.id));
   } else if (log.kind == LogKind::payouts_of_insurer) {
@@ -65,12 +66,12 @@ Result<void> ListRights::check_own(const ledger::LogId& log) const {
   }
   if (is_own) return ok();
   return fail(Errc::not_authorized,
-              "this list is not about your institution, a record that it holds or a claim in which "
+              "this list is not about your institution, one of its own records or a claim in which "
               "it takes part; ask the bureau or the institution itself");
 }
 
 Result<void> ListRights::check_operation(const std::vector<ledger::FactGroup>& facts) const {
-  if (audit::is_authority(services_)) return ok();
+  if (is_authority(services_)) return ok();
   const std::string self = services_.self.hex();
   bool is_about_person = false;
   bool is_own = false;
@@ -87,7 +88,7 @@ Result<void> ListRights::check_operation(const std::vector<ledger::FactGroup>& f
       } else if (fact.name == "record") {
         is_about_person = true;
         const auto record = RecordId::from_hex_text(fact.value.substr(0, 2 * RecordId::kSize));
-        is_own |= record && holds_record(*record);
+        is_own |= record && is_own_record(services_, *record);
       }
       is_own |= ledger::is_institution_fact(fact.name) && fact.value == self;
       if (fact.name != "sender") continue;

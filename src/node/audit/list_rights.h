@@ -27,8 +27,6 @@ class ListRights {
   /// Returns: Errc::not_authorized; for a list about a person also the errors of
   /// audit::record_question().
   Result<void> admit(const ApiCall& call, const ledger::LogId& log);
-  /// Whether this institution keeps the record or received a copy.
-  bool holds_record(const RecordId& id) const;
   /// Whether the member may see evidence with these facts. Returns: Errc::not_authorized.
   Result<void> check_operation(const std::vector<ledger::FactGroup>& facts) const;
   /// The member has asked about a person and may see the lists with this id for a while: evidence

@@ -72,13 +72,14 @@ class PersonRecords {
     TRY(add_own_corrections());
     for (const RecordId& id : person_.records) add(id, /*was_asked_for=*/false);
     for (const InstitutionId& id : all_institutions(services_.state())) {
-      TRY(add_unassigned(id));
+      if (!person_.is_own_part || id == services_.self) TRY(add_unassigned(id));
       // The list of a record has no refused accesses.
       each_access(services_.chain, log_of(LogKind::denials_by_institution, id),
                   [&](const AccessRow& row) { add(row.record.record, /*was_asked_for=*/true); });
     }
     TRY(add_own_reversals());
     return for_each_corrected_record(services_, [&](const CorrectedRecord& one) {
+      if (!is_shown(one.record)) return;
       if (person_.has(one.person)) bills.insert(one.record);
       if (one.person) later_persons.emplace(one.record, *one.person);
       // A hospital knows its corrections, unless it has lost rows.
@@ -88,14 +89,18 @@ class PersonRecords {
   }
 
  private:
+  bool is_shown(const RecordId& id) const {
+    return !person_.is_own_part || is_own_record(services_, id);
+  }
+
   void add(const RecordId& id, bool was_asked_for) {
     const auto record = contracts::find_record(services_.state(), id);
-    if (!record || bills.contains(id)) return;
+    if (!record || bills.contains(id) || !is_shown(id)) return;
     const auto person = person_of_record(services_, id, *record);
     if (!person && was_asked_for) left_out.insert(record->custodian);
     if (!person_.has(person)) return;
     const bool is_bill = record->record_class == contracts::RecordClass::bill;
-    if (is_bill) bills.insert(id);
+    if (is_bill || std::ranges::count(person_.shared, *person) > 0) bills.insert(id);
     has_claim = has_claim || (is_bill && record->subject);
     has_others = has_others || !is_bill;
   }
@@ -335,6 +340,11 @@ Result<std::set<std::string>> persons_with_stated_bills(const Services& services
 
 audit::json reversed_bills_row(const Services& services) {
   return audit::left_out_row(services, "reversed_bills", services.self);
+}
+
+void add_unseen_visits(const Services& services, audit::json& left_out) {
+  if (hides_other_hospitals(services)) left_out.push_back(audit::left_out_row("other_hospitals"));
+  add_lost_keys(services, left_out);
 }
 
 void add_lost_keys(const Services& services, audit::json& left_out) {

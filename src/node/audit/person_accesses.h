@@ -55,6 +55,8 @@ Result<std::set<std::string>> persons_with_stated_bills(const Services& services
 audit::json reversed_bills_row(const Services& services);
 /// Says in `left_out` if this node cannot derive the pseudonyms of some years.
 void add_lost_keys(const Services& services, audit::json& left_out);
+/// The same, and whether it leaves out other hospitals.
+void add_unseen_visits(const Services& services, audit::json& left_out);
 
 /// Adds to "accesses" this authority's staff who read letters or decisions of these claims, and to
 /// "left_out" the periods that its staff log has lost.

@@ -19,6 +19,7 @@
 #include "node/audit/person_accesses.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/discharges/tag_scope.h"
+#include "node/persons/attestation/allowed_writes.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
@@ -66,7 +67,7 @@ json left_out_json(const Services& services, const PersonAccesses& found,
                    const audit::Window& window) {
   json out = json::array();
   audit::add_unrecorded_denials(services.chain, window, out);
-  add_lost_keys(services, out);
+  add_unseen_visits(services, out);
   for (const InstitutionId& id : found.left_out) {
     out.push_back(audit::left_out_row(services, "bills_without_claim", id));
   }
@@ -116,7 +117,9 @@ struct PersonQuestion {
 Result<bool> find_person(const Services& services, const std::string& number, PersonQuestion& out) {
   TRY(const Person person, services.pseudonyms.find(number));
   out.subjects = services.pseudonyms.with_consents(person);
-  TRY(out.records, records_of_visits(services, person));
+  TRY(out.records, shown_records(services, person));
+  // The lists would show that another hospital knows the person.
+  if (out.records.is_own_part) return has_record(services, out.records);
   for (const Subjects* some : {&out.subjects, &out.records.visits}) {
     for (const SubjectId& subject : *some) {
       for (const LogKind kind :
@@ -155,6 +158,11 @@ Result<void> check_reported(const ApiCall& call, const std::string& number,
                             const OperationOutcome& question, const Inquiry& inquiry) {
   TRY(const auto ever, reported_ever(call, number, question));
   if (ever.may_have_rows()) return ok();
+  if (hides_other_hospitals(call.services)) {
+    return fail(Errc::not_found,
+                "this hospital has no record of this person, and answers only its own patients. "
+                "Others can ask at the bureau");
+  }
   std::string silent;
   for (const InstitutionId& id : inquiry.asked) {
     if (inquiry.answers.contains(id) || !active_institution(call.services, id)) continue;
@@ -174,7 +182,7 @@ Result<void> check_reported(const ApiCall& call, const std::string& number,
                     institution_name(call.services.state(), id) +
                     " has late or corrected lines of a log to report; ask again later");
   }
-  if (audit::is_authority(call.services)) {
+  if (is_authority(call.services)) {
     return fail(Errc::not_found,
                 "the chain connects no policy, consent, record or access with this number, and no "
                 "active institution has a bill for it; check it");
@@ -183,24 +191,6 @@ Result<void> check_reported(const ApiCall& call, const std::string& number,
               "the chain connects no policy, consent, record or access with this number; check it. "
               "Bills that led to no claim are known only to the hospital that reported them: ask "
               "there");
-}
-
-/// No node can check that a person has asked. So a hospital tells only its own patients where they
-/// were treated.
-Result<void> check_own_patient(const ApiCall& call, const std::string& number,
-                               const OperationOutcome& question, const PersonQuestion& asked) {
-  const Services& services = call.services;
-  const auto is_own = [&](const FoundRow& one) { return one.place.reporter == services.self; };
-  if (audit::is_authority(services) || !services.rules().replays_years ||
-      has_own_record(services, asked.records) ||
-      std::ranges::any_of(asked.reported.found.rows, is_own)) {
-    return ok();
-  }
-  TRY(const auto ever, reported_ever(call, number, question));
-  if (std::ranges::any_of(ever.found.rows, is_own)) return ok();
-  return fail(Errc::not_found,
-              "this hospital has no record of this person, and answers only its own patients. "
-              "Others can ask at the bureau");
 }
 
 /// Records the question, then checks that the person is known. The response covers the time until
@@ -233,22 +223,20 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
   Result<bool> found = false;
   Result<ReportedLists::List> reported = ReportedLists::List();
   Result<Inquiry> inquiry = Inquiry();
-  in_parallel(audit::is_authority(services) ? 3 : 2,
-              [&, from = out.window.from](std::size_t search) {
-                if (search == 0) found = find_person(services, number, out);
-                if (search == 1)
-                  reported = call.node.reported->find(number, from, to, &recorded.outcome);
-                if (search == 2)
-                  inquiry = ask_all_institutions(services, number, &recorded.outcome, {from, to});
-              });
+  in_parallel(is_authority(services) ? 3 : 2, [&, from = out.window.from](std::size_t search) {
+    if (search == 0) found = find_person(services, number, out);
+    if (search == 1) reported = call.node.reported->find(number, from, to, &recorded.outcome);
+    if (search == 2)
+      inquiry = ask_all_institutions(services, number, &recorded.outcome, {from, to});
+  });
   TRY(out.inquiry, std::move(inquiry));
   TRY(const bool knows, std::move(found));
   TRY(out.reported, std::move(reported));
-  TRY(check_own_patient(call, number, recorded.outcome, out));
   if (!knows && !out.reported.may_have_rows() && !out.inquiry.knows_person()) {
     TRY(check_reported(call, number, recorded.outcome, out.inquiry));
   }
   for (const Subjects* some : {&out.subjects, &out.records.visits}) {
+    if (some == &out.subjects && out.records.is_own_part) continue;
     for (const SubjectId& subject : *some) {
       rights.note_question(call.member.member.id, contracts::subject_log_id(subject));
     }
@@ -264,15 +252,14 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
 
 /// Sets the lists that `--prove` asks for. Other institutions prove the lists of their records.
 /// Also says what the lists lack.
-void add_coverage(const Services& services, const ListRights& rights, const PersonAccesses& found,
-                  PersonQuestion& asked) {
+void add_coverage(const Services& services, const PersonAccesses& found, PersonQuestion& asked) {
   json& answer = asked.answer;
   answer["lists"] = json::array();
   std::set<std::string> elsewhere;
   for (const LogId& list : found.lists) {
     const auto record = contracts::id_cast<RecordId>(list.id);
-    const bool may_prove = list.kind != LogKind::reads_of_record || audit::is_authority(services) ||
-                           rights.holds_record(record);
+    const bool may_prove = list.kind != LogKind::reads_of_record || is_authority(services) ||
+                           is_own_record(services, record);
     if (may_prove) {
       answer["lists"].push_back(audit::log_json(services.chain, list));
     } else if (const auto facts = contracts::find_record(services.state(), record)) {
@@ -296,13 +283,13 @@ Result<std::string> list_person_accesses(ListRights& rights, const ApiCall& call
       find_accesses(call.services, asked.records, asked.window, asked.inquiry, asked.number));
   asked.answer["accesses"] = accesses_json(call.services.state(), found.accesses);
   asked.answer["erasures"] = erasure_entries_json(call.services.state(), found.accesses);
-  add_coverage(call.services, rights, found, asked);
+  add_coverage(call.services, found, asked);
   const auto is_of_person = [&](const contracts::ClaimState& claim) {
     const auto stay = contracts::find_encounter(call.services.state(), claim.encounter);
     return found.corrections.contains(claim.payload.record) ||
            (stay && asked.records.has(stay->care_subject));
   };
-  if (audit::is_authority(call.services))
+  if (is_authority(call.services))
     TRY(add_own_staff(call.services, is_of_person, asked.window, asked.answer, found.corrections));
   call.node.reported->add_to(asked.answer, asked.reported, call.body.value("all", false));
   TRY(asked.answer["keys"], key_rows(call.services, asked.subjects, asked.window));
@@ -317,7 +304,7 @@ Result<std::string> list_after_revocation(ListRights& rights, const ApiCall& cal
       find_accesses(services, asked.records, asked.window, asked.inquiry, asked.number));
   json revocations = json::array();
   json expired = json::array();
-  add_coverage(services, rights, found, asked);
+  add_coverage(services, found, asked);
   call.node.reported->add_to(asked.answer, asked.reported, /*with_listed=*/true);
   const json reported = asked.answer.value("reported", json::array());
   std::set<std::size_t> reported_after;
@@ -326,13 +313,13 @@ Result<std::string> list_after_revocation(ListRights& rights, const ApiCall& cal
   std::map<ConsentSource, std::size_t> rows;  // each consent repeats the accesses
   for (const SubjectId& subject : asked.subjects) {
     const LogId consents = log_about(LogKind::consents_of_subject, subject);
-    if (services.chain.log_frontier(consents).count > 0) {
+    if (services.chain.log_frontier(consents).count > 0 && !asked.records.is_own_part) {
       lists.push_back(audit::log_json(services.chain, consents));
     }
     for (const auto& consent : consents_of(services.state(), subject, &left_out)) {
       const TimeMs end = end_of(consent);
       const bool is_revoked = end == consent.revoked_at;
-      if (end >= asked.window.to) continue;
+      if (end >= asked.window.to || !shows_consent(services, consent)) continue;
       std::size_t& listed = rows[source_of(consent)];
       if (listed >= kAccessEntriesMax) {
         ++left_out.attested;

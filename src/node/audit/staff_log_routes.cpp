@@ -245,7 +245,7 @@ ApiHandler with_staff(ApiHandler ask) {
     const audit::Window window{time_or(answer["from_ms"], {}),
                                time_or(answer["to_ms"], {UINT64_MAX})};
     // A list about a person has its staff already, because only it knows the person's bills.
-    if (audit::is_authority(call.services) && answer.contains("record")) {
+    if (is_authority(call.services) && answer.contains("record")) {
       TRY(const RecordId record, RecordId::from_hex_text(answer["record"].get<std::string>()));
       const auto is_asked = [&](const auto& claim) { return claim.payload.record == record; };
       TRY(add_own_staff(call.services, is_asked, window, answer));

@@ -40,7 +40,7 @@ Result<std::set<RecordId>> ask_for_records(const ApiCall& call, const char* comm
   TRY(call.node.index.wait_for_records());
   if (!services.pseudonyms.can_derive(kCare)) TRY(call.node.index.wait());
   TRY(std::set<RecordId> out, records_of_person(services, number));
-  if (audit::is_authority(services)) return out;
+  if (is_authority(services)) return out;
   std::erase_if(out, [&](const RecordId& id) {
     const auto record = contracts::find_record(services.state(), id);
     return !record || record->custodian != services.self;
@@ -59,7 +59,7 @@ Result<v1::ErasureList> list_with_gaps(const Services& services, const TasksOfPe
                                        const std::set<RecordId>& found, std::uint64_t drafts) {
   TRY(v1::ErasureList out, list_erasures(services, person, found));
   out.drafts = drafts;
-  const bool sees_all = audit::is_authority(services);
+  const bool sees_all = is_authority(services);
   if (out.records.empty() && drafts == 0) {
     return fail(Errc::not_found,
                 std::string("this node finds no record for this number; check it. ") +

@@ -208,7 +208,7 @@ Result<v1::AuditErasure::Out> list_late_erasures(const Services& services,
                                                  const std::optional<RecordId>& after) {
   v1::AuditErasure::Out out;
   if (!after) TRY(append_stopped_tasks(services, out.list));
-  const bool sees_all = audit::is_authority(services);
+  const bool sees_all = is_authority(services);
   Bytes from = after ? contracts::keys::record(*after) : Bytes();
   if (after) from.push_back(0);
   const auto rows = services.state().scan(as_bytes("record/"), from, kRecordsOfLatePage);

@@ -181,7 +181,7 @@ def ask_about_bill(net, ask, bill):
     at_hospital = ask.proved("hospital-a-registrar", "person", "--number", UNINSURED)
     network.check([row["record"] for row in at_hospital["accesses"]] == [bill, bill], f"both accesses: {at_hospital}")
     network.check(len({row["member"] for row in at_hospital["accesses"]}) == 2, "of two members")
-    network.check(at_hospital["left_out"] == [], f"no other hospital has such a bill: {at_hospital}")
+    network.check([one["what"] for one in at_hospital["left_out"]] == ["other_hospitals"], f"no other gap: {at_hospital}")
     kinds = [one["kind"] for one in at_hospital["lists"]]
     network.check("reads_of_record" in kinds, f"the evidence has the list of the bill: {kinds}")
 
@@ -195,7 +195,7 @@ def ask_about_bill(net, ask, bill):
     denials = ask.proved(AUDITOR, "denials", "--number", UNINSURED, "--single-file")["accesses"]
     network.check([row["record"] for row in denials] == [other], f"also for refusals: {denials}")
     left_out = ask.ask("hospital-a-registrar", "person", "--number", PERSON)["left_out"]
-    network.check(net.institution("hospital-b") in [one["institution"] for one in left_out], f"a counter asks no hospital: {left_out}")
+    network.check(net.institution("hospital-b") not in str(left_out), f"a counter names no other hospital: {left_out}")
     shown = ask.text(AUDITOR, "person", "--number", PERSON, "--prove", net.root / "left-out.json")
     network.check("no claim was filed" not in shown and "institutions answered" in shown, f"no hospital is left to ask: {shown}")
     network.check("--single-file" in shown and not (net.root / "left-out.json").exists(), "a script finds no new file beside the lists")
@@ -211,12 +211,10 @@ def ask_about_bill(net, ask, bill):
     network.check([row["record"] for row in at_hospital["accesses"]] == [bill, bill],
                   f"the accesses to the first bill are about this person: {at_hospital}")
     network.check([row["record"] for row in ask.ask(AUDITOR, "person", "--number", RIGHT)["accesses"]] == [bill, bill], "also at the bureau")
-    for profile, number, mark in ((AUDITOR, RIGHT, "from_other_person"), (AUDITOR, UNINSURED, "to_other_person"),
-                                  ("hospital-a-registrar", RIGHT, "from_other_person")):
-        rows = ask.ask(profile, "person", "--number", number)["accesses"]
-        network.check(rows and all(row.get("corrected") == (mark if row["record"] == bill else None) for row in rows), f"{mark}: {rows}")
-    refused = ask.ask("hospital-a-registrar", "person", "--number", UNINSURED, fine=(0, 1))
-    network.check(("own patients" in refused.get("message", "")) == (net.protocol_version >= 4), f"a wrong number makes no patient: {refused}")
+    for profile in (AUDITOR, "hospital-a-registrar"):
+        for number, mark in ((RIGHT, "from_other_person"), (UNINSURED, "to_other_person")):
+            rows = ask.ask(profile, "person", "--number", number)["accesses"]
+            network.check(rows and all(row.get("corrected") == (mark if row["record"] == bill else None) for row in rows), f"{mark}: {rows}")
 
 
 def one_file(net, ask):

@@ -144,7 +144,7 @@ def key_of_another_hospital(net, claim):
     net.cli(B, *register)
     asked = net.cli(AUDITOR, "audit", "log", "--id", net.institution("hospital-b"))["count"]
     check(net.cli(B, "my", "claims", *key) == {"claims": [], "all_hospitals": False}, "claims of another hospital")
-    check(net.cli(B, "my", "accesses", *key)["accesses"], "the list that the counter has too")
+    check(not net.cli(B, "my", "accesses", *key)["accesses"], "accesses to another hospital's records")
     wait_for("one entry for both looks", 30, lambda: net.cli(AUDITOR, "audit", "log", "--id", net.institution("hospital-b"))["count"] == asked + 1)
     check("my lists" in said(net, "hospital-b-compliance", "audit", "staff"), "the staff log has the look")
     # The bureau knows neither the key nor the claim's person.
@@ -166,17 +166,14 @@ def key_of_another_hospital(net, claim):
     net.cli(A, "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-a"), "--purpose", "TREAT", "--form", "T-1")
     blank = net.cli(A, "consent", "give", "--person", OTHER, "--grantee", net.institution("insurer-b"), "--form", " ", fine=None)
     check("no signed form" in str(blank), f"blanks name no form: {blank}")
-    hidden = [net.cli(profile, "consent", "list", "--person", PERSON).get("to_other_institutions") for profile in (A, BUREAU, B)]
-    check(hidden == [None, None, 1], f"a stranger does not learn where the person is treated: {hidden}")
     for profile, more in ("hospital-b-doctor", {}), (B, {"grantee": net.institution("hospital-a")}):
         listed = net.post(profile, "/v1/consents/query", {"person": {"value": PERSON}} | more)[1]
-        check(not listed["consents"] and listed["to_other_institutions"], f"{profile} sees no stranger's consent: {listed}")
+        check(not listed["consents"] and listed["only_own_part"], f"{profile} sees no stranger's consent: {listed}")
     at_a = net.cli(A, "consent", "give", "--person", PERSON, "--grantee", net.institution("insurer-b"), "--form", "T-2",
                    "--encounter", "ZY-T2")["consent"]
     check(at_a not in str(net.cli(B, "consent", "list", "--person", PERSON)), "a consent for one stay concerns only its hospital")
     check("Ask the bureau" in net.cli(B, "consent", "form", at_a, fine=(1,))["message"], "the keeper of a form is the person's hospital")
     net.cli("hospital-b-doctor", "record", "put", "--person", PERSON, __file__)
-    check(net.cli("hospital-b-doctor", "consent", "list", "--person", PERSON)["to_other_institutions"] == 2, "a patient's insurers")
     text = said(net, B, "audit", "person", "--number", PERSON)
     check("KEY registered" in text and "Desk 2" in text and "Desk 2" in said(net, B, "audit", "staff"), text)
 
@@ -212,7 +209,6 @@ def keys_of_an_officer_who_left(net, claim):
     facts = json.loads(net.run(net.programs.cli, "verify", net.root / "withdrawn.json", "--genesis", net.genesis, "--json").stdout)["facts"]
     employees = [fact["value"] for group in facts for fact in group if fact["name"] == "employee"]
     check(employees == [member_of(net, "hospital-a-doctor")], f"the employee at the counter acted: {employees}")
-    return key
 
 
 def codes_of_an_officer_who_left(net):
@@ -322,14 +318,6 @@ def unreadable_file(net):
     check("new" not in systems(net), "it begins no system")
 
 
-def reports_of_others_on_a_phone(net, key):
-    send(net, log((yesterday(9), "R"), who=PERSON), officer=B, system="pacs")
-    report(net, "pacs", B)
-    net.equal_roots()
-    answer = net.cli(A, "my", "accesses", *key)
-    check([row["system"] for row in answer["reported"]] == ["pacs"] and "reported_elsewhere" not in str(answer), answer)
-
-
 def lines_after_a_restore(net):
     config = net.directory / "nodes" / "hospital-a" / "node.toml"
     backup = json.loads(net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / "backups").stdout)["backup"]
@@ -358,12 +346,11 @@ def test(make, _options):
     programs_end_nothing(net, claim)
     questions_of_officers(net)
     key_of_another_hospital(net, claim)
-    key = keys_of_an_officer_who_left(net, claim)
+    keys_of_an_officer_who_left(net, claim)
     codes_of_an_officer_who_left(net)
     consent_for_one_stay(net)
     invoice_after_a_correction(net)
     unreadable_lines(net)
-    reports_of_others_on_a_phone(net, key)
     unreadable_file(net)
     lines_after_a_restore(net)
 

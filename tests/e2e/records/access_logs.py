@@ -314,9 +314,8 @@ def check_other_lists(net):
     net.cli("bureau-officer", "consent", "revoke", consent, "--form", "form-2")
     now = datetime.datetime.now(datetime.timezone.utc).isoformat()
     send(net, f"{HEADING}10,{yesterday(9)},D1,{number},R\n11,{now},,{number},导出", "--now", system="ris")
-    for profile in (AUDITOR, "hospital-b-registrar"):
-        answer = net.cli(profile, "audit", "after-revocation", "--number", number)
-        check(brief(answer) == brief(answer["revocations"][0]) == [("ris", "copied", 1)], answer)
+    answer = net.cli(AUDITOR, "audit", "after-revocation", "--number", number)
+    check(brief(answer) == brief(answer["revocations"][0]) == [("ris", "copied", 1)], answer)
     check("also 1 reported" in for_people(net, AUDITOR, "audit", "after-revocation", "--number", number), "the text has it too")
     check([one["basis_id"] for one in ask(net, number=number)["bases"]] == [consent], "the console gets the consent of a reporter")
     events = [one["resource"] for one in net.cli(AUDITOR, "fhir", "audit-event", "--person", number)["entry"]]
@@ -334,10 +333,9 @@ def check_other_lists(net):
 
 def check_counter(net):
     whole = brief(ask(net))
-    check(brief(ask(net, "hospital-b-registrar")) == whole, "a counter gets the rows of other hospitals")
+    own = ask(net, "hospital-b-registrar")
+    check(brief(own) == whole[2:] and "other_hospitals" in str(own["left_out"]), own)
     net.kill("bureau")
-    alone = ask(net, "hospital-b-registrar")
-    check(brief(alone) == whole[2:] and "reported_elsewhere" in str(alone["left_out"]), alone)
     shutil.rmtree(net.data("bureau") / "report-index")
     net.start("bureau")
     wait_for("the bureau is ready", 30, lambda: net.status("bureau")["ready"])
@@ -352,7 +350,7 @@ def check_counter(net):
 
 
 def check_share_of_limit(net):
-    """With a limit of 40, one hospital's counter gets 10 of the bureau's questions to the evaluators, and the portal 20."""
+    """With a limit of 40, a hospital's counter of version 3 gets 10 of the bureau's questions to the evaluators, and the portal 20."""
     portal = "bureau-officer"
     net.configure("bureau", phone_portal=json.dumps([json.loads(net.profile(portal).read_text())["member"], "https://portal.example/"]))
     net.start()
@@ -393,7 +391,7 @@ def test(make, options):
     for file in [*net.directory.glob("nodes/*/data/**/*"), *net.root.glob("*.out")]:
         content = file.read_bytes() if file.is_file() else b""
         check(not any(word.encode() in content for word in (PERSON, "ZY2041", "心电图", "林示例")), f"{file} has plain text of a log")
-    check_share_of_limit(make(parameters=["pseudonyms_a_day=40"]))
+    check_share_of_limit(make(parameters=["pseudonyms_a_day=40"], protocol_version=3))
 
 
 network.main(test, lines=50_000)

@@ -145,6 +145,9 @@ void print_left_out(const json& answer) {
     for (const json& bill : one.value("records", json::array())) fmt::print(" {}", short_id(bill));
     fmt::print("\n");
   }
+  if (!names_of("other_hospitals").empty()) {
+    fmt::print("NOT INCLUDED: records of other hospitals; the person can ask at the bureau\n");
+  }
   if (!names_of("denials_elsewhere").empty()) {
     fmt::print(
         "NOT INCLUDED: what was refused to others about records that your institution does not "

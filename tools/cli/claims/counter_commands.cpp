@@ -48,6 +48,7 @@ struct CounterOptions {
 
 std::string gap_words(std::string what) {
   if (what == "no_answer") return "bills and questions of an institution that did not answer";
+  if (what == "other_hospitals") return "records of other hospitals";
   if (what == "reported_elsewhere") return "accesses in other hospitals' own systems";
   std::ranges::replace(what, '_', ' ');
   return what;
@@ -79,6 +80,10 @@ std::function<void(const json&)> counter_table(const char* list, std::vector<std
       fmt::print("NOT INCLUDED: {}; ask at the counter of {}\n", gap_words(text_at(gap, "what")),
                  name.empty() ? "the bureau" : text_at(gap, "institution_name"));
     }
+    if (answer.contains("only_own_part"))
+      fmt::print(
+          "NOT INCLUDED: consents that concern other hospitals, if any; ask at the counter of the "
+          "bureau\n");
     if (number_at(answer, "missing") + number_at(answer, "unreadable") +
             number_at(answer, "more_from_ms") + number_at(answer, "reported_more_from_ms") >
         0) {

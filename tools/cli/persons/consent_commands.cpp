@@ -92,10 +92,8 @@ void print_consents(const json& answer) {
     fmt::print("{} further consents are not confirmed and have no effect; they are not shown\n",
                left_out);
   }
-  if (const auto others = number_at(answer, "to_other_institutions")) {
-    fmt::print("NOT INCLUDED: {} to other institutions; ask there, or at the bureau\n",
-               counted(others, "consent", "consents"));
-  }
+  if (answer.contains("only_own_part"))
+    fmt::print("NOT INCLUDED: consents that concern other institutions, if any; ask the bureau\n");
   print_gaps(answer);
 }
 

@@ -250,7 +250,7 @@ Result<ActedOn> find_acted_on(const ApiCall& call, const std::string& text) {
       contracts::find_consent(services.state(), consent_id ? *consent_id : ConsentId{});
   if (!consent_id || !consent) return fail(Errc::not_found, "no consent or claim has this id");
   const std::array parties = {consent->submitted_by, consent->attested_by, consent->terms.grantee};
-  if (!audit::is_authority(services) && std::ranges::count(parties, services.self) == 0) {
+  if (!is_authority(services) && std::ranges::count(parties, services.self) == 0) {
     return fail(Errc::not_authorized,
                 "your institution takes no part in this consent; ask the bureau");
   }

@@ -279,7 +279,7 @@ Result<OperationOutcome> record_signed_answer(const ApiCall& call, const Hash& i
 ApiHandler with_signed_answer(ApiHandler ask) {
   return [ask = std::move(ask)](const ApiCall& call) -> Result<std::string> {
     TRY(std::string text, ask(call));
-    if (!audit::is_authority(call.services)) return text;
+    if (!is_authority(call.services)) return text;
     json answer = json::parse(text);
     TRY(sign_answer(call, answer, /*only_denials=*/false));
     if (answer.contains("accesses")) TRY(sign_answer(call, answer, /*only_denials=*/true));

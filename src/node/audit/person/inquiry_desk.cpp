@@ -53,7 +53,7 @@ bool states_bills_to(const Services& services, const InstitutionId& asker) {
 }  // namespace
 
 bool is_active_authority(const Services& services, const InstitutionId& id) {
-  return audit::is_authority(services, id) && active_institution(services, id);
+  return is_authority(services, id) && active_institution(services, id);
 }
 
 template <typename Request, typename Reply>

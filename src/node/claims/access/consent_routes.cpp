@@ -1,5 +1,4 @@
 #include <algorithm>
-#include <array>
 
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
@@ -23,7 +22,6 @@
 #include "node/persons/consents/write_request.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
-#include "node/records/access/record_index.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
@@ -302,55 +300,16 @@ void add_served_policy(const ApiCall& call, const ConsentId& consent, json& out)
   }
 }
 
-Result<bool> is_own_patient(const ApiCall& call, const std::string& number) {
-  if (!call.services.pseudonyms.can_derive(kCare)) return false;
-  TRY(call.node.index.wait_for_records());
-  TRY(const Person person, call.services.pseudonyms.find(number));
-  TRY(const RecordsOfVisits visits, records_of_visits(call.services, person));
-  return has_own_record(call.services, visits);
-}
-
-/// A consent shows where the person is treated or insured. Those who took part in it and the
-/// authorities may see it. A clerk sees the insurers too, as in the cover of a new patient.
-/// Otherwise the person must be a patient here, and another hospital must be named.
-Result<void> leave_out_other_institutions(const ApiCall& call, const std::string& number,
-                                          bool names_grantee, json& answer) {
-  const Services& services = call.services;
-  if (!services.rules().replays_years ||
-      api::is_own_kind(services, ledger::InstitutionKind::medical_insurance) ||
-      api::is_own_kind(services, ledger::InstitutionKind::regulator))
-    return ok();
-  TRY(const bool is_patient, is_own_patient(call, number));
-  const bool sees_insurers =
-      is_patient || Roles{Role::claims_adjuster, Role::data_officer}.allow(call.member);
-  json shown = json::array();
-  for (json& row : answer["consents"]) {
-    const auto id = ConsentId::from_hex_text(row.value("consent", ""));
-    const auto consent = contracts::find_consent(services.state(), id ? *id : ConsentId{});
-    if (!consent) continue;
-    const auto grantee = contracts::find_institution(services.state(), consent->terms.grantee);
-    const bool is_to_insurer = grantee && grantee->is(ledger::InstitutionKind::insurer);
-    const std::array parties = {consent->terms.grantee, consent->submitted_by,
-                                consent->attested_by};
-    const bool has_part = std::ranges::count(parties, services.self) > 0;
-    const bool may_see = is_to_insurer ? sees_insurers : is_patient && names_grantee;
-    // The id of a stay leads to its hospital, and without it the consent would seem to cover all.
-    if (has_part || (may_see && !consent->terms.encounter)) shown.push_back(std::move(row));
-  }
-  if (shown.size() < answer["consents"].size())
-    answer["to_other_institutions"] = answer["consents"].size() - shown.size();
-  answer["consents"] = std::move(shown);
-  return ok();
-}
-
 Result<std::string> query_consents(const ApiCall& call) {
   TRY(const std::string person, api::person_number(call.services, call.body));
   const bool is_for_all = api::text_or(call.body, "grantee", "").empty();
   TRY(const InstitutionId grantee, api::id_or(call.body, "grantee", InstitutionId{}));
   TRY(const Height recorded,
       call.services.access.record_question(call.member, "consent list", person));
-  TRY(json out, consents_json(call, person, is_for_all ? std::nullopt : std::optional(grantee)));
-  TRY(leave_out_other_institutions(call, person, !is_for_all, out));
+  // A clerk sees the insurers in the cover of a new patient too.
+  const bool sees_insurers = Roles{Role::claims_adjuster, Role::data_officer}.allow(call.member);
+  TRY(json out, consents_json(call, person, is_for_all ? std::nullopt : std::optional(grantee),
+                              sees_insurers));
   if (recorded.value > 0) out["access_height"] = recorded.value;
   return out.dump();
 }
@@ -358,7 +317,7 @@ Result<std::string> query_consents(const ApiCall& call) {
 }  // namespace
 
 Result<json> consents_json(const ApiCall& call, const std::string& person,
-                           const std::optional<InstitutionId>& grantee) {
+                           const std::optional<InstitutionId>& grantee, bool sees_insurers) {
   const Services& services = call.services;
   // An idle chain makes no blocks.
   const TimeMs now =
@@ -369,6 +328,7 @@ Result<json> consents_json(const ApiCall& call, const std::string& person,
   for (const contracts::SubjectId& subject : services.pseudonyms.with_consents(found)) {
     for (const auto& consent : consents_of(services.state(), subject, &left_out)) {
       const auto& terms = consent.terms;
+      if (!shows_consent(services, consent, sees_insurers)) continue;
       if (grantee && terms.grantee != *grantee) continue;
       consents.push_back({{"consent", terms.id.hex()},
                           {"grantee", terms.grantee.hex()},
@@ -387,6 +347,8 @@ Result<json> consents_json(const ApiCall& call, const std::string& person,
     }
   }
   json out = {{"consents", consents}};
+  // For every person, or it would tell who is treated elsewhere.
+  if (hides_other_hospitals(services) && grantee != services.self) out["only_own_part"] = true;
   if (left_out.unattested > 0) out["not_confirmed_left_out"] = left_out.unattested;
   if (left_out.attested > 0) out["consents_left_out"] = left_out.attested;
   return out;
@@ -425,7 +387,7 @@ std::vector<ApiRoute> consent_routes() {
            "classes:[RecordClass] level_max:int giver revoked_ms?:int from_ms:int to_ms:int "
            "encounter? policy? product_name? product_name_en? "
            "attestation state:'revoked'|'expired'|'not_confirmed'|'not_yet_valid'|'effective'}] "
-           "not_confirmed_left_out?:int consents_left_out?:int to_other_institutions?:int "
+           "not_confirmed_left_out?:int consents_left_out?:int only_own_part?:bool "
            "access_height?:int",
        .handler = query_consents},
       v1::route<v1::RevokeConsent>(revoke_consent),

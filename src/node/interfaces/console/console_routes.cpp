@@ -114,8 +114,8 @@ Result<std::string> show_overview(Overview& overview, const ApiCall& call) {
   return json{
       {"from_ms", period.from.value},
       {"complete", period.is_complete},
-      {"knows_stays", audit::is_authority(call.services) ||
-                          dashboard::reports_stays(call.services, call.services.self)},
+      {"knows_stays",
+       is_authority(call.services) || dashboard::reports_stays(call.services, call.services.self)},
       {"stays", step(FeedType::stay_reported)},
       {"filed", step(FeedType::claim_filed)},
       {"received", step(FeedType::claim_received)},

@@ -56,12 +56,12 @@ Result<Selection> read_selection(const Services& services, const v1::Dashboard::
     return fail(Errc::bad_argument, "'from' and 'to' can span at most 36 months");
   // A bureau reports the stays that other regions send to it.
   if (in.hospital && !reports_stays(services, *in.hospital) &&
-      !audit::is_authority(services, *in.hospital)) {
+      !is_authority(services, *in.hospital)) {
     return fail(Errc::bad_argument, "'hospital' names no hospital or pharmacy");
   }
   if (in.insurer && !insures(services, *in.insurer))
     return fail(Errc::bad_argument, "'insurer' names no insurer");
-  if (audit::is_authority(services) || in.hospital == services.self) return out;
+  if (is_authority(services) || in.hospital == services.self) return out;
   auto& own = insures(services, services.self) ? out.insurer : out.hospital;
   if (!selects(own, services.self)) {
     return fail(Errc::not_authorized,

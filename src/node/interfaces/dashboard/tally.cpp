@@ -42,8 +42,7 @@ bool insures(const Services& services, const InstitutionId& id) {
   return one && one->is(ledger::InstitutionKind::insurer);
 }
 
-Tally::Tally(const Services& services)
-    : services_(services), sees_all_(audit::is_authority(services)) {}
+Tally::Tally(const Services& services) : services_(services), sees_all_(is_authority(services)) {}
 
 void Tally::note_grant(const GrantId& id) {
   const auto grant = contracts::find_grant(services_.state(), id);

@@ -160,7 +160,7 @@ Result<Next> Totals::count_stays() {
 }
 
 Result<Next> Totals::count_policies() {
-  const bool sees_all = audit::is_authority(services_);
+  const bool sees_all = is_authority(services_);
   if (!sees_all && !insures(services_, services_.self)) return Next::done();
   TRY(const auto at, services_.store.get(kPosition, Height{}));
   TRY(const auto before, services_.store.get(kCountedPolicies, Height{}));

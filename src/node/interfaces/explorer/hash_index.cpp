@@ -91,7 +91,7 @@ void HashIndex::begin() {
 }
 
 Result<Next> HashIndex::extend() const {
-  if (!was_searched_ && !audit::is_authority(services_)) {
+  if (!was_searched_ && !is_authority(services_)) {
     TRY(const auto rows, services_.store.keys(kIndexedBlocks, std::nullopt, 1));
     if (rows.empty()) return Next::done();
   }

@@ -8,6 +8,7 @@
 #include "node/claims/desk/letter_routes.h"
 #include "node/interfaces/phone/own_data.h"
 #include "node/interfaces/phone/person_routes.h"
+#include "node/persons/attestation/allowed_writes.h"
 #include "node/persons/consents/api_attestation.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/correspondence/corrected_cases.h"
@@ -151,7 +152,7 @@ Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const Phone
   add_gaps(out, found.accesses);
   add_inquiry_for_owner(services, inquiry, out);
   audit::add_unrecorded_denials(services.chain, window, out["left_out"]);
-  add_lost_keys(services, out["left_out"]);
+  add_unseen_visits(services, out["left_out"]);
   for (const FoundRow& row : reported.found.rows) {
     if (reported.misreported.contains(row)) corrected.insert(row.place.reporter);
   }
@@ -170,7 +171,7 @@ Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const Phone
            (stay && owner.records.has(stay->care_subject) &&
             whose_stated(services, owner, inquiry, bill) == Whose::own);
   };
-  if (audit::is_authority(services)) TRY(add_own_staff(services, is_own, window, out));
+  if (is_authority(services)) TRY(add_own_staff(services, is_own, window, out));
   json folded = json::array();
   const json* first = nullptr;
   for (const json& row : out["accesses"]) {
@@ -200,7 +201,7 @@ Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const Phone
 }
 
 Result<std::string> my_consents(const ApiCall& call, const PhoneOwner& owner) {
-  TRY(const json out, consents_json(call, owner.number, std::nullopt));
+  TRY(const json out, consents_json(call, owner.number, std::nullopt, /*sees_insurers=*/true));
   return out.dump();
 }
 
@@ -330,6 +331,7 @@ Result<std::string> my_reminders(const ApiCall& call, const PhoneOwner& owner) {
   for (const auto& subject : services.pseudonyms.with_consents(owner.person)) {
     for (const auto& consent : consents_of(state, subject)) {
       if (!is_effective(consent, now) || consent.terms.to > now + kReminderMs) continue;
+      if (!shows_consent(services, consent)) continue;
       add("consent_ends", consent.terms.grantee, consent.terms.to)["consent"] =
           consent.terms.id.hex();
     }
@@ -401,7 +403,8 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .roles = kPerson,
        .retry = Retry::runs_again,
        .records_access = true,
-       .answer = "consents:[Consent] not_confirmed_left_out?:int consents_left_out?:int",
+       .answer = "consents:[Consent] not_confirmed_left_out?:int consents_left_out?:int "
+                 "only_own_part?:bool",
        .handler = for_recorded_look(phones, my_consents)},
       {.method = "GET",
        .path = "/v1/my/claims",

@@ -377,7 +377,7 @@ ApiHandler for_owner(Phones& phones, OwnerHandler handler, PhoneStage at_least) 
     TRY(call.node.index.wait_for_records());
     // Stored, because a phone asks again and again.
     TRY(owner->person, call.services.pseudonyms.find(owner->number, {.is_own = true}));
-    TRY(owner->records, records_of_visits(call.services, owner->person));
+    TRY(owner->records, shown_records(call.services, owner->person));
     return serve(call, *owner);
   };
 }

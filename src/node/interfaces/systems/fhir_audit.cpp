@@ -184,7 +184,7 @@ Result<json> accesses_by_institution(const ApiCall& call, const json& body) {
   const AccessList found = accesses_of(services.chain, logs, window.from, window.to);
   json out = {{"accesses", accesses_json(services.state(), found)}, {"left_out", json::array()}};
   audit::add_unrecorded_denials(services.chain, window, out["left_out"]);
-  if (audit::is_authority(services, id))
+  if (is_authority(services, id))
     out["left_out"].push_back(audit::left_out_row(services, "letters_and_decisions", id));
   const auto systems = contracts::stored_access_sources(services.state());
   if (std::ranges::count(systems, id, &contracts::AccessSourceState::institution) > 0) {

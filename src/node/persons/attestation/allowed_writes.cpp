@@ -59,15 +59,22 @@ Result<void> check_person_signature(const ledger::StateReader& state,
 
 std::string counter_name(const Services& services, const InstitutionId& counter) {
   using ledger::InstitutionKind;
-  const auto is_one_of = [&](const InstitutionId& id, InstitutionKind a, InstitutionKind b) {
-    const auto found = contracts::find_institution(services.state(), id);
-    return found && (found->is(a) || found->is(b));
-  };
+  const auto found = contracts::find_institution(services.state(), counter);
   const bool is_hidden =
-      counter != services.self &&
-      is_one_of(counter, InstitutionKind::hospital, InstitutionKind::pharmacy) &&
-      !is_one_of(services.self, InstitutionKind::medical_insurance, InstitutionKind::regulator);
+      counter != services.self && !is_authority(services) && found &&
+      (found->is(InstitutionKind::hospital) || found->is(InstitutionKind::pharmacy));
   return is_hidden ? "another institution" : institution_name(services.state(), counter);
+}
+
+bool shows_consent(const Services& services, const contracts::ConsentState& consent,
+                   bool sees_insurers) {
+  const std::array parties = {consent.terms.grantee, consent.submitted_by, consent.attested_by};
+  if (!hides_other_hospitals(services) || std::ranges::count(parties, services.self) > 0)
+    return true;
+  const auto grantee = contracts::find_institution(services.state(), consent.terms.grantee);
+  // The id of a stay leads to its hospital, and without it the consent would seem to cover all.
+  return sees_insurers && grantee && grantee->is(ledger::InstitutionKind::insurer) &&
+         !consent.terms.encounter;
 }
 
 Result<void> check_may_replace_key(const Services& services, const contracts::SubjectId& subject) {

@@ -32,8 +32,9 @@ class AttestationApi {
   AttestationClient& client_;
 };
 
-/// The "consents" of a person, and how many are left out.
+/// The "consents" of a person, and how many are left out. `sees_insurers`: of shows_consent().
 Result<nlohmann::json> consents_json(const ApiCall& call, const std::string& person,
-                                     const std::optional<InstitutionId>& grantee);
+                                     const std::optional<InstitutionId>& grantee,
+                                     bool sees_insurers);
 
 }  // namespace baolian::node

@@ -273,7 +273,9 @@ std::optional<contracts::SubjectId> person_of_record(const Services& services, c
 }
 
 bool RecordsOfVisits::has(const std::optional<contracts::SubjectId>& subject) const {
-  return subject && std::ranges::count(visits, *subject) + std::ranges::count(local, *subject) > 0;
+  return subject && std::ranges::count(visits, *subject) + std::ranges::count(local, *subject) +
+                            std::ranges::count(shared, *subject) >
+                        0;
 }
 
 Result<RecordsOfVisits> records_of_visits(const Services& services, const Person& person) {
@@ -294,22 +296,39 @@ Result<RecordsOfVisits> records_of_visits(const Services& services, const Person
   return out;
 }
 
-bool holds_record(const Services& services, const RecordId& id) {
+bool is_own_record(const Services& services, const RecordId& id) {
   const ledger::StateReader& state = services.state();
   const auto record = contracts::find_record(state, id);
   if (!record || record->custodian == services.self) return record.has_value();
+  if (hides_other_hospitals(services)) {
+    return std::ranges::any_of(claims_of_record(services, id), [&](const ClaimId& of) {
+      const auto claim = contracts::find_claim(state, of);
+      return claim && (claim->reporter == services.self || claim->insurer() == services.self);
+    });
+  }
   return ledger::find_row(
       state, contracts::keys::holders_of_record(id), [&](const ledger::KeyValue& row) {
         return contracts::keys::last_id<InstitutionId>(row.key) == services.self;
       });
 }
 
-bool has_own_record(const Services& services, const RecordsOfVisits& visits) {
-  return std::ranges::any_of(visits.records, [&](const RecordId& id) {
-    const auto record = contracts::find_record(services.state(), id);
-    return record && holds_record(services, id) && !is_of_reversed_stay(services, id) &&
-           visits.has(person_of_record(services, id, *record));
-  });
+Result<RecordsOfVisits> shown_records(const Services& services, const Person& person) {
+  TRY(RecordsOfVisits out, records_of_visits(services, person));
+  if (!hides_other_hospitals(services)) return out;
+  out.is_own_part = true;
+  std::erase_if(out.records, [&](const RecordId& id) { return !is_own_record(services, id); });
+  const auto is_shown = [&](const RecordId& id) {
+    return std::ranges::binary_search(out.records, id);
+  };
+  for (const contracts::SubjectId& visit : std::exchange(out.visits, {})) {
+    TRY(const std::vector<RecordId> records, records_of_subject(services, visit));
+    if (std::ranges::all_of(records, is_shown)) {
+      out.visits.push_back(visit);
+    } else if (std::ranges::any_of(records, is_shown)) {
+      out.shared.push_back(visit);
+    }
+  }
+  return out;
 }
 
 Result<std::vector<RecordId>> records_of_subject(const Services& services,

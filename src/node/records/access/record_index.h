@@ -41,14 +41,18 @@ struct RecordsOfVisits {
   std::vector<contracts::SubjectId> visits;
   std::vector<contracts::SubjectId> local;  ///< Pseudonyms::all_local()
   std::vector<RecordId> records;
+  /// Not in `visits`, because their lists also have records that this node does not show.
+  std::vector<contracts::SubjectId> shared;
+  bool is_own_part = false;  ///< of shown_records()
 
   bool has(const std::optional<contracts::SubjectId>& subject) const;
 };
 Result<RecordsOfVisits> records_of_visits(const Services& services, const Person& person);
-/// Whether this institution has registered the record, or received a copy.
-bool holds_record(const Services& services, const RecordId& id);
-/// Whether it holds one of these that is still this person's.
-bool has_own_record(const Services& services, const RecordsOfVisits& visits);
+/// The same for an answer to the person. If hides_other_hospitals(), it has only own records.
+Result<RecordsOfVisits> shown_records(const Services& services, const Person& person);
+/// Whether this institution may see who else accessed the record: it has registered the record, or
+/// takes part in a claim that names it. Unless hides_other_hospitals(), a received copy counts.
+bool is_own_record(const Services& services, const RecordId& id);
 /// The records of one pseudonym.
 Result<std::vector<RecordId>> records_of_subject(const Services& services,
                                                  const contracts::SubjectId& subject);

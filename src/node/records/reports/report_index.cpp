@@ -79,10 +79,7 @@ TimeMs FoundRow::end(std::int16_t utc_offset_minutes) const {
   return access_log::start_of(span_ms, time, utc_offset_minutes) + span_ms;
 }
 
-bool ReportIndex::has_all_reporters() const {
-  return api::is_own_kind(services_, ledger::InstitutionKind::medical_insurance) ||
-         api::is_own_kind(services_, ledger::InstitutionKind::regulator);
-}
+bool ReportIndex::has_all_reporters() const { return is_authority(services_); }
 
 std::vector<contracts::AccessSourceState> ReportIndex::sources() const {
   auto out = contracts::stored_access_sources(services_.state());

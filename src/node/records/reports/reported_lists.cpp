@@ -124,7 +124,7 @@ ReportedLists::ReportedLists(const Services& services, ReportIndex& index)
 Served<ReportedAccessesReply> ReportedLists::answer(const InstitutionId& from,
                                                     const ReportedAccessesRequest& request,
                                                     bool is_last) {
-  if (!index_.has_all_reporters()) return {};
+  if (!index_.has_all_reporters() || services_.rules().replays_years) return {};
   const bool is_certified = request.height <= services_.chain.certified_height();
   if (!is_certified && !is_last) return request.height;
   ReportedAccessesReply reply;
@@ -161,7 +161,7 @@ Result<ReportedLists::List> ReportedLists::find(const std::string& person, TimeM
                                                 const OperationOutcome* question) {
   const auto is_other = [&](const auto& one) { return one.institution != services_.self; };
   const bool has_all =
-      index_.has_all_reporters() ||
+      index_.has_all_reporters() || hides_other_hospitals(services_) ||
       std::ranges::none_of(contracts::stored_access_sources(services_.state()), is_other);
   auto of_bureau =
       !has_all && question != nullptr ? ask_bureaus(*question, from, to) : std::nullopt;
@@ -204,9 +204,12 @@ void ReportedLists::add_to(json& answer, const List& list, bool with_listed) con
       if (!queued.empty())
         source.complete_until = std::min(source.complete_until, hour_of(queued.front().key));
     }
-    if (!list.has_all_reporters && source.institution != services_.self) continue;
+    const bool has_others = list.has_all_reporters && !hides_other_hospitals(services_);
+    if (!has_others && source.institution != services_.self) continue;
     answer["systems"].push_back(system_json(services_, source));
   }
+  if (hides_other_hospitals(services_))
+    std::erase_if(without_log, [&](const InstitutionId& id) { return id != services_.self; });
   answer["hospitals_without_log"] = without_log.size();
   const auto lacks = [&](const char* what) {
     answer["left_out"].push_back(

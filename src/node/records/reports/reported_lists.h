@@ -1,5 +1,5 @@
 /// The reported accesses in a person's list. Only authorities get the pseudonyms of other
-/// institutions, so a hospital's counter asks a bureau's node.
+/// institutions, so on protocol version 3 a hospital's counter asks a bureau's node.
 ///
 /// Threads: safe for concurrent use; not for the event loop.
 #pragma once
@@ -29,7 +29,7 @@ class ReportedLists {
  public:
   struct List {
     FoundRows found;
-    bool has_all_reporters = true;
+    bool has_all_reporters = true;  ///< of those whose rows this node may show
     MisreportedRows misreported{};
 
     /// If so, the person must not be called unknown.

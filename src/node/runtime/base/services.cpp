@@ -111,6 +111,18 @@ std::string institution_name(const ledger::StateReader& state, const Institution
   return found ? found->name : id.hex().substr(0, 12);
 }
 
+bool is_authority(const Services& services, const InstitutionId& id) {
+  using enum ledger::InstitutionKind;
+  const auto found = contracts::find_institution(services.state(), id);
+  return found && (found->is(medical_insurance) || found->is(regulator));
+}
+
+bool is_authority(const Services& services) { return is_authority(services, services.self); }
+
+bool hides_other_hospitals(const Services& services) {
+  return services.rules().replays_years && !is_authority(services);
+}
+
 Result<void> check_insurer_stays(const ledger::StateReader& state, const InstitutionId& insurer) {
   if (contracts::standing_of(state, insurer) != contracts::Standing::removed) return ok();
   return refuse(Errc::rejected, contracts::Code::institution_unknown,

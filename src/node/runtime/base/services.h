@@ -107,6 +107,12 @@ std::optional<InstitutionId> escrow_institution_of(const ledger::Members& member
 std::vector<InstitutionId> all_institutions(const ledger::StateReader& state);
 /// The registered name of an institution; if it has none, the first 12 digits of its id.
 std::string institution_name(const ledger::StateReader& state, const InstitutionId& id);
+/// Whether an institution is a bureau or regulator; without `id`, this one.
+bool is_authority(const Services& services, const InstitutionId& id);
+bool is_authority(const Services& services);
+/// Whether answers about a person leave out what concerns only other hospitals. Staff can invent a
+/// form, a record or a key, so nothing shows a hospital's node that the person has asked.
+bool hides_other_hospitals(const Services& services);
 /// Refuses a step after which a removed insurer would have to act.
 Result<void> check_insurer_stays(const ledger::StateReader& state, const InstitutionId& insurer);
 

@@ -106,6 +106,7 @@ export const gapWords = defineWords({
     `医保、监管机构的工作人员送达通知书、查看理赔决定的记录。请向${names || '该机构'}查询。`,
     `An authority's own staff who handed out letters or read decisions. Ask ${names || 'that authority'}.`,
   ],
+  other_hospitals: ['其他医院的病历。本人可到医保局窗口查询。', 'Records of other hospitals. The person can ask at the bureau.'],
   denials_elsewhere: [
     '其他机构调阅非本机构持有的病历而被拒绝的记录。',
     'What was refused to others about records that your institution does not hold.',

@@ -38,6 +38,7 @@ function leftOutTexts(all: LeftOut[]): string[] {
         return gapWords[what](namesOf(all.filter((one) => one.what === what)));
       case 'reversed_bills':
         return gapWords.reversed_bills(listed((records ?? []).map((id) => id.slice(0, 8))));
+      case 'other_hospitals':
       case 'denials_elsewhere':
       case 'visits_under_old_keys':
       case 'visits_under_destroyed_keys':

@@ -304,7 +304,7 @@ export function Consents({ person }: ForPerson) {
           <NodeText of={causeOf(warning) ?? warning} />
         </Notice>
       )}
-      {load.data?.to_other_institutions && <Notice tone="warn">{words.toOtherInstitutions}</Notice>}
+      {load.data?.only_own_part && <p class="soft small">{words.toOtherInstitutions}</p>}
       {load.data?.consents_left_out && <Notice tone="warn">{common.incomplete}</Notice>}
       <Loaded of={load}>
         {({ consents }) => (

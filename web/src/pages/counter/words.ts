@@ -154,8 +154,8 @@ export const words = defineWords({
   openingIsRecorded: ['点开查看金额，会记一次调阅。', 'Opening a stay shows amounts and is recorded.'],
   noStays: ['暂无记录。出院上报后自动显示。', 'There is no such stay. Reported ones appear by themselves.'],
   toOtherInstitutions: [
-    '对其他机构的授权未列出，请到该机构或医保局查询。',
-    'Consents to other institutions are not listed. Ask there, or at the bureau.',
+    '这里不显示涉及其他医院的授权。如有需要，请到医保局查询。',
+    'Consents that concern other hospitals are not listed. Ask the bureau for them.',
   ],
   rejectedStays: ['待核对的账单', 'Bills to check'],
   rejectedAdvice: [

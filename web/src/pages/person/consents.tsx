@@ -11,7 +11,7 @@ export function Consents({ revision }: { revision: number }) {
   return (
     <>
       <h1>{words.whoMaySee}</h1>
-      {load.data?.consents_left_out && <Notice tone="warn">{words.incomplete}</Notice>}
+      {(load.data?.consents_left_out || load.data?.only_own_part) && <Notice tone="warn">{words.incomplete}</Notice>}
       <Loaded of={load}>
         {({ consents }) =>
           consents.length === 0 ? (
