@@ -86,7 +86,8 @@ void add_bases(json& answer, const Services& services, const AccessList& accesse
   for (const contracts::SubjectId& subject : subjects) {
     for (const auto& consent : consents_of(services.state(), subject, &left_out)) {
       const bool had_effect = consent.attested_at.value > 0;
-      if (had_effect && readers.contains(consent.terms.grantee) && shows_consent(services, consent))
+      if (had_effect && readers.contains(consent.terms.grantee) &&
+          shows_consent(services, consent, /*knows_grantee=*/true))
         consents.insert(consent.terms.id);
     }
   }

@@ -209,12 +209,16 @@ AccessList all_refused(const Services& services, const audit::Window& window) {
                      window.to);
 }
 
+bool is_hidden_row(const Services& services, const AccessRow& row) {
+  return is_hidden_reader(services, row.record.record, row.originator.institution);
+}
+
 /// Refused accesses by this institution's members, and by others to its own records.
 AccessList refused_here(const Services& services, const audit::Window& window) {
   AccessList out = all_refused(services, window);
   std::erase_if(out.rows, [&](const AccessRow& row) {
     return row.originator.institution != services.self &&
-           !is_own_record(services, row.record.record);
+           (!is_own_record(services, row.record.record) || is_hidden_row(services, row));
   });
   return out;
 }
@@ -283,7 +287,9 @@ Result<std::string> list_denials(ListRights& rights, const ApiCall& call) {
   if (const auto record = call.http.query.find("record"); record != call.http.query.end()) {
     TRY(const RecordId id, audit::find_record_id(services.state(), record->second));
     TRY(rights.admit(call, log_of(LogKind::reads_of_record, id)));
-    const AccessList found = refused_accesses(services, id, window);
+    AccessList found = refused_accesses(services, id, window);
+    if (std::erase_if(found.rows, std::bind_front(is_hidden_row, std::cref(services))) > 0)
+      left_out.push_back(audit::left_out_row("denials_elsewhere"));
     out = listed_accesses(services, logs, found);
     if (!is_authority(services)) out["not_in_evidence"] = of_others(services, found);
     out["record"] = id.hex();

@@ -1,8 +1,13 @@
 #include "node/audit/list_rights.h"
 
+#include <algorithm>
+#include <set>
+
 #include "ledger/evidence/evidence_facts.h"
 #include "ledger/evidence/evidence_texts.h"
+#include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
+#include "node/persons/attestation/allowed_writes.h"
 #include "node/records/access/record_access.h"
 #include "node/records/access/record_index.h"
 
@@ -20,7 +25,23 @@ bool takes_part(const Services& services, const ClaimId& id) {
   return claim && (claim->insurer() == services.self || claim->reporter == services.self);
 }
 
+bool has_hidden_reader(const Services& services, const ledger::LogId& log) {
+  bool out = false;
+  each_access(services.chain, log, [&](const AccessRow& row) {
+    out = out || is_hidden_reader(services, row.record.record, row.originator.institution);
+  });
+  return out;
+}
+
 }  // namespace
+
+bool is_hidden_reader(const Services& services, const RecordId& id, const InstitutionId& reader) {
+  if (!hides_other_hospitals(services) || api::is_own_kind(services, InstitutionKind::hospital))
+    return false;
+  const auto record = contracts::find_record(services.state(), id);
+  return record && record->custodian != services.self && record->custodian != reader &&
+         is_other_hospital(services, reader);
+}
 
 Result<void> ListRights::admit(const ApiCall& call, const ledger::LogId& log) {
   if (!ledger::is_of_subject(log.kind)) return check_own(log);
@@ -58,6 +79,11 @@ Result<void> ListRights::check_own(const ledger::LogId& log) const {
     is_own = true;
   } else if (log.kind == LogKind::reads_of_record) {
     is_own = is_own_record(services_, contracts::id_cast<RecordId>(log.id));
+    if (is_own && has_hidden_reader(services_, log)) {
+      return fail(Errc::not_authorized,
+                  "this list also has accesses that do not concern your claim; ask the bureau. "
+                  "'baolian audit log' lists those of your own staff");
+    }
   } else if (log.kind == LogKind::claim) {
     is_own = takes_part(services_, contracts::id_cast<ClaimId>(log.id));
   } else if (log.kind == LogKind::payouts_of_insurer) {
@@ -72,9 +98,10 @@ Result<void> ListRights::check_own(const ledger::LogId& log) const {
 
 Result<void> ListRights::check_operation(const std::vector<ledger::FactGroup>& facts) const {
   if (is_authority(services_)) return ok();
-  const std::string self = services_.self.hex();
   bool is_about_person = false;
   bool is_own = false;
+  std::vector<RecordId> records;
+  std::set<InstitutionId> named;
   for (const ledger::FactGroup& group : facts) {
     for (const ledger::Fact& fact : group.facts) {
       is_about_person |= fact.name == "subject" || fact.name == "care_subject";
@@ -88,15 +115,21 @@ Result<void> ListRights::check_operation(const std::vector<ledger::FactGroup>& f
       } else if (fact.name == "record") {
         is_about_person = true;
         const auto record = RecordId::from_hex_text(fact.value.substr(0, 2 * RecordId::kSize));
-        is_own |= record && is_own_record(services_, *record);
+        if (record) records.push_back(*record);
       }
-      is_own |= ledger::is_institution_fact(fact.name) && fact.value == self;
+      const auto id = InstitutionId::from_hex_text(fact.value);
+      if (id && ledger::is_institution_fact(fact.name)) named.insert(*id);
       if (fact.name != "sender") continue;
       const auto key = PublicKey::from_hex_text(fact.value);
       const auto sender = key ? member_of_key(services_.state(), *key) : std::nullopt;
-      is_own |= sender && sender->institution == services_.self;
+      if (sender) named.insert(sender->institution);
     }
   }
+  for (const RecordId& record : records) {
+    const auto is_hidden = [&](const auto& id) { return is_hidden_reader(services_, record, id); };
+    is_own |= is_own_record(services_, record) && std::ranges::none_of(named, is_hidden);
+  }
+  is_own |= named.contains(services_.self);
   if (is_own || !is_about_person) return ok();
   return fail(
       Errc::not_authorized,

@@ -19,6 +19,10 @@
 namespace baolian::node {
 
 /// Threads: safe for concurrent use.
+/// Whether the reader is a hospital that has no part in this record of a claim. The insurer sees
+/// the record's other readers, but must not learn where else the person was treated.
+bool is_hidden_reader(const Services& services, const RecordId& id, const InstitutionId& reader);
+
 class ListRights {
  public:
   /// `services` must outlive this object.

@@ -102,6 +102,15 @@ json ended_json(const ledger::StateReader& state, const contracts::ConsentState&
           {"accesses", std::move(after)}};
 }
 
+/// Whoever sees a reader's accesses also sees that reader's consents.
+bool is_shown_with(const Services& services, const contracts::ConsentState& consent,
+                   const AccessList& accesses) {
+  const bool has_read = std::ranges::any_of(accesses.rows, [&](const AccessRow& row) {
+    return row.originator.institution == consent.terms.grantee;
+  });
+  return shows_consent(services, consent, has_read || is_to_insurer(services, consent));
+}
+
 struct PersonQuestion {
   Subjects subjects;  ///< with policies or consents; care first
   RecordsOfVisits records;
@@ -319,7 +328,7 @@ Result<std::string> list_after_revocation(ListRights& rights, const ApiCall& cal
     for (const auto& consent : consents_of(services.state(), subject, &left_out)) {
       const TimeMs end = end_of(consent);
       const bool is_revoked = end == consent.revoked_at;
-      if (end >= asked.window.to || !shows_consent(services, consent)) continue;
+      if (end >= asked.window.to || !is_shown_with(services, consent, found.accesses)) continue;
       std::size_t& listed = rows[source_of(consent)];
       if (listed >= kAccessEntriesMax) {
         ++left_out.attested;

@@ -52,6 +52,28 @@ def answers_at_b(net, key):
         yield net.cli(B, "my", view, *key)
 
 
+def ended_consent(net, record):
+    """B keeps a copy of A's record, and the bureau took the consent."""
+    net.cli(BUREAU, "consent", "revoke", evaluators.consent_to_hospital(net, PERSON), "--form", "R-10")
+    net.cli("hospital-b-doctor", "record", "read", record, fine=(0, 3))
+    ended = net.cli(A, "audit", "after-revocation", "--number", PERSON)["revocations"]
+    check([len(one["accesses"]) for one in ended if one["grantee"] == net.institution("hospital-b")] == [1], ended)
+
+
+def insurers_view(net):
+    auditor, b = "insurer-a-compliance", net.institution("hospital-b")
+    bill = next(row["record"] for row in net.cli(A, "audit", "person", "--number", PERSON)["accesses"] if row["basis"] == "claim")
+    net.cli("hospital-b-doctor", "record", "request", bill, fine=(3,))
+    for question in ("record", bill), ("denials",), ("denials", "--record", bill):
+        check(b not in str(net.cli(auditor, "audit", *question)), f"a refused request in {question}")
+    net.cli(BUREAU, "consent", "give", "--person", PERSON, "--grantee", b, "--purpose", "TREAT", "--class", "bill", "--form", "B-11")
+    net.cli("hospital-b-doctor", "record", "request", bill)
+    net.cli(auditor, "audit", "record", bill, fine=(3,))
+    for row in net.cli(AUDITOR, "audit", "record", bill)["accesses"]:
+        place = ("--height", row["height"], "--leaf", row["leaf"], "--prove", net.root / "operation.json")
+        net.cli(auditor, "audit", "operation", *place, fine=(3,) if row["reader"] == b else (0,))
+
+
 def test(make, _options):
     net = make()
     net.start()
@@ -86,6 +108,8 @@ def test(make, _options):
 
     at_a = {(row["height"], row["leaf"]) for row in net.cli(A, "audit", "person", "--number", PERSON)["accesses"]}
     check(at_a == {(row["height"], row["leaf"]) for row in whole["accesses"] if row["record"] != of_b}, "a hospital has all accesses to its records")
+    ended_consent(net, of_a)
+    insurers_view(net)
 
 
 network.main(test)

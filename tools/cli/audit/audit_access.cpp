@@ -149,9 +149,7 @@ void print_left_out(const json& answer) {
     fmt::print("NOT INCLUDED: records of other hospitals; the person can ask at the bureau\n");
   }
   if (!names_of("denials_elsewhere").empty()) {
-    fmt::print(
-        "NOT INCLUDED: what was refused to others about records that your institution does not "
-        "hold\n");
+    fmt::print("NOT INCLUDED: what was refused to others about other institutions' records\n");
   }
   if (!names_of("own_denials_of_version_1").empty()) {
     fmt::print(
@@ -430,7 +428,10 @@ void print_revocations(const json& answer) {
   for (const json& consent : answer["revocations"]) print_ended_consent(consent, none, found);
   for (const json& consent : expired) print_ended_consent(consent, none, found);
   if (answer["revocations"].empty() && expired.empty()) {
-    fmt::print("no consent of this person was revoked or expired ({})\n", period_text(answer));
+    const auto is_part = [](const json& gap) { return gap.at("what") == "other_hospitals"; };
+    const bool is_own_part = std::ranges::any_of(answer.value("left_out", json::array()), is_part);
+    fmt::print("no consent {} was revoked or expired ({})\n",
+               is_own_part ? "that concerns this hospital" : "of this person", period_text(answer));
   } else {
     fmt::print("{}{} after the end of a consent, {}\n", counted(found.size(), "access", "accesses"),
                answer.contains("reported") ? " to vaults" : "", period_text(answer));

@@ -80,7 +80,8 @@ story('a person registers a phone, sees an access, revokes the consent, and the 
   await press(counter, 'Record the consent');
   await see(counter, 'in effect');
   const phone = await registerPhone(counter);
-  await see(phone, 'no access to your data was found');
+  await see(phone, 'no access is listed here');
+  await see(phone, 'Ask for the rest at a counter of the bureau');
 
   assert.equal(await access('request'), 'granted');
   await phone.getByText('A clinician read your medical record').waitFor({ timeout: 5000 });

@@ -32,7 +32,7 @@ test('each gap of an answer has its warning', () => {
       /no claim was filed.*Ask A, B .*cannot answer/,
     ],
     [{ left_out: [{ what: 'letters_and_decisions', institution_name: 'A' }] }, /letters.*Ask A/],
-    [{ left_out: [{ what: 'denials_elsewhere' }] }, /does not hold/],
+    [{ left_out: [{ what: 'denials_elsewhere' }] }, /refused to others/],
     [{ left_out: [{ what: 'own_denials_of_version_1' }] }, /protocol version 2/],
     [{ left_out: [{ what: 'reads_of_copies' }] }, /reads of copies/],
     [{ left_out: [{ what: 'staff_entries_lost', from_ms: 0, to_ms: 60_000 }] }, /staff log until 1970-01-01 08:01/],

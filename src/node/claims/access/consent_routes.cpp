@@ -328,7 +328,8 @@ Result<json> consents_json(const ApiCall& call, const std::string& person,
   for (const contracts::SubjectId& subject : services.pseudonyms.with_consents(found)) {
     for (const auto& consent : consents_of(services.state(), subject, &left_out)) {
       const auto& terms = consent.terms;
-      if (!shows_consent(services, consent, sees_insurers)) continue;
+      if (!shows_consent(services, consent, sees_insurers && is_to_insurer(services, consent)))
+        continue;
       if (grantee && terms.grantee != *grantee) continue;
       consents.push_back({{"consent", terms.id.hex()},
                           {"grantee", terms.grantee.hex()},

@@ -331,7 +331,7 @@ Result<std::string> my_reminders(const ApiCall& call, const PhoneOwner& owner) {
   for (const auto& subject : services.pseudonyms.with_consents(owner.person)) {
     for (const auto& consent : consents_of(state, subject)) {
       if (!is_effective(consent, now) || consent.terms.to > now + kReminderMs) continue;
-      if (!shows_consent(services, consent)) continue;
+      if (!shows_consent(services, consent, is_to_insurer(services, consent))) continue;
       add("consent_ends", consent.terms.grantee, consent.terms.to)["consent"] =
           consent.terms.id.hex();
     }

@@ -57,24 +57,34 @@ Result<void> check_person_signature(const ledger::StateReader& state,
   return has_signed ? check_counter_serves(state, *request, registered->attested_by) : ok();
 }
 
-std::string counter_name(const Services& services, const InstitutionId& counter) {
+bool is_other_hospital(const Services& services, const InstitutionId& id) {
   using ledger::InstitutionKind;
-  const auto found = contracts::find_institution(services.state(), counter);
-  const bool is_hidden =
-      counter != services.self && !is_authority(services) && found &&
-      (found->is(InstitutionKind::hospital) || found->is(InstitutionKind::pharmacy));
+  const auto found = contracts::find_institution(services.state(), id);
+  return id != services.self && found &&
+         (found->is(InstitutionKind::hospital) || found->is(InstitutionKind::pharmacy));
+}
+
+std::string counter_name(const Services& services, const InstitutionId& counter) {
+  const bool is_hidden = is_other_hospital(services, counter) && !is_authority(services);
   return is_hidden ? "another institution" : institution_name(services.state(), counter);
 }
 
 bool shows_consent(const Services& services, const contracts::ConsentState& consent,
-                   bool sees_insurers) {
+                   bool knows_grantee) {
   const std::array parties = {consent.terms.grantee, consent.submitted_by, consent.attested_by};
   if (!hides_other_hospitals(services) || std::ranges::count(parties, services.self) > 0)
     return true;
-  const auto grantee = contracts::find_institution(services.state(), consent.terms.grantee);
   // The id of a stay leads to its hospital, and without it the consent would seem to cover all.
-  return sees_insurers && grantee && grantee->is(ledger::InstitutionKind::insurer) &&
-         !consent.terms.encounter;
+  if (consent.terms.encounter) {
+    const auto stay = contracts::find_encounter(services.state(), *consent.terms.encounter);
+    if (!stay || stay->reporter != services.self) return false;
+  }
+  return knows_grantee;
+}
+
+bool is_to_insurer(const Services& services, const contracts::ConsentState& consent) {
+  const auto grantee = contracts::find_institution(services.state(), consent.terms.grantee);
+  return grantee && grantee->is(ledger::InstitutionKind::insurer);
 }
 
 Result<void> check_may_replace_key(const Services& services, const contracts::SubjectId& subject) {

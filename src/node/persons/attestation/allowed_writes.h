@@ -16,13 +16,16 @@ Result<void> check_counter_serves(const ledger::StateReader& state, const Person
 Result<void> check_person_signature(const ledger::StateReader& state,
                                     const ledger::Operation& operation);
 
+/// A pharmacy counts too.
+bool is_other_hospital(const Services& services, const InstitutionId& id);
 /// The name of the institution that took a person's form. Another hospital or a pharmacy stays
 /// unnamed except at an authority, because its name tells where the person was treated.
 std::string counter_name(const Services& services, const InstitutionId& counter);
 /// A consent shows where the person is treated or insured. Those who took part in it and the
-/// authorities may see it. With `sees_insurers`, a consent to an insurer is shown too.
+/// authorities may see it. Others must know its grantee as one of the person's anyway.
 bool shows_consent(const Services& services, const contracts::ConsentState& consent,
-                   bool sees_insurers = true);
+                   bool knows_grantee);
+bool is_to_insurer(const Services& services, const contracts::ConsentState& consent);
 
 /// A hospital does not replace the key that another institution registered.
 /// Returns: Errc::already_exists.

@@ -32,7 +32,8 @@ class AttestationApi {
   AttestationClient& client_;
 };
 
-/// The "consents" of a person, and how many are left out. `sees_insurers`: of shows_consent().
+/// The "consents" of a person, and how many are left out.
+/// `sees_insurers`: whether the caller may know the person's insurers.
 Result<nlohmann::json> consents_json(const ApiCall& call, const std::string& person,
                                      const std::optional<InstitutionId>& grantee,
                                      bool sees_insurers);

@@ -108,8 +108,8 @@ export const gapWords = defineWords({
   ],
   other_hospitals: ['其他医院的病历。本人可到医保局窗口查询。', 'Records of other hospitals. The person can ask at the bureau.'],
   denials_elsewhere: [
-    '其他机构调阅非本机构持有的病历而被拒绝的记录。',
-    'What was refused to others about records that your institution does not hold.',
+    '其他机构调阅非本机构登记的病历而被拒绝的记录。',
+    "What was refused to others about other institutions' records.",
   ],
   visits_under_old_keys: [
     '启用去标识化计算方之前的就诊。本节点没有当时的密钥，请向医保局查询。',
