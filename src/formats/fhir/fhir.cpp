@@ -488,12 +488,18 @@ Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& 
   TRY(DischargeFile out, read_bundle(text, options));
   const FileEnd end = text == file ? FileEnd::whole : end_of_file(file);
   for (Discharge& one : out.discharges) one.lacks_end_mark = end != FileEnd::whole;
-  if (end == FileEnd::cut) {
+  if (end == FileEnd::unmarked) {
+    out.passed_over.push_back(
+        "no end mark counts all resources of this NDJSON file, so it may be cut off. Let the "
+        "export end each file with the line " +
+        std::string(kEndMark));
+  } else if (end == FileEnd::cut) {
     out.skipped.push_back(
         {.encounter_number = "",
          .error = fail(Errc::bad_json,
-                       "the file seems cut off, because no stay follows its last Patient. Send the "
-                       "whole file, with the last line " +
+                       "the file seems cut off: it has fewer resources than its end mark states, "
+                       "or no stay follows its last Patient. Send the "
+                       "whole file, with the line " +
                            std::string(kEndMark)),
          .is_lost_end = true});
   }

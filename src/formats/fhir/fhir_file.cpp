@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -75,6 +77,18 @@ std::string member_of_line(std::string_view line, std::string_view key) {
   return written_text(&resource, key);
 }
 
+std::optional<std::uint32_t> count_of_end_mark(std::string_view line) {
+  constexpr std::string_view kStart = "resources-";
+  if (line.find(kStart) == std::string_view::npos ||
+      member_of_line(line, "resourceType") != "Basic")
+    return std::nullopt;
+  const std::string id = member_of_line(line, "id");
+  if (!id.starts_with(kStart)) return std::nullopt;
+  std::uint32_t out = 0;
+  const auto [end, error] = std::from_chars(id.data() + kStart.size(), id.data() + id.size(), out);
+  return error == std::errc() && end == id.data() + id.size() ? std::optional(out) : std::nullopt;
+}
+
 bool is_patient_or_stay(std::string_view line) {
   const std::string type = member_of_line(line, "resourceType");
   return type == "Patient" || type == "Encounter" || type == "Claim" || type == "Invoice";
@@ -99,11 +113,15 @@ FileEnd end_of_file(std::string_view bytes) {
   const auto text = to_utf8(bytes);
   if (!text) return FileEnd::whole;
   const std::vector<std::string_view> lines = lines_of(*text);
-  const auto is_as_in_mark = [&](std::string_view key) {
-    return member_of_line(lines.back(), key) == member_of_line(kEndMark, key);
-  };
-  if (!is_one_a_line(lines) || (is_as_in_mark("resourceType") && is_as_in_mark("id")))
-    return FileEnd::whole;
+  if (!is_one_a_line(lines)) return FileEnd::whole;
+  std::uint64_t stated = 0;
+  std::uint64_t found = 0;
+  for (const std::string_view line : lines) {
+    const auto count = count_of_end_mark(line);
+    stated += count.value_or(0);
+    if (!count) ++found;
+  }
+  if (stated >= found) return stated == found ? FileEnd::whole : FileEnd::cut;
   return is_cut_after_patient(lines) ? FileEnd::cut : FileEnd::unmarked;
 }
 

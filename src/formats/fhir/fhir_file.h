@@ -16,13 +16,14 @@ namespace baolian::fhir {
 /// Returns: Errc::bad_json, naming the format, for other files.
 Result<std::string> read_fhir_file(std::string_view bytes);
 
-/// The last line by which an export in NDJSON shows that it has finished.
-inline constexpr std::string_view kEndMark = R"({"resourceType":"Basic","id":"end-of-file"})";
+/// The line by which NDJSON states its size, as messages show it. The numbers of several marks add
+/// up, so files can be joined in any order.
+inline constexpr std::string_view kEndMark = R"({"resourceType":"Basic","id":"resources-NUMBER"})";
 
 enum class FileEnd : std::uint8_t {
   whole,     ///< also of every format that cannot end early without an error
-  unmarked,  ///< NDJSON without kEndMark
-  cut,       ///< its stays begin with their Patient, and no stay follows the last Patient
+  unmarked,  ///< NDJSON with more resources than its end marks state
+  cut,       ///< with fewer; or unmarked, and no stay follows the Patient that would begin one
 };
 FileEnd end_of_file(std::string_view bytes);
 

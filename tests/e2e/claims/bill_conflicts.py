@@ -34,11 +34,11 @@ def credit_note(bundle):
     return bundle
 
 
-def expect(net, number, *listed):
+def expect(net, number, *listed, by_clerk=False):
     found = [one["code"] for one in net.cli(CLERK, "stay", "rejected")["stays"] if one["number"] == number]
     check(found == list(listed), f"{number} is listed with {found}, not with {listed}")
     split, is_refused = net.cli(CLERK, "counter", "show", number), bool(set(listed) - {"may_be_older"})
-    check((split["complete"], "file_refused" in split, "may_be_older" in split) == (not is_refused, is_refused, "may_be_older" in listed), split)
+    check((split["complete"], "file_refused" in split, "may_be_older" in split) == (not listed or by_clerk, is_refused, "may_be_older" in listed), split)
     check(not listed or number in [one["number"] for one in net.cli(CLERK, "counter", "show")["stays"]], f"{number} is an open point")
 
 
@@ -231,6 +231,9 @@ def cut_lines(net):
         meta = {"lastUpdated": exported({})["timestamp"]}
         return [json.dumps(one | {"id": one["id"] + suffix, "meta": meta}).encode() + b"\n" for one in json.loads(text)]
 
+    def marked(resources):
+        return b"".join(resources) + f'{{"id": "resources-{len(resources)}", "resourceType": "Basic"}}\r\n'.encode()
+
     person = new_person()
     faults(net, exported(stay(person, "CUT", {"881001": 900}), 1))
     first = lines(stay(new_person(), "CUT0", {"881000": 50}), "-a")
@@ -241,12 +244,17 @@ def cut_lines(net):
         for one in net.cli(CLERK, "stay", "rejected")["stays"]:
             if one["number"] in ("", "CUT"):
                 net.cli(CLERK, "stay", "rejected", "--close", one["id"])
-    end_mark, patient = b'{"id": "end-of-file", "resourceType": "Basic"}\r\n', lines(stay(new_person(), "CUT1", {"881002": 50}), "-c")[0]
-    check(not send_file(net, b"".join([*whole, patient, end_mark]))["skipped"], "a whole file may have further patients")
+    patient = lines(stay(new_person(), "CUT1", {"881002": 50}), "-c")[0]
+    check(not send_file(net, marked(whole) + marked([patient]))["skipped"], "joined files, with further patients")
     expect(net, "CUT")
+    check(send_file(net, marked([*whole, patient]).replace(patient, b""))["skipped"], "a line is missing")
+    close_unnumbered(net)
+    expect(net, "CUT", "may_be_older")  # this copy may be a correction that has lost its second invoice
+    net.cli(CLERK, "stay", "rejected", "--close", "CUT")
     check(not send_file(net, b"".join([*whole[::-1], patient]))["skipped"], "a table of all patients comes last")
+    net.cli(CLERK, "stay", "rejected", "--close", "CUT")
     two_invoices = lines(stay(new_person(), "CUT2", {"881003": 900, "881004": 50}), "-d")
-    answer = send_file(net, b"".join(two_invoices[:-1]))
+    answer = send_file(net, b"".join(two_invoices[:-1]) + marked(first))
     check("no end mark" in str(answer), f"the sender is warned: {answer}")
     expect(net, "CUT2", "may_be_older")
     send_file(net, b"".join([*lines(stay(person, "CUT", {"881001": 700}, cancelled=True), "-b")]))
@@ -262,6 +270,10 @@ def waiting_draft(net):
     check(not is_listed(), "the stay is finished")
     net.post(PROGRAM, "/v1/drafts", stay(person, "WAITS", {"885": 700}))
     check(is_listed(), "its correction waits")
+    person = new_person()
+    faults(net, stay(person, "FIRST", {"887": 900}))
+    net.post(PROGRAM, "/v1/drafts", stay(person, "RENUMBERED", {"888": 700}))
+    expect(net, "FIRST", "not_reported")
 
 
 def untrusted_times(net):
@@ -386,7 +398,7 @@ def own_files(net):
     first, second, third, fourth = (stay(person, "O", {"301": yuan}) for yuan in (900, 800, 700, 600))
     for bundle in first, second, second:
         passes(net, bundle)
-    expect(net, "O", "may_be_older")
+    expect(net, "O", "may_be_older", by_clerk=True)
     net.cli(CLERK, "counter", "leave", "O", "--paid", "800.00")
     expect(net, "O")
     for command in ["discharge"], ["counter", "settle"]:

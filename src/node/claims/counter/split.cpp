@@ -235,8 +235,8 @@ Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay,
     payer.reason = kFactsDiffer.en;
     payer.reason_zh = kFactsDiffer.zh;
   }
-  out.complete =
-      out.complete && !waits && !out.file_refused.has_value() && !conflicts.facts_may_differ;
+  out.complete = out.complete && !waits && !out.file_refused.has_value() &&
+                 !conflicts.facts_may_differ && !conflicts.is_unseen;
   return ok();
 }
 

@@ -6,7 +6,6 @@
 #include "contracts/claims/encounter_id.h"
 #include "core/normalized_text.h"
 #include "crypto/hash.h"
-#include "formats/fhir/fhir_file.h"
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/bill_versions.h"
 #include "node/claims/discharges/call_history.h"
@@ -473,10 +472,9 @@ std::optional<BillFault> death_fault(const Services& services,
 BillFault may_be_older_note(const fhir::Discharge& file) {
   if (file.lacks_end_mark) {
     return {"may_be_older",
-            "this NDJSON file has no end mark, so it may be cut off. Check that the bill is whole "
-            "and the newest, and let the export end with the line " +
-                std::string(fhir::kEndMark),
-            "该 NDJSON 文件没有结束标记，内容可能不全；请核对本次账单是否完整、是否为最新版本"};
+            "this NDJSON file has no end mark that fits its size. Check that the bill is whole and "
+            "the newest",
+            "该 NDJSON 文件没有与内容相符的结束标记；请核对本次账单是否完整、是否为最新版本"};
   }
   return {"may_be_older",
           "no trusted timestamp shows that this file is the newest of its stay, so check that it "

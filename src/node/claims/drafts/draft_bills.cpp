@@ -16,6 +16,7 @@
 #include "node/claims/drafts/draft_conflicts.h"
 #include "node/claims/duplicates/bill_conflicts.h"
 #include "node/claims/duplicates/bill_order.h"
+#include "node/claims/duplicates/unreported_files.h"
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/log_action.h"
@@ -33,7 +34,8 @@ constexpr std::uint64_t kDraftsCleanedEveryMs = 600'000;
 /// A clerk who got no answer settles the same draft again.
 constexpr std::uint64_t kReportedDraftStaysMs = 3'600'000;
 
-Result<KeptDraft> read_sent_draft(const ApiCall& call, BillFile file) {
+Result<KeptDraft> read_sent_draft(const ApiCall& call, const ReportedStays& reported,
+                                  BillFile file) {
   const Services& services = call.services;
   TagScope tags(services);
   file.is_sent = true;
@@ -46,6 +48,8 @@ Result<KeptDraft> read_sent_draft(const ApiCall& call, BillFile file) {
   file.is_sent = false;
   const Result<fhir::Discharge> as_report = only_bill(call, file, final_tags);
   out.is_final = as_report && hashes_of(as_report->payload).bill == out.bill;
+  if (out.is_final)
+    TRY(UnreportedFile(services, reported, file.content(), file.sender).note_draft(read));
   return out;
 }
 
@@ -121,7 +125,7 @@ Result<bool> DraftBills::replace_others(const DraftKey& key, const KeptDraft& dr
 Result<v1::SendDraft::Out> DraftBills::send(const ApiCall& call, const v1::SendDraft::In& in) {
   const LocalStore& store = services_.store;
   TRY(const BillFile file, bill_file_of(call, FileUse::preview));
-  TRY(KeptDraft draft, read_sent_draft(call, file));
+  TRY(KeptDraft draft, read_sent_draft(call, reported_, file));
   const DraftKey key = key_of_draft(services_, file, draft);
   const MutexLock hold(writing_);
   TRY(const auto first, store.get(kDrafts, key));

@@ -209,9 +209,40 @@ Result<void> UnreportedFile::note_unassigned(Errc error) const {
              : list_unassigned_file(*services_, sender_.member, error, /*may_correct_any=*/false);
 }
 
+/// A correction that has lost its further invoice looks like the reported bill.
+Result<void> UnreportedFile::note_unmarked_copies(const fhir::DischargeFile& read) const {
+  for (const fhir::Discharge& written : read.discharges) {
+    if (!written.lacks_end_mark || !services_->rules().replays_years) continue;
+    fhir::Discharge one = written;
+    (void)settle_person(*services_, one.payload.person);
+    TRY(const Reports own,
+        reports_with_number(*services_, *reported_, fhir::skipped_stay(one, {})));
+    for (const auto& [stay, report] : own) {
+      if (!is_repetition(report, one.payload)) continue;
+      const Correction copy(*services_, stay, one, sender_);
+      TRY(copy.begin(/*is_unordered=*/true));
+      TRY(copy.accepted(/*is_new=*/false, std::nullopt));
+    }
+  }
+  return ok();
+}
+
+Result<void> UnreportedFile::note_draft(fhir::Discharge draft) const {
+  const Services& services = *services_;
+  TRY(const Reports own, reports_with_number(services, *reported_, fhir::skipped_stay(draft, {})));
+  if (repeats_one(own, draft.payload)) return ok();
+  for (const auto& [stay, other] : reports_like_bill(services, *reported_, draft)) {
+    if (own.contains(stay)) continue;
+    draft.payload.encounter_number = stay_number(services, stay, other.state.record_list);
+    TRY(Correction(services, stay, draft, sender_).begin());
+  }
+  return ok();
+}
+
 Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>& read) const {
   const Services& services = *services_;
   if (!services.rules().has_settlement) return ok();
+  if (read) TRY(note_unmarked_copies(*read));
   const bool is_too_large = !read && read.error().code == Errc::fhir_too_large;
   const bool is_damaged = !read && read.error().code == Errc::bad_json;
   const ReadNumbers taken(read);

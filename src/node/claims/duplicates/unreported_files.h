@@ -22,6 +22,8 @@ class UnreportedFile {
   /// Goes by the numbers that the file mentions, whatever has kept the reader from using them.
   Result<void> note_passed_over(const Result<fhir::DischargeFile>& read) const;
   Result<void> note_skipped(const std::vector<fhir::SkippedStay>& skipped) const;
+  /// A draft may correct a stay with another number, whose split does not see it.
+  Result<void> note_draft(fhir::Discharge draft) const;
   /// For a request that has failed, perhaps before the gate has seen its bills.
   Result<void> note_failed(fhir::DischargeFile read) const;
   /// For a failed request whose file the node does not keep: an older bill may come first.
@@ -35,6 +37,7 @@ class UnreportedFile {
   /// Returns whether a stay was listed.
   Result<bool> note_damaged() const;
   Result<void> note_unassigned(Errc error) const;
+  Result<void> note_unmarked_copies(const fhir::DischargeFile& read) const;
 
   const Services* services_;
   const ReportedStays* reported_;

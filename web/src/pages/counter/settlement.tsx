@@ -234,7 +234,7 @@ function Print({ split, bill, isNext, onPrinted }: Props & { isNext: boolean; on
 function Waiting({ split }: { split: Split }) {
   const { ownFen } = advancesOf(split);
   if (split.draft_waits) return <Notice tone="warn">{settleWords.draftWaitsAdvice}</Notice>;
-  if (split.file_refused || (split.may_be_older && split.complete))
+  if (split.file_refused || (split.may_be_older && missingOf(split).length === 0))
     return <Notice tone="warn">{settleWords.checkBillAdvice}</Notice>;
   if (split.complete) return null;
   const names = listed(missingOf(split).map((one) => one.insurer_name));
