@@ -490,8 +490,8 @@ Result<DischargeFile> read_discharges(std::string_view file, const FhirOptions& 
   for (Discharge& one : out.discharges) one.lacks_end_mark = end != FileEnd::whole;
   if (end == FileEnd::unmarked) {
     out.passed_over.push_back(
-        "no end mark counts all resources of this NDJSON file, so it may be cut off. Let the "
-        "export end each file with the line " +
+        "no end mark counts all resources of this NDJSON export, so it may be cut off. End the "
+        "whole export with one line " +
         std::string(kEndMark));
   } else if (end == FileEnd::cut) {
     out.skipped.push_back(

@@ -114,14 +114,15 @@ FileEnd end_of_file(std::string_view bytes) {
   if (!text) return FileEnd::whole;
   const std::vector<std::string_view> lines = lines_of(*text);
   if (!is_one_a_line(lines)) return FileEnd::whole;
-  std::uint64_t stated = 0;
-  std::uint64_t found = 0;
+  std::size_t stated = 0;
+  std::size_t found = 0;
   for (const std::string_view line : lines) {
     const auto count = count_of_end_mark(line);
-    stated += count.value_or(0);
+    stated = std::max<std::size_t>(stated, count.value_or(0));
     if (!count) ++found;
   }
-  if (stated >= found) return stated == found ? FileEnd::whole : FileEnd::cut;
+  if (stated > found) return FileEnd::cut;
+  if (stated == found && lines.size() == found + 1) return FileEnd::whole;
   return is_cut_after_patient(lines) ? FileEnd::cut : FileEnd::unmarked;
 }
 

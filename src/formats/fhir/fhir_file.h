@@ -16,13 +16,13 @@ namespace baolian::fhir {
 /// Returns: Errc::bad_json, naming the format, for other files.
 Result<std::string> read_fhir_file(std::string_view bytes);
 
-/// The line by which NDJSON states its size, as messages show it. The numbers of several marks add
-/// up, so files can be joined in any order.
+/// The line by which an export in NDJSON states its size, as messages show it. An export has one,
+/// because a mark in each of its files would not show that a file is missing.
 inline constexpr std::string_view kEndMark = R"({"resourceType":"Basic","id":"resources-NUMBER"})";
 
 enum class FileEnd : std::uint8_t {
   whole,     ///< also of every format that cannot end early without an error
-  unmarked,  ///< NDJSON with more resources than its end marks state
+  unmarked,  ///< NDJSON without exactly one end mark, or with more resources than it states
   cut,       ///< with fewer; or unmarked, and no stay follows the Patient that would begin one
 };
 FileEnd end_of_file(std::string_view bytes);

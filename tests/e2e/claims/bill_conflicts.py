@@ -245,8 +245,9 @@ def cut_lines(net):
             if one["number"] in ("", "CUT"):
                 net.cli(CLERK, "stay", "rejected", "--close", one["id"])
     patient = lines(stay(new_person(), "CUT1", {"881002": 50}), "-c")[0]
-    check(not send_file(net, marked(whole) + marked([patient]))["skipped"], "joined files, with further patients")
+    check(not send_file(net, marked([*whole, patient]))["skipped"], "a whole file may have further patients")
     expect(net, "CUT")
+    check("no end mark" in str(send_file(net, marked(first[:1]) + marked(first[1:]))), "a further file of this export may be missing")
     check(send_file(net, marked([*whole, patient]).replace(patient, b""))["skipped"], "a line is missing")
     close_unnumbered(net)
     expect(net, "CUT", "may_be_older")  # this copy may be a correction that has lost its second invoice

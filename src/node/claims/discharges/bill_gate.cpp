@@ -471,10 +471,11 @@ std::optional<BillFault> death_fault(const Services& services,
 
 BillFault may_be_older_note(const fhir::Discharge& file) {
   if (file.lacks_end_mark) {
-    return {"may_be_older",
-            "this NDJSON file has no end mark that fits its size. Check that the bill is whole and "
-            "the newest",
-            "该 NDJSON 文件没有与内容相符的结束标记；请核对本次账单是否完整、是否为最新版本"};
+    return {
+        "may_be_older",
+        "this bill came as NDJSON with no end mark that fits. Check that it is whole and the "
+        "newest",
+        "本账单所在的 NDJSON 文件没有与内容相符的结束标记；请核对本次账单是否完整、是否为最新版本"};
   }
   return {"may_be_older",
           "no trusted timestamp shows that this file is the newest of its stay, so check that it "
