@@ -427,9 +427,10 @@ void print_revocations(const json& answer) {
   const char* const none = empty_list_text(answer, "nothing afterwards");
   for (const json& consent : answer["revocations"]) print_ended_consent(consent, none, found);
   for (const json& consent : expired) print_ended_consent(consent, none, found);
+  const auto is_part = [](const json& gap) { return gap.at("what") == "other_hospitals"; };
+  const bool is_own_part = std::ranges::any_of(answer.value("left_out", json::array()), is_part);
+  if (is_own_part) fmt::print("NOT IN THE EVIDENCE: the consents; the bureau can prove them\n");
   if (answer["revocations"].empty() && expired.empty()) {
-    const auto is_part = [](const json& gap) { return gap.at("what") == "other_hospitals"; };
-    const bool is_own_part = std::ranges::any_of(answer.value("left_out", json::array()), is_part);
     fmt::print("no consent {} was revoked or expired ({})\n",
                is_own_part ? "that concerns this hospital" : "of this person", period_text(answer));
   } else {
