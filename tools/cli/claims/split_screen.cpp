@@ -75,6 +75,13 @@ class SplitScreen {
       out += say({"尚未核实本账单是否完整、是否为最新版本。请与收费系统核对。\n",
                   "to check: this bill may be old or incomplete; see 'baolian stay rejected'\n"});
     }
+    if (split_.value("equal_ranks", false)) {
+      out +=
+          say({"两份保单的赔付顺位和起保日相同，先后由保单编号决定；顺序不同，赔款合计可能不同。"
+               "请告知保险公司。\n",
+               "equal ranks: policy ids decide which of two policies pays first, and the other "
+               "order can give another total; tell the insurers\n"});
+    }
     if (split_.value("premium_pending", false)) {
       out +=
           say({"另有保单保费未到账；扣费成功后将自动提交理赔申请\n",

@@ -1,6 +1,7 @@
 #include "node/claims/counter/split.h"
 
 #include <algorithm>
+#include <set>
 
 #include "claims/available_money.h"
 #include "claims/claim_rows.h"
@@ -218,6 +219,15 @@ void add_person_and_days(const Services& services, const std::optional<StayTimes
   out.discharged = contracts::civil_date_text(contracts::civil_day(times->discharged, offset));
 }
 
+/// Neither the terms nor the days of cover then say who pays first.
+bool has_equal_ranks(const ledger::StateReader& state, const EncounterId& stay) {
+  std::set<std::pair<std::uint16_t, std::uint32_t>> seen;
+  return std::ranges::any_of(claims::payers_of(state, stay), [&](const claims::ClaimOfStay& one) {
+    const auto place = contracts::place_of(state, one.claim);
+    return place && !seen.emplace(place->rank, place->first_day).second;
+  });
+}
+
 Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay,
                              const Commitment& record_list, Split& out) {
   const ClaimantIndex claimants(reader.services.store);
@@ -338,6 +348,8 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   out.consent_missing = left.lacks_consent;
   out.premium_pending = left.awaits_premium;
   out.patient_pays_fen = money.patients_share();
+  if (out.payers.size() > 1 && out.patient_pays_fen > 0 && has_equal_ranks(services.state(), stay))
+    out.equal_ranks = true;
   out.share_is_unknown = !is_open_amount_known(services, *reported);
   if (!out.share_is_unknown) out.patient_pays_at_most_fen = claims::highest_share(money);
   out.paid_fen = account.counted();

@@ -130,6 +130,7 @@ struct Split {
   std::optional<bool> draft_waits{};
   std::optional<bool> file_refused{};
   std::optional<bool> may_be_older{};
+  std::optional<bool> equal_ranks{};
   std::optional<bool> two_persons{};
   std::optional<std::int64_t> wrong_person_paid_fen{};
 
@@ -181,6 +182,7 @@ struct Split {
   ANSWER_FIELDS{
       OMITTED_FIELD(file_refused, "true if a file that may be newer is not reported; not complete"),
       OMITTED_FIELD(may_be_older, "true until a clerk has checked that this bill is the newest"),
+      OMITTED_FIELD(equal_ranks, "true if policy ids order two payers, which can change the share"),
   };
 };
 

@@ -208,6 +208,10 @@ export const settleWords = defineWords({
   noOpen: ['没有未结事项。', 'No stay has an open point.'],
   stillHere: ['尚未办理离院', 'The patient has not left'],
   lacksConsent: ['另有保单缺少授权书', 'A further policy lacks a consent'],
+  equalRanks: [
+    '两份保单的赔付顺位和起保日相同，先后由保单编号决定；顺序不同，赔款合计可能不同。请告知保险公司。',
+    'Policy ids decide which of two policies of equal rank pays first. The other order can give another total; tell the insurers.',
+  ],
   lacksPremium: ['另有保单保费未到账，扣费成功后自动理赔', 'A further policy gets its claim once its premium is debited'],
   dueNow: ['应收（负数为应退）', 'Due; minus: to pay back'],
 });

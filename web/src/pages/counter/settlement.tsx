@@ -289,6 +289,7 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
       )}
       {split.reversed && <Notice>{settleWords.reversed}</Notice>}
       {split.interim && <Notice>{settleWords.interim}</Notice>}
+      {split.equal_ranks && <Notice tone="warn">{settleWords.equalRanks}</Notice>}
       {split.premium_pending && <Notice tone="warn">{settleWords.lacksPremium}</Notice>}
       {split.consent_missing && <MissingConsent split={split} bill={bill} />}
       <div class="counter-columns">
