@@ -5,6 +5,7 @@
 #include <charconv>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -115,14 +116,18 @@ FileEnd end_of_file(std::string_view bytes) {
   const std::vector<std::string_view> lines = lines_of(*text);
   if (!is_one_a_line(lines)) return FileEnd::whole;
   std::size_t stated = 0;
-  std::size_t found = 0;
+  std::size_t marks = 0;
+  std::set<std::string_view> resources;  // a file that is given twice must not stand in for another
   for (const std::string_view line : lines) {
-    const auto count = count_of_end_mark(line);
-    stated = std::max<std::size_t>(stated, count.value_or(0));
-    if (!count) ++found;
+    if (const auto count = count_of_end_mark(line)) {
+      stated = std::max<std::size_t>(stated, *count);
+      ++marks;
+    } else {
+      resources.insert(line);
+    }
   }
-  if (stated > found) return FileEnd::cut;
-  if (stated == found && lines.size() == found + 1) return FileEnd::whole;
+  if (stated > lines.size() - marks) return FileEnd::cut;
+  if (marks == 1 && stated == resources.size()) return FileEnd::whole;
   return is_cut_after_patient(lines) ? FileEnd::cut : FileEnd::unmarked;
 }
 

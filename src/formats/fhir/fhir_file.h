@@ -22,8 +22,8 @@ inline constexpr std::string_view kEndMark = R"({"resourceType":"Basic","id":"re
 
 enum class FileEnd : std::uint8_t {
   whole,     ///< also of every format that cannot end early without an error
-  unmarked,  ///< NDJSON without exactly one end mark, or with more resources than it states
-  cut,       ///< with fewer; or unmarked, and no stay follows the Patient that would begin one
+  unmarked,  ///< NDJSON without exactly one end mark that counts its different lines
+  cut,       ///< with fewer lines than that; or no stay follows the Patient that would begin one
 };
 FileEnd end_of_file(std::string_view bytes);
 

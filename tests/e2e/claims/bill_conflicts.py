@@ -255,8 +255,11 @@ def cut_lines(net):
     check(not send_file(net, b"".join([*whole[::-1], patient]))["skipped"], "a table of all patients comes last")
     net.cli(CLERK, "stay", "rejected", "--close", "CUT")
     two_invoices = lines(stay(new_person(), "CUT2", {"881003": 900, "881004": 50}), "-d")
-    answer = send_file(net, b"".join(two_invoices[:-1]) + marked(first))
-    check("no end mark" in str(answer), f"the sender is warned: {answer}")
+    answer = send_file(net, marked([*two_invoices[:-1], two_invoices[-2]]))
+    check("no end mark" in str(answer), f"a repeated invoice does not stand in for the lost one: {answer}")
+    short = marked(two_invoices).replace(two_invoices[-1], b"")
+    (net.root / "short.json").write_bytes(short)
+    check("cut off" in net.cli(CLERK, "counter", "preview", net.root / "short.json", fine=None)["message"], "the counter names the cause")
     expect(net, "CUT2", "may_be_older")
     send_file(net, b"".join([*lines(stay(person, "CUT", {"881001": 700}, cancelled=True), "-b")]))
     expect(net, "CUT", "may_be_older")  # the new invoice may have followed

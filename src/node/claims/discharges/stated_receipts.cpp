@@ -123,6 +123,7 @@ CounterOptions options_of(const PaymentStatement& statement) {
 Result<void> check_one_stay(const CounterOptions& counter, const fhir::DischargeFile& file) {
   const std::size_t stays = file.discharges.size() + file.skipped.size();
   if (stays <= 1 || (!counter.paid && !counter.refund)) return ok();
+  if (!file.skipped.empty() && file.skipped.back().is_lost_end) return file.skipped.back().error;
   return fail(Errc::bad_argument, "a receipt or refund is for one stay, and this file has " +
                                       std::to_string(stays) + "; send each stay alone");
 }

@@ -63,6 +63,9 @@ Result<fhir::Discharge> only_bill(const ApiCall& call, const BillFile& file, Tag
   TRY(fhir::DischargeFile read,
       call.node.discharges.check(file.content(), file.base_cost_item, tags, days_ahead,
                                  file.is_sent ? &file.sender : nullptr));
+  for (const fhir::SkippedStay& one : read.skipped) {
+    if (one.is_lost_end) return one.error;
+  }
   if (read.discharges.size() + read.skipped.size() > 1) {
     return api::bad_body("the counter settles one stay at a time, and this file has " +
                          std::to_string(read.discharges.size() + read.skipped.size()));
