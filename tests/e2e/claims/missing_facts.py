@@ -246,6 +246,10 @@ def equal_ranks(one):
     text = one.city.net.run(one.city.net.programs.cli, "--profile", one.city.net.profile("hospital-a-registrar"),
                             "counter", "show", one.stays[6]["stay"]).stdout
     check("equal ranks" in text, text)
+    invoice = {"number": 1, "public": "0", "items": [{"name": "drug", "class": "C", "amount": "90"}]}
+    later = bill("ONLY-REPORTED", one.number, {"from": "2026-06-07", "to": "2026-06-09", "invoices": [invoice]})
+    answer = one.city.ask("hospital-a-registrar", "/v1/discharges", later)
+    check("equal ranks" in answer["discharges"][0]["message"], answer)
 
 
 def test(_network: object, options: argparse.Namespace) -> None:

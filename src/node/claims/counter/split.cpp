@@ -219,15 +219,6 @@ void add_person_and_days(const Services& services, const std::optional<StayTimes
   out.discharged = contracts::civil_date_text(contracts::civil_day(times->discharged, offset));
 }
 
-/// Neither the terms nor the days of cover then say who pays first.
-bool has_equal_ranks(const ledger::StateReader& state, const EncounterId& stay) {
-  std::set<std::pair<std::uint16_t, std::uint32_t>> seen;
-  return std::ranges::any_of(claims::payers_of(state, stay), [&](const claims::ClaimOfStay& one) {
-    const auto place = contracts::place_of(state, one.claim);
-    return place && !seen.emplace(place->rank, place->first_day).second;
-  });
-}
-
 Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay,
                              const Commitment& record_list, Split& out) {
   const ClaimantIndex claimants(reader.services.store);
@@ -288,6 +279,14 @@ void add_correction(const claims::StayMoney& money, Split& out) {
 }
 
 }  // namespace
+
+bool has_equal_ranks(const ledger::StateReader& state, const EncounterId& stay) {
+  std::set<std::pair<std::uint16_t, std::uint32_t>> seen;
+  return std::ranges::any_of(claims::payers_of(state, stay), [&](const claims::ClaimOfStay& one) {
+    const auto place = contracts::place_of(state, one.claim);
+    return place && !seen.emplace(place->rank, place->first_day).second;
+  });
+}
 
 void SplitReader::unlist(const std::vector<EncounterId>& stays) const {
   Changes finished;

@@ -199,6 +199,9 @@ struct SplitReader {
   void unlist(const std::vector<EncounterId>& stays) const;
 };
 
+/// Whether only their policy ids order two payers of the stay.
+bool has_equal_ranks(const ledger::StateReader& state, const EncounterId& stay);
+
 /// Whether programs are still at work on the stay. A payer that waits for papers or a person holds
 /// up all after it.
 /// Each waiting clerk asks after each block, so `awaited` keeps the claim to look at first.

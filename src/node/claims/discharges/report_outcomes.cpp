@@ -1,6 +1,7 @@
 /// DischargeReporter: turns the chain's receipts into the outcome of a discharge.
 #include "contracts/codes.h"
 #include "contracts/events.h"
+#include "node/claims/counter/split.h"
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/other_stays.h"
 #include "node/claims/discharges/prepared_report.h"
@@ -29,6 +30,23 @@ std::string holder_message(const Services& services, const ReportedStays& report
   }
   const auto holder = reported.holder_of(refused.taken_invoices, refused.encounter);
   return holder ? taken_invoice_advice(*holder) : "";
+}
+
+void add_notes_on_claims(const Services& services, const EncounterId& stay,
+                         const ClaimFiler::Fileable& left, DischargeOutcome& result) {
+  for (const InstitutionId& insurer : left.gone) {
+    result.message += (result.message.empty() ? "" : "; ") +
+                      institution_name(services.state(), insurer) +
+                      " was removed from the network or suspended, so no claim was filed there: "
+                      "tell the person to ask that insurer";
+  }
+  if (!left.own_policies.empty()) add_to_message(result.message, kOwnPolicyNote);
+  if (result.claims.size() > 1 && services.rules().replays_years &&
+      has_equal_ranks(services.state(), stay)) {
+    add_to_message(result.message,
+                   "equal ranks: policy ids decide which of two policies pays first, and the other "
+                   "order can give another total, so tell the insurers");
+  }
 }
 
 }  // namespace
@@ -130,13 +148,7 @@ void DischargeReporter::conclude(const Prepared& prepared,
   result.outcome = !result.claims.empty() ? "filed" : left.lacks_consent ? "invited" : "unfiled";
   result.message = prepared.note;
   if (result.outcome == "unfiled" && result.message.empty()) result.message = wait_for_keys();
-  for (const InstitutionId& insurer : left.gone) {
-    result.message += (result.message.empty() ? "" : "; ") +
-                      institution_name(services_.state(), insurer) +
-                      " was removed from the network or suspended, so no claim was filed there: "
-                      "tell the person to ask that insurer";
-  }
-  if (!left.own_policies.empty()) add_to_message(result.message, kOwnPolicyNote);
+  add_notes_on_claims(services_, prepared.stay.encounter, left, result);
   // A consent may have arrived while the report was in progress.
   filings_.look_at(prepared.stay);
 }

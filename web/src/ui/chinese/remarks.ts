@@ -52,6 +52,10 @@ export const REMARKS: Phrase[] = [
     'a claim of this stay was withdrawn…consents for this stay',
     '本次就诊有理赔申请已撤回；患者就本次就诊单独授权后方可重新申请。',
   ],
+  [
+    'equal ranks: policy ids decide…so tell the insurers',
+    '两份保单的赔付顺位和起保日相同，先后由保单编号决定；顺序不同，赔款合计可能不同。请告知保险公司。',
+  ],
   ['no end mark counts all resources', '该 NDJSON 文件缺少结束标记，内容可能不全。请信息科在导出时写入结束标记。'],
   ['this bill came as NDJSON', '本账单所在的 NDJSON 文件没有与内容相符的结束标记。请核对本次账单是否完整、是否为最新版本。'],
   ['the file seems cut off', '文件可能不完整：资源数少于结束标记所载，或末尾的患者没有就诊记录。请重新导出完整文件。'],
