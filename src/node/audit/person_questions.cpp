@@ -164,9 +164,19 @@ Result<ReportedLists::List> reported_ever(const ApiCall& call, const std::string
 
 /// For a person of whom the question has found nothing.
 Result<void> check_reported(const ApiCall& call, const std::string& number,
-                            const OperationOutcome& question, const Inquiry& inquiry) {
+                            const OperationOutcome& question, const PersonQuestion& asked) {
+  const Inquiry& inquiry = asked.inquiry;
   TRY(const auto ever, reported_ever(call, number, question));
   if (ever.may_have_rows()) return ok();
+  TRY(const auto found, find_accesses(call.services, asked.records, {}, inquiry));
+  for (const InstitutionId& id : found.left_out) {
+    if (id != call.services.self && !inquiry.answers.contains(id)) continue;
+    return fail(Errc::not_found,
+                "the chain connects no policy, consent, record or access with this number yet. " +
+                    institution_name(call.services.state(), id) +
+                    " does not know whose some of its bills are, as after a restore. Ask again "
+                    "when it has sent them again");
+  }
   if (hides_other_hospitals(call.services)) {
     return fail(Errc::not_found,
                 "this hospital has no record of this person, and answers only its own patients. "
@@ -242,7 +252,7 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
   TRY(const bool knows, std::move(found));
   TRY(out.reported, std::move(reported));
   if (!knows && !out.reported.may_have_rows() && !out.inquiry.knows_person()) {
-    TRY(check_reported(call, number, recorded.outcome, out.inquiry));
+    TRY(check_reported(call, number, recorded.outcome, out));
   }
   for (const Subjects* some : {&out.subjects, &out.records.visits}) {
     if (some == &out.subjects && out.records.is_own_part) continue;

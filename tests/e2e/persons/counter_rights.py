@@ -324,11 +324,16 @@ def lines_after_a_restore(net):
     lines = [(yesterday(hour), "R") for hour in (14, 14.25, 15, 15.5, 16)]
     for line in lines[:3]:
         send(net, log(line, who=person(2)), "--now")
+    uninsured = "999999197501200028"
+    net.cli("hospital-a-doctor", "record", "read", insured_stays.report(net, 30, uninsured, [("drug", 70.0, "A")])["record"])
     net.kill("hospital-a")
     shutil.rmtree(net.data("hospital-a") / "local")
     net.run(net.programs.cli, "restore", backup, "--missing", "--config", config)
     net.start("hospital-a")
     wait_for("the node is ready", 60, lambda: operator_view.ask(net, "hospital-a", "/readyz")[0] == 200)
+    for profile in A, AUDITOR:
+        wait_for("a lost bill is no proof that nobody read it", 30,
+                 lambda at=profile: "after a restore" in net.cli(at, "audit", "person", "--number", uninsured, fine=None)["message"])
     send(net, log(*lines, who=person(2)))
     report(net)
     rows = net.cli(AUDITOR, "audit", "person", "--number", person(2))["reported"]
