@@ -4,7 +4,6 @@
 #include <array>
 #include <charconv>
 #include <nlohmann/json.hpp>
-#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -78,18 +77,6 @@ std::string member_of_line(std::string_view line, std::string_view key) {
   return written_text(&resource, key);
 }
 
-std::optional<std::uint32_t> count_of_end_mark(std::string_view line) {
-  constexpr std::string_view kStart = "resources-";
-  if (line.find(kStart) == std::string_view::npos ||
-      member_of_line(line, "resourceType") != "Basic")
-    return std::nullopt;
-  const std::string id = member_of_line(line, "id");
-  if (!id.starts_with(kStart)) return std::nullopt;
-  std::uint32_t out = 0;
-  const auto [end, error] = std::from_chars(id.data() + kStart.size(), id.data() + id.size(), out);
-  return error == std::errc() && end == id.data() + id.size() ? std::optional(out) : std::nullopt;
-}
-
 bool is_patient_or_stay(std::string_view line) {
   const std::string type = member_of_line(line, "resourceType");
   return type == "Patient" || type == "Encounter" || type == "Claim" || type == "Invoice";
@@ -115,19 +102,28 @@ FileEnd end_of_file(std::string_view bytes) {
   if (!text) return FileEnd::whole;
   const std::vector<std::string_view> lines = lines_of(*text);
   if (!is_one_a_line(lines)) return FileEnd::whole;
-  std::size_t stated = 0;
-  std::size_t marks = 0;
-  std::set<std::string_view> resources;  // a file that is given twice must not stand in for another
+  constexpr std::string_view kStart = "resources-";
+  std::vector<std::string> marks;
+  std::set<std::pair<std::string, std::string>> resources;  // a repeated one counts once
   for (const std::string_view line : lines) {
-    if (const auto count = count_of_end_mark(line)) {
-      stated = std::max<std::size_t>(stated, *count);
-      ++marks;
+    const JsonNode resource = parse_json_start(line);
+    std::string type = written_text(&resource, "resourceType");
+    std::string id = written_text(&resource, "id");
+    if (type == "Basic" && id.starts_with(kStart)) {
+      marks.push_back(id.substr(kStart.size()));
     } else {
-      resources.insert(line);
+      resources.emplace(std::move(type), id.empty() ? std::string(line) : std::move(id));
     }
   }
-  if (stated > lines.size() - marks) return FileEnd::cut;
-  if (marks == 1 && stated == resources.size()) return FileEnd::whole;
+  const auto bills = std::ranges::count_if(
+      resources, [](const auto& one) { return one.first == "Claim" || one.first == "Invoice"; });
+  if (marks.size() == 1) {
+    if (marks[0] == std::to_string(resources.size()) + "-bills-" + std::to_string(bills))
+      return FileEnd::whole;
+    std::size_t stated = 0;
+    std::from_chars(marks[0].data(), marks[0].data() + marks[0].size(), stated);
+    if (stated >= lines.size()) return FileEnd::cut;
+  }
   return is_cut_after_patient(lines) ? FileEnd::cut : FileEnd::unmarked;
 }
 

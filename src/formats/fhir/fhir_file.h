@@ -18,11 +18,13 @@ Result<std::string> read_fhir_file(std::string_view bytes);
 
 /// The line by which an export in NDJSON states its size, as messages show it. An export has one,
 /// because a mark in each of its files would not show that a file is missing.
-inline constexpr std::string_view kEndMark = R"({"resourceType":"Basic","id":"resources-NUMBER"})";
+/// Bills are counted apart, so that no other file can stand in for theirs.
+inline constexpr std::string_view kEndMark =
+    R"({"resourceType":"Basic","id":"resources-NUMBER-bills-NUMBER"})";
 
 enum class FileEnd : std::uint8_t {
   whole,     ///< also of every format that cannot end early without an error
-  unmarked,  ///< NDJSON without exactly one end mark that counts its different lines
+  unmarked,  ///< NDJSON without exactly one end mark that counts its different resources
   cut,       ///< with fewer lines than that; or no stay follows the Patient that would begin one
 };
 FileEnd end_of_file(std::string_view bytes);

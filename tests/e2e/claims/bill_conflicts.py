@@ -232,7 +232,8 @@ def cut_lines(net):
         return [json.dumps(one | {"id": one["id"] + suffix, "meta": meta}).encode() + b"\n" for one in json.loads(text)]
 
     def marked(resources):
-        return b"".join(resources) + f'{{"id": "resources-{len(resources)}", "resourceType": "Basic"}}\r\n'.encode()
+        bills = sum(json.loads(one)["resourceType"] == "Claim" for one in resources)
+        return b"".join(resources) + f'{{"id": "resources-{len(resources)}-bills-{bills}", "resourceType": "Basic"}}\r\n'.encode()
 
     person = new_person()
     faults(net, exported(stay(person, "CUT", {"881001": 900}), 1))
@@ -255,8 +256,9 @@ def cut_lines(net):
     check(not send_file(net, b"".join([*whole[::-1], patient]))["skipped"], "a table of all patients comes last")
     net.cli(CLERK, "stay", "rejected", "--close", "CUT")
     two_invoices = lines(stay(new_person(), "CUT2", {"881003": 900, "881004": 50}), "-d")
-    answer = send_file(net, marked([*two_invoices[:-1], two_invoices[-2]]))
-    check("no end mark" in str(answer), f"a repeated invoice does not stand in for the lost one: {answer}")
+    for instead in two_invoices[-2].replace(b", ", b",  ", 1), b'{"resourceType": "Organization", "id": "other"}\n':
+        answer = send_file(net, marked(two_invoices).replace(two_invoices[-1], instead))
+        check("no end mark" in str(answer), f"{instead} stands in for the lost invoice: {answer}")
     short = marked(two_invoices).replace(two_invoices[-1], b"")
     (net.root / "short.json").write_bytes(short)
     check("cut off" in net.cli(CLERK, "counter", "preview", net.root / "short.json", fine=None)["message"], "the counter names the cause")
