@@ -102,7 +102,7 @@ json ended_json(const ledger::StateReader& state, const contracts::ConsentState&
           {"accesses", std::move(after)}};
 }
 
-/// Whoever sees a reader's accesses also sees that reader's consents.
+/// The answer shows a consent to another hospital only if it lists an access by that hospital.
 bool is_shown_with(const Services& services, const contracts::ConsentState& consent,
                    const AccessList& accesses) {
   const bool has_read = std::ranges::any_of(accesses.rows, [&](const AccessRow& row) {
