@@ -212,6 +212,9 @@ def death_in_hospital(one: Patient) -> None:
     one.end(THIRD if THIRD in one.policies else FIRST, "death", "2026-05-05")
     one.review(SECOND, 5)
     one.is_held(claim)
+    # For a second after the ruling, the node still lists the case of the review, which has no amount.
+    one.city.wait("the order has its case", lambda: any(
+        case["claim"] == claim and case.get("paid_fen") for case in net.cli(f"{SECOND}-adjuster", "claim", "cases")["cases"]))
     net.cli(f"{SECOND}-adjuster", "claim", "close-case", claim, "--case=possible_death", "--reason=alive", "--pay-in-full")
     one.city.wait("the order leaves", lambda: one.orders(claim, "state") == ["posted"])
 
