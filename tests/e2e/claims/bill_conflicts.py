@@ -465,8 +465,12 @@ def expired_draft(net):
     faults(net, exported(stay(person, "EXPIRES", {"886": 900})))
     net.post(PROGRAM, "/v1/drafts", stay(person, "EXPIRES", {"886": 700}))
     net.stop()
-    shifted_clock.install(net.programs, net.root).move(15 * 86400, pause=0)
+    clock = shifted_clock.install(net.programs, net.root)
     net.start()
+    clock.move(14 * 86400 - 200, pause=2)  # the node looks for expired drafts now, and again in ten minutes
+    clock.move(400)
+    check(not net.cli(CLERK, "counter", "show", "EXPIRES")["complete"], "the draft counts until the node has listed it")
+    clock.move(600)
     network.wait_for("the draft expires", 30, lambda: "timed_out" in str(net.cli(CLERK, "stay", "rejected")))
     expect(net, "EXPIRES", "timed_out")
 

@@ -20,11 +20,12 @@ std::size_t shared_draft_invoices(const std::vector<DraftInvoice>& some,
 
 Result<std::vector<KeptDraft>> unreported_drafts(const Services& services,
                                                  const ReportedStays& reported,
-                                                 const std::string& number) {
+                                                 const std::string& number,
+                                                 bool with_expired = false) {
   TRY(auto rows, services.store.scan_of(kDrafts, name_of(services, number, "drafts")));
   std::vector<KeptDraft> out;
   for (DraftRow& row : rows) {
-    if (!row.value.is_final || has_expired(services, row.value)) continue;
+    if (!row.value.is_final || (!with_expired && has_expired(services, row.value))) continue;
     TRY(const DraftState state, state_of_draft(services, reported, row.value));
     if (state == DraftState::waiting || state == DraftState::cancelled)
       out.push_back(std::move(row.value));
@@ -186,7 +187,8 @@ Result<std::vector<EarlierReport>> reports_of_draft(const Services& services,
 
 Result<bool> has_waiting_draft(const Services& services, const ReportedStays& reported,
                                const EncounterId& stay, const std::string& number) {
-  TRY(const auto drafts, unreported_drafts(services, reported, number));
+  // An expired draft counts until DraftBills::remove_ended() has put an entry in its place.
+  TRY(const auto drafts, unreported_drafts(services, reported, number, /*with_expired=*/true));
   const auto report = drafts.empty() ? std::nullopt : reported.report_of(stay);
   return report && std::ranges::any_of(drafts, [&](const KeptDraft& draft) {
            return is_draft_of(services, reported, draft, *report);
