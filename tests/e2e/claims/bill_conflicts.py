@@ -34,11 +34,11 @@ def credit_note(bundle):
     return bundle
 
 
-def expect(net, number, *listed, by_clerk=False):
+def expect(net, number, *listed):
     found = [one["code"] for one in net.cli(CLERK, "stay", "rejected")["stays"] if one["number"] == number]
     check(found == list(listed), f"{number} is listed with {found}, not with {listed}")
     split, is_refused = net.cli(CLERK, "counter", "show", number), bool(set(listed) - {"may_be_older"})
-    check((split["complete"], "file_refused" in split, "may_be_older" in split) == (not listed or by_clerk, is_refused, "may_be_older" in listed), split)
+    check((split["complete"], "file_refused" in split, "may_be_older" in split) == (not listed, is_refused, "may_be_older" in listed), split)
     check(not listed or number in [one["number"] for one in net.cli(CLERK, "counter", "show")["stays"]], f"{number} is an open point")
 
 
@@ -404,7 +404,7 @@ def own_files(net):
     first, second, third, fourth = (stay(person, "O", {"301": yuan}) for yuan in (900, 800, 700, 600))
     for bundle in first, second, second:
         passes(net, bundle)
-    expect(net, "O", "may_be_older", by_clerk=True)
+    expect(net, "O", "may_be_older")
     net.cli(CLERK, "counter", "leave", "O", "--paid", "800.00")
     expect(net, "O")
     for command in ["discharge"], ["counter", "settle"]:

@@ -173,6 +173,7 @@ def stay_with_three_insurers(net, city, copay, full):
     shows(json.dumps(settle(net, draft_of(file), fine=(1, 2))), "lies in the future")
     check(not is_reported(net, 1), "a preview reports nothing")
 
+    shows(screen(net, "preview", file), "check that it is the right one")  # the refused bill may be the newer one
     split = settle(net, file)
     check(payers(split) == agreed(18800, 7000, 10000) and split["complete"] and split["patient_pays_fen"] == 1620000, f"{split}")
     check(not any(one["previewed_fen"] or one["by_bank_fen"] for one in split["payers"]), f"as previewed, to the hospital: {split}")
@@ -357,7 +358,9 @@ def earlier_payer_falls_last(net, city, full):
     wait_for_cover(net, person, "ready", "ready")
     check(payers(settle(net, bill(net, 12, person, [("implant", 8000, "C")]))) == agreed(400, 7600), "the first bill")
     counter(net, "leave", "ZY-DEMO-00012")
-    split = settle(net, bill(net, 12, person, [("implant", 8000, "A")]))
+    corrected = bill(net, 12, person, [("implant", 8000, "A")])
+    counter(net, "preview", corrected)  # its warning shows that the clerk has chosen this file
+    split = settle(net, corrected)
     check(payers(split) == agreed(0, 8000) and split["complete"], f"settle waits for the last decision: {split}")
 
 

@@ -313,7 +313,7 @@ class SplitScreen {
     }
     if (split_.value("complete", true)) return "";
     if (awaits_office() || split_.value("draft_waits", false) ||
-        split_.value("file_refused", false))
+        split_.value("file_refused", false) || split_.value("may_be_older", false))
       return say({"尚未确定", "not final yet"});
     if (!split_.contains("stay")) return say({"可能更少", "or less"});
     for (const json& payer : split_["payers"]) {

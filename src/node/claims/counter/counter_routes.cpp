@@ -91,7 +91,7 @@ void wait_for_payers(const SplitReader& splits, const EncounterId& stay, Steady:
     const auto split = splits.read(stay);
     if (split && split->two_persons && !split->wrong_person_paid_fen)
       return true;  // a clerk's turn
-    if (split && split->may_be_older && or_throw(conflicts_of_stay(services, stay)).is_unseen)
+    if (split && split->may_be_older && services.rules().replays_years)
       return std::ranges::none_of(split->payers,
                                   [&](auto& one) { return is_agreed(one) && one.reason; });
     return !split || split->is_exported() || split->complete || split->receipt_missing ||

@@ -237,7 +237,8 @@ Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay,
     payer.reason_zh = kFactsDiffer.zh;
   }
   out.complete = out.complete && !waits && !out.file_refused.has_value() &&
-                 !conflicts.facts_may_differ && !conflicts.is_unseen;
+                 !conflicts.facts_may_differ &&
+                 !(conflicts.may_be_older && reader.services.rules().replays_years);
   return ok();
 }
 

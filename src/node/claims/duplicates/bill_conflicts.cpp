@@ -189,10 +189,6 @@ Result<StayConflicts> conflicts_of_stay(const Services& services, const Encounte
       out.facts_may_differ = out.facts_may_differ || !is_dormant(services, key, row);
     } else if (row.code == kMayBeOlderCode) {
       out.may_be_older = true;
-      const auto sender = member_by_id(services.state(), services.self, row.sender);
-      if (services.rules().replays_years &&
-          (!sender || sender->member.kind == ledger::MemberKind::system))
-        out.is_unseen = true;
     } else {
       out.has_refused_file = true;
     }

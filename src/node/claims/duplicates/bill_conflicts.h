@@ -71,7 +71,6 @@ bool is_dormant(const Services& services, const BillConflictKey& key, const Bill
 struct StayConflicts {
   bool has_refused_file = false;
   bool may_be_older = false;  ///< the reported bill, than the version that it replaced
-  bool is_unseen = false;     ///< a program sent that bill, so no person has got the warning
   bool facts_may_differ = false;
 };
 Result<StayConflicts> conflicts_of_stay(const Services& services, const EncounterId& stay);
