@@ -97,6 +97,8 @@ struct Rules {
   bool replays_years = version >= 4;
   /// A decision takes the lines of later payers back, and opens their claims again.
   bool reopens_later_payers = version >= 4;
+  /// Their products, not their ids, order two policies with the same rank and first day.
+  bool orders_payers_by_product = version >= 4;
   /// No claim is filed under a policy of the reporter, since nobody could countersign.
   bool refuses_own_stays = version >= 4;
   /// A member signs an operation once, also while an old and a new key are valid.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "contracts/rules.h"
 #include "contracts/state.h"
 #include "crypto/pedersen.h"
 
@@ -9,11 +10,23 @@ namespace baolian::contracts {
 
 using ledger::StateReader;
 
+PayerPlace place_of(const StateReader& state, const PolicyId& id, const PolicyState& policy,
+                    const ProductState& product) {
+  PayerPlace out{.rank = product.payer_rank, .first_day = policy.from_day, .policy = id};
+  const auto chain = ledger::read_as<ChainRules>(state, keys::rules());
+  if (chain && Rules{chain->contracts_version}.orders_payers_by_product &&
+      policy.enrolled_at > chain->upgraded_at) {
+    out.published_at = product.registered_at;
+    out.product = policy.product;
+  }
+  return out;
+}
+
 std::optional<PayerPlace> place_of(const StateReader& state, const ClaimState& claim) {
   const auto product = find_product(state, claim.product, claim.product_version);
   const auto policy = find_policy(state, claim.policy);
   if (!product || product->content.is_zero() || !policy) return std::nullopt;
-  return PayerPlace{product->payer_rank, policy->from_day, claim.policy};
+  return place_of(state, claim.policy, *policy, *product);
 }
 
 std::vector<ClaimOfStay> claims_of_stay(const StateReader& state, const EncounterId& stay) {

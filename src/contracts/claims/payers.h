@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "contracts/claims/state.h"
+#include "contracts/policies/state.h"
 #include "ledger/storage/state_view.h"
 
 namespace baolian::contracts {
@@ -13,10 +14,15 @@ namespace baolian::contracts {
 struct PayerPlace {
   std::uint16_t rank = 0;
   std::uint32_t first_day = 0;
+  /// Both are zero for a policy from before protocol version 4, whose stays keep their order.
+  TimeMs published_at{};
+  ProductId product{};
   PolicyId policy;
   friend auto operator<=>(const PayerPlace&, const PayerPlace&) = default;
 };
 
+PayerPlace place_of(const ledger::StateReader& state, const PolicyId& id, const PolicyState& policy,
+                    const ProductState& product);
 /// nullopt if the claim is never decided, because its product has no content.
 std::optional<PayerPlace> place_of(const ledger::StateReader& state, const ClaimState& claim);
 
@@ -26,8 +32,7 @@ struct ClaimOfStay {
 };
 /// One for each policy under which the stay has a claim.
 std::vector<ClaimOfStay> claims_of_stay(const ledger::StateReader& state, const EncounterId& stay);
-/// The claims of the stay that pay, in the order of payers: by payer_rank of their products, then
-/// by first day of cover, then by policy id.
+/// The claims of the stay that pay, in the order of their places.
 std::vector<ClaimOfStay> payers_of(const ledger::StateReader& state, const EncounterId& stay);
 
 /// The claim's payout, if the invoices' balances hold its lines: it is for the newest bill, and no

@@ -31,6 +31,8 @@ void end_finished_nodes(ledger::StateOverlay& state) {
 void note_protocol_version(const BlockContext& block, ledger::StateOverlay& state) {
   auto rules = state.read_as<ChainRules>(keys::rules());
   ASSERT(rules.has_value());
+  if (rules->contracts_version == 3 && block.epoch.protocol_version == 4)
+    rules->upgraded_at = block.time;
   rules->contracts_version = block.epoch.protocol_version;
   state.write_as(keys::rules(), *rules);
 }

@@ -16,12 +16,14 @@ struct ChainRules {
   std::uint16_t contracts_version = 1;
   std::int16_t utc_offset_minutes = 0;
   std::vector<ledger::InstitutionKind> attestor_kinds;
+  TimeMs upgraded_at{};
 
   FIELDS(ChainRules){
       FIELD(contracts_version, "the protocol version from version 3 on; 1 before"),
       FIELD(utc_offset_minutes, "civil zone"),
       FIELD(attestor_kinds, set_of(6), "institutions whose attestors count"),
   };
+  ADDED_FIELD(upgraded_at, "block time of a change from version 3 to 4, ms");
 };
 
 struct InstitutionState {

@@ -240,18 +240,6 @@ def missing_fund_payment(one):
     one.is_granted(SECOND, 6, 5600)
 
 
-def equal_ranks(one):
-    one.report(6, "C", 20000)
-    check(one.stays[6].get("equal_ranks"), one.stays[6])
-    text = one.city.net.run(one.city.net.programs.cli, "--profile", one.city.net.profile("hospital-a-registrar"),
-                            "counter", "show", one.stays[6]["stay"]).stdout
-    check("equal ranks" in text, text)
-    invoice = {"number": 1, "public": "0", "items": [{"name": "drug", "class": "C", "amount": "90"}]}
-    later = bill("ONLY-REPORTED", one.number, {"from": "2026-06-07", "to": "2026-06-09", "invoices": [invoice]})
-    answer = one.city.ask("hospital-a-registrar", "/v1/discharges", later)
-    check("equal ranks" in answer["discharges"][0]["message"], answer)
-
-
 def test(_network: object, options: argparse.Namespace) -> None:
     stories = (facts_after_ruling, facts_after_facts, ruling_after_facts, ruling_after_ruling, ruling_against_facts,
                old_entry_after_newer_ruling, facts_that_were_not_applied, facts_that_were_overridden, proposal_for_earlier_bill,
@@ -266,14 +254,10 @@ def test(_network: object, options: argparse.Namespace) -> None:
                         for node, name in PRODUCTS.items()}
             patients = [Patient(city, number, products) for number in range(len(stories))]
             single = Patient(city, len(stories), {SECOND: products[SECOND]})
-            rival = city.net.publish(json.loads((ROOT / "examples/products/counter-city.json").read_text("utf-8")), SECOND)
-            tied = Patient(city, len(stories) + 1, products | {SECOND: rival})
             days.go_to(date(2026, 6, 10))
             missing_fund_payment(single)
-            equal_ranks(tied)
             for one in patients:
                 one.report(6, "", 20000)
-                check("equal_ranks" not in one.stays[6], one.stays[6])
             for story, one in zip(stories, patients):
                 if story is other_facts_at_once:
                     days.go_to(date(2026, 6, 14))  # the second insurer stops waiting for the first, and asks too

@@ -1,7 +1,6 @@
 #include "node/claims/counter/cover.h"
 
 #include <algorithm>
-#include <tuple>
 
 #include "contracts/calendar.h"
 #include "contracts/membership/membership.h"
@@ -41,15 +40,13 @@ std::vector<Payer> find_payers(const Services& services, const PublicContents& c
     Payer& payer = out.emplace_back();
     payer.cover = one;
     payer.insurer_name = institution_name(services.state(), policy.insurer());
-    payer.rank = terms->payer_rank;
+    payer.place = contracts::place_of(services.state(), one.id, policy, *terms);
     payer.content = terms->content;
     if (auto product = contents.product(terms->content)) payer.product = *std::move(product);
     payer.days = {policy.from_day, policy.to_day,
                   contracts::civil_day(policy.enrolled_at, services.genesis.utc_offset_minutes)};
   }
-  std::ranges::sort(out, {}, [](const Payer& one) {
-    return std::tuple(one.rank, one.days.from_day, one.cover.id);
-  });
+  std::ranges::sort(out, {}, &Payer::place);
   return out;
 }
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "contracts/claims/payers.h"
 #include "node/claims/decisions/public_contents.h"
 #include "node/claims/discharges/claim_filer.h"
 
@@ -13,7 +14,7 @@ namespace baolian::node {
 struct Payer {
   CoveringPolicy cover;
   std::string insurer_name;
-  std::uint16_t rank = 0;
+  contracts::PayerPlace place;
   Hash content;                               ///< zeros: its claims are never decided
   std::optional<contracts::Product> product;  ///< none also while the content is on its way
   contracts::PolicyFacts days;

@@ -282,10 +282,11 @@ void add_correction(const claims::StayMoney& money, Split& out) {
 }  // namespace
 
 bool has_equal_ranks(const ledger::StateReader& state, const EncounterId& stay) {
-  std::set<std::pair<std::uint16_t, std::uint32_t>> seen;
+  std::set<contracts::PayerPlace> seen;
   return std::ranges::any_of(claims::payers_of(state, stay), [&](const claims::ClaimOfStay& one) {
-    const auto place = contracts::place_of(state, one.claim);
-    return place && !seen.emplace(place->rank, place->first_day).second;
+    auto place = contracts::place_of(state, one.claim);
+    if (place) place->policy = {};
+    return place && !seen.insert(*place).second;
   });
 }
 
