@@ -406,6 +406,8 @@ def own_files(net):
         passes(net, bundle)
     expect(net, "O", "may_be_older")
     net.cli(CLERK, "counter", "leave", "O", "--paid", "800.00")
+    expect(net, "O", "may_be_older")  # a receipt shows no check
+    net.cli(CLERK, "stay", "rejected", "--close", "O")
     expect(net, "O")
     for command in ["discharge"], ["counter", "settle"]:
         check(in_terminal(net, b"\n", third, *command) == 2 and totals(net, "O") == [800], "the clerk declines")

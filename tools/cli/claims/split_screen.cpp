@@ -306,15 +306,19 @@ class SplitScreen {
     return out;
   }
 
+  bool is_bill_in_doubt() const {
+    return !split_.value("complete", true) &&
+           (split_.value("draft_waits", false) || split_.value("file_refused", false) ||
+            split_.value("may_be_older", false));
+  }
+
   std::string patient_remark() const {
     if (can_rise()) {
       return say({"尚未确定，最多可能增至 {}", "not final yet; it can rise to {}"},
                  {amount(signed_at(split_, "patient_pays_at_most_fen"))});
     }
     if (split_.value("complete", true)) return "";
-    if (awaits_office() || split_.value("draft_waits", false) ||
-        split_.value("file_refused", false) || split_.value("may_be_older", false))
-      return say({"尚未确定", "not final yet"});
+    if (awaits_office() || is_bill_in_doubt()) return say({"尚未确定", "not final yet"});
     if (!split_.contains("stay")) return say({"可能更少", "or less"});
     for (const json& payer : split_["payers"]) {
       if (is_given(payer, "granted_fen") && (payer["state"] != "agreed" || is_in_doubt(payer)))
@@ -391,7 +395,7 @@ class SplitScreen {
   /// Left out once it differs from the cash that is due, because a part of it has changed hands.
   std::string correction() const {
     // The patient may then owe more than either sentence says.
-    if (can_rise() && signed_at(split_, "certain_fen") == 0) return "";
+    if (is_bill_in_doubt() || (can_rise() && signed_at(split_, "certain_fen") == 0)) return "";
     const std::int64_t due =
         signed_at(split_, "patient_pays_more_fen") - signed_at(split_, "patient_gets_back_fen");
     if (split_.value("complete", true) && due != signed_at(split_, "due_now_fen")) return "";
