@@ -10,15 +10,25 @@ namespace baolian::contracts {
 
 using ledger::StateReader;
 
-PayerPlace place_of(const StateReader& state, const PolicyId& id, const PolicyState& policy,
-                    const ProductState& product) {
-  PayerPlace out{.rank = product.payer_rank, .first_day = policy.from_day, .policy = id};
+namespace {
+
+bool is_ordered_by_products(const StateReader& state, const EncounterId& stay) {
   const auto chain = ledger::read_as<ChainRules>(state, keys::rules());
-  if (chain && Rules{chain->contracts_version}.orders_payers_by_product &&
-      policy.enrolled_at > chain->upgraded_at) {
-    out.published_at = product.registered_at;
-    out.product = policy.product;
-  }
+  if (!chain || !Rules{chain->contracts_version}.orders_payers_by_product) return false;
+  const auto report = chain->upgraded_at == TimeMs{} ? std::nullopt : find_encounter(state, stay);
+  return !report || report->reported_at >= chain->upgraded_at;
+}
+
+}  // namespace
+
+PayerPlace place_of(const StateReader& state, const EncounterId& stay, const PolicyId& id,
+                    const PolicyState& policy, const ProductState& product) {
+  PayerPlace out{.rank = product.payer_rank, .first_day = policy.from_day, .policy = id};
+  if (!is_ordered_by_products(state, stay)) return out;
+  const auto first =
+      policy.product_version == 1 ? std::nullopt : find_product(state, policy.product, 1);
+  out.published_at = first ? first->registered_at : product.registered_at;
+  out.product = policy.product;
   return out;
 }
 
@@ -26,7 +36,7 @@ std::optional<PayerPlace> place_of(const StateReader& state, const ClaimState& c
   const auto product = find_product(state, claim.product, claim.product_version);
   const auto policy = find_policy(state, claim.policy);
   if (!product || product->content.is_zero() || !policy) return std::nullopt;
-  return place_of(state, claim.policy, *policy, *product);
+  return place_of(state, claim.encounter, claim.policy, *policy, *product);
 }
 
 std::vector<ClaimOfStay> claims_of_stay(const StateReader& state, const EncounterId& stay) {

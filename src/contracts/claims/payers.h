@@ -14,15 +14,17 @@ namespace baolian::contracts {
 struct PayerPlace {
   std::uint16_t rank = 0;
   std::uint32_t first_day = 0;
-  /// Both are zero for a policy from before protocol version 4, whose stays keep their order.
+  /// Of the product's first version, so that a new one moves no insurer back. This and `product`
+  /// are zero for a stay from before protocol version 4, which keeps its order.
   TimeMs published_at{};
   ProductId product{};
   PolicyId policy;
   friend auto operator<=>(const PayerPlace&, const PayerPlace&) = default;
 };
 
-PayerPlace place_of(const ledger::StateReader& state, const PolicyId& id, const PolicyState& policy,
-                    const ProductState& product);
+/// Also for a stay that is not reported yet.
+PayerPlace place_of(const ledger::StateReader& state, const EncounterId& stay, const PolicyId& id,
+                    const PolicyState& policy, const ProductState& product);
 /// nullopt if the claim is never decided, because its product has no content.
 std::optional<PayerPlace> place_of(const ledger::StateReader& state, const ClaimState& claim);
 

@@ -15,64 +15,65 @@ from support.settlement_files import ROOT
 from support.settlement_network import City, bill, calendar, person_number
 
 CLERK = "hospital-a-registrar"
-PERSONS = 12  # random ids agree with the products for all of them once in 4,096 runs
+FIRST, SECOND = "insurer-1", "insurer-0"
+PERSONS = [person_number(one) for one in range(12)]  # random ids agree with the products for all of them once in 4,096 runs
 
 
 def terms(deductible):
     out = json.loads((ROOT / "examples/products/counter-copayment.json").read_text("utf-8"))
-    return out | {"groups": [{"id": 1, "amount": deductible, "scope": "policy_year", "tiers": [{"above": deductible, "ratio": "0.7"}]}]}
+    return out | {"groups": [{"id": 1, "amount": deductible, "scope": "claim", "tiers": [{"above": deductible, "ratio": "0.7"}]}]}
 
 
-def insure(city, products, first, first_day):
-    """Returns each person's policies, in the order of the products."""
-    persons = [person_number(first + i) for i in range(PERSONS)]
-    policies = {node: city.enrol(node, one, persons, first_day, "2026-12-31") for node, one in reversed(products.items())}
-    return {person: [policies[node][i] for node in products] for i, person in enumerate(persons)}
+def insure(city):
+    """Returns each person's policies, in the order of the products. The first product also has the newest version."""
+    products = {FIRST: city.net.publish(terms("2000.00"), FIRST), SECOND: city.net.publish(terms("9000.00"), SECOND)}
+    file = city.net.root / "second-version.json"
+    file.write_text(json.dumps(terms("2000.00") | {"total_limit": "300000.00"}), encoding="utf-8")
+    newest = city.net.cli(f"{FIRST}-adjuster", "product", "publish", file, "--product", products[FIRST], "--version-number", 2)
+    check(newest["version"] == 2, newest)
+    policies = {node: city.enrol(node, products[node], PERSONS, "2026-01-01", "2026-12-31") for node in (SECOND, FIRST)}
+    return dict(zip(PERSONS, map(list, zip(policies[FIRST], policies[SECOND]))))
 
 
-def stay_of(person, month):
-    invoice = {"number": 1, "public": "0", "items": [{"name": "surgery", "class": "A", "amount": "20000"}]}
+def stay_of(person, month, amount="20000"):
+    invoice = {"number": 1, "public": "0", "items": [{"name": "surgery", "class": "A", "amount": amount}]}
     return bill(f"S{person[-6:]}-{month}", person, {"from": f"2026-0{month}-01", "to": f"2026-0{month}-05", "invoices": [invoice]})
 
 
 def decided(city, stay):
-    def split():
-        found = city.ask(CLERK, f"/v1/stays/{stay}")
-        return found["complete"] and found
-    return city.wait("both insurers decide", split)
+    return city.wait("both insurers decide", lambda: (split := city.ask(CLERK, f"/v1/stays/{stay}"))["complete"] and split)
 
 
-def shares(split):
-    return [(one["policy"], one["pays_fen"]) for one in split["payers"]]
+def order(split):
+    return [one["policy"] for one in split["payers"]]
 
 
 def before_vote(city, insured):
     splits = {}
     for person, policies in insured.items():
         split = splits[person] = decided(city, city.settle("hospital-a", stay_of(person, 5))["stay"])
-        check([one["policy"] for one in split["payers"]] == sorted(policies) and split.get("equal_ranks"), split)
+        check(order(split) == sorted(policies) and split.get("equal_ranks"), split)
     return splits
 
 
-def old_policies(city, splits):
-    for split in splits.values():
-        check(shares(decided(city, split["stay"])) == shares(split), f"the vote has changed {split}")
-    person, split = next(iter(splits.items()))
+def new_stays(city, insured):
+    """The first one can be in the first block of version 4."""
+    for person, policies in insured.items():
+        split = decided(city, city.settle("hospital-a", stay_of(person, 6))["stay"])
+        check(order(split) == policies and split["patient_pays_fen"] == 740_000 and "equal_ranks" not in split, split)
+        check(order(city.ask(CLERK, "/v1/counter/preview", stay_of(person, 4))) == policies, "a preview has the same order")
+
+
+def old_stays(city, splits):
+    for person, split in splits.items():
+        now = decided(city, split["stay"])
+        check((order(now), now["patient_pays_fen"]) == (order(split), split["patient_pays_fen"]), f"the vote has changed {split}")
+        preview = city.ask(CLERK, "/v1/counter/preview", stay_of(person, 5, "19000"))
+        check(order(preview) == order(split), f"a correction keeps the order: {preview}")
     text = city.net.run(city.net.programs.cli, "--profile", city.net.profile(CLERK), "counter", "show", split["stay"]).stdout
     check("equal ranks" in text, text)
-    answer = city.ask(CLERK, "/v1/discharges", stay_of(person, 6))
+    answer = city.ask(CLERK, "/v1/discharges?anyway=1", stay_of(person, 5, "19000"))
     check("equal ranks" in answer["discharges"][0]["message"], answer)
-
-
-def new_policies(city, insured):
-    totals = set()
-    for person, policies in insured.items():
-        preview = city.ask(CLERK, "/v1/counter/preview", stay_of(person, 7))
-        split = decided(city, city.settle("hospital-a", stay_of(person, 7))["stay"])
-        for one in preview, split:
-            check([payer["policy"] for payer in one["payers"]] == policies and "equal_ranks" not in one, one)
-        totals.add(split["patient_pays_fen"])
-    check(len(totals) == 1, f"equal facts have different totals: {totals}")
 
 
 def test(_network: object, options: argparse.Namespace) -> None:
@@ -80,15 +81,12 @@ def test(_network: object, options: argparse.Namespace) -> None:
         city = City(options, 2, {"hospital-a": "hospital", "hospital-b": "hospital"}, protocol_version=3)
         try:
             city.start()
-            products = {node: city.net.publish(terms(amount), node) for node, amount in (("insurer-1", "2000.00"), ("insurer-0", "9000.00"))}
-            insured = insure(city, products, 0, "2026-01-01")
+            insured = insure(city)
             days.go_to(date(2026, 6, 10))
             splits = before_vote(city, insured)
             vote(city)
-            old_policies(city, splits)
-            insured = insure(city, products, PERSONS, "2026-07-01")
-            days.go_to(date(2026, 7, 10))
-            new_policies(city, insured)
+            new_stays(city, insured)
+            old_stays(city, splits)
         finally:
             city.close(options.keep)
 

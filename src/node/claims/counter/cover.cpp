@@ -40,7 +40,7 @@ std::vector<Payer> find_payers(const Services& services, const PublicContents& c
     Payer& payer = out.emplace_back();
     payer.cover = one;
     payer.insurer_name = institution_name(services.state(), policy.insurer());
-    payer.place = contracts::place_of(services.state(), one.id, policy, *terms);
+    payer.place = contracts::place_of(services.state(), stay.encounter, one.id, policy, *terms);
     payer.content = terms->content;
     if (auto product = contents.product(terms->content)) payer.product = *std::move(product);
     payer.days = {policy.from_day, policy.to_day,
