@@ -27,6 +27,7 @@ bool is_known_gap(const ledger::StateReader& state, const ledger::Operation& ope
   auto id = claim_of<contracts::ClaimsSupplement>(operation);
   if (!id) id = claim_of<contracts::ClaimsLateCountersign>(operation);
   if (!id) id = claim_of<contracts::ClaimsChallenge>(operation);
+  if (!id) id = claim_of<contracts::ClaimsDecide>(operation);
   const auto claim = id ? contracts::find_claim(state, *id) : std::nullopt;
   if (!claim) return false;
   const Bytes prefix = keys::encounter_claims(claim->encounter);
