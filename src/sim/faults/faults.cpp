@@ -89,12 +89,22 @@ bool Faults::is_store_missing() const {
          (node.chain().base().value > 0 && !node.holds_snapshot());
 }
 
+/// Under Raft with three nodes, a certified block may be only at this node and at the one that will
+/// stay away. Without both, no engine could go on.
+bool Faults::has_last_copy(EndpointId index) const {
+  return !swarm_.away.empty() && std::ranges::none_of(stage_.nodes, [&](const auto& other) {
+    return other->id() != index && !is_away(other->id()) && other->is_up() &&
+           other->chain().height() >= stage_.checker.certified_height();
+  });
+}
+
 /// Simulates a disk failure: a node loses its chain. Its consensus log is on another disk and
 /// remains.
 void Faults::lose_store() {
   const EndpointId index = any();
   SimNode& node = *stage_.nodes[index];
   if (!node.is_up() || !stage_.checker.is_correct(node.id()) || is_store_missing()) return;
+  if (has_last_copy(index)) return;
   missing_ = Missing{index, stage_.checker.certified_height()};
   crash(index, prng_.below(swarm_.faults.down_ms_max + 1));
   stage_.trace.event(index, "loses its store");

@@ -31,6 +31,7 @@ class Faults {
   void power_cut();
   void lose_store();
   bool is_store_missing() const;
+  bool has_last_copy(EndpointId index) const;
   void partition();
   void flap(const std::vector<bool>& side, int times);
   void isolate(EndpointId endpoint, bool both_ways);
