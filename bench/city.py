@@ -180,7 +180,7 @@ def founded(options: argparse.Namespace) -> Iterator[tuple[Work, ThreadPoolExecu
     hospitals = [f"hospital-{number:03}" for number in range(options.nodes - 2 - insurers)]
     voting_insurers = ["insurer-a", "insurer-b"]
     voters = dict.fromkeys(hospitals[:3], "hospital") | dict.fromkeys(voting_insurers, "insurer") | {"regulator": "regulator"}
-    city = City(programs_in(find_programs(options.programs, PROGRAMS)), insurers - len(voting_insurers), voters, options.protocol_version, hospitals[3:])
+    city = City(programs_in(find_programs(options.programs, PROGRAMS)), insurers - len(voting_insurers), voters, hospitals[3:])
     # A client is a process. Without a limit, slow answers would start more and more of them.
     clients_max = 3 + int(options.rate / len(hospitals))
     # Observers come first, so that a short run has the usual claim: one between two observers.
@@ -192,7 +192,7 @@ def founded(options: argparse.Namespace) -> Iterator[tuple[Work, ThreadPoolExecu
         for name in city.nodes:
             city.net.configure(name, metrics_listen='""')
         print(f"{options.nodes} nodes: {len(hospitals)} hospitals, {insurers} insurers, bureau and regulator; "
-              f"{VALIDATORS} validators; protocol version {options.protocol_version}", flush=True)
+              f"{VALIDATORS} validators", flush=True)
         yield work, pool
     finally:
         for number in SIGNALS:
@@ -211,7 +211,6 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--rate", type=float, default=31, help="single accesses a second, of all hospitals together (default: %(default)s)")
     parser.add_argument("--claims", type=int, default=60, help="claims an hour (default: %(default)s; a city's mean over day and night is 10)")
     parser.add_argument("--programs", type=Path, metavar="DIR", help="default: build/release/bin, then the other folders of build/")
-    parser.add_argument("--protocol-version", type=int, choices=(3, 4), default=4, help="default: %(default)s")
     parser.add_argument("--keep", action="store_true", help="keep the nodes' files and logs")
     options = parser.parse_args()
     if not 9 <= options.nodes <= 500:

@@ -92,14 +92,13 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--settlements", type=int, default=200, metavar="N", help="default: %(default)s")
     parser.add_argument("--accesses", type=int, default=0, metavar="N", help="record accesses a second beside them (default: none)")
-    parser.add_argument("--protocol-version", type=int, default=4, choices=(3, 4), help="default: %(default)s")
     parser.add_argument("--programs", type=Path, metavar="DIR", help="default: build/release/bin, then the other folders of build/")
     options = parser.parse_args()
     if options.settlements < 1 or options.accesses < 0:
         parser.error("--settlements must be at least 1, and --accesses at least 0")
     try:
         folder = find_programs(options.programs, PROGRAMS + ["baolian-bench"] * bool(options.accesses))
-        with contextlib.closing(City(programs_in(folder), 3, dict.fromkeys(HOSPITALS, "hospital"), options.protocol_version,
+        with contextlib.closing(City(programs_in(folder), 3, dict.fromkeys(HOSPITALS, "hospital"),
                                      options=["--departments", "4"])) as city:
             measure(city, folder, options)
     except (BadFile, Failed) as error:

@@ -217,7 +217,7 @@ def main() -> None:
     parser.add_argument("formats", nargs="?", default="", help="a regular expression")
     options = parser.parse_args()
     cli = str(options.programs.resolve() / "baolian")
-    net = network.Network(argparse.Namespace(cli=cli, node=cli + "d", load=cli + "-load", consensus="pbft", protocol_version=4))
+    net = network.Network(argparse.Namespace(cli=cli, node=cli + "d", load=cli + "-load", consensus="pbft"))
     try:
         net.start()
         print("| file | as | MiB | CPU s | wall s | refusal, or growth of the node |\n|---|---|---|---|---|---|")

@@ -64,7 +64,7 @@ def scale(cli: str, bills: Path) -> bool:
 
 
 def nodes(programs: argparse.Namespace, bills: Path) -> bool:
-    net = Network(programs, protocol_version=4)
+    net = Network(programs)
     try:
         net.configure("bureau", lab_folder=json.dumps(str(bills.parent)))
         net.start()

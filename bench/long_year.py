@@ -121,7 +121,7 @@ def main() -> int:
     options = parser.parse_args()
     try:
         programs = programs_in(find_programs(options.programs, PROGRAMS))
-        with tempfile.TemporaryDirectory() as folder, network_for([long_year(options.bills, CORRECTIONS_MAX, Path(folder))], programs, 4) as rounds:
+        with tempfile.TemporaryDirectory() as folder, network_for([long_year(options.bills, CORRECTIONS_MAX, Path(folder))], programs) as rounds:
             measure(rounds, options, Path(folder))
     except (BadFile, Failed) as error:
         print(error, file=sys.stderr)

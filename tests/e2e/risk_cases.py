@@ -38,7 +38,7 @@ def without_sample(file: Path, folder: Path) -> Path:
 def play_staff(programs: argparse.Namespace, case: Json, rules: Path, keep: bool) -> list[str]:
     """Lists of staff and visits are for a whole hospital, so each case has its own network."""
     with calendar(programs, date.today()) as days:
-        net = Network(programs, protocol_version=4)
+        net = Network(programs)
         try:
             net.start(*NODES)
             net.cli(staff_cases.COMPLIANCE, "risk", "publish", rules)

@@ -229,7 +229,7 @@ def explorer_shows_what_evidence_shows(net, claim, record):
 
 
 def test(make, _):
-    net = make(institutions=INSTITUTIONS, protocol_version=3)
+    net = make(institutions=INSTITUTIONS)
     net.start()
     one_hospital_agrees_with_nobody(net)
     record = registration_is_not_checked(net)

@@ -200,7 +200,7 @@ def negative(net, clock, month):
 
 
 def test(make, _options):
-    net = make(protocol_version=3)
+    net = make()
     clock = shifted_clock.install(net.programs, net.root)
     net.start()
     for person, insurer in ((ANNA, "insurer-a"), (BORIS, "insurer-b")):

@@ -572,7 +572,7 @@ def test(make_network, options):
         story(net)
         print(f"{story.__name__}: ok", flush=True)
     net.stop()
-    net = make_network(protocol_version=4)
+    net = make_network()
     reversal_in_backlog(net)
     order_of_files(net)
 

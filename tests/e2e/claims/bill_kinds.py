@@ -32,7 +32,7 @@ def wait_paid(net, policy, fen):
 
 def test(make, _):
     network.NODES[:] = KINDS
-    net = make(institutions=[f"{name}:Name of {name}:{kinds}:vote" for name, kinds in KINDS.items()], protocol_version=3)
+    net = make(institutions=[f"{name}:Name of {name}:{kinds}:vote" for name, kinds in KINDS.items()])
     net.start()
     product = insured_stays.publish(net, "counter-city")
     policy = net.enrol([PERSON], product=product)[0]

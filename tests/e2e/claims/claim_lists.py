@@ -123,7 +123,7 @@ def check_outcomes(net):
 
 
 def test(make, _):
-    net = make(protocol_version=4)
+    net = make()
     net.start()
     product = insured_stays.publish(net, "tyynb-demo-2026")
     insured_stays.insure(net, PERSON, product)

@@ -578,7 +578,7 @@ def version_2(net):
 
 def test(make_network, options):
     net = make_network()
-    if options.protocol_version == 2:
+    if options.old_chain:
         return version_2(net)
     table = net.root / "settlements.csv"
     net.configure("bureau", settlement_program=json.dumps([sys.executable, str(bundles.EXAMPLES / "ports" / "settlement.py"), str(table)]))

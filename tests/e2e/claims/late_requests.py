@@ -326,7 +326,7 @@ def consents(net):
 
 
 def test(make, _options):
-    net = make(protocol_version=4)
+    net = make()
     net.start()
     persons = [person_number(one) for one in range(10, 24)]
     net.product = insured_stays.publish(net, "tyynb-demo-2026")

@@ -246,7 +246,7 @@ def test(_network: object, options: argparse.Namespace) -> None:
                confirmed_override, entered_expense, correction_after_facts,
                other_facts_at_once, same_facts_at_once, facts_before_confirmed_ruling)
     with calendar(options, date(2025, 12, 31)) as days:
-        city = City(options, 2, {"hospital-a": "hospital"}, protocol_version=4)
+        city = City(options, 2, {"hospital-a": "hospital"})
         try:
             city.net.configure("hospital-a", metrics_listen=f'"127.0.0.1:{ports.free_range(1)}"')
             city.start()

@@ -78,7 +78,7 @@ def old_stays(city, splits):
 
 def test(_network: object, options: argparse.Namespace) -> None:
     with calendar(options, date(2025, 12, 31)) as days:
-        city = City(options, 2, {"hospital-a": "hospital", "hospital-b": "hospital"}, protocol_version=3)
+        city = City(options, 2, {"hospital-a": "hospital", "hospital-b": "hospital"}, options=network.old_chain(3))
         try:
             city.start()
             insured = insure(city)

@@ -455,7 +455,7 @@ def death_after_a_restore(net):
 
 
 def test(make, _options):
-    net = make(protocol_version=3, parameters=["cover_days_min=1"])
+    net = make(parameters=["cover_days_min=1"])
     for folder in ("paid", "modes"):
         (net.root / folder).mkdir()
     (net.root / "orders").touch()

@@ -377,7 +377,7 @@ def lost_store(net, corrected, overpaid, by_bank):
 
 
 def test(make, _options):
-    net = make(protocol_version=3, institutions=[f"{name}:Name of {name}:{kinds}" for name, kinds in KINDS.items()])
+    net = make(institutions=[f"{name}:Name of {name}:{kinds}" for name, kinds in KINDS.items()])
     net.configure("hospital-a", refund_assumed_receipts=1)
     net.start()
     full = bundles.product("full-indemnity") | {"payer_rank": 30}

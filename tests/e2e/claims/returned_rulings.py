@@ -491,7 +491,7 @@ def enrol(city: City) -> list[Patient]:
 
 def test(_network: object, options: argparse.Namespace) -> None:
     with calendar(options, date(2025, 12, 31)) as days:
-        city = City(options, 3, {"hospital-a": "hospital", "hospital-b": "hospital"}, protocol_version=4)
+        city = City(options, 3, {"hospital-a": "hospital", "hospital-b": "hospital"})
         try:
             city.start()
             *patients, linked, unlinked, leaving, restored, lost, outdated, moved, ordered, signed = enrol(city)

@@ -221,7 +221,8 @@ def upgrade(rounds: Rounds) -> None:
 
 
 def test(_network: object, options: argparse.Namespace) -> None:
-    with tempfile.TemporaryDirectory() as folder, network_for(wrong_years(Path(folder)), options, 3, options.keep) as rounds:
+    with tempfile.TemporaryDirectory() as folder, network_for(wrong_years(Path(folder)), options, options.keep,
+                                                              options=network.old_chain(3)) as rounds:
         upgrade(rounds)
         end_on_its_own_day(rounds, rounds.persons[0])
         death_at_first_payer(rounds.persons[0])

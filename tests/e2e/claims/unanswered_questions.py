@@ -85,7 +85,7 @@ def policy_of(city: City, person: int) -> str:
 
 def test(_make: object, options: argparse.Namespace) -> None:
     with calendar(options, date(2025, 12, 31)) as days:
-        city = City(options, 1, dict.fromkeys((HOSPITAL, "hospital-b", "hospital-c"), "hospital"), protocol_version=4)
+        city = City(options, 1, dict.fromkeys((HOSPITAL, "hospital-b", "hospital-c"), "hospital"))
         try:
             city.start()
             product = city.net.publish(json.loads((ROOT / "examples/products/counter-city.json").read_text("utf-8")), INSURER)

@@ -169,7 +169,7 @@ def many_join(net):
 
 
 def test(make, _options):
-    net = make(protocol_version=4)
+    net = make()
     net.start()
     files(net)
     enrolment(net, products(net))

@@ -211,7 +211,7 @@ def recognize_old_reports(net):
 def mixed_chain(make, data):
     """Two validators run the old program, two the new one. A header names its parent and the root of the state, so equal
     headers at one height are equal roots at every height below it."""
-    net = make(protocol_version=1)
+    net = make(options=network.old_chain(1))
     net.seal_for_old_programs(*network.NODES)
     unpack(net, data / "programs.tar.zst")
     old = next(net.root.rglob("baoliand"))

@@ -138,7 +138,7 @@ def silent_system(net, clock):
 
 
 def test(make, _options):
-    net = make(protocol_version=2)
+    net = make(options=network.old_chain(2))
     clock = shifted_clock.install(net.programs, net.root)
     net.start()
     insured_stays.insure(net, PERSON, insured_stays.publish(net, "full-indemnity"))

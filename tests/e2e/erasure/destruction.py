@@ -19,7 +19,7 @@ DAY_S = 86400
 
 class World:
     def __init__(self, make):
-        self.net = net = make(protocol_version=4, parameters=[f"filing_lapse_ms={DAY_S * 1000}"])
+        self.net = net = make(parameters=[f"filing_lapse_ms={DAY_S * 1000}"])
         self.other_clock = shifted_clock.install(net.programs, net.root, "clock-b")
         self.clock = shifted_clock.install(net.programs, net.root)
         for node, own, claim in (("hospital-a", 0, 0), ("insurer-a", 0, 0), ("hospital-b", 10, 60), ("bureau", 0, 10)):

@@ -231,7 +231,7 @@ def test(make, options):
     with tempfile.TemporaryDirectory() as folder:
         clock = shifted_clock.install(options, pathlib.Path(folder))
         evaluators.go_to(clock, bundles.today())
-        net = make(protocol_version=4, parameters=[f"pseudonyms_a_day={LIMIT}"], options=["--evaluators", "bureau,hospital-a,insurer-b"])
+        net = make(parameters=[f"pseudonyms_a_day={LIMIT}"], options=["--evaluators", "bureau,hospital-a,insurer-b"])
         net.start()
         waiting = request_lost_record(net)
         records = make_records(net)

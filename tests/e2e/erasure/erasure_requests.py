@@ -20,7 +20,7 @@ DAY_S = 86400
 
 class World:
     def __init__(self, make):
-        self.net = net = make(protocol_version=4, parameters=[f"filing_lapse_ms={20 * DAY_S * 1000}"])
+        self.net = net = make(parameters=[f"filing_lapse_ms={20 * DAY_S * 1000}"])
         self.clock = shifted_clock.install(net.programs, net.root)
         net.start()
         self.product = insured_stays.publish(net, "full-indemnity")

@@ -55,7 +55,7 @@ def check_evidence(net, record):
 
 
 def test(make, _):
-    net = make(protocol_version=4)
+    net = make()
     clock = shifted_clock.install(net.programs, net.root)
     net.start(*network.NODES)
     (net.root / "note").write_text("allergic to penicillin")

@@ -101,7 +101,7 @@ def holder_skips_the_erasure(net, clock, stay):
 
 
 def test(make, options):
-    net = make(protocol_version=4, parameters=[f"filing_lapse_ms={DAY_S * 1000}"])
+    net = make(parameters=[f"filing_lapse_ms={DAY_S * 1000}"])
     clock = shifted_clock.install(options, net.root)
     for node in network.NODES:
         net.configure(node, keep_own_days=0, keep_claim_days=0, snapshot_heights=8, snapshot_gap_s=0)

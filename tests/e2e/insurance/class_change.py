@@ -46,7 +46,7 @@ def changes(scene: Scene) -> None:
 
 def test(_make: object, options: argparse.Namespace) -> None:
     with calendar(options, date(2026, 12, 22)) as days:
-        city = City(options, 1, dict.fromkeys((HOSPITAL, "hospital-b", "hospital-c"), "hospital"), protocol_version=4)
+        city = City(options, 1, dict.fromkeys((HOSPITAL, "hospital-b", "hospital-c"), "hospital"))
         network.NODES[:] = city.nodes
         try:
             city.start()

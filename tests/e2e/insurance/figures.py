@@ -253,7 +253,7 @@ def amounts_from_regulator(scene):
 
 def test(make, options):
     with calendar(options, date(2026, 1, 25)) as days:
-        net = make(protocol_version=3, institutions=INSTITUTIONS, parameters=["countersign_silence_ms=10000", "regulator_silence_ms=10000"])
+        net = make(institutions=INSTITUTIONS, parameters=["countersign_silence_ms=10000", "regulator_silence_ms=10000"])
         net.start(*NODES)
         scene = Scene(net, days)
         publish_shared(scene)

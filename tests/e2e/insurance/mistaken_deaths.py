@@ -76,7 +76,7 @@ def enrolled_again(scene):
 
 def test(_make, options):
     with calendar(options, date(2026, 12, 22)) as days:
-        city = City(options, 1, dict.fromkeys((HOSPITAL, "hospital-b", "hospital-c"), "hospital"), protocol_version=4)
+        city = City(options, 1, dict.fromkeys((HOSPITAL, "hospital-b", "hospital-c"), "hospital"))
         try:
             city.start()
             scene = Scene(city, days, options.data)

@@ -1,4 +1,4 @@
-"""Lists of persons: checked without a node, imported, interrupted, uploaded. With --protocol-version 2: as far as such a chain can."""
+"""Lists of persons: checked without a node, imported, interrupted, uploaded. With --old-chain 2: as far as such a chain can."""
 
 import base64
 import datetime
@@ -304,9 +304,9 @@ def check_privacy(office):
 
 def test(make, options):
     samples = pathlib.Path(options.data) / "enrolment"
-    has_samples = options.protocol_version >= 3 and samples.is_dir()
+    has_samples = not options.old_chain and samples.is_dir()
     with calendar(options, datetime.date(2026, 12, 22)) as clock, tempfile.TemporaryDirectory() as folder:
-        if options.protocol_version >= 3:
+        if not options.old_chain:
             check_workbooks(options, pathlib.Path(folder))
         if has_samples:
             check_samples(options, pathlib.Path(folder), samples)

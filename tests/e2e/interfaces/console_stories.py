@@ -131,7 +131,7 @@ def test(make, options):
     if parts > 1 or any(area.startswith("v4") for area in areas):
         versions["0/1/v4"] = 4
     setting = {"chromium": chromium, "build": str(build)}
-    made = {part: make(options=["--console-demo"], protocol_version=version) for part, version in versions.items()}
+    made = {part: make(options=["--console-demo", *(network.old_chain(2) if part.endswith("old") else ())]) for part, version in versions.items()}
     for part in made.keys() & {"0/1/v3", "0/1/v4"}:
         give_clock(made[part])
     for net in made.values():

@@ -353,7 +353,7 @@ RELEASES = {"90ad32a": (1, collect), "91201db": (2, collect_newer), "b37aa018": 
 def record(make, commit, programs):
     """Writes what released programs answer."""
     version, collected = RELEASES[commit]
-    net = make(protocol_version=version)
+    net = make(options=network.old_chain(version))
     for node in network.NODES:
         net.own_programs[node] = programs / "baoliand"
     if commit == "90ad32a":
@@ -376,7 +376,7 @@ def test(make, options):
     network.check(not lost, f"programs that use released commands break without: {lost}")
     for commit, (version, collected) in RELEASES.items():
         then = json.loads((RECORDS / f"{commit}.json").read_text(encoding="utf-8"))
-        net = make(protocol_version=version)
+        net = make(options=network.old_chain(version))
         check_configuration(net)
         lost = list(missing_fields(then["fields"], collected(net, options.cli)))
         network.check(not lost, f"answers lack fields that {commit} gave: {lost}")

@@ -299,7 +299,7 @@ def small_cells(lab):
 
 
 def test(make, options):
-    net = make(protocol_version=4)
+    net = make()
     clock = shifted_clock.install(options, net.root)
     lab = Lab(net)
     net.start()

@@ -4,7 +4,7 @@ First an insurer and a hospital try for themselves to get an attestation for per
 options, for every purpose, with a key of their own making, and after a revocation. No consent has effect, no claim is
 filed, no bill is read. Then the same with each kind of evidence, and it works.
 
-    python3 tests/e2e/persons/attestation.py --node … --cli … --load … [--protocol-version 1]
+    python3 tests/e2e/persons/attestation.py --node … --cli … --load … [--old-chain 1]
 """
 
 import datetime

@@ -175,7 +175,7 @@ def test(make, _options):
     first = make()
     clock = shifted_clock.install(first.programs, first.root)
     steps.go_to(clock, datetime.date(year, 12, 20))
-    net = make(protocol_version=2)
+    net = make(options=network.old_chain(2))
     net.start()
     product = insured_stays.publish(net, "full-indemnity")
     net.enrol([LI], product=product)

@@ -391,7 +391,7 @@ def test(make, options):
     for file in [*net.directory.glob("nodes/*/data/**/*"), *net.root.glob("*.out")]:
         content = file.read_bytes() if file.is_file() else b""
         check(not any(word.encode() in content for word in (PERSON, "ZY2041", "心电图", "林示例")), f"{file} has plain text of a log")
-    check_share_of_limit(make(parameters=["pseudonyms_a_day=40"], protocol_version=3))
+    check_share_of_limit(make(parameters=["pseudonyms_a_day=40"]))
 
 
 network.main(test, lines=50_000)

@@ -543,7 +543,7 @@ def one_entry_for_a_decision(world):
 
 def version_1(make):
     """A chain of 90ad32a's rules: a refused reading is a rejection."""
-    net = make(protocol_version=1)
+    net = make(options=network.old_chain(1))
     net.start("hospital-a", "hospital-b", "insurer-a", "insurer-b")
     file = net.root / "document.txt"
     file.write_text("出院小结\n第二行\n", encoding="utf-8")

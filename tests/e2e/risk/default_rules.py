@@ -114,7 +114,7 @@ def check_honest_bills(city, days, options):
 
 def test(_, options):
     with calendar(options, START) as days:
-        city = City(options, 1, dict.fromkeys(["hospital-a", "hospital-b", "hospital-c"], "hospital"), protocol_version=4)
+        city = City(options, 1, dict.fromkeys(["hospital-a", "hospital-b", "hospital-c"], "hospital"))
         try:
             check_try(city.net)
             city.start()

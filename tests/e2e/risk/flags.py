@@ -136,7 +136,7 @@ def check_staff(net):
 
 
 def test(make, options):
-    net = make(protocol_version=4)
+    net = make()
     clock = shifted_clock.install(options, net.root)
     net.start()
     check_rules(net)

@@ -207,7 +207,7 @@ def look_at_claims(net):
 def test(make, options):
     with tempfile.TemporaryDirectory() as root:
         clock = shifted_clock.install(options, pathlib.Path(root))
-        net = make(protocol_version=max(3, options.protocol_version))
+        net = make()
         net.start()
         for officer in (COMPLIANCE, INSURER):
             publish(net, officer, RULES)

@@ -116,18 +116,15 @@ def default_marks(scene: Scene) -> None:
 
 
 def default_stops(scene: Scene) -> None:
-    act = "stop" if scene.city.net.programs.protocol_version >= 4 else "mark"
     for stay, rule in ((Stay(scene, disease="N80.000"), "only-women"), (Stay(scene, person=scene.woman, disease="N40.x00"), "only-men")):
-        stay.has("the default stops only from version 4 on", f"{rule} {act} open")
-        check(stay.waits() == (act == "stop"), "only a stop holds the claim")
+        stay.has("a diagnosis of the other sex", f"{rule} stop open")
+        check(stay.waits(), "a stop holds the claim")
     first = Stay(scene, days=(1, 5))
-    flag, = Stay(scene, beds(1), person=first.person, days=(3, 7), at=B).has("two hospitals at once", f"two-hospitals {act} open")
+    flag, = Stay(scene, beds(1), person=first.person, days=(3, 7), at=B).has("two hospitals at once", "two-hospitals stop open")
     check("3 days" in flag["text_en"] and not any(name in json.dumps(flag) for name in (A, first.claims[0][:8])), flag)
 
 
 def grown_overlap(scene: Scene) -> None:
-    if scene.city.net.programs.protocol_version < 4:
-        return
     stay = Stay(scene, beds(1), person=Stay(scene, days=(1, 5)).person, days=(4, 6), at=B)
     flag, = stay.has("two days in common", "two-hospitals stop open")
     stay.review()
@@ -210,8 +207,6 @@ def stepwise_corrections(scene: Scene) -> None:
 
 
 def recoded_diagnoses(scene: Scene) -> None:
-    if scene.city.net.programs.protocol_version < 4:
-        return
     stay = Stay(scene, disease="N80.000")
     stay.facts["diagnoses"] = [["K35.800", "诊断"]]
     flag, = stay.send().has("another code lifts no stop", "only-women stop open")
@@ -308,7 +303,7 @@ def share_of_adjusters(scene: Scene) -> None:
 
 def test(_make: Any, options: argparse.Namespace) -> None:
     with calendar(options, FIRST_DAY) as days, ThreadPoolExecutor(5) as threads:
-        city = City(options, 1, dict.fromkeys((A, B, C), "hospital"), options.protocol_version)
+        city = City(options, 1, dict.fromkeys((A, B, C), "hospital"))
         network.NODES[:] = city.nodes
         try:
             city.start()

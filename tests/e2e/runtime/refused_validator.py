@@ -97,7 +97,7 @@ def run_other_genesis(net):
 
 
 def refused_by_old_programs(make, archive):
-    net = make(protocol_version=1)
+    net = make(options=network.old_chain(1))
     net.seal_for_old_programs(*network.NODES)
     net.run("tar", "--zstd", "-xf", archive, "-C", net.root)
     for node in network.NODES:

@@ -33,7 +33,7 @@ def requested_in_vain(city, person):
 
 def test(_make, options):
     with calendar(options, date(2026, 12, 31)) as days:
-        city = City(options, 1, dict.fromkeys(("hospital-a", "hospital-b", "hospital-c"), "hospital"), options.protocol_version, [HOSPITAL])
+        city = City(options, 1, dict.fromkeys(("hospital-a", "hospital-b", "hospital-c"), "hospital"), [HOSPITAL])
         try:
             city.start()
             city.patience = 30

@@ -49,12 +49,16 @@ def wait_for(what, seconds, probe, every=None):
         time.sleep(min(0.1 + (time.monotonic() - begin) / 10, 0.5) if every is None else every)
 
 
+def old_chain(version):
+    """Options of a network that is founded on an older protocol version, for tests of stored releases and of the upgrade."""
+    return ["--protocol-version", version]
+
+
 class Network:
-    def __init__(self, programs, currency="CNY", consensus=None, institutions=(), parameters=(), protocol_version=None, options=()):
+    def __init__(self, programs, currency="CNY", consensus=None, institutions=(), parameters=(), options=()):
         """`institutions`: as --institution takes them; their short names must then stand in NODES. `parameters`: of the
         contracts, name=value. `options`: more options of `network init`."""
         self.programs = programs
-        self.protocol_version = protocol_version or programs.protocol_version
         self.node_environment = {}
         self.own_programs = {}  # of nodes that run another baoliand
         self.root = pathlib.Path(tempfile.mkdtemp(prefix="baolian-e2e-"))
@@ -65,11 +69,12 @@ class Network:
         self.written = 0  # the highest height in an answer
         self.reached = {}  # node -> the height up to which its answers are known to be complete
         self.run(self.programs.cli, "network", "init", self.directory, "--test-keystores", "--currency", currency,
-                 "--consensus", consensus or programs.consensus, "--protocol-version", self.protocol_version,
+                 "--consensus", consensus or programs.consensus,
                  "--base-port", ports.free_range(2 * len(institutions)), *options,
                  *[part for institution in institutions for part in ("--institution", institution)],
                  *[part for parameter in parameters for part in ("--parameter", parameter)])
         self.genesis = self.directory / "genesis.json"
+        self.protocol_version = json.loads(self.genesis.read_text(encoding="utf-8"))["epoch"]["protocol_version"]
 
     # Processes -------------------------------------------------------------------------------
 
@@ -352,7 +357,7 @@ def main(test, **numbers):
     parser.add_argument("--load", required=True, help="baolian-load")
     parser.add_argument("--data", default="", help="folder of the shared test data")
     parser.add_argument("--consensus", choices=["pbft", "raft"], default="pbft")
-    parser.add_argument("--protocol-version", type=int, default=4)
+    parser.add_argument("--old-chain", type=int, metavar="VERSION", help="for tests of what only older protocol versions do")
     parser.add_argument("--keep", action="store_true", help="keep the network's directory")
     options = parser.parse_args()
     networks = []
@@ -361,6 +366,8 @@ def main(test, **numbers):
     os.environ["BAOLIAN_MISFITS"] = misfits.name
 
     def network(**arguments):
+        if options.old_chain:
+            arguments["options"] = [*old_chain(options.old_chain), *arguments.get("options", ())]
         networks.append(Network(options, **arguments))
         return networks[-1]
 

@@ -129,7 +129,7 @@ class Region(City):
         self.insurers = [f"insurer-{index}" for index in range(insurers)]
         observers = others | dict.fromkeys(self.insurers, "insurer")
         self.nodes = ["bureau", *observers]
-        self.net = network.Network(programs, protocol_version=4, options=["--name", name, *options], **more, institutions=[
+        self.net = network.Network(programs, options=["--name", name, *options], **more, institutions=[
             "bureau:bureau:medical_insurance+regulator:vote",
             *(f"{node}:{node}:{kinds}:{'vote' if all_vote else 'observe'}" for node, kinds in observers.items())])
         self.questions = Questions(programs.load, ANSWER_MS)

@@ -126,7 +126,7 @@ def play(programs: argparse.Namespace, cases: list[Json], rules: Path, keep: boo
     enrolments = sorted((day, index, place) for index, case in enumerate(played) for place, (_, _, day) in enumerate(case.policies))
     hospitals = sorted({"hospital-a", "hospital-b", "hospital-c", *(one["hospital"] for one in stays)})
     with calendar(programs, enrolments[0][0]) as days:
-        city = City(programs, len(nodes), dict.fromkeys(hospitals, "hospital"), protocol_version=4)
+        city = City(programs, len(nodes), dict.fromkeys(hospitals, "hospital"))
         try:
             city.start()
             city.net.cli(f"{nodes[CHECKING]}-compliance", "risk", "publish", rules)

@@ -12,7 +12,7 @@ from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
 from datetime import date, timedelta
 from pathlib import Path
 from random import Random
-from typing import Callable, Iterator
+from typing import Any, Callable, Iterator
 
 from support.network import Failed, bundles, check
 from support.settlement_files import Case, Json, Played, fen, open_amount, text, years_of
@@ -408,11 +408,11 @@ def day_before_cover(cases: list[Case]) -> date:
 
 
 @contextlib.contextmanager
-def network_for(cases: list[Case], programs: argparse.Namespace, version: int, keep: bool = False) -> Iterator[Rounds]:
-    """The nodes do not run yet."""
+def network_for(cases: list[Case], programs: argparse.Namespace, keep: bool = False, **options: Any) -> Iterator[Rounds]:
+    """The nodes do not run yet. `options`: of the City."""
     insurers, hospitals, observers, places = place_nodes(cases)
     with calendar(programs, day_before_cover(cases)) as days:
-        city = City(programs, insurers, dict.fromkeys(hospitals, "hospital"), protocol_version=version, observers=observers)
+        city = City(programs, insurers, dict.fromkeys(hospitals, "hospital"), observers, **options)
         site = Site(city, {name: name for name in hospitals + observers})
         try:
             yield Rounds(site, days, [Person(site, case, nodes) for case, nodes in zip(cases, places)])
@@ -428,7 +428,7 @@ def mark_overlaps(city: City) -> None:
 
 
 def play_batch(cases: list[Case], folder: Path, options: argparse.Namespace, network: Callable = network_for) -> list[Played]:
-    with network(cases, programs_in(folder), options.protocol_version, options.keep) as rounds:
+    with network(cases, programs_in(folder), options.keep) as rounds:
         try:
             rounds.city.start()
             rounds.city.patience = options.patience

@@ -1,4 +1,4 @@
-"""A network of protocol version 3 or later with any number of insurers, for the tests and the benchmark of settlements.
+"""A network with any number of insurers, for the tests and the benchmark of settlements.
 
 Hospitals, pharmacies and the bureau vote. Insurers observe, so that all of them can be silent at once.
 """
@@ -31,7 +31,7 @@ CONSENT_TERMS = {"purposes": ["HPAYMT"], "classes": ["bill"]}
 
 def programs_in(folder: Path) -> argparse.Namespace:
     node, cli, load = (str(folder.resolve() / name) for name in PROGRAMS)
-    return argparse.Namespace(node=node, cli=cli, load=load, consensus="pbft", protocol_version=3)
+    return argparse.Namespace(node=node, cli=cli, load=load, consensus="pbft")
 
 
 def person_number(number: int) -> str:
@@ -75,12 +75,11 @@ class City:
 
     consent_terms = CONSENT_TERMS
 
-    def __init__(self, programs: argparse.Namespace, insurers: int, reporters: dict[str, str], protocol_version: int = 3,
-                 observers: Sequence[str] = (), **options: Any) -> None:
+    def __init__(self, programs: argparse.Namespace, insurers: int, reporters: dict[str, str], observers: Sequence[str] = (), **options: Any) -> None:
         voters = reporters | {"bureau": "medical_insurance+regulator"}
         self.insurers = [f"insurer-{index}" for index in range(insurers)]
         self.nodes = [*voters, *self.insurers, *observers]
-        self.net = network.Network(programs, protocol_version=protocol_version, **options, institutions=[
+        self.net = network.Network(programs, **options, institutions=[
             *(f"{name}:{name}:{kinds}:vote" for name, kinds in voters.items()), *(f"{name}:{name}:insurer:observe" for name in self.insurers),
             *(f"{name}:{name}:hospital:observe" for name in observers)])
         self.questions = Questions(programs.load, ANSWER_MS)

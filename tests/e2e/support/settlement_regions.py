@@ -101,7 +101,7 @@ class Traveller(Person):
 
 
 @contextlib.contextmanager
-def networks_for(cases: list[Case], programs: argparse.Namespace, _version: int, keep: bool = False) -> Iterator[Rounds]:
+def networks_for(cases: list[Case], programs: argparse.Namespace, keep: bool = False) -> Iterator[Rounds]:
     insurers, hospitals, _, places = place_nodes(cases)
     with calendar(programs, day_before_cover(cases)) as days:
         regions = Regions(programs, insurers, dict.fromkeys(hospitals, "hospital"))

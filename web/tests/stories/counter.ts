@@ -84,7 +84,7 @@ story('a person registers a phone, sees an access, revokes the consent, and the 
   await see(phone, 'Ask for the rest at a counter of the bureau');
 
   assert.equal(await access('request'), 'granted');
-  await phone.getByText('A clinician read your medical record').waitFor({ timeout: 5000 });
+  await phone.getByText('A clinician read your medical record').waitFor();
   await phone.getByRole('link', { name: 'Consents' }).click();
   await press(phone, 'Revoke');
   await check(phone, 'phone-consents');
