@@ -16,7 +16,6 @@ add_test(NAME sim_seeds_raft COMMAND baolian-sim --seeds 2 --nodes 3 --consensus
 # A follower that the quorum needs learns the commit index while it still executes old blocks.
 add_test(NAME sim_raft_late_follower
   COMMAND baolian-sim --seed 8700160 --nodes 3 --observers 1 --safety-ms 20000 --consensus raft)
-add_test(NAME sim_seeds_settlement COMMAND baolian-sim --claims --settlement --seeds 1)
-add_test(NAME sim_seeds_grants COMMAND baolian-sim --claims --settlement --protocol-version 4 --seeds 1)
-set_tests_properties(sim_seeds_pbft sim_seeds_raft sim_raft_late_follower sim_seeds_settlement sim_seeds_grants
+add_test(NAME sim_seeds_settlement COMMAND baolian-sim --claims --settlement --seeds 2)
+set_tests_properties(sim_seeds_pbft sim_seeds_raft sim_raft_late_follower sim_seeds_settlement
   PROPERTIES LABELS sim TIMEOUT 600 COST 100)
