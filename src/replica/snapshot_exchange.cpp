@@ -74,6 +74,7 @@ void SnapshotExchange::on_tick(Tick now, Height executed) {
     case Phase::fetching:
       drop_late();
       if (moved_at_ + (sources_.empty() ? kNobodyMs : kGiveUpMs) <= now_) return give_up();
+      if (is_left_with_late_sources()) return give_up();
       if (is_due(asked_all_at_, now_, sources_.empty() ? kAskAgainMs : kAskOthersMs)) {
         if (sources_.empty()) {
           for (Peer& peer : peers_) peer.misses = 0;
@@ -108,7 +109,8 @@ void SnapshotExchange::look_for_one() {
 void SnapshotExchange::offer(ReplicaId to, Height height) {
   Peer& peer = peers_[to];
   if (!is_due(peer.offered_at, now_, kOfferGapMs)) return;
-  const auto held = port_.held(height);
+  auto held = port_.held(height);
+  if (!held.has_value()) held = port_.held(Height{});  // the peer learns that its snapshot is old
   if (!held.has_value()) return;
   peer.offered_at = now_;
   transport_.send(to, MessageClass::sync, held->offer);
@@ -171,6 +173,7 @@ void SnapshotExchange::on_offer(ReplicaId from, BytesView bytes) {
   if (phase_ == Phase::fetching) {
     // The header is the same. The rest of this peer's head does not matter: chunks are checked
     // against the head chosen here.
+    peer.holds_target = hash == head_hash_;
     if (hash == head_hash_ && peer.misses < kMissesMax) sources_.insert(from);
     return fetch_more();
   }
@@ -209,12 +212,27 @@ void SnapshotExchange::choose() {
   size_bytes_ = best->second.size_bytes;
   sources_ = std::move(best->second.peers);
   candidates_.clear();
-  for (Peer& peer : peers_) peer.misses = 0;
+  for (Peer& peer : peers_) {
+    peer.misses = 0;
+    peer.holds_target.reset();
+    peer.has_missed = false;
+  }
+  for (const ReplicaId source : sources_) peers_[source].holds_target = true;
   const ledger::Header& certified =
       head_->later_headers.empty() ? head_->header : head_->later_headers.back();
   input_ = consensus::TransferInput{true, head_->certificate, encode(certified)};
   phase_ = Phase::beginning;
   port_.begin_install(*head_);
+}
+
+/// A peer that did not deliver is asked last. Its occasional parts must not bind the node to a
+/// snapshot that most peers have replaced.
+bool SnapshotExchange::is_left_with_late_sources() const {
+  const auto count = [this](bool holds) {
+    return std::ranges::count(peers_, std::optional(holds), &Peer::holds_target);
+  };
+  return count(false) > count(true) &&
+         std::ranges::all_of(sources_, [this](ReplicaId one) { return peers_[one].has_missed; });
 }
 
 void SnapshotExchange::give_up() {
@@ -284,6 +302,7 @@ void SnapshotExchange::on_part(ReplicaId from, BytesView bytes) {
   if (part->total_bytes == 0) {
     // With another offer it could take the same chunks again, and keep them from other peers.
     peers_[from].misses = kMissesMax;
+    peers_[from].holds_target = false;
     return drop_source(from);
   }
   Fetching& fetching = found->second;
@@ -352,6 +371,7 @@ void SnapshotExchange::drop_late() {
     return true;
   });
   for (const ReplicaId peer : late) {
+    peers_[peer].has_missed = true;
     if (++peers_[peer].misses < kMissesMax) continue;
     peers_[peer].late = std::min(peers_[peer].late + 1, kLateMax);
     drop_source(peer);

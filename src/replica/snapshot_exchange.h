@@ -105,6 +105,10 @@ class SnapshotExchange {
     std::size_t misses = 0;          ///< times that it sent no part for too long
     std::size_t late = 0;            ///< times that it was dropped as a source, up to kLateMax
     bool lied = false;
+    /// Of the snapshot that is being fetched: whether the peer holds it, by its last offer; and
+    /// whether a part of it did not arrive in time.
+    std::optional<bool> holds_target;
+    bool has_missed = false;
   };
 
   void on_offer(ReplicaId from, BytesView bytes);
@@ -115,6 +119,7 @@ class SnapshotExchange {
   void ask_all(Height height);
   void look_for_one();
   void choose();
+  bool is_left_with_late_sources() const;
   void give_up();
   void refuse(ReplicaId from, const std::string& why);
   void fetch_more();

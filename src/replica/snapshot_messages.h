@@ -25,7 +25,7 @@ struct SnapshotOffer {
   };
 };
 
-/// Asks for an offer.
+/// Asks for an offer. A peer that lacks this snapshot offers its newest.
 struct SnapshotQuery {
   Version<kSnapshotQuery> version;
   Height height;

@@ -16,6 +16,9 @@ add_test(NAME sim_seeds_raft COMMAND baolian-sim --seeds 2 --nodes 3 --consensus
 # A follower that the quorum needs learns the commit index while it still executes old blocks.
 add_test(NAME sim_raft_late_follower
   COMMAND baolian-sim --seed 8700160 --nodes 3 --observers 1 --safety-ms 20000 --consensus raft)
+# A validator has lost its store, and only a faulty member still holds the snapshot that it fetches.
+add_test(NAME sim_late_snapshot_source
+  COMMAND baolian-sim --seed 880128 --nodes 7 --observers 1 --safety-ms 60000 --liveness-ms 60000)
 add_test(NAME sim_seeds_settlement COMMAND baolian-sim --claims --settlement --seeds 2)
-set_tests_properties(sim_seeds_pbft sim_seeds_raft sim_raft_late_follower sim_seeds_settlement
+set_tests_properties(sim_seeds_pbft sim_seeds_raft sim_raft_late_follower sim_late_snapshot_source sim_seeds_settlement
   PROPERTIES LABELS sim TIMEOUT 600 COST 100)

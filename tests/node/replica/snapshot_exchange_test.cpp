@@ -286,6 +286,25 @@ TEST_CASE("J2: a snapshot that nobody holds any more is given up for a newer one
   CHECK(town.joiner().exchange->progress().height == Height{kBlocks + kSnapshotHeights});
 }
 
+TEST_CASE("J2: a late source does not bind a node to a snapshot that the others have replaced",
+          "[snapshot]") {
+  Town town;
+  town.ask_for_blocks();
+  town.run(1'020);
+  REQUIRE(town.joiner().exchange->take_input()->under_way);
+  for (std::size_t i = 1; i < kJoiner; ++i) Town::grow(town.nodes[i], kSnapshotHeights);
+  for (int round = 0; round < 4; ++round) {
+    town.nodes[0].is_silent = true;
+    town.run(4'990);
+    town.nodes[0].is_silent = false;
+    town.run(50);
+  }
+  town.ask_for_blocks(1);
+  town.run(10'000);
+  REQUIRE(town.joiner().installed);
+  CHECK(town.joiner().exchange->progress().height == Height{kBlocks + kSnapshotHeights});
+}
+
 TEST_CASE("J2: an interrupted transfer goes on with what is stored", "[snapshot]") {
   Town town;
   town.nodes[1].is_silent = town.nodes[2].is_silent = true;
