@@ -369,7 +369,12 @@ AuditSources sources_of_insurer(const Services& services, const contracts::Membe
 Result<claims::CoverHistory> read_cover_history(const Services& services,
                                                 const PublicContents& contents,
                                                 const AuditSources& sources, const CaseFile& file) {
-  return HistoryReader(services, contents, sources, file).read();
+  // A decision about money often follows the audited one while the year is being read.
+  constexpr int kReadsMax = 3;
+  for (int reads = 1;; ++reads) {
+    auto history = HistoryReader(services, contents, sources, file).read();
+    if (history || history.error().code != Errc::busy || reads == kReadsMax) return history;
+  }
 }
 
 }  // namespace baolian::node
