@@ -121,7 +121,7 @@ constexpr const char* kExamples =
     "  baolian-sim --costs --seeds 10 --nodes 31 --conditions calm --byzantine none --epochs 0\n"
     "  baolian-sim --twins --seeds 200000 --nodes 4 --jobs 2\n"
     "  baolian-sim --claims --seeds 20 --strategy paid_twice\n"
-    "  baolian-sim --claims --settlement --protocol-version 4 --seeds 20\n"
+    "  baolian-sim --claims --settlement --seeds 20\n"
     "  baolian-sim --operations --seeds 100 --quiet\n";
 
 std::string byzantine_names() {

@@ -54,8 +54,8 @@ RAFT = [["--nodes", nodes, "--consensus", "raft", *weather, *SWARM]
 VOTES = [["--governance", "--nodes", nodes, *SWARM] for nodes in ("4", "7", "5")]
 PLANS = [["--governance", "--emergency", *SWARM]]
 OPERATIONS = [["--operations"]]
-SETTLEMENTS = [["--claims", "--settlement", "--safety-ms", "2000"]]
-GRANTS = [[*SETTLEMENTS[0], "--protocol-version", "4"]]
+GRANTS = [["--claims", "--settlement", "--safety-ms", "2000"]]
+SETTLEMENTS = [[*GRANTS[0], "--protocol-version", "3"]]
 # The simulator has no real countersigner. This program lies beside it.
 LYING_INSURER = ["baolian_node_settlement_test", "[countersign]"]
 

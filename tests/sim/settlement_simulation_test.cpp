@@ -11,13 +11,14 @@ ClaimsConfig settlements(std::uint64_t seed, std::size_t persons) {
   return {.seed = seed, .persons = persons, .safety_ms = 2'000, .settles = true};
 }
 
-TEST_CASE("settlement sim: the money is right in every history, and everything occurs",
+TEST_CASE("settlement sim: the contracts of version 3 keep the money right in every history",
           "[sim][settlement]") {
   ClaimTally seen;
   std::uint64_t crashes = 0;
   // Under a sanitizer a seed takes ten times as long.
   for (std::uint64_t seed = 1; seed <= (kSanitized ? 1U : 12U); ++seed) {
-    const ClaimsConfig config = settlements(seed, kSanitized ? 2 : 3);
+    ClaimsConfig config = settlements(seed, kSanitized ? 2 : 3);
+    config.protocol_version = 3;
     const ClaimsReport report = simulate_claims(config);
     INFO("repeat with: " << repeating_command(config));
     CHECK(report.violation.value_or("") == "");
@@ -34,12 +35,10 @@ TEST_CASE("settlement sim: the money is right in every history, and everything o
   }
 }
 
-TEST_CASE("settlement sim: on version 4 no grant depends on the order of events",
-          "[sim][settlement]") {
+TEST_CASE("settlement sim: no grant depends on the order of events", "[sim][settlement]") {
   ClaimTally seen;
   for (std::uint64_t seed = 7; seed <= (kSanitized ? 7U : 10U); ++seed) {
-    ClaimsConfig config = settlements(seed, kSanitized ? 1 : 3);
-    config.protocol_version = 4;
+    const ClaimsConfig config = settlements(seed, kSanitized ? 1 : 3);
     const ClaimsReport report = simulate_claims(config);
     INFO("repeat with: " << repeating_command(config));
     CHECK(report.violation.value_or("") == "");

@@ -19,7 +19,7 @@ struct ClaimsConfig {
   std::uint64_t liveness_ms_max = 60'000;  ///< limit for ending a round without faults
   SeededFault fault{SeededFault::none};    ///< to test the audit
   bool settles = false;  ///< a history of settlement_simulation.h; without `only` and `fault`
-  std::uint16_t protocol_version = 3;  ///< if it settles
+  std::uint16_t protocol_version = 4;  ///< if it settles
 };
 
 struct ClaimsReport {
