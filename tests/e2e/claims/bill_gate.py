@@ -90,7 +90,7 @@ def old_file(net):
 
     def settled(bundle):
         split = ask(net, SETTLE + "?wait_ms=30000", bundle)
-        check(split["complete"], f"the insurer decides: {split}")
+        check(split["payers"][0]["state"] == "agreed", f"the insurer decides: {split}")
         return split
 
     settled(first)
@@ -107,6 +107,7 @@ def old_file(net):
     ask(net, f"/v1/stays/{split['stay']}/reverse?wait_ms=30000", {})
     is_stopped(net, second, "earlier_version")
     is_stopped(net, stay(person, "A", {"0101": 800}, **today), "invoice_reversed")
+    is_stopped(net, first, "earlier_version")
     accepted, = net.cli(CLERK, "discharge", file, "--anyway")["discharges"]
     check(accepted["corrected"] and codes(accepted) == ["earlier_version"] and totals(net, "A") == [9000], f"a person insists: {accepted}")
     check("no trusted timestamp" in passes(net, stay(person, "A", {"101": 7000}, **today))["message"], "an unknown order is named")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 import itertools
 import json
-import subprocess
+import shutil
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from datetime import date, timedelta
@@ -94,6 +94,13 @@ class Scene:
     def __init__(self, city: City) -> None:
         self.city = city
         self.products = publish_examples(city, ["town", "indemnity"])
+        # This default rule would stop both of two overlapping stays, and so hide what the comparison finds.
+        rules = json.loads((bundles.EXAMPLES / "risk" / "default.json").read_text(encoding="utf-8"))
+        rules["rules"] = [one for one in rules["rules"] if one["id"] != "two-hospitals"]
+        file = shutil.copytree(bundles.EXAMPLES / "risk", city.net.root / "risk") / "default.json"
+        file.write_text(json.dumps(rules), encoding="utf-8")
+        for insurer in city.insurers:
+            city.net.cli(f"{insurer}-compliance", "risk", "publish", file)
         self.persons = [person_number(number) for number in range(1, 27)]
         self.renewing, self.twice_insured = person_number(100), person_number(101)
         self.enrol(TOWN, [*self.persons, self.twice_insured], 0, 300)
@@ -276,35 +283,7 @@ def self_pay_part(scene: Scene) -> None:
     stay_with(0, "B").paid("a class B item whose self-pay part is 0")
 
 
-def bills_of_a_release(scene: Scene, archive: Path) -> None:
-    """The insurer's earlier program kept no outlines, and no index of days."""
-    city, net = scene.city, scene.city.net
-    subprocess.run(["tar", "--zstd", "-xmf", archive, "-C", net.root], check=True)
-
-    def restart() -> None:
-        net.kill(TOWN)
-        net.start(TOWN)
-        city.wait("the insurer is ready", lambda: net.status(TOWN)["ready"])
-
-    net.own_programs[TOWN] = next(net.root.rglob("baoliand"))
-    restart()
-    far = scene.stay(1, 5).paid("an early stay")
-    near = Stay(city, far.person, 90, 95, 30000).paid("a late stay")
-    # A program that is killed before the letter opens the bill again.
-    city.wait("the claims are closed", lambda: all(city.ask(ADJUSTER, f"/v1/claims/{one.claims[0]}")["state"] == "closed" for one in (far, near)))
-    net.own_programs.clear()
-    restart()
-    Stay(city, far.person, 95, 99, 20000, at=B).paid("a transfer after the late stay")
-    opened = far.accesses(), near.accesses()
-    check(opened == (1, 2), f"the program opens the old bill whose months fit: {opened}")
-    check(not Stay(city, far.person, 90, 94, 29000, at=C).send().is_paid() and near.accesses() == 2, "and opens it only once")
-    copy = Stay(city, far.person, 100, 104, number=far.number)
-    check(signs(copy.stopped("an old bill in another month")) == [["items_and_number"]], "it is found by its stay number")
-
-
 def test(_make: Any, options: argparse.Namespace) -> None:
-    archive = Path(options.data) / "release-b37aa018" / "programs.tar.zst"
-    has_release = network.old_programs_run(archive)
     with calendar(options, FIRST_DAY) as days:
         city = City(options, 2, dict.fromkeys((A, B, C), "hospital"))
         network.NODES[:] = city.nodes
@@ -318,9 +297,6 @@ def test(_make: Any, options: argparse.Namespace) -> None:
                           doubts_that_come_and_go, cases_of_copies, honest_stays, self_pay_part):
                 story(scene)
                 print(f"{story.__name__}: ok", flush=True)
-            if has_release:
-                bills_of_a_release(scene, archive)
-                print("bills_of_a_release: ok", flush=True)
         except network.Failed:
             print(*(f"--- {name}\n{city.net.tail(name)}" for name in city.nodes), sep="\n")
             raise

@@ -25,13 +25,6 @@ def tag_in(refusal):
     return "--receipt-tag", refusal.split("--receipt-tag ")[1].split()[0]
 
 
-def dated_stay(net):
-    """Each new amount has a later timestamp, so no correction is a bill to check."""
-    stay = Stay(net)
-    stay.exports = {}
-    return stay
-
-
 def corrected_stay(net):
     """The patient has paid 23,200.00, and gets 2,000.00 back."""
     stay = Stay(net)
@@ -85,7 +78,7 @@ def reversals(net):
 
 
 def repayments(net):
-    first, second = dated_stay(net), dated_stay(net)
+    first, second = Stay(net), Stay(net)
     for stay in (first, second):
         stay.report_and_pay(50000)
         stay.report(10000, "--refund", "0.00")
@@ -107,7 +100,7 @@ def repayments(net):
 
 
 def cancelled_repayment(net):
-    stay, adjuster = dated_stay(net), "insurer-a-adjuster"
+    stay, adjuster = Stay(net), "insurer-a-adjuster"
     stay.report_and_pay(50000)
     stay.report(10000, "--refund", "0.00")
     stay.expect(kept_fen=2_600_000)
@@ -141,7 +134,7 @@ def cancelled_repayment(net):
 
 def overpaid_at_counter(net):
     net.insured["insurer-a"].append(net.insured["insurer-a"][-1])
-    first, second = dated_stay(net), dated_stay(net)
+    first, second = Stay(net), Stay(net)
     for stay, yuan in ((first, 21000), (second, 20000)):
         stay.id = net.cli(CLERK, "counter", "settle", stay.file(yuan), "--anyway", "--wait-ms", 30000)["stay"]
         stay.claim = stay.leave()["payers"][0]["claim"]
@@ -229,7 +222,7 @@ def unknown_parts(net):
 
 
 def bank_payout_repaid_at_counter(net):
-    stay = dated_stay(net)
+    stay = Stay(net)
     stay.report_and_pay(50000, "--paid", "50000.00")
     net.cli(CLERK, "counter", "reverse", stay.id, "--wrong-person")
     stay.expect(kept_fen=2_680_000)
@@ -251,7 +244,7 @@ def bank_payout_repaid_at_counter(net):
 
 def repaid_before_reversal(net):
     """The receipt does not say that 4,000.00 of it are the named person's."""
-    stay = dated_stay(net)
+    stay = Stay(net)
     stay.report_and_pay(50000, "--paid", "50000.00")
     more = ("--paid=54000.00", "--above-bill")
     stay.leave(*more, *tag_in(refused(net, "may be older", CLERK, "counter", "leave", stay.id, *more)))

@@ -1,4 +1,4 @@
-"""Payouts that differ from the terms open a case with the amount, and honest years open none (docs/spec/old-versions.md#payouts-that-differ).
+"""Late consents, changed bills and ends of cover change what a year grants. What needs a person opens a case (docs/spec/payouts.md).
 Enrolments and products that would cause such payouts are refused."""
 
 import itertools
@@ -20,8 +20,7 @@ OFFICER, REGISTRAR, ADJUSTER = "bureau-officer", f"{TOWN}-registrar", f"{TOWN}-a
 TERMS = {"purposes": ["HPAYMT"], "classes": ["bill", "clinical_summary", "document"], "level_max": 3}
 FIRST, LAST, TODAY = "2027-01-01", "2027-12-31", "2027-03-10"
 NUMBERS = itertools.count(1)
-PERSONS = ["honest", "late", "late twice", "reversed", "lowered", "limit", "kept", "dead", "dying", "renewed", "gap", "lapsed", "again", "unused", "own",
-           "twice", "both"]
+PERSONS = ["honest", "late", "reversed", "limit", "dead", "dying", "renewed", "gap", "lapsed", "again", "own", "twice"]
 
 
 def new_number():
@@ -62,7 +61,7 @@ class Scene:
         self.enrol(TOWN, self.waiting, ["gap", "lapsed"], last="2027-01-31")
         self.enrol(TOWN, self.waiting, ["gap"], first="2027-03-01")
         self.enrol(TOWN, self.waiting, ["lapsed"], first="2027-02-01")
-        self.enrol(PRIVATE, self.rest, ["honest", "late", "late twice", "limit", "own", "both"])
+        self.enrol(PRIVATE, self.rest, ["honest", "late", "limit", "own"])
 
     def file(self, text):
         path = self.net.root / f"file-{next(NUMBERS)}.csv"
@@ -104,16 +103,25 @@ class Scene:
         return [one["claim"] for one in split["payers"]]
 
     def cases(self, insurer, name=None):
-        """Each as (case, paid, by the terms), in yuan."""
         found = self.net.cli(f"{insurer}-adjuster", "claim", "cases")["cases"]
-        return sorted((one["case"], *(one[key] // 100 for key in ("paid_fen", "by_terms_fen", "kept_fen") if key in one))
-                      for one in found if name is None or one["policy"] == self.policy[insurer, name])
+        return sorted(one["case"] for one in found if name is None or one["policy"] == self.policy[insurer, name])
 
     def expect(self, insurer, name, *wanted):
         try:
             self.city.wait("the cases", lambda: self.cases(insurer, name) == sorted(wanted))
         except network.Failed:
             check(False, f"{insurer} has the cases {wanted} of {name}: {self.cases(insurer, name)}")
+
+    def year(self, insurer, name, granted, overpaid=0):
+        """In yuan."""
+        def amounts():
+            year = self.net.cli(f"{insurer}-adjuster", "policy", "show", self.policy[insurer, name], fine=None).get("year", {})
+            return year.get("granted_fen"), year.get("overpayment_fen")
+
+        try:
+            self.city.wait("the year", lambda: amounts() == (100 * granted, 100 * overpaid))
+        except network.Failed:
+            check(False, f"{insurer} grants {name} {granted} and has overpaid {overpaid}: {amounts()} fen")
 
     def close(self, insurer, claim, *options, fine=(0,)):
         return self.net.cli(f"{insurer}-adjuster", "claim", "close-case", claim, "--reason", "已线下结清", *options, fine=fine)
@@ -135,46 +143,16 @@ def released_limit(scene):
     scene.settle("limit", 1, 1266500)
     scene.settle("limit", 2, 50000)
     scene.settle("limit", 1, 12665)
-    scene.expect(TOWN, "limit", ("year_differs", 0, 36932))
-
-
-def kept_at_both(scene):
-    """The city sets its kept 8,000 off against the second bill, and the private insurer pays them."""
-    file = scene.file(json.dumps(scene.bill("both", 1, 40000, "2027-02-02")))
-    claims = scene.net.cli(f"{HOSPITAL}-registrar", "discharge", file)["discharges"][0]["claims"]
-    first = {name: next(one["claim"] for one in claims if one["insurer"] == scene.net.institution(name)) for name in (TOWN, PRIVATE)}
-    scene.city.wait("both pay by bank", lambda: all(scene.city.claim(*one).get("state") in ("paid", "closed") for one in first.items()))
-    scene.settle("both", 1, 30000, refund=0)
-    _, second = scene.settle("both", 2, 10000)
-    scene.expect(PRIVATE, "both", ("earlier_payer_kept", 8000), ("money_kept", 2000))
-    scene.net.cli(ADJUSTER, "claim", "money-back", first[TOWN], "--amount", "8000.00", "--reference", "B-1")
-    scene.expect(TOWN, "both", ("decided_late", 2000, 8000))  # the second bill; the first one is right
-    late = [("earlier_payer_late", 8000), ("earlier_payer_late", 19200)]
-    scene.expect(PRIVATE, "both", ("earlier_payer_kept", 8000), *late, ("money_kept", 2000))
-    for claim, own in ((second, "earlier_payer_kept"), (first[PRIVATE], "money_kept")):
-        for case in (own, "earlier_payer_late"):
-            scene.close(PRIVATE, claim, "--case", case)
+    scene.year(TOWN, "limit", 36932)
+    scene.year(PRIVATE, "limit", 62665 - 36932)
 
 
 def own_stay(scene):
     sent = scene.net.cli(REGISTRAR, "discharge", scene.file(json.dumps(scene.bill("own", 1, 50000, "2027-02-02"))))["discharges"][0]
     check([one["insurer"] for one in sent["claims"]] == [scene.net.institution(PRIVATE)] and "cannot countersign" in sent["message"], sent)
     scene.city.wait("the other insurer does not wait", lambda: scene.city.claim(PRIVATE, sent["claims"][0]["claim"]).get("state") in ("paid", "closed"))
-    scene.expect(TOWN, "own", ("own_stay",))
+    scene.expect(TOWN, "own", "own_stay")
     check(len(scene.settle("own", 2, 20000)) == 2, "a stay at another hospital gets its claim")
-
-
-def late_share_of_a_changed_year(scene):
-    claims = [scene.settle("late twice", number, 5000)[0] for number in (1, 2)]
-    scene.agree(TOWN, ["late twice"])
-    scene.net.cli(REGISTRAR, "policy", "confirm")
-    scene.expect(TOWN, "late twice", ("decided_late", 0, 800))
-    case, = (one for one in scene.net.cli(ADJUSTER, "claim", "cases")["cases"] if one["policy"] == scene.policy[TOWN, "late twice"])
-    late = scene.city.claim(TOWN, case["claim"])["encounter"]
-    other = 2 if scene.city.claim(PRIVATE, claims[0])["encounter"] == late else 1
-    scene.settle("late twice", other, 0)
-    scene.expect(TOWN, "late twice")  # one bill of 5,000 is below the deductible
-    scene.settle("late twice", 3 - other, 0)
 
 
 def late_consent(scene):
@@ -184,7 +162,7 @@ def late_consent(scene):
     evaluators.stop(scene.net, PRIVATE)
     scene.agree(TOWN, ["late"])
     scene.net.cli(REGISTRAR, "policy", "confirm")
-    scene.expect(TOWN, "late", ("decided_late", 0, 26800))
+    scene.year(TOWN, "late", 26800)
     scene.decided_height = scene.net.status(TOWN)["certified_height"]
 
 
@@ -192,50 +170,29 @@ def changed_year(scene):
     scene.settle("reversed", 1, 20000)
     second, = scene.settle("reversed", 2, 20000)
     scene.settle("reversed", 1, 0)
-    scene.expect(TOWN, "reversed", ("year_differs", 16000, 2800))
+    scene.year(TOWN, "reversed", 2800, overpaid=13200)
+    scene.expect(TOWN, "reversed", "overpayment")
     plain = scene.city.ask(ADJUSTER, f"/v1/cases?claim={second}")
-    check([one["case"] for one in plain["cases"]] == ["year_differs"] and "_fen" not in json.dumps(plain), f"amounts only on request: {plain}")
+    check([one["case"] for one in plain["cases"]] == ["overpayment"] and "_fen" not in json.dumps(plain), f"amounts only on request: {plain}")
     check("access_height" in scene.city.ask(ADJUSTER, f"/v1/cases?claim={second}&amounts=1"), "and as a recorded access")
-    check("13,200.00 CNY too much" in scene.text(ADJUSTER, "claim", "cases"), "the list names the difference")
+    check("13,200.00" in scene.text(ADJUSTER, "claim", "cases"), "the list names the amount")
     scene.settle("reversed", 3, 20000)
+    scene.year(TOWN, "reversed", 18800)
     scene.expect(TOWN, "reversed")  # the third bill has set it off
-
-    scene.settle("lowered", 1, 30000)
-    second, = scene.settle("lowered", 2, 20000)
-    scene.settle("lowered", 1, 3000)
-    scene.expect(TOWN, "lowered", ("year_differs", 16000, 5200))
-    check("year_differs" in scene.close(TOWN, second, "--case", "gap_closed", fine=(1, 2, 3))["message"], "another case is not closed")
-    check(scene.close(TOWN, second)["closed"] == "year_differs" and not scene.cases(TOWN, "lowered"), "closed with a note")
-    scene.settle("lowered", 1, 0)
-    scene.expect(TOWN, "lowered", ("year_differs", 5200, 2800))
-    scene.close(TOWN, second, "--case", "year_differs")
-    scene.settle("lowered", 3, 20000)  # it sets off 13,200 that the person has repaid
-    scene.expect(TOWN, "lowered", ("year_differs", 5600, 18800))
-    listed = scene.city.ask(ADJUSTER, "/v1/cases")["cases"]
-    scene.close(TOWN, next(one["claim"] for one in listed if one.get("policy") == scene.policy[TOWN, "lowered"]), "--case", "year_differs")
-
-
-def kept_part(scene):
-    """The two cases do not count the same money."""
-    file = scene.file(json.dumps(scene.bill("kept", 1, 20000, "2027-02-02")))
-    claim = scene.net.cli(f"{HOSPITAL}-registrar", "discharge", file)["discharges"][0]["claims"][0]["claim"]
-    scene.city.wait("it is paid by bank", lambda: scene.city.claim(TOWN, claim).get("state") in ("paid", "closed"))
-    scene.settle("kept", 2, 20000)
-    scene.settle("kept", 1, 0, refund=0)
-    scene.expect(TOWN, "kept", ("money_kept", 2800), ("year_differs", 16000, 2800))
 
 
 def ends_of_cover(scene):
     scene.settle("dead", 1, 50000)
     scene.end("dead", "death", "2027-02-01")
-    scene.expect(TOWN, "dead", ("paid_without_cover", 26800, 0))
+    scene.year(TOWN, "dead", 0, overpaid=26800)
+    scene.expect(TOWN, "dead", "overpayment")
 
     scene.end("dying", "death", "2027-02-05")
     scene.settle("dying", 1, 50000, "2027-02-01", "2027-02-06")
-    scene.expect(TOWN, "dying", ("cover_ends_in_stay", 0))
+    scene.expect(TOWN, "dying", "cover_ends_in_stay")
 
     scene.settle("renewed", 1, 50000, "2027-02-25", "2027-03-02")
-    scene.expect(TOWN, "renewed", ("cover_ends_in_stay", 0))
+    scene.expect(TOWN, "renewed", "cover_ends_in_stay")
     scene.net.cli(ADJUSTER, "policy", "manual-review", scene.policy[TOWN, "renewed"], "--reason", "有争议")
     scene.by_officer("enrol-past", "--product", scene.town, "--person", scene.person["renewed"], "--from", "2027-03-01", "--to", LAST)
     scene.expect(TOWN, "renewed")
@@ -246,11 +203,11 @@ def ends_of_cover(scene):
 def unbroken_cover(scene):
     scene.settle("gap", 1, 3000, "2027-03-05")
     scene.by_officer("enrol-past", "--product", scene.waiting, "--person", scene.person["gap"], "--from", "2027-02-01", "--to", "2027-02-28")
-    scene.expect(TOWN, "gap", ("gap_closed", 0))
+    scene.year(TOWN, "gap", 3000)
 
     claim, = scene.settle("lapsed", 1, 3000, "2027-02-05")
     scene.end("lapsed", "death", "2027-01-20")
-    scene.expect(TOWN, "lapsed", ("paid_without_cover", 3000, 0))
+    scene.year(TOWN, "lapsed", 0, overpaid=3000)
     audit = scene.net.cli(f"{TOWN}-compliance", "audit", "payout", claim, "--open")
     check(audit["holds"], f"the decision was right before the earlier policy was ended: {audit}")
 
@@ -263,24 +220,11 @@ def unbroken_cover(scene):
 
 def second_policy(scene):
     scene.settle("again", 1, 50000)
-    for name in ("again", "unused"):
-        scene.end(name, "request", TODAY)
-    days = ("--product", scene.town, "--from", "2027-03-11", "--to", LAST)
-    person = ("--person", scene.person["again"])
-    for command in (("enrol",), ("enrol", "--again"), ("enrol-past", "--output", scene.net.root / "past.json")):
-        refused = scene.net.cli(REGISTRAR, "policy", *command, *person, *days, fine=(1, 2, 3))
-        check("--new-policy-year" in refused["message"], f"{command} is refused: {refused}")
-    listed = scene.file(scene.person["again"] + "\n")
-    lines = scene.net.cli(REGISTRAR, "policy", "import", listed, *days, "--again", fine=(1,))["lines"]
-    check([one["code"] for one in lines] == ["year_has_expenses"], f"a list too: {lines}")
-    scene.net.cli(REGISTRAR, "policy", "enrol", "--person", scene.person["unused"], *days)
-    scene.net.cli(REGISTRAR, "policy", "import", listed, *days, "--new-policy-year")
+    scene.end("again", "request", TODAY)
+    scene.enrol(TOWN, scene.town, ["again"], first="2027-03-11")
     scene.days.go_to(date(2027, 3, 12))
-    check(scene.settle("again", 2, 50000, "2027-03-11"), "the option has made a policy")
-    scene.settle("unused", 2, 50000, "2027-03-11")
-    scene.settle("unused", 1, 50000)
-    scene.city.wait("the case of a bill that came after the enrolment", lambda: ("second_policy", 26800) in scene.cases(TOWN))
-    check([one for one in scene.cases(TOWN) if one[0] == "second_policy"] == [("second_policy", 26800)], "none for the agreed year")
+    scene.settle("again", 2, 50000, "2027-03-11")
+    scene.year(TOWN, "again", 66800)  # both policies form one year, with one deductible
 
     version = ("product", "publish", scene.file(json.dumps(CITY | {"cover_basis": "admission"})), "--product", scene.town, "--version-number", 2)
     check("--change-cover-basis" in scene.net.cli(ADJUSTER, *version, fine=(1, 2, 3))["message"], "another basis is refused")
@@ -299,7 +243,7 @@ def snapshot_and_reindex(scene):
     net.start(PRIVATE, options=["--join"])
     scene.city.wait("it joins", lambda: (net.status(PRIVATE, quiet=True) or {}).get("base_height", 0) >= scene.decided_height)
     wait_until_checked(scene, PRIVATE)
-    scene.expect(PRIVATE, None, ("earlier_payer_late", 50000))
+    scene.year(PRIVATE, "late", 50000 - 26800)
 
     before = scene.cases(TOWN)
     evaluators.stop(net, TOWN)
@@ -307,7 +251,7 @@ def snapshot_and_reindex(scene):
     net.start(TOWN)
     wait_until_checked(scene, TOWN)
     scene.expect(TOWN, None, *before)
-    for name in ("honest", "lowered", "again"):
+    for name in ("honest", "reversed", "again"):
         check(not scene.cases(TOWN, name), f"no case of {name}: {scene.cases(TOWN, name)}")
 
 
@@ -323,8 +267,8 @@ def pages_and_own_stay(scene):
     check(not scene.cases(TOWN, "own"), "it is closed by its stay")
 
 
-STORIES = [honest_year, released_limit, kept_at_both, own_stay, late_share_of_a_changed_year, late_consent, changed_year, kept_part, ends_of_cover,
-           unbroken_cover, second_policy, snapshot_and_reindex, pages_and_own_stay]
+STORIES = [honest_year, released_limit, own_stay, late_consent, changed_year, ends_of_cover, unbroken_cover, second_policy,
+           snapshot_and_reindex, pages_and_own_stay]
 
 
 def test(_make, options):

@@ -44,8 +44,7 @@ class Stay:
         self.net, self.insurer, self.clerk, self.number = net, insurer, clerk, next(NUMBERS)
         self.person, self.policy = net.insured[insurer].pop()
         self.id = self.claim = ""
-
-    exports = None  # if a dictionary: each new amount gets a later timestamp
+        self.exports = {}  # each new amount gets a later timestamp, so no correction is a bill to check
 
     def file(self, yuan, funds=0, interim=False):
         """`funds` None: the invoice does not say what they paid."""
@@ -54,8 +53,7 @@ class Stay:
             del bundles.resources(bundle, "Claim")[0]["extension"]
         if interim:
             bundle = bundles.with_details(bundle, interim=True)
-        if self.exports is not None:
-            bundle["timestamp"] = self.exports.setdefault(yuan, f"{bundles.today() - datetime.timedelta(1)}T12:00:{len(self.exports):02}+08:00")
+        bundle["timestamp"] = self.exports.setdefault((yuan, funds, interim), f"{bundles.today() - datetime.timedelta(1)}T12:00:{len(self.exports):02}+08:00")
         file = self.net.root / f"bill-{self.number}.json"
         file.write_text(json.dumps(bundle), encoding="utf-8")
         return file
@@ -65,6 +63,11 @@ class Stay:
         self.claim = report["claims"][0]["claim"]
         self.id = self.net.cli(self.clerk, "counter", "show", f"ZY-DEMO-{self.number:05}")["stay"]
 
+    def confirm(self, yuan):
+        """The clerk looks at the bill's faults, and reports it in spite of them."""
+        self.net.cli(self.clerk, "counter", "preview", self.file(yuan), fine=None)
+        self.report(yuan, "--anyway")
+
     def expect(self, **values):
         """Waits for these members of the complete split and its payer."""
         found = {}
@@ -72,7 +75,8 @@ class Stay:
         def is_there():
             split = self.net.questions.ask(self.net.profile(self.clerk), f"/v1/stays/{self.id}")[0] or {"payers": [{}]}
             found.update({name: (split | (split["payers"] or [{}])[0]).get(name) for name in (*values, "complete")})
-            return found == values | {"complete": True}
+            # After a restore, a split is not complete until a clerk has recorded the receipt.
+            return found == {"complete": found["complete"] if values.get("receipt_missing") else True} | values
 
         try:
             wait_for(f"stay {self.number} has {values}", 60, is_there, 0.2)
@@ -128,7 +132,7 @@ def assumed_receipts(net):
     real.expect(to_hospital_fen=-2_600_000, kept_fen=0, due_now_fen=-1_400_000, receipt_missing=False)
     mistyped.expect(to_hospital_fen=0, kept_fen=2_600_000, due_now_fen=0, receipt_missing=False, patient_gets_back_fen=0)
     response = mistyped.adjuster("fhir", "claim-response", "--claim", mistyped.claim)["entry"][0]["resource"]
-    check([(one["category"]["coding"][0]["code"], one["amount"]["value"]) for one in response["total"]] == [("benefit", 26800), ("kept", 26000)], response)
+    check([(one["category"]["coding"][0]["code"], one["amount"]["value"]) for one in response["total"]] == [("benefit", 26800), ("kept", 26000), ("granted", 800)], response)
 
 
 def funds_stated_later(net):
@@ -144,7 +148,7 @@ def stated_receipts(net):
     stay, denied = Stay(net), Stay(net)
     refusal = net.cli(CLERK, "discharge", stay.file(50000), "--paid", "500000.00", fine=(3,))
     check("receipt_above_bill" in str(refusal), refusal)
-    status, refusal = net.post(CLERK, "/v1/discharges?paid=1", insured_stays.many_stays([stay.person, denied.person]))
+    status, refusal = net.post(CLERK, "/v1/discharges?paid=1", insured_stays.many_stays([person_number(901), person_number(902)]))
     check(status == 400 and "for one stay" in refusal["message"], refusal)
     stay.report_and_pay(50000, "--paid", "60000.00", "--above-bill")
     stay.expect(paid_fen=6_000_000, paid_is_assumed=False, due_now_fen=-1_000_000)
@@ -188,15 +192,15 @@ def unseen_refund(net):
     net.cli("hospital-a-cashier", "counter", "leave", stay.id, "--paid", "19200.00")
     check("changed since you saw" in str(stay.leave("--paid", "21200.00", fine=(1, 2, 3))), "a clerk's repeated receipt undoes no later one")
     check("confirmed before" in str(net.cli(CLERK, "counter", "settle", stay.file(50000), "--anyway", fine=(3,))), "nor does a repeated bill")
-    net.cli(CLERK, "discharge", stay.file(25000), "--paid", "18200.00", "--confirm-refund")
+    check("order_unknown" in str(net.cli(CLERK, "discharge", stay.file(25000), fine=(3,))), "the last bill is a colleague's")
+    net.cli(CLERK, "discharge", stay.file(25000), "--paid", "18200.00", "--confirm-refund", "--anyway")
     refusal = net.cli("hospital-a-cashier", "counter", "leave", stay.id, "--paid", "19200.00", fine=(1, 2, 3))
     check("changed since you saw" in str(refusal), f"the same after a receipt that came with a bill: {refusal}")
-    net.cli(CLERK, "counter", "reverse", stay.id)
+    net.cli(CLERK, "counter", "reverse", stay.id, "--bill-version", 4)
     net.cli("hospital-a-cashier", "counter", "preview", stay.file(30000), fine=None)
     net.cli("hospital-a-cashier", "counter", "settle", stay.file(30000), "--anyway")
     check("reversed before" in str(net.cli(CLERK, "counter", "reverse", stay.id, fine=(1, 2, 3))), "or a repeated reversal")
-    net.cli(CLERK, "counter", "show", stay.id)
-    net.cli(CLERK, "counter", "reverse", stay.id)
+    net.cli(CLERK, "counter", "reverse", stay.id, "--bill-version", net.cli(CLERK, "counter", "show", stay.id)["bill_version"])
     net.cli(CLERK, "counter", "preview", stay.file(30000), fine=None)
     refusal = net.cli("hospital-a-cashier", "counter", "settle", stay.file(30000), "--anyway", fine=(3,))
     check("confirmed before" in str(refusal), f"a repeated bill undoes no colleague's reversal: {refusal}")
@@ -214,7 +218,7 @@ def own_late_receipt(net):
     check("may be older" in refusal, f"the deposit is not paid back twice: {refusal}")
     confirmed = ("--paid", "30000.00", "--receipt-tag", refusal.split("--receipt-tag ")[1].split()[0])
     check(stay.leave(*confirmed)["due_now_fen"] == -680_000, "a wrong refund can be undone")
-    stay.leave()
+    stay.leave("--receipt-tag", stay.leave(fine=(3,))["message"].split("--receipt-tag ")[1].split()[0])
     check("changed since you saw" in str(stay.leave(*confirmed, fine=None)), "a confirmation counts once")
 
 
@@ -228,7 +232,7 @@ def wrong_person(net):
     (net.root / "modes" / stay.person).unlink()
     stay.adjuster("payment", "send")
     wait_for("the warning", 30, lambda: "payment orders are held: 1" in str(net.status(stay.insurer)["warnings"]))
-    stay.expect(kept_fen=2_680_000, untransferred_fen=2_680_000)
+    stay.expect(kept_fen=2_680_000, untransferred_fen=2_680_000, complete=False)  # no receipt says whose money the hospital has
     shown = screen(net, "counter", "show", stay.id)
     check("26,800.00 of that transfer is not due" in shown and "no longer due" not in shown, f"the person has received nothing: {shown}")
     check("payment outcome" in stay.adjuster("claim", "lower-payment", stay.claim, fine=(1, 2))["message"], "it may have been paid")
@@ -285,9 +289,9 @@ def death_on_last_day(net):
     file.write_text(person)
     net.cli("bureau-officer", "consent", "agreed", file, "--grantee", net.institution("insurer-a"), "--to", today + datetime.timedelta(days=1200))
     policy, = net.cli("insurer-a-registrar", "policy", "enrol", "--product", product, "--person", person, "--from", today, "--to", today)["policies"]
-    done = net.cli("insurer-a-registrar", "policy", "end", policy, "--reason", "death", "--last-day", today, "--form", "S-9",
-                   "--output", net.root / "none.json", fine=(1, 2, 3))
-    check("policy payee" in str(done), f"no clerk records a death alone: {done}")
+    net.cli("insurer-a-registrar", "policy", "end", policy, "--reason", "death", "--last-day", today, "--form", "S-9", "--output", net.root / "alone.json")
+    done = net.cli("insurer-a-registrar", "policy", "send", net.root / "alone.json", fine=(1, 2, 3))
+    check("no officer's signature" in str(done), f"no clerk records a death alone: {done}")
 
 
 def order_without_cover(net):
@@ -297,7 +301,7 @@ def order_without_cover(net):
     net.cli("insurer-a-registrar", "policy", "end", stay.policy, "--reason", "death", "--last-day", yesterday, "--form", "S-2", "--output", file)
     net.cli("bureau-officer", "policy", "approve", file)
     net.cli("insurer-a-registrar", "policy", "send", file)
-    stay.order(held="overpayment")
+    stay.order(held="money_kept")
     close = ("claim", "close-case", stay.claim, "--reason", "身故在入院之前")
     check("--pay-in-full" in stay.adjuster(*close, fine=(1,))["message"], "closing the case would release the money")
     stay.adjuster(*close, "--pay-in-full")
@@ -331,7 +335,7 @@ def interim_receipts(net):
 def kept_files(net):
     """The amounts wait with their files, also over a restart."""
     new, corrected, overtaken = Stay(net), Stay(net), Stay(net)
-    corrected.exports, overtaken.exports = {}, {}  # a queued correction must show that it is newer
+    confirmed = json.loads(new.file(40000).read_text(encoding="utf-8"))
     corrected.report_and_pay(50000)
     evaluators.stop(net, "insurer-a", "insurer-b")
     wait_for("no quorum", 60, lambda: not net.status("hospital-a")["ready"])
@@ -340,7 +344,6 @@ def kept_files(net):
     check("another receipt" in net.cli(CLERK, "discharge", new.file(50000), "--paid", "100.00", fine=None)["message"], "the order of two is unknown")
     for yuan, *options in ((10000, "--paid", "10000.00"), (6000,)):
         net.cli(CLERK, "discharge", overtaken.file(yuan), *options, fine=(1,))
-    confirmed = json.loads(new.file(40000).read_text(encoding="utf-8"))
     status, answer = net.post(CLERK, f"/v1/discharges?anyway_for=ZY-DEMO-{new.number:05}", confirmed)
     check(status == 503 and "keeps the file" not in answer["message"], f"a kept file would lose the confirmation: {answer}")
     net.kill("hospital-a")
@@ -389,9 +392,9 @@ def restored_hospital(net):
     evaluators.stop(net, undecided.insurer)
     undecided.report(30000)
     restore()
-    undecided.report(30000, "--anyway")
+    undecided.confirm(30000)
     net.start(undecided.insurer)
-    refunded.report(20000, "--anyway")
+    refunded.confirm(20000)
     refunded.expect(bill_version=3, receipt_missing=True)
     check(refunded.leave("--paid", "30000.00", "--above-bill")["due_now_fen"] == -200_000, "the refund of a lost correction is still owed")
     undecided.expect(to_hospital_fen=1_080_000, receipt_missing=True)
@@ -403,11 +406,11 @@ def restored_hospital(net):
     debtor.leave("--paid", "30000.00")
     debtor.expect(receipt_missing=False, due_now_fen=0)
     waiting.expect(at_counter=False, receipt_missing=True, due_now_fen=0)
-    waiting.report(10000, "--anyway")
+    waiting.confirm(10000)
     waiting.expect(bill_version=2, receipt_missing=True)
     waiting.leave("--paid", "19200.00", "--above-bill")
     waiting.expect(receipt_missing=False, due_now_fen=-1_000_000)
-    later.report(30000, "--anyway")
+    later.confirm(30000)
     later.expect(bill_version=2)
     net.cli(CLERK, "counter", "reverse", later.id)
     later.expect(bill_version=3, reversed=True)

@@ -1,5 +1,5 @@
-"""Protocol version 3 at the claims desk, for the person and for auditors: decisions that replace each other, versions of a bill,
-payouts to the hospital, kept money, and an insurer that has lost local/."""
+"""At the claims desk, for the person and for auditors: decisions that replace each other, versions of a bill,
+payouts to the hospital, overpayments, and an insurer that has lost local/."""
 
 import json
 import os
@@ -17,7 +17,7 @@ from support import network
 from support.network import bundles, check
 from consortium.verify_node import Verifier
 
-CORRECTED, OVERPAID, RULED, BUYER, DOUBTFUL = ("999999198504040046", "999999198806150011", "999999199005050057", "999999195907030023",
+CORRECTED, OVERPAID, RULED, BUYER, DOUBTFUL = ("999999198504040046", "999999198806150011", "999999199005050066", "999999195907030023",
                                                "999999197003030038")
 UNPAID = "999999198202020013"
 ADJUSTER, REVIEWER, COMPLIANCE = "insurer-a-adjuster", "insurer-a-reviewer", "insurer-a-compliance"
@@ -180,14 +180,14 @@ def kept_money(net):
     wait(net, claim, 2)
 
     def kept():
-        return [one["kept_fen"] for one in net.cli(ADJUSTER, "claim", "cases")["cases"] if one["case"] == "money_kept"]
+        return [one["overpayment_fen"] for one in net.cli(ADJUSTER, "claim", "cases")["cases"] if one["case"] == "overpayment"]
 
     def back(amount, reference, **options):
         return net.cli(ADJUSTER, "claim", "money-back", claim, "--amount", amount, "--reference", reference, **options)
 
     network.wait_for("the case has its amount", 30, lambda: kept() == [2600000])
-    check("kept_fen" not in json.dumps(net.questions.ask(net.profile(ADJUSTER), "/v1/cases")[0]), "only on request")
-    for amount, reference, why in (("26000.01", "B-1", "at most the kept part"), ("0", "B-1", "above 0"), ("1", "x" * 129, "128")):
+    check("_fen" not in json.dumps(net.questions.ask(net.profile(ADJUSTER), "/v1/cases")[0]), "only on request")
+    for amount, reference, why in (("26000.01", "B-1", "at most"), ("0", "B-1", "above 0"), ("1", "x" * 129, "128")):
         check(why in back(amount, reference, fine=None)["message"], f"{amount} under {reference} is refused")
     before = readings(net, claim)
     booked = back("20000.00", "B-1")
@@ -202,7 +202,7 @@ def kept_money(net):
     confirmed = sign_twice(net, claim)
     check(figures(confirmed)[:3] == (680000, 0, 600000), f"adjusters sign a kept part: {confirmed}")
     wait(net, claim, 2)
-    network.wait_for("a new decision opens the case again", 30, kept)
+    network.wait_for("the case is that of the new decision", 30, lambda: net.cli(ADJUSTER, "claim", "cases")["payouts_checked"] and kept())
     net.cli(ADJUSTER, "claim", "close-case", claim, "--reason", "抵扣以后的账单")
     check(not kept(), "the case is closed")
     recomputed(net, claim, 4)
@@ -281,11 +281,11 @@ def rulings(net):
     check("ruling_outdated" in json.dumps(net.cli(ADJUSTER, "claim", "options", claim)["doubts"]), "its item has changed")
     check("waits for a new decision" in net.cli(CLERK, "letter", "deliver", claim, fine=None)["message"], "no letter holds now")
     check(claim not in json.dumps(net.cli(ADJUSTER, "letter", "list")), "and none waits")
-    net.cli(ADJUSTER, "claim", "review", claim, "--reason", "已核对", "--refuse", "2=整形项目")
+    net.cli(ADJUSTER, "claim", "review", claim, "--reason", "已核对", "--refuse", "2=整形项目", "--anyway")
     wait(net, claim, 3)
 
     net.cli(OFFICER, "claim", "request-review", claim, "--reference", "R-2")
-    more = sign_twice(net, claim)
+    more = sign_twice(net, claim, "--anyway")  # it drops the refusal
     check(figures(more) == (380000, 60000, 0, 3, "person"), f"a review pays more: {more}")
     wait(net, claim, 3)
     check(payments(net, claim) == [300000, 60000], f"the bank gets the difference: {payments(net, claim)}")

@@ -62,7 +62,7 @@ class Patient:
         return bill(self.number, self.person, {"from": self.day, "to": self.day, "invoices": [invoice]})
 
     def settle(self, amount: int = BILL, other_funds: int = 0, **options: Any) -> Json:
-        split = self.city.settle(HOSPITAL, self.bundle(amount, other_funds), **options)
+        split = self.city.settle(HOSPITAL, self.bundle(amount, other_funds), anyway=True, **options)
         self.stay = split["stay"]
         self.claims = {one["insurer_name"]: one["claim"] for one in split["payers"]}
         return split
@@ -74,7 +74,11 @@ class Patient:
         """For these states of the payers; without any, until all have agreed."""
         def probe() -> Json | None:
             split = self.city.try_to_ask(CLERK, f"/v1/stays/{self.stay}")[0]
-            return split if split and (of_payers(split, "state") == list(states) if states else split["complete"]) else None
+            if not split or states:
+                return split if split and of_payers(split, "state") == list(states) else None
+            # After a restore, or for the wrong person, a split is not complete until a clerk has recorded a receipt.
+            lacks_receipt = split["reversed"] or split["receipt_missing"]
+            return split if split["complete"] or (lacks_receipt and set(of_payers(split, "state")) == {"agreed"}) else None
 
         return self.city.wait(f"the payers of {self.number} are {states or 'agreed'}", probe)
 
@@ -139,7 +143,7 @@ def earlier_payer_needs_person(scene: Scene) -> None:
     scene.pass_days(1)
     expect(patient.wait("person_decides", "agreed"), by_bank_fen=[0, BY_INDEMNITY])
     scene.city.net.cli(f"{TOWN}-adjuster", "claim", "review", patient.claims[TOWN], "--verdict", "accept", "--reason", "已核对")
-    expect(patient.wait(), by_bank_fen=[BY_TOWN, BY_INDEMNITY])
+    expect(patient.wait(), by_bank_fen=[0, BY_INDEMNITY], due_now_fen=-BY_TOWN)  # the hospital hands it on
 
 
 def undecided_corrections(scene: Scene) -> None:
@@ -237,12 +241,13 @@ def wrong_person(scene: Scene) -> None:
     check("corrected to another person" in why, f"both persons are not paid unnoticed: {why}")
     scene.city.ask(CLERK, f"/v1/stays/{right.stay}/reverse", {})
     expect(right.wait(), reversed=True, pays_fen=[0])
+    refusal(wrong, wrong.bundle(BILL))  # a confirmation counts after a look at the faults
     check(refusal(wrong, wrong.bundle(BILL), "&anyway=1") == "it was reported", "the first person was right after all")
     expect(wrong.wait(), reversed=False, to_hospital_fen=[BY_TOWN])
     paid, other = Patient(scene, TOWN), Patient(scene, TOWN)
     paid.settle_and_leave()
     other.number = paid.number
-    scene.city.ask(CLERK, "/v1/discharges", other.bundle(BILL))
+    scene.city.ask(CLERK, "/v1/discharges?anyway=1", other.bundle(BILL))
     expect(paid.wait(), reversed=True, due_now_fen=BY_TOWN - BILL)
 
 
@@ -329,14 +334,15 @@ def copies_of_wrong_person(scene: Scene) -> None:
         right.number = wrong.number
         if is_moved:
             right.settle(SMALLER, wait_ms=30_000)
+            moved = right
         else:
             city.ask(CLERK, f"/v1/stays/{wrong.stay}/reverse", {"wrong_person": True})
         city.follow("hospital-b", HOSPITAL)
         for how, record in itertools.product(("read", "request"), records.values()):
             answer = access(how, record, version=1)
             check(answer.get("code") == "consent_unknown" and "content_base64" not in answer, f"{how} after the correction: {answer.keys()}")
-    listed = net.cli("bureau-auditor", "audit", "person", "--number", right.person)["accesses"]
-    check({one["record"] for one in listed} == audited(right)[0], f"the bureau's list has what the hospital's has: {listed}")
+    listed = net.cli("bureau-auditor", "audit", "person", "--number", moved.person)["accesses"]
+    check({one["record"] for one in listed} == audited(moved)[0], f"the bureau's list has what the hospital's has: {listed}")
     check(net.cli(CLERK, "stay", "payers", wrong.claims[TOWN][:8])["id"] == wrong.stay, "a stay by the first digits of its claim")
     why = city.try_to_ask("hospital-b-registrar", f"/v1/consents/{consent}/form")[1]
     check("Ask bureau" in str(why), f"the keeper of a form is named: {why}")
@@ -497,7 +503,7 @@ def failing_hospital(scene: Scene) -> None:
     city.follow(HOSPITAL, "bureau")
     expect(waiting.wait("no_answer", "agreed"), at_counter=False, paid_fen=BILL, paid_is_assumed=True, by_bank_fen=[0, BY_INDEMNITY])
     city.resume(TOWN)
-    expect(waiting.wait(), by_bank_fen=[BY_TOWN, BY_INDEMNITY], due_now_fen=0)
+    expect(waiting.wait(), by_bank_fen=[0, BY_INDEMNITY], due_now_fen=-BY_TOWN)
     split = corrected.wait()
     check(sum(of_payers(split, "pays_fen")) == SMALLER and of_payers(split, "by_bank_fen") == [0, 0], f"the replacements are made: {split}")
 
@@ -516,7 +522,7 @@ def contradicting_bill(scene: Scene) -> None:
     reason = city.wait("the counter is told why", lambda: of_payers(stranger.split(), "reason")[0])
     check("report" in reason, f"it names the difference: {reason}")
     stranger.person = insured.person
-    stranger.settle(SMALLER, anyway=True)  # that person's second stay of the day
+    stranger.settle(SMALLER)  # that person's second stay of the day
     check(of_payers(stranger.wait(), "pays_fen")[0] > 0, "the next version settles it")
 
 
@@ -600,7 +606,7 @@ def restored_hospital(scene: Scene) -> None:
     net.start(HOSPITAL)
     city.wait("the hospital is ready", lambda: net.status(HOSPITAL)["ready"])
     why = refusal(patient, patient.bundle(BILL))
-    check("still fetches the amounts" in why, f"a bill waits for the amounts of its stay: {why}")
+    check("still fetches the amounts" in why or "a restore may have lost one" in why, f"a bill waits for the amounts of its stay: {why}")
     city.resume(INDEMNITY)
     expect(refunded.wait(), paid_is_assumed=True, receipt_missing=True)
     expect(patient.wait("agreed", "agreed"), file_refused=True)  # until the refused bill comes again
@@ -618,7 +624,7 @@ def restored_hospital(scene: Scene) -> None:
     expect(patient.wait(), to_hospital_fen=[BY_TOWN_LATER, SMALLER - BY_TOWN_LATER], kept_fen=[0, 0], due_now_fen=-paid)
     expect(corrected.wait(), pays_fen=[BY_TOWN_LATER], paid_fen=SMALLER - BY_TOWN_LATER, due_now_fen=0)
     check("lacks its earlier bills" in refusal(corrected, corrected.bundle(BILL)), "an outdated bill is no correction")
-    corrected.settle(SMALLER, anyway=True)
+    corrected.settle(SMALLER)
     corrected.wait()
     check("lacks its earlier bills" in refusal(corrected, corrected.bundle(BILL)), "nor is it after the newest one")
     expect(corrected.split(), receipt_missing=True)

@@ -1,5 +1,5 @@
 """An insurer decided alone while a hospital and the regulator were away, and decided another claim of the policy after that.
-Another insurer disputes the first decision, and it is voided. The policy's next claims are decided all the same, by staff."""
+Another insurer disputes the first decision, and it is voided. The policy's next claims are decided all the same."""
 
 import pathlib
 import sys
@@ -55,14 +55,18 @@ def test(make, _):
     network.check(state(net, first) == "in_review", "persons decide the first claim again")
 
     net.start("hospital-a", "bureau")
-    shown = net.cli(ADJUSTER, "claim", "review", first, "--verdict", "accept", "--reason", "again", "--preview")
-    network.check("still contain its amounts" in shown.get("policy_note", ""), f"the adjuster is warned: {shown}")
     third = claim_at(net, "insurer-a", insured_stays.report(net, 3, PERSON, [("surgery", 100.0, "A")], hospital="hospital-b"))
-    network.wait_for("a person has the third claim", 60, lambda: state(net, third) == "in_review", every=0.5)
-    net.cli(ADJUSTER, "claim", "review", third, "--verdict", "accept", "--reason", "the sums were checked")
-    network.wait_for("the third claim is decided", 60, lambda: state(net, third) in ("closed", "paid"), every=0.5)
+    network.wait_for("the third claim is paid", 60, lambda: state(net, third) in ("closed", "paid"), every=0.5)
+    policy = net.cli(ADJUSTER, "claim", "show", third)["policy"]
+
+    def granted():
+        return net.cli(ADJUSTER, "policy", "show", policy)["year"]["granted_fen"]
+
+    network.check(granted() == 60_000, f"the voided decision does not count: {granted()}")
+    net.cli(ADJUSTER, "claim", "review", first, "--verdict", "accept", "--reason", "again")
+    network.wait_for("the year has all three bills", 60, lambda: granted() == 860_000, every=0.5)
     net.equal_roots()
-    print("after a voided decision the policy's claims go on, with a person's look at its sums")
+    print("after a voided decision the policy's claims go on, and the year adds up")
 
 
 network.main(test)

@@ -12,7 +12,6 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
 from support import network
-from consortium import release
 from support.network import Network, bundles, check, wait_for
 
 BUREAU, ADJUSTER = "bureau-compliance", "insurer-a-adjuster"
@@ -95,10 +94,6 @@ def choose(net: Network, number: int, candidate: str, fen: int) -> str:
 
 def test(make: Any, options: argparse.Namespace) -> None:
     net = make()
-    old = Path(options.data) / "release-b37aa018" / "programs.tar.zst"
-    if network.old_programs_run(old):
-        release.unpack(net, old)
-        net.own_programs = {"hospital-a": net.root / "baoliand"}
     treatments = net.root / "treatments.csv"
     treatments.write_text("person,day,diagnosis\n" + "".join(f"{one},2020/3/1,C509\n" for one in PERSONS), encoding="utf-8")
     net.configure("bureau", history_program=json.dumps([sys.executable, str(bundles.EXAMPLES / "ports" / "history.py"), str(treatments)]))
@@ -109,10 +104,6 @@ def test(make: Any, options: argparse.Namespace) -> None:
     explain(net)
     report(net, 0, 1200.0, "counter", "settle")
     await_review(net, claims[0])
-    if net.own_programs:
-        net.kill("insurer-a")
-        net.own_programs["insurer-a"] = net.root / "baoliand"
-        net.start("insurer-a")
     for claim in claims:
         check(net.cli("insurer-a-compliance", "audit", "payout", claim, "--open")["holds"], "the decision recomputes")
 

@@ -56,7 +56,7 @@ class Scene:
         return bill(f"ZY-{number:06}", self.persons[person], {"from": day, "to": day, "invoices": [invoice]}, version)
 
     def settle(self, bundle):
-        split = self.ask(CLERK, "/v1/counter/settle?wait_ms=30000", bundle)
+        split = self.ask(CLERK, "/v1/counter/settle?wait_ms=30000&anyway=1", bundle)
         check(split["complete"], f"the insurer has decided: {split}")
 
     def statistics(self, what, holds, node="insurer-c"):

@@ -298,7 +298,7 @@ def corrected_benefit(scene: Scene) -> None:
     stay.correct([charge("900.00")], to="2027-06-07").payer(pays_fen=120_000, benefit_fen=30_000, kept_fen=18_000)
     check([one["benefit_fen"] for one in stay.recompute()] == [50_000, 30_000], "both decisions open")
     later = Stay(scene, "injured", "2027-06-15", "2027-06-16", "S52", [charge("100.00")]).settle()
-    later.payer(benefit_fen=5_000)
+    later.payer(pays_fen=0, benefit_fen=5_000)  # set off against the 180.00
     later.recompute()
 
 
@@ -334,7 +334,7 @@ def others_see_benefits(scene: Scene) -> None:
     city.follow(INSURER, HOSPITAL)
     accounts = [city.ask(f"{own}-compliance", f"/v1/accounts/{net.institution(other)}/2027-06") for own, other in ((HOSPITAL, INSURER), (INSURER, HOSPITAL))]
     from_table = sum(fen(row["pays"]) for row in scene.rows if row["product"] != "huhuibao-2025")
-    check([one["sum_fen"] for one in accounts] == [from_table + 120_000 + 5_000 + 982_000] * 2, f"both sides have the account with its benefits: {accounts}")
+    check([one["sum_fen"] for one in accounts] == [from_table + 120_000 + 982_000] * 2, f"both sides have the account with its benefits: {accounts}")
     (entry,) = city.ask(ADJUSTER, "/v1/fhir/ExplanationOfBenefit/_search", {"claim": scene.stays["S1", "1"].claim})["entry"]
     paid = [one["amount"]["value"] for one in entry["resource"]["adjudication"] if "amount" in one]
     check(paid == [4410, 400], f"FHIR has the benefit under its liability: {paid}")
@@ -353,17 +353,14 @@ def benefit_of_two_stays(scene: Scene) -> None:
         stay.leave()
         stay.recompute()
         return stay
-
-    def kept() -> list[tuple[int, int]]:
-        cases = scene.net.cli(ADJUSTER, "claim", "cases")["cases"]
-        return [(one["kept_fen"], one["taken_over_fen"]) for one in cases if one["claim"] == first.claim]
-
     first = treated("again", 10, 3_000_000)
-    treated("again", 20, 0)
+    second = treated("again", 20, 0)
     first.diagnosis = "J18"
     first.correct([charge("1100.00")])
-    found = scene.city.wait("the case of kept money", kept)
-    check(found == [(3_000_000, 3_000_000)], f"the second bill takes the benefit over: {found}")
+    scene.city.wait("the second bill takes the benefit over", lambda: second.split()["payers"][0]["benefit_fen"] == 3_000_000)
+    policy = scene.city.claim(INSURER, second.claim)["policy"]
+    year = scene.net.cli(ADJUSTER, "policy", "show", policy)["year"]
+    check(year["paid_fen"] == year["granted_fen"] < 6_000_000, f"the benefit is paid once: {year}")
 
     second = treated("ill", 20, 0)
     scene.net.cli(CLERK, "counter", "reverse", scene.stays["ill", "1"].id)

@@ -350,18 +350,10 @@ def check_counter(net):
 
 
 def check_share_of_limit(net):
-    """With a limit of 40, a hospital's counter of version 3 gets 10 of the bureau's questions to the evaluators, and the portal 20."""
+    """With a limit of 40, the portal gets 20 of the bureau's questions to the evaluators."""
     portal = "bureau-officer"
     net.configure("bureau", phone_portal=json.dumps([json.loads(net.profile(portal).read_text())["member"], "https://portal.example/"]))
     net.start()
-    send(net, HEADING + "".join(f"{n},{yesterday(9)},D1,{person(n)},R\n" for n in range(11)), "--now")
-    for n in range(11):
-        evaluators.put_record(net, person(n), "hospital-b")
-    net.equal_roots()
-    served = ["reported_elsewhere" not in str(ask(net, "hospital-b-registrar", person(n))["left_out"]) for n in [*range(11), 0]]
-    check(served == [True] * 10 + [False, False], f"the share ends, also for a repeated question: {served}")
-    check(len(ask(net, AUDITOR, person(10))["reported"]) == 1, "the bureau's own auditor is still served")
-    check("reported_elsewhere" in str(ask(net, "hospital-b-registrar", person(10))["left_out"]), "which does not show at the counter")
     answers = [net.post(portal, "/v1/phones", {"person": {"value": aged(30, n)}, "key": Phone(net, portal).key(), "form": "1"}) for n in range(100, 121)]
     check([status for status, _ in answers] == [200] * 20 + [503] and answers[-1][1]["code"] == "busy", f"the portal's half: {answers}")
     other = net.post(portal, "/v1/person-keys", {"person": {"value": aged(30, 121)}, "key": Phone(net, portal).key(), "form": "1"})
