@@ -20,7 +20,7 @@ namespace baolian {
 struct Error {
   Errc code = Errc::internal;
   std::string context;
-  /// The receipt code (contracts/codes.h) if a rule of the chain is the reason, otherwise 0.
+  /// The receipt code (contracts/codes.h), or from 0xF000 on a node's reason. Otherwise 0.
   std::uint16_t contract_code = 0;
 
   friend bool operator==(const Error&, const Error&) = default;

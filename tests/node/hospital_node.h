@@ -37,7 +37,7 @@
 
 namespace baolian::node::test {
 
-/// The files of a network of one hospital, one insurer and a bureau. Made once for each version.
+/// The files of a network of one hospital, one insurer and a bureau.
 struct NetworkOfTest {
   ledger::test::TemporaryDirectory directory;
   NetworkFiles files;
@@ -62,17 +62,23 @@ struct NetworkOfTest {
     std::ifstream in(path, std::ios::binary);
     return {std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
   }
-  static const NetworkOfTest& of(std::uint16_t protocol_version) {
-    static const NetworkOfTest first(1);
-    static const NetworkOfTest second(2);
-    return protocol_version == 1 ? first : second;
+  /// Version 2 is the last whose nodes hold the pseudonym keys, and so need no evaluators.
+  static const NetworkOfTest& with_shared_keys() {
+    static const NetworkOfTest one(2);
+    return one;
+  }
+  static const NetworkOfTest& of_first_release() {
+    static const NetworkOfTest one(1);
+    return one;
   }
 };
 
 class HospitalNode {
  public:
-  explicit HospitalNode(std::uint16_t protocol_version = 2)
-      : network_(NetworkOfTest::of(protocol_version)),
+  HospitalNode() : HospitalNode(NetworkOfTest::with_shared_keys()) { upgrade(); }
+  /// For tests of the upgrade: the chain has the rules of its genesis until upgrade().
+  explicit HospitalNode(const NetworkOfTest& network)
+      : network_(network),
         config_(load_config(network_.files.nodes[0].config_file).value()),
         keystore_(open_keystore()),
         keys_(NodeKeys::load(keystore_).value()),
@@ -164,7 +170,7 @@ class HospitalNode {
     append([&](ledger::ExecutedBlock& block) { block.writes[std::move(key)] = encode(value); });
   }
   /// The chain gets the rules of this version, as after `baolian gov upgrade`.
-  void upgrade(std::uint16_t protocol_version = 2) {
+  void upgrade(std::uint16_t protocol_version = crypto::kProtocolVersionMax) {
     append([&](ledger::ExecutedBlock& block) {
       crypto::EpochRecord next = chain_->epoch_at(block.height);
       next.epoch = next.epoch.next();

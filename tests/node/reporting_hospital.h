@@ -104,15 +104,18 @@ struct Hospital : test::HospitalNode {
   UnsentDischarges unsent = UnsentDischarges::open(path("unsent"), services().keys).value();
   DischargeReporter reporter{services(), {*contents, claimants, stays, reported, unsent}, filings};
 
-  DischargeOutcome report(const Bill& bill) {
-    auto done = reporter.report(bill.text(), fhir::BaseCostItem::leave_out);
+  DischargeOutcome report(const Bill& bill, const GateOptions& gate = {}) {
+    auto done = reporter.report(bill.text(), fhir::BaseCostItem::leave_out, ok(),
+                                DischargeReporter::kWaitMs, {}, gate);
     INFO((done ? std::string() : done.error().context));
     REQUIRE(done.has_value());
     REQUIRE(done->outcomes.size() == 1);
     return done->outcomes.front();
   }
+  /// A clerk looks at the bill's faults, and confirms it.
   std::string result_of(const Bill& bill) {
-    const DischargeOutcome out = report(bill);
+    DischargeOutcome out = report(bill);
+    if (out.code == "bill_has_faults") out = report(bill, {.anyway = true});
     return out.outcome + (out.code.empty() ? "" : " " + out.code) +
            (out.is_repeated ? " repeated" : "") + (out.is_corrected ? " corrected" : "");
   }

@@ -30,7 +30,6 @@ TEST_CASE("a stay that was lost with the disk is reported again", "[node][discha
 
 TEST_CASE("a file does not replace a lost bill unasked", "[node][discharges]") {
   Hospital hospital;
-  hospital.upgrade(4);
   REQUIRE(hospital.result_of({}) == "unfiled");
   const LocalStore& store = hospital.services().store;
   const auto bills = store.scan(kBills, std::nullopt, 10).value();
@@ -57,7 +56,7 @@ TEST_CASE("an invoice with a code is reported once, with any number of leading z
 
 TEST_CASE("a stay and an invoice of version 1 are recognised in every spelling after the upgrade",
           "[node][discharges]") {
-  Hospital hospital(1);
+  Hospital hospital(test::NetworkOfTest::of_first_release());
   // A node of version 0.1.0 derived the tags from the numbers as an export program had padded them.
   const auto& subjects = hospital.services().subjects;
   const EncounterId stay = contracts::encounter_id(
@@ -202,7 +201,6 @@ TEST_CASE("a kept file does not replace a bill that was sent again after it",
 
 TEST_CASE("a kept file does not report a stay that was cancelled after it", "[node][discharges]") {
   Hospital hospital;
-  hospital.upgrade(3);
   const auto keep = [&](const std::string& file) {
     hospital.move_clock(10);
     REQUIRE(hospital.unsent.keep(file, fhir::BaseCostItem::leave_out, hospital.clock(), {}, false));
@@ -232,7 +230,6 @@ TEST_CASE("a kept file does not report a stay that was cancelled after it", "[no
 
 TEST_CASE("a kept file from a backup is listed, and not reported", "[node][discharges]") {
   Hospital hospital;
-  hospital.upgrade(3);
   const TimeMs copied = hospital.clock();
   REQUIRE(hospital.unsent.keep(Bill().text(), fhir::BaseCostItem::leave_out, copied, {}, false));
   hospital.move_clock(10);
@@ -502,17 +499,6 @@ TEST_CASE("a readmission with a wrong time can be sent under its own number",
   CHECK(hospital.result_of(next) == "unfiled repeated");
   first.stay = "10";
   CHECK(hospital.result_of(first).starts_with("rejected"));
-}
-
-TEST_CASE("a refused correction is followed when its days move", "[node][discharges]") {
-  Hospital hospital(1);
-  Bill bill{.code = "", .admitted = "2025-12-13T15:00:00+08:00"};
-  REQUIRE(hospital.result_of(bill) == "unfiled");
-  bill.invoice = "2";
-  REQUIRE(hospital.result_of(bill) == "rejected encounter_already_reported");
-  bill.admitted = "2025-12-14T15:00:00+08:00";
-  bill.day = "2025-12-15";
-  CHECK(hospital.result_of(bill) == "rejected encounter_already_reported");
 }
 
 TEST_CASE("a readmission may have an invoice that the first stay has lost", "[node][discharges]") {

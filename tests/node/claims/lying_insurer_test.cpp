@@ -43,11 +43,19 @@ GroupElement commitment_to(const BalanceOpening& opening) {
   return crypto::pedersen_commit(opening.amount, opening.blinding).value();
 }
 
+/// The chain has protocol version 3.
+struct BeforeVote {};
+
 /// A stay with one invoice of 1,000.00 and a claim. The test writes what the chain would write.
 class SettledStay {
  public:
-  explicit SettledStay(bool is_at_counter, std::uint16_t version = 3) {
-    node.upgrade(version);
+  explicit SettledStay(bool is_at_counter) { begin(is_at_counter); }
+  SettledStay(bool is_at_counter, BeforeVote) : node(test::NetworkOfTest::with_shared_keys()) {
+    node.upgrade(3);
+    begin(is_at_counter);
+  }
+
+  void begin(bool is_at_counter) {
     node.move_clock(10 * StayLedger::kCounterSignatureMs);  // the node has been running for a while
     stay_.reporter = node.self();
     stay_.invoices = {invoice_};
@@ -244,7 +252,7 @@ using Catch::Contains;
 
 TEST_CASE("settlement: no money goes back for an unchanged bill", "[countersign]") {
   const bool is_at_counter = GENERATE(false, true);
-  SettledStay stay(is_at_counter);
+  SettledStay stay(is_at_counter, BeforeVote{});
   const PayeeKind first = is_at_counter ? kHospital : kPerson;
   stay.decide(60'000, first);
   CHECK_THAT(stay.ask(59'999, kHospital), Contains("unchanged bill"));
@@ -255,7 +263,7 @@ TEST_CASE("settlement: no money goes back for an unchanged bill", "[countersign]
 }
 
 TEST_CASE("settlement: a copied commitment does not hide a payout", "[countersign]") {
-  SettledStay stay(false);
+  SettledStay stay(false, BeforeVote{});
   const Services& services = stay.node.services();
   stay.decide(60'000, kPerson);
   const KeptDecision posted = find_posted(services.store, services.state(), stay.id(), 1).value();
@@ -274,7 +282,7 @@ TEST_CASE("settlement: a copied commitment does not hide a payout", "[countersig
 }
 
 TEST_CASE("settlement: an audit sees what the hospital was told", "[countersign]") {
-  SettledStay stay(false);
+  SettledStay stay(false, BeforeVote{});
   const Services& services = stay.node.services();
   stay.decide(60'000, kPerson);
   const KeptDecision posted = find_posted(services.store, services.state(), stay.id(), 1).value();
@@ -288,7 +296,7 @@ TEST_CASE("settlement: an audit sees what the hospital was told", "[countersign]
 }
 
 TEST_CASE("settlement: one version of a bill takes few large escrows", "[countersign]") {
-  SettledStay stay(false);
+  SettledStay stay(false, BeforeVote{});
   stay.escrow_bytes = 3U << 20U;
   for (int i = 0; i < 3; ++i) stay.decide(60'000, kPerson);
   CHECK_THAT(stay.ask(60'000, kPerson), Contains("too many large decisions"));
@@ -297,7 +305,7 @@ TEST_CASE("settlement: one version of a bill takes few large escrows", "[counter
 }
 
 TEST_CASE("settlement: a payout falls no further than money is available", "[countersign]") {
-  SettledStay stay(false);
+  SettledStay stay(false, BeforeVote{});
   stay.decide(60'000, kPerson);
   stay.report(50'000, 20'000);
   CHECK_THAT(stay.ask(39'999, kHospital), Contains("further than money is available"));
@@ -310,7 +318,7 @@ TEST_CASE("settlement: a payout falls no further than money is available", "[cou
 }
 
 TEST_CASE("settlement: the hospital signs only for the right payee", "[countersign]") {
-  SettledStay stay(true);
+  SettledStay stay(true, BeforeVote{});
   CHECK_THAT(stay.ask(60'000, kPerson), Contains("goes to the hospital"));
   REQUIRE(stay.countersigner.stays().leave(stay.encounter, std::nullopt));
   CHECK_THAT(stay.ask(60'000, kHospital), Contains("not at the counter"));
@@ -321,7 +329,7 @@ TEST_CASE("settlement: the hospital signs only for the right payee", "[countersi
 }
 
 TEST_CASE("settlement: a payer goes before an earlier one only after three days", "[countersign]") {
-  SettledStay stay(false);
+  SettledStay stay(false, BeforeVote{});
   stay.add_claim(numbered<ClaimId>(8), 30);
   CHECK(stay.ask(60'000, kPerson) == "signed");
   stay.add_claim(numbered<ClaimId>(9), 10);
@@ -333,7 +341,7 @@ TEST_CASE("settlement: a payer goes before an earlier one only after three days"
 }
 
 TEST_CASE("settlement: the patient leaves only when no signature is on its way", "[countersign]") {
-  SettledStay stay(true);
+  SettledStay stay(true, BeforeVote{});
   REQUIRE(stay.ask(60'000, kHospital) == "signed");
   auto left = std::async(std::launch::async, [&] {
     return stay.countersigner.stays().leave(stay.encounter, std::nullopt).has_value();
@@ -352,7 +360,7 @@ TEST_CASE("settlement: the patient leaves only when no signature is on its way",
 
 TEST_CASE("grants: a grant falls only with a cause that the chain has", "[countersign]") {
   using enum contracts::CauseKind;
-  SettledStay stay(false, 4);
+  SettledStay stay(false);
   const auto kind = GENERATE(contracts::CauseKind::year, contracts::CauseKind::cover);
   const auto old = stay.add_cause(kind);
   stay.node.move_clock(kDayMs);
@@ -371,7 +379,7 @@ TEST_CASE("grants: a grant falls only with a cause that the chain has", "[counte
 }
 
 TEST_CASE("grants: a set-off takes at most the grant, and the hospital sees it", "[countersign]") {
-  SettledStay stay(true, 4);
+  SettledStay stay(true);
   CHECK_THAT(stay.ask(60'000, kHospital), Contains("another protocol version"));
   CHECK_THAT(stay.ask_grant(100'001, 0, kHospital), Contains("above what remains"));
   CHECK_THAT(stay.ask_grant(60'000, -1, kHospital), Contains("negative"));
@@ -387,9 +395,9 @@ TEST_CASE("grants: a set-off takes at most the grant, and the hospital sees it",
 
 TEST_CASE("grants: late openings state the grant, unless they precede the vote", "[countersign]") {
   const auto lacks_grant = Contains("another protocol version");
-  SettledStay stay(false);
+  SettledStay stay(false, BeforeVote{});
   stay.decide(50'000, kPerson);
-  stay.node.upgrade(4);
+  stay.node.upgrade();
   stay.node.move_clock(kDayMs);
   CHECK_THAT(stay.send_openings(false), !lacks_grant);
   REQUIRE(stay.ask_grant(60'000, 60'000, kPerson) == "signed");
@@ -400,7 +408,7 @@ TEST_CASE("grants: late openings state the grant, unless they precede the vote",
 
 TEST_CASE("grants: a regulator signs only for the person, and nothing that falls",
           "[countersign]") {
-  SettledStay stay(false, 4);
+  SettledStay stay(false);
   SettlementFile stated{};
   std::uint32_t version = 1;
   const auto signs = [&](std::uint64_t granted, std::uint64_t paid, PayeeKind payee = kPerson) {
@@ -428,10 +436,10 @@ TEST_CASE("grants: a regulator signs only for the person, and nothing that falls
 }
 
 TEST_CASE("grants: a stay from before the vote goes on", "[countersign]") {
-  SettledStay stay(true);
+  SettledStay stay(true, BeforeVote{});
   stay.decide(60'000, kHospital);
   REQUIRE(stay.countersigner.stays().leave(stay.encounter, std::nullopt));
-  stay.node.upgrade(4);
+  stay.node.upgrade();
   CHECK(stay.ask_grant(50'000, 60'000, kHospital, {}, 10'000) == "signed");
   stay.report(95'000);
   CHECK_THAT(stay.ask_grant(50'000, 54'999, kHospital), Contains("further than money"));

@@ -13,7 +13,6 @@ namespace {
 /// A product with a list of diagnoses and a daily benefit, a policy of it, and a bill of today.
 struct CaseWithTerms {
   CaseWithTerms() {
-    node.upgrade(3);
     contracts::Product& product = file.product;
     product.name = {"产品", "product"};
     product.currency = "CNY";
