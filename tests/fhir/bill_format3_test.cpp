@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "fhir/bundle_text.h"
 #include "formats/fhir/comparable_bill.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/fhir.h"
@@ -102,7 +103,7 @@ TEST_CASE("format 3: the sessions of a therapy course are one stay", "[fhir][for
   session.erase("extension");
   session["partOf"] = {{"reference", "Encounter/stay"}};
   resource(bundle, "Claim")["item"][0]["encounter"][0]["reference"] = "Encounter/copy";
-  CHECK(read_one(bundle).payload.problems.empty());
+  CHECK(further_problems(read_one(bundle).payload).empty());
 }
 
 TEST_CASE("format 3: earlier versions add other funds to aid and have no details",
@@ -129,7 +130,7 @@ TEST_CASE("format 3: an interim bill ends on the last invoiced day", "[fhir][for
   claim["item"][2].erase("servicedDate");
   const ClaimPayload first_day = read_one(bundle).payload;
   CHECK(first_day.discharged == first_day.admitted);
-  CHECK(first_day.problems.empty());
+  CHECK(further_problems(first_day).empty());
   claim["item"][0].erase("servicedDate");
   refuses(bundle, "billablePeriod.end");
   claim["status"] = "draft";

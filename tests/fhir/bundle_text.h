@@ -3,9 +3,12 @@
 
 #include <iconv.h>
 
+#include <algorithm>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "formats/fhir/payload.h"
 #include "support/catch.h"
 
 namespace baolian::fhir {
@@ -31,6 +34,16 @@ inline std::string converted(const std::string& text, const char* encoding) {
   REQUIRE(iconv(converter, &from, &from_left, &to, &to_left) == 0);
   iconv_close(converter);
   out.resize(out.size() - to_left);
+  return out;
+}
+
+/// The problems of a bill, but for the one that all bills have which state no payment at all.
+inline std::vector<Problem> further_problems(const ClaimPayload& bill) {
+  std::vector<Problem> out = bill.problems;
+  if (std::ranges::none_of(bill.invoices, [](const auto& one) { return one.rest.has_value(); })) {
+    std::erase_if(
+        out, [](const Problem& one) { return one.code == ProblemCode::payment_parts_mismatch; });
+  }
   return out;
 }
 

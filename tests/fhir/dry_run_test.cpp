@@ -19,7 +19,8 @@ TEST_CASE("dry run: the JSON has exactly the promised form", "[gateway][dryrun]"
         R"("admitted":"2026-03-01T23:30:00Z",)"
         R"("discharged":"2026-03-03T01:00:00Z","currency":"CNY","total_minor":10050,)"
         R"("items":[{"code":"i1","amount_minor":3000},{"code":"i2","amount_minor":null}],)"
-        R"("problems":["items_total_mismatch 7050"]}],"skipped":[],"passed_over":[]})");
+        R"("problems":["items_total_mismatch 7050","payment_parts_mismatch 10050"]}],)"
+        R"("skipped":[],"passed_over":[]})");
 }
 
 TEST_CASE("dry run: without a total the sum is null, without an invoice it is 0",
@@ -49,7 +50,9 @@ TEST_CASE("dry run: for people it shows money, items and problems", "[gateway][d
         "  code  name        class    amount  self-pay\n"
         "  i1    血细胞分析  unknown   30.00         -\n"
         "  i2    t?[         unknown   70.00         -\n"
-        "  ! items_total_mismatch 50: the items sum to 0.50 CNY less than the total\n");
+        "  ! items_total_mismatch 50: the items sum to 0.50 CNY less than the total\n"
+        "  ! payment_parts_mismatch 10050: the payment parts sum to 100.50 CNY less than the "
+        "total\n");
 }
 
 TEST_CASE("dry run: a base cost item stands in the table and is said to be added",
@@ -64,7 +67,8 @@ TEST_CASE("dry run: a base cost item stands in the table and is said to be added
                    "have\n") != std::string::npos);
   const auto json = nlohmann::json::parse(dry_run_json(*discharges)).at("discharges").at(0);
   CHECK(json.at("items").at(2) == nlohmann::json{{"code", "BASE-COST"}, {"amount_minor", 50}});
-  CHECK(json.at("problems") == nlohmann::json{"base_cost_item_added 50"});
+  CHECK(json.at("problems") ==
+        nlohmann::json::array({"payment_parts_mismatch 10050", "base_cost_item_added 50"}));
 }
 
 TEST_CASE("table: Chinese characters take two cells", "[gateway][table]") {

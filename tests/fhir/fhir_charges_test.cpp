@@ -59,7 +59,7 @@ bool contains(const std::string& text, const char* part) {
 TEST_CASE("fhir charges: an Invoice is a bill", "[gateway][charges]") {
   const Discharge discharge = read_charges(charges_bundle());
   const ClaimPayload& p = discharge.payload;
-  CHECK(p.problems.empty());
+  CHECK(further_problems(p).empty());
   REQUIRE(p.invoices.size() == 1);
   CHECK(p.invoices[0].number == "7");
   CHECK(p.invoices[0].total == 87550U);
@@ -90,8 +90,8 @@ TEST_CASE("fhir charges: the sign of what is taken off has no meaning, that of a
   const ClaimPayload payload = read_charges(returned).payload;
   CHECK(payload.items[1].amount == 2550U);
   CHECK(payload.additions.credits == std::vector<std::uint16_t>{1});
-  REQUIRE(payload.problems.size() == 1);  // 850.00 - 25.50 are not 875.50
-  CHECK(payload.problems[0].detail == 5100);
+  REQUIRE(further_problems(payload).size() == 1);  // 850.00 - 25.50 are not 875.50
+  CHECK(further_problems(payload)[0].detail == 5100);
 }
 
 TEST_CASE("fhir charges: what is not stated is absent, not 0", "[gateway][charges]") {

@@ -21,7 +21,8 @@ Discharge read_one(const std::string& text, const FhirOptions& options = {}) {
 
 std::vector<std::string> problems(const Discharge& discharge) {
   std::vector<std::string> out;
-  for (const Problem& problem : discharge.payload.problems) out.push_back(problem_text(problem));
+  for (const Problem& problem : further_problems(discharge.payload))
+    out.push_back(problem_text(problem));
   return out;
 }
 
@@ -74,14 +75,14 @@ TEST_CASE("fhir: a stay becomes a payload", "[gateway][fhir]") {
   CHECK(p.invoices[0].number == "b");
   CHECK(p.invoices[0].total == 10050U);
   CHECK_FALSE(p.invoices[0].basic_pool.has_value());
-  CHECK(p.invoices[0].rest == 10050U);
+  CHECK_FALSE(p.invoices[0].rest.has_value());
   REQUIRE(p.items.size() == 2);
   CHECK(p.items[0].amount == 3000U);
   CHECK(p.items[1].code == "i2");
   CHECK(p.items[1].name == "two");
   CHECK(p.items[1].catalogue_class == CatalogueClass::unknown);
   CHECK_FALSE(p.items[1].self_pay.has_value());
-  CHECK(p.problems.empty());
+  CHECK(p.problems == std::vector<Problem>{{ProblemCode::payment_parts_mismatch, 10050}});
   CHECK(discharge.currency == "CNY");
   CHECK(contracts::decode_bill(contracts::encode_bill(p)).has_value());
 }
@@ -235,7 +236,7 @@ TEST_CASE("fhir: a missing total or invoice is a problem, and no balance comes o
   CHECK(no_invoice.payload.invoices.empty());
 }
 
-TEST_CASE("fhir: payment parts come from our extension, and the rest is what they leave",
+TEST_CASE("fhir: payment parts come from our extension, and must give the total",
           "[gateway][fhir]") {
   const auto read_parts = [](const std::string& parts) {
     return read_one(with(small_bundle(), R"("item":[)", payment(parts)));
@@ -244,9 +245,12 @@ TEST_CASE("fhir: payment parts come from our extension, and the rest is what the
   CHECK(some.payload.invoices[0].basic_pool == 6000U);
   CHECK(some.payload.invoices[0].account == 1050U);
   CHECK_FALSE(some.payload.invoices[0].aid.has_value());
-  CHECK(some.payload.invoices[0].rest == 3000U);
+  CHECK(some.payload.invoices[0].rest == 0U);
   CHECK(*initial_balance(some.payload.invoices[0]) == 4050);
-  CHECK(some.payload.problems.empty());
+  CHECK(problems(some) == Texts{"payment_parts_mismatch 3000"});
+  CHECK(problems(read_parts(part("basic-pool", "60") + "," + part("rest", "40.50"))).empty());
+  CHECK(problems(read_parts(part("cash", "60") + "," + part("rest", "40.50"))) ==
+        Texts{"payment_parts_mismatch 4050"});
 
   const Discharge wrong_rest = read_parts(part("basic-pool", "60") + "," + part("rest", "40"));
   CHECK(problems(wrong_rest) == Texts{"payment_parts_mismatch 50"});
@@ -263,7 +267,7 @@ TEST_CASE("fhir: payment parts come from our extension, and the rest is what the
 
   const Discharge too_much = read_parts(part("basic-pool", "60") + "," + part("cash", "41"));
   CHECK(problems(too_much) == Texts{"payment_parts_mismatch -50"});
-  CHECK_FALSE(too_much.payload.invoices[0].rest.has_value());
+  CHECK(too_much.payload.invoices[0].rest == 0U);
 }
 
 TEST_CASE("fhir: a payment part that cannot be read is refused, not taken for nothing paid",
@@ -313,7 +317,7 @@ TEST_CASE("fhir: an item's extensions, quantity, date and prescriber are read", 
   REQUIRE(read.day.has_value());
   CHECK(format_civil_day(*read.day) == "2026-03-02");
   CHECK(read.prescriber == "D4");
-  CHECK(discharge.payload.problems.empty());
+  CHECK(problems(discharge).empty());
 }
 
 TEST_CASE("fhir: doubtful item data is counted as problems", "[gateway][fhir]") {

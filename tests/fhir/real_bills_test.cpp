@@ -459,7 +459,7 @@ TEST_CASE("real bills: moves between wards belong to their stay", "[gateway][bil
   const Discharge& stay = only(file);
   CHECK(stay.payload.encounter_number == "CANARY-STAY-1");
   CHECK(stay.payload.items.size() == 2);
-  CHECK(stay.payload.problems.empty());
+  CHECK(further_problems(stay.payload).empty());
 
   // A newborn's stay is part of the mother's, and one of its own.
   const std::string newborn =
@@ -555,7 +555,7 @@ TEST_CASE("real bills: returned and discounted lines are part of the bill", "[ga
               R"({"system":"s","code":"i2"}]},"quantity":{"value":-1},)"
               R"("net":{"value":-10.50,"currency":"CNY"}})");
   ClaimPayload bill = only(read(text)).payload;
-  CHECK(bill.problems.empty());
+  CHECK(further_problems(bill).empty());
   CHECK(bill.additions.credits == std::vector<std::uint16_t>{2});
   CHECK(bill.items.at(2).amount == 1050U);
   CHECK(contracts::decode_bill(contracts::encode_bill(bill)).value() == bill);
@@ -633,12 +633,12 @@ TEST_CASE("real bills: a date may state no day", "[gateway][bills]") {
   const auto text = with(small_bundle(), R"("sequence":2)", R"("servicedDate":"2026-03")");
   ClaimPayload bill = only(read(text)).payload;
   CHECK_FALSE(bill.items.at(1).day.has_value());
-  CHECK(bill.problems == std::vector<Problem>{{ProblemCode::item_date_incomplete, 1}});
+  CHECK(further_problems(bill) == std::vector<Problem>{{ProblemCode::item_date_incomplete, 1}});
   REQUIRE(fit_version1(bill, {}));
-  CHECK(bill.problems.empty());
+  CHECK(further_problems(bill).empty());
   // A bare date as the end of the day of admission is some time of it.
   const auto day = with(small_bundle(), "2026-03-03T01:00:00Z", "2026-03-02");
-  CHECK(only(read(day)).payload.problems ==
+  CHECK(further_problems(only(read(day)).payload) ==
         std::vector<Problem>{{ProblemCode::time_without_hours, 1}});
 }
 

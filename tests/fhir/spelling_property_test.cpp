@@ -75,8 +75,9 @@ class Writer {
         R"({"reference":"Patient/p"},"type":{"coding":[{"code":"institutional"}]},"extension":)"
         R"([{"url":"https://baolian.example/fhir/StructureDefinition/invoice-payment",)"
         R"("extension":[{"url":"basic-pool","valueMoney":)" +
-            money(bill.basic_pool) + R"(}]}],"total":)" + money(total) + R"(,"item":[)" + items +
-            "]}"};
+            money(bill.basic_pool) + R"(},{"url":"cash","valueMoney":)" +
+            money(total - bill.basic_pool) + R"(}]}],"total":)" + money(total) + R"(,"item":[)" +
+            items + "]}"};
     return file(resources);
   }
 

@@ -138,7 +138,8 @@ Result<void> check_parts(const JsonNode& payment, std::string_view place) {
   return ok();
 }
 
-// Reads the parts of the invoice-payment extension. `rest` is the total minus the known parts.
+// Reads the parts of the invoice-payment extension. They must give the total: what is left may have
+// been paid by a fund, and an insurer would pay it again.
 // Before format 3 the payload has one field for medical aid and other funds: insurers pay neither
 // again.
 Result<void> read_payment(StayContext& stay, const BundleEntry& claim, Invoice& invoice,
@@ -176,13 +177,12 @@ Result<void> read_payment(StayContext& stay, const BundleEntry& claim, Invoice& 
   }
   const std::int64_t left =
       static_cast<std::int64_t>(*invoice.total) - static_cast<std::int64_t>(known);
-  if (left < 0 || (left != 0 && invoice.rest)) {
+  // The engine takes an unknown rest for the patient's money, once any part is stated.
+  if (payment != nullptr && !invoice.rest) invoice.rest = 0;
+  if (left != 0) {
     problems.push_back({ProblemCode::payment_parts_mismatch, left});
-    return ok();
-  }
-  if (!invoice.rest) invoice.rest = static_cast<std::uint64_t>(left);
-  // If the person's cash is stated, the rest has a payer that the bill does not name.
-  if (invoice.cash && *invoice.rest > 0) {
+  } else if (invoice.cash && invoice.rest > 0U) {
+    // If the person's cash is stated, the rest has a payer that the bill does not name.
     problems.push_back(
         {ProblemCode::payment_parts_mismatch, static_cast<std::int64_t>(*invoice.rest)});
   }

@@ -50,18 +50,28 @@ def refuse_second_policy(net, product):
 
 
 def wait_without_split(net):
-    """What basic insurance paid is not guessed: a bill that does not say it waits for a paper."""
+    """Who paid what is not guessed: the hospital learns how much is unexplained, and the claim waits for a paper."""
     stay = bundles.stay(20, PERSON, [("surgery", 700.0, "A")])
     claim = bundles.resources(stay, "Claim")[0]
-    claim["extension"] = [one for one in claim["extension"] if one["url"] != bundles.PAYMENT_URL]
-    filed = net.cli("hospital-a-registrar", "discharge", saved(net, "no-split", stay))["discharges"][0]["claims"][0]["claim"]
-    network.wait_for("it waits for a paper", 30,
-                     lambda: net.cli("insurer-a-adjuster", "claim", "show", filed)["state"] == "waiting_paper")
-    reasons = net.cli("insurer-a-adjuster", "claim", "explain", filed)["decisions"][0]["reasons"]
-    network.check([one["code"] for one in reasons] == ["payment_split_missing"], f"which paper: {reasons}")
-    bundles.resources(stay, "Claim")[0]["extension"].append(
-        {"url": bundles.PAYMENT_URL, "extension": [{"url": "basic-pool", "valueMoney": {"value": 500.0, "currency": "CNY"}}]})
-    corrected = net.cli("hospital-a-registrar", "discharge", saved(net, "split", stay))["discharges"][0]
+
+    def report(parts):
+        stated = [{"url": part, "valueMoney": {"value": yuan, "currency": "CNY"}} for part, yuan in parts.items()]
+        claim["extension"] = [{"url": bundles.PAYMENT_URL, "extension": stated}] if parts else []
+        return net.cli("hospital-a-registrar", "discharge", saved(net, "split", stay))["discharges"][0]
+
+    for parts, missing, reason in (({}, 70000, "payment_split_missing"), ({"basic-pool": 400}, 30000, "payment_parts_mismatch")):
+        reported = report(parts)
+        network.check(reported["problems"] == [f"payment_parts_mismatch {missing}"], f"the answer names the amount: {reported}")
+        filed = reported["claims"][0]["claim"]
+
+        def waits():
+            if net.cli("insurer-a-adjuster", "claim", "show", filed)["state"] != "waiting_paper":
+                return False
+            decision = net.cli("insurer-a-adjuster", "claim", "explain", filed)["decisions"][-1]
+            return [one["code"] for one in decision["reasons"]] == [reason]
+
+        network.wait_for(f"it waits for a paper: {reason}", 30, waits)
+    corrected = report({"basic-pool": 400, "aid": 100, "cash": 200})
     network.check(corrected["corrected"], f"reported again with it: {corrected}")
     claim = corrected["claims"][0]["claim"]
     network.wait_for("it is paid", 30, lambda: net.cli("insurer-a-adjuster", "claim", "show", claim)["state"] == "closed")

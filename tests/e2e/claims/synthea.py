@@ -39,7 +39,8 @@ def without_basic_insurance(bundle):
     """Synthea's claims do not say what basic insurance paid, so that each would wait for a paper."""
     for _, claim in payouts.resources(bundle, "Claim"):
         nothing = {"url": "basic-pool", "valueMoney": {"value": 0, "currency": "USD"}}
-        claim.setdefault("extension", []).append({"url": payouts.EXTENSION + "invoice-payment", "extension": [nothing]})
+        parts = [nothing, {"url": "cash", "valueMoney": claim["total"]}]
+        claim.setdefault("extension", []).append({"url": payouts.EXTENSION + "invoice-payment", "extension": parts})
     return bundle
 
 

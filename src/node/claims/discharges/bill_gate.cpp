@@ -37,7 +37,7 @@ Hash charges_hash(contracts::ClaimPayload bill) {
     if (!item.code.empty()) item.name.clear();
     item.prescriber.clear();
   }
-  return hashes_of(bill).bill;
+  return hashes_of(with_computed_rest(std::move(bill))).bill;
 }
 
 Salt charges_name(const Services& services, const Hash& version, const Hash& charges) {

@@ -285,8 +285,10 @@ EncounterTag newest_stay(const Services& services, std::string_view number,
 }
 
 bool is_repetition(const EarlierReport& report, const contracts::ClaimPayload& bill) {
-  return report.bill == hashes_of(bill).bill ||
-         (report.has_decision && report.bill == hashes_of(without_format_3(bill)).bill);
+  if (report.bill == hashes_of(bill).bill) return true;
+  const contracts::ClaimPayload as_before = with_computed_rest(bill);
+  return report.bill == hashes_of(as_before).bill ||
+         (report.has_decision && report.bill == hashes_of(without_format_3(as_before)).bill);
 }
 
 bool takes_corrections(const Services& services, const EarlierReport& report) {

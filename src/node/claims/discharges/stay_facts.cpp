@@ -91,8 +91,21 @@ contracts::ClaimPayload without_format_3(contracts::ClaimPayload bill) {
   return bill;
 }
 
+contracts::ClaimPayload with_computed_rest(contracts::ClaimPayload bill) {
+  for (contracts::Invoice& invoice : bill.invoices) {
+    if (!invoice.total || invoice.rest > 0U) continue;
+    invoice.rest = invoice.total;
+    for (const auto& part : {invoice.basic_pool, invoice.serious_illness, invoice.aid,
+                             invoice.other_funds, invoice.account, invoice.cash}) {
+      if (!part || !invoice.rest) continue;
+      invoice.rest = *part <= *invoice.rest ? std::optional(*invoice.rest - *part) : std::nullopt;
+    }
+  }
+  return bill;
+}
+
 BillHashes hashes_of(const contracts::ClaimPayload& bill) {
-  contracts::ClaimPayload stripped = without_format_3(bill);
+  contracts::ClaimPayload stripped = without_format_3(with_computed_rest(bill));
   stripped.encounter_number.clear();
   stripped.admitted = TimeMs{bill.admitted_day};
   stripped.discharged = TimeMs{bill.discharged_day};

@@ -17,6 +17,9 @@ namespace baolian::node {
 
 /// The bill as it is read below protocol version 3.
 contracts::ClaimPayload without_format_3(contracts::ClaimPayload bill);
+/// The bill as releases up to 0.4 read it, and so as their stored hashes have it: what the stated
+/// payments leave of the total is the rest.
+contracts::ClaimPayload with_computed_rest(contracts::ClaimPayload bill);
 BillHashes hashes_of(const contracts::ClaimPayload& bill);
 
 /// Without the leading zeros that programs add and lose.

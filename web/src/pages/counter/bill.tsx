@@ -70,7 +70,9 @@ export function faultsOf(bill: Bill, isDecided = false, found: Fault[] = []): Fi
     waits: true,
     fen: amount_fen,
   }));
-  const ofBill = bill.problems.map((text) => {
+  // Without a split, its own line below says the same.
+  const problems = bill.problems.filter((text) => bill.has_payment_split || !text.startsWith('payment_parts_mismatch'));
+  const ofBill = problems.map((text) => {
     const [code = '', detail] = text.split(' ');
     return {
       where: words.bill,

@@ -373,8 +373,8 @@ export const problemWords = defineWords({
   invoice_without_total: ['票据缺少总额', 'an invoice has no total'],
   no_invoice: ['缺少票据', 'there is no invoice'],
   payment_parts_mismatch: [
-    '各方支付之和与总额不符，可能漏填了基金',
-    'the payments do not add up to the total; a fund may be missing',
+    '各方支付之和与总额不符，可能漏填了基金或个人支付',
+    'the payments do not add up to the total; a fund or the patient’s part may be missing',
   ],
   self_pay_part: [
     '甲、乙类项目注明了自费金额，请将该金额单列为丙类项目',
