@@ -1,8 +1,10 @@
 // Calls of the national insurance interface as bills.
 #include <nlohmann/json.hpp>
 
+#include "formats/fhir/comparable_bill.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/fhir.h"
+#include "formats/input/code_table.h"
 #include "support/catch.h"
 
 namespace baolian::fhir::national_test {
@@ -92,16 +94,17 @@ TEST_CASE("national calls: other layouts give the same record", "[national]") {
 TEST_CASE("national calls: cancellations and new numbers", "[national]") {
   CHECK(stay_in(calls(5).dump()).is_reversed);
   json file = calls(7);
-  file.push_back(
-      call("4101A", {{"setl_id", "JS2603"}, {"bill_code", "9906"}, {"bill_no", "77"}}, "setlinfo"));
+  file.push_back(call("4101A",
+                      {{"setl_id", "JS2603"}, {"bill_code", "99060126"}, {"bill_no", "0000000077"}},
+                      "setlinfo"));
   file.push_back(call("2403", {{"begntime", "2026-04-12 08:00:00"}}, "adminfo"));
   const Discharge stay = stay_in(file.dump());
-  CHECK(stay.payload.invoices.at(0).number == "77");
+  CHECK(stay.payload.invoices.at(0).number == "0000000077");
   CHECK(stay.void_invoices == std::vector<std::string>{"0000260102", "0000260101"});
   CHECK(format_civil_day(*stay.payload.items.back().day) == "2026-04-14");
   CHECK(format_civil_day(stay.payload.admitted_day) == "2026-04-12");
   file.push_back(call("2601", {{"omsgid", "M4101A"}}));
-  CHECK(stay_in(file.dump()).void_invoices == std::vector<std::string>{"77", "0000260101"});
+  CHECK(stay_in(file.dump()).void_invoices == std::vector<std::string>{"0000000077", "0000260101"});
   file.push_back(call("2405", {}));
   check_refused(file, "needs its 2402");
 }
@@ -174,6 +177,155 @@ TEST_CASE("national calls: a final settlement without costs ends an interim bill
   CHECK(stay.payload.invoices.size() == 1);
 }
 
+std::string items_in(const json& file) {
+  std::string out;
+  const Discharge stay = stay_in(file.dump());
+  for (const Item& one : stay.payload.items) {
+    out.append(enum_name(one.catalogue_class)).append(std::to_string(*one.amount / 100));
+    out.append(one.name);
+  }
+  return out;
+}
+
+TEST_CASE("national calls: a part above the price limit is an item of class C", "[national]") {
+  json file = calls(4);
+  json& results = file[1]["output"]["result"];
+  json& settlement = file[3]["output"]["setlinfo"];
+  results[1]["overlmt_amt"] = 4000;
+  check_refused(file, "overlmt_selfpay");
+  settlement["overlmt_selfpay"] = 4000;
+  CHECK(items_in(file) == "A3000B13000C2000C4000EXAMPLE-OPERATION（超限价）C28000");
+  results[0]["overlmt_amt"] = 3000;
+  results[1].erase("overlmt_amt");
+  results[2].update({{"fulamt_ownpay_amt", 27000}, {"overlmt_amt", 1000}});
+  settlement["fulamt_ownpay_amt"] = 29000;
+  CHECK(items_in(file) ==
+        "C3000EXAMPLE-WARD（超限价）B17000C2000C27000C1000EXAMPLE-IMPLANT（超限价）");
+  results[2]["overlmt_amt"] = 1001;
+  check_refused(file, "no parts of det_item_fee_sumamt");
+}
+
+TEST_CASE("national calls: fields that change nothing refuse nothing", "[national]") {
+  const std::string record = stay_in(calls(4).dump()).source_bundle;
+  const std::vector<std::pair<std::string, json>> harmless = {
+      {"/1/output/result/0/fulamt_ownpay_amt", nullptr},
+      {"/2/input/diseinfo/0/diag_type", 2},
+      {"/2/input/diseinfo/1/diag_type", 3},
+      {"/3/output/setlinfo/med_type", "24"},
+      {"/3/output/setlinfo/med_type", "9925"},
+      {"/3/output/setlinfo/psn_cert_type", "17"},
+      {"/3/output/setlinfo/setl_time", nullptr},
+      {"/3/output/setlinfo/maf_pay", ""}};
+  for (const auto& [path, value] : harmless) {
+    INFO(path);
+    const json::json_pointer field(path);
+    json file = calls(4);
+    file[field] = value;
+    CHECK(stay_in(file.dump()).source_bundle == record);
+    file[field.parent_pointer()].erase(field.back());
+    CHECK(stay_in(file.dump()).source_bundle == record);
+  }
+  json file = calls(4);
+  file[3]["output"]["setlinfo"].erase("psn_cash_pay");
+  CHECK(read_discharges(file.dump(), {.has_settlement = true})->discharges[0].payload.problems ==
+        std::vector<Problem>{{ProblemCode::payment_parts_mismatch, 3'500'000}});
+  file[3]["output"]["setlinfo"]["maf_pay"] = -1;
+  check_refused(file, "maf_pay");
+}
+
+TEST_CASE("national calls: the person's number may be of any system of the chain", "[national]") {
+  json file = calls(4);
+  const auto system = [&](const char* number) {
+    file[3]["output"]["setlinfo"]["certno"] = number;
+    const auto read = read_discharges(
+        file.dump(),
+        {.person_id_systems = {"urn:own", "urn:oid:2.16.156.10011.1.3"}, .has_settlement = true});
+    return read ? read->discharges[0].payload.person.system : "refused";
+  };
+  CHECK(system("810000196709120033") == "urn:oid:2.16.156.10011.1.3");
+  CHECK(system("DEUC01X00T47") == "urn:own");
+  CHECK(system("81000019670912003") == "refused");
+}
+
+TEST_CASE("national calls: a variant counts as its call, and keeps its name", "[national]") {
+  json file = calls(7);
+  file[6]["infno"] = "2304A";
+  const Discharge stay = stay_in(file.dump());
+  CHECK(stay.source_bundle == stay_in(calls(7).dump()).source_bundle);
+  CHECK(std::ranges::count(stay.calls, "2304A JS2603") == 1);
+}
+
+std::string diagnoses_in(const json& file) {
+  std::string out;
+  const Discharge stay = stay_in(file.dump());
+  for (const Diagnosis& one : stay.payload.diagnoses) {
+    CHECK(one.system == input::kInsuranceDiagnoses);
+    out.append(one.code).append(" ");
+  }
+  return out;
+}
+
+TEST_CASE("national calls: a diagnosis replaces only that of its stage and number", "[national]") {
+  json file = calls(4);
+  const auto add = [&](const char* infno, json row) {
+    file.push_back(call(infno, {{"setl_id", "JS2601"}}, "setlinfo"));
+    file.back()["input"]["dscginfo"] = {{"endtime", "2026-04-20 09:00:00"}};
+    file.back()["input"]["diseinfo"] = json::array({std::move(row)});
+    return diagnoses_in(file);
+  };
+  CHECK(add("2403", {{"diag_srt_no", 2}, {"diag_code", "I10.x00"}}) ==
+        "M16.900 E11.900 M25.500 I10.x00 ");
+  CHECK(add("2403", {{"diag_srt_no", 1}, {"diag_code", "M25.400"}}) ==
+        "M16.900 E11.900 M25.400 I10.x00 ");
+  CHECK(add("2403", {{"diag_srt_no", 2}, {"diag_code", "I10.x00"}, {"vali_flag", 0}}) ==
+        "M16.900 E11.900 M25.400 ");
+  CHECK(add("4101A", {{"diag_code", "O26.900"}}) == "M16.900 E11.900 M25.400 O26.900 ");
+  CHECK(add("4101A", {{"diag_code", "M16.900"}}) == "M16.900 E11.900 M25.400 O26.900 ");
+  for (const char* code : {"A04.03.18", "A17.41", "BNW010", ""}) {
+    CHECK(add("2403", {{"diag_srt_no", 1}, {"diag_code", code}}) ==
+          "M16.900 E11.900 M25.400 O26.900 ");
+  }
+  CHECK(read_discharges(file.dump(), {.has_settlement = true})->passed_over.size() == 4);
+  file.push_back(call("2405", {}));
+  CHECK(add("2402", {{"diag_code", "A09.901"}}) == "A09.901 M25.400 O26.900 M16.900 ");
+  file = calls(4);
+  file[0]["input"].erase("diseinfo");
+  file[2]["input"]["diseinfo"] = {{"diag_code", "A04.03.18"}};
+  check_refused(file, "no diag_code of ICD-10");
+}
+
+TEST_CASE("national calls: only an e-invoice's numbers name the invoice", "[national]") {
+  const auto name = [](const char* code, const char* number) {
+    json file = calls(4);
+    file.push_back(call("4101", {{"setl_id", "JS2601"}, {"bill_code", code}, {"bill_no", number}},
+                        "setlinfo"));
+    const Invoice invoice = stay_in(file.dump()).payload.invoices.at(0);
+    return invoice.code + '/' + invoice.number;
+  };
+  CHECK(name("99060126", "0000000077") == "99060126/0000000077");
+  CHECK(name("-", "26992000000012345678") == "/26992000000012345678");
+  CHECK(name("-", "-") == "/0000260101");
+  CHECK(name("0000000077", "0000000077") == "/0000260101");
+  CHECK(name("00000000", "0000000000") == "/0000260101");
+}
+
+TEST_CASE("national calls: without a discharge, a trial ends with its last line", "[national]") {
+  json file = calls(4);
+  file.erase(2);
+  file[2]["infno"] = "2303";
+  file[2]["output"]["setlinfo"]["setl_time"] = nullptr;
+  CHECK(stay_in(file.dump(), /*is_draft=*/true).discharged_text == "2026-04-14T11:00:00+08:00");
+}
+
+TEST_CASE("national calls: a stay has the hash that nodes have stored for it", "[national]") {
+  ClaimPayload bill = stay_in(calls(7).dump()).payload;
+  const std::string text = comparable_bill(bill);
+  for (Diagnosis& one : bill.diagnoses) one.version.clear();
+  CHECK(comparable_bill(bill) != text);  // in FHIR, another system is a correction
+  for (Diagnosis& one : bill.diagnoses) one.system = input::kHospitalDiagnoses;
+  CHECK(comparable_bill(bill) == text);
+}
+
 TEST_CASE("national calls: a wrong or missing field is named", "[national]") {
   const std::vector<std::pair<std::string, json>> wrong = {
       {"/0/input/mdtrtinfo/begntime", "13/04/2026"},
@@ -181,15 +333,11 @@ TEST_CASE("national calls: a wrong or missing field is named", "[national]") {
       {"/1/input/feedetail/1/det_item_fee_sumamt", "1.005"},
       {"/1/output/result/0/feedetl_sn", "9"},
       {"/1/output/result/0/chrgitm_lv", "04"},
-      {"/1/output/result/0/fulamt_ownpay_amt", 3001},
-      {"/2/input/diseinfo/0/diag_type", "西医"},
       {"/4/input/data/setl_id", "JS2602"},
       {"/4/infcode", "ok"},
       {"/6/output/setlinfo/certno", "99999919880615****"},
       {"/6/output/setlinfo/certno", "999999197501200028"},
-      {"/6/output/setlinfo/psn_cert_type", "08"},
-      {"/6/output/setlinfo/med_type", "11"},
-      {"/6/output/setlinfo/maf_pay", -1},
+      {"/6/output/setlinfo/medfee_sumamt", -1},
       {"/6/output/setlinfo/fund_pay_sumamt", 13000}};
   for (const auto& [path, value] : wrong) {
     const json::json_pointer field(path);

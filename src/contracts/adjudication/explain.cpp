@@ -7,6 +7,7 @@
 #include "contracts/adjudication/shortfall.h"
 #include "contracts/adjudication/terms.h"
 #include "contracts/calendar.h"
+#include "contracts/claims/price_limit.h"
 
 namespace baolian::contracts {
 namespace {
@@ -157,6 +158,26 @@ class Explanation {
          {});
   }
 
+  void above_price_limits() {
+    std::uint64_t charged = 0;
+    std::uint64_t returned = 0;
+    for (std::size_t i = 0; i < payload_.items.size(); ++i) {
+      const Item& item = payload_.items[i];
+      if (item.catalogue_class != CatalogueClass::c || !item.name.ends_with(kAbovePriceLimit)) {
+        continue;
+      }
+      const auto& credits = payload_.additions.credits;
+      std::uint64_t& sum =
+          std::binary_search(credits.begin(), credits.end(), i) ? returned : charged;
+      sum = add_limited(sum, item.amount.value_or(0));
+    }
+    if (charged <= returned) return;
+    line({"账单中有 {} 超出医保限价（超限价自费），按目录外费用处理。",
+          "{} of the bill is above the price limits of basic insurance, and so outside the "
+          "catalogue."},
+         {money(charged - returned)});
+  }
+
   void summary() {
     const std::uint64_t left = left_by_basic_insurance();
     if (left < decision_.billed) {
@@ -166,6 +187,7 @@ class Explanation {
     } else {
       line({"账单合计 {}。", "The bill is {}."}, {money(decision_.billed)});
     }
+    above_price_limits();
     if (!is_decided()) {
       line({"目前尚未决定赔付金额。", "No payout is decided yet."}, {});
       return;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "core/normalized_text.h"
+#include "formats/fhir/national/diagnoses.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::fhir {
@@ -87,8 +88,11 @@ std::string comparable_bill(const ClaimPayload& bill) {
   std::vector<std::string> diagnoses;
   for (std::size_t i = 0; i < bill.diagnoses.size(); ++i) {
     const contracts::Diagnosis& one = bill.diagnoses[i];
+    // Releases up to 0.4 took the codes of calls for clinical ones, and their hashes are stored.
+    const bool is_of_calls = one.system == kPlatformDiagnoses && one.version == kPlatformEdition;
+    const std::string system = is_of_calls ? "urn:oid:2.16.156.10011.2.3.3.11" : one.system;
     diagnoses.push_back(part(std::string(enum_name(one.role))) +
-                        part(codes(one.system, one.code, bill.additions.diagnosis_codes, i)));
+                        part(codes(system, one.code, bill.additions.diagnosis_codes, i)));
   }
   std::vector<std::string> invoices;
   for (std::size_t i = 0; i < bill.invoices.size(); ++i) invoices.push_back(invoice_text(bill, i));

@@ -38,7 +38,8 @@ class Stay:
 
     def own(self, text):
         text = re.sub(r'"certno":"\d{18}"', f'"certno":"{settlement_network.person_number(self.serial)}"', text)
-        return re.sub(r'("(?:mdtrt_id|setl_id|invono|bill_no)":")(?=\w)', rf"\g<1>{self.serial}", text)
+        text = re.sub(r'("bill_no":")\d\d', rf"\g<1>{self.serial}", text)
+        return re.sub(r'("(?:mdtrt_id|setl_id|invono)":")(?=\w)', rf"\g<1>{self.serial}", text)
 
     def file(self, content):
         file = self.net.root / "calls.json"
@@ -75,12 +76,12 @@ def corrections(net):
     stay.expect(pays_fen=760_000, to_hospital_fen=-320_000, due_now_fen=-80_000, receipt_missing=False)
     stay.check_outdated(CANCELLED)
     stay.check_outdated(SETTLED)
-    list_of_settlement = {"mdtrt_id": stay.number, "setl_id": f"{stay.serial}JS2603", "bill_code": "99060126", "bill_no": "555"}
+    list_of_settlement = {"mdtrt_id": stay.number, "setl_id": f"{stay.serial}JS2603", "bill_code": "99060126", "bill_no": "0000000555"}
     stay.calls.append({"infno": "4101A", "msgid": "list", "input": {"setlinfo": list_of_settlement}, "infcode": 0})
     stay.send(CORRECTED + 1)
     stay.expect(bill_version=4, pays_fen=760_000, due_now_fen=-80_000)
     net.cli(CLERK, "counter", "reverse", stay.number)
-    stay.calls.append(stay.calls[-1] | {"msgid": "list again", "input": {"setlinfo": list_of_settlement | {"bill_no": "556"}}})
+    stay.calls.append(stay.calls[-1] | {"msgid": "list again", "input": {"setlinfo": list_of_settlement | {"bill_no": "0000000556"}}})
     stay.check_outdated(CORRECTED + 2)
 
 
@@ -141,6 +142,35 @@ def draft(net):
     stay.calls[3]["infno"] = "2303"
     check(net.cli(CLERK, "counter", "preview", stay.file(SETTLED))["patient_pays_fen"] == 2_520_000, "a 2303 gives a preview")
     check("no 2304" in str(net.cli(CLERK, "counter", "settle", stay.file(SETTLED), fine=(1, 2))), "and no report")
+
+
+def price_limit(net):
+    stay = Stay(net)
+    stay.calls[1]["output"]["result"][1]["overlmt_amt"] = stay.calls[3]["output"]["setlinfo"]["overlmt_selfpay"] = 4000
+    claim = stay.send(SETTLED)["claims"][0]["claim"]
+    stay.expect(pays_fen=1_400_000)
+    explained = json.dumps(net.cli("insurer-a-adjuster", "claim", "explain", claim))
+    check("4,000.00 CNY of the bill is above the price limits" in explained, f"the letter names it: {explained}")
+
+
+def every_later_call(net):
+    """The file is sent after each call, as the guide asks."""
+    stay = Stay(net)
+    again = stay.calls[CANCELLED:]
+    del stay.calls[CANCELLED:]
+    of_stay = {"mdtrt_id": stay.number, "setl_id": f"{stay.serial}JS2601"}
+    paper = {"infno": "4101A", "msgid": "list", "input": {"setlinfo": of_stay | {"bill_code": "-", "bill_no": "-"}}, "infcode": 0}
+    stay.calls.insert(SETTLED, paper)
+    stay.send(SETTLED)
+    check(stay.send(SETTLED + 1)["repeated"], "a list without an e-invoice changes nothing")
+    stay.send(len(stay.calls))
+    for call in ({"infno": "2405", "msgid": "back", "input": {"data": of_stay}, "infcode": 0}, stay.calls[2] | {"msgid": "leaves"}):
+        stay.calls.append(call)
+        stay.send(len(stay.calls))
+        stay.expect(reversed=True, pays_fen=0)
+    stay.calls += [again[0], again[1] | {"infno": "2304A"}]
+    stay.send(len(stay.calls))
+    stay.expect(reversed=False, pays_fen=760_000)
 
 
 def simulation(net):
@@ -209,16 +239,29 @@ def samples(net, folder):
                         public=sum(fen(one["total"]) - fen(one["account"]) - fen(one["cash"]) for one in bill["invoices"]))
 
 
+def reported_files(net, folder):
+    if not folder.exists():
+        return print(f"not run: the reported files are not in {folder}")
+    for name, product, options, right in (("second-diagnosis-type-2", "full-indemnity", (), ("needs_person", 0)),
+                                          ("diagnosis-types-3-and-4", "full-indemnity", (), ("payable", 500_000)),
+                                          ("price-limit", "counter-copayment", ("--expense", "1=2000.00"), ("payable", 15_484))):
+        decision, = net.cli(CLERK, "product", "explain", bundles.EXAMPLES / "products" / f"{product}.json",
+                            "--bill", folder / f"calls-{name}.json", *options)["decisions"]
+        check((decision["outcome"], decision["payable_minor"]) == right, f"{name}: {decision}")
+
+
 def test(make, options):
     with settlement_network.calendar(options, datetime.date(2026, 2, 20)) as calendar:
         bundles.today = lambda: calendar.today
         net = make()
         net.start()
-        net.enrol([settlement_network.person_number(one) for one in range(10, 46)], product=insured_stays.publish(net, "counter-city"))
+        net.enrol([settlement_network.person_number(one) for one in range(10, 48)], product=insured_stays.publish(net, "counter-city"))
         evaluators.go_to(calendar.clock, datetime.date(2026, 8, 20))
-        for story in (corrections, newest_file_first, other_receipts, cancelled_at_counter, interim_bills, draft, simulation, digital_invoice):
+        for story in (corrections, newest_file_first, other_receipts, cancelled_at_counter, interim_bills, draft, price_limit, every_later_call,
+                      simulation, digital_invoice):
             story(net)
             print(f"{story.__name__}: ok", flush=True)
+        reported_files(net, pathlib.Path(options.data) / "reported")
         samples(net, pathlib.Path(options.data) / "hospital-formats")
 
 

@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <cstdlib>
 #include <map>
+#include <utility>
 
+#include "contracts/claims/price_limit.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/money.h"
 #include "formats/fhir/person_number.h"
@@ -16,7 +18,6 @@ namespace {
 
 constexpr const char* kOwnNames = "https://baolian.example/fhir/";
 constexpr const char* kResidentNumbers = "urn:oid:2.16.156.10011.1.3";
-constexpr const char* kNationalDiagnoses = "urn:oid:2.16.156.10011.2.3.3.11";
 constexpr const char* kOfStay = R"("encounter":[{"reference":"Encounter/stay"}])";
 /// Sums of all lines of a stay then fit.
 constexpr std::uint64_t kCallFenMax = 100'000'000'000'000;
@@ -30,10 +31,15 @@ std::string decimal_of(const JsonNode* owner, std::string_view key) {
   return out;
 }
 
+/// The whole of a line or a settlement must be there. A part that is missing, null or empty is 0:
+/// the comparisons of sums find a real gap.
 Result<std::int64_t> fen_of(const JsonNode* owner, const std::string& key,
                             const std::string& place) {
   const JsonNode* node = member_in(owner, key);
-  if (node == nullptr || !node->items.empty()) return invalid_at(place, key + " is missing");
+  const bool is_whole = key == "det_item_fee_sumamt" || key == "medfee_sumamt";
+  if (node == nullptr ? is_whole : !node->items.empty()) {
+    return invalid_at(place, key + " is missing");
+  }
   const std::string text = decimal_of(owner, key);
   if (text.empty()) return std::int64_t{0};
   TRY(const SignedAmount amount, with_place(place + ": " + key, parse_signed_amount(text, 2)));
@@ -42,9 +48,6 @@ Result<std::int64_t> fen_of(const JsonNode* owner, const std::string& key,
 }
 
 Result<std::int64_t> settled_fen(const NationalInvoice& invoice, const std::string& key) {
-  if (key == "hosp_part_amt" && member_in(invoice.settlement, key) == nullptr) {
-    return std::int64_t{0};
-  }
   TRY(const std::int64_t out, fen_of(invoice.settlement, key, invoice.call->place()));
   if (out >= 0) return out;
   return fail_at(Errc::bad_amount, invoice.call->place(), key + " is negative");
@@ -96,20 +99,38 @@ struct NationalItems {
     if (line.result == nullptr) return invalid_at(place, "no result has its feedetl_sn");
     TRY(const std::int64_t amount, fen_of(line.request, "det_item_fee_sumamt", place));
     TRY(const std::int64_t own, fen_of(line.result, "fulamt_ownpay_amt", place));
-    if (own < std::min<std::int64_t>(amount, 0) || own > std::max<std::int64_t>(amount, 0)) {
-      return invalid_at(place, "fulamt_ownpay_amt is no part of det_item_fee_sumamt");
+    TRY(const std::int64_t above, fen_of(line.result, "overlmt_amt", place));
+    const auto is_part = [&](std::int64_t fen) {
+      return fen >= std::min<std::int64_t>(amount, 0) && fen <= std::max<std::int64_t>(amount, 0);
+    };
+    if (!is_part(own) || !is_part(above) || !is_part(own + above)) {
+      return invalid_at(place,
+                        "fulamt_ownpay_amt and overlmt_amt are no parts of det_item_fee_sumamt");
     }
     const std::string level = code_of(line.result, "chrgitm_lv");
     if (level != "1" && level != "2" && level != "3") {
       return invalid_at(place, "chrgitm_lv must be 01, 02 or 03");
     }
     TRY(const std::string time, local_time(line.charge, "fee_ocur_time", place, zone));
-    const std::string shared = shared_members(*line.request, time.substr(0, time.find('T')));
-    const bool is_class_c = level == "3" || (own != 0 && own == amount);
+    const std::string day = time.substr(0, time.find('T'));
+    const std::string name = field_of(line.request, "medins_list_name");
+    const std::int64_t outside = level == "3" ? amount - above : own;
     const char in_catalogue = level == "1" ? 'A' : 'B';
-    add_item(shared + quantity_member(*line.request), is_class_c ? 'C' : in_catalogue,
-             is_class_c ? amount : amount - own);
-    if (!is_class_c && own != 0) add_item(shared, 'C', own);
+    // The first item has the quantity.
+    std::string quantity = quantity_member(*line.request);
+    const auto add_part = [&](const std::string& text, char catalogue_class, std::int64_t fen) {
+      add_item(shared_members(*line.request, text, day) + std::exchange(quantity, ""),
+               catalogue_class, fen);
+    };
+    if (amount == 0 || amount != outside + above) {
+      add_part(name, level == "3" ? 'C' : in_catalogue, amount - outside - above);
+    }
+    if (outside != 0) add_part(name, 'C', outside);
+    if (above != 0) {
+      add_part((name.empty() ? field_of(line.request, "med_list_codg") : name) +
+                   std::string(contracts::kAbovePriceLimit),
+               'C', above);
+    }
     return ok();
   }
 
@@ -129,7 +150,8 @@ struct NationalItems {
                        count->value / 1'000'000, count->value % 1'000'000);
   }
 
-  std::string shared_members(const JsonNode& line, const std::string& day) {
+  std::string shared_members(const JsonNode& line, const std::string& name,
+                             const std::string& day) {
     JsonTexts codes;
     for (const auto& [key, system] :
          {std::pair("med_list_codg", "national-item"), {"medins_list_codg", "hospital-item"}}) {
@@ -137,7 +159,6 @@ struct NationalItems {
       if (code.empty()) continue;
       codes.push_back(coding_json(fmt::format("{}CodeSystem/{}", kOwnNames, system), code));
     }
-    const std::string name = field_of(&line, "medins_list_name");
     std::string out = fmt::format(
         R"("productOrService":{{"coding":[{}]{}}},"servicedDate":"{}",{})", fmt::join(codes, ","),
         name.empty() ? "" : ",\"text\":" + json_quoted(name), day, kOfStay);
@@ -185,22 +206,20 @@ Result<std::string> payment_extensions(const NationalInvoice& invoice) {
 /// The members of a valid Claim that have its amounts.
 Result<std::string> amount_members(const NationalInvoice& invoice, int zone) {
   const NationalCall& call = *invoice.call;
-  const std::string kind = code_of(invoice.settlement, "med_type");
-  if (!kind.starts_with("21") && kind != "22" && kind != "28" && kind != "52") {
-    return call.refuse("med_type is not that of a stay (21..., 22, 28, 52); send the bill as FHIR");
-  }
   TRY(const std::int64_t total, settled_fen(invoice, "medfee_sumamt"));
   TRY(const std::int64_t own, fen_of(invoice.settlement, "fulamt_ownpay_amt", call.place()));
+  TRY(const std::int64_t above, fen_of(invoice.settlement, "overlmt_selfpay", call.place()));
   TRY(const std::string extensions, payment_extensions(invoice));
   if (invoice.lines.empty()) {
     return call.refuse("the settlement has no line; add its calls 2301, or its 5204");
   }
   NationalItems lines;
   for (const FeeLine& line : invoice.lines) TRY(lines.add(line, zone));
-  if (lines.class_c != own) {
+  if (lines.class_c != own + above) {
     return call.refuse(
-        "fulamt_ownpay_amt differs from the lines of class C; add the 5204 for this setl_id, which "
-        "has the lines as they were settled");
+        "fulamt_ownpay_amt plus overlmt_selfpay differs from the lines of class C; add the 5204 "
+        "for "
+        "this setl_id, which has the lines as they were settled");
   }
   return fmt::format(R"("status":"active","extension":[{}],"total":{},"careTeam":[{}],"item":[{}])",
                      extensions, money_json(total), fmt::join(lines.team, ","),
@@ -222,44 +241,37 @@ std::string claim_json(const NationalInvoice& invoice, std::size_t id, const std
 
 Result<std::string> diagnosis_member(const NationalStay& stay) {
   JsonTexts out;
-  for (const NationalCall* call : {stay.discharge, stay.admission_diagnoses}) {
-    if (call == nullptr) continue;
-    std::multimap<std::pair<bool, std::uint64_t>, std::string> ranked;
-    for (const JsonNode& row : rows_of(member_in(call->input, "diseinfo"))) {
-      const std::string type = code_of(&row, "diag_type");
-      if (type == "2" || type == "3" || code_of(&row, "vali_flag") == "0") continue;
-      if (type != "1" || field_of(&row, "diag_code").empty()) {
-        return call->refuse("each diagnosis needs diag_code, and diag_type 1, 2 or 3");
-      }
-      const auto rank = parse_amount(code_of(&row, "diag_srt_no"), 0);
-      ranked.emplace(std::pair(code_of(&row, "maindiag_flag") != "1", rank ? *rank : UINT64_MAX),
-                     field_of(&row, "diag_code"));
-    }
-    for (const auto& [rank, code] : ranked) {
-      const char* at_discharge = rank.first ? "discharge" : "principal";
-      out.push_back(fmt::format(
-          R"({{"sequence":{},"diagnosisCodeableConcept":{{"coding":[{}]}},"type":[{}]}})",
-          out.size() + 1, coding_json(kNationalDiagnoses, code),
-          hl7_concept("ex-diagnosistype", call == stay.discharge ? at_discharge : "admitting")));
-    }
+  for (const NationalDiagnosis& one : stay.diagnoses.in_order()) {
+    out.push_back(fmt::format(R"({{"sequence":{},"diagnosisCodeableConcept":{{"coding":[)"
+                              R"({{"system":"{}","version":"{}","code":{}}}]}},"type":[{}]}})",
+                              out.size() + 1, kPlatformDiagnoses, kPlatformEdition,
+                              json_quoted(one.code), hl7_concept("ex-diagnosistype", one.type)));
   }
   if (!out.empty()) return fmt::format(R"(,"diagnosis":[{}])", fmt::join(out, ","));
-  return (stay.discharge != nullptr ? stay.discharge : stay.admission_diagnoses)
-      ->refuse("diseinfo has no diagnosis with diag_type 1");
+  return (stay.discharge != nullptr ? stay.discharge : stay.admission)
+      ->refuse("diseinfo has no diag_code of ICD-10");
 }
 
-Result<std::string> patient_json(const NationalStay& stay) {
+/// Requires: one of `systems` takes the number.
+std::string system_of_number(const std::string& number, const std::vector<std::string>& systems) {
+  const auto takes_it = [&](const std::string& one) {
+    return read_person_number(number, {one}).has_value();
+  };
+  // A system of the chain's own takes any number.
+  return takes_it(kResidentNumbers) ? kResidentNumbers : *std::ranges::find_if(systems, takes_it);
+}
+
+/// The number decides, not `psn_cert_type`: residence permits and social security cards have
+/// numbers like the identity card's.
+Result<std::string> patient_json(const NationalStay& stay, const FhirOptions& options) {
   std::string number;
   std::string name;
   for (const NationalInvoice& invoice : stay.invoices) {
     const auto refuse = [&](const std::string& what) {
       return fail_at(Errc::fhir_no_person, invoice.call->place(), what);
     };
-    if (code_of(invoice.settlement, "psn_cert_type") != "1") {
-      return refuse("psn_cert_type is not 01 (resident identity card); send the bill as FHIR");
-    }
     const auto read =
-        read_person_number(field_of(invoice.settlement, "certno"), {kResidentNumbers});
+        read_person_number(field_of(invoice.settlement, "certno"), options.person_id_systems);
     if (!read) return refuse("certno: " + read.error().context);
     if (!number.empty() && number != read->number) {
       return refuse("certno differs from that of an earlier 2304; a stay is of one person");
@@ -269,9 +281,19 @@ Result<std::string> patient_json(const NationalStay& stay) {
     if (!written.empty() && (name.empty() || !invoice.is_cancelled)) name = written;
   }
   return fmt::format(R"({{"resourceType":"Patient","id":"patient",)"
-                     R"("identifier":[{{"system":"{}","value":{}}}]{}}})",
-                     kResidentNumbers, json_quoted(number),
+                     R"("identifier":[{{"system":{},"value":{}}}]{}}})",
+                     json_quoted(system_of_number(number, options.person_id_systems)),
+                     json_quoted(number),
                      name.empty() ? "" : R"(,"name":[{"text":)" + json_quoted(name) + "}]");
+}
+
+/// The time of the latest line, or `start` if that is later.
+std::string latest_time(const NationalStay& stay, std::string start, int zone) {
+  for (const FeeLine& line : stay.uploaded) {
+    const auto time = local_time(line.charge, "fee_ocur_time", "", zone);
+    if (time && *time > start) start = *time;
+  }
+  return start;
 }
 
 /// `last`: the last valid invoice, else the last one.
@@ -289,7 +311,7 @@ Result<std::string> encounter_json(const std::string& number, const NationalStay
   } else if (stay.discharge != nullptr) {
     TRY(end, local_time(discharge, "endtime", stay.discharge->place(), zone));
   } else if (last.is_cancelled || last.call->infno == "2303") {
-    TRY(end, local_time(last.settlement, "setl_time", last.call->place(), zone));
+    end = latest_time(stay, start, zone);
   } else {
     return last.call->refuse("a final bill needs its 2402 (discharge); send all calls of the stay");
   }
@@ -329,7 +351,7 @@ Result<std::string> national_bundle(const std::string& number, const NationalSta
     if (total == 0) valid.pop_back();
   }
   JsonTexts resources(2);
-  TRY(resources[0], patient_json(stay));
+  TRY(resources[0], patient_json(stay, options));
   TRY(resources[1], encounter_json(number, stay, last, options.utc_offset_minutes));
   for (std::size_t i = 0; i < valid.size(); ++i) {
     TRY(std::string members, amount_members(*valid[i], options.utc_offset_minutes));

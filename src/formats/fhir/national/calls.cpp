@@ -17,7 +17,7 @@ constexpr std::size_t kCallsOfMsgidMax = 16;
 constexpr std::array<std::string_view, 9> kChangingCalls{"2301", "2302", "2304", "2305", "2401",
                                                          "2402", "2403", "2404", "2405"};
 /// They change no amount at the platform, so a missing answer leaves no doubt.
-constexpr std::array<std::string_view, 4> kInformingCalls{"2303", "4101", "4101A", "5204"};
+constexpr std::array<std::string_view, 3> kInformingCalls{"2303", "4101", "5204"};
 
 bool is_changing(const NationalCall& call) {
   return std::ranges::count(kChangingCalls, call.infno) > 0;
@@ -43,7 +43,9 @@ Result<void> take_answer(const JsonNode& answer, NationalCall& call) {
 Result<std::vector<NationalCall>> paired_calls(const JsonNode& file) {
   std::vector<NationalCall> out;
   for (const JsonNode& one : file.items) {
-    const std::string infno = normalized(field_of(&one, "infno"));
+    const std::string name = normalized(field_of(&one, "infno"));
+    const bool is_variant = name.size() == 5 && name.back() >= 'A' && name.back() <= 'Z';
+    const std::string infno = is_variant ? name.substr(0, 4) : name;
     const std::string msgid = field_of(&one, "msgid");
     const bool is_answer = one.find("input") == nullptr && one.find("infcode") != nullptr &&
                            !out.empty() && out.back().infcode.empty() &&
@@ -53,7 +55,9 @@ Result<std::vector<NationalCall>> paired_calls(const JsonNode& file) {
       return invalid_at("call " + std::to_string(out.size() + 1),
                         "it has no infno; write each answer into its request, or right after it");
     }
-    if (!is_answer) out.push_back({out.size() + 1, infno, msgid, one.find("input"), {}, {}, false});
+    if (!is_answer) {
+      out.push_back({out.size() + 1, infno, name, msgid, one.find("input"), {}, {}, false});
+    }
     TRY(take_answer(one, out.back()));
   }
   return out;
@@ -163,7 +167,7 @@ void add_to_stay(const NationalCall& call, bool names_others, StayCalls& stay) {
 }  // namespace
 
 std::string NationalCall::place() const {
-  return "call " + std::to_string(position) + " (" + shown_id(infno) +
+  return "call " + std::to_string(position) + " (" + shown_id(name) +
          (msgid.empty() ? "" : ", msgid " + shown_id(msgid)) + ")";
 }
 
@@ -229,7 +233,7 @@ Result<std::vector<StayCalls>> calls_by_stay(const JsonNode& file,
     const bool is_open =
         call.infcode.empty() && !call.is_revoked && is_changing(call) && call.infno != "2401";
     if (!is_known || (call.infcode != "0" && !is_open)) {
-      ++unread[shown_id(call.infno) + (is_known ? " without success" : "")];
+      ++unread[shown_id(call.name) + (is_known ? " without success" : "")];
       continue;
     }
     const auto numbers = stay_numbers(call);

@@ -15,7 +15,8 @@ namespace baolian::fhir {
 /// A request with its answer. The pointers lead into the tree of the file.
 struct NationalCall {
   std::size_t position = 0;  ///< in the file, from 1
-  std::string infno;
+  std::string infno;         ///< without the letter that marks a variant of a call, as in 2304A
+  std::string name;          ///< with it
   std::string msgid;
   const JsonNode* input = nullptr;
   const JsonNode* output = nullptr;

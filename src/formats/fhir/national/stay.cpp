@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 
 #include "core/normalized_text.h"
@@ -56,6 +57,27 @@ Result<void> check_separate(const std::vector<NationalInvoice>& invoices) {
   return ok();
 }
 
+struct InvoiceName {
+  std::string code;
+  std::string number;
+};
+
+/// The e-invoice that a 4101 names. Its two fields are mandatory, so a system that has no e-invoice
+/// fills them with anything.
+std::optional<InvoiceName> listed_invoice(const NationalCall& call) {
+  const JsonNode* list = member_in(call.input, "setlinfo");
+  InvoiceName out{field_of(list, "bill_code"), field_of(list, "bill_no")};
+  const auto has_digits = [](const std::string& written, std::size_t count) {
+    const std::string text = normalized(written);
+    return text.size() == count && text.find_first_not_of("0123456789") == std::string::npos &&
+           text.find_first_not_of('0') != std::string::npos;
+  };
+  if (has_digits(out.code, 8) && has_digits(out.number, 10)) return out;
+  if (!has_digits(out.number, 20)) return std::nullopt;
+  out.code.clear();
+  return out;
+}
+
 class CallReplay {
  public:
   /// `draft`: the 2303 that counts as a settlement; may be null.
@@ -70,23 +92,28 @@ class CallReplay {
     // A settlement may have been reported before it was revoked.
     if (kind == "2304" || (&call == draft && !open_.empty())) return settle(call);
     if (call.is_revoked) {
-      const std::string number = field_of(member_in(call.input, "setlinfo"), "bill_no");
-      if (!number.empty()) out_.void_numbers.push_back(number);
+      if (const auto named = listed_invoice(call)) out_.void_numbers.push_back(named->number);
       return ok();
     }
     if (kind == "2301") return add_lines(call);
     if (kind == "2302") return remove_lines(call);
     if (kind == "2305") return cancel(call);
     if (kind == "5204") return add_queried_lines(call);
-    if (kind.starts_with("4101")) return renumber(call);
-    if (kind == "2401") out_.admission = out_.admission_diagnoses = &call;
+    if (kind == "2401" || kind == "2402" || kind == "2403" || kind == "4101") {
+      out_.diagnoses.take(call, out_.notes);
+    }
+    if (kind == "4101") return renumber(call);
+    if (kind == "2401") out_.admission = &call;
     if (kind == "2402") out_.discharge = &call;
-    if (kind == "2403" && out_.admission != nullptr) {
-      if (!field_of(member_in(call.input, "adminfo"), "begntime").empty()) out_.admission = &call;
-      if (!rows_of(member_in(call.input, "diseinfo")).empty()) out_.admission_diagnoses = &call;
+    if (kind == "2403" && out_.admission != nullptr &&
+        !field_of(member_in(call.input, "adminfo"), "begntime").empty()) {
+      out_.admission = &call;
     }
     if (kind == "2404") withdrawal_ = &call;
-    if (kind == "2405") out_.discharge = nullptr;
+    if (kind == "2405") {
+      out_.discharge = nullptr;
+      out_.diagnoses.cancel_discharge();
+    }
     return ok();
   }
 
@@ -113,6 +140,7 @@ class CallReplay {
       out_.unbilled_lines = open_.size();
     }
     std::ranges::sort(out_.history);
+    out_.uploaded = std::move(uploaded_);
     return std::move(out_);
   }
 
@@ -124,7 +152,7 @@ class CallReplay {
     if (call.infno < "2304") return ok();  // lines count only with their settlement
     const std::string id = normalized(setl_id_of(call));
     if (id.size() > kIdentifierBytesMax) return call.refuse("setl_id is too long");
-    out_.history.push_back(id.empty() ? call.infno : call.infno + ' ' + id);
+    out_.history.push_back(id.empty() ? call.name : call.name + ' ' + id);
     if (call.is_revoked) out_.history.push_back("2601 " + out_.history.back());
     if (out_.history.size() <= kCallsOfStayMax) return ok();
     return fail_at(Errc::limit_exceeded, call.place(),
@@ -135,8 +163,7 @@ class CallReplay {
   /// The answer to a 2305 has an id of its own.
   static std::string setl_id_of(const NationalCall& call) {
     if (call.infno == "2304") return field_of(member_in(call.output, "setlinfo"), "setl_id");
-    return field_of(member_in(call.input, call.infno.starts_with("4101") ? "setlinfo" : "data"),
-                    "setl_id");
+    return field_of(member_in(call.input, call.infno == "4101" ? "setlinfo" : "data"), "setl_id");
   }
 
   Result<NationalInvoice*> named_invoice(const NationalCall& call) {
@@ -295,11 +322,11 @@ class CallReplay {
   Result<void> renumber(const NationalCall& call) {
     if (out_.invoices.empty()) return ok();  // finish() names all that is missing
     TRY(NationalInvoice* const invoice, named_invoice(call));
-    const JsonNode* list = member_in(call.input, "setlinfo");
-    if (field_of(list, "bill_no").empty()) return ok();
+    const auto named = listed_invoice(call);
+    if (!named) return ok();
     out_.void_numbers.push_back(invoice->number);
-    invoice->number = field_of(list, "bill_no");
-    invoice->code = field_of(list, "bill_code");
+    invoice->number = named->number;
+    invoice->code = named->code;
     return ok();
   }
 

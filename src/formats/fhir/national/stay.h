@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "formats/fhir/national/calls.h"
+#include "formats/fhir/national/diagnoses.h"
 
 namespace baolian::fhir {
 
@@ -30,13 +31,15 @@ struct NationalInvoice {
 
 struct NationalStay {
   const NationalCall* admission = nullptr;  ///< the 2401, or a 2403 with another time
-  const NationalCall* admission_diagnoses = nullptr;
   const NationalCall* discharge = nullptr;
+  StayDiagnoses diagnoses;
+  std::vector<FeeLine> uploaded;          ///< by all calls 2301
   std::vector<NationalInvoice> invoices;  ///< at least one
   std::vector<std::string> void_numbers;  ///< of invoices that were cancelled or got a new one
   std::vector<std::string> history;       ///< as Discharge::calls
   std::uint64_t highest_receipt = 0;      ///< as in Discharge
   std::size_t unbilled_lines = 0;
+  std::vector<std::string> notes;
 };
 
 /// The result points into `stay`. Returns: Errc::fhir_invalid, limit_exceeded.

@@ -113,6 +113,7 @@ export const REMARKS: Phrase[] = [
   ['the record is marked as not active; check…valid record', '患者档案已标为停用，请核对是否为其有效档案。'],
   ['the stay has several settlement…so no bureau confirms its bill', '这次就诊有多笔医保结算，医保部门无法确认其账单。'],
   ['open lines that are not billed yet: {}', '另有 $1 条费用明细尚未结算。'],
+  ['rows of diseinfo without a code of ICD-10 are left out: {}', '第 $1 条诊断没有 ICD-10 编码（如中医诊断），未读取。'],
   ['omsgid names no call of the file', '被冲正的交易（omsgid）不在文件中。'],
   ['calls {} are not read: {}', '$2 笔 $1 交易未读取。'],
 
