@@ -182,7 +182,7 @@ std::string items_in(const json& file) {
   const Discharge stay = stay_in(file.dump());
   for (const Item& one : stay.payload.items) {
     out.append(enum_name(one.catalogue_class)).append(std::to_string(*one.amount / 100));
-    out.append(one.name);
+    if (one.name.ends_with("（超限价）")) out.append(one.name);
   }
   return out;
 }

@@ -8,6 +8,7 @@ import json
 import pathlib
 import re
 import ssl
+import subprocess
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
@@ -53,6 +54,9 @@ class Stay:
         faults = self.send(count, fine=(3,))["faults"]
         check(faults and faults[0]["code"] in ("earlier_version", "invoice_reversed"), f"the first {count} calls: {faults}")
 
+    def receipt_tag(self):
+        return "--receipt-tag", self.net.cli(CLERK, "counter", "show", self.number)["receipt_tag"]
+
     def expect(self, **values):
         def differences():
             split = self.net.cli(CLERK, "counter", "show", self.number)
@@ -80,7 +84,7 @@ def corrections(net):
     stay.calls.append({"infno": "4101A", "msgid": "list", "input": {"setlinfo": list_of_settlement}, "infcode": 0})
     stay.send(CORRECTED + 1)
     stay.expect(bill_version=4, pays_fen=760_000, due_now_fen=-80_000)
-    net.cli(CLERK, "counter", "reverse", stay.number)
+    net.cli(CLERK, "counter", "reverse", stay.number, "--bill-version", 4)
     stay.calls.append(stay.calls[-1] | {"msgid": "list again", "input": {"setlinfo": list_of_settlement | {"bill_no": "0000000556"}}})
     stay.check_outdated(CORRECTED + 2)
 
@@ -107,7 +111,7 @@ def other_receipts(net):
     refunded.expect(refund_unconfirmed=True)
     refused = net.cli(CLERK, "counter", "leave", refunded.number, fine=(3,))
     check("receipt_missing" in refused["message"], f"the counter cannot know what the cashier paid back: {refused}")
-    net.cli(CLERK, "counter", "leave", refunded.number, "--paid", "0.00")
+    net.cli(CLERK, "counter", "leave", refunded.number, "--paid", "0.00", *refunded.receipt_tag())
     refunded.expect(refund_unconfirmed=False, due_now_fen=1_080_000)  # the patient still has the insurer's money
     refunded.send(CORRECTED)
     refunded.expect(pays_fen=760_000, receipt_missing=True)
@@ -120,7 +124,7 @@ def cancelled_at_counter(net: network.Network) -> None:
     net.cli(CLERK, "counter", "settle", stay.file(CORRECTED))
     stay.expect(pays_fen=760_000, refund_unconfirmed=True)
     net.cli(CLERK, "counter", "leave", stay.number, fine=(3,))
-    net.cli(CLERK, "counter", "leave", stay.number, "--paid", "32000.00")
+    net.cli(CLERK, "counter", "leave", stay.number, "--paid", "32000.00", *stay.receipt_tag())
     stay.expect(refund_unconfirmed=False, due_now_fen=320_000)  # the cashier paid back the insurer's part too
 
 
@@ -166,8 +170,7 @@ def every_later_call(net):
     stay.send(len(stay.calls))
     for call in ({"infno": "2405", "msgid": "back", "input": {"data": of_stay}, "infcode": 0}, stay.calls[2] | {"msgid": "leaves"}):
         stay.calls.append(call)
-        stay.send(len(stay.calls))
-        stay.expect(reversed=True, pays_fen=0)
+        check(stay.send(len(stay.calls))["repeated"], f"a {call['infno']} does not reverse the stay again")
     stay.calls += [again[0], again[1] | {"infno": "2304A"}]
     stay.send(len(stay.calls))
     stay.expect(reversed=False, pays_fen=760_000)
@@ -239,6 +242,27 @@ def samples(net, folder):
                         public=sum(fen(one["total"]) - fen(one["account"]) - fen(one["cash"]) for one in bill["invoices"]))
 
 
+def files_of_a_release(net):
+    """Files that the last release has read in another way are no new versions. The hospital's node runs that release."""
+    settled, taken_back, of_fhir = Stay(net), Stay(net), Stay(net)
+    taken_back.calls[CANCELLED:] = [{"infno": "2405", "msgid": "back", "input": {"data": {"mdtrt_id": taken_back.number}}, "infcode": 0}]
+    settled.calls.append({"infno": "4101A", "msgid": "list", "infcode": 0, "input": {"setlinfo": {
+        "mdtrt_id": settled.number, "setl_id": f"{settled.serial}JS2603", "bill_code": "99060126", "bill_no": "0000000777"}}})
+    bundle = bundles.stay(1, settlement_network.person_number(of_fhir.serial), [("implant", 9000, "C")], funds={"basic-pool": 1000})
+    bundles.resources(bundle, "Encounter")[0]["period"] = {"start": "2026-05-04T08:00:00+08:00", "end": "2026-05-08T09:00:00+08:00"}
+    bundles.resources(bundle, "Claim")[0]["extension"][0]["extension"].pop()  # the cash
+    files = ((settled, CORRECTED + 1), (taken_back, CANCELLED + 1), (of_fhir, json.dumps(bundle)))
+    taken_back.send(SETTLED)
+    for stay, content in files:
+        stay.send(content)
+    net.kill("hospital-a")
+    net.own_programs.clear()
+    net.start("hospital-a")
+    for stay, content in files:
+        again = stay.send(content)
+        check(again["repeated"], f"the same file after the upgrade: {again}")
+
+
 def reported_files(net, folder):
     if not folder.exists():
         return print(f"not run: the reported files are not in {folder}")
@@ -254,9 +278,15 @@ def test(make, options):
     with settlement_network.calendar(options, datetime.date(2026, 2, 20)) as calendar:
         bundles.today = lambda: calendar.today
         net = make()
+        archive = pathlib.Path(options.data) / "release-dbe27630" / "programs.tar.zst"
+        if network.old_programs_run(archive):
+            subprocess.run(["tar", "--zstd", "-xmf", archive, "-C", net.root], check=True)
+            net.own_programs["hospital-a"] = next(net.root.rglob("baoliand"))
         net.start()
-        net.enrol([settlement_network.person_number(one) for one in range(10, 48)], product=insured_stays.publish(net, "counter-city"))
+        net.enrol([settlement_network.person_number(one) for one in range(10, 51)], product=insured_stays.publish(net, "counter-city"))
         evaluators.go_to(calendar.clock, datetime.date(2026, 8, 20))
+        if net.own_programs:
+            files_of_a_release(net)
         for story in (corrections, newest_file_first, other_receipts, cancelled_at_counter, interim_bills, draft, price_limit, every_later_call,
                       simulation, digital_invoice):
             story(net)

@@ -378,9 +378,12 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
   }
   stores_.reported.keep_identifiers(discharge, place.tag);
   TRY(const bool is_newer, is_overtaken(discharge, earlier, source, latest));
+  // Calls after a 2305 may move the end of the stay, which changes nothing.
+  const bool stays_reversed = earlier && discharge.is_reversed && !discharge.calls.empty() &&
+                              earlier->state.invoices.empty() && !is_other_persons(*earlier, bill);
   // A reversal is repeated if the clerk learns only afterwards that the person was wrong.
-  const bool is_same =
-      earlier && is_repetition(*earlier, bill) && !source.counter.is_of_other_person;
+  const bool is_same = earlier && (stays_reversed || is_repetition(*earlier, bill)) &&
+                       !source.counter.is_of_other_person;
   if (is_same || is_newer) {
     TRY(out.outcome, answer_again(locked, discharge, place, source, is_same, is_newer));
     if (out.correction && out.outcome.outcome == "rejected") TRY(out.correction->begin());
