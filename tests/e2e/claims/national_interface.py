@@ -112,9 +112,9 @@ def other_receipts(net):
     refused = net.cli(CLERK, "counter", "leave", refunded.number, fine=(3,))
     check("receipt_missing" in refused["message"], f"the counter cannot know what the cashier paid back: {refused}")
     net.cli(CLERK, "counter", "leave", refunded.number, "--paid", "0.00", *refunded.receipt_tag())
-    refunded.expect(refund_unconfirmed=False, due_now_fen=1_080_000)  # the patient still has the insurer's money
+    refunded.expect(refund_unconfirmed=False, due_now_fen=0, kept_fen=1_080_000)  # the patient still has the insurer's money
     refunded.send(CORRECTED)
-    refunded.expect(pays_fen=760_000, receipt_missing=True)
+    refunded.expect(granted_fen=760_000, kept_fen=320_000, receipt_missing=True)
 
 
 def cancelled_at_counter(net: network.Network) -> None:
@@ -125,7 +125,7 @@ def cancelled_at_counter(net: network.Network) -> None:
     stay.expect(pays_fen=760_000, refund_unconfirmed=True)
     net.cli(CLERK, "counter", "leave", stay.number, fine=(3,))
     net.cli(CLERK, "counter", "leave", stay.number, "--paid", "32000.00", *stay.receipt_tag())
-    stay.expect(refund_unconfirmed=False, due_now_fen=320_000)  # the cashier paid back the insurer's part too
+    stay.expect(refund_unconfirmed=False, due_now_fen=0, kept_fen=320_000)  # the cashier paid back the insurer's part too
 
 
 def interim_bills(net):
