@@ -21,6 +21,7 @@
 #include "cli/risk/try_command.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/removed_names.h"
 #include "cli/runtime/short_ids.h"
 #include "cli/runtime/terminal.h"
 #include "crypto/random.h"
@@ -103,7 +104,15 @@ int run(int argc, char** argv) {
   } catch (const baolian::cli::UnknownId& unknown) {
     context.failed(unknown.error);
   } catch (const CLI::ParseError& error) {
-    return app.exit(error) == 0 ? 0 : static_cast<int>(baolian::cli::Exit::usage);
+    const auto advice = error.get_exit_code() == 0
+                            ? std::nullopt
+                            : baolian::cli::advice_on_removed_name({argv + 1, argv + argc});
+    if (advice) {
+      context.failed(baolian::fail(baolian::Errc::bad_argument, *advice));
+    } else if (app.exit(error) == 0) {
+      return 0;
+    }
+    return static_cast<int>(baolian::cli::Exit::usage);
   } catch (const std::exception& error) {
     if (std::ferror(stdout) != 0) return static_cast<int>(baolian::cli::Exit::failed);
     // The JSON library throws at such a text. A file's name may have any encoding, so the

@@ -1,5 +1,5 @@
 """Whoever wrote a program against a released commit can keep it: every command, option, configuration option, route of the
-API and field of an answer in tests/golden/interface exists with the same type.
+API and field of an answer in tests/golden/interface exists with the same type, unless tools/cli/removed_names.txt lists it.
 
 BAOLIAN_RECORD=COMMIT=FOLDER writes the record of a commit again, with its programs from that folder."""
 
@@ -333,6 +333,13 @@ def check_configuration(net):
     config.write_text(text, encoding="utf-8")
 
 
+def check_removed_names(net):
+    for command, option, advice in command_options.removed_names():
+        old_spelling = [] if option.startswith("without") else [option, "5=x"]
+        refusal = net.run(net.programs.cli, *command.split(), "0" * 64, *old_spelling, fine=(2,)).stderr
+        network.check(advice in refusal, f"'{command}' {option} names the new spelling: {refusal}")
+
+
 def check_routes(net, then):
     lost = set(then["routes"]) - set(routes(net))
     network.check(not lost, f"routes are missing: {sorted(lost)}")
@@ -378,6 +385,7 @@ def test(make, options):
         then = json.loads((RECORDS / f"{commit}.json").read_text(encoding="utf-8"))
         net = make(options=network.old_chain(version))
         check_configuration(net)
+        check_removed_names(net)
         lost = list(missing_fields(then["fields"], collected(net, options.cli)))
         network.check(not lost, f"answers lack fields that {commit} gave: {lost}")
         check_routes(net, then)

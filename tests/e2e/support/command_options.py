@@ -7,6 +7,12 @@ import subprocess
 import sys
 
 RECORDS = pathlib.Path(__file__).resolve().parents[2] / "golden" / "interface"
+REMOVED_NAMES = pathlib.Path(__file__).resolve().parents[3] / "tools" / "cli" / "removed_names.txt"
+
+
+def removed_names():
+    """Rows of command, option and advice."""
+    return [line.split(" | ") for line in REMOVED_NAMES.read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
 
 
 def section(text, name):
@@ -48,16 +54,18 @@ def missing_options(then, now):
 
 
 def lost_in(programs):
-    """What these programs accepted at a released commit and do not accept now."""
+    """What these programs accepted at a released commit and do not accept now, apart from the removed names."""
     names = {pathlib.Path(program).name for program in programs}
     now = {}
     for program in programs:
         now |= commands(program)
+    removed = {f"'baolian {command}' {option}" if option.startswith("without") else f"{option} of 'baolian {command}'"
+               for command, option, _ in removed_names()}
     lost = []
     for record in sorted(RECORDS.glob("*.json")):
         then = json.loads(record.read_text(encoding="utf-8"))["commands"]
         then = {command: options for command, options in then.items() if command.split()[0] in names}
-        lost += [f"{one} ({record.stem})" for one in missing_options(then, now)]
+        lost += [f"{one} ({record.stem})" for one in missing_options(then, now) if one not in removed]
     return lost
 
 
