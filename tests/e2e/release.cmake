@@ -1,4 +1,5 @@
 baolian_e2e(consortium/release_version3)
 baolian_e2e(consortium/release_version4)
 baolian_e2e(consortium/release_b37aa018)
-set_tests_properties(e2e_release_b37aa018 PROPERTIES COST 100)
+baolian_e2e(consortium/release_dbe27630)
+set_tests_properties(e2e_release_b37aa018 e2e_release_dbe27630 PROPERTIES COST 100)

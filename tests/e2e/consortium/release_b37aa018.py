@@ -35,7 +35,7 @@ def unpack_network(make, data):
 
 
 def open_completely(net, data):
-    release.open_network(net, "b37aa018", stored(data, "claims"))
+    release.open_network(net, data.name, stored(data, "claims"))
     known = stored(data, "amounts")["claims"]
     found = net.cli("insurer-a-adjuster", "claim", "list", "--amounts")["claims"]
     found = [one for one in found if one["insurer"] == net.institution("insurer-a")]
@@ -140,4 +140,5 @@ def test(make, options):
     return 0
 
 
-network.main(test)
+if __name__ == "__main__":
+    network.main(test)
