@@ -14,8 +14,9 @@ import tempfile
 from pathlib import Path
 from typing import Iterator
 
-from support import settlement_histories, settlement_nodes, settlement_properties, settlement_regions
+from support import settlement_histories, settlement_properties, settlement_regions
 from support.settlement_files import ROOT, BadFile, Case, Played, differences, random_histories, read_cases
+from support.settlement_network import PROGRAMS
 
 ENGINE = "baolian_engine_cases"
 SKIPPED = 77
@@ -54,12 +55,9 @@ def chosen_cases(options: argparse.Namespace, scratch: Path) -> list[Case]:
     cases = selected(read_cases(files) + random_histories([*range(options.seed, options.seed + options.histories), *options.seeds], scratch), options.only)
     if not cases:
         raise BadFile("the files have no case")
-    options.protocol_version = options.protocol_version or (4 if cases[0].is_history else 3)
-    for case in cases:
-        if case.is_history != (options.protocol_version >= 4):
-            raise BadFile(f"{case.name} is no case of protocol version {options.protocol_version}: those of version 4 state `granted` in their totals")
-    if (options.orders or options.region) and options.protocol_version < 4:
-        raise BadFile(f"{'--orders' if options.orders else '--region'} needs cases of protocol version 4")
+    old = next((case for case in cases if not case.is_history), None)
+    if old and (options.orders or not options.engine):
+        raise BadFile(f"{old.name} is a case of protocol version 3, which plays only with --engine and without --orders")
     return [case.in_order(number + 1) for case in cases for number in range(options.orders)] or cases
 
 
@@ -81,11 +79,9 @@ def play(options: argparse.Namespace, scratch: Path) -> int:
         outcomes = play_on_engine(cases, find_programs(options.programs, [ENGINE]))
     elif options.region:
         cases = for_two_regions(cases)
-        outcomes = settlement_regions.play(cases, find_programs(options.programs, settlement_nodes.PROGRAMS), options)
-    elif cases[0].is_history:
-        outcomes = settlement_histories.play(cases, find_programs(options.programs, settlement_nodes.PROGRAMS), options)
+        outcomes = settlement_regions.play(cases, find_programs(options.programs, PROGRAMS), options)
     else:
-        outcomes = settlement_nodes.play(cases, find_programs(options.programs, settlement_nodes.PROGRAMS), options)
+        outcomes = settlement_histories.play(cases, find_programs(options.programs, PROGRAMS), options)
     right = 0
     for case, played in outcomes:
         found = differences(case, played) + (settlement_properties.faults(case, played) if case.is_history else [])
@@ -103,7 +99,6 @@ def main() -> int:
     parser.add_argument("--region", action="store_true", help="version 4: the hospitals are on a second network, and settle through an office")
     parser.add_argument("--only", metavar="NAME", nargs="+", default=[], help="names of cases; * stands for any text")
     parser.add_argument("--years", metavar="N", type=int, default=0, help="also play so many random years of the second calculator")
-    parser.add_argument("--protocol-version", metavar="N", type=int, choices=(3, 4), help="3 or 4 (default: that of the first case)")
     parser.add_argument("--histories", metavar="N", type=int, default=0, help="version 4: also play so many random histories")
     parser.add_argument("--seeds", metavar="S", nargs="+", type=int, default=[], help="version 4: also play the histories of these seeds")
     parser.add_argument("--orders", metavar="N", type=int, default=0, help="version 4: play each case in N shuffled orders, without rests and with kills")

@@ -6,8 +6,6 @@ set(play ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tests/e2e/settlement_cases.py
 set(shared ${CMAKE_SOURCE_DIR}/../shared/data/settlement)
 add_test(NAME settlement_engine COMMAND ${play} --engine --skip-missing --cases ${shared}/cases.json ${shared}/random.json)
 add_test(NAME settlement_years COMMAND ${play} --engine --quiet --years 3000)
-add_test(NAME e2e_settlement_cases COMMAND ${play} --skip-missing --cases ${shared}/cases.json
-         --only counter-0 order-10 amend-6 amend-9 year-3 pharmacy-1 therapy-1 account-2)
 # Protocol version 4.
 add_test(NAME payouts_cases COMMAND ${play} --engine --skip-missing --cases ${CMAKE_SOURCE_DIR}/../shared/data/payouts/cases.json)
 add_test(NAME payouts_histories COMMAND ${play} --engine --quiet --histories 1500)
@@ -19,7 +17,7 @@ add_test(NAME e2e_payouts_cases COMMAND ${play} --skip-missing --cases ${CMAKE_S
 add_test(NAME e2e_payouts_region COMMAND ${play} --region --skip-missing --cases ${CMAKE_SOURCE_DIR}/../shared/data/payouts/cases.json
          --only late-1 year-4 receipt-1)
 add_test(NAME e2e_payouts_orders COMMAND ${play} --seed 31 --histories 2 --orders 2)
-set_tests_properties(settlement_engine settlement_years e2e_settlement_cases
+set_tests_properties(settlement_engine settlement_years
                      payouts_cases payouts_histories payouts_receipts payouts_orders e2e_payouts_cases e2e_payouts_orders e2e_payouts_region
                      PROPERTIES LABELS script TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
-set_tests_properties(e2e_settlement_cases e2e_payouts_cases e2e_payouts_orders e2e_payouts_region PROPERTIES LABELS e2e COST 100)
+set_tests_properties(e2e_payouts_cases e2e_payouts_orders e2e_payouts_region PROPERTIES LABELS e2e COST 100)

@@ -123,15 +123,11 @@ def test(make, options):
     # A story waits for nodes much of its time. Some stop nodes, so each part has its own network.
     parts = 1 if {"BAOLIAN_STORIES", "BAOLIAN_STORY"} & os.environ.keys() else 2
     areas = os.environ.get("BAOLIAN_STORIES", "").split(",")
-    versions = {}  # by part; None: the newest
+    groups = [f"0/1/{group}" for group in ("v3", "v4") if parts > 1 or any(area.startswith(group) for area in areas)]
     if not all(area.startswith(("v3", "v4")) for area in areas):
-        versions = {f"{n}/{parts}/usual": None for n in range(parts)} | {"0/1/old": 2}
-    if parts > 1 or any(area.startswith("v3") for area in areas):
-        versions["0/1/v3"] = 3
-    if parts > 1 or any(area.startswith("v4") for area in areas):
-        versions["0/1/v4"] = 4
+        groups += [*(f"{n}/{parts}/usual" for n in range(parts)), "0/1/old"]
     setting = {"chromium": chromium, "build": str(build)}
-    made = {part: make(options=["--console-demo", *(network.old_chain(2) if part.endswith("old") else ())]) for part, version in versions.items()}
+    made = {part: make(options=["--console-demo", *(network.old_chain(2) if part.endswith("old") else ())]) for part in groups}
     for part in made.keys() & {"0/1/v3", "0/1/v4"}:
         give_clock(made[part])
     for net in made.values():

@@ -17,8 +17,9 @@ from typing import Any, Callable, Iterator
 from support.network import Failed, bundles, check
 from support.settlement_files import Case, Json, Played, fen, open_amount, text, years_of
 from support.settlement_network import CONSENT_TERMS, Calendar, City, bill, calendar, person_number, programs_in
-from support.settlement_nodes import Site, Stay
-from support.settlement_plan import EARLIER_PAYER
+from support.settlement_site import Site, Stay
+
+EARLIER_PAYER = timedelta(days=3)  # that later payers wait
 
 HOSPITALS = ("hospital-a", "hospital-b")
 OWN_NODES_MAX = 5  # of one network, for histories that stop them

@@ -13,7 +13,7 @@ from support.regions import HOME, OFFICE, Regions
 from support.settlement_files import Case, Json, Played
 from support.settlement_histories import Person, Rounds, day_before_cover, place_nodes
 from support.settlement_network import City, calendar
-from support.settlement_nodes import Site
+from support.settlement_site import Site
 from traffic import made_up_person
 
 FORM = "F-1"
