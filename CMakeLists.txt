@@ -1,8 +1,8 @@
 cmake_minimum_required(VERSION 3.25)
-project(baolian VERSION 0.4.0 LANGUAGES CXX
+project(baolian VERSION 0.5.0 LANGUAGES CXX
         DESCRIPTION "A permissioned chain for health-insurance claims and data-access auditing")
 # project() takes digits only. Between releases, add the suffix -dev here.
-set(BAOLIAN_VERSION ${PROJECT_VERSION})
+set(BAOLIAN_VERSION ${PROJECT_VERSION}-dev)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

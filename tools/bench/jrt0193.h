@@ -1,6 +1,6 @@
 /// The five measures of JR/T 0193-2020 (区块链技术金融应用 评估规则, how financial applications of
 /// blockchains are assessed): rate of transactions, rate of queries, synchronisation of a node,
-/// time of deployment, growth of the ledger. The method is in docs/dev/measurements.md.
+/// time of deployment, growth of the ledger. The method is in docs/dev/testing.md.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
