@@ -413,7 +413,7 @@ def death_at_the_counter(w):
     patient.day = w.days.today.isoformat()
     record_death(w, expect(patient.settle(), complete=True)["payers"][1]["policy"], last_day)
     split = patient.until(patient.show, pays_fen=[BY_TOWN, 0], complete=False)
-    check("may have died" in split["payers"][0]["reason"], f"the other payout is not final: {split}")
+    check(split["payers"][0]["doubt"] == "may_have_died", f"the other payout is not final: {split}")
     leave = ("counter", "leave", patient.stay, "--paid", text(BILL - BY_TOWN))
     patient.refused("payout_in_doubt", *leave)
     expect(patient.run(*leave, "--anyway"), at_counter=False, complete=False)

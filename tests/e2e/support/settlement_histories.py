@@ -284,8 +284,7 @@ class Person:
 
 def is_at_rest(split: Json) -> bool:
     """A suspected death keeps the split open until adjusters decide."""
-    reasons = [one.get("reason") or "" for one in split["payers"]]
-    return split["complete"] or {"may have died" in one for one in reasons if one.startswith("not final")} == {True}
+    return split["complete"] or {one["doubt"] for one in split["payers"] if "doubt" in one} == {"may_have_died"}
 
 
 def granted(payer: Json) -> int:

@@ -1,7 +1,9 @@
 #include "node/claims/counter/bill_faults.h"
 #include "node/claims/counter/bureau_desk.h"
 #include "node/claims/counter/preview_desk.h"
+#include "node/claims/counter/split.h"
 #include "node/claims/counter/waiting_reasons.h"
+#include "node/runtime/api/api_errors.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -85,6 +87,38 @@ TEST_CASE("a bureau compares a bill with what its program prints", "[counter]") 
     CAPTURE(wrong);
     CHECK_FALSE(read_settlement(wrong).has_value());
   }
+}
+
+TEST_CASE("a hospital knows the doubts of an office of release 0.4", "[counter]") {
+  const auto doubt_in = [](const char* reason) {
+    Split sent;
+    sent.payers.emplace_back().reason = reason;
+    Split received = decode<Split>(encode(sent)).value();
+    read_doubts(received);
+    return api::answer_json(received.payers.front()).value("doubt", "none");
+  };
+  CHECK(doubt_in("not final, the insured person may have died; ask this insurer") ==
+        "may_have_died");
+  CHECK(doubt_in("not final, the insurer is about to take back kept money") == "falls_again");
+  CHECK(doubt_in("not final, the policies may be paid on different classes or items; the "
+                 "hospital must check") == "facts_differ");
+  CHECK(doubt_in("not final, this node has lost the bill; send it again") == "bill_lost");
+  CHECK(doubt_in("the insurer's node is not connected") == "none");
+}
+
+TEST_CASE("an error's code and faults do not come from its text", "[counter]") {
+  const auto faults = nlohmann::json::array({{{"code", "earlier_version"}}});
+  const auto body_of = [&](const Error& error) {
+    return nlohmann::json::parse(api::error_response(error, {}, {}, &faults).body);
+  };
+  const auto plain = body_of(fail(Errc::rejected, "nothing was reported: why\nfaults=[1]"));
+  CHECK(plain.at("code") == "rejected");
+  CHECK(plain.at("message") == "nothing was reported: why\nfaults=[1]");
+  CHECK_FALSE(plain.contains("faults"));
+  const auto refused = body_of(refuse(ApiCode::bill_has_faults, "why"));
+  CHECK(refused.at("code") == "bill_has_faults");
+  CHECK(refused.at("message") == "why");
+  CHECK(refused.at("faults") == faults);
 }
 
 TEST_CASE("the refusal of a bill with many faults stays short", "[counter]") {

@@ -26,7 +26,22 @@ TEST_CASE("refusals: the code is a field that outlasts a new text", "[node]") {
   CHECK(wrapped.context == "not signed yet");
   CHECK(refusal_code(wrapped) == contracts::Code::payee_wrong);
   CHECK(refusal_code(fail(Errc::io_failed, "payee_wrong: no such file")) == std::nullopt);
-  CHECK(refuse(ApiCode::receipt_missing, "why") == fail(Errc::rejected, "receipt_missing: why"));
+}
+
+TEST_CASE("refusals: the node's own codes are fields too", "[node]") {
+  const Error own = refuse(ApiCode::receipt_missing, "why");
+  CHECK(own == refusal_from_text(Errc::rejected, "receipt_missing: why"));
+  CHECK(is_refusal(rewrap(own, Errc::busy, "other words"), ApiCode::receipt_missing));
+  CHECK_FALSE(is_refusal(own, ApiCode::receipt_above_bill));
+  CHECK_FALSE(is_refusal(fail(own.code, own.context), ApiCode::receipt_missing));
+  CHECK(refusal_code(own) == std::nullopt);
+  const Error paused = refuse(Errc::busy, NodeReason::payouts_paused, "any words");
+  CHECK(is_refusal(paused, NodeReason::payouts_paused));
+  CHECK(refusal_name(paused).empty());
+  for (const auto& one : contracts::codes()) {
+    if (one.code != contracts::Code::applied)
+      CHECK(refusal_code(refuse(Errc::rejected, one.code, "")) == one.code);
+  }
 }
 
 TEST_CASE("refusals: texts of release 90ad32a are understood", "[node]") {

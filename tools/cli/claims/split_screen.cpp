@@ -29,9 +29,7 @@ bool is_given(const json& object, const char* name) {
 }
 
 /// Other reasons explain an amount that is final.
-bool is_in_doubt(const json& payer) {
-  return is_given(payer, "reason") && text_at(payer, "reason").starts_with("not final");
-}
+bool is_in_doubt(const json& payer) { return is_given(payer, "doubt"); }
 
 class SplitScreen {
  public:

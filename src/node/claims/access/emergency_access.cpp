@@ -18,6 +18,7 @@
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/attested_consents.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/tables/emergency_tables.h"
 
 namespace baolian::node {
@@ -77,10 +78,10 @@ Result<bool> is_of_patient(Pseudonyms& pseudonyms, const contracts::SubjectId& s
 Result<void> check_patient(const ApiCall& call, const RecordId& id,
                            const contracts::RecordState& record, const std::string& number) {
   const Services& services = call.services;
-  const auto refuse = [&](const std::string& why, const char* advice) -> Result<void> {
+  const auto deny = [&](const std::string& why, const char* advice) -> Result<void> {
     TRY(api::log_action(services, call.member, "record read --emergency", id.hex(),
                         std::string(StaffEntry::kRefused) + why));
-    return fail(Errc::not_authorized, why + advice);
+    return refuse(Errc::not_authorized, NodeReason::other_patients_record, why + advice);
   };
   TRY(call.node.index.wait_for_records());
   bool is_same = false;
@@ -88,13 +89,13 @@ Result<void> check_patient(const ApiCall& call, const RecordId& id,
     TRY(is_same, is_of_patient(services.pseudonyms, *subject, number));
   }
   if (!is_same) {
-    return refuse("the record is not of the person with this number",
-                  ". Check the number, and take the record from `baolian record find`");
+    return deny("the record is not of the person with this number",
+                ". Check the number, and take the record from `baolian record find`");
   }
   TRY(const bool is_in_doubt, is_patient_in_doubt(services, id, record, number));
   if (!is_in_doubt) return ok();
-  return refuse("the report was reversed or corrected, so the record may be another person's",
-                ". Telephone its hospital");
+  return deny("the report was reversed or corrected, so the record may be another person's",
+              ". Telephone its hospital");
 }
 
 std::string billed_units(const std::optional<std::uint64_t>& millionths) {
@@ -260,9 +261,9 @@ Result<v1::FindRecords::Out> find_patient_records(const ApiCall& call,
 
 Result<void> require_emergency_access(const Services& services) {
   if (services.rules().has_emergency_access) return ok();
-  return fail(Errc::rejected,
-              "basis_reserved: emergency access needs protocol version 4. The institutions vote on "
-              "it with `baolian gov propose --protocol-version 4`");
+  return refuse(Errc::rejected, contracts::Code::basis_reserved,
+                "emergency access needs protocol version 4. The institutions vote on "
+                "it with `baolian gov propose --protocol-version 4`");
 }
 
 Result<std::optional<Emergency>> read_emergency(const ApiCall& call) {

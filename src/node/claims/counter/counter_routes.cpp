@@ -28,7 +28,6 @@
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_answer.h"
-#include "node/runtime/api/api_errors.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/monitoring/monitor.h"
@@ -156,6 +155,12 @@ constexpr contracts::Words kSettledHere{
     "患者在本地有保单，本次就诊在本地结算；参保地的保单需凭纸质材料申请理赔",
     "a policy of this region settles the stay, so policies at home need a claim on paper"};
 
+Error refuse_for_faults(const ApiCall& call, const std::vector<BillFault>& faults,
+                        std::string_view why) {
+  call.faults = std::make_shared<const nlohmann::json>(api::answer_json(faults));
+  return refuse(ApiCode::bill_has_faults, why);
+}
+
 BillFault region_note(const char* code, const contracts::Words& words) {
   return {code, std::string(words.en), std::string(words.zh)};
 }
@@ -213,7 +218,7 @@ Result<void> check_excess_refund(const Split& before, std::int64_t paid) {
 /// After the patient has left, an insurer can no longer take such a payout back at the counter.
 Result<void> check_possible_death(const Split& before) {
   const auto payer = std::ranges::find_if(
-      before.payers, [](const SplitPayer& one) { return one.reason == kMayHaveDied.en; });
+      before.payers, [](const SplitPayer& one) { return one.doubt == PayerDoubt::may_have_died; });
   // After a restore, the node only assumes that the patient has left.
   const bool may_be_here = before.at_counter || before.receipt_missing || before.paid_is_assumed;
   if (!may_be_here || payer == before.payers.end()) return ok();
@@ -538,8 +543,7 @@ Result<bool> Counter::check_at_home(const ApiCall& call, const v1::Settle::In& i
     return false;
   }
   if (!at_home->faults.empty() && !in.anyway) {
-    return api::with_faults(refuse(ApiCode::bill_has_faults, faults_message(at_home->faults)),
-                            api::answer_json(at_home->faults).dump());
+    return refuse_for_faults(call, at_home->faults, faults_message(at_home->faults));
   }
   task.previewed_version = version;
   if (!has_policy) task.policy = at_home->payers.empty() ? HomePolicy::none : HomePolicy::found;
@@ -688,8 +692,7 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
                                                  Steady::time_point end,
                                                  const std::optional<Hash>& sent) {
   if (outcome.code == kBillHasFaults) {
-    return api::with_faults(refuse(ApiCode::bill_has_faults, outcome.message),
-                            api::answer_json(outcome.faults).dump());
+    return refuse_for_faults(call, outcome.faults, outcome.message);
   }
   if (outcome.outcome == "rejected") {
     const contracts::CodeEntry* known = nullptr;

@@ -108,6 +108,7 @@ std::int64_t claimable_in(const Split& split, bool is_of_other_person) {
 /// The payouts are the office's. Only the hospital knows who is at its counter, and what was paid.
 Result<Split> answered_split(const Services& services, const ExportedBill& bill, const Split& local,
                              Split out) {
+  read_doubts(out);
   const bool is_paid_by_bank = local.at_counter && !out.at_counter;
   const bool has_newer_receipt = bill.has_unsent_receipt() && !bill.receipt->is_assumed;
   const bool has_own_payment = local.at_counter || has_newer_receipt || bill.owes_receipt();

@@ -30,6 +30,30 @@ namespace {
 
 using contracts::ClaimPhase;
 
+struct DoubtWords {
+  PayerDoubt doubt;
+  std::string_view zh;
+  std::string_view en;  ///< names the doubt between regions, so it never changes
+};
+
+constexpr auto kDoubtWords = std::to_array<DoubtWords>({
+    {PayerDoubt::may_have_died, "尚非最终金额，被保险人可能已身故，请向该保险公司核实",
+     "not final, the insured person may have died; ask this insurer"},
+    {PayerDoubt::falls_again, "尚非最终金额，保险公司即将收回多付部分",
+     "not final, the insurer is about to take back kept money"},
+    {PayerDoubt::facts_differ, "尚非最终金额，各保单认定的医保类别或明细可能不同，待医院核对",
+     "not final, the policies may be paid on different classes or items; the hospital must check"},
+    {PayerDoubt::bill_lost, "尚非最终金额，本节点已丢失该账单，请重新发送",
+     "not final, this node has lost the bill; send it again"},
+});
+
+void set_doubt(SplitPayer& payer, PayerDoubt doubt) {
+  const DoubtWords& words = *std::ranges::find(kDoubtWords, doubt, &DoubtWords::doubt);
+  payer.doubt = doubt;
+  payer.reason = std::string(words.en);
+  payer.reason_zh = std::string(words.zh);
+}
+
 bool may_program_read(const ledger::StateReader& state, const contracts::ClaimState& claim) {
   const auto consent = contracts::find_consent(state, claim.consent);
   return !consent || consent->terms.automatic != contracts::AutomaticReading::refused;
@@ -171,18 +195,21 @@ bool decided_before_death_record(const Services& services, const claims::ClaimOf
   });
 }
 
-/// Null if nothing suggests that the payer's amount will change.
-const CounterText* why_not_final(const Services& services, const claims::ClaimOfStay& one,
-                                 const std::optional<StayTimes>& times,
-                                 const claims::PatientAccount& account, const SplitPayer& payer) {
-  if (times && decided_before_death_record(services, one, *times, payer)) return &kMayHaveDied;
-  if (falls_again(services.state(), one, account, payer)) return &kFallsAgain;
+/// nullopt if nothing suggests that the payer's amount will change.
+std::optional<PayerDoubt> why_not_final(const Services& services, const claims::ClaimOfStay& one,
+                                        const std::optional<StayTimes>& times,
+                                        const claims::PatientAccount& account,
+                                        const SplitPayer& payer) {
+  if (times && decided_before_death_record(services, one, *times, payer))
+    return PayerDoubt::may_have_died;
+  if (falls_again(services.state(), one, account, payer)) return PayerDoubt::falls_again;
   if (times || !services.rules().replays_years || payer.state != PayerState::agreed ||
       payer.granted_fen.value_or(0) == 0)
-    return nullptr;
+    return std::nullopt;
   // Without the bill, this node cannot see a death that another insurer has recorded.
   const auto reported = contracts::find_encounter(services.state(), one.claim.encounter);
-  return reported && or_throw(may_have_left(services, *reported)) ? &kBillLost : nullptr;
+  if (reported && or_throw(may_have_left(services, *reported))) return PayerDoubt::bill_lost;
+  return std::nullopt;
 }
 
 /// Tells two policies of one product apart, and says why one of them pays nothing.
@@ -230,11 +257,9 @@ Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay,
   if (conflicts.has_refused_file || has_unassigned) out.file_refused = true;
   if (conflicts.may_be_older) out.may_be_older = true;
   for (SplitPayer& payer : out.payers) {
-    if (!conflicts.facts_may_differ || payer.state != PayerState::agreed ||
-        payer.reason == kMayHaveDied.en)
-      continue;
-    payer.reason = kFactsDiffer.en;
-    payer.reason_zh = kFactsDiffer.zh;
+    if (conflicts.facts_may_differ && payer.state == PayerState::agreed &&
+        payer.doubt != PayerDoubt::may_have_died)
+      set_doubt(payer, PayerDoubt::facts_differ);
   }
   out.complete = out.complete && !waits && !out.file_refused.has_value() &&
                  !conflicts.facts_may_differ &&
@@ -280,6 +305,14 @@ void add_correction(const claims::StayMoney& money, Split& out) {
 }
 
 }  // namespace
+
+void read_doubts(Split& of_office) {
+  for (SplitPayer& payer : of_office.payers) {
+    for (const DoubtWords& words : kDoubtWords) {
+      if (payer.reason == words.en) payer.doubt = words.doubt;
+    }
+  }
+}
 
 bool has_equal_ranks(const ledger::StateReader& state, const EncounterId& stay) {
   std::set<contracts::PayerPlace> seen;
@@ -331,9 +364,8 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
     }
     add_known_reason(services, one.claim, payer);
     if (times) add_days_of_policy(services, *times, payer);
-    if (const CounterText* const doubt = why_not_final(services, one, times, account, payer)) {
-      payer.reason = doubt->en;
-      payer.reason_zh = doubt->zh;
+    if (const auto doubt = why_not_final(services, one, times, account, payer)) {
+      set_doubt(payer, *doubt);
       is_final = false;
     }
     out.complete = out.complete && payer.state == PayerState::agreed;

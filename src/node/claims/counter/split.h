@@ -23,6 +23,13 @@ constexpr auto enum_names(PayerState) {
       {"", "agreed", "no_answer", "waits_for_earlier", "needs_paper", "person_decides"});
 }
 
+/// Why the amount of a payer that has agreed can still change.
+enum class PayerDoubt : std::uint8_t { may_have_died = 1, falls_again, facts_differ, bill_lost };
+constexpr auto enum_names(PayerDoubt) {
+  return std::to_array<std::string_view>(
+      {"", "may_have_died", "falls_again", "facts_differ", "bill_lost"});
+}
+
 struct SplitPayer {
   ClaimId claim;
   PolicyId policy;
@@ -42,6 +49,7 @@ struct SplitPayer {
   std::optional<std::uint64_t> granted_fen{};
   std::optional<std::uint64_t> set_off_fen{};
   std::optional<std::uint64_t> untransferred_fen{};
+  std::optional<PayerDoubt> doubt{};
 
   FIELDS(SplitPayer){
       FIELD(claim, "its claim"),
@@ -64,6 +72,10 @@ struct SplitPayer {
       OMITTED_FIELD(
           untransferred_fen,
           "after an overpayment or charge: the part of by_bank_fen not confirmed as paid"),
+  };
+  // Regions store and exchange the fields above; see read_doubts().
+  ANSWER_FIELDS{
+      OMITTED_FIELD(doubt, "why the amount is not final; `reason` then says it in words"),
   };
 };
 
@@ -185,6 +197,10 @@ struct Split {
       OMITTED_FIELD(equal_ranks, "true if policy ids order two payers, which can change the share"),
   };
 };
+
+/// For a split that an office has sent. Its format has no field for a doubt, so offices of all
+/// releases write one of four fixed sentences as the reason.
+void read_doubts(Split& of_office);
 
 /// All members outlive this object.
 struct SplitReader {

@@ -37,16 +37,6 @@ inline const CounterText kNoProgramMayRead{"患者未同意程序自动调阅账
 inline const CounterText kSelfPayPart{
     "有非丙类项目注明了自费金额，请将该金额单列为丙类项目",
     "an item that is not of class C has a self-pay part; send that part as an item of class C"};
-inline const CounterText kMayHaveDied{
-    "尚非最终金额，被保险人可能已身故，请向该保险公司核实",
-    "not final, the insured person may have died; ask this insurer"};
-inline const CounterText kFallsAgain{"尚非最终金额，保险公司即将收回多付部分",
-                                     "not final, the insurer is about to take back kept money"};
-inline const CounterText kFactsDiffer{
-    "尚非最终金额，各保单认定的医保类别或明细可能不同，待医院核对",
-    "not final, the policies may be paid on different classes or items; the hospital must check"};
-inline const CounterText kBillLost{"尚非最终金额，本节点已丢失该账单，请重新发送",
-                                   "not final, this node has lost the bill; send it again"};
 inline const CounterText kInsurerOffline{"保险公司节点未连接",
                                          "the insurer's node is not connected"};
 

@@ -378,7 +378,7 @@ void ClaimAdjudicator::conclude(const ClaimId& id, int attempt, const Result<Sta
 void ClaimAdjudicator::end_attempt(const StepId& step, const Result<void>& result) {
   constexpr std::uint64_t kPausedMs = 2'000;
   if (step.kind == claims::StepKind::decide) leave_line(step.claim);
-  if (!result && result.error().context == kPayoutsPaused) {
+  if (!result && is_refusal(result.error(), NodeReason::payouts_paused)) {
     return work_.end(step, result, services_.clock() + kPausedMs);
   }
   const bool is_unsigned = !result && result.error().code == kNotSignedYet;
@@ -404,7 +404,8 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::adjudicate(const ClaimId& id, 
   }
   const bool is_again = may_pay_otherwise(services_, *rows);
   if (rows->claim.phase != ClaimPhase::opened && !is_again) return Stage::done;
-  if (are_payouts_paused(services_.store)) return fail(Errc::busy, kPayoutsPaused);
+  if (are_payouts_paused(services_.store))
+    return refuse(Errc::busy, NodeReason::payouts_paused, kPayoutsPaused);
   if (rows->rules.replays_years && !index_.is_complete()) TRY(index_.wait());
   if (grants_.awaits_correction(*rows))
     return fail(Errc::busy, "a corrected bill of this policy year is decided first");

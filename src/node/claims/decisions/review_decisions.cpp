@@ -153,7 +153,7 @@ Result<void> check_current(const Services& services, const contracts::ClaimState
 Result<void> check_no_new_death(const Services& services, const ClaimId& id, Height proposed) {
   // The node may have lost a hospital's warning. It has them again when the pause ends.
   if (services.rules().replays_years && are_payouts_paused(services.store))
-    return fail(Errc::busy, kPayoutsPaused);
+    return refuse(Errc::busy, NodeReason::payouts_paused, kPayoutsPaused);
   TRY(const auto sign, newest_sign_of_death(services, id, UINT32_MAX));
   TRY(const TimeMs corrected, death_corrected_at(services, id));
   if (!sign && corrected == TimeMs{}) return ok();

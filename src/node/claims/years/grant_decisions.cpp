@@ -138,7 +138,8 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::decide_again(const claims::Cla
   const ClaimId& id = rows.id;
   TRY(const auto year, whole_year(rows.claim.policy));
   if (year->find(id) == nullptr) return Stage::done;
-  if (are_payouts_paused(services_.store)) return fail(Errc::busy, kPayoutsPaused);
+  if (are_payouts_paused(services_.store))
+    return refuse(Errc::busy, NodeReason::payouts_paused, kPayoutsPaused);
   if (gives_way(id, *year)) return Stage::waits;
   TRY(const OwedDecision asked, grants_.owed(rows));
   bool lacks_money = false;

@@ -52,8 +52,7 @@ EncounterId previewed_as(const Services& services, const Hospital& hospital,
 bool is_fault_of_message(const Error& error) {
   return error.code == Errc::bad_argument || error.code == Errc::bad_amount ||
          error.code == Errc::request_conflict || error.code == Errc::fhir_invalid ||
-         error.code == Errc::fhir_no_person ||
-         error.context.starts_with(api_code_name(ApiCode::receipt_above_bill));
+         error.code == Errc::fhir_no_person || is_refusal(error, ApiCode::receipt_above_bill);
 }
 
 /// Whether the chain refused a report for what the office has added to the bill, or lacks.

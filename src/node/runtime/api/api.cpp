@@ -501,7 +501,7 @@ LaterAnswer Api::answer_later(const ApiRoute& route, Job& job) {
   }
   const auto finish = [this, &route](const ApiCall& call, const auto& rest) {
     const ServedMember served(call.member.member.id);
-    net::HttpResponse out = route_response(route, rest(), call.request_id);
+    net::HttpResponse out = route_response(route, rest(), call);
     if (out.status >= 400) on_refusal_(route, call.http, call.member, out.status);
     return with_chain_headers(std::move(out), only_asks(call.http));
   };
@@ -621,14 +621,14 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, Job& job) {
   const ServedMember served(call.member.member.id);
   auto body = accepted ? kept_.answer(route, call) : Result<std::string>(accepted.error());
   if (job.is_answered_later) return {};
-  net::HttpResponse out = route_response(route, std::move(body), call.request_id);
+  net::HttpResponse out = route_response(route, std::move(body), call);
   if (route.path == "/v1/accesses/*/AuditEvent") mark_created(call.http, out);
   return out;
 }
 
 net::HttpResponse Api::route_response(const ApiRoute& route, Result<std::string> body,
-                                      const std::optional<RequestId>& request_id) const {
-  if (!body) return error_response(body.error(), request_id);
+                                      const ApiCall& call) const {
+  if (!body) return error_response(body.error(), call.request_id, {}, call.faults.get());
   if (route.path == "/v1/accesses/*" && body->starts_with(R"({"resourceType":"Bundle")"))
     return {.content_type = "application/fhir+json", .body = *std::move(body)};
   if (description_.check_answer) description_.check_answer(route, *body);

@@ -79,7 +79,7 @@ class Api {
   Result<void> accept_work(const ApiRoute& route, const ApiCall& call, const RequestId& id) const;
   net::HttpResponse answer_route(const ApiRoute& route, Job& job);
   net::HttpResponse route_response(const ApiRoute& route, Result<std::string> body,
-                                   const std::optional<RequestId>& request_id) const;
+                                   const ApiCall& call) const;
   net::HttpResponse no_route(const std::vector<std::string>& path) const;
   /// Waits up to `patience` for a height to be certified here. Returns: Errc::timed_out; Errc::busy
   /// if too many threads wait already, because the others must stay free for requests that do not

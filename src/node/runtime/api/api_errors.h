@@ -1,6 +1,7 @@
 /// Converts errors to API responses: HTTP status, headers and the four documented fields.
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string_view>
 
@@ -15,13 +16,11 @@ inline constexpr const char* kBlockTimeHeader = "Baolian-Block-Time";
 /// Why the node may lack newer blocks; only in answers to questions, and only while it may.
 inline constexpr const char* kBehindHeader = "Baolian-Behind";
 
-/// `what_to_do` replaces the advice for the error's code.
+/// `what_to_do` replaces the advice for the error's code. `faults`: as ApiCall::faults.
 net::HttpResponse error_response(const Error& error,
                                  const std::optional<RequestId>& request_id = {},
-                                 std::string_view what_to_do = {});
-
-/// Lets the response to a rejection have the member `faults`. `faults`: a JSON list on one line.
-Error with_faults(Error rejection, std::string_view faults);
+                                 std::string_view what_to_do = {},
+                                 const nlohmann::json* faults = nullptr);
 
 /// 401: the request has no valid signature (RFC 9110, 15.5.2).
 net::HttpResponse unsigned_response(const Error& error);

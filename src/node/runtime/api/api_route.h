@@ -5,6 +5,7 @@
 #include <chrono>
 #include <functional>
 #include <initializer_list>
+#include <memory>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
@@ -52,6 +53,8 @@ struct ApiCall {
   mutable bool waits_for_person = false;
   /// True if the request returns such an operation.
   mutable bool is_signed_by_person = false;
+  /// The list that the response gets if the handler returns ApiCode::bill_has_faults.
+  mutable std::shared_ptr<const nlohmann::json> faults = nullptr;
 };
 
 /// A member needs one of these roles.

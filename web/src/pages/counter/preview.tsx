@@ -92,7 +92,7 @@ export function Settle({ content, home, isCorrection, hasFaults: known, write, c
   const { send, field } = useRefund();
   // Without a preview, only the refusal tells that the bureau has other figures.
   const [wasRefused, setRefused] = useState(false);
-  if (!wasRefused && write.error?.message.includes('bill_has_faults')) setRefused(true);
+  if (!wasRefused && write.error?.code === 'bill_has_faults') setRefused(true);
   const hasFaults = known || wasRefused;
   const settle = (client: Client) =>
     send(async (refund, isConfirmed) => {

@@ -1,7 +1,7 @@
 // The refund that goes with a correction, and the reversal of a whole bill.
 
 import { useState } from 'preact/hooks';
-import { badInput, parseAmount } from '../../core';
+import { badInput, Problem, parseAmount } from '../../core';
 import { Checkbox, TextField } from '../../ui';
 import { useConfirmation } from './receipt';
 import { settleWords } from './settle_words';
@@ -19,7 +19,7 @@ export function useRefund() {
     try {
       return await request(fen, isGiven);
     } catch (error) {
-      if (error instanceof Error && error.message.includes('confirm_refund')) setRefused(typed);
+      if (error instanceof Problem && error.code === 'refund_differs') setRefused(typed);
       throw error;
     }
   }

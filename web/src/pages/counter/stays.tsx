@@ -83,7 +83,7 @@ function openPoints(row: Row) {
     row.region?.state === 'rejected' && regionNote(row),
     ...payers.filter((one) => !isAgreed(one)).map((one) => `${one.insurer_name} · ${wordFor(payerWords, one.state)}`),
     ...payers
-      .filter((one) => isAgreed(one) && one.reason?.startsWith('not final'))
+      .filter((one) => isAgreed(one) && one.doubt)
       .map((one) => `${one.insurer_name} · ${inLanguage([one.reason_zh ?? '', one.reason ?? ''])}`),
     row.draft_waits && settleWords.draftWaits,
     (row.file_refused || row.may_be_older) && settleWords.checkBill,
