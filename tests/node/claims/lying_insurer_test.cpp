@@ -248,6 +248,10 @@ class SettledStay {
 
 using Catch::Contains;
 
+Result<bool> let_patient_go(StayLedger& stays, const EncounterId& stay) {
+  return stays.leave(stays.hold(stay), stay, {});
+}
+
 }  // namespace
 
 TEST_CASE("settlement: no money goes back for an unchanged bill", "[countersign]") {
@@ -320,7 +324,7 @@ TEST_CASE("settlement: a payout falls no further than money is available", "[cou
 TEST_CASE("settlement: the hospital signs only for the right payee", "[countersign]") {
   SettledStay stay(true, BeforeVote{});
   CHECK_THAT(stay.ask(60'000, kPerson), Contains("goes to the hospital"));
-  REQUIRE(stay.countersigner.stays().leave(stay.encounter, std::nullopt));
+  REQUIRE(let_patient_go(stay.countersigner.stays(), stay.encounter));
   CHECK_THAT(stay.ask(60'000, kHospital), Contains("not at the counter"));
   stay.decide(60'000, kPerson);
   stay.report(120'000);
@@ -344,7 +348,7 @@ TEST_CASE("settlement: the patient leaves only when no signature is on its way",
   SettledStay stay(true, BeforeVote{});
   REQUIRE(stay.ask(60'000, kHospital) == "signed");
   auto left = std::async(std::launch::async, [&] {
-    return stay.countersigner.stays().leave(stay.encounter, std::nullopt).has_value();
+    return let_patient_go(stay.countersigner.stays(), stay.encounter).has_value();
   });
   CHECK(left.wait_for(200ms) == std::future_status::timeout);
   const bool is_posted = GENERATE(true, false);
@@ -438,7 +442,7 @@ TEST_CASE("grants: a regulator signs only for the person, and nothing that falls
 TEST_CASE("grants: a stay from before the vote goes on", "[countersign]") {
   SettledStay stay(true, BeforeVote{});
   stay.decide(60'000, kHospital);
-  REQUIRE(stay.countersigner.stays().leave(stay.encounter, std::nullopt));
+  REQUIRE(let_patient_go(stay.countersigner.stays(), stay.encounter));
   stay.node.upgrade();
   CHECK(stay.ask_grant(50'000, 60'000, kHospital, {}, 10'000) == "signed");
   stay.report(95'000);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdlib>
 #include <utility>
 #include <vector>
 
@@ -12,11 +11,10 @@
 #include "contracts/calendar.h"
 #include "contracts/claims/encounter_id.h"
 #include "crypto/random.h"
-#include "formats/fhir/money.h"
 #include "node/claims/counter/bill_warnings.h"
 #include "node/claims/counter/kept_previews.h"
+#include "node/claims/counter/leave_checks.h"
 #include "node/claims/counter/looks.h"
-#include "node/claims/counter/two_persons.h"
 #include "node/claims/counter/waiting_reasons.h"
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/tag_scope.h"
@@ -191,44 +189,6 @@ Result<void> record_listed(const ApiCall& call, const Split& split, Changes& cha
   TRY(const auto earlier, call.services.store.get(kShownAmounts, {split.stay, MemberId{}}));
   return record_shown(call.services, split.stay, member,
                       earlier ? earlier->in_all : open_total_of(split), changes);
-}
-
-/// Only the clerk knows whether such a receipt is true. `paid`: the new receipt.
-Result<void> check_excess_refund(const Split& before, std::int64_t paid) {
-  const std::int64_t least = before.paid_fen + std::min<std::int64_t>(before.due_now_fen, 0);
-  if (!before.is_exported() || paid >= least || before.receipt_missing ||
-      (before.paid_is_assumed && before.due_now_fen >= 0)) {
-    return ok();
-  }
-  const auto text = [&](std::int64_t minor) {
-    return (minor < 0 ? "-" : "") + fhir::format_money(static_cast<std::uint64_t>(std::abs(minor)),
-                                                       fhir::currency_minor_digits(before.currency),
-                                                       "");
-  };
-  return refuse(ApiCode::refund_differs,
-                "nothing was done. This receipt says that the hospital paid back " +
-                    text(least - paid) +
-                    " more than was due, which the patient can then owe. After the refund that is "
-                    "due, the patient has paid " +
-                    text(least) +
-                    " in all. Correct the receipt, or confirm it with --confirm-refund "
-                    "(confirm_refund in a request)");
-}
-
-/// After the patient has left, an insurer can no longer take such a payout back at the counter.
-Result<void> check_possible_death(const Split& before) {
-  const auto payer = std::ranges::find_if(
-      before.payers, [](const SplitPayer& one) { return one.doubt == PayerDoubt::may_have_died; });
-  // After a restore, the node only assumes that the patient has left.
-  const bool may_be_here = before.at_counter || before.receipt_missing || before.paid_is_assumed;
-  if (!may_be_here || payer == before.payers.end()) return ok();
-  return refuse(
-      ApiCode::payout_in_doubt,
-      "nothing was done. By another insurer's record, the insured person may have died "
-      "before the discharge, so the payout of " +
-          payer->insurer_name +
-          " can fall. Check the patient's identity and ask that insurer. To let the patient "
-          "go all the same, use --anyway (anyway in a request)");
 }
 
 /// Whether the stay has a claim on this chain, or gets one with this bill.
@@ -734,57 +694,41 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
                            .warnings = outcome.warnings};
 }
 
+Result<bool> Counter::record_receipt(const ApiCall& call, const v1::Leave::In& in) {
+  const StayLedger::Held held = stays_.hold(in.stay);
+  const Result<Split> before = splits_.read(in.stay);
+  if (!before) return amounts_error(before.error());
+  TRY(const StatedPayment payment, check_leave(held, call, in, *before));
+  const auto reported = contracts::find_encounter(call.services.state(), in.stay);
+  if (reported) TRY(call.begin_change(reported->payload.version));
+  Result<bool> is_new = stays_.leave(held, in.stay, payment);
+  if (!is_new) return amounts_error(is_new.error());
+  return is_new;
+}
+
 Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
   TRY(check_settlement_rules(call.services));
   const EncounterId& stay = in.stay;
-  const std::optional<std::int64_t> paid = net_amount(in.paid_fen, in.paid_out_fen);
   const ExportSender sender = clerk_of(call);
   TRY(const auto locked, lock_export(stay));
-  const Result<Split> before =
-      locked || call.services.rules().replays_years ? splits_.read(stay) : Result<Split>(Split{});
-  if (before && !in.anyway) TRY(check_possible_death(*before));
-  if (!before && (in.wrong_person_paid_fen || in.wrong_person_paid_out_fen)) return before.error();
-  TRY(const auto others_part, wrong_persons_part(call.services, before ? *before : Split{}, in));
-  if (locked && !paid) {
-    if (!before) return before.error();
-    if (before->is_exported()) {
-      return refuse(
-          ApiCode::receipt_missing,
-          "nothing was done. Another region settles this stay, and needs the true receipt. Record "
-          "what the patient has paid in all with --paid (paid_fen in a request)");
-    }
-  }
-  if (before && paid && !in.confirm_refund) TRY(check_excess_refund(*before, *paid));
   // Also without the network the patient must be able to leave.
   const Result<void> recorded = record_look(call, stay);
   if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
-  const auto reported = contracts::find_encounter(call.services.state(), stay);
-  if (reported) TRY(call.begin_change(reported->payload.version));
-  SeenReceipt seen{in.receipt_tag, call.request_id.value_or(RequestId{}), call.member.member.id};
-  if (before && before->is_exported()) seen.due_at_home = before->paid_fen + before->due_now_fen;
-  seen.wrong_person_paid = others_part;
-  // Stated parts have had their own check.
-  const bool has_parts = in.wrong_person_paid_fen || in.wrong_person_paid_out_fen;
-  const bool may_exceed_bill = in.above_bill || (has_parts && needs_present_state(call.services));
-  seen.returns_overpayment =
-      before && may_exceed_bill &&
-      std::ranges::any_of(before->payers, [](const auto& one) { return one.kept_fen > 0; });
-  const Result<bool> is_new = stays_.leave(stay, paid, may_exceed_bill, seen);
-  if (!is_new) return amounts_error(is_new.error());
-  if (*is_new && call.member.member.kind != ledger::MemberKind::system)
+  TRY(const bool is_new, record_receipt(call, in));
+  if (is_new && call.member.member.kind != ledger::MemberKind::system)
     TRY(confirm_bill_order(call.services, stay, call.member.member.id));
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));
   if (locked) TRY(homes_.exchange(*locked, stay, sender));
-  TRY(Split split, splits_.read(stay));
-  if (!recorded) {
+  Result<Split> split = recorded ? splits_.read(stay) : Result<Split>(recorded.error());
+  if (!split) {
     return rewrap(
-        recorded.error(), recorded.error().code,
-        "the patient has left, but the split cannot be shown: " + cause_of(recorded.error()));
+        split.error(), split.error().code,
+        "the patient has left, but the split cannot be shown: " + cause_of(split.error()));
   }
-  add_reasons(split, Steady::now() + kReasonsWaitAtLeaving);
-  TRY(record_opened(call, split, {call.member.member.id}));
-  return v1::Leave::Out{std::move(split), *is_new ? std::nullopt : std::optional(true)};
+  add_reasons(*split, Steady::now() + kReasonsWaitAtLeaving);
+  TRY(record_opened(call, *split, {call.member.member.id}));
+  return v1::Leave::Out{*std::move(split), is_new ? std::nullopt : std::optional(true)};
 }
 
 std::vector<ApiRoute> Counter::routes() {

@@ -632,9 +632,8 @@ void StayLedger::answered(const EncounterId& stay) {
     services_.store.erase(kCounterReceipts, stay);
 }
 
-Result<bool> StayLedger::leave(const EncounterId& stay, std::optional<std::int64_t> paid,
-                               bool is_above_bill, const SeenReceipt& seen) {
-  const auto locked = stays_.lock({stay});
+StayLedger::Held StayLedger::hold(const EncounterId& stay) {
+  Held held = stays_.lock({stay});
   std::unique_lock lock(mutex_);
   std::vector<Signature> signatures;
   for (auto [at, end] = signed_.equal_range(stay); at != end; ++at)
@@ -645,7 +644,7 @@ Result<bool> StayLedger::leave(const EncounterId& stay, std::optional<std::int64
     signatures.push_back({{id, claim.next_decision}, earlier_run_ends_});
   }
   wait_for(signatures);
-  return write_receipt(stay, paid, is_above_bill, seen);
+  return held;
 }
 
 void StayLedger::wait_for(const std::vector<Signature>& signatures) const {
@@ -663,8 +662,9 @@ void StayLedger::wait_for(const std::vector<Signature>& signatures) const {
   }
 }
 
-Result<bool> StayLedger::write_receipt(const EncounterId& stay, std::optional<std::int64_t> paid,
-                                       bool is_above_bill, const SeenReceipt& seen) const {
+Result<bool> StayLedger::leave(const Held&, const EncounterId& stay,
+                               const StatedPayment& payment) const {
+  const auto& [paid, is_above_bill, seen] = payment;
   const std::lock_guard lock(receipts_mutex());
   TRY(const claims::StayMoney money, read_stay_money(services_, stay));
   TRY(const claims::PatientAccount account, patient_account(services_, stay, money));

@@ -110,8 +110,17 @@ struct SeenReceipt {
   std::optional<std::int64_t> wrong_person_paid{};  ///< as in ReceiptMark
 };
 
+struct StatedPayment {
+  /// In all. nullopt: exactly what is due now has changed hands.
+  std::optional<std::int64_t> paid{};
+  bool is_above_bill = false;
+  SeenReceipt seen{};
+};
+
 class StayLedger {
  public:
+  using Held = KeyLocks<EncounterId>::Locked;
+
   /// How long a signature for a payout at the counter is valid.
   static constexpr std::uint64_t kCounterSignatureMs = 4'000;
 
@@ -130,13 +139,15 @@ class StayLedger {
   /// The clerk gets the split of this stay.
   void answered(const EncounterId& stay);
 
-  /// Lets the patient go, and records what the patient has paid in all. nullopt: exactly what is
-  /// due now has changed hands. Takes at most five seconds. Returns: as read_stay_money(); as
-  /// check_receipt(), unless `is_above_bill`; Errc::rejected with the code receipt_missing if what
-  /// is due rests on an assumption; Errc::request_conflict if another request has changed the
+  /// Stops this node's countersignatures for the stay, and waits until each one that it has given
+  /// has reached the chain or has expired. Takes at most five seconds.
+  Held hold(const EncounterId& stay);
+
+  /// Lets the patient go, and records the payment. Returns: as read_stay_money(); as
+  /// check_receipt(), unless it is above the bill; Errc::rejected with the code receipt_missing if
+  /// what is due rests on an assumption; Errc::request_conflict if another request has changed the
   /// receipt that was seen; otherwise whether anything was new.
-  Result<bool> leave(const EncounterId& stay, std::optional<std::int64_t> paid,
-                     bool is_above_bill = false, const SeenReceipt& seen = {});
+  Result<bool> leave(const Held& held, const EncounterId& stay, const StatedPayment& payment) const;
 
  private:
   struct Signature {
@@ -145,8 +156,6 @@ class StayLedger {
   };
 
   void wait_for(const std::vector<Signature>& signatures) const;
-  Result<bool> write_receipt(const EncounterId& stay, std::optional<std::int64_t> paid,
-                             bool is_above_bill, const SeenReceipt& seen) const;
 
   const Services& services_;
   /// Signatures of an earlier run are not known here, and have expired by this time.
