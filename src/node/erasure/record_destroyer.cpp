@@ -18,6 +18,7 @@
 #include "ledger/members.h"
 #include "node/claims/decisions/claim_index.h"
 #include "node/claims/discharges/unfiled_encounters.h"
+#include "node/claims/duplicates/check_marks.h"
 #include "node/erasure/bill_remains.h"
 #include "node/erasure/erasable_records.h"
 #include "node/erasure/retention.h"
@@ -248,7 +249,10 @@ Result<Next> RecordDestroyer::advance(const RecordId& id) const {
     return Next::done();
   };
   // No duty to retain covers these rows, and a name can have come without its bill.
-  if (contracts::is_erased(services_.state(), id)) TRY(forget_patient_names(services_, id));
+  if (contracts::is_erased(services_.state(), id)) {
+    TRY(forget_patient_names(services_, id));
+    if (const auto stay = stay_of_bill(services_, id)) TRY(forget_check_marks(services_, *stay));
+  }
   auto copy = find_copy(id);
   if (!copy) return finish();
   TRY(std::optional<Next> later, postpone(*copy));

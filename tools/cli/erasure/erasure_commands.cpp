@@ -123,6 +123,8 @@ void print_what_remains() {
       "- Copies that a law tells their holder to keep. A claim or a legal order opens them.\n"
       "- Older backups, until the institution removes them.\n"
       "- Encrypted files of reports that the chain never accepted, if it lacks their stay.\n"
+      "- Keyed hashes that keep a stay or invoice from being paid twice, and those of charges and\n"
+      "  receipts that releases up to 0.4 stored. With the node's key, they confirm a guess.\n"
       "- Traces of deleted files on a disk, until the institution replaces its storage key.\n"
       "- Decisions, payments, forms and access logs. They are books and audit records.\n"
       "- Later records, the hospital's own system, paper, the bureau's settlements and copies in\n"

@@ -10,9 +10,9 @@
 #include "crypto/commitment.h"
 #include "formats/fhir/money.h"
 #include "ledger/evidence/evidence_texts.h"
+#include "node/claims/duplicates/check_marks.h"
 #include "node/claims/years/grant_checks.h"
 #include "node/runtime/base/refusal.h"
-#include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/receipts.h"
 #include "node/runtime/store/store_history.h"
@@ -192,24 +192,24 @@ Result<void> check_screen_is_current(const Services& services, const EncounterId
   return receipt_conflict(services, kStayHasChanged, *last.author);
 }
 
-/// In kSuperseded. Member zero: the stay has had this total. Otherwise that member has named it.
-Salt total_name(const Services& services, const EncounterId& stay, std::int64_t paid,
-                const MemberId& member = {}) {
-  return services.keys.keyed_hash("receipt total",
-                                  as_bytes(stay.hex() + member.hex() + std::to_string(paid)));
+/// Member zero: the stay has had this total. Otherwise that member has named it.
+StayMark total_mark(const Services& services, const EncounterId& stay, std::int64_t paid,
+                    const MemberId& member = {}) {
+  const std::string fact = stay.hex() + member.hex() + std::to_string(paid);
+  return {kReceiptTotals, stay, services.keys.keyed_hash("receipt total", as_bytes(fact))};
 }
 
-Salt seen_receipt_name(const Services& services, const EncounterId& stay, const MemberId& member,
-                       const ReceiptChange& last, std::int64_t paid) {
-  return services.keys.keyed_hash(
-      "seen receipt", as_bytes(stay.hex() + member.hex() + std::to_string(last.number) + ' ' +
-                               std::to_string(paid)));
+StayMark seen_receipt_mark(const Services& services, const EncounterId& stay,
+                           const MemberId& member, const ReceiptChange& last, std::int64_t paid) {
+  const std::string fact =
+      stay.hex() + member.hex() + std::to_string(last.number) + ' ' + std::to_string(paid);
+  return {kSeenByClerks, stay, services.keys.keyed_hash("seen receipt", as_bytes(fact))};
 }
 
 bool knows_receipt(const Services& services, const EncounterId& stay, const MemberId& member,
                    const ReceiptChange& last, std::int64_t paid) {
   return (last.author && last.author->member == member && last.author->paid == paid) ||
-         services.store.has(kSuperseded, seen_receipt_name(services, stay, member, last, paid));
+         seen_receipt_mark(services, stay, member, last, paid).is_in(services.store);
 }
 
 bool pays_open_money(const claims::PatientAccount& account, const SeenReceipt& seen,
@@ -231,8 +231,9 @@ Result<void> check_total_is_current(const Services& services, const EncounterId&
   if (is_first || next.paid == account.paid || services.config.region_office) return ok();
   TRY(const auto shown, services.store.get(kShownAmounts, {stay, next.member}));
   const bool is_strict = needs_present_state(services);
-  const bool is_earlier = services.store.has(
-      kSuperseded, total_name(services, stay, next.paid, is_strict ? MemberId{} : next.member));
+  const bool is_earlier =
+      total_mark(services, stay, next.paid, is_strict ? MemberId{} : next.member)
+          .is_in(services.store);
   const bool is_due_again =
       shown && shown->in_all == next.paid && last.author && last.author->bill != next.bill;
   const bool is_expected =
@@ -353,7 +354,7 @@ Result<void> note_receipt_author(const Services& services, const EncounterId& st
   Changes changes;
   TRY(keep_replaced_screen(services, stay, last, author, changes));
   last.author = author;
-  changes.put(kSuperseded, total_name(services, stay, paid), Mark());
+  total_mark(services, stay, paid).add_to(changes);
   changes.put(kReceiptChanges, stay, last);
   services.store.commit(std::move(changes));
   return ok();
@@ -578,7 +579,7 @@ Result<void> record_seen_receipt(const Services& services, const EncounterId& st
                                  const MemberId& member, std::int64_t paid, Changes& changes) {
   TRY(const ReceiptChange last, last_receipt_change(services, stay));
   if (needs_present_state(services) && !knows_receipt(services, stay, member, last, paid))
-    changes.put(kSuperseded, seen_receipt_name(services, stay, member, last, paid), Mark());
+    seen_receipt_mark(services, stay, member, last, paid).add_to(changes);
   return ok();
 }
 
@@ -706,15 +707,15 @@ Result<bool> StayLedger::leave(const Held&, const EncounterId& stay,
   if (!seen.tag && (paid || needs_present_state(services_)))
     TRY(check_total_is_current(services_, stay, account, last, author, seen));
   Changes changes;
-  if (paid) changes.put(kSuperseded, total_name(services_, stay, *paid, seen.member), Mark());
+  if (paid) total_mark(services_, stay, *paid, seen.member).add_to(changes);
   if (!is_known) {
     changes.put(kUnrecordedStatements, stay, services_.clock());
   } else {
     changes.erase(kUnrecordedStatements, stay);
   }
-  changes.put(kSuperseded, total_name(services_, stay, in_all), Mark());
+  total_mark(services_, stay, in_all).add_to(changes);
   if (!account.is_assumed && !money.is_at_counter)
-    changes.put(kSuperseded, total_name(services_, stay, account.paid), Mark());
+    total_mark(services_, stay, account.paid).add_to(changes);
   const bool is_new = money.is_at_counter || account.is_assumed || is_unconfirmed || is_divided ||
                       in_all != account.paid;
   if (!is_new && !seen.tag) TRY(check_receipt_author(services_, last, account, seen.member, bill));

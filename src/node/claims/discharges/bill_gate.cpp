@@ -13,8 +13,8 @@
 #include "node/claims/discharges/other_stays.h"
 #include "node/claims/drafts/draft_conflicts.h"
 #include "node/claims/duplicates/bill_order.h"
+#include "node/claims/duplicates/check_marks.h"
 #include "node/claims/duplicates/source_checks.h"
-#include "node/runtime/store/bill_checks.h"
 #include "vault/subject_keys.h"
 
 namespace baolian::node {
@@ -23,8 +23,8 @@ namespace {
 constexpr auto kLockWait = std::chrono::seconds(10);
 constexpr std::size_t kFaultsInMessageMax = 20;
 
-Salt overtaken_name(const Services& services, const Hash& bill) {
-  return name_of(services, "", "overtaken\n" + bill.hex());
+StayMark overtaken_mark(const Services& services, const EncounterId& stay, const Hash& bill) {
+  return {kChargesOfBills, stay, name_of(services, "", "overtaken\n" + bill.hex())};
 }
 
 /// A system that exports an old bill again may add today's department, times or diagnoses.
@@ -40,21 +40,24 @@ Hash charges_hash(contracts::ClaimPayload bill) {
   return hashes_of(with_computed_rest(std::move(bill))).bill;
 }
 
-Salt charges_name(const Services& services, const Hash& version, const Hash& charges) {
-  return name_of(services, "", "charges\n" + version.hex() + charges.hex());
+StayMark charges_mark(const Services& services, const EncounterId& stay, const Hash& version,
+                      const Hash& charges) {
+  return {kChargesOfBills, stay,
+          name_of(services, "", "charges\n" + version.hex() + charges.hex())};
 }
 
 /// Some file has cancelled the invoice. That stops a bill, and lets none pass. The file may have
 /// had another person, or another of the stay's identifiers, so there is a row for each.
-Salt seen_cancelled_of_stay(const Services& services, const contracts::ClaimPayload& bill,
-                            const std::string& bare) {
-  return name_of(services, bill.encounter_number, "seen cancelled\n" + bare);
+FileMark seen_cancelled_of_stay(const Services& services, const contracts::ClaimPayload& bill,
+                                const std::string& bare) {
+  return file_mark(services, kCancelledInvoices, bill, "seen cancelled\n" + bare);
 }
 
-Salt seen_cancelled_of_person(const Services& services, const contracts::ClaimPayload& bill,
-                              const std::string& bare) {
-  return name_of(services, "",
-                 "seen cancelled\n" + bare + '\n' + vault::normalize_person_id(bill.person.value));
+FileMark seen_cancelled_of_person(const Services& services, const contracts::ClaimPayload& bill,
+                                  const std::string& bare) {
+  const std::string person = vault::normalize_person_id(bill.person.value);
+  return file_mark(services, kCancelledInvoices, bill, patient_as_number(person),
+                   name_of(services, "", "seen cancelled\n" + bare + '\n' + person));
 }
 
 void mark_cancelled(const Services& services, const fhir::Discharge& file, bool is_accepted) {
@@ -66,10 +69,10 @@ void mark_cancelled(const Services& services, const fhir::Discharge& file, bool 
   for (const std::string& number : file.void_invoices) {
     const std::string bare = bare_number(number);
     if (issued.contains(bare)) continue;
-    const Salt of_stay = is_accepted ? cancelled_invoice_name(services, bill, bare)
-                                     : seen_cancelled_of_stay(services, bill, bare);
-    for (const Salt& name : {of_stay, seen_cancelled_of_person(services, bill, bare)}) {
-      if (!services.store.has(kSuperseded, name)) changes.put(kSuperseded, name, Mark());
+    const FileMark of_stay = is_accepted ? cancelled_invoice_mark(services, bill, bare)
+                                         : seen_cancelled_of_stay(services, bill, bare);
+    for (const FileMark& mark : {of_stay, seen_cancelled_of_person(services, bill, bare)}) {
+      if (!mark.is_in(services.store)) mark.add_to(changes);
     }
   }
   if (changes.size() > 0) services.store.commit(std::move(changes));
@@ -92,8 +95,8 @@ bool is_earlier_version(const StayHistory& stay, const contracts::ClaimPayload& 
 }
 
 /// Released programs kept no charges of a version, so its amounts stand for them.
-bool has_amounts_of_unindexed(const Services& services, const BillTotals& totals,
-                              const contracts::ClaimPayload& bill) {
+bool has_amounts_of_unindexed(const Services& services, const EncounterId& stay,
+                              const BillTotals& totals, const contracts::ClaimPayload& bill) {
   const claims::BillVersion own = amounts_of(bill);
   const auto has_amounts = [&](const claims::BillVersion& one) {
     return one.total == own.total && one.open == own.open;
@@ -102,7 +105,7 @@ bool has_amounts_of_unindexed(const Services& services, const BillTotals& totals
   auto version = totals.versions.rbegin();
   for (auto hash = totals.bills.rbegin();
        hash != totals.bills.rend() && version != totals.versions.rend(); ++hash, ++version) {
-    const bool is_indexed = services.store.has(kSuperseded, charges_name(services, *hash, Hash{}));
+    const bool is_indexed = charges_mark(services, stay, *hash, Hash{}).is_in(services.store);
     if (!is_indexed && has_amounts(*version)) return true;
   }
   return false;
@@ -112,14 +115,15 @@ bool has_amounts_of_unindexed(const Services& services, const BillTotals& totals
 bool has_replaced_charges(const Services& services, const StayHistory& stay,
                           const contracts::ClaimPayload& bill) {
   if (!stay.totals || stay.totals->bills.empty()) return false;
-  if (has_amounts_of_unindexed(services, *stay.totals, bill)) return true;
+  const EncounterId& id = stay.report.encounter;
+  if (has_amounts_of_unindexed(services, id, *stay.totals, bill)) return true;
   const Hash charges = charges_hash(bill);
   const auto has_them = [&](const Hash& version) {
-    return services.store.has(kSuperseded, charges_name(services, version, charges));
+    return charges_mark(services, id, version, charges).is_in(services.store);
   };
   return !has_them(stay.totals->bills.back()) &&
          (std::ranges::any_of(stay.totals->bills, has_them) ||
-          services.store.has(kSuperseded, overtaken_name(services, charges)));
+          overtaken_mark(services, id, charges).is_in(services.store));
 }
 
 /// Whether the bill may be a version that the chain has had and that this node does not know. The
@@ -163,11 +167,11 @@ Result<std::optional<std::string>> reversed_invoice(const Services& services,
       continue;
     }
     if (is_invoice_cancelled(services, bill, invoice.number) ||
-        services.store.has(kSuperseded, seen_cancelled_of_stay(services, bill, bare))) {
+        seen_cancelled_of_stay(services, bill, bare).is_in(services.store)) {
       return std::optional(invoice.number);
     }
     if (!outline.numbers.contains(bare)) continue;
-    if (services.store.has(kSuperseded, seen_cancelled_of_person(services, bill, bare))) {
+    if (seen_cancelled_of_person(services, bill, bare).is_in(services.store)) {
       return std::optional(invoice.number);
     }
     TRY(std::set<EncounterId> stays, stays_of_invoice(services, bare));
@@ -205,7 +209,7 @@ std::optional<BillFault> outdated_fault(const Services& services,
   if (stay && !is_reversal &&
       (is_earlier_version(*stay, bill, hash) ||
        (!reversed && has_replaced_charges(services, *stay, bill)) ||
-       services.store.has(kSuperseded, overtaken_name(services, hash)))) {
+       overtaken_mark(services, stay->report.encounter, hash).is_in(services.store))) {
     return earlier_version_fault();
   }
   if (stay && stay->totals && !is_reversal && bill.details.is_interim &&
@@ -360,7 +364,8 @@ Result<bool> corrects_overtaken(const Services& services, const StayHistory& sta
           ? std::ranges::all_of(file.void_invoices, is_replaced)
           : std::ranges::any_of(bill.invoices, is_replaced, &contracts::Invoice::number);
   if (std::ranges::count(totals.bills, hashes_of(bill).bill) > 0 ||
-      ((is_continued || is_cancelled) && !changes_invoice(services, bill, totals))) {
+      ((is_continued || is_cancelled) &&
+       !changes_invoice(services, stay.report.encounter, bill, totals))) {
     return true;
   }
   return is_sent_as_newer(services, senders_key(services, stay.report.state.record_list), file,
@@ -483,11 +488,11 @@ BillFault may_be_older_note(const fhir::Discharge& file) {
           "文件中没有可据以判断先后的可靠时间，请核对本次账单是否为最新版本"};
 }
 
-void index_charges(const Services& services, const contracts::ClaimPayload& bill,
-                   const Hash& version, Changes& changes) {
-  changes.put(kSuperseded, charges_name(services, version, charges_hash(bill)), Mark());
-  changes.put(kSuperseded, charges_name(services, version, Hash{}), Mark());  // it is indexed
-  index_invoice_charges(services, bill, version, changes);
+void index_charges(const Services& services, const EncounterId& stay,
+                   const contracts::ClaimPayload& bill, const Hash& version, Changes& changes) {
+  charges_mark(services, stay, version, charges_hash(bill)).add_to(changes);
+  charges_mark(services, stay, version, Hash{}).add_to(changes);  // it is indexed
+  index_invoice_charges(services, stay, bill, version, changes);
 }
 
 Result<void> BillGate::index_once() {
@@ -561,7 +566,7 @@ Result<std::optional<BillFault>> BillGate::check_overtaken(const Locked&,
   }
   Changes changes;
   for (const Hash& hash : {hashes_of(bill).bill, charges_hash(bill)}) {
-    changes.put(kSuperseded, overtaken_name(services_, hash), Mark());
+    overtaken_mark(services_, newer.encounter, hash).add_to(changes);
   }
   services_.store.commit(std::move(changes));
   return std::optional<BillFault>();

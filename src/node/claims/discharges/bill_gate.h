@@ -47,8 +47,8 @@ std::optional<BillFault> death_fault(const Services& services, const contracts::
 BillFault may_be_older_note(const fhir::Discharge& file);
 
 /// Keeps the invoices and items of this version, by which the gate knows it when it comes again.
-void index_charges(const Services& services, const contracts::ClaimPayload& bill,
-                   const Hash& version, Changes& changes);
+void index_charges(const Services& services, const EncounterId& stay,
+                   const contracts::ClaimPayload& bill, const Hash& version, Changes& changes);
 
 class BillGate {
  public:

@@ -18,6 +18,7 @@
 #include "node/claims/discharges/other_stays.h"
 #include "node/claims/discharges/stated_receipts.h"
 #include "node/claims/duplicates/bill_order.h"
+#include "node/claims/duplicates/check_marks.h"
 #include "node/claims/duplicates/source_checks.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/patient_names.h"
@@ -25,7 +26,6 @@
 #include "node/records/access/record_access.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/scheduling/thread_pool.h"
-#include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/tables.h"
@@ -80,7 +80,7 @@ Changes rows_of_version(const Services& services, const fhir::Discharge& dischar
   add_reported_calls(services, discharge, stay.list(), out);
   index_invoices(services, discharge, stay.encounter, out);
   keep_source_time(services, discharge, out);
-  index_charges(services, discharge.payload, totals.bills.back(), out);
+  index_charges(services, stay.encounter, discharge.payload, totals.bills.back(), out);
   out.put(kBillTotals, stay.list(), totals);
   return out;
 }
@@ -120,12 +120,12 @@ void note_partial_refund(const Services& services, const BillTotals& totals, std
 Result<bool> follows_paid_stay(const Services& services,
                                const std::optional<EarlierReport>& earlier,
                                const CounterOptions& counter, const contracts::ClaimPayload& bill) {
-  const Salt name = name_of(services, bill.encounter_number,
-                            "paid as another person " + std::to_string(bill.admitted_day));
-  if (!earlier) return services.store.has(kSuperseded, name);
+  const FileMark mark = file_mark(services, kFileDoubts, bill,
+                                  "paid as another person " + std::to_string(bill.admitted_day));
+  if (!earlier) return mark.is_in(services.store);
   if (!counter.is_of_other_person) return false;
   TRY(const auto receipt, find_receipt(services, earlier->encounter));
-  if (receipt && !receipt->is_assumed) services.store.put(kSuperseded, name, Mark());
+  if (receipt && !receipt->is_assumed) mark.put_in(services.store);
   return false;
 }
 

@@ -5,8 +5,8 @@
 
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/reported_stays.h"
+#include "node/claims/duplicates/check_marks.h"
 #include "node/runtime/base/refusal.h"
-#include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -73,8 +73,10 @@ Result<claims::ReceiptMark> mark_of_statement(const Services& services,
 
 bool is_settlement_call(const std::string& call) { return call.starts_with("2304"); }
 
-Salt replaced_receipt_name(const Services& services, const Commitment& list, std::int64_t paid) {
-  return name_of(services, "", "receipt\n" + list.hex() + std::to_string(paid));
+StayMark replaced_receipt_mark(const Services& services, const EarlierReport& report,
+                               std::int64_t paid) {
+  const std::string fact = "receipt\n" + report.state.record_list.hex() + std::to_string(paid);
+  return {kReceiptTotals, report.encounter, name_of(services, "", fact)};
 }
 
 /// Messages have no order. One that moves the receipt away from the patient's share may be an older
@@ -232,7 +234,7 @@ Result<void> restate_receipt(const Services& services, const EarlierReport& repo
                              of_clerk && of_clerk->bill_version == report.state.payload.version &&
                              (!before || totals->was_at_counter);
   const bool was_replaced =
-      services.store.has(kSuperseded, replaced_receipt_name(services, list, receipt->paid));
+      replaced_receipt_mark(services, report, receipt->paid).is_in(services.store);
   if (receipt != before &&
       (lowers_clerks || (was_replaced && recorded && recorded->paid != receipt->paid))) {
     return fail(
@@ -245,7 +247,7 @@ Result<void> restate_receipt(const Services& services, const EarlierReport& repo
     TRY(check_direction(services, report.encounter, counter));
   Changes changes;
   if (before && before->paid != receipt->paid)
-    changes.put(kSuperseded, replaced_receipt_name(services, list, before->paid), Mark());
+    replaced_receipt_mark(services, report, before->paid).add_to(changes);
   changes.put(kStatedReceipts, list, *receipt);
   changes.put(kCounterStays, report.encounter, Mark());
   services.store.commit(std::move(changes));

@@ -10,7 +10,6 @@
 #include "node/claims/discharges/bill_versions.h"
 #include "node/claims/discharges/call_history.h"
 #include "node/claims/duplicates/source_checks.h"
-#include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/store_history.h"
 #include "node/runtime/store/stored_bills.h"
 #include "node/runtime/tables/correction_tables.h"
@@ -64,8 +63,9 @@ bool cancels_invoice(const fhir::Discharge& file, const auto& test) {
 }
 
 /// What an invoice of this version charges, in any order of its items.
-Salt invoice_charges_name(const Services& services, const Hash& version,
-                          const contracts::ClaimPayload& bill, std::size_t index) {
+StayMark invoice_charges_mark(const Services& services, const EncounterId& stay,
+                              const Hash& version, const contracts::ClaimPayload& bill,
+                              std::size_t index) {
   const contracts::Invoice& invoice = bill.invoices[index];
   std::string text = "invoice\n" + version.hex() + bare_number(invoice.number);
   for (const auto& amount : {invoice.total, invoice.basic_pool, invoice.serious_illness,
@@ -79,30 +79,29 @@ Salt invoice_charges_name(const Services& services, const Hash& version,
                              item.amount.value_or(0), item.self_pay.value_or(0)));
   }
   for (const std::string& item : items) text += item;
-  return name_of(services, "", text);
+  return {kChargesOfBills, stay, name_of(services, "", text)};
 }
 
-Salt invoice_total_name(const Services& services, const Hash& version, const std::string& number,
-                        std::uint64_t total) {
-  return name_of(services, "",
-                 fmt::format("total\n{}{}\n{}", version.hex(), bare_number(number), total));
+StayMark invoice_total_mark(const Services& services, const EncounterId& stay, const Hash& version,
+                            const std::string& number, std::uint64_t total) {
+  const auto fact = fmt::format("total\n{}{}\n{}", version.hex(), bare_number(number), total);
+  return {kChargesOfBills, stay, name_of(services, "", fact)};
 }
 
 /// Whether the file cancels a reported invoice with another total, and so another issue of it.
-bool cancels_other_issue(const Services& services, const fhir::Discharge& file,
-                         const BillTotals& reported) {
+bool cancels_other_issue(const Services& services, const EncounterId& stay,
+                         const fhir::Discharge& file, const BillTotals& reported) {
   return !reported.bills.empty() &&
          std::ranges::any_of(cancelled_totals(file), [&](const auto& one) {
            return std::ranges::count(reported.invoices, bare_number(one.first), bare_number) > 0 &&
-                  !services.store.has(
-                      kSuperseded,
-                      invoice_total_name(services, reported.bills.back(), one.first, one.second));
+                  !invoice_total_mark(services, stay, reported.bills.back(), one.first, one.second)
+                       .is_in(services.store);
          });
 }
 
-Salt missing_file_name(const Services& services, const contracts::ClaimPayload& bill,
-                       const Commitment& list) {
-  return name_of(services, bill.encounter_number, "missing file\n" + list.hex());
+FileMark missing_file_mark(const Services& services, const contracts::ClaimPayload& bill,
+                           const Commitment& list) {
+  return file_mark(services, kFileDoubts, bill, "missing file\n" + list.hex());
 }
 
 /// Whether the content of the file shows that it follows the reported version.
@@ -110,7 +109,7 @@ bool follows_version(const Services& services, const ReportedStays& reported,
                      const fhir::Discharge& file, const EarlierReport& report,
                      const BillTotals& totals) {
   const contracts::ClaimPayload& bill = file.payload;
-  if (services.store.has(kSuperseded, missing_file_name(services, bill, report.state.record_list)))
+  if (missing_file_mark(services, bill, report.state.record_list).is_in(services.store))
     return false;
   if (report.state.invoices.empty()) {
     // `counter reverse` names no invoice, so it may also mean a bill that is still on its way.
@@ -123,7 +122,8 @@ bool follows_version(const Services& services, const ReportedStays& reported,
   const auto is_reported = [&](const std::string& bare) {
     return std::ranges::count(totals.invoices, bare, bare_number) > 0;
   };
-  if (changes_invoice(services, bill, totals) || cancels_other_issue(services, file, totals))
+  if (changes_invoice(services, report.encounter, bill, totals) ||
+      cancels_other_issue(services, report.encounter, file, totals))
     return false;
   if (cancels_invoice(file, is_reported)) return true;
   if (!totals.is_interim || bill.invoices.empty()) return false;
@@ -171,16 +171,12 @@ Salt unread_file_key(const Services& services, const std::string& number, std::u
                  fmt::format("unread {} from {}", cancels ? "cancellation" : "bill", first_day));
 }
 
-std::string patient_as_number(const std::string& person) {
-  return "patient " + vault::normalize_person_id(person);
-}
-
 /// The bills of a stay whose requests have failed. While they are all equal, that bill is only a
 /// retry when it comes again.
 struct FailedBills {
-  Salt senders;   ///< key of kBillSenders
-  Salt has_bill;  ///< this and the next are marks of kSuperseded
-  Salt has_several;
+  Salt senders;  ///< key of kBillSenders
+  FileMark has_bill;
+  FileMark has_several;
 };
 
 std::vector<FailedBills> failed_bills_of(const Services& services,
@@ -194,7 +190,8 @@ std::vector<FailedBills> failed_bills_of(const Services& services,
     const auto name = [&](std::string_view what) {
       return name_of(services, number, fmt::format("failed from {}\n{}", bill.admitted_day, what));
     };
-    out.push_back({name("senders"), name(hash), name("several")});
+    out.push_back({name("senders"), file_mark(services, kFileDoubts, bill, number, name(hash)),
+                   file_mark(services, kFileDoubts, bill, number, name("several"))});
   }
   return out;
 }
@@ -212,8 +209,8 @@ Result<BillOrder> order_after_refusal(const Services& services, const fhir::Disc
       unread_file_key(services, patient_as_number(bill.person.value), 0, false)};
   if (!file.calls.empty()) keys.clear();  // the gate compares the calls that it has seen
   for (const FailedBills& failed : failed_bills_of(services, bill)) {
-    const auto has = [&](const Salt& mark) { return services.store.has(kSuperseded, mark); };
-    if (!has(failed.has_bill) || has(failed.has_several)) keys.push_back(failed.senders);
+    if (!failed.has_bill.is_in(services.store) || failed.has_several.is_in(services.store))
+      keys.push_back(failed.senders);
   }
   for (const Salt& key : keys) {
     TRY(const auto senders, services.store.scan_of(kBillSenders, key, 1));
@@ -256,7 +253,7 @@ Result<BillOrder> order_after_cancellation(const Services& services, const Repor
   TRY(const BillOrder after_refusal, order_after_refusal(services, file, sender));
   out = std::max(out, after_refusal);
   if (cancels_invoice(file, is_cancelled) &&
-      !services.store.has(kSuperseded, missing_file_name(services, bill, Commitment{}))) {
+      !missing_file_mark(services, bill, Commitment{}).is_in(services.store)) {
     return out;
   }
   for (const Salt& key : keys_of_cancellations(services, reported, file)) {
@@ -288,34 +285,34 @@ Salt refusal_key(const Services& services, const contracts::ClaimPayload& bill) 
   return name_of(services, bill.encounter_number, "senders of refused files");
 }
 
-Salt cancelled_invoice_name(const Services& services, const contracts::ClaimPayload& bill,
-                            const std::string& number) {
-  return name_of(services, bill.encounter_number,
-                 "cancelled\n" + identifier_key(bill, bare_number(number)));
+FileMark cancelled_invoice_mark(const Services& services, const contracts::ClaimPayload& bill,
+                                const std::string& number) {
+  return file_mark(services, kCancelledInvoices, bill,
+                   "cancelled\n" + identifier_key(bill, bare_number(number)));
 }
 
 bool is_invoice_cancelled(const Services& services, const contracts::ClaimPayload& bill,
                           const std::string& number) {
-  return services.store.has(kSuperseded, cancelled_invoice_name(services, bill, number));
+  return cancelled_invoice_mark(services, bill, number).is_in(services.store);
 }
 
-void index_invoice_charges(const Services& services, const contracts::ClaimPayload& bill,
-                           const Hash& version, Changes& changes) {
+void index_invoice_charges(const Services& services, const EncounterId& stay,
+                           const contracts::ClaimPayload& bill, const Hash& version,
+                           Changes& changes) {
   for (std::size_t i = 0; i < bill.invoices.size(); ++i) {
     const contracts::Invoice& one = bill.invoices[i];
-    changes.put(kSuperseded, invoice_charges_name(services, version, bill, i), Mark());
-    changes.put(kSuperseded,
-                invoice_total_name(services, version, one.number, one.total.value_or(0)), Mark());
+    invoice_charges_mark(services, stay, version, bill, i).add_to(changes);
+    invoice_total_mark(services, stay, version, one.number, one.total.value_or(0)).add_to(changes);
   }
 }
 
-bool changes_invoice(const Services& services, const contracts::ClaimPayload& bill,
-                     const BillTotals& reported) {
+bool changes_invoice(const Services& services, const EncounterId& stay,
+                     const contracts::ClaimPayload& bill, const BillTotals& reported) {
   for (std::size_t i = 0; i < bill.invoices.size() && !reported.bills.empty(); ++i) {
     const std::string bare = bare_number(bill.invoices[i].number);
     if (std::ranges::count(reported.invoices, bare, bare_number) > 0 &&
-        !services.store.has(kSuperseded,
-                            invoice_charges_name(services, reported.bills.back(), bill, i))) {
+        !invoice_charges_mark(services, stay, reported.bills.back(), bill, i)
+             .is_in(services.store)) {
       return true;
     }
   }
@@ -362,8 +359,8 @@ Result<void> note_failed_bill(const Services& services, const fhir::Discharge& f
   Changes changes;
   for (const FailedBills& failed : failed_bills_of(services, file.payload)) {
     TRY(const auto senders, services.store.scan_of(kBillSenders, failed.senders, 1));
-    if (!services.store.has(kSuperseded, failed.has_bill))
-      changes.put(kSuperseded, senders.empty() ? failed.has_bill : failed.has_several, Mark());
+    if (!failed.has_bill.is_in(services.store))
+      (senders.empty() ? failed.has_bill : failed.has_several).add_to(changes);
     TRY(add_sender(services, file, sender, failed.senders, changes));
   }
   if (changes.size() > 0) services.store.commit(std::move(changes));
@@ -380,7 +377,7 @@ void note_missing_file(const Services& services, const ReportedStays& reported,
            !(totals && std::ranges::any_of(totals->bills, has_it));
   };
   if (file.calls.empty() && cancels_invoice(file, is_unseen))
-    services.store.put(kSuperseded, missing_file_name(services, file.payload, list), Mark());
+    missing_file_mark(services, file.payload, list).put_in(services.store);
 }
 
 Result<BillOrder> order_of_file(const Services& services, const ReportedStays& reported,

@@ -7,6 +7,7 @@
 
 #include "node/claims/discharges/reported_stays.h"
 #include "node/claims/duplicates/bill_sender.h"
+#include "node/claims/duplicates/check_marks.h"
 
 namespace baolian::node {
 
@@ -26,20 +27,20 @@ Salt draft_senders_key(const Services& services, const std::string& draft);
 Salt cancellation_key(const Services& services, const contracts::ClaimPayload& bill);
 Salt refusal_key(const Services& services, const contracts::ClaimPayload& bill);
 
-/// In kSuperseded: a file of this stay has cancelled or replaced the invoice, and not issued it
-/// again.
-Salt cancelled_invoice_name(const Services& services, const contracts::ClaimPayload& bill,
-                            const std::string& number);
+/// A file of this stay has cancelled or replaced the invoice, and not issued it again.
+FileMark cancelled_invoice_mark(const Services& services, const contracts::ClaimPayload& bill,
+                                const std::string& number);
 bool is_invoice_cancelled(const Services& services, const contracts::ClaimPayload& bill,
                           const std::string& number);
 
 /// Keeps what each invoice of this version charges.
-void index_invoice_charges(const Services& services, const contracts::ClaimPayload& bill,
-                           const Hash& version, Changes& changes);
+void index_invoice_charges(const Services& services, const EncounterId& stay,
+                           const contracts::ClaimPayload& bill, const Hash& version,
+                           Changes& changes);
 /// Whether the bill has a reported invoice with other charges. Its further invoices then do not
 /// show which of the two is right.
-bool changes_invoice(const Services& services, const contracts::ClaimPayload& bill,
-                     const BillTotals& reported);
+bool changes_invoice(const Services& services, const EncounterId& stay,
+                     const contracts::ClaimPayload& bill, const BillTotals& reported);
 
 /// Whether a bill that ends at `end` goes beyond an interim bill that ends at `interim_end`.
 bool follows_interim(bool is_interim, TimeMs end, TimeMs interim_end);

@@ -4,36 +4,36 @@
 
 #include "node/claims/decisions/stay_ledger.h"
 #include "node/claims/discharges/bill_versions.h"
-#include "node/runtime/store/bill_checks.h"
+#include "node/claims/duplicates/check_marks.h"
 
 namespace baolian::node {
 namespace {
 
-Salt confirmation_name(const Services& services, const contracts::ClaimPayload& bill,
-                       const std::string& against) {
-  return name_of(services, bill.encounter_number,
-                 "confirmation\n" + hashes_of(bill).bill.hex() + against);
+FileMark confirmation_mark(const Services& services, const contracts::ClaimPayload& bill,
+                           const std::string& against) {
+  return file_mark(services, kBillConfirmations, bill,
+                   "confirmation\n" + hashes_of(bill).bill.hex() + against);
 }
 
 std::string reported_version_text(const std::optional<EarlierReport>& earlier) {
   return earlier ? earlier->encounter.hex() + std::to_string(earlier->state.payload.version) : "0";
 }
 
-Salt order_warning_name(const Services& services, const contracts::ClaimPayload& bill,
-                        const std::optional<EarlierReport>& earlier, const MemberId& member) {
-  return confirmation_name(services, bill, "order" + reported_version_text(earlier) + member.hex());
+FileMark order_warning_mark(const Services& services, const contracts::ClaimPayload& bill,
+                            const std::optional<EarlierReport>& earlier, const MemberId& member) {
+  return confirmation_mark(services, bill, "order" + reported_version_text(earlier) + member.hex());
 }
 
-Salt known_version_name(const Services& services, const EncounterId& stay, std::uint32_t version,
-                        const MemberId& member) {
-  return name_of(services, "", "known\n" + stay.hex() + member.hex() + std::to_string(version));
+StayMark known_version_mark(const Services& services, const EncounterId& stay,
+                            std::uint32_t version, const MemberId& member) {
+  const std::string fact = "known\n" + stay.hex() + member.hex() + std::to_string(version);
+  return {kSeenByClerks, stay, name_of(services, "", fact)};
 }
 
 /// Version 1 counts as known, because a request cannot refer to any other bill of that stay.
 bool knows_version(const Services& services, const EncounterId& stay, std::uint32_t version,
                    const MemberId& member) {
-  return version == 1 ||
-         services.store.has(kSuperseded, known_version_name(services, stay, version, member));
+  return version == 1 || known_version_mark(services, stay, version, member).is_in(services.store);
 }
 
 bool says_outdated(const BillFault& fault) {
@@ -47,28 +47,26 @@ bool says_outdated(const BillFault& fault) {
 void note_shown_faults(const Services& services, const contracts::ClaimPayload& bill,
                        const std::optional<EarlierReport>& earlier, const MemberId& member) {
   if (member.is_zero() ||
-      (!earlier && !services.store.has(kSuperseded, confirmation_name(services, bill, ""))))
+      (!earlier && !confirmation_mark(services, bill, "").is_in(services.store)))
     return;
-  services.store.put(
-      kSuperseded, confirmation_name(services, bill, reported_version_text(earlier) + member.hex()),
-      Mark());
+  confirmation_mark(services, bill, reported_version_text(earlier) + member.hex())
+      .put_in(services.store);
 }
 
 void note_order_warning(const Services& services, const contracts::ClaimPayload& bill,
                         const std::optional<EarlierReport>& earlier, const MemberId& member) {
-  services.store.put(kSuperseded, order_warning_name(services, bill, earlier, member), Mark());
+  order_warning_mark(services, bill, earlier, member).put_in(services.store);
 }
 
 bool had_order_warning(const Services& services, const contracts::ClaimPayload& bill,
                        const std::optional<EarlierReport>& earlier, const MemberId& member) {
-  return services.store.has(kSuperseded, order_warning_name(services, bill, earlier, member));
+  return order_warning_mark(services, bill, earlier, member).is_in(services.store);
 }
 
 void note_known_version(const Services& services, const EncounterId& stay, std::uint32_t version,
                         const MemberId& member) {
-  const Salt name = known_version_name(services, stay, version, member);
-  if (version > 1 && !services.store.has(kSuperseded, name))
-    services.store.put(kSuperseded, name, Mark());
+  const StayMark mark = known_version_mark(services, stay, version, member);
+  if (version > 1 && !mark.is_in(services.store)) mark.put_in(services.store);
 }
 
 Result<void> check_reversal_is_current(const Services& services, const EncounterId& id,
@@ -93,10 +91,10 @@ bool use_confirmation(const Services& services, const contracts::ClaimPayload& b
                       const std::optional<EarlierReport>& earlier,
                       const std::vector<BillFault>& faults, const MemberId& member,
                       bool is_at_counter) {
-  const auto has = [&](const Salt& name) { return services.store.has(kSuperseded, name); };
+  const auto has = [&](const FileMark& mark) { return mark.is_in(services.store); };
   const std::string version = reported_version_text(earlier);
-  const Salt ever = confirmation_name(services, bill, "");
-  const Salt now = confirmation_name(services, bill, version);
+  const FileMark ever = confirmation_mark(services, bill, "");
+  const FileMark now = confirmation_mark(services, bill, version);
   if (has(now)) return true;
   bool may_be_late = has(ever);
   if (earlier) {
@@ -108,9 +106,9 @@ bool use_confirmation(const Services& services, const contracts::ClaimPayload& b
       may_be_late = false;
     }
   }
-  if (may_be_late && !has(confirmation_name(services, bill, version + member.hex()))) return false;
+  if (may_be_late && !has(confirmation_mark(services, bill, version + member.hex()))) return false;
   Changes changes;
-  for (const Salt& name : {ever, now}) changes.put(kSuperseded, name, Mark());
+  for (const FileMark& mark : {ever, now}) mark.add_to(changes);
   services.store.commit_later(std::move(changes));  // the report's own rows follow with a sync
   return true;
 }

@@ -11,7 +11,7 @@
 #include "formats/fhir/json_tree.h"
 #include "formats/fhir/money.h"
 #include "formats/fhir/person_number.h"
-#include "node/runtime/store/bill_checks.h"
+#include "node/claims/duplicates/check_marks.h"
 #include "node/runtime/tables/correction_tables.h"
 
 namespace baolian::node {
@@ -239,10 +239,12 @@ Result<bool> note_future_times(const Services& services, const fhir::Discharge& 
   for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge))) {
     TRY(const auto reported, services.store.get(kSourceTimes, name));
     if (reported && time <= *reported) continue;
-    const Salt seen = name_of(services, "", "future\n" + name.hex() + std::to_string(time.value));
-    if (!services.store.has(kSuperseded, seen)) {
+    const Salt fact = name_of(services, "", "future\n" + name.hex() + std::to_string(time.value));
+    const FileMark seen = file_mark(services, kFileDoubts, discharge.payload,
+                                    discharge.payload.encounter_number, fact);
+    if (!seen.is_in(services.store)) {
       if (time <= latest) continue;
-      services.store.put(kSuperseded, seen, Mark());
+      seen.put_in(services.store);
     }
     out = true;
   }

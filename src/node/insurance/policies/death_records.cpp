@@ -27,7 +27,11 @@ contracts::PolicyDeathState death_row(const Services& services, const PolicyId& 
   return contracts::find_death(services.state(), id).value_or(contracts::PolicyDeathState{});
 }
 
-/// In kSuperseded. Without facts: the line has stamps.
+bool has_death_mark(const Services& services, const DeathMarks& table, const Salt& key) {
+  return services.store.has(table, key) || services.store.has(kSuperseded, key);
+}
+
+/// In kDeathStamps. Without facts: the line has stamps.
 Salt death_stamp(const Services& services, const contracts::EndLine& line,
                  const std::string& facts) {
   return services.keys.keyed_hash("death stamp", as_bytes(line.evidence.hex() + facts));
@@ -56,14 +60,15 @@ std::string other_recorders(const Services& services, const std::string& person,
     return services.keys.keyed_hash("said to be dead", as_bytes(person + id.hex()));
   };
   if (died_on > 0) {
-    changes.put(kSuperseded, mark(insurer), Mark());
+    changes.put(kDeathRecorders, mark(insurer), Mark());
     return "";
   }
-  changes.erase(kSuperseded, mark(insurer));
+  for (const DeathMarks& table : {kDeathRecorders, kSuperseded})
+    changes.erase(table, mark(insurer));
   std::string out;
   const ledger::Members members = services.members();
   for (const auto& one : members.institutions()) {
-    if (one.id != insurer && services.store.has(kSuperseded, mark(one.id)))
+    if (one.id != insurer && has_death_mark(services, kDeathRecorders, mark(one.id)))
       out += (out.empty() ? "" : ", ") + institution_name(services.state(), one.id);
   }
   return out;
@@ -130,7 +135,7 @@ Result<void> stamp_deaths(const Services& services, const contracts::PoliciesEnd
   for (const contracts::EndLine& line : end.lines) {
     TRY(const std::string own, facts_of_life(services, line.policy));
     for (const std::string& facts : {std::string(), own})
-      stamps.put(kSuperseded, death_stamp(services, line, facts), Mark());
+      stamps.put(kDeathStamps, death_stamp(services, line, facts), Mark());
   }
   services.store.commit(std::move(stamps));
   return ok();
@@ -138,7 +143,7 @@ Result<void> stamp_deaths(const Services& services, const contracts::PoliciesEnd
 
 Result<void> check_deaths_are_current(const Services& services, const contracts::PoliciesEnd& end) {
   const auto holds = [&](const contracts::EndLine& line, const std::string& facts) {
-    return services.store.has(kSuperseded, death_stamp(services, line, facts));
+    return has_death_mark(services, kDeathStamps, death_stamp(services, line, facts));
   };
   if (!end.died_on && !holds(end.lines.front(), "")) return ok();
   for (const contracts::EndLine& line : end.lines) {
@@ -154,17 +159,17 @@ Result<void> check_deaths_are_current(const Services& services, const contracts:
 }
 
 void serve_death_files(const Services& services) {
-  services.peers.serve(
-      kDeathFileCall, [&services](const InstitutionId& from, const DeathFileQuestion& question) {
-        DeathFileAnswer out;
-        for (std::uint32_t i = 0; !out.outdated && i < question.lines.size(); ++i) {
-          const auto withdrawal =
-              services.store.get(kShownDeaths, shown_line(services, from, question.lines[i]));
-          if (withdrawal && *withdrawal && services.store.has(kSuperseded, **withdrawal))
-            out.outdated = i;
-        }
-        return out;
-      });
+  services.peers.serve(kDeathFileCall, [&services](const InstitutionId& from,
+                                                   const DeathFileQuestion& question) {
+    DeathFileAnswer out;
+    for (std::uint32_t i = 0; !out.outdated && i < question.lines.size(); ++i) {
+      const auto withdrawal =
+          services.store.get(kShownDeaths, shown_line(services, from, question.lines[i]));
+      if (withdrawal && *withdrawal && has_death_mark(services, kDeathWithdrawals, **withdrawal))
+        out.outdated = i;
+    }
+    return out;
+  });
 }
 
 std::string note_for_officer(const Services& services, const std::string& person,
@@ -175,13 +180,13 @@ std::string note_for_officer(const Services& services, const std::string& person
                                     as_bytes(person + " " + std::to_string(number)));
   };
   std::uint32_t count = 0;
-  while (services.store.has(kSuperseded, withdrawal(count))) ++count;
+  while (has_death_mark(services, kDeathWithdrawals, withdrawal(count))) ++count;
   const auto policy = contracts::find_policy(services.state(), line.policy);
   const InstitutionId insurer = policy ? policy->insurer() : InstitutionId{};
   const Salt name = shown_line(services, insurer, line.evidence);
   // The officer may open one file several times.
   if (died_on == 0 && !services.store.has(kShownDeaths, name))
-    changes.put(kSuperseded, withdrawal(count), Mark());
+    changes.put(kDeathWithdrawals, withdrawal(count), Mark());
   changes.put(kShownDeaths, name, withdrawal(count));
   const std::string others = other_recorders(services, person, insurer, died_on, changes);
   if (died_on == 0 && !others.empty()) {
@@ -214,7 +219,7 @@ Result<void> note_deaths(const Services& services, const contracts::PoliciesEnd&
 Result<void> note_repeated_deaths(const Services& services, contracts::PoliciesEnd end) {
   std::erase_if(end.lines, [&](const contracts::EndLine& line) {
     return !end.died_on &&
-           services.store.has(kSuperseded, withdrawn_death_name(services, line.policy));
+           has_death_mark(services, kDeathWithdrawals, withdrawn_death_name(services, line.policy));
   });
   return end.lines.empty() || end.died_on == 0U ? ok()
                                                 : note_deaths(services, end, /*is_posted=*/true);

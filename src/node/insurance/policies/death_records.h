@@ -54,7 +54,7 @@ Result<void> note_deaths(const Services& services, const contracts::PoliciesEnd&
                          bool is_posted);
 /// The first attempt may have stopped between the end and its note.
 Result<void> note_repeated_deaths(const Services& services, contracts::PoliciesEnd end);
-/// In kSuperseded once this node alone has taken a death back.
+/// In kDeathWithdrawals once this node alone has taken a death back.
 Salt withdrawn_death_name(const Services& services, const PolicyId& policy);
 
 /// The last day of a policy that this death does not shorten. The policy gets back what an earlier

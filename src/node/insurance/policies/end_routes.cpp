@@ -13,7 +13,6 @@
 #include "node/insurance/policies/life_routes.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/pseudonyms/person_policies.h"
-#include "node/runtime/store/bill_checks.h"
 #include "node/runtime/store/policy_life.h"
 #include "node/runtime/store/reported_deaths.h"
 
@@ -276,7 +275,7 @@ Result<std::vector<PolicyId>> forget_deaths(const ApiCall& call, const EndReques
   for (const ChosenPolicy& one : choice.done) {
     TRY(const auto row, services.store.get(kEnrolledPolicies, one.id));
     if (!row) continue;
-    services.store.put(kSuperseded, withdrawn_death_name(services, one.id), Mark());
+    services.store.put(kDeathWithdrawals, withdrawn_death_name(services, one.id), Mark());
     TRY(const bool is_noted, is_dead(services, row->person));
     if (!is_noted) continue;
     TRY(api::log_action(services, call.member, "policy end", one.id.hex(), "alive " + end.paper));

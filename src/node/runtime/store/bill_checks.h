@@ -14,8 +14,40 @@ namespace baolian::node {
 /// says that the stays of earlier programs are entered too.
 inline constexpr Table<std::pair<Salt, EncounterId>, Mark> kStaysOfInvoices{190,
                                                                             "stays_of_invoices"};
-/// Bills and invoices that a newer file replaced or cancelled before they were reported, the
-/// charges of each version, and receipts that a later one replaced.
+
+/// Whose file has caused a mark. Several stays can have one number or one person.
+struct MarkedFile {
+  Version<1> version{};
+  Salt stay{};
+  std::uint32_t first_day = 0;
+  std::uint32_t last_day = 0;
+
+  FIELDS(MarkedFile){
+      FIELD(stay, "keyed hash of stay number and ID number"),
+      FIELD(first_day, "of the stay, civil day"),
+      FIELD(last_day, "the same"),
+  };
+};
+
+/// Marks (claims/duplicates/check_marks.h). A key is the owner and the hash of a fact. The owner is
+/// a stay or, because a file may have no stay yet, the hash of a stay number or an ID number.
+using StayMarks = Table<std::pair<EncounterId, Salt>, Mark>;
+using FileMarks = Table<std::pair<Salt, Salt>, MarkedFile>;
+/// What each version of a bill charges, also one that a newer file has overtaken.
+inline constexpr StayMarks kChargesOfBills{225, "charges_of_bills"};
+/// The totals that a stay's receipt has had.
+inline constexpr StayMarks kReceiptTotals{226, "receipt_totals"};
+/// The versions of bill and receipt that a member has seen.
+inline constexpr StayMarks kSeenByClerks{227, "seen_by_clerks"};
+inline constexpr FileMarks kCancelledInvoices{229, "cancelled_invoices"};
+/// The faults and warnings that a member was shown for a bill, and the confirmations.
+inline constexpr FileMarks kBillConfirmations{230, "bill_confirmations"};
+/// Why the next file needs a closer look: one has failed, is missing, was dated in the future, or
+/// was paid as another person's.
+inline constexpr FileMarks kFileDoubts{231, "file_doubts"};
+
+/// The marks of releases up to 0.4, also those of deaths. They have no owner, so no erasure finds
+/// them. Nothing adds rows.
 inline constexpr Table<Salt, Mark> kSuperseded{191, "superseded"};
 
 struct KeptCall {

@@ -142,6 +142,10 @@ export const remainWords = defineWords({
     '整次就诊均未上链时，申报在医院节点留下的加密文件。',
     'Encrypted files of reports that the chain never accepted, if it lacks their stay.',
   ],
+  hashes: [
+    '用于防止就诊或票据重复赔付的哈希值，以及 0.4 及更早版本保存的费用明细和收款哈希值。持有节点密钥者可据此验证猜测的内容。',
+    "Keyed hashes that keep a stay or invoice from being paid twice, and those of charges and receipts that releases up to 0.4 stored. With the node's key, they confirm a guess.",
+  ],
   disk: [
     '磁盘上的文件残留，直至所在机构更换存储密钥。',
     'Traces of deleted files on a disk, until the institution replaces its storage key.',
