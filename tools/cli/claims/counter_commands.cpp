@@ -155,6 +155,7 @@ void print_stay_list(json answer) {
   if (answer.contains("code_holds")) return print_sheet_check(answer);
   for (json& row : answer["stays"]) {
     if (row.contains("sent_to")) row["outcome"] = "sent to " + text_at(row, "sent_to");
+    if (row.value("reversed", false)) row["outcome"] = "reversed";
     if (row.value("erased", false)) row["outcome"] = text_at(row, "outcome") + ", bill erased";
   }
   counter_table("stays", {"id", "number", "reported_ms", "outcome", "waits_for"})(answer);

@@ -240,13 +240,16 @@ bool has_rejected(const json& answer) {
 
 void print_discharges(const json& answer) {
   for (const auto& discharge : answer["discharges"]) {
+    const bool is_reversed = discharge.value("reversed", false);
     fmt::print("{}  {}  reported in {} ms\n", text_at(discharge, "encounter"),
-               text_at(discharge, "outcome"),
+               is_reversed ? "reversed" : text_at(discharge, "outcome"),
                number_at(discharge.value("stages_ms", json::object()), "certified"));
     if (discharge.value("repeated", false)) {
       fmt::print("  reported before with the same content; this is what came of it\n");
     }
-    if (discharge.value("corrected", false)) {
+    if (is_reversed) {
+      fmt::print("  all invoices are cancelled; insurers take back what they paid\n");
+    } else if (discharge.value("corrected", false)) {
       fmt::print("  corrected: this bill replaces the earlier one\n");
     }
     for (const auto& claim : discharge.value("claims", json::array())) {
@@ -267,7 +270,7 @@ void print_discharges(const json& answer) {
       if (!message.empty()) fmt::print("  {}\n", message);
     } else if (!discharge.value("message", "").empty()) {
       print_filled(discharge, "  note: {message}\n");
-    } else if (discharge.value("outcome", "") == "unfiled" &&
+    } else if (discharge.value("outcome", "") == "unfiled" && !is_reversed &&
                !discharge.value("corrected", false)) {
       fmt::print(
           "  note: this node knows no paid policy of the person that covers the days of the "

@@ -70,14 +70,13 @@ v1::Stay stay_row(const StayParts& parts, const Services& services, const Earlie
   const auto task = contracts::home_of_stay(services.state(), report.encounter)
                         ? or_throw(find_export(services, report.encounter))
                         : std::nullopt;
+  const StayOutcome outcome = outcome_of_stay(report.state.invoices.size(), claims.size(), left);
   return {.id = report.encounter,
           .number = stay_number(services, report.encounter, report.state.record_list),
-          .reversed = report.state.invoices.empty(),
+          .reversed = outcome.is_reversed,
           .reported_ms = report.state.reported_at,
           .lapses_ms = report.state.lapses_at,
-          .outcome = !claims.empty()      ? "filed"
-                     : left.lacks_consent ? "invited"
-                                          : "unfiled",
+          .outcome = outcome.name,
           .waits_for = waits_for,
           .withdrawn_from = withdrawn_from,
           .claims = claims,

@@ -219,9 +219,7 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
     out.claims.push_back({claim.id, claim.state.insurer()});
   }
   const UnfiledEncounter stay = stay_without_records(earlier.encounter, payload);
-  out.outcome = !out.claims.empty()                 ? "filed"
-                : filings_.find(stay).lacks_consent ? "invited"
-                                                    : "unfiled";
+  out.set(outcome_of_stay(earlier.state.invoices.size(), out.claims.size(), filings_.find(stay)));
   // The client may never have got the first answer.
   out.message = or_throw(services_.store.get(kBillNotes, earlier.state.record_list)).value_or("");
   if (out.outcome == "unfiled" && out.message.empty()) out.message = wait_for_keys();

@@ -37,6 +37,14 @@ struct ReportedClaim {
   InstitutionId insurer;
 };
 
+/// What has come of a reported stay.
+struct StayOutcome {
+  const char* name;  ///< filed, invited or unfiled
+  bool is_reversed;  ///< its newest bill has no invoice; claims remain
+};
+StayOutcome outcome_of_stay(std::size_t invoices, std::size_t claims,
+                            const ClaimFiler::Fileable& left);
+
 /// Result of one discharge.
 struct DischargeOutcome {
   std::string encounter_number;
@@ -45,6 +53,7 @@ struct DischargeOutcome {
   std::string message;  ///< what the outcome means, if outcome and code do not explain it
   bool is_repeated = false;         ///< the result is that of an equal report, or of a newer file
   bool is_corrected = false;        ///< replaces an earlier report
+  bool is_reversed = false;         ///< as in StayOutcome
   bool was_overtaken = false;       ///< it was new when it was sent, and refused as known
   std::vector<BillFault> faults;    ///< for which it was rejected, or in spite of which it was sent
   std::vector<BillFault> warnings;  ///< of the risk rules
@@ -60,6 +69,11 @@ struct DischargeOutcome {
   TimeMs started;                  ///< civil time at which the request arrived
   std::uint64_t sealed_ms = 0;     ///< time from the request until all bills were sealed
   std::uint64_t certified_ms = 0;  ///< time from the request until the result
+
+  void set(const StayOutcome& stay) {
+    outcome = stay.name;
+    is_reversed = stay.is_reversed;
+  }
 };
 
 /// Result of a whole file.

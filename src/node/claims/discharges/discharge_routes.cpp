@@ -125,6 +125,7 @@ Result<std::string> report_discharges(const ApiCall& call) {
          {"warnings", api::answer_json(outcome.warnings)},
          {"repeated", outcome.is_repeated},
          {"corrected", outcome.is_corrected},
+         {"reversed", outcome.is_reversed},
          {"record", outcome.payload.hex()},
          {"claims", claims},
          {"problems", outcome.problems},
@@ -192,7 +193,8 @@ std::vector<ApiRoute> discharge_routes() {
        .answer = "discharges:[Discharge={encounter outcome code message faults:[" +
                  api::shape_of<BillFault>() + "] warnings:[" + api::shape_of<BillFault>() +
                  "] repeated:bool "
-                 "corrected:bool record claims:[{claim insurer insurer_name}] problems:[text] "
+                 "corrected:bool reversed:bool record claims:[{claim insurer insurer_name}] "
+                 "problems:[text] "
                  "height:int leaf:int started_ms:int stages_ms:{sealed:int certified:int}}] "
                  "skipped:[{encounter error message}] passed_over:[text]",
        .handler = report_discharges},

@@ -51,6 +51,14 @@ void add_notes_on_claims(const Services& services, const EncounterId& stay,
 
 }  // namespace
 
+StayOutcome outcome_of_stay(std::size_t invoices, std::size_t claims,
+                            const ClaimFiler::Fileable& left) {
+  const bool is_reversed = invoices == 0;
+  // A consent would give a reversed stay no claim.
+  const char* const without_claim = left.lacks_consent && !is_reversed ? "invited" : "unfiled";
+  return {claims > 0 ? "filed" : without_claim, is_reversed};
+}
+
 void reject(DischargeOutcome& outcome, contracts::Code code, std::string message) {
   outcome.outcome = "rejected";
   outcome.code = std::string(contracts::code_name(code));
@@ -145,7 +153,7 @@ void DischargeReporter::conclude(const Prepared& prepared,
     }
   }
   const ClaimFiler::Fileable left = filings_.find(prepared.stay);
-  result.outcome = !result.claims.empty() ? "filed" : left.lacks_consent ? "invited" : "unfiled";
+  result.set(outcome_of_stay(prepared.report.invoices.size(), result.claims.size(), left));
   result.message = prepared.note;
   if (result.outcome == "unfiled" && result.message.empty()) result.message = wait_for_keys();
   add_notes_on_claims(services_, prepared.stay.encounter, left, result);

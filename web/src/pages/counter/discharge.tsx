@@ -276,7 +276,7 @@ function Reported({ reports }: { reports: Map<Checked, Report> }) {
             onOpen={setOpen}
             columns={[
               { title: words.stayNumber, cell: (row) => <b class="mono">{row.encounter}</b> },
-              { title: words.result, cell: (row) => <Outcome of={row.outcome} /> },
+              { title: words.result, cell: (row) => <Outcome of={row.reversed ? 'reversed' : row.outcome} /> },
               { title: words.remark, cell: (row) => nodeText(remark(row)) },
             ]}
           />

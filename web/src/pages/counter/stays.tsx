@@ -38,8 +38,9 @@ const stayCell = (row: Row) => (
 const TONES: Record<string, string> = { filed: 'ok', invited: 'warn', rejected: 'bad' };
 export const Outcome = ({ of }: { of: string }) => <span class={`chip ${TONES[of] ?? ''}`}>{wordFor(outcomeWords, of)}</span>;
 
-function resultOf({ erased, sent_to, outcome }: Row) {
+function resultOf({ erased, reversed, sent_to, outcome }: Row) {
   if (erased) return words.billErased;
+  if (reversed) return <Outcome of="reversed" />;
   return sent_to == null ? <Outcome of={outcome} /> : <span class="chip ok">{regionWords.sentTo(sent_to)}</span>;
 }
 

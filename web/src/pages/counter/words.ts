@@ -326,6 +326,7 @@ export const outcomeWords = defineWords({
   filed: ['已报案', 'filed'],
   invited: ['待签授权书', 'needs consent'],
   unfiled: ['未报案', 'no claim'],
+  reversed: ['已冲红', 'reversed'],
   rejected: ['未受理', 'refused'],
 });
 
