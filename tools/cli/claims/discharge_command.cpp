@@ -252,6 +252,11 @@ void print_discharges(const json& answer) {
     } else if (discharge.value("corrected", false)) {
       fmt::print("  corrected: this bill replaces the earlier one\n");
     }
+    for (const auto& [member, label] :
+         {std::pair("paid_fen", "the patient has paid in all"), {"refund_fen", "refund"}}) {
+      if (discharge.contains(member))
+        fmt::print("  {}: {}\n", label, money_at(discharge, member, ""));
+    }
     for (const auto& claim : discharge.value("claims", json::array())) {
       print_filled(claim, "  claim {claim} at {insurer_name}\n");
     }

@@ -32,6 +32,10 @@ std::uint64_t preferred_wait_ms(const net::HttpRequest& request) {
   return seconds * std::uint64_t{1000};
 }
 
+Field amount_in_fen(std::string_view name, std::string_view meaning) {
+  return {.name = name, .kind = Field::number, .meaning = meaning};
+}
+
 Result<PaymentStatement> read_payment_statement(const ApiCall& call) {
   PaymentStatement out;
   for (const auto& [name, amount] : {std::pair("paid", &out.paid), {"refund", &out.refund}}) {
@@ -89,6 +93,21 @@ void note_own_correction(const ApiCall& call, const DischargeOutcome& outcome) {
                        call.member.member.id);
 }
 
+/// Repeats the stated amounts as the node has them now, so that a sender sees a wrong unit.
+Result<void> add_recorded_amounts(const Services& services, const PaymentStatement& statement,
+                                  const DischargeOutcome& outcome, json& row) {
+  if (statement.is_empty() || outcome.outcome == "rejected") return ok();
+  const auto reported = contracts::find_encounter(services.state(), outcome.encounter);
+  if (!reported) return ok();
+  TRY(const auto totals, services.store.get(kBillTotals, reported->record_list));
+  TRY(const auto receipt, find_receipt(services, outcome.encounter));
+  if (statement.paid && receipt && !receipt->is_assumed)
+    row["paid_fen"] = receipt->paid - (totals ? totals->never_paid : 0);
+  const auto refund = totals ? totals->versions.back().refund : std::nullopt;
+  if (statement.refund && refund) row["refund_fen"] = *refund;
+  return ok();
+}
+
 Result<std::string> report_discharges(const ApiCall& call) {
   TRY(const PaymentStatement statement, read_payment_statement(call));
   CounterOptions counter = options_of(statement);
@@ -133,6 +152,7 @@ Result<std::string> report_discharges(const ApiCall& call) {
          {"leaf", outcome.leaf},
          {"started_ms", outcome.started.value},
          {"stages_ms", {{"sealed", outcome.sealed_ms}, {"certified", outcome.certified_ms}}}});
+    TRY(add_recorded_amounts(call.services, statement, outcome, discharges.back()));
   }
   json skipped = json::array();
   for (const auto& stay : report.skipped) {
@@ -180,8 +200,8 @@ std::vector<ApiRoute> discharge_routes() {
        .roles = {Role::clinician, Role::data_officer},
        .retry = Retry::runs_again,
        .parameters = {{"base_cost_item", Field::flag},
-                      {"paid", Field::number},
-                      {"refund", Field::number},
+                      amount_in_fen("paid", "in fen: what the patient has paid in all"),
+                      amount_in_fen("refund", "in fen: what goes back to patient and insurers"),
                       {"above_bill", Field::flag},
                       {"confirm_refund", Field::flag},
                       {"anyway", Field::flag},
@@ -193,7 +213,8 @@ std::vector<ApiRoute> discharge_routes() {
        .answer = "discharges:[Discharge={encounter outcome code message faults:[" +
                  api::shape_of<BillFault>() + "] warnings:[" + api::shape_of<BillFault>() +
                  "] repeated:bool "
-                 "corrected:bool reversed:bool record claims:[{claim insurer insurer_name}] "
+                 "corrected:bool reversed:bool paid_fen?:int refund_fen?:int "
+                 "record claims:[{claim insurer insurer_name}] "
                  "problems:[text] "
                  "height:int leaf:int started_ms:int stages_ms:{sealed:int certified:int}}] "
                  "skipped:[{encounter error message}] passed_over:[text]",

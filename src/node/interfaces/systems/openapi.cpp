@@ -17,7 +17,7 @@ using nlohmann::json;
 constexpr std::string_view kOpenApiFrame = R"({
   "openapi": "3.1.0",
   "info": {"title": "baolian", "version": "1",
-    "description": "See docs/integrate/api.md. Later nodes can add members to answers."},
+    "description": "See docs/integrate/api.md. Minor units are fen. Answers can gain members."},
   "servers": [{"url": "/", "description": "The node that serves this document."}],
   "components": {
     "securitySchemes": {

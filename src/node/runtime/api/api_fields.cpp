@@ -88,8 +88,12 @@ Result<void> check_parameters(const net::HttpRequest& request, const Fields& kno
       return bad_body("'" + name + "' must be 0 or 1");
     }
     if (field->kind != Field::number && field->kind != Field::count) continue;
-    TRY(const std::uint64_t number, query_number(request, name.c_str(), 0));
-    if (field->kind == Field::count && number == 0) return bad_body(must_be(name, field->kind));
+    const Result<std::uint64_t> number = query_number(request, name.c_str(), 0);
+    if (!number && field->meaning.empty()) return number.error();
+    if (!number)
+      return bad_body("'" + name + "' must be a whole number (" + std::string(field->meaning) +
+                      ")");
+    if (field->kind == Field::count && *number == 0) return bad_body(must_be(name, field->kind));
   }
   return ok();
 }
