@@ -14,22 +14,44 @@ namespace {
 
 namespace keys = contracts::keys;
 
-/// Whether a consent for this grantee was revoked after `since`. Searches the keys below `prefix`.
-/// A consent that had no effect counts only if the grantee brought it: any other institution could
-/// bring one for a stranger and revoke it.
-bool has_revoked_below(const ledger::StateReader& state, const Bytes& prefix,
-                       const InstitutionId& grantee, TimeMs since) {
-  return ledger::find_row(state, prefix, [&](const ledger::KeyValue& row) {
-    const auto consent = contracts::find_consent(state, keys::last_id<ConsentId>(row.key));
-    return consent && consent->terms.grantee == grantee && consent->revoked_at > since &&
-           (consent->attested_at != TimeMs{} || consent->submitted_by == grantee);
-  });
+/// The person's consents to the grantee, under all pseudonyms of the question. One that had no
+/// effect counts only if the grantee brought it: any other institution could bring one for a
+/// stranger and revoke it.
+std::vector<contracts::ConsentState> earlier_consents(const AttestationQuestion& question,
+                                                      const ledger::StateReader& state) {
+  const InstitutionId& grantee = question.scope.grantee;
+  std::vector<contracts::ConsentState> out;
+  const auto add_row = [&](const ledger::KeyValue& row) {
+    auto consent = contracts::find_consent(state, keys::last_id<ConsentId>(row.key));
+    if (consent && consent->terms.grantee == grantee &&
+        (consent->attested_at != TimeMs{} || consent->submitted_by == grantee)) {
+      out.push_back(*std::move(consent));
+    }
+  };
+  const auto add = [&](const contracts::SubjectId& subject) {
+    ledger::for_each_row(state, keys::subject_consents(subject), add_row);
+    ledger::for_each_row(state, keys::subject_policies(subject), add_row);
+  };
+  add(question.subject);
+  std::ranges::for_each(question.other_subjects, add);
+  return out;
 }
 
-bool has_revoked_since(const ledger::StateReader& state, const contracts::SubjectId& subject,
-                       const InstitutionId& grantee, TimeMs since) {
-  return has_revoked_below(state, keys::subject_consents(subject), grantee, since) ||
-         has_revoked_below(state, keys::subject_policies(subject), grantee, since);
+/// A revocation ends all older evidence. A list's date says when it was drawn up, and not when the
+/// person agreed. So a newer list counts only if the person has kept or given a consent that
+/// outlasts the revocation.
+bool is_ended_by_revocation(const AttestationQuestion& question, const PersonEvidence& evidence,
+                            const ledger::StateReader& state) {
+  const auto consents = earlier_consents(question, state);
+  TimeMs last_revoked{};
+  for (const auto& one : consents) last_revoked = std::max(last_revoked, one.revoked_at);
+  if (last_revoked > evidence.agreed_at) return true;
+  if (last_revoked == TimeMs{} || evidence.kind != EvidenceKind::agreed_list) return false;
+  return std::ranges::none_of(consents, [&](const contracts::ConsentState& one) {
+    return one.revoked_at == TimeMs{} && one.attested_at != TimeMs{} && !one.terms.encounter &&
+           one.terms.to > last_revoked &&
+           std::ranges::includes(one.terms.purposes, question.scope.purposes);
+  });
 }
 
 bool is_within(const AgreedScope& asked, const AgreedScope& agreed) {
@@ -48,12 +70,8 @@ AttestationState weigh(const AttestationQuestion& question, const PersonEvidence
   if (question.act == AttestedAct::consent && !is_within(question.scope, evidence.scope)) {
     return AttestationState::beyond_evidence;
   }
-  const auto has_revoked = [&](const contracts::SubjectId& subject) {
-    return has_revoked_since(state, subject, grantee, evidence.agreed_at);
-  };
-  return has_revoked(question.subject) || std::ranges::any_of(question.other_subjects, has_revoked)
-             ? AttestationState::revoked_since
-             : AttestationState::confirmed;
+  return is_ended_by_revocation(question, evidence, state) ? AttestationState::revoked_since
+                                                           : AttestationState::confirmed;
 }
 
 Result<PersonRequest> about_claim(AttestedAct act, const ClaimId& id, const Commitment& evidence,
@@ -86,8 +104,8 @@ std::string_view attestation_sentence(AttestationState state) {
       return "the person agreed to less (purposes, record classes, level or last day) than this "
              "consent says";
     case AttestationState::revoked_since:
-      return "the person revoked a consent for this institution after the evidence was taken; only "
-             "newer evidence counts";
+      return "the person revoked a consent for this institution after agreeing; only a new form, "
+             "code or signature of the person counts, and no list";
     case AttestationState::needs_guardian:
       return "the person is under 18: a guardian gives the consent (baolian consent give "
              "--guardian)";

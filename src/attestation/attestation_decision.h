@@ -66,7 +66,7 @@ struct PersonEvidence {
   InstitutionId taken_by;  ///< the institution that took it: the attestor or a hospital
   AgreedScope scope;
   /// Time of the newest block when the evidence was taken. A later revocation makes the evidence
-  /// invalid.
+  /// invalid. No list, however new, undoes the revocation of the person's last consent.
   TimeMs agreed_at;
 };
 

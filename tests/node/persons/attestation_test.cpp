@@ -130,8 +130,21 @@ TEST_CASE("decision: a revocation ends all older evidence", "[attestation]") {
   revoked.attested_at = TimeMs{1};
   state.write_as(contracts::keys::consent(revoked.terms.id), revoked);
   CHECK(decided(question(), {older}, state) == AttestationState::revoked_since);
-  CHECK(decided(question(), {evidence()}, state) == AttestationState::confirmed);
-  CHECK(decided(question(), {older, evidence()}, state) == AttestationState::confirmed);
+  CHECK(decided(question(), {older, evidence(EvidenceKind::code)}, state) ==
+        AttestationState::confirmed);
+  // A newer list counts only beside a consent that outlasts the revocation.
+  CHECK(decided(question(), {evidence()}, state) == AttestationState::revoked_since);
+  contracts::ConsentState kept = revoked;
+  kept.terms.id = id_of<ConsentId>(10);
+  kept.revoked_at = {};
+  state.write_as(contracts::keys::subject_consent(kSubject, kept.terms.id), contracts::Marker{});
+  const auto beside = [&](TimeMs to) {
+    kept.terms.to = to;
+    state.write_as(contracts::keys::consent(kept.terms.id), kept);
+    return decided(question(), {evidence()}, state);
+  };
+  CHECK(beside(kNow) == AttestationState::revoked_since);
+  CHECK(beside(kNow + kDay) == AttestationState::confirmed);
   AttestationQuestion other = question();  // a revocation concerns its institution only
   other.scope.grantee = kHospital;
   older.scope.grantee = kHospital;

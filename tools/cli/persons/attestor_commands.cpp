@@ -7,6 +7,7 @@
 #include "cli/persons/person_file.h"
 #include "cli/records/reported_rows.h"
 #include "cli/runtime/commands.h"
+#include "cli/runtime/institutions.h"
 #include "cli/runtime/output.h"
 #include "cli/runtime/table_options.h"
 #include "contracts/calendar.h"
@@ -33,18 +34,19 @@ struct ScopeOptions {
   std::string to;
 
   CLI::Option* add_to(CLI::App& command) {
-    command.add_option("--grantee", grantee, "institution id of who may read")->required();
+    command.add_option("--grantee", grantee, "name or id of who may read")->required();
     command.add_option("--purpose", purposes, "TREAT, HPAYMT, HOPERAT ...");
     command.add_option("--class", classes, "administrative, bill, clinical_summary ...");
     command.add_option("--level", level, "highest level included, 1 to 5");
     return command.add_option("--to", to, "last day on which the institution may read")->required();
   }
-  json body() const {
-    return {{"grantee", grantee},
-            {"purposes", purposes},
-            {"classes", classes},
-            {"level_max", level},
-            {"to", to}};
+  Result<json> body(const Context& context) const {
+    TRY(const InstitutionId id, find_institution(context, grantee));
+    return json{{"grantee", id.hex()},
+                {"purposes", purposes},
+                {"classes", classes},
+                {"level_max", level},
+                {"to", to}};
   }
 };
 
@@ -60,7 +62,7 @@ struct AuthorizeOptions {
 
 Result<json> authorize(Context& context, const AuthorizeOptions& options) {
   TRY(const std::string person, read_one_person(context, options.person, options.person_file));
-  json body = options.scope.body();
+  TRY(json body, options.scope.body(context));
   body["person"] = {{"value", person}};
   body["register_key"] = options.register_key;
   if (!options.key.empty()) body["key"] = options.key;
@@ -212,7 +214,7 @@ Result<PersonFile> checked_agreements(const Context& context, const AgreedOption
 }
 
 Result<json> take_list(Context& context, const AgreedOptions& options) {
-  json body = options.scope.body();
+  TRY(json body, options.scope.body(context));
   if (!options.agreed_on.empty()) body["agreed_on"] = options.agreed_on;
   TRY(PersonFile file, checked_agreements(context, options));
   TRY(ApiClient client, context.connect());
@@ -245,11 +247,10 @@ void add_agreed(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("agreed", "Take in the bureau's list of persons who agreed");
   command->footer(
       "For an officer of the bureau. One number a line, or a table with a column of numbers. From\n"
-      "then on the bureau's node confirms enrolments of these persons at the institution. A "
-      "person\n"
-      "who revoked a consent after the list was made is not confirmed. --agreed-on is the day of "
-      "the\n"
-      "list; without it, the day on which this bureau first had the person on a list counts.\n"
+      "then on the bureau's node confirms enrolments of these persons at the institution. No list\n"
+      "confirms a person who has withdrawn from it. --agreed-on is the day of the list; without "
+      "it,\n"
+      "the day on which this bureau first had the person on a list counts.\n"
       "For a child, a column such as 监护人身份证号 has the number of the guardian who agreed.\n\n"
       "Examples:\n  baolian consent agreed persons.csv --grantee 3f… --to 2028-12-31\n"
       "  baolian consent agreed - --grantee 3f… --to 2028-12-31 --agreed-on 2026-11-30 < list.txt");

@@ -6,7 +6,9 @@
 #include "cli/persons/person_file.h"
 #include "cli/persons/person_key.h"
 #include "cli/runtime/commands.h"
+#include "cli/runtime/institutions.h"
 #include "cli/runtime/output.h"
+#include "crypto/hash.h"
 #include "formats/input/table.h"
 
 namespace baolian::cli {
@@ -35,7 +37,8 @@ struct GiveOptions {
 
 Result<json> give(Context& context, const GiveOptions& options) {
   TRY(const std::string person, read_one_person(context, options.person, options.person_file));
-  json body = {{"person", {{"value", person}}}, {"grantee", options.grantee},
+  TRY(const InstitutionId grantee, find_institution(context, options.grantee));
+  json body = {{"person", {{"value", person}}}, {"grantee", grantee.hex()},
                {"purposes", options.purposes},  {"classes", options.classes},
                {"level_max", options.level},    {"automatic", options.automatic},
                {"attest", options.attest}};
@@ -60,15 +63,98 @@ void print_given(const json& answer) {
   if (answer.contains("note")) print_filled(answer, "{note}\n");
 }
 
-/// The node does not know whose consent it was, so it cannot count those under other pseudonyms.
-void print_revoked(const json& answer) {
-  print_filled(answer, "revoked, certified at height {height:d}\n");
-  if (answer.contains("other_consents")) {
-    print_filled(answer,
-                 "other consents to this institution that still have effect: {other_consents:d}\n");
+struct RevokeOptions {
+  std::string consent;
+  std::string person;
+  std::string person_file;
+  std::string grantee;
+  std::string purpose;
+  RequestOptions evidence;
+};
+
+Result<json> revoke_one(Context& context, const std::string& id, const v1::EvidenceInput& evidence,
+                        const KeyOptions& key) {
+  const v1::RevokeConsent::In in{.evidence = evidence};
+  return send_with_evidence(context, v1::request_of(v1::RevokeConsent::kRoute, in, id), "consent",
+                            id, key);
+}
+
+/// The chain takes one consent in each operation, and the employee or the person signs each.
+Result<json> revoke_all(Context& context, const RevokeOptions& options) {
+  v1::RevokeConsents::In in;
+  TRY(in.person.value, read_one_person(context, options.person, options.person_file));
+  TRY(in.grantee, find_institution(context, options.grantee));
+  TRY(const v1::EvidenceInput evidence, options.evidence.read());
+  in.evidence = evidence;
+  in.evidence.person_signs = !options.evidence.key.file.empty();
+  in.evidence.employee_signs = !in.evidence.person_signs;
+  v1::Request request = v1::request_of(v1::RevokeConsents::kRoute, in);
+  if (!options.purpose.empty()) request.body["purpose"] = options.purpose;
+  TRY(json out, context.post(request.target, request.body));
+  for (const json& one : out["unsigned_consents"]) {
+    const std::string id = one.get<std::string>();
+    Context part = context;
+    if (!part.request_id.empty()) {
+      const std::string both = context.request_id + id;
+      part.request_id = crypto::sha256(as_bytes(both)).hex().substr(0, 2 * RequestId::kSize);
+    }
+    const auto done = revoke_one(part, id, evidence, options.evidence.key);
+    if (!done) {
+      return fail(done.error().code,
+                  done.error().context + ". The person's withdrawal is not complete");
+    }
+    out["revoked"].push_back(id);
+    out["height"] = number_at(*done, "height");
   }
-  fmt::print(
-      "only this consent has ended; `baolian consent list` shows all, also those of other years\n");
+  out.erase("unsigned_consents");
+  return out;
+}
+
+Result<json> revoke_consents(Context& context, const RevokeOptions& options) {
+  if (!options.grantee.empty()) return revoke_all(context, options);
+  if (options.consent.empty()) {
+    return fail(Errc::bad_argument, "name --person and --grantee, or the id of one consent");
+  }
+  TRY(const v1::EvidenceInput evidence, options.evidence.read());
+  return revoke_one(context, options.consent, evidence, options.evidence.key);
+}
+
+void print_revoked(const json& answer) {
+  if (!answer.contains("revoked")) {
+    print_filled(answer, "revoked, certified at height {height:d}\n");
+    fmt::print("only this consent has ended; --person and --grantee end all to the institution\n");
+    return;
+  }
+  fmt::print("the consents to {} have ended; revoked now: {}\n", text_at(answer, "grantee_name"),
+             answer["revoked"].size());
+  if (answer.value("only_own_part", false)) {
+    fmt::print(
+        "NOT INCLUDED: consents that concern other hospitals, if any; use --form, or ask the "
+        "bureau\n");
+  }
+}
+
+void add_revoke(CLI::App& group, Context& context) {
+  auto* command = group.add_subcommand("revoke", "End a person's consents to an institution");
+  command->footer(
+      "Ends the consents of all years, on one form or code. The id of a consent ends only that\n"
+      "one, such as one that was entered by mistake.\n"
+      "At a counter of the bureau or of a hospital: --form is the number of what the person "
+      "signed\n"
+      "there. Elsewhere the person shows a one-time code or signs with an own key.\n\nExamples:\n"
+      "  baolian consent revoke --person-file - --grantee 示例保险甲 --form 2026-0119\n"
+      "  baolian consent revoke 5f3c… --code-file code.txt");
+  auto* options = add_action<RevokeOptions>(*command, context, revoke_consents, print_revoked);
+  auto* id = command->add_option("consent", options->consent, "id of one consent");
+  auto* grantee =
+      command->add_option("--grantee", options->grantee, "name or id of who may no longer read");
+  grantee->excludes(id);
+  command->add_option("--person", options->person, "number of the person")->needs(grantee);
+  command->add_option("--person-file", options->person_file, "file with that number; - = stdin")
+      ->needs(grantee);
+  command->add_option("--purpose", options->purpose, "only consents with this purpose: TREAT ...")
+      ->needs(grantee);
+  options->evidence.add_to(*command, "--form");
 }
 
 void print_consents(const json& answer) {
@@ -119,7 +205,7 @@ void add_give(CLI::App& group, Context& context) {
                       "number of the guardian who gives it for a person under 18");
   command->add_option("--code-file", options->code_file,
                       "file with the person's one-time code; - = stdin");
-  command->add_option("--grantee", options->grantee, "institution id of who may read")->required();
+  command->add_option("--grantee", options->grantee, "name or id of who may read")->required();
   command->add_option("--purpose", options->purposes, "TREAT, HPAYMT, HOPERAT ...");
   command->add_option("--class", options->classes, "administrative, bill, clinical_summary ...");
   command->add_option("--level", options->level, "highest level included, 1 to 5");
@@ -238,21 +324,7 @@ void add_consent_commands(CLI::App& app, Context& context) {
   add_new_key(*group, context);
   add_register_key(*group, context);
   add_attestor_commands(*group, context);
-
-  auto* revoke = group->add_subcommand("revoke", "End a consent");
-  revoke->footer(
-      "At a counter of the bureau or of a hospital: --form is the number of what the person "
-      "signed\n"
-      "there. Elsewhere the person shows a one-time code or signs with an own key.\n\nExamples:\n"
-      "  baolian consent revoke 5f3c… --form 2026-0119\n"
-      "  baolian consent revoke 5f3c… --code-file code.txt");
-  const auto id = add_required(*revoke, "consent", "consent id");
-  auto evidence = std::make_shared<RequestOptions>();
-  evidence->add_to(*revoke, "--form");
-  revoke->callback([id, evidence, &context] {
-    show(context, send_request<v1::RevokeConsent>(context, "consent", *id, *evidence),
-         print_revoked);
-  });
+  add_revoke(*group, context);
 
   auto* list = group->add_subcommand("list", "Consents of a person");
   list->footer("Example:\n  baolian consent list --person 999999198001010011");

@@ -6,6 +6,7 @@
 #include "contracts/events.h"
 #include "contracts/operations.h"
 #include "core/clock.h"
+#include "crypto/random.h"
 #include "formats/fhir/text_encoding.h"
 #include "node/claims/access/revoked_forms.h"
 #include "node/claims/decisions/claim_index.h"
@@ -202,18 +203,87 @@ Result<std::string> give_consent(const ApiCall& call) {
   return out.dump();
 }
 
-Result<v1::WrittenOrToSign> revoke_consent(const ApiCall& call, const v1::RevokeConsent::In& in) {
-  const auto consent = contracts::find_consent(call.services.state(), in.consent);
+Result<v1::WrittenOrToSign> write_revocation(const ApiCall& call, const ConsentId& id,
+                                             const v1::EvidenceInput& evidence,
+                                             const std::optional<RequestId>& own_id) {
+  const auto consent = contracts::find_consent(call.services.state(), id);
   // A form is only the employee's word, and a lost consent costs the person a payout.
   if (consent && consent->terms.grantee != call.services.self &&
-      !in.evidence.form.value_or("").empty())
+      !evidence.form.value_or("").empty())
     TRY((Roles{Role::claims_adjuster, Role::data_officer}.require(call.member)));
   ConsentRevoke content;
-  content.consent = in.consent;
-  return api::write_request(call, in.evidence, content, contracts::id_cast<Hash>(content.consent),
-                            "consent revoke",
-                            call.node.attestation.attestor().can_attest() ||
-                                !may_revoke_alone(call.services, content.consent));
+  content.consent = id;
+  return api::write_request(
+      call, evidence, content, contracts::id_cast<Hash>(id), "consent revoke",
+      call.node.attestation.attestor().can_attest() || !may_revoke_alone(call.services, id),
+      own_id);
+}
+
+Result<v1::WrittenOrToSign> revoke_consent(const ApiCall& call, const v1::RevokeConsent::In& in) {
+  return write_revocation(call, in.consent, in.evidence, std::nullopt);
+}
+
+/// A clerk sees the insurers in the cover of a new patient too.
+bool may_see_insurers(const ApiCall& call) {
+  return Roles{Role::claims_adjuster, Role::data_officer}.allow(call.member);
+}
+
+/// Under the pseudonyms of all years, also those without effect: one that waits could still be
+/// confirmed, and the revocation of an expired one tells the attestors of the withdrawal.
+Result<std::vector<contracts::ConsentState>> consents_named(const Services& services,
+                                                            const std::string& number,
+                                                            const v1::RevokeConsents::In& in) {
+  TRY(const Person person, services.pseudonyms.find(number));
+  std::vector<contracts::ConsentState> out;
+  for (const contracts::SubjectId& subject : services.pseudonyms.with_consents(person)) {
+    for_each_consent(services.state(), subject, [&](contracts::ConsentState one) {
+      if (one.terms.grantee == in.grantee &&
+          (!in.purpose || std::ranges::count(one.terms.purposes, *in.purpose) > 0)) {
+        out.push_back(std::move(one));
+      }
+    });
+  }
+  // Anybody can add consents without effect. They must not delay the others.
+  std::ranges::stable_partition(out, [](const auto& one) { return one.attested_at != TimeMs{}; });
+  return out;
+}
+
+Result<v1::RevokeConsents::Out> revoke_consents(const ApiCall& call,
+                                                const v1::RevokeConsents::In& in) {
+  const Services& services = call.services;
+  TRY(const std::string number, v1::number_of(services, in.person));
+  TRY(services.access.record_question(call.member, "consent list", number));
+  TRY(const auto consents, consents_named(services, number, in));
+  const auto is_shown = [&](const contracts::ConsentState& one) {
+    return shows_consent(services, one, may_see_insurers(call) && is_to_insurer(services, one));
+  };
+  if (std::ranges::none_of(consents, is_shown)) {
+    return fail(Errc::not_found,
+                "nothing was revoked: this counter sees no consent of this person to this "
+                "institution. Check the number; the bureau's counter sees all consents");
+  }
+  v1::RevokeConsents::Out out;
+  out.grantee_name = institution_name(services.state(), in.grantee);
+  out.only_own_part =
+      in.evidence.person_signs && hides_other_hospitals(services) && in.grantee != services.self;
+  // The caller cannot sign for a consent that it may not see, so the institution does.
+  v1::EvidenceInput evidence = in.evidence;
+  evidence.employee_signs = false;
+  const RequestId request = call.request_id.value_or(crypto::random_id<RequestId>());
+  for (const contracts::ConsentState& one : consents) {
+    if (one.revoked_at != TimeMs{}) continue;
+    if (in.evidence.person_signs || (in.evidence.employee_signs && is_shown(one))) {
+      if (is_shown(one)) out.unsigned_consents.push_back(one.terms.id);
+      continue;
+    }
+    Bytes both = to_bytes(request.view());
+    append(both, one.terms.id.view());
+    const Salt own_id = services.keys.keyed_hash("revocation", both);
+    TRY(write_revocation(call, one.terms.id, evidence,
+                         RequestId::from(own_id.view().first(RequestId::kSize))));
+    if (is_shown(one)) out.revoked.push_back(one.terms.id);
+  }
+  return out;
 }
 
 /// Who brought the lists on which the bureau confirmed a consent. There is no form then.
@@ -306,8 +376,7 @@ Result<std::string> query_consents(const ApiCall& call) {
   TRY(const InstitutionId grantee, api::id_or(call.body, "grantee", InstitutionId{}));
   TRY(const Height recorded,
       call.services.access.record_question(call.member, "consent list", person));
-  // A clerk sees the insurers in the cover of a new patient too.
-  const bool sees_insurers = Roles{Role::claims_adjuster, Role::data_officer}.allow(call.member);
+  const bool sees_insurers = may_see_insurers(call);
   TRY(json out, consents_json(call, person, is_for_all ? std::nullopt : std::optional(grantee),
                               sees_insurers));
   if (recorded.value > 0) out["access_height"] = recorded.value;
@@ -392,6 +461,7 @@ std::vector<ApiRoute> consent_routes() {
            "access_height?:int",
        .handler = query_consents},
       v1::route<v1::RevokeConsent>(revoke_consent),
+      v1::route<v1::RevokeConsents>(revoke_consents),
       {.method = "GET",
        .path = "/v1/consents/*/form",
        .summary = "The form behind a commitment on the chain.",

@@ -52,6 +52,11 @@ struct Attestor::Confirmation {
 
 namespace {
 
+/// The pseudonyms at an insurer of a person on a list, by Pseudonyms::local(). An insurer shows only
+/// those of the last two years, and a list must not undo an older revocation.
+constexpr Table<std::pair<Pseudonym, Pseudonym>, Mark> kPseudonymsOfListed{212,
+                                                                           "pseudonyms_of_listed"};
+
 constexpr int kConfirmRounds = 3;
 /// A consent that has had effect for this long needs no notice: its person was informed then.
 constexpr std::uint64_t kConfirmedAgainMs = 3'600'000;
@@ -74,6 +79,28 @@ Person person_on(const Services& services, const ShownForm& shown) {
 bool is_form_of(const Services& services, const ShownForm& shown, const Commitment& evidence,
                 const contracts::SubjectId& subject) {
   return commitment_of(shown.kept) == evidence && person_on(services, shown).has(subject);
+}
+
+/// Adds the pseudonyms that earlier questions about this person had, and notes the new ones.
+Result<void> add_earlier_pseudonyms(const Services& services, const std::string& number,
+                                    AttestationQuestion& question) {
+  const InstitutionId audience = question.subject.audience;
+  TRY(const contracts::SubjectId person, services.pseudonyms.local(audience, number));
+  TRY(const auto noted, services.store.scan_of(kPseudonymsOfListed, person.value));
+  std::set<Pseudonym> unnoted = {question.subject.value};
+  for (const contracts::SubjectId& one : question.other_subjects) {
+    const ledger::LogId log{ledger::LogKind::consents_of_subject, contracts::subject_log_id(one)};
+    if (services.chain.log_frontier(log).count > 0) unnoted.insert(one.value);
+  }
+  for (const auto& row : noted) {
+    if (unnoted.erase(row.key.second) == 0)
+      question.other_subjects.push_back({audience, row.key.second});
+  }
+  if (unnoted.empty()) return ok();
+  Changes changes;
+  for (const Pseudonym& one : unnoted) changes.put(kPseudonymsOfListed, {person.value, one}, {});
+  services.store.commit_later(std::move(changes));
+  return ok();
 }
 
 }  // namespace
@@ -493,7 +520,13 @@ Attestor::Judgement Attestor::judge_person(const InstitutionId& from, const Line
       audience == kCare ? services_.pseudonyms.with_consents(person) : person.lasting(audience);
   std::erase(question.other_subjects, line.subject);
   std::vector<PersonEvidence> evidence = evidence_without_code(from, line, shown);
-  // A revocation under earlier keys cannot be seen, so a list of their time does not count.
+  const bool is_listed =
+      std::ranges::count(evidence, EvidenceKind::agreed_list, &PersonEvidence::kind) > 0;
+  if (is_listed && audience != kCare &&
+      !add_earlier_pseudonyms(services_, shown.kept.form.person, question)) {
+    return {AttestationState::not_answered};
+  }
+  // A revocation under earlier keys may be unseen, so a list of their time does not count.
   std::erase_if(evidence, [&](const PersonEvidence& one) {
     const auto since = person.calendar->between(
         contracts::civil_day(one.agreed_at, services_.genesis.utc_offset_minutes), person.today);

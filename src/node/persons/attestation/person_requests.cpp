@@ -1,6 +1,7 @@
 /// The attestor's check of requests that end or question something: the revocation of a consent,
 /// the withdrawal of a claim, a review. And whose consent it is.
 #include "attestation/attestation_decision.h"
+#include "contracts/consent/consent.h"
 #include "crypto/hash.h"
 #include "node/persons/attestation/allowed_writes.h"
 #include "node/persons/attestation/attestation_client.h"
@@ -18,8 +19,10 @@ Error refused(AttestationState state) {
 }
 
 /// A code may be shown again for the same request, whose answer may have been lost. A further
-/// review of the claim is another request.
+/// review of the claim is another request. A person withdraws from a recipient, so one code ends
+/// all consents to it.
 Hash use_of(const PersonRequest& request) {
+  if (request.act == AttestedAct::revoke) return crypto::sha256(request.affected.view());
   if (request.earlier == 0) return request.about;
   Bytes both = to_bytes(request.about.view());
   append_big_endian(both, request.earlier, sizeof request.earlier);
@@ -129,6 +132,14 @@ Result<void> Attestor::check_request(const InstitutionId& from, const PersonRequ
     if (!is_same) return is_same.error();
     if (found.state != AttestationState::confirmed) return refused(found.state);
     if (found.authorization.act != request.act) return refused(AttestationState::code_wrong);
+    if (request.act == AttestedAct::revoke) {
+      const auto consent =
+          contracts::find_consent(services_.state(), contracts::id_cast<ConsentId>(request.about));
+      if (!consent || consent->given_at > found.authorization.agreed_at) {
+        return fail(Errc::not_authorized,
+                    "this code is older than the consent; the person can get a new one");
+      }
+    }
     TRY(check_counter_serves(services_.state(), request, services_.self));
     return codes_->use(code, use);
   }

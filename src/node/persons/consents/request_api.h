@@ -1,6 +1,7 @@
 /// The routes for requests of a person about a consent or a claim (docs/integrate/api.md).
 #pragma once
 
+#include "contracts/types.h"
 #include "node/runtime/api/write_receipt.h"
 
 namespace baolian::node::v1 {
@@ -78,7 +79,7 @@ struct RevokeConsent {
       .path = "/v1/consents/*/revoke",
       /// `other_consents` counts the consents to this grantee that still have effect under the same
       /// pseudonym.
-      .summary = "Revokes a consent at the request of its person.",
+      .summary = "Revokes one consent, such as one that was entered by mistake.",
       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
       .retry = Retry::by_operation,
       .withdraws_right = true,
@@ -93,6 +94,45 @@ struct RevokeConsent {
     };
   };
   using Out = WrittenOrToSign;
+};
+
+struct RevokeConsents {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/consents/revoke",
+      /// With `employee_signs` or `person_signs`, the consents in `unsigned_consents` still stand. Revoke
+      /// each by its id, with the same evidence.
+      .summary = "Ends all consents of a person to an institution, of all years.",
+      .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+      .retry = Retry::kept_answer,
+      .withdraws_right = true,
+  };
+  struct In {
+    PersonInput person = {};
+    InstitutionId grantee = {};
+    std::optional<contracts::Purpose> purpose = {};
+    EvidenceInput evidence = {};
+
+    FIELDS(In){
+        INPUT(person, "who withdraws", .is_required = true),
+        INPUT(grantee, "the institution that may no longer read", .is_required = true),
+        INPUT(purpose, "only the consents that include this purpose; default: all"),
+        INLINE_INPUTS(evidence),
+    };
+  };
+  struct Out {
+    std::string grantee_name = {};
+    std::vector<ConsentId> revoked = {};
+    std::vector<ConsentId> unsigned_consents = {};
+    bool only_own_part = false;
+
+    FIELDS(Out){
+        FIELD(grantee_name, kAnyLength, "as on the chain"),
+        FIELD(revoked, kAnyLength, "by this request, as far as the caller may see them"),
+        FIELD(unsigned_consents, kAnyLength, "they stand until their revocations are signed"),
+        FIELD(only_own_part, "with `person_signs`: consents that this counter cannot see stand"),
+    };
+  };
 };
 
 }  // namespace baolian::node::v1
