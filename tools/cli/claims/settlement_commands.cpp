@@ -61,11 +61,6 @@ Result<json> ask_cover(Context& context, const SettleOptions& options) {
   return out;
 }
 
-/// The end of the second year after the cover, so that late bills can be claimed.
-std::string consent_end(const std::string& cover_to) {
-  return fmt::format("{}-12-31", std::strtol(cover_to.c_str(), nullptr, 10) + 2);
-}
-
 void print_cover(const json& answer) {
   if (answer["policies"].empty()) return fmt::print("no policy covers this day\n");
   const std::map<std::string, std::string> words = {
@@ -81,8 +76,8 @@ void print_cover(const json& answer) {
     } else if (state == "consent_missing") {
       state =
           "consent missing: let the person sign, then 'baolian consent give --person-file - "
-          "--form NUMBER --to " +
-          consent_end(text_at(policy, "to")) + " --grantee " + text_at(policy, "insurer") + "'";
+          "--form NUMBER --grantee " +
+          text_at(policy, "insurer") + "'";
     }
     table.add_row({text_at(policy, "insurer_name"), product_name_of(policy),
                    words.contains(state) ? words.at(state) : state});

@@ -57,10 +57,10 @@ Result<json> give(Context& context, const GiveOptions& options) {
 
 void print_given(const json& answer) {
   print_filled(answer,
-               "consent {consent} ({attestation}), certified at height {height:d} after "
+               "consent {consent} ({attestation}) until {to}, certified at height {height:d} after "
                "{certified_ms:d} ms\n");
-  if (answer.contains("reason")) print_filled(answer, "{reason}\n");
-  if (answer.contains("note")) print_filled(answer, "{note}\n");
+  if (!answer.value("serves_policy", true))
+    fmt::print("it serves no policy: a later enrolment needs its own consent\n");
 }
 
 struct RevokeOptions {
@@ -188,10 +188,8 @@ void add_give(CLI::App& group, Context& context) {
   command->footer(
       "At a counter of the bureau or of a hospital: --form is the number of what the person "
       "signed\n"
-      "there; without it the consent is recorded and has no effect. An institution that would "
-      "read\n"
-      "itself needs a one-time code of the person (--code-file). The person's number never "
-      "reaches\n"
+      "there. An institution that would read itself needs a one-time code of the person\n"
+      "(--code-file). Without evidence nothing is recorded. The person's number never reaches\n"
       "the chain.\n\nFor an insurer, the form must say: a preview shows the insurer the hospital "
       "and the amount,\nand a payout entitles it to newer versions of that bill.\n\nExamples:\n"
       "  baolian consent give --person 999999198001010011 --grantee 3f… --form 2026-0117\n"
@@ -210,15 +208,14 @@ void add_give(CLI::App& group, Context& context) {
   command->add_option("--class", options->classes, "administrative, bill, clinical_summary ...");
   command->add_option("--level", options->level, "highest level included, 1 to 5");
   command->add_option("--from", options->from, "first day, default now");
-  command->add_option(
-      "--to", options->to,
-      "last day, default in a year.\nFor an insurer, name a day two years after the cover");
+  command->add_option("--to", options->to,
+                      "last day; default in a year, for an insurer two years after the cover");
   options->key.add_to(*command, "--person-key");
   command->add_option("--form", options->form, "number of the signed paper, scan or recording");
   command->add_option("--encounter", options->encounter,
                       "for the claims of this stay only: its number at the hospital that asks");
   command->add_flag("--attest", options->attest,
-                    "ask the bureau's node to vouch for it, where this institution may not");
+                    "without a form or code: the evidence is the bureau's list");
   command->add_flag("--after-revocation", options->after_revocation,
                     "the person signed this form after the last revocation");
   command->add_flag("!--no-automatic", options->automatic, "persons only, no programs");

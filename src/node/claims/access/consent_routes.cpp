@@ -68,6 +68,11 @@ Result<std::optional<EncounterId>> read_encounter(const Services& services, cons
   return std::optional(stay);
 }
 
+std::uint32_t default_last_day(const Services& services, const contracts::SubjectId& subject) {
+  if (subject.is_care()) return api::civil_today(services) + 365;
+  return api::last_day_of_consent(services, api::last_day_of_cover(services, subject).value_or(0));
+}
+
 /// `taken_by`: signing key of the member at the counter.
 Result<ConsentRequest> read_consent(const Services& services, const json& body,
                                     const RequestId& request, const PublicKey& taken_by) {
@@ -83,7 +88,8 @@ Result<ConsentRequest> read_consent(const Services& services, const json& body,
                          terms.encounter));
   TRY(api::read_limits(body, terms.purposes, terms.classes, terms.level_ceiling));
   TRY(const std::uint32_t from, api::civil_day_or(body, "from", 0));
-  TRY(const std::uint32_t to, api::civil_day_or(body, "to", api::civil_today(services) + 365));
+  TRY(const std::uint32_t to,
+      api::civil_day_or(body, "to", default_last_day(services, terms.subject)));
   terms.from = from == 0 ? TimeMs{0} : api::day_start(services, from);
   terms.to = api::day_start(services, to + 1);
   TRY(const bool automatic, api::flag_or(body, "automatic", true));
@@ -112,30 +118,19 @@ const char* consent_state(const contracts::ConsentState& consent, TimeMs now) {
   return now < consent.terms.from ? "not_yet_valid" : "effective";
 }
 
-/// Adds the cosignature of this institution's attestor, or of another institution's if `ask` is
-/// true. Returns the reason if there is none; the consent is then recorded without effect.
-Result<std::string> attest_consent(AttestationClient& client, const ConsentRequest& request,
-                                   bool ask, ledger::Operation& operation) {
+/// The cosignature of this institution's attestor, or else of the one that has the evidence.
+/// `ask`: the bureau may have the person on a list.
+Result<ledger::Cosignature> attest_consent(AttestationClient& client, const ConsentRequest& request,
+                                           bool ask, const ledger::Operation& operation) {
   const ShownForm& form = request.forms.forms.front();
-  const bool has_paper = !read_reference(form.kept.form).paper.empty();
-  Attestor& attestor = client.attestor();
-  if (form.code.empty() && attestor.may_attest_for(request.terms.grantee)) {
-    if (!has_paper) {
-      return std::string(
-          "no signed form is named: the consent has no effect. Give it again with --form and the "
-          "number of the paper, scan or recording");
-    }
-    TRY(const ledger::Cosignature own, attestor.sign_own(operation, request.forms));
-    operation.cosignatures.push_back(own);
-  } else if (ask || !form.code.empty()) {
-    TRY(const ledger::Cosignature other, client.ask(operation, request.forms));
-    operation.cosignatures.push_back(other);
-  } else {
-    return std::string(
-        "no attestor signed: the consent has no effect. Give it again with --attest and the "
-        "person's evidence (docs/spec/claims.md, Consents)");
+  const bool is_own = form.code.empty() && client.attestor().may_attest_for(request.terms.grantee);
+  if (form.code.empty() && read_reference(form.kept.form).paper.empty() && (is_own || !ask)) {
+    return api::bad_body(
+        "nothing was recorded: no signed form is named. Give its number (--form) or the person's "
+        "one-time code (--code-file), or let the person sign with an own key (--person-key)");
   }
-  return std::string();
+  return is_own ? client.attestor().sign_own(operation, request.forms)
+                : client.ask(operation, request.forms);
 }
 
 /// Whether the chain accepts the revocation from this hospital or pharmacy without an attestor: it
@@ -170,7 +165,6 @@ Result<std::string> give_consent(const ApiCall& call) {
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
   TRY(auto written, api::written_before<ConsentGive>(call.services, id));
-  std::string reason;
   if (!written) {
     TRY(const ConsentRequest request,
         read_consent(call.services, call.body, id, call.member.member.signing_key));
@@ -188,7 +182,9 @@ Result<std::string> give_consent(const ApiCall& call) {
     }
     if (person_signs) return api::to_sign(call, operation).dump();
     TRY(const bool attest, api::flag_or(call.body, "attest", false));
-    TRY(reason, action.step(attest_consent(call.node.attestation, request, attest, operation)));
+    TRY(const ledger::Cosignature attested,
+        action.step(attest_consent(call.node.attestation, request, attest, operation)));
+    operation.cosignatures.push_back(attested);
     TRY(auto outcome, action.step(api::send(call.services, std::move(operation))));
     written = {std::move(outcome), content, /*repeated=*/false};
   }
@@ -198,7 +194,6 @@ Result<std::string> give_consent(const ApiCall& call) {
   out["attestation"] = given && given->attestation != contracts::Attestation::grantee_attested
                            ? "attested"
                            : "grantee_attested";
-  if (!reason.empty()) out["reason"] = reason;
   api::add_consent_effects(call.services, written->outcome.receipt, out);
   return out.dump();
 }
@@ -379,6 +374,12 @@ Result<std::string> query_consents(const ApiCall& call) {
   const bool sees_insurers = may_see_insurers(call);
   TRY(json out, consents_json(call, person, is_for_all ? std::nullopt : std::optional(grantee),
                               sees_insurers));
+  // The day follows from the cover, so it is only for those who may know the insurers.
+  const InstitutionId audience = api::audience_of(call.services.state(), grantee);
+  if (sees_insurers && audience != kCare) {
+    if (const auto subject = subject_of_consent(call.services, person, audience, std::nullopt))
+      out["default_to"] = contracts::civil_date_text(default_last_day(call.services, *subject));
+  }
   if (recorded.value > 0) out["access_height"] = recorded.value;
   return out.dump();
 }
@@ -444,7 +445,8 @@ std::vector<ApiRoute> consent_routes() {
                                                {"guardian"},
                                                {"code"},
                                                {"person_signs", Field::flag}},
-       .answer = "...Written? request_id to_sign?:ToSign consent? attestation? reason? note?",
+       .answer =
+           "...Written? request_id to_sign?:ToSign consent? attestation? to? serves_policy?:bool",
        .handler = give_consent},
       {.method = "POST",
        .path = "/v1/consents/query",
@@ -458,7 +460,7 @@ std::vector<ApiRoute> consent_routes() {
            "encounter? policy? product_name? product_name_en? "
            "attestation state:'revoked'|'expired'|'not_confirmed'|'not_yet_valid'|'effective'}] "
            "not_confirmed_left_out?:int consents_left_out?:int only_own_part?:bool "
-           "access_height?:int",
+           "default_to? access_height?:int",
        .handler = query_consents},
       v1::route<v1::RevokeConsent>(revoke_consent),
       v1::route<v1::RevokeConsents>(revoke_consents),

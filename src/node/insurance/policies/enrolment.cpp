@@ -33,7 +33,6 @@ using input::LineCode;
 using input::LineNote;
 
 /// A bill may arrive up to two years after the last day of cover.
-constexpr std::uint32_t kDaysAfterCover = 730;
 
 void add_refusal(EnrolmentRequest& request, std::size_t place, const LineNote& note) {
   request.refused.push_back({place, std::string(input::code_name(note.code)), note.reason()});
@@ -540,9 +539,8 @@ Result<EnrolmentRequest> read_enrolment(const ApiCall& call, const v1::Enrolment
     }
     TRY(is_read);
     if (read.note) return bad_body("line " + std::to_string(place) + ": " + read.note.reason());
-    TRY(const std::uint32_t until,
-        v1::day_of(in.choices.consent_to, "consent_to",
-                   std::max(read.line.to_day, civil_today(services)) + kDaysAfterCover));
+    TRY(const std::uint32_t until, v1::day_of(in.choices.consent_to, "consent_to",
+                                              last_day_of_consent(services, read.line.to_day)));
     read.line.consent_to = day_start(services, until + 1);
     out.forms.forms.push_back(new_form({}, read.own.row.person, std::move(read.reference)));
     read.line.evidence = commitment_of(out.forms.forms.back());

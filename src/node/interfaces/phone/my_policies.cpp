@@ -79,10 +79,9 @@ struct ConsentOffer {
 /// insurer adds a policy that the person has not seen, and repeated requests fill no disk.
 Result<ConsentOffer> consent_offer(const Services& services, const PhoneOwner& owner,
                                    const OwnCover& cover, const PolicyId& id) {
-  constexpr std::uint32_t kTwoYears = 730;
   TRY(check_consent_is_missing(services, cover, id));
   const contracts::PolicyState& selected = cover.policies.at(id);
-  if (selected.to_day + kTwoYears < api::civil_today(services)) {
+  if (selected.to_day + api::kConsentDaysAfterCover < api::civil_today(services)) {
     return api::bad_body("this cover ended more than two years ago; ask at a counter");
   }
   ConsentOffer out;
@@ -104,7 +103,8 @@ Result<ConsentOffer> consent_offer(const Services& services, const PhoneOwner& o
   shown.purposes = terms.purposes = {contracts::Purpose::hpaymt};
   shown.classes =
       terms.classes = {RecordClass::bill, RecordClass::clinical_summary, RecordClass::document};
-  shown.to_ms = terms.to = api::day_start(services, last_day + kTwoYears + 1);
+  shown.to_ms = terms.to =
+      api::day_start(services, api::last_day_of_consent(services, last_day) + 1);
   terms.level_ceiling = contracts::Level::three;
   shown.level_max = static_cast<std::uint64_t>(terms.level_ceiling);
   terms.subject = selected.subject;

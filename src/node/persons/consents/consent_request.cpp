@@ -27,37 +27,6 @@ namespace {
 
 constexpr std::uint64_t kDayMs = 86'400'000;
 
-/// What the clerk would not expect of a consent to an insurer; empty if it serves as intended.
-std::string consent_note(const Services& services, const contracts::ConsentGiven& given) {
-  constexpr std::uint32_t kDaysForBills = 90;
-  constexpr std::uint32_t kDaysAfterCover = 2 * 365;
-  const ledger::StateReader& state = services.state();
-  std::optional<std::uint32_t> cover_to;
-  ledger::for_each_row(
-      state, contracts::keys::subject_policies(given.subject), [&](const auto& row) {
-        const auto policy =
-            contracts::find_policy(state, contracts::keys::last_id<PolicyId>(row.key));
-        cover_to =
-            std::max(cover_to.value_or(0), policy && policy->holds_its_days() ? policy->to_day : 0);
-      });
-  if (!cover_to) {
-    return "the person has no policy at this insurer, and the consent serves no later one. Give it "
-           "again after the enrolment";
-  }
-  const auto consent = contracts::find_consent(state, given.consent);
-  if (!consent || consent->terms.encounter ||
-      consent->terms.to > day_start(services, *cover_to + kDaysForBills)) {
-    return "";
-  }
-  const std::uint32_t end =
-      contracts::civil_day(consent->terms.to, services.genesis.utc_offset_minutes);
-  return "the consent ends on " + contracts::civil_date_text(end - 1) + " and the cover on " +
-         contracts::civil_date_text(*cover_to) +
-         ". A bill that is reported after the consent has ended gets no claim. If the person "
-         "agrees, give it again with a later last day (--to " +
-         contracts::civil_date_text(*cover_to + kDaysAfterCover) + ")";
-}
-
 }  // namespace
 
 InstitutionId audience_of(const ledger::StateReader& state, const InstitutionId& grantee) {
@@ -73,6 +42,21 @@ TimeMs day_start(const Services& services, std::uint32_t day) {
 
 std::uint32_t civil_today(const Services& services) {
   return contracts::civil_day(services.clock(), services.genesis.utc_offset_minutes);
+}
+
+std::uint32_t last_day_of_consent(const Services& services, std::uint32_t cover_to) {
+  return std::max(cover_to, civil_today(services)) + kConsentDaysAfterCover;
+}
+
+std::optional<std::uint32_t> last_day_of_cover(const Services& services,
+                                               const contracts::SubjectId& subject) {
+  const ledger::StateReader& state = services.state();
+  std::optional<std::uint32_t> out;
+  ledger::for_each_row(state, contracts::keys::subject_policies(subject), [&](const auto& row) {
+    const auto policy = contracts::find_policy(state, contracts::keys::last_id<PolicyId>(row.key));
+    if (policy && policy->holds_its_days()) out = std::max(out.value_or(0), policy->to_day);
+  });
+  return out;
 }
 
 Result<InstitutionId> read_grantee(const Services& services, const json& body) {
@@ -201,8 +185,12 @@ json for_employee(const ApiCall& call, const ledger::Operation& operation) {
 
 void add_consent_effects(const Services& services, const ledger::Receipt& receipt, json& out) {
   const auto given = contracts::find_event<contracts::ConsentGiven>(receipt);
-  if (given && given->subject.audience == given->grantee) {
-    if (std::string note = consent_note(services, *given); !note.empty()) out["note"] = note;
+  if (const auto consent =
+          given ? contracts::find_consent(services.state(), given->consent) : std::nullopt) {
+    out["to"] = contracts::civil_date_text(contracts::civil_day(
+        TimeMs{consent->terms.to.value - 1}, services.genesis.utc_offset_minutes));
+    if (!given->subject.is_care())
+      out["serves_policy"] = last_day_of_cover(services, given->subject).has_value();
   }
   const auto revoked = contracts::find_event<contracts::ConsentRevoked>(receipt);
   if (!revoked) return;

@@ -29,6 +29,14 @@ InstitutionId audience_of(const ledger::StateReader& state, const InstitutionId&
 TimeMs day_start(const Services& services, std::uint32_t day);
 std::uint32_t civil_today(const Services& services);
 
+/// So that late bills and corrections still get a claim.
+inline constexpr std::uint32_t kConsentDaysAfterCover = 730;
+/// Of each consent to an insurer for which nobody names another day.
+std::uint32_t last_day_of_consent(const Services& services, std::uint32_t cover_to);
+/// Of the policies under this pseudonym; nullopt if there is none.
+std::optional<std::uint32_t> last_day_of_cover(const Services& services,
+                                               const contracts::SubjectId& subject);
+
 /// Reads "grantee", an institution of this chain.
 Result<InstitutionId> read_grantee(const Services& services, const json& body);
 /// Reads what a consent allows.
@@ -76,8 +84,8 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const v1::Evide
 /// As to_sign(), with a fresh nonce of the caller's key.
 json for_employee(const ApiCall& call, const ledger::Operation& operation);
 
-/// Adds what a person would not expect after the operation: "note" if a consent to an insurer
-/// serves no policy or ends too early, "other_consents" if other consents outlast a revocation.
+/// Adds "to" and, for an insurer, "serves_policy" of a new consent, or "other_consents" if other
+/// consents outlast a revocation.
 void add_consent_effects(const Services& services, const ledger::Receipt& receipt, json& out);
 
 /// The forms of an enrolment as they are shown to an attestor.

@@ -222,7 +222,8 @@ std::vector<ApiRoute> person_key_routes() {
        .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer, Role::compliance},
        .retry = Retry::by_operation,
        .members = {{"kind", Field::number}, required({"content"}), {"cosignatures", Field::texts}},
-       .answer = "...Written consent? attestation? due_ms?:int note? other_consents?:int",
+       .answer = "...Written consent? attestation? due_ms?:int to? serves_policy?:bool "
+                 "other_consents?:int",
        .handler = send_cosigned},
   };
 }
