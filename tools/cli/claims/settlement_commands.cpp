@@ -65,6 +65,7 @@ void print_cover(const json& answer) {
   if (answer["policies"].empty()) return fmt::print("no policy covers this day\n");
   const std::map<std::string, std::string> words = {
       {"person_decides", "a person decides: the patient pays, and gets the payout by bank"},
+      {"consent_for_one_stay", "consent for one stay only; check it with --stay NUMBER"},
       {"insurer_offline", "the insurer's node is not connected now"},
       {"premium_pending",
        "the premium is not paid yet: the patient pays; a claim follows a debit"}};

@@ -134,6 +134,17 @@ bool is_consented(const Services& services, const std::vector<contracts::Consent
          });
 }
 
+std::vector<contracts::ConsentTerms> with_all_classes(
+    std::vector<contracts::ConsentTerms> consents) {
+  using contracts::RecordClass;
+  for (contracts::ConsentTerms& terms : consents) {
+    terms.classes = {RecordClass::administrative, RecordClass::bill, RecordClass::clinical_summary,
+                     RecordClass::document, RecordClass::image};
+    std::ranges::sort(terms.classes);
+  }
+  return consents;
+}
+
 /// Lists a record, or counts why it is left out.
 Result<void> add_patient_record(const Services& services, const RecordId& id,
                                 const contracts::RecordState& record, const std::string& number,
@@ -188,6 +199,7 @@ std::vector<std::string> what_the_list_lacks(const v1::FindRecords::Out& found,
   add(found.corrected, "of reversed or corrected reports, which may be another person's");
   add(found.erased, "erased at the person's request");
   add(found.at_others, "kept by insurers or authorities");
+  add(found.other_classes, "of classes that the patient's consent does not include");
   if (in.consented) {
     out.emplace_back(
         found.lacks_consent
@@ -234,17 +246,22 @@ Result<v1::FindRecords::Out> find_patient_records(const ApiCall& call,
   std::vector<contracts::ConsentTerms> consents;
   if (in.consented) consents = treatment_consents(services, person);
   out.lacks_consent = in.consented && consents.empty();
+  const auto widened = with_all_classes(consents);
+  v1::FindRecords::Out unlisted;
   for (const RecordId& id : visits.records) {
     const auto record = contracts::find_record(services.state(), id);
     if (!record) continue;
-    // Even a count would reveal what the patient has kept back.
-    if (!in.emergency && record->custodian != services.self &&
-        !is_consented(services, consents, {id, record->newest_version}))
-      continue;
+    const contracts::RecordRef newest{id, record->newest_version};
+    const bool is_listed = in.emergency || record->custodian == services.self ||
+                           is_consented(services, consents, newest);
+    // Even a count would reveal what a level or an exception keeps back, or where nothing is
+    // consented, that the person was treated elsewhere.
+    if (!is_listed && !is_consented(services, widened, newest)) continue;
     // The index only grows, so it also has records that were this person's before a correction.
     if (!visits.has(person_of_record(services, id, *record))) continue;
-    TRY(add_patient_record(services, id, *record, number, out));
+    TRY(add_patient_record(services, id, *record, number, is_listed ? out : unlisted));
   }
+  out.other_classes = unlisted.records.size();
   for (v1::PatientRecord& one : out.records) one.opens = one.opens || in.consented;
   if (!asked && out.records.empty()) return failed(asked.error());
   if (in.emergency && !std::ranges::all_of(out.records, &v1::PatientRecord::is_own))

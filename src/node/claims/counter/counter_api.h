@@ -163,7 +163,8 @@ struct AskCover {
       .method = "POST",
       .path = "/v1/counter/cover",
       /// Policies come in the order of payers. `state` is `ready`, `consent_missing`,
-      /// `person_decides` (manual review), `insurer_offline` or `premium_pending`.
+      /// `person_decides` (manual review), `insurer_offline` or `premium_pending`. Without
+      /// `number` it is `consent_for_one_stay` if this hospital took only such a consent.
       .summary = "The policies of a person, and whether each can pay at the counter.",
       .roles = {Role::data_officer},
       .retry = Retry::runs_again,

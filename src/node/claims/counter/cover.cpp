@@ -4,14 +4,39 @@
 
 #include "contracts/calendar.h"
 #include "contracts/membership/membership.h"
+#include "contracts/policies/policies.h"
+#include "node/runtime/base/attested_consents.h"
 #include "node/runtime/submit/readiness.h"
 
 namespace baolian::node {
 namespace {
 
+/// Whether this counter took a consent for a stay that may include the day: one that is not
+/// reported yet, or one of that month.
+bool has_consent_for_one_stay(const Services& services, const CoveringPolicy& cover,
+                              std::uint32_t day) {
+  const ledger::StateReader& state = services.state();
+  bool out = false;
+  services.consents.for_each(cover.policy.subject, [&](const contracts::ConsentState& consent) {
+    if (!consent.terms.encounter || consent.submitted_by != services.self ||
+        !covers_bills(consent, services.self, std::max(services.clock(), consent.attested_at)) ||
+        !contracts::serves_policy(state, consent, cover.id, cover.policy))
+      return;
+    const auto stay = contracts::find_encounter(state, *consent.terms.encounter);
+    out |= !stay || (contracts::first_day_of_month(stay->first_month) <= day &&
+                     day < contracts::first_day_of_month(stay->last_month + 1U));
+  });
+  return out;
+}
+
 /// What the clerk can mend comes first.
-CoverState cover_state(const Services& services, const Payer& payer, std::uint32_t day) {
-  if (!payer.cover.has_consent) return CoverState::consent_missing;
+CoverState cover_state(const Services& services, const Payer& payer, const UnfiledEncounter& stay) {
+  const std::uint32_t day = stay.admitted_day;
+  if (!payer.cover.has_consent) {
+    return stay.encounter.is_zero() && has_consent_for_one_stay(services, payer.cover, day)
+               ? CoverState::consent_for_one_stay
+               : CoverState::consent_missing;
+  }
   const auto is_by_person = [](const contracts::Liability& one) {
     return one.decider == contracts::Decider::person;
   };
@@ -58,7 +83,7 @@ Cover cover_of(const Services& services, const PublicContents& contents,
     out.policies.push_back({payer.cover.id, payer.cover.policy.insurer(), payer.insurer_name,
                             name.zh, name.en, contracts::civil_date_text(payer.days.from_day),
                             contracts::civil_date_text(payer.days.to_day),
-                            cover_state(services, payer, stay.admitted_day)});
+                            cover_state(services, payer, stay)});
   }
   for (const PolicyId& id : pending_policies(services, stay)) {
     const auto policy = *contracts::find_policy(services.state(), id);

@@ -29,11 +29,13 @@ enum class CoverState : std::uint8_t {
   consent_missing,
   person_decides,
   insurer_offline,
-  premium_pending
+  premium_pending,
+  consent_for_one_stay
 };
 constexpr auto enum_names(CoverState) {
-  return std::to_array<std::string_view>(
-      {"", "ready", "consent_missing", "person_decides", "insurer_offline", "premium_pending"});
+  return std::to_array<std::string_view>({"", "ready", "consent_missing", "person_decides",
+                                          "insurer_offline", "premium_pending",
+                                          "consent_for_one_stay"});
 }
 
 struct CoverRow {

@@ -59,6 +59,7 @@ struct FindRecords {
     std::uint64_t at_others = 0;
     std::vector<std::string> left_out;
     bool lacks_consent = false;
+    std::uint64_t other_classes = 0;
     FIELDS(Out){
         FIELD(height, "at which the question is recorded"),
         FIELD(records, kAnyLength, "the newest first"),
@@ -69,6 +70,7 @@ struct FindRecords {
         FIELD(at_others, "records left out because no hospital or pharmacy keeps them"),
         FIELD(left_out, kAnyLength, "all that the list lacks, in sentences to show with it"),
         FIELD(lacks_consent, "with `consented`: no consent for treatment here was found"),
+        FIELD(other_classes, "records left out only because the consent lacks their class"),
     };
   };
 };
