@@ -320,9 +320,9 @@ class Story:
         for purpose in ("TREAT", "HPAYMT", "HOPERAT"):
             for beneficiary, profile in (("insurer-a", "insurer-a-adjuster"), ("hospital-b", "hospital-b-registrar")):
                 given = self.network.ask(profile, "consent", "give", "--person", person, "--grantee",
-                                         self.network.institution(beneficiary), "--purpose", purpose, "--form", "made-up")
-                expect(given["attestation"] == "grantee_attested", f"{beneficiary} gave itself a consent for {purpose}")
-        self.detail("insurer and hospital write down consents to themselves: recorded, without effect")
+                                         self.network.institution(beneficiary), "--purpose", purpose, "--form", "made-up", check=False)
+                expect(given is not None and "consent" not in given, f"{beneficiary} gave itself a consent for {purpose}")
+        self.detail("insurer and hospital try to write down consents to themselves: refused")
         report = self.discharge("stranger")
         expect(report["outcome"] == "invited", "the stranger is insured without effective consent")
         expect(not report["claims"], "nothing was to be filed")

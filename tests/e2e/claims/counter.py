@@ -162,7 +162,7 @@ def stay_with_three_insurers(net, city, copay, full):
     enrol_without_consent(net, "insurer-b", copay, WANG)
     wait_for_cover(net, WANG, "ready", "consent_missing", "ready")
     shows(screen(net, "cover", "--person", WANG), "City ready", "Co-payments consent missing: let the person sign",
-          "consent give --person-file - --form NUMBER --to")
+          "consent give --person-file - --form NUMBER --grantee")
     file = bill(net, 1, WANG, [("surgery", 56000, "A"), ("implant", 37000, "C"), ("drug", 3000, "C")], FUNDS)
     preview = counter(net, "preview", file)
     check(payers(preview) == [*agreed(18800), ("consent_missing", None), *agreed(10000)] and not preview["complete"], f"{preview}")

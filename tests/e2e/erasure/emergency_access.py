@@ -92,7 +92,7 @@ def check_consented_list(net):
 
     def listed():
         found = net.cli(DOCTOR, "record", "find", "--person", person, "--consented")
-        return ids(found), found["lacks_consent"]
+        return ids(found), found["lacks_consent"], found["other_classes"]
 
     def give(purpose, record_class):
         status, given = net.post(clerk, "/v1/consents", {"person": {"value": person}, "grantee": net.institution("hospital-b"),
@@ -102,16 +102,16 @@ def check_consented_list(net):
         return given["consent"]
 
     give("HOPERAT", "document")
-    check(listed() == (set(), True), "a consent for another purpose lists nothing")
+    check(listed() == (set(), True, 0), "a consent for another purpose lists nothing")
     give("TREAT", "image")
-    check(listed() == (set(), False), "nor does one for another class")
+    check(listed() == (set(), False, 1), "one for another class counts the record within its level")
     consent = give("TREAT", "document")
-    check(listed() == ({note}, False), "only the person's record within the consent's level is listed")
+    check(listed() == ({note}, False, 0), "only the person's record within the consent's level is listed")
     _, got = net.post(DOCTOR, f"/v1/records/{note}/request", {"purpose": "TREAT", "treatment_of": person})
     check(got.get("content_base64"), f"the listed record opens: {got}")
     status, revoked = net.post(clerk, f"/v1/consents/{consent}/revoke", {"consent": consent, "form": "2"})
     net.written = revoked["height"]
-    check(status == 200 and listed() == (set(), False), f"a revoked consent lists nothing: {revoked}")
+    check(status == 200 and listed() == (set(), False, 1), f"a revoked consent lists nothing: {revoked}")
 
 
 def check_refusals(net, records):

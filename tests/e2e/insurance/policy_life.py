@@ -376,10 +376,8 @@ def payee_of_renewal(scene):
     given = scene.net.cli(CLERK, "consent", "give", "--person", signer, "--grantee", scene.insurer, "--encounter", "ZY-1", "--form", "F-8")
     scene.city.follow(INSURER, HOSPITAL)
     check(given["attestation"] == "attested" and is_open() == [True, True], f"a consent for one stay is not enough: {given}")
-    give = ["consent", "give", "--person", signer, "--grantee", scene.insurer, "--form", "F-9", "--to"]
     scene.city.follow("bureau", INSURER)
-    check("and the cover on" in scene.net.cli(OFFICER, *give, "2027-12-31")["note"], "a consent that ends with the cover gets a warning")
-    check("note" not in scene.net.cli(OFFICER, *give, "2030-12-31"), "a longer one gets none")
+    scene.net.cli(OFFICER, "consent", "give", "--person", signer, "--grantee", scene.insurer, "--form", "F-9")
     scene.city.follow(INSURER, "bureau")
     check(is_open() == [False, False], "the insurer sees the consent of the counter")
 

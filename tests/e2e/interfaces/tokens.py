@@ -175,7 +175,7 @@ def check_restored_code(net):
     backup = json.loads(net.run(net.programs.cli, "--json", "backup", "--config", config, "--to", net.root / "with-code").stdout)["backup"]
 
     def give():  # after a start the nodes need a moment to connect
-        answer = net.cli("insurer-a-registrar", "consent", "give", *scope, "--code-file", code, fine=(0, 1, 3))
+        answer = net.cli("insurer-a-registrar", "consent", "give", *scope, "--to", day(400), "--code-file", code, fine=(0, 1, 3))
         return "did not answer" not in answer.get("message", "") and answer
 
     check(network.wait_for("the attestor answers", 60, give)["attestation"] == "attested", "the first use")

@@ -4,7 +4,7 @@ First an insurer and a hospital try for themselves to get an attestation for per
 options, for every purpose, with a key of their own making, and after a revocation. No consent has effect, no claim is
 filed, no bill is read. Then the same with each kind of evidence, and it works.
 
-    python3 tests/e2e/persons/attestation.py --node … --cli … --load … [--old-chain 1]
+    python3 tests/e2e/persons/attestation.py --node … --cli … --load …
 """
 
 import datetime
@@ -106,9 +106,8 @@ def insurer_tries(desk):
     network.check(len(enrolled["policies"]) == 1, f"the policy stands: {enrolled}")
     for purpose in PURPOSES:
         give = ["consent", "give", "--person", stranger, "--grantee", desk.insurer, "--purpose", purpose]
-        given = net.cli("insurer-a-adjuster", *give)
-        network.check(given["attestation"] == "grantee_attested", f"{purpose}: {given}")
-        given = net.cli("insurer-a-adjuster", *give, "--attest", "--form", "made-up", fine=(3,))
+        net.cli("insurer-a-adjuster", *give, fine=(2,))
+        given = net.cli("insurer-a-adjuster", *give, "--form", "made-up", fine=(3,))
         network.check("consent" not in given, f"{purpose}: {given}")
     for audience in ("care", desk.insurer):
         key = new_key(net, f"insurer-{audience[:4]}")
@@ -126,9 +125,7 @@ def hospital_tries(desk):
     for purpose in PURPOSES:
         give = ["consent", "give", "--person", stranger, "--grantee", desk.hospital, "--purpose", purpose,
                 "--form", "made-up"]
-        given = net.cli("hospital-b-doctor", *give)
-        network.check(given["attestation"] == "grantee_attested", f"{purpose}: {given}")
-        given = net.cli("hospital-b-doctor", *give, "--attest", fine=(3,))
+        given = net.cli("hospital-b-doctor", *give, fine=(3,))
         network.check("consent" not in given, f"{purpose}: {given}")
     key = new_key(net, "hospital")
     register = ["consent", "register-key", "--person", stranger, "--form", "made-up", *key]
@@ -170,6 +167,51 @@ def revocation_holds(desk):
     network.check(confirmed["confirmed"] == 1, f"a new code: {confirmed}")
     basis = net.cli("bureau-officer", "consent", "form", desk.effective(number)[0]["consent"], fine=None)
     network.check("one-time code" in basis.get("message", ""), f"the old list is not the basis of that consent: {basis}")
+
+
+def withdrawal_holds(desk):
+    """A person withdraws from a recipient, who has a consent of the list, a signed one, and one for a stay elsewhere."""
+    net = desk.net
+
+    def consents_of(number):
+        net.cli("bureau-officer", "consent", "agreed", desk.file(number, "agreed.txt"), "--grantee", "insurer-a", "--to", CONSENT_TO)
+        network.check(desk.enrol([number])["attested"], "on the list")
+        give = ["consent", "give", "--person", number, "--grantee", "insurer-a", "--form"]
+        net.cli("hospital-a-registrar", *give, "101")
+        hidden = net.cli("hospital-b-registrar", *give, "102", "--encounter", f"ZY-{number[-4:]}")["consent"]
+        network.check(len(desk.effective(number)) == 3, f"three consents: {desk.effective(number)}")
+        return hidden, ["consent", "revoke", "--person", number, "--grantee", desk.effective(number)[0]["grantee_name"]]
+
+    number = person(5)
+    hidden, revoke = consents_of(number)
+    net.cli("hospital-a-registrar", *revoke, fine=(2,))
+    net.cli("insurer-a-registrar", *revoke, "--form", "203", fine=(3,))
+    net.cli("hospital-a-registrar", *revoke, "--form", "203", "--purpose", "TREAT", fine=(1,))
+    net.cli("hospital-a-registrar", *revoke[:3], person(8), *revoke[4:], "--form", "203", fine=(1,))
+    network.check(len(desk.effective(number)) == 3, "nothing ends without evidence")
+    once = ["--request-id", "5a" * 16, *revoke, "--form", "203"]
+    done = net.cli("hospital-a-registrar", *once)
+    network.check(len(done["revoked"]) == 2 and hidden not in str(done), f"the other hospital's consent ends unseen: {done}")
+    network.check(net.cli("hospital-a-registrar", *once)["revoked"] == done["revoked"], "the same request again")
+    desk.nothing_filed(number, "after the withdrawal")
+
+    by_code = person(6)
+    _, revoke = consents_of(by_code)
+    code = desk.file(net.cli("bureau-officer", "consent", "authorize", *revoke[2:], "--for", "revoke")["code"], "code.txt")
+    net.cli("insurer-a-registrar", *revoke, "--code-file", code)
+    network.check(desk.effective(by_code) == [], f"one code ends all: {desk.effective(by_code)}")
+    net.cli("bureau-officer", "consent", "give", *revoke[2:], "--form", "304", "--after-revocation")
+    refused = net.cli("insurer-a-registrar", *revoke, "--code-file", code, fine=(3,))
+    network.check("older than the consent" in refused["message"], f"but no later one: {refused}")
+    status, done = net.post("bureau-officer", "/v1/consents/revoke", {"person": {"value": by_code}, "grantee": desk.insurer, "form": "405"})
+    network.check(status == 200 and len(done["revoked"]) == 1 and not desk.effective(by_code), f"a program needs one request: {done}")
+
+    by_key = person(7)
+    _, revoke = consents_of(by_key)
+    key = new_key(net, "withdraws")
+    net.cli("bureau-officer", "consent", "register-key", "--person", by_key, "--form", "506", *key)
+    net.cli("bureau-officer", *revoke, *key)
+    network.check(desk.effective(by_key) == [], f"the own key ends all: {desk.effective(by_key)}")
 
 
 def codes_work(desk):
@@ -238,12 +280,14 @@ def counters_work(desk):
     for profile, number in (("bureau-officer", person(60)), ("hospital-a-registrar", person(61))):
         desk.enrol([number])
         give = ["consent", "give", "--person", number, "--grantee", desk.insurer]
-        given = net.cli(profile, *give)
-        has_attestor = profile == "bureau-officer" or net.protocol_version > 1
-        next_step = "--form" if has_attestor else "--attest"
-        network.check(given["attestation"] == "grantee_attested" and next_step in given["reason"], f"no form: {given}")
-        given = net.cli(profile, *give, "--form", "纸质-0061", *([] if has_attestor else ["--attest"]))
-        network.check(given["attestation"] == "attested", f"{profile}: {given}")
+        refused = net.cli(profile, *give, fine=(2,))
+        listed = net.cli("bureau-officer", "consent", "list", "--person", number)["consents"]
+        network.check("--form" in refused["message"] and len(listed) == 1, f"nothing is recorded without evidence: {refused} {listed}")
+        given = net.cli(profile, *give, "--form", "纸质-0061")
+        network.check(given["attestation"] == "attested" and given["serves_policy"], f"{profile}: {given}")
+        network.check(given["to"] == str(TODAY + datetime.timedelta(days=300 + 730)), f"two years after the cover: {given}")
+        other = net.cli(profile, *give[:-1], desk.hospital, "--purpose", "TREAT", "--form", "纸质-0062")
+        network.check(other["to"] == str(TODAY + datetime.timedelta(days=365)), f"a year for a hospital: {other}")
         desk.filed(number, f"a form signed at {profile}")
 
 
@@ -325,7 +369,7 @@ def test(make, options):
     net = make()
     net.start()
     desk = Desk(net)
-    for step in (insurer_tries, hospital_tries, revocation_holds, codes_work, lists_work, counters_work, keys_work,
+    for step in (insurer_tries, hospital_tries, revocation_holds, withdrawal_holds, codes_work, lists_work, counters_work, keys_work,
                  guardians_work, past_cover_needs_an_officer, everybody_is_told):
         step(desk)
         print(f"ok  {step.__name__}", flush=True)

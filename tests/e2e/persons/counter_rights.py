@@ -163,7 +163,7 @@ def key_of_another_hospital(net, claim):
     check("no record of this person" in refused["message"], "the person is no patient of B")
     pseudonym = net.cli(AUDITOR, "audit", "person", "--number", PERSON)["lists"][0]["id"]
     net.cli(B, "audit", "log", "--kind", "reads_of_subject", "--id", pseudonym, fine=(3,))
-    net.cli(A, "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-a"), "--purpose", "TREAT", "--form", "T-1")
+    net.cli("bureau-officer", "consent", "give", "--person", PERSON, "--grantee", net.institution("hospital-a"), "--purpose", "TREAT", "--form", "T-1")
     blank = net.cli(A, "consent", "give", "--person", OTHER, "--grantee", net.institution("insurer-b"), "--form", " ", fine=None)
     check("no signed form" in str(blank), f"blanks name no form: {blank}")
     for profile, more in ("hospital-b-doctor", {}), (B, {"grantee": net.institution("hospital-a")}):

@@ -339,6 +339,8 @@ def routes(world):
         "POST /v1/consents": Line("/v1/consents", consent, (OFFICER,)),
         "POST /v1/consents/query": Line("/v1/consents/query", {"person": {"value": PERSON}}, (OFFICER,)),
         "POST /v1/consents/*/revoke": Line(f"/v1/consents/{world.to_revoke}/revoke", {"form": "2026-0118"}, (OFFICER,)),
+        "POST /v1/consents/revoke": Line("/v1/consents/revoke", {"person": {"value": PERSON}, "grantee": consent["grantee"], "purpose": "HRESCH",
+                                                                 "form": "2026-0118"}, (OFFICER,), may_fail=True),
         "GET /v1/consents/*/form": Line(f"/v1/consents/{world.consent}/form", profiles=(OFFICER,)),
         "POST /v1/person-keys": Line("/v1/person-keys", {"person": {"value": PERSON}, "audience": "care", "key": key},
                                      (OFFICER,), may_fail=True),
@@ -574,7 +576,7 @@ def test(make, _):
     world = World(net)
     world.policy = world.insure(PERSON)
     world.to_revoke = net.cli(OFFICER, "consent", "give", "--person", SECOND, "--grantee", net.institution("hospital-b"),
-                              "--purpose", "TREAT")["consent"]
+                              "--purpose", "TREAT", "--class", "administrative", "--form", "5")["consent"]
     file = net.root / "document.txt"
     file.write_text(f"{ITEM}\n{REASON}\n", encoding="utf-8")
     world.document = net.cli(DOCTOR, "record", "put", file, "--person", SECOND)["record"]

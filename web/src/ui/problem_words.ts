@@ -137,7 +137,10 @@ export const CAUSES: Phrase[] = [
   ['the portal has used its half of', '门户今日的办理额度已用完。请明天再试，或到窗口办理。'],
   ['this code was used before; the person', '该授权码已使用过。请被保险人重新领取。'],
   ['this code is older than the consent', '该授权码早于这份授权。请被保险人重新领取。'],
-  ['this counter sees no consent of this person', '未撤回任何授权：本窗口查不到此人对该机构的授权。请核对证件号码，或到医保局窗口办理。'],
+  [
+    'this counter sees no consent of this person',
+    '未撤回任何授权：本窗口查不到此人对该机构的授权。请核对证件号码，或到医保局窗口办理。',
+  ],
   ['this code was used for something else', '该授权码已用于其他业务。请被保险人重新领取。'],
   ['this code is past its last day', '该授权码已过期。请被保险人重新领取。'],
   ['this code was never given out', '该授权码与此人、该机构或该用途不符。请核对授权码和证件号码。'],

@@ -288,6 +288,92 @@ oldStory('a stay that is corrected to another person is not summed twice, and no
   await page.waitForURL(/#\/stays$/);
 });
 
+async function signAtLeisure(page: Page, insurer: string) {
+  await press(page, 'New consent');
+  await page.getByLabel('Institution').selectOption(await net.institution('hospital-b'));
+  assert.ok(await page.getByRole('checkbox', { name: /bill/i }).isChecked(), 'a doctor needs the bills');
+  await page.getByLabel('Institution').selectOption(insurer);
+  await page.getByLabel('Number of the signed form').fill('702');
+  const lastDay = await waitFor('the last day', () => page.getByLabel('Last day').inputValue());
+  await page.evaluate('window.print = () => {}');
+  await press(page, 'Print the form to sign');
+  assert.ok((await page.locator('#printout').textContent())?.includes(lastDay));
+  await page.evaluate(() => dispatchEvent(new Event('afterprint')));
+  // The patient reads the form.
+  await page.evaluate('window.realNow = Date.now; Date.now = () => realNow() + 121_000');
+  await page.waitForTimeout(1500);
+  await page.evaluate('Date.now = realNow');
+  assert.equal(await page.getByLabel('Number of the signed form').inputValue(), '702');
+  await press(page, 'Record the consent');
+  await page.getByRole('dialog').waitFor({ state: 'hidden' });
+}
+
+story('a person has one consent for each recipient and purpose, at the counter and on the phone', async () => {
+  const person = net.newPerson();
+  const [a, b] = [await net.institution('insurer-a'), await net.institution('insurer-b')];
+  await net.enrol([person]);
+  await net.enrol([person], 'insurer-b');
+  const { height } = await net.cli('bureau-officer', 'consent', 'give', '--person', person, '--grantee', b, '--form', '701');
+  await net.get(CLERK, `/v1/status?min_height=${height}`);
+  const given = async (grantee: string): Promise<{ state: string; to_ms: number }[]> =>
+    (await net.cli(CLERK, 'consent', 'list', '--person', person)).consents.filter(
+      (one: { grantee: string }) => one.grantee === grantee,
+    );
+  const states = async (grantee: string) => (await given(grantee)).map(({ state }) => state);
+  const page = await signIn(CLERK, '#/counter');
+  const rows = (name: RegExp) => page.getByRole('row', { name });
+  await enter(page, 'ID number', person);
+  await press(page, 'Consents');
+  await signAtLeisure(page, a);
+  const [enrolled, signed] = await given(a);
+  assert.equal(signed?.to_ms, enrolled?.to_ms);
+  await rows(/in effect/)
+    .first()
+    .waitFor();
+  assert.equal(await rows(/in effect/).count(), 2);
+  await check(page, 'counter-consents');
+
+  const { grantee_name: name } = (await net.cli(CLERK, 'consent', 'list', '--person', person)).consents.find(
+    (one: { grantee: string }) => one.grantee === a,
+  );
+  await rows(new RegExp(name)).getByRole('button', { name: 'Revoke' }).click();
+  await enter(page, 'Number of the signed form', '803');
+  await rows(/revoked on/).waitFor();
+  assert.deepEqual(
+    [await states(a), await states(b)],
+    [
+      ['revoked', 'revoked'],
+      ['effective', 'effective'],
+    ],
+  );
+
+  await net.cli(
+    CLERK,
+    'consent',
+    'give',
+    '--person',
+    person,
+    '--grantee',
+    a,
+    '--encounter',
+    'ZY-704',
+    '--form',
+    '904',
+    '--after-revocation',
+  );
+  await press(page, /^Cover/);
+  await rows(/Consent for one stay/).waitFor();
+  await check(page, 'cover-one-stay');
+
+  const phone = await registerPhone(page);
+  await phone.getByRole('link', { name: 'Consents' }).click();
+  await phone.getByRole('listitem').filter({ hasNotText: name }).getByRole('button', { name: 'Revoke' }).click();
+  await press(phone, 'Yes, revoke');
+  await see(phone, 'revoked on');
+  assert.deepEqual(await states(b), ['revoked', 'revoked']);
+  await check(phone, 'phone-recipients');
+});
+
 story('a stay is not final while a second policy waits for a consent', async () => {
   const person = net.newPerson();
   await net.enrol([person]);

@@ -239,7 +239,7 @@ Result<std::vector<contracts::ConsentState>> consents_named(const Services& serv
     });
   }
   // Anybody can add consents without effect. They must not delay the others.
-  std::ranges::stable_partition(out, [](const auto& one) { return one.attested_at != TimeMs{}; });
+  std::ranges::stable_sort(out, {}, [](const auto& one) { return one.attested_at == TimeMs{}; });
   return out;
 }
 

@@ -52,8 +52,8 @@ struct Attestor::Confirmation {
 
 namespace {
 
-/// The pseudonyms at an insurer of a person on a list, by Pseudonyms::local(). An insurer shows only
-/// those of the last two years, and a list must not undo an older revocation.
+/// The pseudonyms at an insurer of a person on a list, by Pseudonyms::local(). An insurer shows
+/// only those of the last two years, and a list must not undo an older revocation.
 constexpr Table<std::pair<Pseudonym, Pseudonym>, Mark> kPseudonymsOfListed{212,
                                                                            "pseudonyms_of_listed"};
 

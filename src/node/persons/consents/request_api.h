@@ -100,8 +100,8 @@ struct RevokeConsents {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/consents/revoke",
-      /// With `employee_signs` or `person_signs`, the consents in `unsigned_consents` still stand. Revoke
-      /// each by its id, with the same evidence.
+      /// With `employee_signs` or `person_signs`, the consents in `unsigned_consents` still
+      /// stand. Revoke each by its id, with the same evidence.
       .summary = "Ends all consents of a person to an institution, of all years.",
       .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
       .retry = Retry::kept_answer,

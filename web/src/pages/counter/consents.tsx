@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import {
   api,
   badInput,
@@ -21,13 +21,11 @@ import {
 } from '../../core';
 import {
   Checkbox,
-  causeOf,
   common,
   Dialog,
   ErrorNote,
   Form,
   Loaded,
-  NodeText,
   Notice,
   Panel,
   printOnly,
@@ -37,7 +35,8 @@ import {
   WriteButton,
   WriteState,
 } from '../../ui';
-import { type Consent, canRevoke, consentText, periodText, revocationEffect, StillHolds, scopeText } from '../person/parts';
+import { type ConsentRow, canRevoke, consentRows } from '../person/consent_rows';
+import { consentText, periodText, revocationEffect, scopeText } from '../person/parts';
 import { classWords, consentStateWords, words as personWords, requestWords } from '../person/words';
 import { ConsentForm, documentWords } from './documents';
 import { sendForPerson } from './requests';
@@ -49,21 +48,21 @@ type RecordClass = keyof typeof classWords;
 type Terms = { grantee: string; purposes: ('HPAYMT' | 'TREAT')[]; classes: RecordClass[]; to: string; guardian: string };
 const CLASSES = Object.keys(classWords) as RecordClass[];
 
-/** For an insurer, what its enrolment asks for: until two years after a cover that may begin in some months. */
-const usualTerms = (isInsurer: boolean): Partial<Terms> =>
+/** A code comes before the enrolment. It must reach two years beyond a cover that may begin in some months. */
+const CODE_DAYS = 1200;
+
+/** The last day of a consent to an insurer follows from the cover, so the node names it. */
+const usualTerms = (isInsurer: boolean, isCode: boolean): Pick<Terms, 'purposes' | 'classes' | 'to'> =>
   isInsurer
-    ? { purposes: ['HPAYMT'], classes: ['bill', 'clinical_summary', 'document'], to: day(now() + 1200 * DAY_MS) }
-    : { purposes: ['TREAT'], classes: ['clinical_summary', 'document', 'image'], to: day(now() + 365 * DAY_MS) };
+    ? {
+        purposes: ['HPAYMT'],
+        classes: ['bill', 'clinical_summary', 'document'],
+        to: isCode ? day(now() + CODE_DAYS * DAY_MS) : '',
+      }
+    : { purposes: ['TREAT'], classes: ['bill', 'clinical_summary', 'document', 'image'], to: day(now() + 365 * DAY_MS) };
 
 const useTerms = (insurer = '') =>
-  useState<Terms>({
-    grantee: insurer,
-    purposes: [],
-    classes: [],
-    to: day(now() + 365 * DAY_MS),
-    guardian: '',
-    ...(insurer && usualTerms(true)),
-  });
+  useState<Terms>({ grantee: insurer, purposes: [], classes: [], to: '', guardian: '', ...(insurer && usualTerms(true, false)) });
 
 const useMembers = () => useLoad(() => api.get('/v1/audit/members', { query: { limit: 1 } }), []);
 
@@ -76,10 +75,12 @@ function TermsFields({
   terms,
   onChange,
   hasScope = true,
+  isCode = false,
 }: {
   terms: Terms;
   onChange: (terms: Terms) => void;
   hasScope?: boolean;
+  isCode?: boolean;
 }) {
   const network = useMembers();
   const grantees =
@@ -87,7 +88,7 @@ function TermsFields({
     [];
   const choose = (grantee: string) => {
     const isInsurer = grantees.some((one) => one.institution === grantee && one.kinds.includes('insurer'));
-    onChange({ ...terms, grantee, ...usualTerms(isInsurer) });
+    onChange({ ...terms, grantee, ...usualTerms(isInsurer, isCode) });
   };
   const toggle = (name: RecordClass, isOn: boolean) =>
     onChange({ ...terms, classes: CLASSES.filter((one) => (one === name ? isOn : terms.classes.includes(one))) });
@@ -136,9 +137,9 @@ function TermsFields({
   );
 }
 
-type NewConsentProps = ForPerson & { name?: string; insurer?: string; given: Consent[]; onGiven: (reason?: string) => void };
+type NewConsentProps = ForPerson & { name?: string; insurer?: string; onGiven: () => void };
 
-export function NewConsent({ person, name = '', insurer, given, onGiven }: NewConsentProps) {
+export function NewConsent({ person, name = '', insurer, onGiven }: NewConsentProps) {
   const [terms, setTerms] = useTerms(insurer);
   const [evidence, setEvidence] = useState('');
   const [printedName, setPrintedName] = useState(name);
@@ -148,16 +149,23 @@ export function NewConsent({ person, name = '', insurer, given, onGiven }: NewCo
   const isForClaims = terms.purposes.includes('HPAYMT') && isKind('hospital', 'pharmacy');
   const encounter = (isForClaims && normalized(stay)) || undefined;
   const [confirmed, setConfirmed] = useState('');
-  const equal = given.find(
-    ({ state, policy, grantee, purposes, classes }) =>
+  const { grantee: chosen } = terms;
+  const earlier = useLoad(
+    chosen ? async () => ({ chosen, ...(await api.post('/v1/consents/query', { body: { person, grantee: chosen } })) }) : null,
+    [chosen],
+  );
+  const known = earlier.data?.chosen === chosen ? earlier.data : undefined;
+  useEffect(() => setTerms((typed) => ({ ...typed, to: typed.to || (known?.default_to ?? '') })), [known]);
+  const equal = known?.consents.find(
+    ({ state, policy, encounter: only, purposes, classes }) =>
       state === 'effective' &&
       !policy && // an enrolment's consent serves no other policy
-      grantee === terms.grantee &&
+      !only &&
       terms.purposes.every((one) => purposes.includes(one)) &&
       terms.classes.every((one) => classes.includes(one)),
   );
   const give = async (client: Client, after_revocation?: boolean) => {
-    const body = { person, ...checked(terms), attest: true, encounter, after_revocation };
+    const body = { person, ...checked(terms), to: terms.to || undefined, encounter, after_revocation };
     // A stay that has not ended is not known yet, so a second click records the consent.
     if (body.encounter && body.encounter !== confirmed) {
       const numbers = (await api.post('/v1/stays/query', { body: { person } })).stays.map(({ number }) => number);
@@ -166,7 +174,8 @@ export function NewConsent({ person, name = '', insurer, given, onGiven }: NewCo
       if (!numbers.some(isAsked)) throw badInput(words.unknownStay(listed(numbers)));
     }
     const shown = isToSelf ? { code: normalized(evidence) } : { form: formNumber(evidence) };
-    onGiven((await client.post('/v1/consents', { body: { ...body, ...shown } })).reason);
+    await client.post('/v1/consents', { body: { ...body, ...shown } });
+    onGiven();
   };
   const network = useMembers();
   const granteeName = network.data?.institutions.find((one) => one.institution === terms.grantee)?.name ?? '';
@@ -183,6 +192,7 @@ export function NewConsent({ person, name = '', insurer, given, onGiven }: NewCo
   return (
     <Form onSubmit={() => write.run(give)}>
       <TermsFields terms={terms} onChange={setTerms} />
+      <ErrorNote error={earlier.error} retry={earlier.reload} />
       {equal && !stay && <Notice tone="warn">{words.equalHolds(periodText(equal))}</Notice>}
       {terms.purposes.includes('HPAYMT') && !terms.classes.includes('bill') && <Notice tone="warn">{words.lacksBill}</Notice>}
       {!isToSelf && <TextField label={documentWords.nameOnForm} value={printedName} onChange={setPrintedName} />}
@@ -258,7 +268,7 @@ function NewCode({ person }: ForPerson) {
         onChange={setUse}
         options={Object.entries(codeWords).filter(([one]) => one !== 'end' || hasSettlement()) as [typeof use, string][]}
       />
-      <TermsFields terms={terms} onChange={setTerms} hasScope={use === 'consent'} />
+      <TermsFields terms={terms} onChange={setTerms} hasScope={use === 'consent'} isCode />
       <WriteState write={write} />
       <WriteButton write={write}>{words.issueCode}</WriteButton>
     </Form>
@@ -268,21 +278,25 @@ function NewCode({ person }: ForPerson) {
 export function Consents({ person }: ForPerson) {
   const load = useLoad(() => api.post('/v1/consents/query', { body: { person } }), []);
   const [dialog, setDialog] = useState<'newConsent' | 'code'>();
-  const given = load.data?.consents ?? [];
-  const [warning, setWarning] = useState<string>();
-  const onGiven = (reason?: string) => {
+  const onGiven = () => {
     setDialog(undefined);
-    setWarning(reason);
     load.reload();
   };
-  const revoke = (row: Consent) =>
+  const revokeAll = async (client: Client, { grantee, purpose }: ConsentRow, form: string) => {
+    const body = { person, grantee, purpose, form, employee_signs: true };
+    const { unsigned_consents: ids } = await client.post('/v1/consents/revoke', { body });
+    for (const id of ids) await sendForPerson(client, 'revoke', id, form);
+    load.reload();
+  };
+  const revoke = (row: ConsentRow) =>
     canRevoke(row) && (
       <FormAction
         label={requestWords.revoke}
         confirm={words.confirmRevoke(row.grantee_name)}
-        act={(client, form) => sendForPerson(client, 'revoke', row.consent, form).then(load.reload)}
+        act={(client, form) => revokeAll(client, row, form)}
       >
-        <p>{revocationEffect(row, given)}</p>
+        <p class="soft">{consentText(row)}</p>
+        <p>{revocationEffect(row)}</p>
       </FormAction>
     );
   const buttons = (
@@ -299,31 +313,18 @@ export function Consents({ person }: ForPerson) {
   );
   return (
     <Panel title={words.whoMaySee} aside={buttons}>
-      {warning && (
-        <Notice tone="warn">
-          <NodeText of={causeOf(warning) ?? warning} />
-        </Notice>
-      )}
       {load.data?.only_own_part && <p class="soft small">{words.toOtherInstitutions}</p>}
       {load.data?.consents_left_out && <Notice tone="warn">{common.incomplete}</Notice>}
       <Loaded of={load}>
         {({ consents }) => (
           <Table
-            rows={consents}
-            rowKey={(row) => row.consent}
+            rows={consentRows(consents)}
+            rowKey={(row) => row.key}
             empty={personWords.noConsents}
             columns={[
               { title: words.grantee, cell: (row) => <b>{row.grantee_name}</b> },
               { title: words.scope, cell: consentText },
-              {
-                title: words.period,
-                cell: (row) => (
-                  <>
-                    {periodText(row)}
-                    <StillHolds one={row} all={consents} />
-                  </>
-                ),
-              },
+              { title: words.period, cell: (row) => periodText(row) },
               {
                 title: words.state,
                 cell: ({ state }) => (
@@ -337,7 +338,7 @@ export function Consents({ person }: ForPerson) {
       </Loaded>
       {dialog && (
         <Dialog title={words[dialog]} onClose={() => setDialog(undefined)}>
-          {dialog === 'code' ? <NewCode person={person} /> : <NewConsent person={person} given={given} onGiven={onGiven} />}
+          {dialog === 'code' ? <NewCode person={person} /> : <NewConsent person={person} onGiven={onGiven} />}
         </Dialog>
       )}
     </Panel>

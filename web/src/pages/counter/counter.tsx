@@ -135,13 +135,16 @@ export function FindPerson({ route }: PageProps) {
   return claim ? <StayOnce key={claim} id={claim} /> : <NumberField />;
 }
 
-/** Clears after two minutes without use, and with "/" where the page has no search. A running write is waited for. */
+/**
+ * Clears after two minutes without use, and with "/" where the page has no search. A running write is waited for, and so is
+ * a form in a dialog, because the patient reads and signs meanwhile. The console's lock ends that too.
+ */
 function useClearing(clear: (isIdle: boolean) => void) {
   useEffect(() => {
     let usedMs = Date.now();
     const isWriting = () => document.querySelector('[aria-busy="true"]');
     const timer = setInterval(() => {
-      if (isWriting()) usedMs = Date.now();
+      if (isWriting() || document.querySelector('dialog[open] form')) usedMs = Date.now();
       if (Date.now() - usedMs < CLEAR_MS) return;
       usedMs = Date.now();
       clear(true);

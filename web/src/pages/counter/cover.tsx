@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { api, dayRange, type Load, link, type PostAnswer, useLoad, wordFor } from '../../core';
-import { causeOf, Dialog, Loaded, NodeText, Notice, Panel, Table } from '../../ui';
+import { Dialog, Loaded, Panel, Table } from '../../ui';
 import { regionWords } from '../regions/words';
 import { NewConsent } from './consents';
 import { payerWords, settleWords } from './settle_words';
@@ -16,19 +16,22 @@ type Props = ForPerson & { name?: string; of: Load<Found>; home?: Home };
 
 function Policies({ person, name, of, home }: Props) {
   const [signing, setSigning] = useState<Policy>();
-  const [warning, setWarning] = useState<string>();
-  const onGiven = (reason?: string) => {
+  const onGiven = () => {
     setSigning(undefined);
-    setWarning(reason);
     of.reload();
   };
   const remedy = (row: Policy) => {
-    if (row.state !== 'consent_missing') return <span class="soft">{adviceFor(row.state)}</span>;
+    const isForOneStay = row.state === 'consent_for_one_stay';
+    const advice = <span class="soft">{adviceFor(row.state)}</span>;
+    if (row.state !== 'consent_missing' && !isForOneStay) return advice;
     if (home) return <span class="soft">{regionWords.consentAtHome}</span>;
     return (
-      <button type="button" class="button small main" onClick={() => setSigning(row)}>
-        {settleWords.takeConsent}
-      </button>
+      <div class="row">
+        {isForOneStay && advice}
+        <button type="button" class={`button small ${isForOneStay ? '' : 'main'}`} onClick={() => setSigning(row)}>
+          {settleWords.takeConsent}
+        </button>
+      </div>
     );
   };
   const refresh = (
@@ -39,11 +42,6 @@ function Policies({ person, name, of, home }: Props) {
   return (
     <>
       <Panel title={settleWords.policies} aside={refresh}>
-        {warning && (
-          <Notice tone="warn">
-            <NodeText of={causeOf(warning) ?? warning} />
-          </Notice>
-        )}
         <Loaded of={of}>
           {({ policies }) => (
             <Table
@@ -57,7 +55,9 @@ function Policies({ person, name, of, home }: Props) {
                 {
                   title: settleWords.atCounter,
                   cell: ({ state }) => (
-                    <span class={`chip ${state === 'ready' ? 'ok' : 'warn'}`}>{wordFor(payerWords, state)}</span>
+                    <span class={`chip ${state === 'ready' || state === 'consent_for_one_stay' ? 'ok' : 'warn'}`}>
+                      {wordFor(payerWords, state)}
+                    </span>
                   ),
                 },
                 { title: words.remark, cell: remedy },
@@ -68,7 +68,7 @@ function Policies({ person, name, of, home }: Props) {
       </Panel>
       {signing && (
         <Dialog title={words.newConsent} onClose={() => setSigning(undefined)}>
-          <NewConsent person={person} name={name} insurer={signing.insurer} given={[]} onGiven={onGiven} />
+          <NewConsent person={person} name={name} insurer={signing.insurer} onGiven={onGiven} />
         </Dialog>
       )}
     </>

@@ -225,6 +225,7 @@ export const payerWords = defineWords({
   needs_paper: ['待补材料', 'Needs a document'],
   person_decides: ['人工审核', 'Manual review'],
   consent_missing: ['缺授权书', 'Consent missing'],
+  consent_for_one_stay: ['已授权单次住院', 'Consent for one stay'],
   premium_pending: ['保费未到账', 'Premium not paid'],
 });
 
@@ -236,5 +237,6 @@ export const payerAdvice = defineWords({
   needs_paper: ['保险公司要求补充材料或更正账单', 'The insurer asks for a document or a corrected bill'],
   person_decides: ['须由理赔员审核，患者先垫付', 'An adjuster decides, so the patient pays this part first'],
   consent_missing: ['被保险人签署授权书后才能理赔', 'There is no claim until the person consents'],
+  consent_for_one_stay: ['其他住院须另签授权书', 'Another stay needs its own consent'],
   premium_pending: ['保费到账前保单不生效，请被保险人联系保险公司', 'The policy has no effect until its premium is paid'],
 });

@@ -17,6 +17,7 @@ export function Gaps({ found, limit }: { found: Found; limit: string }) {
     found.corrected > 0 && words.corrected(found.corrected),
     found.erased > 0 && words.erased(found.erased),
     found.at_others > 0 && words.atOthers(found.at_others),
+    found.other_classes > 0 && words.otherClasses(found.other_classes),
     limit,
   ];
   return (

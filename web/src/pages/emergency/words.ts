@@ -40,6 +40,11 @@ export const words = defineWords({
     `另有 ${n} 份资料由保险公司或主管部门保管，未列出。`,
     `Left out: ${n} kept by insurers or authorities.`,
   ],
+  otherClasses: (n: number) => [
+    `另有 ${n} 份资料的类型不在患者授权范围内，未列出。`,
+    `Left out: ${n} of kinds that the patient's consent does not include.`,
+  ],
+  noneConsented: ['没有可供调阅的资料。', 'No record is open to you.'],
   registered: ['登记日期', 'Registered'],
   custodian: ['保管机构', 'Kept by'],
   kind: ['资料类型', 'Kind'],

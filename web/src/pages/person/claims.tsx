@@ -165,7 +165,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
       {canReview(claim) && (
         <RequestButton
           request="review"
-          id={id}
+          ids={[id]}
           question={words.reviewQuestion}
           about={stayOf(claim)}
           effect={reviewEffect()}
@@ -175,7 +175,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
       {canWithdraw(claim) && (
         <RequestButton
           request="withdraw"
-          id={id}
+          ids={[id]}
           question={words.withdrawQuestion}
           about={stayOf(claim)}
           effect={words.withdrawEffect}

@@ -1,8 +1,9 @@
 import { shortDay, wordFor } from '../../core';
 import { Empty, Loaded, Notice } from '../../ui';
+import { canRevoke, consentRows } from './consent_rows';
 import { useCurrent } from './current';
 import { my } from './own_key';
-import { canRevoke, consentText, periodText, revocationEffect, StillHolds } from './parts';
+import { consentText, periodText, revocationEffect } from './parts';
 import { RequestButton } from './request';
 import { consentStateWords, words } from './words';
 
@@ -18,31 +19,28 @@ export function Consents({ revision }: { revision: number }) {
             <Empty>{words.noConsents}</Empty>
           ) : (
             <ul class="my-list">
-              {[...consents]
-                .sort((a, b) => Number(canRevoke(b)) - Number(canRevoke(a)))
-                .map((one) => (
-                  <li key={one.consent}>
-                    <div class="my-line">
-                      <b>{one.grantee_name}</b>
-                      {one.state !== 'effective' && <span class="chip">{wordFor(consentStateWords, one.state)}</span>}
-                      {canRevoke(one) && (
-                        <RequestButton
-                          request="revoke"
-                          class="small"
-                          id={one.consent}
-                          question={words.revokeQuestion(one.grantee_name)}
-                          about={`${consentText(one)}\n${periodText(one)}`}
-                          effect={revocationEffect(one, consents)}
-                          onDone={load.reload}
-                        />
-                      )}
-                    </div>
-                    <p>{consentText(one)}</p>
-                    {canRevoke(one) && one.purposes.includes('HPAYMT') && <p class="soft small">{words.insurerLearns}</p>}
-                    <p class="soft small">{periodText(one, shortDay)}</p>
-                    <StillHolds one={one} all={consents} />
-                  </li>
-                ))}
+              {consentRows(consents).map((one) => (
+                <li key={one.key}>
+                  <div class="my-line">
+                    <b>{one.grantee_name}</b>
+                    {one.state !== 'effective' && <span class="chip">{wordFor(consentStateWords, one.state)}</span>}
+                    {canRevoke(one) && (
+                      <RequestButton
+                        request="revoke"
+                        class="small"
+                        ids={one.grants.map(({ consent }) => consent)}
+                        question={words.revokeQuestion(one.grantee_name)}
+                        about={`${consentText(one)}\n${periodText(one)}`}
+                        effect={revocationEffect(one)}
+                        onDone={load.reload}
+                      />
+                    )}
+                  </div>
+                  <p>{consentText(one)}</p>
+                  {canRevoke(one) && one.purpose === 'HPAYMT' && <p class="soft small">{words.insurerLearns}</p>}
+                  <p class="soft small">{periodText(one, shortDay)}</p>
+                </li>
+              ))}
             </ul>
           )
         }

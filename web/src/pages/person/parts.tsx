@@ -1,7 +1,8 @@
 // What the phone and the counter both show.
 
 import qrcode from 'qrcode-generator';
-import { amount, config, day, type GetAnswer, hasSettlement, inLanguage, listed, wordFor } from '../../core';
+import { amount, config, day, hasSettlement, listed, wordFor } from '../../core';
+import type { ConsentRow } from './consent_rows';
 import { classWords, purposeWords, words } from './words';
 
 const QUIET_ZONE = 4;
@@ -33,26 +34,19 @@ export const LetterText = ({ text }: { text: string }) => (
   </p>
 );
 
-export type Consent = GetAnswer<'/v1/my/consents'>['consents'][number];
-
 export const scopeText = ({ classes, purposes }: { classes: string[]; purposes: string[] }) =>
   words.scope(listed(classes.map((one) => wordFor(classWords, one))), listed(purposes.map((one) => wordFor(purposeWords, one))));
-/** With the product of an enrolment's consent, which tells two consents to one insurer apart. */
-export const consentText = (one: Consent) =>
-  one.product_name
-    ? `${inLanguage([one.product_name, one.product_name_en || one.product_name])} · ${scopeText(one)}`
-    : scopeText(one) + (one.encounter ? ` · ${words.oneStay}` : '');
-export const periodText = ({ revoked_ms, to_ms }: Consent, pastDay = day) =>
+export const consentText = ({ classes, purpose, isForNamedStays }: ConsentRow) =>
+  scopeText({ classes, purposes: [purpose] }) + (isForNamedStays ? ` · ${words.oneStay}` : '');
+export const periodText = ({ revoked_ms, to_ms }: { revoked_ms?: number; to_ms: number }, pastDay = day) =>
   revoked_ms ? words.revokedOn(pastDay(revoked_ms)) : words.until(day(to_ms - 1));
-export const canRevoke = ({ state }: Consent) => state !== 'revoked' && state !== 'expired';
-const anotherHolds = (one: Consent, all: Consent[]) =>
-  all.some((other) => other !== one && other.grantee === one.grantee && other.state === 'effective');
-export const revocationEffect = (one: Consent, all: Consent[]) =>
-  `${one.purposes.includes('HPAYMT') ? words.revokeEffectOnClaims : words.revokeEffect} ${anotherHolds(one, all) ? words.anotherHolds : ''}`;
 
-/** Who revokes a consent expects the access to end. */
-export const StillHolds = ({ one, all }: { one: Consent; all: Consent[] }) =>
-  one.state === 'revoked' && anotherHolds(one, all) ? <p class="small warn">{words.anotherHolds}</p> : null;
+/** A grant with several purposes ends as a whole. */
+export function revocationEffect({ purpose, grants }: ConsentRow) {
+  const others = [...new Set(grants.flatMap((one) => one.purposes))].filter((one) => one !== purpose);
+  const effect = purpose === 'HPAYMT' ? words.revokeEffectOnClaims : words.revokeEffect;
+  return others.length ? `${effect} ${words.endsToo(listed(others.map((one) => wordFor(purposeWords, one))))}` : effect;
+}
 
 export const reviewEffect = () => (hasSettlement() ? words.reviewMayAdd : words.reviewEffect);
 

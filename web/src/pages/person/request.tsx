@@ -6,7 +6,8 @@ import { requestWords, signWords, words } from './words';
 
 type Props = {
   request: Request;
-  id: string;
+  /** The phone signs the request for each. */
+  ids: string[];
   question: string;
   about: string;
   effect: string;
@@ -15,11 +16,16 @@ type Props = {
 };
 
 /** Says what will follow before the phone signs. */
-export function RequestButton({ request, id, question, about, effect, class: look = '', onDone }: Props) {
+export function RequestButton({ request, ids, question, about, effect, class: look = '', onDone }: Props) {
   const [isAsked, setAsked] = useState(false);
   const write = useWrite(my);
   const close = () => setAsked(false);
-  const sign = () => write.run((client) => sendRequest(client, request, id).then(close).then(onDone));
+  const sign = () =>
+    write.run(async (client) => {
+      for (const id of ids) await sendRequest(client, request, id);
+      close();
+      onDone();
+    });
   return (
     <>
       <button type="button" class={`button ${look}`} onClick={() => setAsked(true)}>

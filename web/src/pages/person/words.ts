@@ -228,19 +228,19 @@ export const words = defineWords({
   ],
   until: (date: string) => [`至 ${date}`, `until ${date}`],
   revokedOn: (date: string) => [`${date} 撤回`, `revoked on ${date}`],
-  anotherHolds: [
-    '对该机构还有其他授权书有效，如不再授权须另行撤回。',
-    'Another consent to this institution holds until it is revoked too.',
+  endsToo: (purposes: string) => [
+    `同一份授权书中用于${purposes}的授权一并撤回。`,
+    `What the same form allows for ${purposes} ends too.`,
   ],
   keep: ['保留', 'Keep'],
   revokeQuestion: (name: string) => [`撤回对${name}的授权？`, `Revoke the consent to ${name}?`],
   revokeEffectOnClaims: [
-    '以后出院不再凭这份授权自动理赔。保险公司已收到账单的理赔继续办理。已赔付的账单如有更正，保险公司仍可调阅。',
-    'Later discharges will not file claims under this consent. Claims whose bill has arrived go on. An insurer that has paid still gets newer versions of that bill.',
+    '以后出院不再向该公司报案，续保后也须重新授权。保险公司已收到账单的理赔继续办理。已赔付的账单如有更正，保险公司仍可调阅。',
+    'Later discharges will not file claims with this insurer, even after a renewal, until a new consent is given. Claims whose bill has arrived go on. An insurer that has paid still gets newer versions of that bill.',
   ],
   revokeEffect: [
-    '从现在起，该机构不能再凭这份授权查看资料。',
-    'From now on, this institution cannot read anything under this consent.',
+    '从现在起，该机构不能再凭授权为此用途查看资料。',
+    'From now on, no consent lets this institution read for this purpose.',
   ],
 
   aboutReminders: ['近期事项', 'What is new or due'],
