@@ -106,7 +106,7 @@ def insurer_tries(desk):
     network.check(len(enrolled["policies"]) == 1, f"the policy stands: {enrolled}")
     for purpose in PURPOSES:
         give = ["consent", "give", "--person", stranger, "--grantee", desk.insurer, "--purpose", purpose]
-        net.cli("insurer-a-adjuster", *give, fine=(2,))
+        net.cli("insurer-a-adjuster", *give, fine=(1,))
         given = net.cli("insurer-a-adjuster", *give, "--form", "made-up", fine=(3,))
         network.check("consent" not in given, f"{purpose}: {given}")
     for audience in ("care", desk.insurer):
@@ -184,7 +184,7 @@ def withdrawal_holds(desk):
 
     number = person(5)
     hidden, revoke = consents_of(number)
-    net.cli("hospital-a-registrar", *revoke, fine=(2,))
+    net.cli("hospital-a-registrar", *revoke, fine=(1,))
     net.cli("insurer-a-registrar", *revoke, "--form", "203", fine=(3,))
     net.cli("hospital-a-registrar", *revoke, "--form", "203", "--purpose", "TREAT", fine=(1,))
     net.cli("hospital-a-registrar", *revoke[:3], person(8), *revoke[4:], "--form", "203", fine=(1,))
@@ -280,7 +280,7 @@ def counters_work(desk):
     for profile, number in (("bureau-officer", person(60)), ("hospital-a-registrar", person(61))):
         desk.enrol([number])
         give = ["consent", "give", "--person", number, "--grantee", desk.insurer]
-        refused = net.cli(profile, *give, fine=(2,))
+        refused = net.cli(profile, *give, fine=(1,))
         listed = net.cli("bureau-officer", "consent", "list", "--person", number)["consents"]
         network.check("--form" in refused["message"] and len(listed) == 1, f"nothing is recorded without evidence: {refused} {listed}")
         given = net.cli(profile, *give, "--form", "纸质-0061")

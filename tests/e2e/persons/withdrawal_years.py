@@ -11,7 +11,7 @@ from support import network
 from support import shifted_clock
 from support.network import bundles, check
 
-WITHDRAWS, STAYS = "999999198001010018", "999999198504040044"
+WITHDRAWS, STAYS = "999999198001010011", "999999198504040044"
 OFFICER = "bureau-officer"
 
 

@@ -299,7 +299,8 @@ async function signAtLeisure(page: Page, insurer: string) {
   await press(page, 'Print the form to sign');
   assert.ok((await page.locator('#printout').textContent())?.includes(lastDay));
   await page.evaluate(() => dispatchEvent(new Event('afterprint')));
-  // The patient reads the form.
+  // The patient reads the form. Requests have a wrong time meanwhile.
+  expectError(page, /401/);
   await page.evaluate('window.realNow = Date.now; Date.now = () => realNow() + 121_000');
   await page.waitForTimeout(1500);
   await page.evaluate('Date.now = realNow');
