@@ -61,37 +61,31 @@ std::string repeated_text(const std::string& text, std::size_t count) {
 struct Hospital {
   std::map<std::string, std::string> list = {{"1001", "A"}, {"2002", "B"}};
   Issuers issuers{};
+  Texts notes{};
 
   /// The persons of the accesses; "-" for none.
   std::string persons(const std::string& text) {
     const Log log = real_log(text);
     const ListedPerson listed = [this](const std::string& id) { return list[id]; };
-    issuers.learn(patients_of(log), listed);
     const auto find = [&](const std::string& ids) { return issuers.person_of(ids, listed); };
-    const Intake intake = take_in(log, {kNoon, 480, {"urn:oid:2.16.156.10011.1.3"}, find, {}});
+    const Intake intake =
+        take_in(log, {kNoon, 480, {"urn:oid:2.16.156.10011.1.3"}, find, {}}, issuers);
+    notes = intake.notes;
     std::string out;
     for (const Access& one : intake.accesses) out += one.person.empty() ? "-" : one.person;
     return out;
   }
 };
 
-TEST_CASE("ids that may match the list by chance stay unassigned") {
-  const auto log = [](const Texts& ids) {
-    std::string out;
-    for (const std::string& id : ids) out += audit_xml(id + "^^^X");
-    return out;
-  };
-  Hospital hospital{{{"1", "A"}, {"2", "B"}, {"3", "C"}, {"P1", "A"}, {"P2", "B"}, {"P3", "C"}}};
-  CHECK(hospital.persons(log({"P1"})) == "-");
-  CHECK_THAT(hospital.issuers.question(), Catch::Contains("ids of X are unassigned"));
-  CHECK(hospital.persons(log({"1", "2", "3"})) == "---");
-  CHECK(hospital.persons(log({"1", "P1", "P2"})) == "---");
-  CHECK(hospital.persons(log({"P1", "P2", "P3", "P4"})) == "----");
-  Hospital with_rival = hospital;
-  CHECK(with_rival.persons(audit_xml("P1^^^HIS")) == "-");
-  CHECK(with_rival.persons(log({"1", "P2", "P3"})) == "---");
-  CHECK(hospital.persons(log({"1", "P2", "P3"})) == "ABC");
-  CHECK(hospital.issuers.question().empty());
+TEST_CASE("an id with an issuer waits until the issuer is named, however well it matches") {
+  Hospital hospital{{{"P1", "A"}, {"P2", "B"}, {"P3", "C"}, {"Q1", "A"}}};
+  const std::string log = audit_xml("P1^^^X") + audit_xml("P2^^^X") + audit_xml("P3^^^X");
+  CHECK(hospital.persons(log) == "---");
+  CHECK(hospital.persons(audit_xml("P1^^^X~Q1^^^FAR")) == "-");
+  CHECK_THAT(hospital.notes.at(0), Catch::Contains("ids of FAR, X are unassigned"));
+  hospital.issuers = *Issuers::named({"X"});
+  CHECK(hospital.persons(log + audit_xml("P9^^^X")) == "ABC-");
+  CHECK(hospital.notes.empty());
 }
 
 TEST_CASE("a list without issuers serves only the system's one issuer") {
@@ -106,21 +100,6 @@ TEST_CASE("a list without issuers serves only the system's one issuer") {
   CHECK(hospital.persons(audit_xml("1001^^^HIS~2002^^^HIS")) == "-");
 }
 
-TEST_CASE("a guessed issuer is doubted when a rival comes") {
-  Hospital matched{{{"P1", "A"}, {"P2", "B"}, {"P3", "C"}}};
-  const std::string first = audit_xml("P1^^^X") + audit_xml("P2^^^X") + audit_xml("P3^^^X");
-  CHECK(matched.persons(first) == "ABC");
-  CHECK(matched.persons(audit_xml("7^^^HIS") + audit_xml("P1^^^X")) == "-A");
-  Hospital outweighed = matched;
-  CHECK(matched.persons(audit_xml("P2^^^HIS") + audit_xml("P1^^^X")) == "--");
-  CHECK(outweighed.persons(audit_xml("6^^^HIS") + audit_xml("7^^^HIS") + audit_xml("8^^^HIS") +
-                           audit_xml("9^^^HIS")) == "----");
-  for (Hospital* hospital : {&matched, &outweighed}) {
-    CHECK(hospital->persons(first) == "---");
-    CHECK(hospital->issuers.doubted == Texts{"HIS", "X"});
-  }
-}
-
 TEST_CASE("between two issuers a person decides") {
   Hospital hospital;
   const std::string both = audit_xml("1001^^^OTHER") + audit_xml("1001^^^HIS");
@@ -133,14 +112,15 @@ TEST_CASE("between two issuers a person decides") {
   const std::string event = audit_json(
       R"("entity":[{"what":{"reference":"Patient/1001","identifier":{"value":"2002"}}}])");
   CHECK(Hospital().persons(event) == "-");
-  CHECK(Hospital{{{"2002", "B"}}}.persons(event) == "B");
+  CHECK(Hospital{{{"2002", "B"}}}.persons(event) == "-");
+  CHECK(Hospital{{{"2002", "B"}}, *Issuers::named({"identifier"})}.persons(event) == "B");
 }
 
 TEST_CASE("wards and clinics count their patients separately") {
   const std::string rows = "\n2026-12-15 08:00,a,1001,\n2026-12-15 08:00,a,,1001";
   CHECK(Hospital().persons("time,reader,住院号,门诊号" + rows) == "--");
   CHECK(Hospital().persons("time,reader,患者ID,门诊号" + rows) == "A-");
-  CHECK(Hospital().persons("time,reader,住院号,other" + rows) == "A");
+  CHECK(Hospital().persons("time,reader,住院号,other" + rows) == "-");
   Hospital hospital{{{"1001^^^住院号", "A"}}};
   CHECK(hospital.persons("time,reader,病历号,门诊号" + rows) == "A-");
   hospital.list[kPlainDigits] = "yes";

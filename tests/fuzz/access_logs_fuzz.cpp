@@ -17,14 +17,12 @@ bool fits_store(std::string_view text, std::size_t bytes_max) {
 
 void take_twice(const Log& log) {
   const ListedPerson list = [](const std::string& id) { return id.size() == 4 ? id : ""; };
-  Issuers issuers;
-  for (const std::string& note : issuers.learn(patients_of(log), list)) ASSERT(is_utf8(note));
-  ASSERT(decode<Issuers>(encode(issuers)).has_value());
+  const Issuers issuers = *Issuers::named({"HIS"});
   std::set<Hash> known;
   const Surroundings around{read_time("2026-12-15 12:00", 480)->at, 480, kPersonSystems,
                             [&](const std::string& ids) { return issuers.person_of(ids, list); },
                             [&](TimeMs, const Hash& identity) { return known.contains(identity); }};
-  const Intake intake = take_in(log, around);
+  const Intake intake = take_in(log, around, issuers);
   for (const Access& one : intake.accesses) {
     ASSERT(fits_store(one.line->text, kLineBytesMax));
     ASSERT(fits_store(one.line->login, kNameBytesMax));

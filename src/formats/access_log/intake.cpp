@@ -123,6 +123,14 @@ Intake take_in(const Log& log, const Surroundings& around) {
   return out;
 }
 
+Intake take_in(const Log& log, const Surroundings& around, const Issuers& issuers) {
+  Intake out = take_in(log, around);
+  std::set<std::string> unnamed;
+  add_unnamed_issuers(out, issuers, unnamed);
+  if (!unnamed.empty()) out.notes.push_back(issuers_question(unnamed));
+  return out;
+}
+
 std::size_t take_in_part(const Log& log, std::size_t first, const Surroundings& around,
                          Intake& out) {
   constexpr std::size_t kPartBytes = 1024 * 1024;
@@ -159,17 +167,13 @@ SenderNumbers numbers_of_senders(const Log& log, const Surroundings& around) {
   return out;
 }
 
-std::set<std::string_view> patients_of(const Log& log) {
-  std::set<std::string_view> out;
-  bool has_digits = false;
-  for (std::size_t i = 0; i < log.lines.size(); ++i) {
-    if (!log.lines.at(i).defect.empty()) continue;
-    for (const std::string_view id : log.lines.patient_ids(i)) {
-      // One id without an issuer stands for all.
-      if (first_id(id) != id || (is_digits(id) && !std::exchange(has_digits, true))) out.insert(id);
+void add_unnamed_issuers(const Intake& intake, const Issuers& issuers, std::set<std::string>& out) {
+  for (const Access& access : intake.accesses) {
+    if (!access.person.empty()) continue;
+    for (const PatientId& id : ids_of(access.patient)) {
+      if (!issuers.covers(id) && out.size() < Issuers::kMax) out.insert(id.issuer);
     }
   }
-  return out;
 }
 
 std::vector<Row> join_rows(std::vector<Row> rows, std::int16_t utc_offset_minutes) {

@@ -78,7 +78,9 @@ struct Intake {
   std::vector<std::string> notes;
 };
 Intake take_in(const Log& log, const Surroundings& around);
-/// The same for a part of the lines, which bounds the memory. `out` begins as begin_intake() gives
+/// The same, with a note on the issuers that are not named.
+Intake take_in(const Log& log, const Surroundings& around, const Issuers& issuers);
+/// The first for a part of the lines, which bounds the memory. `out` begins as begin_intake() gives
 /// it; its accesses are replaced. Returns the index of the next line.
 std::size_t take_in_part(const Log& log, std::size_t first, const Surroundings& around,
                          Intake& out);
@@ -88,8 +90,8 @@ Intake begin_intake(const Log& log, TimeMs now);
 /// (RFC 5424, 7.3.1).
 using SenderNumbers = std::map<std::string, std::vector<NumberRun>>;
 SenderNumbers numbers_of_senders(const Log& log, const Surroundings& around);
-/// For Issuers::learn(); they point into the log.
-std::set<std::string_view> patients_of(const Log& log);
+/// Adds the issuers that are not named, of the unassigned accesses.
+void add_unnamed_issuers(const Intake& intake, const Issuers& issuers, std::set<std::string>& out);
 
 struct Row {
   TimeMs first;

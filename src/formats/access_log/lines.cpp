@@ -80,14 +80,4 @@ Line Lines::at(std::size_t index) const {
   return out;
 }
 
-std::vector<std::string_view> Lines::patient_ids(std::size_t index) const {
-  const char* in = packed(index);
-  std::vector<std::string_view> out(unpack_number(in));
-  for (std::string_view& id : out) {
-    id = unpack_text(in);
-    unpack_text(in);
-  }
-  return out;
-}
-
 }  // namespace baolian::access_log

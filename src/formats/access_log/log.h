@@ -72,8 +72,6 @@ class Lines {
   std::size_t size() const { return starts_.size(); }
   bool empty() const { return starts_.empty(); }
   Line at(std::size_t index) const;
-  /// Valid until the next change.
-  std::vector<std::string_view> patient_ids(std::size_t index) const;
 
   void push_back(const Line& line) { starts_.push_back(pack(line)); }
   void replace(std::size_t index, const Line& line) { starts_.at(index) = pack(line); }

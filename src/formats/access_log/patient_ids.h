@@ -3,7 +3,6 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -37,7 +36,8 @@ using ListedPerson = std::function<std::string(const std::string& id)>;
 /// The list has an entry of this name once it has an id of digits without an issuer.
 inline constexpr const char* kPlainDigits = "^^^digits";
 
-/// For which issuers in a system's log the list's ids without an issuer count.
+/// For which issuers in a system's log the list's ids without an issuer count. Only a person
+/// names them: another hospital may form its ids in the same way.
 struct Issuers {
   static constexpr std::uint32_t kMax = 64;
   Version<1> version;
@@ -49,19 +49,19 @@ struct Issuers {
   static Result<Issuers> named(const std::vector<std::string>& names);
   /// Empty if no id is in the list, or if two of them name different persons.
   std::string person_of(const std::string& patient, const ListedPerson& list) const;
-  /// Takes an issuer for the list's own if it is the most frequent one, the list has ids of no
-  /// other, and chance does not explain its matches. Otherwise a person must decide, also if a
-  /// rival comes later. `patients` includes those that wait. Returns notes.
-  std::vector<std::string> learn(const std::set<std::string_view>& patients,
-                                 const ListedPerson& list);
-  /// What to do about the doubted ones; empty if there are none.
-  std::string question() const;
+  /// Whether the id has no issuer, or one of `own`.
+  bool covers(const PatientId& id) const;
 
   FIELDS(Issuers){
       FIELD(own, list_of_bytes(kMax, kNameBytesMax), "the list has their ids"),
-      FIELD(doubted, list_of_bytes(kMax, kNameBytesMax), "the list may have their ids by chance"),
+      FIELD(doubted, list_of_bytes(kMax, kNameBytesMax), "release 0.4 may have guessed them"),
       FIELD(is_named, "a person has decided"),
   };
 };
+
+/// Whom the list would give for this id if its issuer were named.
+std::string person_if_named(const PatientId& id, const ListedPerson& list);
+/// What to do about waiting ids of these issuers.
+std::string issuers_question(const std::set<std::string>& issuers);
 
 }  // namespace baolian::access_log

@@ -71,12 +71,11 @@ def check_issuers(net: Network) -> None:
         return [sum(row["count"] for row in rows if row["system"] == "ecg") for rows in lists]
 
     patients(net, "patient,number\n" + "".join(f"P{n},{person(n)}\n" for n in (4, 5, 6)))
-    taken = [send(net, message(n, "ct", f"P{n}^^^HIS", "four"), system="ct")["accesses"] for n in (4, 5, 6)]
-    check(taken == [0, 0, 1], f"single messages add up: {taken}")
-    wait_for("the two that waited", 10, lambda: at_node(net, "ct", "unassigned") == [0])
+    answer = send(net, "\n".join(message(n, "ct", f"P{n}^^^HIS", "four") for n in (4, 5, 6)), system="ct")
+    check((answer["accesses"], answer["unassigned"]) == (0, 3) and "ids of HIS are" in str(answer["notes"]), f"no guess: {answer}")
     check(send(net, message(1, "ecg", "1001^^^OTHER", "three"), system="ecg")["unassigned"] == 1, "a foreign id comes first and alone")
     answer = send(net, message(2, "ecg", host="three"), system="ecg")
-    check(answer["unassigned"] == 1 and "OTHER, HIS" in str(answer["notes"]) and "OTHER, HIS" in str(at_node(net, "ecg", "warnings")), answer)
+    check(answer["unassigned"] == 1 and "ids of HIS are" in str(answer["notes"]) and "HIS, OTHER" in str(at_node(net, "ecg", "warnings")), answer)
     check(net.cli(OFFICER, "access", "issuers", "--system", "ecg", "his")["assigned"] == 1, "a person names the issuer")
     check(patients(net, f"patient,issuer,number\n1001,other,{person(2)}")["assigned"] == 1 and counts() == [1, 1, 0], "two patients")
     check(patients(net, f"patient,number\n1001,{person(3)}")["corrected"] == 1 and counts() == [1, 1, 1], "a correction moves only its own")
@@ -87,16 +86,17 @@ def check_issuers(net: Network) -> None:
     check(patients(net, f"patient,number\n77,{person(3)}")["moved"] == 1 and counts() == [2, 2, 2], "one id under two headings")
 
 
-def check_wrong_guess(net: Network) -> None:
+def check_wrong_issuer(net: Network) -> None:
     def name_own() -> list[int]:
         answer = net.cli(OFFICER, "access", "issuers", "--system", "mr", "HIS")
         return [answer["assigned"], answer["misreported"], *at_node(net, "mr", "unassigned")]
 
     first = "\n".join(message(n, "mr", f"P{n}^^^FAR", "five") for n in (4, 5, 6))
-    check(send(net, first, system="mr")["accesses"] == 3, "three foreign ids come first")
+    net.cli(OFFICER, "access", "issuers", "--system", "mr", "FAR")
+    check(send(net, first, system="mr")["accesses"] == 3, "a person has named a foreign issuer")
     report(net, "mr")
     answer = send(net, message(7, "mr", "P4^^^HIS", "five"), system="mr")
-    check("HIS, FAR" in str(answer["notes"]) and at_node(net, "mr", "issuers") == [[]], answer)
+    check("ids of HIS are" in str(answer["notes"]) and at_node(net, "mr", "issuers") == [["FAR"]], answer)
     check(name_own() == [1, 3, 3] and name_own() == [0, 0, 3], "the foreign accesses are unassigned again, once")
     patients(net, f"patient,issuer,number\nP5,far,{person(7)}")
     report(net, "mr")
@@ -156,7 +156,7 @@ def test(make: Callable[..., Network], _options: argparse.Namespace) -> None:
     token = new_token(net)
     check_syslog(net)
     check_issuers(net)
-    check_wrong_guess(net)
+    check_wrong_issuer(net)
     check_fhir_client(net, token)
     check_workbook(net)
 

@@ -118,9 +118,7 @@ class LogTrial {
   }
 
   json take(const access_log::Log& log) {
-    const auto notes = issuers_.learn(patients_of(log), listed_);
-    access_log::Intake intake = take_in(log, around_);
-    intake.notes.insert(intake.notes.end(), notes.begin(), notes.end());
+    const access_log::Intake intake = take_in(log, around_, issuers_);
     std::vector<access_log::Row> rows;
     access_log::LineOfAccess line_of;
     for (const access_log::Access& access : intake.accesses) {

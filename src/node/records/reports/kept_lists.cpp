@@ -156,7 +156,7 @@ Result<TakenPatients> KeptLogs::replace_issuers(const std::string& name,
   if (issuers.is_named) dropped.insert(before.doubted.begin(), before.doubted.end());
   for (const std::string& issuer : issuers.own) dropped.erase(issuer);
   const access_log::ListedPerson list = patient_list();
-  // A doubt holds back what is not yet reported. Only a person can say that a report was wrong.
+  // Only a person can say that a report was wrong.
   const auto covers = [&](const System& system, const LogPartKey& key) {
     return !dropped.empty() && system.kept.name == name &&
            (issuers.is_named || system.queue.contains(key) || system.held.contains(key));
@@ -166,8 +166,7 @@ Result<TakenPatients> KeptLogs::replace_issuers(const std::string& name,
   };
   const auto is_wrong = [&](const System& system, const KeptAccess& one) {
     const auto gave_person = [&](const access_log::PatientId& id) {
-      return dropped.contains(id.issuer) &&
-             access_log::Issuers{{}, {id.issuer}, {}}.person_of(id.text(), list) == one.person;
+      return dropped.contains(id.issuer) && person_if_named(id, list) == one.person;
     };
     // The two marks are equal if the line itself has the person's number.
     return !one.person.empty() &&
@@ -182,16 +181,18 @@ Result<TakenPatients> KeptLogs::replace_issuers(const std::string& name,
   return out;
 }
 
-/// `patients` may point into parts that this replaces.
-Result<std::vector<std::string>> KeptLogs::learn_issuers(
-    System& system, const std::set<std::string_view>& patients) {
-  access_log::Issuers issuers = system.issuers;
-  std::vector<std::string> notes = issuers.learn(patients, patient_list());
-  if (issuers.own != system.issuers.own) {
+Result<void> KeptLogs::drop_guessed_issuers() {
+  for (auto& [name, system] : systems_) {
+    if (system.issuers.is_named || system.issuers.own.empty()) continue;
+    access_log::Issuers issuers{{}, {}, system.issuers.own};
+    for (const std::string& earlier : system.issuers.doubted) {
+      if (issuers.doubted.size() < access_log::Issuers::kMax) issuers.doubted.push_back(earlier);
+    }
+    TRY(replace_issuers(name, issuers));
+    // The next look finds their issuers, for the warning.
     for (auto& [key, held] : system.held) held.due = {};
   }
-  if (issuers != system.issuers) TRY(replace_issuers(system.kept.name, issuers));
-  return notes;
+  return ok();
 }
 
 Result<TakenPatients> KeptLogs::set_issuers(const std::string& name,
@@ -501,15 +502,15 @@ Result<std::uint64_t> KeptLogs::assign_held(const access_log::PatientList& list,
                                             std::vector<std::string>& notes) {
   const auto ids = bare_ids_of(list.numbers);
   const auto is_named = [&](std::string_view patient) { return has_id_among(patient, ids); };
-  for (auto& [name, system] : systems_) {
-    std::set<std::string_view> waiting;
-    for (const auto& [key, held] : system.held)
-      std::ranges::copy(held.patients(), std::inserter(waiting, waiting.end()));
-    TRY(const auto learned, learn_issuers(system, waiting));
-    for (const std::string& note : learned) notes.emplace_back(name).append(": ").append(note);
+  const auto has_named = [&](const Held& held) {
+    return std::ranges::any_of(held.patients(), is_named);
+  };
+  TRY(const std::uint64_t assigned, release_if(has_named));
+  for (const auto& [name, system] : systems_) {
+    if (const std::string question = system.issuers_question(); !question.empty())
+      notes.emplace_back(name).append(": ").append(question);
   }
-  return release_if(
-      [&](const Held& held) { return std::ranges::any_of(held.patients(), is_named); });
+  return assigned;
 }
 
 KeptReader KeptLogs::reader_of(const std::string& login) const {

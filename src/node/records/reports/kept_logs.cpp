@@ -28,17 +28,6 @@ Result<void> erase_old_rows(const LocalStore& store, const Table<Key, Value>& ta
   return ok();
 }
 
-/// Syslog brings one patient at a time. A sample bounds the work for each message.
-void add_waiting_ids(const auto& parts, std::set<std::string_view>& out) {
-  std::size_t left = 200;
-  for (const auto& [key, held] : parts) {
-    for (const std::string_view patient : held.patients()) {
-      if (left-- == 0) return;
-      if (access_log::first_id(patient) != patient) out.insert(patient);
-    }
-  }
-}
-
 }  // namespace
 
 SystemId system_id(std::string_view name) {
@@ -97,6 +86,7 @@ Result<void> KeptLogs::load() {
       return key.first != row.key;
     }));
   }
+  TRY(drop_guessed_issuers());
   return load_senders();
 }
 
@@ -132,11 +122,8 @@ access_log::Surroundings KeptLogs::surroundings(const access_log::Issuers& issue
 /// Seen from the beginning of time, no line is too old.
 access_log::Intake KeptLogs::read_anew(const std::string& system,
                                        const access_log::Log& log) const {
-  access_log::Issuers issuers = issuers_of(system);
-  const auto notes = issuers.learn(patients_of(log), patient_list());
-  access_log::Intake out = take_in(log, surroundings(issuers, {}));
-  out.notes.insert(out.notes.end(), notes.begin(), notes.end());
-  return out;
+  const access_log::Issuers issuers = issuers_of(system);
+  return take_in(log, surroundings(issuers, {}), issuers);
 }
 
 KeptAccess KeptLogs::kept_form(const std::string& system, const access_log::Access& access,
@@ -159,7 +146,14 @@ std::vector<std::string_view> KeptLogs::Held::patients() const {
   return out;
 }
 
-KeptLogs::Held KeptLogs::held_of(const LogPart& part, TimeMs now) const {
+std::string KeptLogs::System::issuers_question() const {
+  if (issuers.is_named) return {};
+  std::set<std::string> names;
+  for (const auto& [key, part] : held) names.insert(part.issuers.begin(), part.issuers.end());
+  return names.empty() ? "" : access_log::issuers_question(names);
+}
+
+KeptLogs::Held KeptLogs::held_of(const System& system, const LogPart& part, TimeMs now) const {
   Held out;
   std::set<std::string_view> patients;
   const TimeMs end = day_start(std::min(part.accesses.front().time, part.received)) + kTakenForMs;
@@ -170,7 +164,13 @@ KeptLogs::Held KeptLogs::held_of(const LogPart& part, TimeMs now) const {
     ++(access.time > now ? out.waiting : out.unassigned);
     out.newest = std::max(out.newest, access.time);
   }
-  for (const std::string_view patient : patients) out.ids.append(patient).push_back(Held::kEnd);
+  for (const std::string_view patient : patients) {
+    out.ids.append(patient).push_back(Held::kEnd);
+    for (const access_log::PatientId& id : access_log::ids_of(patient)) {
+      if (system.issuers.covers(id) || out.issuers.contains(id.issuer)) continue;
+      if (!person_if_named(id, patient_list()).empty()) out.issuers.insert(id.issuer);
+    }
+  }
   out.ids.shrink_to_fit();
   return out;
 }
@@ -202,7 +202,7 @@ void KeptLogs::place(System& system, const LogPart& part, TimeMs now, Changes& c
   }
   if (!held.accesses.empty()) {
     changes.put(kHeldLogParts, key, held);
-    system.held[key] = held_of(held, now);
+    system.held[key] = held_of(system, held, now);
   }
 }
 
@@ -278,7 +278,7 @@ Result<TakenLog> KeptLogs::take_locked(const std::string& name, const access_log
   TRY(check_system(name));
   const TimeMs now = services_.clock();
   const bool is_new = !systems_.contains(name);
-  access_log::Issuers issuers;
+  const access_log::Issuers issuers = is_new ? issuers_of(name) : systems_[name].issuers;
   access_log::Surroundings around = surroundings(issuers, now);
   if (!is_new) around.complete_until = systems_[name].kept.complete_until;
   around.is_known = [&](TimeMs time, const Hash& identity) {
@@ -289,13 +289,9 @@ Result<TakenLog> KeptLogs::take_locked(const std::string& name, const access_log
   System& system = systems_[name];
   KeptSystem& kept = system.kept;
   kept.name = name;
-  if (is_new) system.issuers = issuers_of(name);
+  system.issuers = issuers;
   access_log::Intake intake = begin_intake(log, now);
-  std::set<std::string_view> patients = patients_of(log);
-  if (!patients.empty() && !system.issuers.is_named) add_waiting_ids(system.held, patients);
-  TRY(const auto notes, learn_issuers(system, patients));
-  intake.notes.insert(intake.notes.end(), notes.begin(), notes.end());
-  issuers = system.issuers;
+  std::set<std::string> unnamed;
   const LogPart empty{{}, now, sender, log.heading, {}, {}};
   Changes changes;
   if (is_new) changes.put(kLogSystems, system_id(name), kept);
@@ -310,7 +306,9 @@ Result<TakenLog> KeptLogs::take_locked(const std::string& name, const access_log
     next = take_in_part(log, next, around, intake);
     in_known_lines += keep(system, intake.accesses, empty, changes);
     has_new = has_new || !intake.accesses.empty();
+    add_unnamed_issuers(intake, issuers, unnamed);
   }
+  if (!unnamed.empty()) intake.notes.push_back(access_log::issuers_question(unnamed));
   kept.numbers.add(intake.numbers);
   if (system.senders.size() == 1) fill_sender(*system.senders.begin(), intake.numbers, changes);
   count_senders(&system, of_senders, changes);
@@ -371,7 +369,7 @@ Result<std::uint64_t> KeptLogs::release(System& system, const LogPartKey& key) c
     part->accesses.push_back(std::move(access));
   }
   if (assigned == 0 && !has_ready && !is_over) {
-    system.held[key] = held_of(*part, now);
+    system.held[key] = held_of(system, *part, now);
     return assigned;
   }
   changes.erase(kHeldLogParts, key);
@@ -492,8 +490,8 @@ SystemView KeptLogs::view_of(const System& system) const {
     newest = std::max(newest, held.newest);
   }
   if (kept.is_ended) return out;
-  if (!system.issuers.doubted.empty() && !system.held.empty())
-    out.warnings.push_back(system.issuers.question());
+  if (std::string question = system.issuers_question(); !question.empty())
+    out.warnings.push_back(std::move(question));
   if (newest > now + kHarmlessLeadMs) {
     out.warnings.emplace_back("lines from the future wait; check the system's clock and time zone");
   }

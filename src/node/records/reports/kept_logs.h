@@ -151,6 +151,7 @@ class KeptLogs {
     static constexpr char kEnd = '\xFF';  ///< no text in UTF-8 has it
     std::vector<std::string_view> patients() const;
 
+    std::set<std::string> issuers;  ///< not named, of ids that the list has without an issuer
     std::string ids;  ///< each with kEnd; a string for each would take five times as much
     TimeMs due;       ///< of the next look
     TimeMs newest;
@@ -158,6 +159,9 @@ class KeptLogs {
     std::uint64_t waiting = 0;
   };
   struct System {
+    /// Empty once a person has named the issuers, or if naming one would assign nothing.
+    std::string issuers_question() const;
+
     KeptSystem kept;
     access_log::Issuers issuers;
     std::set<LogMark> senders;
@@ -216,9 +220,8 @@ class KeptLogs {
   Result<void> check_system(const std::string& name) const REQUIRES(mutex_);
   access_log::ListedPerson patient_list() const;
   access_log::Issuers issuers_of(const std::string& system) const;
-  Result<std::vector<std::string>> learn_issuers(System& system,
-                                                 const std::set<std::string_view>& patients)
-      REQUIRES(mutex_);
+  /// Release 0.4 guessed issuers. What a guess has assigned, and is not reported yet, waits again.
+  Result<void> drop_guessed_issuers() REQUIRES(mutex_);
   /// `issuers` must outlive the result.
   access_log::Surroundings surroundings(const access_log::Issuers& issuers, TimeMs now) const;
   Result<TakenLog> take_locked(const std::string& name, const access_log::Log& log,
@@ -242,7 +245,7 @@ class KeptLogs {
                          bool is_repeated, Changes& changes);
   SystemView view_of(const System& system) const REQUIRES(mutex_);
   void place(System& system, const LogPart& part, TimeMs now, Changes& changes) const;
-  Held held_of(const LogPart& part, TimeMs now) const;
+  Held held_of(const System& system, const LogPart& part, TimeMs now) const;
   Result<std::uint64_t> release(System& system, const LogPartKey& key) const;
   Result<std::uint64_t> release_if(const std::function<bool(const Held&)>& is_due) REQUIRES(mutex_);
 

@@ -103,8 +103,8 @@ export const reportWords = defineWords({
   readAgain: ['重新读取文件', 'Read the file again'],
   issuers: ['患者编号来源', 'Issuers of patient ids'],
   issuersHint: [
-    '日志中的患者编号有多个来源时，请填写患者对照表所用编号的来源，以空格分隔，如 HIS',
-    'If the log has ids of several issuers: those whose ids the list of patients has, with spaces between them',
+    '日志中的患者编号带有来源时，请填写患者对照表所用编号的来源，以空格分隔，如 HIS',
+    'If the ids in the log name issuers: those whose ids the list of patients has, with spaces between them',
   ],
   saveIssuers: ['保存编号来源', 'Save the issuers'],
   assigned: (n: number) => [`已保存，${n} 次调阅已匹配到患者。`, `Saved. ${plural(n, 'access', 'accesses')} got a person.`],

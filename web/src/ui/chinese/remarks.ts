@@ -133,10 +133,6 @@ export const REMARKS: Phrase[] = [
     '结束日期为空或晚于今天的住院，只计至入院后 $1 天。请填写出院日期，仍在院的填今天。',
   ],
   [
-    'the list of patients counts for the ids of {}; to change that: baolian access issuers',
-    '患者名单适用于 $1 的编号。如需更改，请运行 baolian access issuers。',
-  ],
-  [
     'patient ids of {} are unassigned…baolian access issuers',
     '$1 的患者编号尚未对应到人，名单中的相同编号可能是他人。请用 baolian access issuers 指定编号来源。',
   ],
