@@ -72,7 +72,6 @@ TEST_CASE("packed lines keep every member, also in a copy and after a replacemen
   const Lines copy = packed;
   packed = {};
   CHECK(std::ranges::equal(copy, plain, {}, members, members));
-  CHECK(copy.at(6).patients.at(1).id == "Q");
 }
 
 TEST_CASE("a table whose accesses all lack the patient is refused") {

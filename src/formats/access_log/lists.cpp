@@ -282,6 +282,7 @@ Result<PatientList> read_patients(std::string_view bytes, const std::vector<std:
     } else {
       ++out.unreadable;
       add_note(out.notes, row->line, row->fault);
+      out.rejected.add(table.heading().text, {row->line, row->fault}, row->text);
     }
   }
   out.has_plain_digits =
@@ -387,6 +388,7 @@ Result<VisitList> read_visits(std::string_view bytes, std::int16_t utc_offset_mi
     } else {
       ++out.unreadable;
       add_note(out.notes, row->line, visit.error().context);
+      out.rejected.add(table.heading().text, {row->line, visit.error().context}, row->text);
     }
   }
   reconcile_visit_lines(out, today);

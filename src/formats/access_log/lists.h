@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "formats/access_log/log.h"
+#include "formats/access_log/rejected_lines.h"
 
 namespace baolian::access_log {
 
@@ -17,6 +17,7 @@ struct PatientList {
   bool has_plain_digits = false;  ///< see kPlainDigits
   std::size_t without_number = 0;
   std::size_t unreadable = 0;
+  RejectedLines rejected{};
   std::vector<std::string> notes;  ///< about the first unreadable lines
   std::vector<std::string> left_out;
 };
@@ -60,6 +61,7 @@ struct VisitList {
   bool has_ends = false;              ///< false: no column `to`, so each visit lasts one day
   std::size_t without_number = 0;
   std::size_t unreadable = 0;
+  RejectedLines rejected{};
   std::vector<std::string> notes;  ///< about the first unreadable lines
   std::vector<std::string> left_out;
 };

@@ -130,6 +130,14 @@ bool add_line(Log& log, Line line) {
   return log.unreadable <= kUnreadableMax;
 }
 
+/// A failed export leaves such a file too.
+Result<void> check_not_empty(const Log& log) {
+  if (log.format != Format::empty) return ok();
+  return fail(Errc::bad_argument,
+              "the file is empty, so nothing is known about the log. If the system was not used, "
+              "send the heading of its table alone, such as: time,reader,patient");
+}
+
 Result<void> check_readable(const Log& log) {
   const auto is_bad = [](const Line& line) { return !line.defect.empty(); };
   const auto is_access = [&](const Line& line) { return !is_bad(line) && !line.patients.empty(); };

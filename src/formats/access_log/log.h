@@ -129,6 +129,8 @@ bool is_workbook(std::string_view bytes);
 /// It begins like "1573 <85>" or "<85>".
 bool is_syslog(std::string_view bytes);
 
+/// For a file; an adapter's output may be empty. Returns: Errc::bad_argument.
+Result<void> check_not_empty(const Log& log);
 /// Returns: Errc::bad_argument with the place, if the log has unreadable lines and no access.
 Result<void> check_readable(const Log& log);
 

@@ -74,6 +74,7 @@ Result<std::string> check_export(KeptLogs& logs, const ApiCall& call) {
               {"left_out", log.left_out},
               {"lines", lacking_lines_json(log, lacking)},
               {"sent", 0}};
+  add_rejected_lines(call, access_log::RejectedLines::of(log), out);
   TRY(api::log_action(call.services, call.member, "access check", system.name,
                       std::to_string(lacking.size()) + " of " +
                           std::to_string(intake.accesses.size()) + " not reported"));
@@ -217,13 +218,19 @@ std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
        .summary = "Compares an export of a system's log with what the node got.",
        .roles = kInspectors,
        .retry = Retry::runs_again,
-       .parameters = {{"columns"}, {"rows"}, {"sheet"}, {"send", Field::flag}},
+       .parameters = {{"columns"},
+                      {"rows"},
+                      {"sheet"},
+                      {"send", Field::flag},
+                      {"unreadable_file", Field::flag}},
        .takes_file = true,
        .is_known_by_content = true,
-       .answer = "compared:int not_reported:int only_at_node:int unreadable:int sent:int "
-                 "notes:[text] left_out:[text] "
-                 "lines:[{line:int number time_ms:int login kind:AccessKind="
-                 "'opened'|'listed'|'copied'|'changed'}]",
+       .answer =
+           std::string("compared:int not_reported:int only_at_node:int unreadable:int sent:int "
+                       "notes:[text] left_out:[text] "
+                       "lines:[{line:int number time_ms:int login kind:AccessKind="
+                       "'opened'|'listed'|'copied'|'changed'}]") +
+           kRejectedMembers,
        .handler = std::bind_front(check_export, std::ref(logs))},
       {.method = "POST",
        .path = "/v1/accesses/*/lines",

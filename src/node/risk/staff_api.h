@@ -1,6 +1,7 @@
 /// The requests for the rules on staff.
 #pragma once
 
+#include "formats/access_log/rejected_lines.h"
 #include "node/runtime/api/typed_route.h"
 
 namespace baolian::node::v1 {
@@ -55,12 +56,14 @@ struct TakeVisits {
     std::string rows = {};
     std::string sheet = {};
     bool more = false;
+    bool unreadable_file = false;
 
     FIELDS(In){
         INPUT(columns, "as the option --columns"),
         INPUT(rows, "as the option --rows"),
         INPUT(sheet, "as the option --sheet"),
         INPUT(more, "further parts of this list follow, and the hourly check waits for them"),
+        INPUT(unreadable_file, "answer with a file of the unreadable lines"),
     };
   };
   struct Out {
@@ -69,6 +72,8 @@ struct TakeVisits {
     std::uint64_t unreadable = 0;
     std::vector<std::string> notes{};
     std::vector<std::string> left_out{};
+    std::vector<access_log::RejectedLine> unreadable_lines{};
+    std::string unreadable_base64{};
 
     FIELDS(Out){
         FIELD(visits, "lines that were stored"),
@@ -76,6 +81,8 @@ struct TakeVisits {
         FIELD(unreadable, "lines that were not taken"),
         FIELD(notes, kAnyLength, "what was assumed, and the first unreadable lines"),
         FIELD(left_out, kAnyLength, "sheets, rows and columns"),
+        FIELD(unreadable_lines, kAnyLength, "the first 10,000"),
+        FIELD(unreadable_base64, kAnyLength, "a file of these; empty unless it was asked for"),
     };
   };
 };

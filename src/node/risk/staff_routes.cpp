@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "contracts/calendar.h"
+#include "crypto/base64.h"
 #include "node/risk/staff_checker.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
@@ -51,8 +52,14 @@ Result<v1::TakeVisits::Out> take_visits(Visits& visits, const ApiCall& call,
   if (!list.cancelled.empty())
     list.notes.push_back(fmt::format("known visits withdrawn: {} of {} cancelled lines",
                                      conflicts.withdrawn, list.cancelled.size()));
-  return v1::TakeVisits::Out{list.visits.size(), list.without_number, list.unreadable, list.notes,
-                             list.left_out};
+  return v1::TakeVisits::Out{
+      list.visits.size(),
+      list.without_number,
+      list.unreadable,
+      list.notes,
+      list.left_out,
+      list.rejected.lines,
+      in.unreadable_file ? crypto::base64_encode(as_bytes(list.rejected.file)) : ""};
 }
 
 }  // namespace

@@ -131,6 +131,23 @@ def check_fhir_client(net: Network, token: str) -> None:
     check(at_node(net, "emr", "missing") == [None], "until it comes")
 
 
+def check_unreadable(net: Network) -> None:
+    broken = "".join(f"noon,D{n},1001\n" for n in range(12))
+    log, saved = write(net, "broken.csv", f"time,reader,patient\n{yesterday(8)},D1,1001\n{broken}"), net.root / "saved.csv"
+    answer = net.cli(OFFICER, "access", "send", log, "--system", "icu", "--unreadable", saved, fine=(1,))
+    check([one["line"] for one in answer["unreadable_lines"]] == list(range(3, 15)), answer)
+    check(saved.read_text(encoding="utf-8-sig") == f"time,reader,patient\n{broken}", "the file has just these lines")
+    checked = net.cli(OFFICER, "access", "check", log, "--system", "icu", fine=(1,))
+    check(checked["unreadable_lines"] == answer["unreadable_lines"] and "unreadable_base64" not in checked, checked)
+    net.cli(OFFICER, "access", "send", log, "--system", "icu", "--unreadable", log, fine=(2,))
+    for kind, text in (("patients", "patient,number\nP1,12"), ("visits", f"number,department,from\n{person(1)},A,soon")):
+        answer = net.cli(OFFICER, "access", kind, write(net, "list.csv", text), "--unreadable", saved, fine=(1,))
+        check(answer["unreadable_lines"][0]["line"] == 2 and saved.read_text(encoding="utf-8-sig").strip() == text, answer)
+    for command in (["try"], ["send", "--system", "icu"], ["check", "--system", "icu"]):
+        refused = net.cli(OFFICER, "access", *command, write(net, "empty.csv", ""), fine=(1,))
+        check("the file is empty, so nothing is known" in refused["message"], refused)
+
+
 def check_workbook(net: Network) -> None:
     rows = [["time", "reader", "patient", "text"], *([yesterday(hour), "D1", "1001", 'a, "b" c'] for hour in (8, 9))]
     cells = ["".join(f'<c t="inlineStr"><is><t>{cell}</t></is></c>' for cell in row) for row in rows]
@@ -159,6 +176,7 @@ def test(make: Callable[..., Network], _options: argparse.Namespace) -> None:
     check_wrong_issuer(net)
     check_fhir_client(net, token)
     check_workbook(net)
+    check_unreadable(net)
 
 
 network.main(test)

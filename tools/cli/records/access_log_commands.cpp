@@ -4,6 +4,8 @@
 #include <fmt/ranges.h>
 
 #include <CLI/CLI.hpp>
+#include <filesystem>
+#include <set>
 
 #include "cli/audit/audit_query.h"
 #include "cli/persons/person_file.h"
@@ -16,6 +18,7 @@
 #include "formats/input/table_cells.h"
 #include "ledger/genesis.h"
 #include "net/http_target.h"
+#include "node/runtime/api/api_answer.h"
 #include "progress_bar.h"
 
 namespace baolian::cli {
@@ -29,6 +32,7 @@ constexpr std::size_t kLogPartBytes = 900 * 1024;
 struct LogOptions {
   std::string file;
   std::string system;
+  std::string unreadable_file;
   std::vector<std::string> columns;
   input::TableChoices table;
   std::vector<std::string> issuers;
@@ -94,6 +98,14 @@ void put_notes_first(std::vector<std::string> notes, json& answer) {
   answer["notes"] = notes;
 }
 
+Result<void> save_rejected(const LogOptions& options, const access_log::RejectedLines& rejected) {
+  if (options.unreadable_file.empty()) return ok();
+  std::error_code ignored;
+  if (std::filesystem::equivalent(options.file, options.unreadable_file, ignored))
+    return fail(Errc::bad_argument, "--unreadable would replace the file to send: name another");
+  return write_text_file(options.unreadable_file, rejected.file, Readers::owner);
+}
+
 Result<json> post_file(const Context& context, const std::string& target, const std::string& file) {
   TRY(std::string bytes, read_text_file(file, access_log::kFileBytesMax));
   return post_parts(context, target, {std::move(bytes)});
@@ -109,6 +121,8 @@ Result<json> send_log(Context& context, const LogOptions& options) {
   const std::int16_t zone = genesis ? genesis->utc_offset_minutes : std::int16_t{480};
   TRY(auto log, fhir::with_place(options.file, access_log::read_log(bytes, {zone, options.columns,
                                                                             true, options.table})));
+  const auto rejected = access_log::RejectedLines::of(log);
+  TRY(save_rejected(options, rejected));
   // Without lines, a part would say that the system was not used.
   const bool is_whole =
       log.lines.empty() || (bytes.size() <= kLogPartBytes && !access_log::is_workbook(bytes));
@@ -128,14 +142,13 @@ Result<json> send_log(Context& context, const LogOptions& options) {
     for (std::string& part : parts) (void)post_parts(context, target, {std::move(part)});
     return fhir::with_place(options.file, Result<json>(is_readable.error()));
   }
-  for (const access_log::Line& line : log.lines) {
-    if (!line.defect.empty()) access_log::add_note(log.notes, line.place, line.defect);
-  }
+  for (const auto& [line, reason] : rejected.lines) access_log::add_note(log.notes, line, reason);
   TRY(json out, post_parts(context, target, std::move(parts)));
   if (!is_whole) out["ignored"] = number_at(out, "ignored") + log.remarks;
   out["unreadable"] = std::max<std::uint64_t>(log.unreadable, number_at(out, "unreadable"));
   if (!log.left_out.empty()) out["left_out"] = log.left_out;
   put_notes_first(log.notes, out);
+  name_rejected_lines(rejected, out);
   if (out["unreadable"] != 0) context.exit = Exit::failed;
   if (options.reports_now) {
     TRY(out["reported"], report_system(context, options));
@@ -148,6 +161,7 @@ Result<json> send_patients(Context& context, const LogOptions& options) {
   TRY(const auto systems, person_systems(context));
   TRY(const auto list,
       fhir::with_place(options.file, access_log::read_patients(bytes, systems, options.table)));
+  TRY(save_rejected(options, list.rejected));
   // The mark tells the encoding, and normalized ids have no tab. Older nodes know no issuers, but
   // these headings.
   const std::string heading = "\xEF\xBB\xBFpatient\t住院号\t门诊号\tnumber\n";
@@ -173,6 +187,7 @@ Result<json> send_patients(Context& context, const LogOptions& options) {
               {"unreadable", list.unreadable},
               {"left_out", list.left_out}});
   put_notes_first(list.notes, out);
+  name_rejected_lines(list.rejected, out);
   if (list.unreadable + number_at(out, "outdated") > 0) context.exit = Exit::failed;
   return out;
 }
@@ -190,6 +205,7 @@ Result<json> send_visits(Context& context, const LogOptions& options) {
   TRY(const auto list,
       fhir::with_place(options.file,
                        access_log::read_visits(bytes, zone, options.table, systems, today)));
+  TRY(save_rejected(options, list.rejected));
   const std::string heading = std::string("\xEF\xBB\xBFstatus,number,name,department,from") +
                               (list.has_ends ? ",to\n" : "\n");
   std::vector<std::string> parts = {heading};
@@ -217,6 +233,7 @@ Result<json> send_visits(Context& context, const LogOptions& options) {
               {"unreadable", list.unreadable},
               {"left_out", list.left_out}});
   put_notes_first(earlier["notes"].get<std::vector<std::string>>(), out);
+  name_rejected_lines(list.rejected, out);
   if (list.unreadable > 0) context.exit = Exit::failed;
   return out;
 }
@@ -265,8 +282,15 @@ Result<json> ask_systems(const Context& context, const LogOptions& options) {
 void print_log_notes(const json& answer) {
   if (number_at(answer, "unreadable") > 0)
     print_filled(answer, "NOT TAKEN: {unreadable:d} unreadable\n");
-  for (const json& note : answer.value("notes", json::array())) {
-    fmt::print("  {}\n", input::printable(note.get<std::string>()));
+  std::set<std::string> named;
+  for (const json& one : answer.value("unreadable_lines", json::array())) {
+    const std::string text =
+        fmt::format("line {}: {}", number_at(one, "line"), exact_text_at(one, "reason"));
+    fmt::print("  {}\n", input::printable(text));
+    named.insert(text);
+  }
+  for (const std::string& note : answer.value("notes", std::vector<std::string>())) {
+    if (!named.contains(note)) fmt::print("  {}\n", input::printable(note));
   }
   const auto left_out = answer.value("left_out", std::vector<std::string>());
   if (!left_out.empty())
@@ -444,6 +468,11 @@ struct LogCommand {
         });
     return *this;
   }
+  LogCommand with_unreadable() const {
+    command->add_option("--unreadable", options->unreadable_file,
+                        "write the lines that cannot be read to this file");
+    return *this;
+  }
   LogCommand with_log() const {
     command->add_option("--column", options->columns, kColumnHelp)->allow_extra_args(false);
     return with_file("CSV, .xlsx, FHIR AuditEvents or ATNA messages", kLogMeanings).with_system();
@@ -460,6 +489,10 @@ std::string complete_from_text(const json& system) {
 std::string complete_until_text(const json& system) {
   const std::uint64_t ms = number_at(system, "complete_until_ms");
   return ms == 0 ? "-" : table_time(ms).substr(0, 16);
+}
+
+void name_rejected_lines(const access_log::RejectedLines& rejected, json& answer) {
+  if (!rejected.lines.empty()) answer["unreadable_lines"] = node::api::answer_json(rejected.lines);
 }
 
 void print_log_counts(const json& counts) {
@@ -490,7 +523,8 @@ void add_access_log_commands(CLI::App& app, Context& context) {
   const auto patients = add("patients", "Tell the node the persons' numbers of patient ids",
                             " patients.csv", send_patients, print_sent_patients)
                             .with_file("CSV or .xlsx with the columns patient and number",
-                                       {"patient", "number", "issuer"});
+                                       {"patient", "number", "issuer"})
+                            .with_unreadable();
   patients.command->add_flag("--replace", patients.options->replaces,
                              "also take numbers that a later list has corrected");
   add("staff", "Tell the node whose the logins are", " staff.csv", send_staff, print_sent_staff)
@@ -499,7 +533,8 @@ void add_access_log_commands(CLI::App& app, Context& context) {
   add("visits", "Tell the node the registrations and stays, for the rules on staff", " visits.csv",
       send_visits, print_sent_visits)
       .with_file("CSV or .xlsx with the columns number, name, department, from and to",
-                 {"number", "name", "department", "from", "to"});
+                 {"number", "name", "department", "from", "to"})
+      .with_unreadable();
   const auto issuers =
       add("issuers", "Name the issuers in a log whose ids the list of patients has",
           " --system pacs HIS", send_issuers, print_sent_issuers)
@@ -509,7 +544,8 @@ void add_access_log_commands(CLI::App& app, Context& context) {
       ->required();
   const auto send = add("send", "Send a log; lines that came before count once",
                         " log.csv --system his", send_log, print_sent_log)
-                        .with_log();
+                        .with_log()
+                        .with_unreadable();
   send.command->add_flag("--now", send.options->reports_now,
                          "report at once and wait for the chain");
   send.command->add_flag(

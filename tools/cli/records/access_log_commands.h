@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cli/runtime/commands.h"
+#include "formats/access_log/rejected_lines.h"
 
 namespace baolian::cli {
 
@@ -16,6 +17,8 @@ void add_access_try_command(CLI::App& access_group, Context& context);
 
 std::string complete_from_text(const nlohmann::json& system);
 std::string complete_until_text(const nlohmann::json& system);
+/// With their numbers in the whole file; the node may have seen only parts of it.
+void name_rejected_lines(const access_log::RejectedLines& rejected, nlohmann::json& answer);
 /// The counts of a log in one line, then its notes.
 void print_log_counts(const nlohmann::json& counts);
 

@@ -51,6 +51,9 @@ class LogTrial {
           fhir::with_place(
               file, access_log::read_log(bytes, {around_.utc_offset_minutes, options_.columns,
                                                  false, options_.table})));
+      // Exit code 1, as for the node's refusal.
+      if (const auto filled = access_log::check_not_empty(log); !filled)
+        return fail(Errc::truncated, file + ": " + filled.error().context);
       files.push_back(take(log));
       files.back()["file"] = input::printable(file);
     }
@@ -132,6 +135,7 @@ class LogTrial {
     json out = node::api::answer_json(intake.counts);
     if (intake.counts.unreadable == 0) out.erase("unreadable");
     if (!intake.notes.empty()) out["notes"] = intake.notes;
+    name_rejected_lines(access_log::RejectedLines::of(log), out);
     out["missing"] = node::api::answer_json(missing_after(log, intake));
     if (!log.left_out.empty()) out["left_out"] = log.left_out;
     out["rows"] = json::array();

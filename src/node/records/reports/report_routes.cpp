@@ -2,6 +2,7 @@
 #include "contracts/calendar.h"
 #include "contracts/operations.h"
 #include "contracts/parameters.h"
+#include "crypto/base64.h"
 #include "formats/access_log/log_time.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/records/reports/access_reports.h"
@@ -26,19 +27,16 @@ input::TableChoices choices_of_log_request(const ApiCall& call) {
 }
 
 Result<access_log::Log> lines_of_request(const ApiCall& call) {
-  return access_log::read_log(call.http.body,
-                              {.utc_offset_minutes = call.services.genesis.utc_offset_minutes,
-                               .keeps_unreadable_file = true,
-                               .table = choices_of_log_request(call)});
+  TRY(access_log::Log log,
+      access_log::read_log(call.http.body,
+                           {.utc_offset_minutes = call.services.genesis.utc_offset_minutes,
+                            .keeps_unreadable_file = true,
+                            .table = choices_of_log_request(call)}));
+  TRY(access_log::check_not_empty(log));
+  return log;
 }
 
 Result<std::string> take_lines(KeptLogs& logs, const ApiCall& call, const access_log::Log& log) {
-  // A failed export leaves such a file too.
-  if (log.format == access_log::Format::empty) {
-    return api::bad_body(
-        "the file is empty, so nothing is known about the log. If the system was not used, send "
-        "the heading of its table alone, such as: time,reader,patient");
-  }
   const Result<void> is_readable = access_log::check_readable(log);
   // The lines of a known system count as missing, although the file is refused.
   if (!is_readable && !system_of_request(logs, call)) return is_readable.error();
@@ -63,6 +61,7 @@ Result<std::string> take_lines(KeptLogs& logs, const ApiCall& call, const access
     out["with_other_patient"] = taken.with_other_patient;
   }
   if (!log.left_out.empty()) out["left_out"] = log.left_out;
+  add_rejected_lines(call, access_log::RejectedLines::of(log), out);
   return out.dump();
 }
 
@@ -107,6 +106,7 @@ Result<std::string> take_patients(KeptLogs& logs, const ApiCall& call) {
               {"unreadable", list.unreadable},
               {"notes", list.notes},
               {"left_out", list.left_out}});
+  add_rejected_lines(call, list.rejected, out);
   return out.dump();
 }
 
@@ -247,21 +247,24 @@ std::vector<ApiRoute> file_routes(KeptLogs& logs) {
                     .answer = std::move(answer),
                     .handler = std::bind_front(handler, std::ref(logs))};
   };
+  const Fields options = {{"replace", Field::flag}, {"unreadable_file", Field::flag}};
   ApiRoute log = route("/v1/accesses/*", "Takes lines of a system's access log.",
                        api::members_of<access_log::Counts>() +
                            "missing:int|null notes:[text] left_out?:[text] "
-                           "with_other_patient?:int replaced?:int misreported?:int",
+                           "with_other_patient?:int replaced?:int misreported?:int" +
+                           kRejectedMembers,
                        take_log);
-  log.parameters = log.parameters + Fields{{"replace", Field::flag}} + fhir_client_parameters();
+  log.parameters = log.parameters + options + fhir_client_parameters();
   ApiRoute event = route("/v1/accesses/*/AuditEvent", "The same, for a FHIR client.",
                          "resourceType id? issue:[{severity code diagnostics}]", take_audit_event);
   event.parameters = fhir_client_parameters();
   ApiRoute patients =
       route("/v1/accesses/patients", "Takes the persons' numbers of the hospital's patient ids.",
             api::members_of<TakenPatients>() +
-                "patients:int without_number:int unreadable:int notes:[text] left_out:[text]",
+                "patients:int without_number:int unreadable:int notes:[text] left_out:[text]" +
+                kRejectedMembers,
             take_patients);
-  patients.parameters = patients.parameters + Fields{{"replace", Field::flag}};
+  patients.parameters = patients.parameters + options;
   // The first route that matches counts.
   return {patients,
           route("/v1/accesses/staff", "Takes the logins of the staff.",
@@ -275,6 +278,16 @@ Result<access_log::Log> log_of_request(const ApiCall& call) {
   TRY(access_log::Log log, lines_of_request(call));
   TRY(access_log::check_readable(log));
   return log;
+}
+
+void add_rejected_lines(const ApiCall& call, const access_log::RejectedLines& rejected,
+                        json& answer) {
+  if (rejected.lines.empty()) return;
+  answer["unreadable_lines"] = api::answer_json(rejected.lines);
+  // The lines name patients, and programs write answers into their logs.
+  const auto asked = call.http.query.find("unreadable_file");
+  if (asked != call.http.query.end() && asked->second == "1")
+    answer["unreadable_base64"] = crypto::base64_encode(as_bytes(rejected.file));
 }
 
 std::string sender_of_request(const ApiCall& call) {

@@ -1,12 +1,13 @@
 // The systems that report accesses. A data officer sends, checks and ends those of the own institution.
 
 import { useState } from 'preact/hooks';
-import { api, badInput, type Client, count, hasRole, isKind, type PostAnswer, readBytes, useLoad, useWrite } from '../../core';
+import { api, badInput, type Client, count, download, hasRole, isKind, type PostAnswer, readBytes, useLoad, useWrite } from '../../core';
 import {
   type Choices,
   type Column,
   Dialog,
   FileButton,
+  FirstRows,
   givenChoices,
   Head,
   LeftOut,
@@ -42,12 +43,43 @@ type Done = Partial<Checked> & { text: () => string; sendLacking?: () => void; r
 type Reading = { meanings: Readonly<Record<string, string>>; task: (client: Client, choices: Choices) => Promise<Done> };
 
 async function postFile<T>(client: Client, path: string, file: File, choices: Choices, more = {}): Promise<T> {
-  const query = Object.entries({ ...givenChoices(choices), ...more }).map(
+  // A list of staff is taken whole or not at all.
+  const wanted = path === 'accesses/staff' ? {} : { unreadable_file: '1' };
+  const query = Object.entries({ ...givenChoices(choices), ...wanted, ...more }).map(
     ([name, text]) => `${name}=${encodeURIComponent(text)}`,
   );
   const target = `/v1/${path}${query.length ? '?' : ''}${query.join('&')}`;
   return JSON.parse(await client.send({ method: 'POST', target, body: await readBytes(file, FILE_MIB_MAX) }));
 }
+
+function UnreadableLines({ done: { unreadable_lines: lines = [], unreadable_base64: base64 = '' } }: { done: Done }) {
+  if (lines.length === 0) return null;
+  const save = () => {
+    const bytes = Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0));
+    // Only a table begins with a byte order mark.
+    download(`unreadable-lines.${bytes[0] === 0xef ? 'csv' : 'txt'}`, bytes);
+  };
+  const columns: Column<(typeof lines)[number]>[] = [
+    { title: words.line, cell: (row) => row.line },
+    { title: words.reason, cell: (row) => <NodeText of={row.reason} /> },
+  ];
+  return (
+    <>
+      <FirstRows of={lines} atLeast={0}>
+        {(rows) => <Table rows={rows} rowKey={(row) => row.line} columns={columns} empty="" />}
+      </FirstRows>
+      <p>
+        <button type="button" class="button" onClick={save}>
+          {words.saveUnreadable}
+        </button>
+      </p>
+    </>
+  );
+}
+
+/** The first unreadable lines are among the notes too. */
+const otherNotes = ({ notes = [], unreadable_lines: lines = [] }: Done) =>
+  notes.filter((note) => !lines.some(({ line, reason }) => note === `line ${line}: ${reason}`));
 
 /** A write with the sentence that tells its result. */
 function useTask(onDone: () => void) {
@@ -74,7 +106,7 @@ function useTask(onDone: () => void) {
       {done && (
         <Notice tone={done.notes?.length || done.not_reported !== done.sent ? 'warn' : 'ok'}>
           {done.text()} {done.unreadable ? words.unreadable(done.unreadable) : ''}
-          {done.notes?.map((note) => (
+          {otherNotes(done).map((note) => (
             <p key={note}>
               <NodeText of={note} />
             </p>
@@ -82,6 +114,7 @@ function useTask(onDone: () => void) {
           <LeftOut notes={done.left_out} />
         </Notice>
       )}
+      {done && <UnreadableLines done={done} />}
       {reading && !write.busy && (!done || Boolean(done.unreadable)) && (
         <>
           <TableChoices value={choices} onChange={setChoices} problem={write.error} meanings={reading.meanings} />

@@ -100,6 +100,8 @@ export const reportWords = defineWords({
     `${plural(accesses, 'new access', 'new accesses')}, ${repeated} repeated, ${unassigned} unassigned, ${old} too old, ${waiting} from the future.`,
   ],
   unreadable: (n: number) => [`有 ${n} 行无法识别，未予接收。`, `Unreadable and not taken: ${plural(n, 'line')}.`],
+  reason: ['原因', 'Reason'],
+  saveUnreadable: ['下载无法识别的行', 'Save the unreadable lines'],
   readAgain: ['重新读取文件', 'Read the file again'],
   issuers: ['患者编号来源', 'Issuers of patient ids'],
   issuersHint: [
