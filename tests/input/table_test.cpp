@@ -523,6 +523,22 @@ TEST_CASE("tables: no sheet and no formula is passed over") {
          "1");
 }
 
+TEST_CASE("tables: a birthday fits as the midnight of any zone") {
+  const auto insured = [](const std::string& birth) {
+    return import_list("身份证号,出生日期\n#1," + birth).insured;
+  };
+  for (const char* birth : {"1980-01-04T15:00:00.000Z", "1980-01-05T00:00:00+09:00",
+                            "1980-01-04 23:00:00", "1980-01-05T00:00:00-05:00"}) {
+    INFO(birth);
+    CHECK(insured(birth) == "1");
+  }
+  for (const char* birth : {"1980-01-04", "1980-01-04 00:00:00", "1980-01-03T16:00:00Z",
+                            "1980-01-05T16:00:00Z", "1980-01-06 00:00"}) {
+    INFO(birth);
+    CHECK(insured(birth) != "1");
+  }
+}
+
 TEST_CASE("tables: a time of another zone can be another day") {
   for (const char* text : {"2027-02-28T16:00:00.000Z", "2027-03-01T15:59Z",
                            "2027-02-28 11:00:00 -05:00", "2027-03-02T00:30+0900",

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <charconv>
 #include <chrono>
+#include <cstdlib>
 
 #include "core/normalized_text.h"
 #include "formats/fhir/money.h"
@@ -49,23 +50,29 @@ Result<std::int32_t> day_of_date(int year, int month, int day) {
   return static_cast<std::int32_t>(std::chrono::sys_days{date}.time_since_epoch().count());
 }
 
-/// By how many days the time behind a date moves it, if that time is of another zone.
-Result<int> days_by_zone(std::string_view cell, int utc_offset_minutes) {
-  constexpr int kDayMinutes = 24 * 60;
+constexpr int kDayMinutes = 24 * 60;
+
+struct TimeOfDay {
+  int minutes = 0;  ///< since the written day began at `utc_offset_minutes`
+  bool is_of_other_zone = false;
+};
+
+/// The time behind a date; 0 without one, or with a word such as PM.
+Result<TimeOfDay> time_of_day(std::string_view cell, int utc_offset_minutes) {
   const std::size_t colon = cell.find(':');
   const std::size_t begin = cell.find_last_of(" T", colon);
-  if (colon == std::string_view::npos || begin == std::string_view::npos) return 0;
+  if (colon == std::string_view::npos || begin == std::string_view::npos) return TimeOfDay{};
   const std::string time = normalized(cell.substr(begin + 1));
   std::string zone =
       time.substr(std::min(time.size(), time.find_first_not_of("0123456789:.,", time.find(':'))));
-  if (is_any(zone, {"", "AM", "PM", "上午", "下午", "时", "起", "止", "CST"})) return 0;
+  if (is_any(zone, {"AM", "PM", "上午", "下午", "时", "起", "止", "CST"})) return TimeOfDay{};
+  int offset = zone.empty() ? utc_offset_minutes : 0;
   for (const std::string_view word : {"UTC", "GMT", "Z", ":"}) replace_all(zone, word, "");
   const auto number = [](std::string_view digits) {
     int out = 0;
     std::from_chars(digits.data(), digits.data() + std::min<std::size_t>(digits.size(), 4), out);
     return out;
   };
-  int offset = 0;
   if (!zone.empty()) {
     if ((zone[0] != '+' && zone[0] != '-') || zone.size() > 5 ||
         longest_run_of_digits(zone) + 1 != zone.size()) {
@@ -75,10 +82,9 @@ Result<int> days_by_zone(std::string_view cell, int utc_offset_minutes) {
     offset = (zone.size() <= 3 ? value * 60 : value / 100 * 60 + value % 100) *
              (zone[0] == '-' ? -1 : 1);
   }
-  if (offset == utc_offset_minutes) return 0;
   const int minutes =
       number(time) * 60 + number(time.substr(time.find(':') + 1)) - offset + utc_offset_minutes;
-  return minutes < 0 ? -1 : minutes / kDayMinutes;
+  return TimeOfDay{minutes, offset != utc_offset_minutes};
 }
 
 Result<std::int32_t> written_day(std::string_view cell) {
@@ -103,8 +109,17 @@ Result<std::int32_t> written_day(std::string_view cell) {
 
 Result<std::int32_t> read_day(std::string_view cell, int utc_offset_minutes) {
   TRY(const std::int32_t day, written_day(cell));
-  TRY(const int more, days_by_zone(cell, utc_offset_minutes));
-  return day + more;
+  TRY(const TimeOfDay time, time_of_day(cell, utc_offset_minutes));
+  if (!time.is_of_other_zone) return day;
+  return day + (time.minutes < 0 ? -1 : time.minutes / kDayMinutes);
+}
+
+bool fits_birthday(std::string_view cell, std::int32_t day, int utc_offset_minutes) {
+  if (may_mean_day(cell, day, utc_offset_minutes)) return true;
+  const auto written = written_day(cell);
+  const auto time = time_of_day(cell, utc_offset_minutes);
+  if (!written || !time) return false;
+  return std::abs(std::int64_t{*written - day} * kDayMinutes + time->minutes) < kDayMinutes;
 }
 
 bool may_mean_day(std::string_view cell, std::int32_t day, int utc_offset_minutes) {

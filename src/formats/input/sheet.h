@@ -172,6 +172,9 @@ inline constexpr std::string_view kTwoMeanings =
     "a day with the year last can have two meanings; write it as 2027-01-31";
 /// Whether the cell names this day in one of its readings, also with a year of two digits.
 bool may_mean_day(std::string_view cell, std::int32_t day, int utc_offset_minutes = kChinaMinutes);
+/// The same, or a time less than a day from that day's beginning: programs write a birthday as its
+/// midnight, in the zone of that year. China had summer time from 1986 to 1991.
+bool fits_birthday(std::string_view cell, std::int32_t day, int utc_offset_minutes = kChinaMinutes);
 /// Minor units from "1,234.50", "¥100" or "100元". Returns: Errc::bad_amount, without the text.
 Result<std::uint64_t> read_amount(std::string_view cell, unsigned minor_digits);
 /// "4.40301E+17": a spreadsheet program took a long number for an amount and lost its last digits.

@@ -101,8 +101,8 @@ class LineReader {
     const std::string_view text = cell(ListColumn::birth);
     if (text.empty()) return {};
     if (birth_)
-      return {may_mean_day(text, *birth_, options_.utc_offset_minutes) ? LineCode::none
-                                                                       : LineCode::wrong_birth};
+      return {fits_birthday(text, *birth_, options_.utc_offset_minutes) ? LineCode::none
+                                                                        : LineCode::wrong_birth};
     const auto day = read_day(text, options_.utc_offset_minutes);
     if (!day) return {LineCode::wrong_birth};
     line_.birth = birth_ = *day;
