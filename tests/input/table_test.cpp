@@ -523,6 +523,16 @@ TEST_CASE("tables: no sheet and no formula is passed over") {
          "1");
 }
 
+TEST_CASE("tables: a workbook may escape any character") {
+  expect(import_list(book("身份证号\n#1_x0009_\n_x000a_#2_x000D__x000A_")), "1 2");
+  CHECK(rows_or_error(
+            book("号\n_x0041__x00E9__x5F20__xD842__xDFB7_\na_x005F_x0041_\nb_xD842__x41_")) ==
+        "Aé张𠮷;a_x0041_;b_xD842__x41_;");
+  const std::string shared = "<si><t>_x53F7_</t></si><si><t>a_x005F_x0041_</t></si>";
+  const std::string rows = sheet_xml("<c t='s'><v>0</v></c>\n<c t='s'><v>1</v></c>");
+  CHECK(rows_or_error(workbook_of({{rows}}, shared)) == "a_x0041_;");
+}
+
 TEST_CASE("tables: a birthday fits as the midnight of any zone") {
   const auto insured = [](const std::string& birth) {
     return import_list("身份证号,出生日期\n#1," + birth).insured;

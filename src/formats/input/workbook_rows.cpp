@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <chrono>
 #include <cmath>
@@ -22,6 +23,7 @@ constexpr std::size_t kSheetsMax = 256;
 constexpr std::size_t kMergedRangesMax = 4'000'000;
 constexpr std::size_t kWorkbookPartsMax = 4'096;
 constexpr std::size_t kCellStylesMax = 65'536;
+constexpr std::size_t kEscapeBytes = 7;
 constexpr std::size_t kSharedBytesMax = 1024 * 1024 * 1024;
 
 template <typename Number>
@@ -30,6 +32,46 @@ std::optional<Number> number_in_xml(std::string_view text) {
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
   if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
   return out;
+}
+
+/// The unit of UTF-16 in "_x000A_", if the text begins so.
+std::optional<std::uint32_t> escaped_unit(std::string_view text) {
+  if (text.size() < kEscapeBytes || !text.starts_with("_x") || text[kEscapeBytes - 1] != '_')
+    return std::nullopt;
+  std::uint32_t out = 0;
+  const char* const end = text.data() + kEscapeBytes - 1;
+  if (std::from_chars(text.data() + 2, end, out, 16).ptr != end) return std::nullopt;
+  return out;
+}
+
+void append_character(std::string& out, std::uint32_t point) {
+  constexpr std::array<std::uint32_t, 4> kFirstByte = {0x00, 0xC0, 0xE0, 0xF0};
+  std::uint32_t more = point < 0x80 ? 0U : point < 0x800 ? 1U : point < 0x10000 ? 2U : 3U;
+  out += static_cast<char>(kFirstByte.at(more) | point >> (6 * more));
+  while (more-- > 0) out += static_cast<char>(0x80U | (point >> (6 * more) & 0x3FU));
+}
+
+/// Any character may stand as _xHHHH_ (ECMA-376, 22.9.2.19). NUL is dropped, and half a surrogate
+/// pair stays as it is written.
+void append_unescaped(std::string& out, std::string_view text) {
+  while (true) {
+    const std::size_t at = text.find("_x");
+    out += text.substr(0, at);
+    if (at == std::string_view::npos) return;
+    text.remove_prefix(at);
+    const auto unit = escaped_unit(text);
+    const std::uint32_t low = unit ? escaped_unit(text.substr(kEscapeBytes)).value_or(0) : 0;
+    if (unit && (*unit & 0xFC00U) == 0xD800U && (low & 0xFC00U) == 0xDC00U) {
+      append_character(out, 0x10000U + ((*unit & 0x3FFU) << 10U) + (low & 0x3FFU));
+      text.remove_prefix(2 * kEscapeBytes);
+    } else if (unit && (*unit & 0xF800U) != 0xD800U) {
+      if (*unit != 0) append_character(out, *unit);
+      text.remove_prefix(kEscapeBytes);
+    } else {
+      out += '_';
+      text.remove_prefix(1);
+    }
+  }
 }
 
 bool is_set(std::string_view attribute) { return attribute == "1" || attribute == "true"; }
@@ -116,7 +158,7 @@ struct Workbook {
         },
         [&](std::string_view name, std::string_view text) {
           if (name == "rPh") is_phonetic = false;
-          if (name == "t" && !is_phonetic) texts += text;
+          if (name == "t" && !is_phonetic) append_unescaped(texts, text);
           if (name == "si") {
             text_ends.push_back(static_cast<std::uint32_t>(texts.size()));
             struck_texts.push_back(std::exchange(is_struck, false));
@@ -354,7 +396,7 @@ class WorkbookRows final : public RowSource {
 
   void end(std::string_view name, std::string_view text) {
     if (name == "v" || (name == "t" && !is_phonetic_)) {
-      value_ += text;
+      append_unescaped(value_, text);
       if (type_ == "str") lacks_value_ = false;  // the value of a formula can be an empty text
       count_bytes(text.size());
     } else if (name == "c") {
@@ -383,7 +425,7 @@ class WorkbookRows final : public RowSource {
     } else if (type_.empty() || type_ == "n") {
       value_ = book_->number_text(value_, style_);
     }
-    for (const std::string_view space : {"\u3000", "\u00A0", "_x000D_", "\r", "\n"}) {
+    for (const std::string_view space : {"\u3000", "\u00A0", "\r", "\n"}) {
       replace_all(value_, space, " ");
     }
     std::string cell = bare_cell(value_);
@@ -466,7 +508,9 @@ Result<std::vector<WorkbookSheet>> workbook_sheets(std::string bytes, std::strin
     const bool is_visible = element["state"].empty() || element["state"] == "visible";
     if (element.name != "sheet") return;
     if (auto path = paths.extract(std::string(element["id"]))) {
-      out.push_back({std::string(element["name"].substr(0, kTitleBytesMax)),
+      std::string title;
+      append_unescaped(title, element["name"].substr(0, kTitleBytesMax));
+      out.push_back({std::move(title),
                      std::make_unique<WorkbookRows>(book, std::move(path.mapped())), !is_visible});
     }
   };
