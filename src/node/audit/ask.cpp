@@ -15,11 +15,6 @@ using ledger::InstitutionKind;
 
 constexpr std::size_t kShortIdDigitsMin = 8;
 
-Result<Window> checked(const Window& window) {
-  if (window.from > window.to) return api::bad_body("the period ends before it begins");
-  return window;
-}
-
 /// The only key that begins with `prefix` and these hexadecimal digits.
 template <typename Id>
 Result<Id> find_id(const ledger::StateReader& state, const Bytes& prefix, std::string digits,
@@ -64,14 +59,14 @@ Result<Window> read_window(const net::HttpRequest& request) {
   Window out;
   TRY(out.from.value, api::query_number(request, "from_ms", 0));
   TRY(out.to.value, api::query_number(request, "to_ms", UINT64_MAX));
-  return checked(out);
+  return out;
 }
 
 Result<Window> read_window(const json& body) {
   Window out;
   TRY(out.from.value, api::number_or(body, "from_ms", 0, 0, UINT64_MAX));
   TRY(out.to.value, api::number_or(body, "to_ms", UINT64_MAX, 0, UINT64_MAX));
-  return checked(out);
+  return out;
 }
 
 void add_unrecorded_denials(const ledger::Chain& chain, const Window& window, json& left_out) {

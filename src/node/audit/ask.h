@@ -18,8 +18,7 @@ struct Window {
   TimeMs from;
   TimeMs to{UINT64_MAX};
 };
-/// Reads from_ms and to_ms from the query or a body. Returns: Errc::bad_argument, also if `to` is
-/// before `from`.
+/// Reads from_ms and to_ms from the query or a body. Returns: Errc::bad_argument.
 Result<Window> read_window(const net::HttpRequest& request);
 Result<Window> read_window(const json& body);
 /// Says in `left_out` if a part of the window lies before protocol version 2. Until then, the chain

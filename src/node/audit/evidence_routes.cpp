@@ -110,7 +110,6 @@ Result<std::string> audit_log(const ApiCall& call) {
   TRY(const std::uint64_t to, api::query_number(call.http, "to_ms", UINT64_MAX));
   TRY(const std::uint64_t after, api::query_number(call.http, "after", 0));
   TRY(const std::size_t page, api::query_limit(call.http));
-  if (from > to) return api::bad_body("'to_ms' lies before 'from_ms'");
   return log_page_json(
       call.services.chain,
       {.log = log, .from = TimeMs{from}, .to = TimeMs{to}, .after = after, .limit = page});

@@ -145,8 +145,7 @@ Result<std::string> find_kept_lines(const KeptLogs& logs, const ApiCall& call) {
   TRY(const std::string person,
       wants_unassigned ? std::string() : api::person_number(call.services, call.body));
   TRY(const std::uint64_t from_ms, api::number_or(call.body, "from_ms", 0, 0, INT64_MAX));
-  TRY(const std::uint64_t to_ms,
-      api::number_or(call.body, "to_ms", UINT64_MAX, from_ms, UINT64_MAX));
+  TRY(const std::uint64_t to_ms, api::number_or(call.body, "to_ms", UINT64_MAX, 0, UINT64_MAX));
   const TimeMs latest = TimeMs{from_ms} + 32 * access_log::kDayMs;
   if (!wants_unassigned && std::min(TimeMs{to_ms}, call.services.clock()) > latest) {
     return api::bad_body("name a period of at most 31 days; `baolian audit person` shows the days");

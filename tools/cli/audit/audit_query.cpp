@@ -147,18 +147,23 @@ Result<Period> until_now(Period period) {
   return period;
 }
 
-Result<Period> read_period(const AuditQuery& query) {
-  Period out{0, now_ms().value};
-  if (!query.from.empty()) {
-    TRY(out.from_ms, parse_time(query.from));
+Result<Period> typed_period(const std::string& from, const std::string& to) {
+  Period out{0, UINT64_MAX};
+  if (!from.empty()) {
+    TRY(out.from_ms, parse_time(from));
   }
-  if (!query.to.empty()) {
-    TRY(out.to_ms, parse_end_time(query.to));
+  if (!to.empty()) {
+    TRY(out.to_ms, parse_end_time(to));
   }
-  if (out.from_ms > out.to_ms || (!query.to.empty() && out.from_ms == out.to_ms)) {
+  if (out.from_ms >= out.to_ms) {
     return fail(Errc::bad_argument, "the period ends before it begins: look at --from and --to");
   }
-  return until_now(out);
+  return out;
+}
+
+Result<Period> read_period(const AuditQuery& query) {
+  TRY(const Period typed, typed_period(query.from, query.to));
+  return until_now(typed);
 }
 
 std::string period_target(const Period& period, std::uint64_t min_height) {

@@ -37,7 +37,10 @@ struct Period {
   std::uint64_t from_ms = 0;
   std::uint64_t to_ms = 0;
 };
-/// Returns: Errc::bad_argument, also for a period that ends before it begins.
+/// Of --from and --to, which may be empty. Returns: Errc::bad_argument, also for a period that ends
+/// before it begins.
+Result<Period> typed_period(const std::string& from, const std::string& to);
+/// The same, and until_now().
 Result<Period> read_period(const AuditQuery& query);
 /// Cuts off the part that lies in the future: nobody can say that nothing happened there.
 /// Returns: Errc::bad_argument if nothing is left.

@@ -39,13 +39,11 @@ Result<v1::ListClaims::In> claim_filter(const Context& context, const ClaimListO
     TRY(const InstitutionId id, find_institution(context, text));
     *member = id.hex();
   }
-  if (!options.from.empty()) {
-    TRY(out.filed_from_ms, parse_time(options.from));
-  }
-  for (const auto& [member, text] :
-       {std::pair(&out.filed_to_ms, options.to), std::pair(&out.due_before_ms, options.due_by)}) {
-    if (text.empty()) continue;
-    TRY(*member, parse_end_time(text));
+  TRY(const Period filed, typed_period(options.from, options.to));
+  if (!options.from.empty()) out.filed_from_ms = filed.from_ms;
+  if (!options.to.empty()) out.filed_to_ms = filed.to_ms;
+  if (!options.due_by.empty()) {
+    TRY(out.due_before_ms, parse_end_time(options.due_by));
   }
   return out;
 }

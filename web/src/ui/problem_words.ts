@@ -210,6 +210,7 @@ export const CAUSES: Phrase[] = [
   ["one page of a server's answer", '文件只是查询结果中的一页。请导出完整数据。'],
   ['the file has this stay in two versions', '文件里有这次住院的两个版本。请只导出正确的一份。'],
   ['the stay has no invoice', '这次住院没有有效票据。请结算后重新导出。'],
+  ['the period ends before it begins', '截止日期早于起始日期。请修改日期。', 'The period ends before it begins.'],
   ['the stay ends before it begins', '出院时间早于入院时间。请更正后重新导出。'],
   ['the subject leads to no Patient', '文件里没有这次住院的患者信息。'],
   ['a time is not of the form', '时间格式有误，应如 2026-03-05T10:00:00+08:00。'],

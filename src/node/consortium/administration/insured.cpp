@@ -72,7 +72,7 @@ Result<EnrolmentCounts> count_enrolment(const ApiCall& call) {
   const api::json query = call.http.query;
   TRY(const std::uint32_t from, api::civil_day_or(query, "from", 0));
   TRY(const std::uint32_t to, api::civil_day_or(query, "to", UINT32_MAX));
-  if (to < from) return api::bad_body("'to' is before 'from'");
+  if (to < from) return api::bad_body("the period ends before it begins: look at 'from' and 'to'");
   TRY(const std::size_t limit, api::query_limit(call.http, kPoliciesCounted));
   TRY(const PolicyId after, api::query_after<PolicyId>(call.http));
   const auto first = contracts::find_product(services.state(), product, 1);

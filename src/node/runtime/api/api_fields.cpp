@@ -80,7 +80,22 @@ Result<void> check_object(const json& object, const Fields& known, const std::st
   return ok();
 }
 
+/// A period is a pair of numbers such as from_ms and to_ms, or filed_from_ms and filed_to_ms.
+Result<void> check_periods(const json& numbers) {
+  constexpr std::string_view kFrom = "from_ms";
+  for (const auto& [name, from] : numbers.items()) {
+    if (!name.ends_with(kFrom) || !from.is_number_unsigned()) continue;
+    const std::string end = name.substr(0, name.size() - kFrom.size()) + "to_ms";
+    const auto to = numbers.find(end);
+    if (to == numbers.end() || !to->is_number_unsigned() || from <= *to) continue;
+    return bad_body(
+        fmt::format("the period ends before it begins: look at '{}' and '{}'", name, end));
+  }
+  return ok();
+}
+
 Result<void> check_parameters(const net::HttpRequest& request, const Fields& known) {
+  json numbers = json::object();
   for (const auto& [name, value] : request.query) {
     const Field* const field = find_field(known, name);
     if (field == nullptr) return unknown_field("parameter", name, known);
@@ -94,8 +109,9 @@ Result<void> check_parameters(const net::HttpRequest& request, const Fields& kno
       return bad_body("'" + name + "' must be a whole number (" + std::string(field->meaning) +
                       ")");
     if (field->kind == Field::count && *number == 0) return bad_body(must_be(name, field->kind));
+    numbers[name] = *number;
   }
-  return ok();
+  return check_periods(numbers);
 }
 
 }  // namespace
@@ -117,6 +133,7 @@ Result<json> check_fields(const ApiRoute& route, const net::HttpRequest& request
   if (is_question || route.takes_file) return json::object();
   TRY(json body, body_object(request));
   TRY(check_object(body, route.members, "", Fields{{"request_id"}}));
+  TRY(check_periods(body));
   return body;
 }
 
