@@ -252,6 +252,7 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
   TRY(const bool knows, std::move(found));
   TRY(out.reported, std::move(reported));
   if (!knows && !out.reported.may_have_rows() && !out.inquiry.knows_person()) {
+    TRY(api::person_number(services, call.body));
     TRY(check_reported(call, number, recorded.outcome, out));
   }
   for (const Subjects* some : {&out.subjects, &out.records.visits}) {

@@ -205,6 +205,7 @@ Result<EraseRecords::Out> take_erasure_request(ErasureTasks& tasks,
   Changes removal;
   TRY(const std::uint64_t drafts, count_drafts(services, number, removal));
   TRY(out.list, list_with_gaps(services, person, found, drafts));
+  if (out.list.records.empty() && drafts == 0) TRY(v1::number_of(services, *in.person));
   TRY(check_named_records(out.list, in));
   if (in.check) return out;
   if (!in.only_drafts) {
@@ -249,6 +250,7 @@ Result<v1::AuditErasure::Out> audit_erasures(const ErasureTasks& tasks, const Ap
   Changes unused;
   TRY(const std::uint64_t drafts, count_drafts(services, number, unused));
   TRY(out.list, list_with_gaps(services, person, found, drafts));
+  if (out.list.records.empty() && drafts == 0) TRY(v1::number_of(services, *in.person));
   return out;
 }
 

@@ -95,6 +95,15 @@ def check_short_ids(net, claim):
     check(all(twin in refused["message"] for twin in twins), f"the candidates: {refused}")
 
 
+def check_mistyped(net):
+    """The check character of the first number is wrong, and the second lacks a digit."""
+    for number in ("110101199003070001", "11010119900307001"):
+        for profile, path, body in (("insurer-a-adjuster", "/v1/claims/search", {"text": number}),
+                                    ("bureau-auditor", "/v1/audit/person", {"person": {"value": number}})):
+            status, answer = net.post(profile, path, body)[:2]
+            check(status == 400 and "number" in answer["message"], f"{path}: {answer}")
+
+
 def test(make, _):
     net = make()
     net.start()
@@ -104,6 +113,7 @@ def test(make, _):
     check_terms(net, *claims)
     check_short_ids(net, claims[0])
     check_recorded(net, claims[0])
+    check_mistyped(net)
     print("claims were found by each term, and by the first digits of ids")
 
 

@@ -10,6 +10,7 @@
 #include "cli/records/reported_rows.h"
 #include "cli/runtime/output.h"
 #include "core/bytes.h"
+#include "formats/fhir/person_number.h"
 #include "formats/input/table.h"
 #include "ledger/evidence/evidence_file.h"
 
@@ -411,7 +412,14 @@ Result<std::string> NumberOptions::read_one() const {
   if (all.size() > 1) {
     return fail(Errc::bad_argument, "the file has several lines; one number is asked for");
   }
+  note_mistyped_number(all.front());
   return std::move(all.front());
+}
+
+void note_mistyped_number(const std::string& number) {
+  const auto read = fhir::read_person_number(number, {"urn:oid:2.16.156.10011.1.3"});
+  if (read && !read->defect.empty())
+    fmt::print(stderr, "baolian: this is no valid ID number: {}\n", read->defect);
 }
 
 }  // namespace baolian::cli

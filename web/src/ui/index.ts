@@ -2,6 +2,7 @@ export * from './brand';
 export * from './chain_links';
 export * from './fields';
 export * from './first_rows';
+export * from './id_number';
 export * from './layout';
 export * from './list';
 export * from './node_text';

@@ -149,6 +149,8 @@ async function closeMonth(page: Page, claim: string) {
   expectError(page, /400.*policies/);
   await menu(page, 'Policies');
   await see(page, 'Enter an ID number');
+  await search(page, '999999197903120001');
+  await see(page, 'This is no valid ID number');
   await search(page, policy.slice(0, 8));
   await see(page, claim.slice(0, 8));
 }

@@ -335,6 +335,16 @@ Result<void> record_payouts(const ApiCall& call, const ClaimSet& by_payout, Foun
   return ok();
 }
 
+/// A mistyped number must not look like a person without claims.
+Result<void> check_typed_number(const Services& services, const v1::SearchInput& in) {
+  if (in.person) TRY(v1::number_of(services, *in.person));
+  const std::string text = normalized(in.text.value_or(""));
+  const auto person = fhir::read_person_number(text, services.genesis.person_id_systems);
+  if (person || !fhir::is_like_resident_number(text)) return ok();
+  return api::bad_body("nothing was found, and this is no valid ID number: " +
+                       person.error().context);
+}
+
 Result<FoundClaims> search_page(const ApiCall& call, const v1::SearchInput& in,
                                 const ClaimId& after) {
   const Services& services = call.services;
@@ -351,8 +361,7 @@ Result<FoundClaims> search_page(const ApiCall& call, const v1::SearchInput& in,
   FoundClaims out;
   TRY(out.recorded, record_search(call, terms));
   TRY(const SearchHits hits, find_hits(services, terms));
-  // A mistyped number must not look like a person without claims.
-  if (hits.all.empty() && in.person) TRY(v1::number_of(services, *in.person));
+  if (hits.all.empty()) TRY(check_typed_number(services, in));
   out.searched_by = hits.searched_by;
   std::vector<claims::ClaimOfStay> rest;
   for (const ClaimId& id : hits.all) {

@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { type Client, isKind, normalized, type PostBody, type Problem, useWrite } from '../../core';
-import { Head, Loading, TextField, WriteButton, WriteState } from '../../ui';
+import { Head, Loading, notFoundText, TextField, WriteButton, WriteState } from '../../ui';
 import { AccessAnswer } from './access_answer';
 import type { PersonAnswer } from './access_words';
 import { personSummary } from './findings';
@@ -11,11 +11,12 @@ import { words } from './words';
 
 /** The bureau's statement comes with the answer, so that naming the person in evidence needs no second question. */
 function askNode(client: Client, body: PostBody<'/v1/audit/person'>) {
+  const unknown = notFoundText(body.person?.value ?? '', words.unknownPerson);
   const post = (statement: boolean) =>
     client
       .post('/v1/audit/person', { body: { ...body, statement, all: true } })
       .catch((error: Problem) =>
-        error.message.includes('did not answer') ? Promise.reject(error) : explained('not_found', words.unknownPerson)(error),
+        error.message.includes('did not answer') ? Promise.reject(error) : explained('not_found', unknown)(error),
       );
   if (!isKind('medical_insurance')) return post(false);
   // A node of the bureau that has no attestor key cannot make the statement.

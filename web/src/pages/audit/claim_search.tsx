@@ -2,7 +2,7 @@
 
 import { useState } from 'preact/hooks';
 import { api, badInput, dayTime, type GetAnswer, useLoad, usePages, wordFor } from '../../core';
-import { claimStateWords, Id, Loaded, Panel, SearchField, Table } from '../../ui';
+import { claimStateWords, Id, Loaded, Panel, SearchField, searchClaims, Table } from '../../ui';
 import { Filtered } from './parts';
 import { words } from './words';
 
@@ -14,7 +14,7 @@ export function ClaimPicker({ onPick }: { onPick: (claim: Claim) => void }) {
   const claims = usePages<Claim>(
     async (page) => {
       const { claims: rows, next } = text
-        ? await api.post('/v1/claims/search', { body: { text, ...page } })
+        ? await searchClaims({ text, ...page })
         : await api.get('/v1/claims', { query: { newest: 1, ...page } });
       return { rows: rows.sort((a, b) => b.filed_ms - a.filed_ms), next };
     },
@@ -46,7 +46,7 @@ async function findClaims(text: string) {
   const found = new Set<string>();
   let after: string | undefined;
   do {
-    const page = await api.post('/v1/claims/search', { body: { text, after } });
+    const page = await searchClaims({ text, after });
     for (const { claim } of page.claims) found.add(claim);
     after = page.next ?? undefined;
     if (found.size > 5000) throw badInput(words.tooManyClaims);

@@ -27,12 +27,7 @@ export const Visit = createContext({
 export const masked = (number: string) =>
   (number.length > 14 ? number.slice(0, 6) : '').padEnd(number.length - 4, '*') + number.slice(-4);
 
-/** The node takes such a resident number, because insurers may have enrolled it. Most often it is mistyped. */
-export function hasWrongCheckDigit(number: string): boolean {
-  if (!/^\d{17}[\dX]$/i.test(number)) return false;
-  const rest = [...number.slice(0, 17)].reduce((sum, digit) => ((sum + Number(digit)) * 2) % 11, 0);
-  return '10X98765432'[rest] !== number.slice(17).toUpperCase();
-}
+export { hasWrongCheckDigit } from '../../ui';
 
 export const NextPerson = () => (
   <button type="button" class="button small" aria-keyshortcuts="/" onClick={useContext(Visit).clear}>

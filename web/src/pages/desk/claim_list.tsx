@@ -4,7 +4,6 @@ import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import {
   amount,
-  api,
   currency,
   daysUntil,
   dayTime,
@@ -18,7 +17,7 @@ import {
   usePages,
   wordFor,
 } from '../../core';
-import { type Column, claimStateWords, Head, Id, Notice, Panel, SearchField, Table } from '../../ui';
+import { type Column, claimStateWords, Head, Id, Notice, Panel, SearchField, searchClaims, Table } from '../../ui';
 import { allProducts, nameOf, type Product } from '../products/data';
 import { detailWords, outcomeWords } from './detail_words';
 import { type Details, personOf, reasonsOf, useDetails } from './details';
@@ -112,7 +111,7 @@ export function useFound<T>(text: string, rowsOf: (claim: Claim) => T[] | Promis
   return usePages(
     async (page) => {
       if (!text) return { rows: [] };
-      const found = searched.get(page.after) ?? (await api.post('/v1/claims/search', { body: { text, ...page } }));
+      const found = searched.get(page.after) ?? (await searchClaims({ text, ...page }));
       searched.set(page.after, found);
       return { rows: (await Promise.all(found.claims.map(rowsOf))).flat(), next: found.next };
     },

@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { api, downloadRecord, type PostAnswer, readiness, useLoad, useStore, useWrite, wordFor } from '../../core';
-import { canWrite, Dialog, Form, Head, Loaded, Notice, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
+import { canWrite, Dialog, Form, Head, Loaded, Notice, notFoundText, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { type Treated, Treatment } from './treatment';
 import { kindWords, words } from './words';
 
@@ -91,7 +91,7 @@ function Records({ stated }: { stated: Stated }) {
               <Table
                 rows={found.records}
                 rowKey={(row) => row.record}
-                empty={words.none}
+                empty={notFoundText(stated.person.value, words.none)}
                 columns={[
                   { title: words.registered, cell: (row) => row.day },
                   { title: words.custodian, cell: (row) => <b>{row.custodian_name}</b> },

@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { api, badInput, downloadRecord, normalized, type PostAnswer, shortId, useLoad, useWrite, wordFor } from '../../core';
-import { Dialog, Form, Head, Loaded, Notice, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
+import { Dialog, Form, Head, Loaded, Notice, notFoundText, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { chainWord } from '../audit/access_words';
 import { Gaps } from './emergency';
 import { type Treated, Treatment } from './treatment';
@@ -84,7 +84,7 @@ function FoundRecords({ person }: { person: { value: string } }) {
             <Table
               rows={found.records}
               rowKey={(row) => row.record}
-              empty={found.lacks_consent || found.other_classes > 0 ? words.noneConsented : words.none}
+              empty={found.lacks_consent || found.other_classes > 0 ? words.noneConsented : notFoundText(person.value, words.none)}
               columns={[
                 { title: words.registered, cell: (row) => row.day },
                 { title: words.custodian, cell: (row) => <b>{row.custodian_name}</b> },
