@@ -10,6 +10,9 @@ import { Refused, demand } from './refuse.mjs';
 const FORMAT = 'baolian-opened-claim';
 const REPLACING = 2;
 
+const AMOUNTS = ['eligible', 'expense_before', 'expense_after', 'by_tiers', 'paid'];
+const DecisionLine = struct('DecisionLine', [['liability', u16], ['invoice', u16], ...AMOUNTS.map((name) => [name, u64])]);
+
 // What a decision begins with. The rest of its bytes is bound by the same hash.
 const DecisionHead = struct('Decision', [
   ['version', u8],
@@ -19,22 +22,22 @@ const DecisionHead = struct('Decision', [
   ['reasons', list(struct('DecisionReason', [['code', u16], ['detail', u32]]), 0, 1024)],
   ['billed', u64],
   ['payable', u64],
+  ['withheld', u8],
+  ['lines', list(DecisionLine, 0, 2048)],
 ]);
 
 // The length of the salt is fixed: otherwise bytes could move between salt and decision under the same hash.
 function readDecision(one) {
   demand(one instanceof Map, 'decisions: each is an object');
-  const stated = (name) => (typeof one.get(name) === 'string' ? one.get(name) : '');
   return {
     number: u16.fromJson(one.get('number'), 'number'),
     decision: bytes(0, Infinity).fromJson(one.get('decision'), 'decision'),
     salt: fixed(32).fromJson(one.get('salt'), 'salt'),
-    reason: stated('reason'),
-    calculation: { en: stated('calculation_en'), zh: stated('calculation_zh') },
+    hasTexts: ['reason', 'calculation_en', 'calculation_zh'].some((name) => one.get(name)),
   };
 }
 
-// {evidence, decisions: [{number, decision, salt, reason, calculation}]}, or null for a file of another format.
+// {evidence, decisions: [{number, decision, salt, hasTexts}]}, or null for a file of another format.
 export function readOpened(text) {
   if (!text.includes(FORMAT)) return null;
   const node = parseJson(text);
@@ -65,13 +68,13 @@ export function checkOpened({ decisions }, result) {
   const name = 'the opened decisions are those of the chain';
   try {
     const made = decisionsOf(result.state.evidence.proofs.leaves ?? []).filter((one) => one.outcome === 'payable');
-    const opened = decisions.map(({ number, decision, salt, ...stated }, i) => {
+    const opened = decisions.map(({ number, decision, salt, hasTexts }, i) => {
       demand(i === 0 || number > decisions[i - 1].number, 'the file repeats a decision');
       const commitment = sha256('decision', hexToBytes(salt), hexToBytes(decision));
       demand(made.some((one) => one.number === number && one.decision === commitment), `decision ${number} is another one`);
       const head = DecisionHead.decode(new Reader(hexToBytes(decision)));
       demand(head.version === 1 || head.version === REPLACING, `the version of decision ${number} is not known`);
-      return { number, ...stated, ...head };
+      return { number, hasTexts, ...head };
     });
     const sealed = made.map((one) => one.number).filter((number) => opened.every((one) => one.number !== number));
     const sentences = [

@@ -395,6 +395,12 @@ def ask_about_claim(net, ask, claim):
         resaved = net.root / "resaved.json"
         resaved.write_text(file.read_text(encoding="utf-8"), encoding=encoding)
         net.verify(resaved)
+    court = json.loads(file.read_text(encoding="utf-8"))
+    network.check(set(court["decisions"][0]) == {"number", "decision", "salt"}, "the file has only what is proved")
+    court["decisions"][0]["calculation_en"] = "9,999.00 is due"
+    resaved.write_text(json.dumps(court), encoding="utf-8")
+    shown = net.run(net.programs.cli, "verify", resaved, "--genesis", net.genesis, "--language", "en").stdout
+    network.check("9,999.00" not in shown and "not verified, and not shown" in shown and "4,200.00 CNY after limits" in shown, shown)
     shortened = net.root / "shortened.json"
     shortened.write_text(json.dumps(json.loads(file.read_text(encoding="utf-8")) | {"decisions": []}), encoding="utf-8")
     shown = net.run(net.programs.cli, "verify", shortened, "--genesis", net.genesis, "--language", "en").stdout

@@ -5,7 +5,6 @@
 #include <cstdlib>
 #include <deque>
 #include <filesystem>
-#include <sstream>
 
 #include "cli/audit/audit_query.h"
 #include "cli/audit/source_record.h"
@@ -183,6 +182,7 @@ json to_json(const Checked& checked, const ledger::Genesis& genesis, ledger::Lan
 struct Opened {
   std::vector<std::pair<OpenedDecision, contracts::Decision>> decisions;  ///< with its file entry
   std::vector<std::uint16_t> sealed;  ///< proved decisions that the file leaves out
+  bool has_texts = false;
 };
 
 /// Compares the decisions of a file for a court with the chain. One that differs makes the whole
@@ -205,6 +205,7 @@ Opened open_decisions(const std::optional<OpenedClaim>& claim, ledger::Verificat
     }
     out.decisions.emplace_back(one, *std::move(decision));
   }
+  out.has_texts = claim->has_texts;
   out.sealed = sealed_decisions(verification.shown, claim->decisions);
   return out;
 }
@@ -222,8 +223,7 @@ json opened_json(const Opened& opened) {
          {"replaces_fen", decision.replacement ? json(decision.replacement->paid_before) : json()},
          {"kept_fen", decision.kept()},
          {"billed_fen", decision.billed},
-         {"reasons", std::move(reasons)},
-         {"stated_reason", one.reason}});
+         {"reasons", std::move(reasons)}});
     if (decision.engine < 5) continue;
     out.back().update(
         {{"granted_fen", decision.granted()},
@@ -234,12 +234,18 @@ json opened_json(const Opened& opened) {
   return out;
 }
 
-/// A text that nothing proves: each line is marked, so that none looks like a line of this program.
-void add_text(std::vector<std::string>& out, const char* what, const std::string& text) {
-  if (text.empty()) return;
-  out.emplace_back(what);
-  std::istringstream lines(text);
-  for (std::string line; std::getline(lines, line);) out.push_back("| " + line);
+std::string calculation_line(const contracts::DecisionLine& line, const std::string& currency,
+                             bool is_english) {
+  const std::string of =
+      line.invoice == contracts::kNoInvoice
+          ? (is_english ? "fixed benefit" : "定额给付")
+          : fmt::format("{} {}", is_english ? "invoice" : "票据", line.invoice + 1);
+  return fmt::format(
+      fmt::runtime(
+          is_english ? "Liability {}, {}: {} covered, {} by deductible and tiers, {} after limits."
+                     : "保险责任 {}，{}：责任内费用 {}，按免赔额与比例 {}，限额内 {}。"),
+      line.liability, of, money(line.eligible, currency), money(line.by_tiers, currency),
+      money(line.paid, currency));
 }
 
 std::vector<std::string> opened_lines(const Opened& opened, const std::string& currency,
@@ -269,6 +275,8 @@ std::vector<std::string> opened_lines(const Opened& opened, const std::string& c
                      : fmt::format("该决定取代此前的赔付 {}；其中已不应赔付而未扣回的金额为 {}。",
                                    before, kept));
     }
+    for (const auto& line : decision.lines)
+      out.push_back(calculation_line(line, currency, is_english));
     for (const auto& reason : decision.reasons) {
       out.push_back(is_english
                         ? "Reason: " + contracts::reason_text(reason.code, contracts::Language::en)
@@ -282,20 +290,11 @@ std::vector<std::string> opened_lines(const Opened& opened, const std::string& c
                                  number)
                    : fmt::format("本文件缺少决定 {}：链上有该决定，其金额可能不同。", number));
   }
-  return out;
-}
-
-/// The texts that the regulator's program added to opened decisions.
-std::vector<std::string> added_lines(const Opened& opened, ledger::Language language) {
-  const bool is_english = language == ledger::Language::en;
-  std::vector<std::string> out;
-  for (const auto& [one, decision] : opened.decisions) {
-    const std::string& calculation = is_english ? one.calculation_en : one.calculation_zh;
-    if (one.reason.empty() && calculation.empty()) continue;
-    out.push_back(is_english ? fmt::format("Decision {}", one.number)
-                             : fmt::format("决定 {}", one.number));
-    add_text(out, is_english ? "The adjuster's words:" : "理赔人员所写：", one.reason);
-    add_text(out, is_english ? "The calculation:" : "计算过程：", calculation);
+  if (opened.has_texts) {
+    out.emplace_back(
+        is_english
+            ? "The file also has texts that nothing proves. They are not verified, and not shown."
+            : "文件中另有无法证明的文字，未经验证，不予显示。");
   }
   return out;
 }
@@ -379,8 +378,7 @@ Result<void> write_page(const ledger::EvidenceReport& report, const VerifyOption
                              .with_facts = options.facts,
                              .file_name = std::filesystem::path(options.file).filename().string(),
                              .file_hash = crypto::sha256(as_bytes(evidence)).hex(),
-                             .opened = opened_lines(opened, currency, language),
-                             .added = added_lines(opened, language)}),
+                             .opened = opened_lines(opened, currency, language)}),
       Readers::owner);
 }
 
@@ -558,9 +556,6 @@ Result<void> verify(const VerifyOptions& options, Context& context) {
     }
     print_report(ledger::EvidenceReport(verification.shown, genesis, language), options, language,
                  checked.is_resaved);
-    const std::vector<std::string> added = added_lines(opened, language);
-    if (!added.empty()) fmt::print("\n{}\n", heading_of_added(language));
-    for (const std::string& line : added) fmt::print("{}\n", input::printable(line));
   }
   return ok();
 }

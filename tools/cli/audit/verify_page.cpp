@@ -50,13 +50,6 @@ std::string table(const ledger::EvidenceReport& report) {
 
 }  // namespace
 
-std::string_view heading_of_added(ledger::Language language) {
-  return language == ledger::Language::en
-             ? "Not part of the evidence. The regulator's program wrote these texts, and nothing "
-               "proves them:"
-             : "以下内容不属于证据，由监管机构的程序写入，不能得到证明：";
-}
-
 bool is_evidence_page(std::string_view text) {
   const auto has_title = [&](const char* title) {
     return text.find(fmt::format("<body>\n<h1>{}</h1>", title)) != std::string_view::npos;
@@ -88,10 +81,6 @@ std::string evidence_page(const std::vector<const ledger::EvidenceReport*>& repo
     out +=
         fmt::format("<h2>{}</h2>\n<ul>\n", pick("What this does not prove", "本证据不证明的内容"));
     out += elements("li", report->limits()) + "</ul>\n" + elements("p", report->certificate());
-  }
-  if (!options.added.empty()) {
-    out += fmt::format("<h2>{}</h2>\n", heading_of_added(options.language)) +
-           elements("p", options.added);
   }
   out += fmt::format("<p>{} {}, SHA-256 {}</p>\n</body>\n</html>\n",
                      pick("Evidence file:", "证据文件："), escaped(options.file_name),

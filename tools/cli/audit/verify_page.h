@@ -14,11 +14,7 @@ struct PageOptions {
   std::string file_name;              ///< of the evidence
   std::string file_hash;              ///< its SHA-256, which ties the page to it
   std::vector<std::string> opened{};  ///< what opened decisions say; stands before the evidence
-  std::vector<std::string> added{};   ///< texts that nothing proves; they stand behind it
 };
-
-/// Says that nothing proves the texts that follow.
-std::string_view heading_of_added(ledger::Language language);
 
 /// Whether evidence_page() wrote this text.
 bool is_evidence_page(std::string_view text);

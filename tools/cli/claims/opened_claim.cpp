@@ -22,9 +22,6 @@ Result<OpenedDecision> read_decision(const json& one) {
   out.number = one["number"].get<std::uint16_t>();
   TRY(out.decision, from_hex(exact_text_at(one, "decision")));
   TRY(out.salt, Salt::from_hex_text(exact_text_at(one, "salt")));
-  out.reason = exact_text_at(one, "reason");
-  out.calculation_en = exact_text_at(one, "calculation_en");
-  out.calculation_zh = exact_text_at(one, "calculation_zh");
   return out;
 }
 
@@ -52,10 +49,7 @@ std::string opened_claim_text(const json& answer, const std::string& evidence) {
     const json opening = one.value("opening", json::object());
     decisions.push_back({{"number", one["number"]},
                          {"decision", exact_text_at(opening, "decision")},
-                         {"salt", exact_text_at(opening, "salt")},
-                         {"reason", exact_text_at(one.value("ruling", json::object()), "reason")},
-                         {"calculation_en", exact_text_at(one, "explanation_en")},
-                         {"calculation_zh", exact_text_at(one, "explanation_zh")}});
+                         {"salt", exact_text_at(opening, "salt")}});
   }
   return json{{"format", kFormat},
               {"version", 1},
@@ -78,6 +72,8 @@ Result<std::optional<OpenedClaim>> read_opened_claim(const std::string& text) {
   out.evidence = exact_text_at(file, "evidence");
   for (const json& one : file.value("decisions", json::array())) {
     TRY(out.decisions.emplace_back(), read_decision(one));
+    for (const char* name : {"reason", "calculation_en", "calculation_zh"})
+      out.has_texts = out.has_texts || !exact_text_at(one, name).empty();
   }
   return std::optional(std::move(out));
 }

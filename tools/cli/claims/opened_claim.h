@@ -17,15 +17,12 @@ struct OpenedDecision {
   std::uint16_t number = 0;
   Bytes decision;  ///< canonical contracts::Decision
   Salt salt;       ///< opens the commitment of claims.decide
-  /// What the regulator's program adds. The chain proves nothing about these texts.
-  std::string reason;  ///< that the adjuster wrote
-  std::string calculation_en;
-  std::string calculation_zh;
 };
 
 struct OpenedClaim {
   std::string evidence;  ///< an evidence file
   std::vector<OpenedDecision> decisions;
+  bool has_texts = false;  ///< as files of release 0.4 have; nothing proves them
 };
 
 /// The file for an answer of `audit claim` whose decisions have the member "opening".

@@ -11,6 +11,7 @@ const ROWS_SHOWN = 50;
 const COLUMNS = ['time', 'who', 'what', 'purpose', 'basis', 'outcome'] as const;
 const ACCESS_COLUMNS = ['time', 'who', 'purpose', 'basis', 'record', 'outcome'] as const;
 const REPLACING = 2;
+const NO_INVOICE = 0xffff;
 const ZONE = /[+-]\d\d:\d\d$/;
 /** Numbers of limits that hold for every file or repeat the summary. The others are never folded away. */
 const GENERAL_LIMITS = [60, 61, 62, 63, 64, 65, 66, 67, 68, 71, 75];
@@ -65,15 +66,21 @@ function About(props: Props) {
             </div>
           );
         })}
-      {result.opened.map(({ version, number, payable, billed, reasons }) => (
+      {result.opened.map(({ version, number, payable, billed, reasons, lines, hasTexts }) => (
         <div key={number}>
           <dt>{words.decision(number)[language]}</dt>
           <dd>
             <b>{words.paid(money(payable, genesis), money(billed, genesis))[language]}</b>
             {version === REPLACING && <p>{words.replaces[language]}</p>}
+            {lines.map(({ liability, invoice, eligible, by_tiers, paid }, place) => (
+              <p key={place}>
+                {words.calculation(liability, invoice === NO_INVOICE ? null : invoice + 1, [eligible, by_tiers, paid].map((one) => money(one, genesis)))[language]}
+              </p>
+            ))}
             {reasons.map(({ code }) => (
               <p key={code}>{words.reason[language] + reasonTexts(code)[language]}</p>
             ))}
+            {hasTexts && <p class="warn strong">{words.unprovedTexts[language]}</p>}
           </dd>
         </div>
       ))}
@@ -190,29 +197,6 @@ function Facts({ result, language, steps }: Props & { steps: Steps[] }) {
   );
 }
 
-function Added({ result, language }: Omit<Props, 'isFull'>) {
-  const texts = result.opened
-    .flatMap(({ number, reason, calculation }) => [
-      { number, title: words.adjusterWords, text: reason },
-      { number, title: words.calculation, text: calculation[language] },
-    ])
-    .filter(({ text }) => text);
-  if (texts.length === 0) return null;
-  return (
-    <section class="panel proof-added">
-      <h2 class="warn">{words.added[language]}</h2>
-      {texts.map(({ number, title, text }) => (
-        <div key={number + title.en}>
-          <p class="soft small">
-            {words.decision(number)[language]} · {title[language]}
-          </p>
-          <blockquote>{printable(text)}</blockquote>
-        </div>
-      ))}
-    </section>
-  );
-}
-
 function Proved({ name, isWhole, ...props }: Props & { name: string; isWhole: boolean }) {
   const { result, language } = props;
   const [showsAll, setShowsAll] = useState(false);
@@ -274,7 +258,6 @@ export function Report({ name, result, language }: { name: string; result: Judge
   const isFull = wantsFull || isPrinted;
   const holds = result.verdict === 'holds';
   return (
-    <>
       <article class="panel" data-verdict={result.verdict} data-file={name}>
         <header class="proof-result">
           <svg viewBox="0 0 24 24" class={holds ? 'ok' : 'bad'} aria-hidden="true">
@@ -308,7 +291,5 @@ export function Report({ name, result, language }: { name: string; result: Judge
           </details>
         )}
       </article>
-      {holds && <Added result={result} language={language} />}
-    </>
   );
 }

@@ -65,8 +65,9 @@ export interface OpenedDecision {
   billed: bigint;
   payable: bigint;
   reasons: { code: number }[];
-  reason: string;
-  calculation: Texts;
+  lines: { liability: number; invoice: number; eligible: bigint; by_tiers: bigint; paid: bigint }[];
+  /** The file has texts that nothing proves, as release 0.4 wrote them. */
+  hasTexts: boolean;
 }
 export interface Verification {
   ok: boolean;

@@ -110,12 +110,16 @@ export const words = {
     '本文件缺少该决定：链上有该决定，其金额可能不同。',
     'It is missing in this file: the chain has it, and its amount may differ.',
   ),
-  added: both(
-    '以下内容不属于证据，由监管机构的程序写入，不能得到证明',
-    "Not part of the evidence. The regulator's program wrote these texts, and nothing proves them",
+  unprovedTexts: both(
+    '文件中另有无法证明的文字，未经验证，不予显示。',
+    'The file also has texts that nothing proves. They are not verified, and not shown.',
   ),
-  adjusterWords: both('理赔人员所写', "The adjuster's words"),
-  calculation: both('计算过程', 'The calculation'),
+  /** Without an invoice, it is a fixed benefit. */
+  calculation: (liability: number, invoice: number | null, [covered, byTiers, paid]: string[]) =>
+    both(
+      `保险责任 ${liability}，${invoice ? `票据 ${invoice}` : '定额给付'}：责任内费用 ${covered}，按免赔额与比例 ${byTiers}，限额内 ${paid}。`,
+      `Liability ${liability}, ${invoice ? `invoice ${invoice}` : 'fixed benefit'}: ${covered} covered, ${byTiers} by deductible and tiers, ${paid} after limits.`,
+    ),
 };
 
 /** The English names of `baolian verify` need no second form. */

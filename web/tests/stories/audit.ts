@@ -144,10 +144,14 @@ story('two persons request a bill under an order, and a court verifies the amoun
   await first.getByLabel('With amounts').check();
   const { recipient, folder } = await handOver(first);
   await see(recipient, `${paid} of CNY 42,000.00 paid.`);
-  await see(recipient, 'nothing proves them');
+  await see(recipient, `${paid} after limits`);
   await net.call('verify', `${folder}/1-claim.json`);
   const file = readJson(`${folder}/1-claim.json`);
   const [one] = file.decisions;
+  await give(recipient, { ...file, decisions: [{ ...one, calculation_en: '9,999.00' }] }, 'texts');
+  await see(recipient, 'They are not verified, and not shown');
+  assert.equal(await recipient.getByText('9,999.00').count(), 0);
+  await check(recipient, 'verify-court');
   await give(recipient, { ...file, decisions: [] });
   await see(recipient, 'It is missing in this file');
   const forged = {

@@ -14,13 +14,7 @@ export type Opened = { decisions: Decision[]; papers: string[]; recorded?: Escro
 export function openedClaimText(opened: Opened, evidence: string): string {
   const decisions = opened.decisions
     .filter((one) => one.opening)
-    .map((one) => ({
-      number: one.number,
-      ...one.opening,
-      reason: one.ruling?.reason ?? '',
-      calculation_en: one.explanation_en ?? '',
-      calculation_zh: one.explanation_zh ?? '',
-    }));
+    .map((one) => ({ number: one.number, ...one.opening }));
   return `${JSON.stringify({ decisions, evidence, format: 'baolian-opened-claim', version: 1 }, null, 1)}\n`;
 }
 
