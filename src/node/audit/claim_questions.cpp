@@ -143,10 +143,10 @@ Result<json> recompute_decision(const Services& services, const PublicContents& 
   TRY(const contracts::Decision again, decide_again(file, kept, decided));
   const bool is_reported = file.differences.empty();
   const bool is_same = encode(again) == kept.file.decision;
+  const char* const reported = "the bill is what was reported";
   // The state has the report of the newest version only.
-  if (is_newest) {
-    out["checks"].push_back({{"what", "the bill is what was reported"}, {"holds", is_reported}});
-  }
+  out["not_run"] = is_newest ? json::array() : json::array({reported});
+  if (is_newest) out["checks"].push_back({{"what", reported}, {"holds", is_reported}});
   out["checks"].push_back(
       {{"what", "the engine decides the same to the last byte"}, {"holds", is_same}});
   out["holds"] = out["holds"].get<bool>() && is_reported && is_same;

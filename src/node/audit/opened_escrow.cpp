@@ -70,6 +70,7 @@ Result<json> opened_escrow_json(const PolicyId& policy, const contracts::ClaimsD
   out["rule_set"] = decision.rule_set;
   out["lines"] = lines_json(decision);
   out["checks"] = std::move(told);
+  out["not_run"] = json::array({"the engine decides the same to the last byte"});
   out["holds"] = std::ranges::all_of(checks, &Recomputation::Check::holds);
   if (const auto& own = kept.file.settlement; own && own->facts.terms.is_pre_existing) {
     out["pre_existing"] = *own->facts.terms.is_pre_existing;

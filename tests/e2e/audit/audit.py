@@ -382,6 +382,8 @@ def ask_about_claim(net, ask, claim):
     network.check([one["outcome"] for one in approved] == ["received"], f"the hospital sent the bill: {approved}")
     again = ask.ask(OFFICER, "claim", claim, "--recompute")
     network.check(again["holds"] and again["decisions"][0]["recomputed_fen"] == 420000, f"recomputed: {again}")
+    not_run = [answer["decisions"][0]["not_run"] for answer in (opened, again)]
+    network.check(not_run == [["the engine decides the same to the last byte"], []], f"only the bill allows every check: {not_run}")
     network.check(again["bill"]["items"][0]["amount_fen"] == 420000, f"the bill that came under the order: {again['bill']}")
     network.check("4,200.00" in again["decisions"][0]["explanation_en"], f"with its explanation: {again}")
     ask.ask("insurer-a-compliance", "claim", claim, fine=(REFUSED,))

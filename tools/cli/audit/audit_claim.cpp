@@ -149,6 +149,8 @@ void print_decision(const Profile& profile, const json& decision, const std::str
     fmt::print("  {} {}\n", check.value("holds", false) ? "ok    " : "FAILED",
                text_at(check, "what"));
   }
+  for (const std::string& what : decision.value("not_run", std::vector<std::string>()))
+    fmt::print("  NOT RUN {}\n", input::printable(what));
   if (decision.contains("recomputed_fen")) {
     fmt::print("  recomputed from the bill: {}\n{}",
                money(number_at(decision, "recomputed_fen"), currency),

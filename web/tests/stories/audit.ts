@@ -135,6 +135,8 @@ story('two persons request a bill under an order, and a court verifies the amoun
 
   await open(first, 'Approved already?');
   await press(first, 'Open the decisions');
+  await see(first, 'Not checked: the engine decides the same');
+  await check(first, 'audit-claim-unchecked');
   await press(first, 'Open the bill and recompute');
   const paid = 'CNY 20,400.00'; // 20% from 6,000 to 20,000, and 80% above
   await see(first, `Recomputed from the bill: ${paid}`);

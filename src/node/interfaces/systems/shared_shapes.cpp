@@ -94,7 +94,7 @@ constexpr const char* kSharedObjects[] = {
     "insurer_name reporter_name "
     "filed_ms:int currency lists:[ChainList]}",
     // opened_escrow_json(), opening_json()
-    "OpenedEscrow={...Amounts engine:int rule_set:int checks:[Check] holds:bool "
+    "OpenedEscrow={...Amounts engine:int rule_set:int checks:[Check] not_run:[text] holds:bool "
     "lines:[{liability:int invoice:int eligible_fen:int expense_before_fen:int "
     "expense_after_fen:int by_tiers_fen:int paid_fen:int}] ruling?:{verdict reason "
     "item_classes?:[{item:int class}] refused_items?:[{item:int reason}] expenses?:[{liability:int "

@@ -40,6 +40,10 @@ export const claimWords = defineWords({
   payout: ['赔付', 'Paid'],
   because: (reason: string) => [`原因：${reason}`, `Reason: ${reason}`],
   holds: (n: number) => [`与链上一致，${n} 项核对全部通过`, `Agrees with the chain in all ${n} checks`],
+  holdsInPart: (n: number, what: string) => [
+    `${n} 项核对通过，“${what}”一项未经核对`,
+    `${n} checks passed. Not checked: ${what}`,
+  ],
   differs: ['核对未通过，请勿采信以上金额', 'A check failed. Do not rely on these amounts'],
   check: (holds: boolean, what: string) =>
     holds ? [`通过：${what}`, `Passed: ${what}`] : [`未通过：${what}`, `Failed: ${what}`],

@@ -22,6 +22,8 @@ function OneDecision({ decision }: { decision: Decision }) {
   const { number, payable_fen: paid, billed_fen: billed, adjusters, ruling, holds, withheld, checks = [], lines = [] } = decision;
   if (paid === undefined || billed === undefined) return <Notice tone="warn">{claimWords.sealedToPerson(number)}</Notice>;
   const difference = decision.difference_fen;
+  const notRun = (decision.not_run ?? []).map(checkText);
+  const agrees = notRun.length ? claimWords.holdsInPart(checks.length, listed(notRun)) : claimWords.holds(checks.length);
   const explanation = decision[`explanation_${language.value}`];
   return (
     <Panel
@@ -61,8 +63,8 @@ function OneDecision({ decision }: { decision: Decision }) {
           <p>{claimWords.because(reasonTexts(code)[language.value])}</p>
         ))}
         <details open={!holds}>
-          <summary class={`strong ${holds ? 'ok' : 'bad'}`}>
-            {holds ? claimWords.holds(checks.length) : claimWords.differs}
+          <summary class={`strong ${holds ? (notRun.length ? 'warn' : 'ok') : 'bad'}`}>
+            {holds ? agrees : claimWords.differs}
           </summary>
           {checks.map((check) => (
             <p key={check.what} class={check.holds ? 'soft' : 'bad strong'}>

@@ -127,6 +127,7 @@ export function OtherActions({ claim, policyNote }: { claim: Claim; policyNote?:
   const recompute = () =>
     check.run(async () => {
       const { holds, decisions } = await api.post('/v1/claims/{id}/recompute', { path: { id: claim.claim } });
+      if (decisions.length === 0) throw badInput(words.nothingToRecompute);
       const failed = decisions.flatMap(({ checks }) => checks).filter((one) => !one.holds);
       const texts = new Set(failed.map(({ what }) => claimWords.check(false, checkText(what))));
       if (!holds) throw badInput([words.holdsNot, ...texts].join(' '));

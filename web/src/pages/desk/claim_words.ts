@@ -189,6 +189,7 @@ export const words = defineWords({
   otherActions: ['其他操作', 'Other actions'],
   recompute: ['重新验算', 'Compute again'],
   holds: ['验算一致：按账单重算的金额与链上的决定相符。', 'The bill gives the same payout as the decision on the chain.'],
+  nothingToRecompute: ['未验算：该理赔没有含金额的决定。', 'Nothing was recomputed: the claim has no decision with an amount.'],
   holdsNot: ['验算不一致，请报告合规部门。', 'The result differs from the decision. Tell your compliance officer.'],
   listed: (reason: string) => [`保单在人工审核名单中：${reason}`, `The policy is under manual review: ${reason}`],
   correctionAdvice: [
