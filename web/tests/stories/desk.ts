@@ -133,8 +133,13 @@ async function closeMonth(page: Page, claim: string) {
   await see(page, 'No payment is open');
   assert.equal(await page.getByRole('main').getByText('10,800.00').count(), 0);
   await button(page, 'Show amounts').click();
+  await see(page, 'Access recorded');
+  const later = net.newPerson();
+  await net.enrol([later]);
+  const paidLater = (await net.reportStay(later, [['手术费', 42000, 'A']])).claims[0].claim;
+  while (!['paid', 'closed'].includes((await net.cli(ADJUSTER, 'claim', 'show', paidLater)).state)) await page.waitForTimeout(200);
   await button(page, 'Compare with the chain').click();
-  await see(page, 'The list agrees with the chain');
+  await see(page, /The list agrees with the chain.*Both as of block \d/);
   await check(page, 'payments');
   assert.match(await saved(page, 'Save as CSV'), new RegExp(`${claim},${policy},${reporter_name},Paid,.*,10800.00`));
 

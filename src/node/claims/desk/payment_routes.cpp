@@ -132,6 +132,8 @@ Result<std::string> list_payments(const ApiCall& call) {
   if (call.http.query.contains("state")) {
     TRY(state, api::one_of<PaymentState>(call.http.query.at("state"), "state"));
   }
+  // Read first: each payment up to this block has its order by then.
+  const Height height = call.services.chain.certified_height();
   const TimeMs to{std::min(to_ms, after)};
   PaymentOutbox::Page page;
   if (call.http.query.contains("claim")) {
@@ -176,6 +178,7 @@ Result<std::string> list_payments(const ApiCall& call) {
                     returned_json(call.services, one, with_amounts == 1 && view.shows(one.claim)));
   }
   json out = {{"payments", payments}, {"older_to_ms", next}, {"next", next}};
+  if (with_amounts == 1) out["height"] = height.value;
   if (view.height.value > 0) out["access_height"] = view.height.value;
   return out.dump();
 }
@@ -241,6 +244,7 @@ std::vector<ApiRoute> payment_routes() {
   return {
       {.method = "GET",
        .path = "/v1/payments",
+       /// With amounts, `height` is the block up to which the chain's payouts have their order here.
        .summary = "Payment orders of this insurer.",
        .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
        .retry = Retry::runs_again,
@@ -251,7 +255,8 @@ std::vector<ApiRoute> payment_routes() {
                                                    {"claim"}},
        .records_access = true,
        .allows_token = true,
-       .answer = "payments:[Payment] older_to_ms:int|null next:int|null access_height?:int",
+       .answer =
+           "payments:[Payment] older_to_ms:int|null next:int|null height?:int access_height?:int",
        .handler = list_payments},
       {.method = "POST",
        .path = "/v1/payments/send",

@@ -120,6 +120,7 @@ export const listWords = defineWords({
     `The total lacks ${plural(n, 'payment')} whose amount cannot be opened.`,
   ],
   compare: ['与链上对账', 'Compare with the chain'],
+  comparedAt: (block: string) => [`双方数据均截至区块 ${block}`, `Both as of block ${block}`],
   agrees: (sum: string) => [`对账一致：链上本月赔付 ${sum}。`, `The list agrees with the chain: ${sum} in this month.`],
   differs: (n: number, sum: string) => [
     `链上本月赔付 ${sum}，有 ${n} 笔不一致。尚未支付或跨月到账都会造成差异。`,

@@ -56,12 +56,14 @@ const amountOrDash = (fen?: number) => (fen === undefined ? '–' : amount(fen))
 
 async function withAmounts(month: string) {
   let height = 0;
+  let listedAt: number | undefined;
   const rows = await allRows<Payment>(async (after) => {
     const page = await api.get('/v1/payments', { query: { ...periodOf(month), amounts: 1, limit: 1000, after: cursor(after) } });
     height = page.access_height ?? height;
+    listedAt ??= page.height;
     return [page.payments.reverse(), page.next];
   });
-  return { rows, height };
+  return { rows, height, listedAt: listedAt ?? 0 };
 }
 
 /** The list of claims has no personal data, so reading it records no access. */
@@ -159,14 +161,15 @@ function FoundPayments({ text }: { text: string }) {
   return <PaymentTable rows={payments} empty={listWords.noPaymentFound} />;
 }
 
-function Comparison({ month, orders }: { month: string; orders: Payment[] }) {
+/** The chain counts up to the block at which the orders were listed. */
+function Comparison({ month, orders, listedAt }: { month: string; orders: Payment[]; listedAt: number }) {
   const chain = useLoad(
     () =>
       allRows(async (after) => {
         const page = await api.get('/v1/audit/payouts', {
           query: { insurer: config.institution, ...periodOf(month), after: cursor(after) },
         });
-        return [page.entries.filter((one) => one.amount_fen !== 0), page.next];
+        return [page.entries.filter((one) => one.amount_fen !== 0 && one.height <= listedAt), page.next];
       }),
     [],
   );
@@ -180,7 +183,8 @@ function Comparison({ month, orders }: { month: string; orders: Payment[] }) {
       {() => (
         <Panel>
           <Notice tone={differing.length ? 'warn' : 'ok'}>
-            {differing.length ? listWords.differs(differing.length, total) : listWords.agrees(total)}
+            {differing.length ? listWords.differs(differing.length, total) : listWords.agrees(total)}{' '}
+<Height of={listedAt}>{listWords.comparedAt(count(listedAt))}</Height>
           </Notice>
           {byBank.length < payouts.length && <Notice>{listWords.byAccount(money(sumOf(payouts) - sumOf(byBank)))}</Notice>}
           {differing.length > 0 && (
@@ -220,7 +224,7 @@ function MonthWithAmounts({ month, state }: { month: string; state: string }) {
   const hidden = shown.filter((row) => row.amount_fen === undefined).length;
   return (
     <Loaded of={load}>
-      {({ rows, height }) => (
+      {({ rows, height, listedAt }) => (
         <>
           <div class="row">
             <h2 class="desk-sum">{listWords.total(shown.length, money(sumOf(shown)))}</h2>
@@ -233,7 +237,7 @@ function MonthWithAmounts({ month, state }: { month: string; state: string }) {
           </div>
           <WriteState write={saving} />
           {hidden > 0 && <Notice tone="warn">{listWords.withoutAmount(hidden)}</Notice>}
-          {compares && <Comparison month={month} orders={rows} />}
+          {compares && <Comparison month={month} orders={rows} listedAt={listedAt} />}
           <Panel>
             <PaymentTable rows={shown} />
           </Panel>
