@@ -83,6 +83,15 @@ bool has_form_of(std::string_view system, std::string_view number) {
   return number.size() >= 5 && std::all_of(number.begin(), number.end(), is_letter_or_digit);
 }
 
+/// A resident number with too many or too few digits, or with a letter in place of a digit. An
+/// unknown system would accept it.
+bool is_mistyped_resident(std::string_view number) {
+  const auto digits =
+      static_cast<std::size_t>(std::count_if(number.begin(), number.end(), is_decimal));
+  return number.size() >= kOldResidentLength && number.size() <= kResidentLength + 1 &&
+         digits + 2 >= number.size();
+}
+
 std::string wrong_form(std::string_view number, bool has_residents) {
   if (number.empty()) return "there is no number";
   if (number.find('*') != std::string_view::npos) {
@@ -103,13 +112,6 @@ std::string wrong_form(std::string_view number, bool has_residents) {
 
 }  // namespace
 
-bool is_like_resident_number(std::string_view number) {
-  const auto digits =
-      static_cast<std::size_t>(std::count_if(number.begin(), number.end(), is_decimal));
-  return number.size() >= kOldResidentLength && number.size() <= kResidentLength + 1 &&
-         digits + 2 >= number.size();
-}
-
 bool has_resident_form(std::string_view number) {
   return number.size() == kResidentLength && are_digits(number.substr(0, kResidentLength - 1)) &&
          (is_decimal(number.back()) || number.back() == 'X');
@@ -125,8 +127,7 @@ Result<PersonNumber> read_person_number(std::string_view text,
   if (has_residents) {
     if (const auto present = present_form(number)) return read_resident(*present);
   }
-  // An unknown system would accept it.
-  const bool is_mistyped = has_residents && is_like_resident_number(number);
+  const bool is_mistyped = has_residents && is_mistyped_resident(number);
   for (const auto& system : systems) {
     if (!is_mistyped && has_form_of(system, number)) return PersonNumber{number, std::nullopt};
   }

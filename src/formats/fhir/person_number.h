@@ -38,10 +38,6 @@ struct PersonNumber {
 Result<PersonNumber> read_person_number(std::string_view text,
                                         const std::vector<std::string>& systems);
 
-/// A resident number with too many or too few digits, or with a letter in place of a digit, has
-/// this form too. Requires: a normalized number.
-bool is_like_resident_number(std::string_view number);
-
 /// Whether the number has 17 digits followed by a digit or X. Requires: a normalized number.
 bool has_resident_form(std::string_view number);
 

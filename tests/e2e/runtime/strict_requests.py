@@ -59,6 +59,12 @@ def name_wrong_fields(net, record):
     refuse(net, COMPLIANCE, "GET", log + "&form_ms=1", "", 400, "'form_ms'", "from_ms")
     refuse(net, COMPLIANCE, "GET", log + "&limit=0", "", 400, "'limit'")
     refuse(net, COMPLIANCE, "GET", log + "&from_ms=2&to_ms=1", "", 400, "'to_ms'")
+    for target in ("/v1/claims?filed_from_ms=2&filed_to_ms=1", "/v1/payments?from_ms=2&to_ms=1"):
+        refuse(net, "insurer-a-adjuster", "GET", target, "", 400, "the period ends before it begins")
+    reversed_period = {"person": {"value": PERSON}, "from_ms": 2, "to_ms": 1}
+    refuse(net, COMPLIANCE, "POST", "/v1/audit/person", reversed_period, 400, "the period ends before it begins")
+    refused = net.cli("insurer-a-adjuster", "claim", "list", "--from", "2026-01-05", "--to", "2026-01-04", fine=(2,))
+    network.check("the period ends before it begins" in refused["message"], refused)
     refuse(net, COMPLIANCE, "GET", "/v1/claims?state=opend", "", 400, "'state'", "opened")
     refuse(net, DOCTOR, "POST", "/v1/discharges?request_id=1", "{}", 400, "'request_id'")
     refuse(net, DOCTOR, "GET", "/v1/claims/" + "0" * 64, "", 404)

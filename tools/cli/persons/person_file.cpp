@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "attestation/person_number.h"
+#include "cli/audit/audit_query.h"
 #include "cli/runtime/terminal.h"
 #include "formats/input/row_sources.h"
 #include "formats/input/table_cells.h"
@@ -161,6 +162,7 @@ Result<std::string> read_one_person(const Context& context, const std::string& n
   if (number.empty() == path.empty()) {
     return fail(Errc::bad_argument, "name the person with --person or --person-file");
   }
+  note_mistyped_number(number);
   if (path.empty()) return number;  // the node checks it
   TRY(std::vector<std::string> systems, person_systems(context));
   TRY(PersonFile file, PersonFile::open(path, std::move(systems)));

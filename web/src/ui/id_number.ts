@@ -19,6 +19,7 @@ export const notFoundText = (typed: string, usual: string) =>
 
 export async function searchClaims(body: PostBody<'/v1/claims/search'> & { text: string }) {
   const found = await api.post('/v1/claims/search', { body });
-  if (!body.after && found.claims.length === 0 && hasWrongCheckDigit(normalized(body.text))) throw badInput(idNumberWords.invalid);
+  if (!body.after && found.claims.length === 0 && hasWrongCheckDigit(normalized(body.text)))
+    throw badInput(idNumberWords.invalid);
   return found;
 }

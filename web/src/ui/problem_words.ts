@@ -57,6 +57,8 @@ const ofConsole: Record<string, string> = defineWords({
   ],
 });
 
+const NO_ID_NUMBER = 'This is no valid ID number.';
+
 /**
  * Ordinary mistakes, by a part of the node's message; the first match counts. English stands here only where the message
  * speaks of the API or the command line.
@@ -127,14 +129,17 @@ export const CAUSES: Phrase[] = [
   ['the person revoked a consent for this institution after', '被保险人此后撤回过对该机构的授权，须重新签署。'],
   ['is the one that would read', '本机构不能为自己见证。请被保险人到医保局或其他医院领取授权码。'],
 
-  ['nothing was found, and this is no valid ID number', '未找到记录，且这不是有效的身份证号码。请核对。', 'Nothing was found, and this is no valid ID number.'],
-  ["the person's number: ", '这不是有效的证件号码。请对照证件更正。', 'This is no valid ID number. Compare it with the card.'],
-  ['a resident number has 18 characters', '身份证号码应为 18 位。'],
-  ['a resident number has 17 digits and then', '身份证号码应为 17 位数字加一位数字或 X，请留意字母 O 与数字 0。'],
-  ["the number's last character does not fit", '身份证号码的校验位不符。'],
-  ['the birth date in the number is no date', '身份证号码中的出生日期无效。'],
+  [
+    'nothing was found, and this is no valid ID number',
+    '未找到记录，且这不是有效的身份证号码。请核对。',
+    'Nothing was found, and this is no valid ID number.',
+  ],
+  ['a resident number has 18 characters', '身份证号码应为 18 位。', NO_ID_NUMBER],
+  ['a resident number has 17 digits and then', '身份证号码应为 17 位数字加一位数字或 X，请留意字母 O 与数字 0。', NO_ID_NUMBER],
+  ["the number's last character does not fit", '身份证号码的校验位不符。', NO_ID_NUMBER],
+  ['the birth date in the number is no date', '身份证号码中的出生日期无效。', NO_ID_NUMBER],
   ['the number is masked', '证件号码含有星号，须提供完整号码。'],
-  ["this text is no person's number", '这不是有效的证件号码。'],
+  ["this text is no person's number", '这不是有效的证件号码。', NO_ID_NUMBER],
 
   ['the portal has used its half of', '门户今日的办理额度已用完。请明天再试，或到窗口办理。'],
   ['this code was used before; the person', '该授权码已使用过。请被保险人重新领取。'],

@@ -74,7 +74,13 @@ function About(props: Props) {
             {version === REPLACING && <p>{words.replaces[language]}</p>}
             {lines.map(({ liability, invoice, eligible, by_tiers, paid }, place) => (
               <p key={place}>
-                {words.calculation(liability, invoice === NO_INVOICE ? null : invoice + 1, [eligible, by_tiers, paid].map((one) => money(one, genesis)))[language]}
+                {
+                  words.calculation(
+                    liability,
+                    invoice === NO_INVOICE ? null : invoice + 1,
+                    [eligible, by_tiers, paid].map((one) => money(one, genesis)),
+                  )[language]
+                }
               </p>
             ))}
             {reasons.map(({ code }) => (
@@ -258,38 +264,38 @@ export function Report({ name, result, language }: { name: string; result: Judge
   const isFull = wantsFull || isPrinted;
   const holds = result.verdict === 'holds';
   return (
-      <article class="panel" data-verdict={result.verdict} data-file={name}>
-        <header class="proof-result">
-          <svg viewBox="0 0 24 24" class={holds ? 'ok' : 'bad'} aria-hidden="true">
-            <circle cx="12" cy="12" r="12" />
-            <path d={holds ? 'm6.8 12.4 3.5 3.5 7-7.4' : 'm7.5 7.5 9 9m0-9-9 9'} />
-          </svg>
-          <div>
-            <h1 class={holds ? 'ok' : 'bad'}>{(holds ? words.verified : words.notVerified)[language]}</h1>
-            <p>{holds ? labelled(summaryOf({ result, language, isFull })[0])[1] : advice[result.verdict][language]}</p>
-            <small class="soft proof-name">
-              {words.evidence[language]} · {printable(name)}
-            </small>
-          </div>
-          <button type="button" class="button" onClick={printAll}>
-            {words.print[language]}
+    <article class="panel" data-verdict={result.verdict} data-file={name}>
+      <header class="proof-result">
+        <svg viewBox="0 0 24 24" class={holds ? 'ok' : 'bad'} aria-hidden="true">
+          <circle cx="12" cy="12" r="12" />
+          <path d={holds ? 'm6.8 12.4 3.5 3.5 7-7.4' : 'm7.5 7.5 9 9m0-9-9 9'} />
+        </svg>
+        <div>
+          <h1 class={holds ? 'ok' : 'bad'}>{(holds ? words.verified : words.notVerified)[language]}</h1>
+          <p>{holds ? labelled(summaryOf({ result, language, isFull })[0])[1] : advice[result.verdict][language]}</p>
+          <small class="soft proof-name">
+            {words.evidence[language]} · {printable(name)}
+          </small>
+        </div>
+        <button type="button" class="button" onClick={printAll}>
+          {words.print[language]}
+        </button>
+        {holds && !isPrinted && (
+          <button type="button" class="button proof-full" aria-pressed={isFull} onClick={() => setWantsFull(!isFull)}>
+            {words.details[language]}
           </button>
-          {holds && !isPrinted && (
-            <button type="button" class="button proof-full" aria-pressed={isFull} onClick={() => setWantsFull(!isFull)}>
-              {words.details[language]}
-            </button>
-          )}
-        </header>
-        {holds ? (
-          <Proved name={name} result={result} language={language} isFull={isFull} isWhole={isPrinted} />
-        ) : (
-          <details class="proof-more">
-            <summary>{words.failedCheck[language]}</summary>
-            <p class="mono" lang="en" translate={false}>
-              {printable(result.detail.slice(0, 300))}
-            </p>
-          </details>
         )}
-      </article>
+      </header>
+      {holds ? (
+        <Proved name={name} result={result} language={language} isFull={isFull} isWhole={isPrinted} />
+      ) : (
+        <details class="proof-more">
+          <summary>{words.failedCheck[language]}</summary>
+          <p class="mono" lang="en" translate={false}>
+            {printable(result.detail.slice(0, 300))}
+          </p>
+        </details>
+      )}
+    </article>
   );
 }

@@ -137,7 +137,8 @@ async function closeMonth(page: Page, claim: string) {
   const later = net.newPerson();
   await net.enrol([later]);
   const paidLater = (await net.reportStay(later, [['手术费', 42000, 'A']])).claims[0].claim;
-  while (!['paid', 'closed'].includes((await net.cli(ADJUSTER, 'claim', 'show', paidLater)).state)) await page.waitForTimeout(200);
+  while (!['paid', 'closed'].includes((await net.cli(ADJUSTER, 'claim', 'show', paidLater)).state))
+    await page.waitForTimeout(200);
   await button(page, 'Compare with the chain').click();
   await see(page, /The list agrees with the chain.*Both as of block \d/);
   await check(page, 'payments');

@@ -1,8 +1,20 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
 import { check, expectError, net, newPage, PHONE, press, see, signIn, story } from '../harness';
 
 const OFFICER = 'hospital-a-registrar';
+
+async function sendBrokenLog(page: Page, time: string, person: string) {
+  const broken = Array.from({ length: 12 }, (_, at) => `昨天,E${at},${person},R\n`).join('');
+  writeFileSync(`${net.root}/broken.csv`, `time,reader,person,action\n${time},DR,${person},R\n${broken}`);
+  await page.getByLabel('Send a log').setInputFiles(`${net.root}/broken.csv`);
+  await press(page, 'Show all 12');
+  await page.getByRole('row', { name: /^14 its time is not like/ }).waitFor();
+  await check(page, 'access-logs-unreadable');
+  const [saved] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the unreadable lines')]);
+  assert.equal(readFileSync(await saved.path(), 'utf8'), `\uFEFFtime,reader,person,action\n${broken}`);
+}
 
 story('a clerk connects a system and finds a lost line; auditor, counter and phone see the accesses', async () => {
   const person = net.newPerson();
@@ -39,14 +51,7 @@ story('a clerk connects a system and finds a lost line; auditor, counter and pho
   await check(page, 'access-logs-doubt');
   await press(page, 'Read the file again');
   await see(page, '0 new accesses');
-  const broken = Array.from({ length: 12 }, (_, at) => `昨天,E${at},${person},R\n`).join('');
-  writeFileSync(`${net.root}/broken.csv`, `time,reader,person,action\n${time},DR,${person},R\n${broken}`);
-  await page.getByLabel('Send a log').setInputFiles(`${net.root}/broken.csv`);
-  await press(page, 'Show all 12');
-  await page.getByRole('row', { name: /^14 its time is not like/ }).waitFor();
-  await check(page, 'access-logs-unreadable');
-  const [saved] = await Promise.all([page.waitForEvent('download'), press(page, 'Save the unreadable lines')]);
-  assert.equal(readFileSync(await saved.path(), 'utf8'), `\uFEFFtime,reader,person,action\n${broken}`);
+  await sendBrokenLog(page, time, person);
   await page.getByLabel('Issuers of patient ids').fill('HIS');
   await press(page, 'Save the issuers');
   await see(page, '0 accesses got a person');

@@ -244,7 +244,7 @@ std::vector<ApiRoute> payment_routes() {
   return {
       {.method = "GET",
        .path = "/v1/payments",
-       /// With amounts, `height` is the block up to which the chain's payouts have their order here.
+       /// With amounts, `height` names the block at which the list was read.
        .summary = "Payment orders of this insurer.",
        .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
        .retry = Retry::runs_again,

@@ -340,7 +340,9 @@ Result<void> check_typed_number(const Services& services, const v1::SearchInput&
   if (in.person) TRY(v1::number_of(services, *in.person));
   const std::string text = normalized(in.text.value_or(""));
   const auto person = fhir::read_person_number(text, services.genesis.person_id_systems);
-  if (person || !fhir::is_like_resident_number(text)) return ok();
+  const auto digits = std::ranges::count_if(text, [](char c) { return c >= '0' && c <= '9'; });
+  // A resident number has 15 or 18 characters; a slip adds, drops or replaces one.
+  if (person || digits < 14 || text.size() > 19 || std::ssize(text) > digits + 2) return ok();
   return api::bad_body("nothing was found, and this is no valid ID number: " +
                        person.error().context);
 }

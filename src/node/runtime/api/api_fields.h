@@ -13,8 +13,8 @@ Field person_field();
 Fields window_fields();  ///< the time of an audit question
 Fields scope_fields();   ///< of a consent
 
-/// Checks names and types of all parameters and members, and that no period ends before it begins;
-/// handlers check the other values. Every GET accepts min_height, every POST request_id.
+/// Checks names and types of all parameters and members; handlers check the values. Every GET
+/// accepts min_height, every POST request_id.
 /// Returns: the body; Errc::bad_argument with the field and what is allowed; the errors of
 /// body_object().
 Result<nlohmann::json> check_fields(const ApiRoute& route, const net::HttpRequest& request);

@@ -1,7 +1,19 @@
 // The systems that report accesses. A data officer sends, checks and ends those of the own institution.
 
 import { useState } from 'preact/hooks';
-import { api, badInput, type Client, count, download, hasRole, isKind, type PostAnswer, readBytes, useLoad, useWrite } from '../../core';
+import {
+  api,
+  badInput,
+  type Client,
+  count,
+  download,
+  hasRole,
+  isKind,
+  type PostAnswer,
+  readBytes,
+  useLoad,
+  useWrite,
+} from '../../core';
 import {
   type Choices,
   type Column,

@@ -12,9 +12,7 @@ export type Opened = { decisions: Decision[]; papers: string[]; recorded?: Escro
 
 /** docs/spec/formats.md, Opened claim. */
 export function openedClaimText(opened: Opened, evidence: string): string {
-  const decisions = opened.decisions
-    .filter((one) => one.opening)
-    .map((one) => ({ number: one.number, ...one.opening }));
+  const decisions = opened.decisions.filter((one) => one.opening).map((one) => ({ number: one.number, ...one.opening }));
   return `${JSON.stringify({ decisions, evidence, format: 'baolian-opened-claim', version: 1 }, null, 1)}\n`;
 }
 

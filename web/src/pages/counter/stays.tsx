@@ -144,8 +144,11 @@ async function search(text: string): Promise<Row[]> {
     if (found?.stays.length) return found.stays;
   }
   if (isName) return [];
-  const found = await api.post('/v1/claims/search', { body: { text } }).catch((error: Error & { status: number }) =>
- error.message.includes('no valid ID number') ? Promise.reject(error) : unlessUnfit(error));
+  const found = await api
+    .post('/v1/claims/search', { body: { text } })
+    .catch((error: Error & { status: number }) =>
+      error.message.includes('no valid ID number') ? Promise.reject(error) : unlessUnfit(error),
+    );
   // A claim keeps its person when the stay is corrected to another one, so it must not lead to that stay.
   if (found?.searched_by.includes('person')) return [];
   const ids = [...new Set(found?.claims.map((one) => one.encounter))];

@@ -29,7 +29,9 @@ function ClaimList() {
   const members = useLoad(() => api.get('/v1/audit/members', { query: { limit: 1 } }), []);
   const hospitals = (members.data?.institutions ?? []).filter((one) => one.kinds.includes('hospital'));
   const { from, to, due, ...named } = filter;
-  const times = { filed_from_ms: timeOf(from), filed_to_ms: timeOf(to, DAY_MS), due_before_ms: timeOf(due, DAY_MS) };
+  // Otherwise the day before `from` would give an empty period, which the node does not refuse.
+  const end = timeOf(to, to < from ? 0 : DAY_MS);
+  const times = { filed_from_ms: timeOf(from), filed_to_ms: end, due_before_ms: timeOf(due, DAY_MS) };
   const query = { newest: 1 as const, state: named.state, reporter: named.reporter, ...times };
   const counted = useLoad(async () => {
     const { total = 0 } = await api.get('/v1/claims', { query: { ...query, count: 1, limit: 1 } });

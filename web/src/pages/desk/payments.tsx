@@ -184,7 +184,7 @@ function Comparison({ month, orders, listedAt }: { month: string; orders: Paymen
         <Panel>
           <Notice tone={differing.length ? 'warn' : 'ok'}>
             {differing.length ? listWords.differs(differing.length, total) : listWords.agrees(total)}{' '}
-<Height of={listedAt}>{listWords.comparedAt(count(listedAt))}</Height>
+            <Height of={listedAt}>{listWords.comparedAt(count(listedAt))}</Height>
           </Notice>
           {byBank.length < payouts.length && <Notice>{listWords.byAccount(money(sumOf(payouts) - sumOf(byBank)))}</Notice>}
           {differing.length > 0 && (

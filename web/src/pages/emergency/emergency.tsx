@@ -2,7 +2,20 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { api, downloadRecord, type PostAnswer, readiness, useLoad, useStore, useWrite, wordFor } from '../../core';
-import { canWrite, Dialog, Form, Head, Loaded, Notice, notFoundText, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
+import {
+  canWrite,
+  Dialog,
+  Form,
+  Head,
+  Loaded,
+  Notice,
+  notFoundText,
+  Panel,
+  Table,
+  TextField,
+  WriteButton,
+  WriteState,
+} from '../../ui';
 import { type Treated, Treatment } from './treatment';
 import { kindWords, words } from './words';
 
