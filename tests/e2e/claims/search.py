@@ -98,8 +98,8 @@ def check_short_ids(net, claim):
 def check_mistyped(net):
     """The check character of the first number is wrong, and the second lacks a digit."""
     for number in ("110101199003070001", "11010119900307001"):
-        for profile, path, body in ((ADJUSTER, "/v1/claims/search", {"text": number}),
-                                    (AUDITOR, "/v1/audit/person", {"person": {"value": number}})):
+        for profile, path, body in ((AUDITOR, "/v1/audit/person", {"person": {"value": number}}),
+                                    (ADJUSTER, "/v1/claims/search", {"text": number})):
             status, answer = net.post(profile, path, body)
             check(status == 400 and "number" in answer["message"], f"{path}: {answer}")
     done = net.run(net.programs.cli, "--profile", net.profile(ADJUSTER), "claim", "search", "--person", FIRST[:-1] + "7")

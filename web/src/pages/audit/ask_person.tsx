@@ -2,7 +2,17 @@
 
 import { useState } from 'preact/hooks';
 import { type Client, isKind, normalized, type PostBody, type Problem, useWrite } from '../../core';
-import { Head, Loading, notFoundText, TextField, WriteButton, WriteState } from '../../ui';
+import {
+  Head,
+  hasWrongCheckDigit,
+  idNumberWords,
+  Loading,
+  Notice,
+  notFoundText,
+  TextField,
+  WriteButton,
+  WriteState,
+} from '../../ui';
 import { AccessAnswer } from './access_answer';
 import type { PersonAnswer } from './access_words';
 import { personSummary } from './findings';
@@ -50,6 +60,8 @@ export function AskPerson({ tabs, question }: WithTabs & { question: ReturnType<
         <WriteButton write={write}>{words.ask}</WriteButton>
       </Question>
       <WriteState write={write} />
+      {/* The node also answers for a mistyped number if somebody has searched for it. */}
+      {shown && hasWrongCheckDigit(shown.number) && <Notice tone="warn">{idNumberWords.invalid}</Notice>}
       {shown ? (
         <AccessAnswer title={personSummary(shown.answer)} about={shown.number} answer={shown.answer} />
       ) : (

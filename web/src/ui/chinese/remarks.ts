@@ -120,10 +120,7 @@ export const REMARKS: Phrase[] = [
   // Access logs and lists of patients.
   ['its time is not like 2026-12-21 08:02:11, with the year first', '时间无法识别，应形如 2026-12-21 08:02:11，年份在前。'],
   ['it names no patient; fill in…WORD=ignored', '没有患者。请补填；如该操作不涉及患者，请删除此行。'],
-  [
-    'its outcome in column {} is not known; name it…ignore={}',
-    '第 $1 列的操作结果无法识别。请改为“成功”或“失败”，或不读取第 $2 列。',
-  ],
+  ['its outcome in column {} is not known…ignore={}', '第 $1 列的操作结果无法识别。请改为“成功”或“失败”，或不读取第 $2 列。'],
   ['its outcome is none of 0 (success), 4, 8 and 12', '操作结果应为 0（成功）、4、8 或 12。'],
   ['it ends before its action', '此行不完整，缺少操作类型。'],
   ['a spreadsheet rounded its log number; export the log again', '日志编号已被表格软件截断，请重新导出。'],
