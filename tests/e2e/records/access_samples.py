@@ -18,6 +18,7 @@ from support.log_senders import OFFICER
 from support.network import bundles, check
 
 AT = "2026-12-22T12:00:00+08:00"
+ISSUER = "HOSP-A"  # of the ids in patients.csv
 COUNTS = ("accesses", "repeated", "ignored", "unassigned", "too_old", "waiting", "missing")
 
 
@@ -38,7 +39,7 @@ def expected(folder):
 def check_trials(net, files):
     for system in {one[0] for one in files.values()}:
         names = [name for name, one in files.items() if one[0] == system]
-        answer = json.loads(net.run(net.programs.cli, "access", "try", *names, "--at", AT, "--json").stdout)
+        answer = json.loads(net.run(net.programs.cli, "access", "try", *names, "--issuer", ISSUER, "--at", AT, "--json").stdout)
         for name, tried in zip(names, answer["files"], strict=True):
             rows = sorted((row["first"][5:16].replace("T", " "), row["patient"], row["reader"], row["by"], row["kind"], row["count"])
                           for row in tried["rows"])
@@ -49,6 +50,7 @@ def check_chain(net, folder, files):
     for kind in ("patients", "staff"):
         net.cli(OFFICER, "access", kind, folder / f"{kind}.csv")
     for name, (system, counts, _) in files.items():
+        net.cli(OFFICER, "access", "issuers", "--system", system, ISSUER)
         answer = net.cli(OFFICER, "access", "send", name, "--system", system)
         check([answer[count] for count in COUNTS] == counts, f"{name}: {answer}")
         log_senders.report(net, system)
