@@ -57,6 +57,7 @@
 #include "node/insurance/products/statistics_agent.h"
 #include "node/interfaces/dashboard/totals.h"
 #include "node/interfaces/explorer/hash_index.h"
+#include "node/interfaces/notices/notice_routes.h"
 #include "node/interfaces/phone/person_routes.h"
 #include "node/interfaces/systems/fhir_routes.h"
 #include "node/interfaces/systems/port_programs.h"
@@ -91,6 +92,7 @@
 #include "node/runtime/store/store_copy.h"
 #include "node/runtime/store/store_history.h"
 #include "node/runtime/submit/readiness.h"
+#include "node/runtime/upgrade/plain_files.h"
 #include "replica/replica.h"
 
 namespace baolian::node {
@@ -197,7 +199,6 @@ struct InstitutionParts::State : Base, InstitutionStores {
   BureauClient bureaus{services, counter_exchange};
   PreExistingQuery history{services, *contents,
                            std::bind_front(&Monitor::set_problem, &monitor, "history program")};
-  std::optional<FileChannel> notice_channel;
   NoticeProgram notice_program{reconciler, config,
                                std::bind_front(&Monitor::set_problem, &monitor, "notice program")};
   std::unique_ptr<NotificationOutbox> notices;
@@ -291,11 +292,12 @@ struct InstitutionParts::State : Base, InstitutionStores {
 };
 
 Result<void> InstitutionParts::State::open_discharges() {
-  TRY(FileChannel channel, FileChannel::open(config.data_directory + "/notices"));
-  notice_channel.emplace(std::move(channel));
-  NoticeChannel* chosen = &*notice_channel;
-  if (!config.notice_program.empty()) chosen = &notice_program;
-  notices = std::make_unique<NotificationOutbox>(*local, *chosen, reconciler);
+  TRY(move_notice_files(config.data_directory + "/notices", *local));
+  notices = std::make_unique<NotificationOutbox>(
+      *local, config.notice_program.empty() ? nullptr : &notice_program, reconciler,
+      [this](std::string_view person) {
+        return keys.keyed_hash("notice-person", as_bytes(person));
+      });
   TRY(attestor, Attestor::open(services, *notices));
   access_notices.emplace(services, *notices);
   phones.emplace(services, *attestor);
@@ -333,7 +335,7 @@ Result<void> InstitutionParts::State::open_discharges() {
 Result<void> InstitutionParts::State::open_claims() {
   const std::string& data = config.data_directory;
   TRY(payment_service,
-      EmbeddedPaymentService::open(reconciler, data + "/payment-service", wall_clock));
+      EmbeddedPaymentService::open(reconciler, *local, data + "/payment-service", wall_clock));
   const auto is_owed = [this](const PaymentOrder& one) {
     return is_unpaid(services.state(), one.claim, one.number) && monitor.has_caught_up() &&
            death_warnings->has_asked_reporter(one.claim);
@@ -464,10 +466,8 @@ void InstitutionParts::State::on_event(const ChainEvent& one) {
 }
 
 Result<Next> InstitutionParts::State::remove_old_files() {
-  // These folders have files for each claim, so the start does not wait for their listing.
-  for (const char* folder : {"/vault/records", "/notices", "/payment-service"}) {
-    if (!has_swept) (void)files::sweep_temporaries(config.data_directory + folder);
-  }
+  // This folder has files for each claim, so the start does not wait for its listing.
+  if (!has_swept) (void)files::sweep_temporaries(config.data_directory + "/vault/records");
   has_swept = true;
   const auto done = local->rows().rewrite_old_files(reconciler.stopping());
   if (done) return Next::within(kLapseDayMs);
@@ -503,6 +503,7 @@ Next InstitutionParts::State::update_warnings() {
   report_needs();
   monitor.set_problem("storage key", reencryption.warning(wall_clock()));
   monitor.set_problem("local rows", local->rows().problem());
+  monitor.set_problem("personal accounts", plain_accounts_warning(config.data_directory));
   monitor.set_problem("rejected stays", rejected_stays_warning(*local));
   return Next::within(1'000);
 }
@@ -653,6 +654,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  all.drafts->routes(),
                  phone_routes(*all.phones),
                  my_routes(*all.phones, *all.letter_counter),
+                 notice_routes(*all.notices, *all.phones),
                  search_routes(),
                  fhir_claim_routes(),
                  fhir_audit_routes(all.audit->routes(desk::bill_json))});

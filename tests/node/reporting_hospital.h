@@ -12,8 +12,9 @@
 #include "node/claims/discharges/discharge_reporter.h"
 #include "node/claims/discharges/reported_numbers.h"
 #include "node/hospital_node.h"
-#include "node/persons/correspondence/notice_channel.h"
+#include "node/persons/correspondence/notification_outbox.h"
 #include "node/runtime/store/tables.h"
+#include "node/test_store.h"
 
 namespace baolian::node {
 namespace {
@@ -93,10 +94,9 @@ struct Hospital : test::HospitalNode {
 
   std::unique_ptr<PublicContents> contents = PublicContents::open(path("contents")).value();
   ClaimantIndex claimants{services().store};
-  FileChannel channel = FileChannel::open(path("notices")).value();
   Reconciler never_run{wall_clock};  ///< notices stay in the outbox
   std::unique_ptr<NotificationOutbox> notices =
-      std::make_unique<NotificationOutbox>(services().store, channel, never_run);
+      std::make_unique<NotificationOutbox>(services().store, nullptr, never_run, test::person_key);
   UnfiledEncounters stays{services().store, kek(),
                           std::bind_front(subjects_of_stay, std::cref(services()))};
   ClaimFiler filings{services(), stays, claimants, *notices};

@@ -4,12 +4,18 @@
 #include <memory>
 #include <string>
 
+#include "crypto/hash.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node::test {
 
 inline std::unique_ptr<LocalStore> open_store(const std::string& data_directory) {
   return LocalStore::open(data_directory + "/local", crypto::Secret::copy_of(Bytes(32, 9))).value();
+}
+
+/// For the NotificationOutbox of a test.
+inline Salt person_key(std::string_view person) {
+  return Salt::from(crypto::sha256(as_bytes(person)).view());
 }
 
 inline std::size_t waiting_notices(const LocalStore& store) {

@@ -14,6 +14,7 @@
 #include "cli/interfaces/interface_commands.h"
 #include "cli/interfaces/token_commands.h"
 #include "cli/lab/lab_commands.h"
+#include "cli/persons/notice_commands.h"
 #include "cli/records/access_log_commands.h"
 #include "cli/regions/region_commands.h"
 #include "cli/risk/flag_commands.h"
@@ -53,6 +54,7 @@ void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
   baolian::cli::add_payment_commands(app, context);
   baolian::cli::add_account_commands(app, context);
   baolian::cli::add_letter_commands(app, context);
+  baolian::cli::add_notice_commands(app, context);
   baolian::cli::add_desk_commands(app, context);
   baolian::cli::add_catalog_commands(app, context);
   baolian::cli::add_lab_commands(app, context);

@@ -76,8 +76,7 @@ class HeartPatient:
         self.expect(DRUG in [item["name"] for item in treatment["items"]], f"the doctor reads {treatment}")
         self.story.tell(f"the doctor reads the bill of {bills[0]['custodian_name']}: diagnosis {treatment['diagnoses'][0]['code']}, "
                         f"and the blood thinner {DRUG} ({round((time.monotonic() - start) * 1000)} ms)")
-        self.wait("the notices of both hospitals",
-                  lambda: len(list(self.network.directory.glob("nodes/*/data/notices/*-emergency_access.txt"))) >= 2)
+        self.network.wait_for_notices("hospital-*", "emergency_access", 2)
         self.wait("the flag", lambda: self.flags("hospital-b-compliance", "open", topic="emergency"))
         self.story.conclude("The record opened without a consent. The patient is told, and hospital B's compliance officer must review it.")
 

@@ -205,7 +205,5 @@ class Payments:
     def notices(self):
         """Each step told the person something, and nothing medical."""
         for node, words in (("hospital-a", "filed"), ("insurer-a", "paid")):
-            folder = self.network.directory / "nodes" / node / "data" / "notices"
-            texts = [path for path in folder.iterdir() if path.stem.endswith(words)]
-            self.expect(texts, f"{node} wrote no notice of {words}")
+            self.network.wait_for_notices(node, words)
         self.story.detail("通知 notices lie ready for the persons, without medical content")

@@ -37,6 +37,7 @@ NODES = {"hospital-a": HOSPITAL, "hospital-b": HOSPITAL, "insurer-a": INSURER, "
 NO_CONSENT_FEN = 258860
 CONSOLE_PORTS = range(7176, 7181)  # in the order of NODES, so the bureau has 7180
 DISCHARGE_EVERY_S = 3
+NOTICE_ADAPTER = pathlib.Path(__file__).resolve().parents[2] / "examples/ports/notify_files.py"
 OUTCOMES = {"filed": "a claim is filed", "unfiled": "no claim is filed", "invited": "the patient is asked for a consent"}
 
 
@@ -89,10 +90,21 @@ class Network:
                          "--console-demo", *options])
         for number, config in enumerate(sorted(self.directory.glob("nodes/insurer*/node.toml")), 1):
             config.write_text(config.read_text(encoding="utf-8") + f'service_telephone = "400-000-{number:04}"\n', encoding="utf-8")
+        for node in self.nodes:
+            adapter = [sys.executable, "-S", str(NOTICE_ADAPTER), str(self.directory / "notices" / node)]
+            with open(self.directory / "nodes" / node / "node.toml", "a", encoding="utf-8") as settings:
+                settings.write(f"notice_program = {json.dumps(adapter, ensure_ascii=False)}\n")
         (self.directory / laboratory.FOLDER).mkdir()
         with open(self.directory / "nodes/bureau/node.toml", "a", encoding="utf-8") as bureau:
             bureau.write(f"lab_folder = {json.dumps(str(self.directory / laboratory.FOLDER), ensure_ascii=False)}\n")
         return {name: node["console"] for name, node in zip(self.nodes, json.loads(made.stdout)["nodes"])}
+
+    def wait_for_notices(self, node: str, kind: str, count: int = 1) -> None:
+        """`node` can be a pattern."""
+        deadline = time.monotonic() + 30
+        while len(list(self.directory.glob(f"notices/{node}/*-{kind}.txt"))) < count:
+            expect(time.monotonic() < deadline, f"{node} delivered no notice '{kind}'")
+            time.sleep(0.05)
 
     def has_pages(self) -> bool:
         return (self.binaries.parent / "share/baolian/console/index.html").exists()
@@ -292,11 +304,7 @@ class Story:
         report = self.discharge("no_consent")
         expect(report["outcome"] == "invited" and not report["claims"], "nothing was to be filed")
         self.nothing_public(report, "no_consent")
-        notices = self.network.directory / "nodes" / "hospital-a" / "data" / "notices"
-        deadline = time.monotonic() + 10
-        while not any(path.name.endswith("-invited.txt") for path in notices.iterdir()):
-            expect(time.monotonic() < deadline, "no invitation was written")
-            time.sleep(0.05)
+        self.network.wait_for_notices("hospital-a", "invited")
         self.detail("邀请 an invitation without medical content is written for the person")
         self.network.ask("bureau-officer", "consent", "give", "--person", person_of("no_consent"), "--grantee",
                          self.network.institution("insurer-a"), "--purpose", "HPAYMT", "--form", "counter-0001")

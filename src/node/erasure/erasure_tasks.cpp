@@ -300,7 +300,7 @@ Result<ErasureTasks::Schedule> ErasureTasks::schedule(const Locked&, const std::
       const std::string text =
           notice_text(NoticeKind::erasure, name, {"", name + "的服务窗口", ""});
       TRY(notices_.post({{}, task.notice, NoticeKind::erasure, number, text}));
-      if (!out.owed) out.owed = Next::retry("a notice is not delivered yet");
+      if (!out.owed) out.owed = Next::retry("a notice is not delivered yet: `baolian notice list`");
     } else {
       const std::uint64_t delay = delay_of_visit(visit_key(services_, task.record));
       out.times.emplace(std::max(*progress.not_before + delay, task.postponed_to), i);

@@ -172,7 +172,7 @@ def check_amounts(net, traffic, terms, listed):
 
 
 def check_paid_once(net, insurer, amounts):
-    """One claims.pay of each decision on the chain, one file in the payment service of each that is not 0."""
+    """One claims.pay of each decision on the chain, and one payment for each that is not 0."""
     entries = net.cli("bureau-auditor", "audit", "payouts", "--insurer", net.institution(insurer))["entries"]
     settled = {(e["height"], e["leaf"]) for e in entries if e["operation"] == "claims.pay" and
                "rejected" not in e["outcome"]}
@@ -189,10 +189,8 @@ def check_paid_once(net, insurer, amounts):
     payments = net.cli(f"{insurer}-adjuster", "payment", "list")["payments"]
     network.check(all(p["state"] == "posted" for p in payments), f"payments are open: {payments}")
     network.check(sorted((p["claim"], p["amount_fen"]) for p in payments) == owed, f"{insurer} owed other payments")
-    files = [json.loads(path.read_text(encoding="utf-8")) for path in service(net, insurer).glob("*.json")]
-    in_files = sorted((f["reference"], int(f["instruction"]["amount"])) for f in files)
-    network.check(in_files == sorted((p["reference"], p["amount_fen"]) for p in payments),
-                  f"{insurer}: {len(files)} payment files, {len(payments)} payments")
+    network.check(len({p["reference"] for p in payments}) == len(payments), f"{insurer}: a reference for each payment")
+    network.check(not list(service(net, insurer).glob("*.json")), f"{insurer} has payments in files")
 
 
 def check_policies(net, insurer, policies, amounts, policy_of, books):
@@ -223,9 +221,8 @@ def between(net, traffic, killer, insurer, number, person, how):
     folder = service(net, insurer)
 
     def made():
-        """Payments to this person, who has this one claim."""
-        files = [json.loads(path.read_text(encoding="utf-8")) for path in folder.glob("*.json")]
-        return sum(1 for file in files if file["instruction"]["payee"] == person)
+        """Orders for this person, who has this one claim."""
+        return [one for one in net.cli(f"{insurer}-adjuster", "payment", "list", "--payees")["payments"] if one.get("payee") == person]
 
     bundle = stay(killer.rng, number, person)
     if how == "late":
@@ -235,7 +232,7 @@ def between(net, traffic, killer, insurer, number, person, how):
     claim = traffic.send(HOSPITALS[0], number, bundle)["claims"][0]["claim"]
     network.wait_for("the claim is decided", 30, lambda: state_of(net, claim) in ("decided", "paid", "closed"), 0.02)
     if how == "late":  # paid, as far as the bank is concerned, and the insurer does not know it
-        network.wait_for("the payment is made", 30, lambda: made() == 1, 0.02)
+        network.wait_for("the order is sent", 30, lambda: any(one["attempts"] for one in made()))
     if how == "refused":
         network.wait_for("the payment is refused", 30, lambda: not (folder / "refuse").exists(), 0.01)
         (folder / "delay_ms").write_text("600000", encoding="utf-8")  # for the next try, if it comes before the kill
@@ -245,7 +242,7 @@ def between(net, traffic, killer, insurer, number, person, how):
         network.check(state_of(net, claim) == "decided", f"{how}: a payment stands on the chain")
     net.start(insurer)
     network.wait_for("the claim is closed", 60, lambda: state_of(net, claim) == "closed")
-    network.check(made() == 1, f"{how}: paid {made()} times")
+    network.check(len(made()) == 1, f"{how}: paid {made()}")
 
 
 def test(make, _):

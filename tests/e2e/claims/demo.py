@@ -18,6 +18,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[3]
 PAYABLE_FEN = {"published_case": 311290, "no_consent": 258860, "year_1": 63000, "year_2": 185000, "limit": 1000000,
                "paper": 63000, "ambiguous": 420000, "refused": 120000, "stopped": 42000}
 OUTCOMES = {**{name: "paid" for name in PAYABLE_FEN}, "not_insured": "not_insured", "stranger": "nothing_filed"}
+NUMBER = re.compile(rb"999999(19|20)\d{9}[\dX]|\*{8}\d{3}[\dX]")  # of a test person, whole or masked
 BUILD_LINES = 7  # that tools/demo.sh prints at most while it installs and builds
 
 
@@ -47,17 +48,21 @@ def check_summary(summary):
                   f"evidence: {summary['evidence']}")
 
 
-def check_nothing_leaked(place):
-    """No node wrote a person's number or an item of a bill in clear: not into its data, not into its log. The embedded
-    payment service is the bank: its own files name payees. Public contents are public."""
-    canaries = [b"99999919", "进口耗材".encode(), "阑尾切除术".encode(), "无家属陪同".encode()]
-    files = [path for path in (place / "nodes").rglob("*") if path.is_file() and "/data/" in str(path)
-             and not {"payment-service", "contents"} & set(path.parts)]
+def check_nothing_leaked(options, place):
+    """No node wrote a person's number or an item of a bill in clear: not into its data, its backup or its log. Public contents
+    name items."""
+    nodes = sorted((place / "nodes").iterdir())
+    for node in nodes:
+        subprocess.run([options.cli, "backup", "--config", node / "node.toml", "--to", place / "backups"], check=True, stdout=subprocess.DEVNULL)
+    files = [path for folder in [*(node / "data" for node in nodes), place / "backups"] for path in folder.rglob("*") if path.is_file()]
+    network.check(len(files) > 200 and len(list(place.glob("backups/*/data/local"))) == len(nodes), "the nodes wrote less than expected")
+    told = [path.read_bytes() for path in place.glob("notices/*/*.txt")]
+    network.check(told and all(NUMBER.match(text) for text in told), "the search finds the numbers in the adapter's files")
+    items = re.compile("进口耗材|阑尾切除术|无家属陪同".encode())
     for path in [*files, *place.glob("*.log")]:
         written = path.read_bytes()
-        for canary in canaries:
-            network.check(canary not in written, f"{canary.decode()} stands in clear in {path.relative_to(place)}")
-    network.check(len(files) > 100, "the nodes wrote less than expected: was the place right?")
+        found = NUMBER.search(written) or ("contents" not in path.parts and items.search(written))
+        network.check(not found, f"{found} stands in clear in {path.relative_to(place)}")
 
 
 def check_running(options, place, output, console_port):
@@ -118,7 +123,7 @@ def test(make, options):
         epoch = json.loads((place / "genesis.json").read_text(encoding="utf-8"))["epoch"]
         network.check(epoch["consensus_kind"] == options.consensus, f"the genesis says {epoch['consensus_kind']}")
         network.check(epoch["protocol_version"] == 4, f"the genesis has version {epoch['protocol_version']}")
-        check_nothing_leaked(place)
+        check_nothing_leaked(options, place)
         if node is None:
             print("node is not installed: the second verifier was not asked")
             return network.SKIPPED

@@ -11,7 +11,7 @@ import sys
 import threading
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import evaluators
+from support import adapters, evaluators
 from support import insured_stays
 from support import network
 from support.network import bundles, check
@@ -79,7 +79,7 @@ def payments(net, claim):
 
 
 def notices(net, kind):
-    return [file.read_text(encoding="utf-8") for file in (net.data("insurer-a") / "notices").glob(f"*-{kind}.txt")]
+    return adapters.notices(net, "insurer-a", kind)
 
 
 def readings(net, claim):
@@ -378,6 +378,7 @@ def lost_store(net, corrected, overpaid, by_bank):
 
 def test(make, _options):
     net = make(institutions=[f"{name}:Name of {name}:{kinds}" for name, kinds in KINDS.items()])
+    adapters.send_notices(net, "insurer-a")
     net.configure("hospital-a", refund_assumed_receipts=1)
     net.start()
     full = bundles.product("full-indemnity") | {"payer_rank": 30}

@@ -6,7 +6,7 @@ import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import insured_stays
+from support import adapters, insured_stays
 from support import network
 
 PERSON = "999999198504040046"
@@ -92,6 +92,7 @@ def refuse_to_pay_nothing(net):
 
 def test(make, _):
     net = make()
+    adapters.send_notices(net, "insurer-a")
     net.start()
     net.cli(OFFICER, "catalog", "publish",
             insured_stays.ROOT / "examples/catalog/icd10-clinical-to-insurance.json")
@@ -159,7 +160,7 @@ def test(make, _):
     look_at_payments(net)
 
     def told():
-        return len(list((net.data("insurer-a") / "notices").glob("*-in_review.txt")))
+        return len(adapters.notices(net, "insurer-a", "in_review"))
 
     before = told()
     net.cli(OFFICER, "claim", "request-review", paid, "--reference", "R-0002")

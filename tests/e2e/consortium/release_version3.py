@@ -30,10 +30,11 @@ def same_answers(net, known):
         check(found == one["answer"], f"{one['command']} answers {found}, it was {one['answer']}")
 
 
-def open_stored(net: network.Network, name: str, consensus: str) -> tuple[dict, shifted_clock.Clock]:
+def open_stored(net: network.Network, name: str, consensus: str, before_start=lambda net, known: None) -> tuple[dict, shifted_clock.Clock]:
     """Leaves the nodes running. Returns what was written down, and their clock."""
     known = release.written_down(name, consensus)
     clock = release.return_to_network(net, name, consensus, known)
+    before_start(net, known)
     release.open_network(net, f"{name} {consensus}", known)
     same_answers(net, known)
     return known, clock

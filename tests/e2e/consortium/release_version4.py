@@ -4,6 +4,7 @@ tests/golden/release_steps_version4.py has what happened in them."""
 import argparse
 import json
 import pathlib
+import shutil
 import sys
 from typing import Any, Callable
 
@@ -26,6 +27,31 @@ def set_off_the_rest(net: Network, known: dict[str, Any]) -> None:
     check(paid == 65_000, f"an old overpayment of 1,850.00 is set off: {paid}")
 
 
+def fetch_notices(net: Network, _known: dict[str, Any]) -> None:
+    """As a printer did before the upgrade. These notices stay delivered."""
+    shutil.rmtree(net.data("bureau") / "notices")
+
+
+def leave_notices(net: Network, known: dict[str, Any]) -> None:
+    """Nobody has fetched the notice of the erasure, so its answer changes. The file of one payment is damaged."""
+    known["answers"] = [one for one in known["answers"] if one["command"] != ["audit", "erasure", "--person", known["to_erase"]]]
+    folder = net.data("insurer-a") / "payment-service"
+    known["payments"] = [json.loads(file.read_text(encoding="utf-8")) for file in folder.glob("*.json")]
+    (folder / f"{'0' * 64}.json").write_text("{")
+
+
+def check_plain_files(net: Network, known: dict[str, Any]) -> None:
+    left = [file for pattern in ("payment-service/*", "notices") for file in net.directory.glob(f"nodes/*/data/{pattern}")]
+    check(not left, f"files are still there: {left}")
+    listed = {(one["reference"], one.get("payee")) for one in net.cli("insurer-a-adjuster", "payment", "list", "--payees")["payments"]}
+    check(known["payments"] and {(one["reference"], one["instruction"]["payee"]) for one in known["payments"]} <= listed, f"payments: {listed}")
+    check("personal-accounts/" in str(net.status("bureau")["warnings"]), "the bureau is told to move its tables")
+    person = ("--person", known["to_erase"])
+    check(net.cli("bureau-officer", "audit", "erasure", *person)["records"][0]["reason"] == "notice", "a file that nobody fetched is no delivery")
+    wait_for("a clerk delivers the notice", 30,
+             lambda: "erasure" in [one["kind"] for one in net.cli("bureau-officer", "notice", "deliver", *person)["notices"]])
+
+
 def finish_erasure(net: Network, known: dict[str, Any], clock: shifted_clock.Clock) -> None:
     clock.move(4 * accounts.DAY_S)  # past the time to object
     wait_for("an old request is carried out", 60,
@@ -35,8 +61,9 @@ def finish_erasure(net: Network, known: dict[str, Any], clock: shifted_clock.Clo
 def test(make: Callable[[], Network], _options: argparse.Namespace) -> None:
     for consensus in ("pbft", "raft"):
         net = make()
-        known, clock = release_version3.open_stored(net, "version4", consensus)
+        known, clock = release_version3.open_stored(net, "version4", consensus, leave_notices if consensus == "pbft" else fetch_notices)
         if consensus == "pbft":
+            check_plain_files(net, known)
             release_version3.go_on(net, known)
         replay_old_year(net, known)
         set_off_the_rest(net, known)

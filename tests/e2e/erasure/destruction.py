@@ -6,7 +6,7 @@ import shutil
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import insured_stays
+from support import adapters, insured_stays
 from support import network
 from support import shifted_clock
 from support.network import check
@@ -20,6 +20,7 @@ DAY_S = 86400
 class World:
     def __init__(self, make):
         self.net = net = make(parameters=[f"filing_lapse_ms={DAY_S * 1000}"])
+        adapters.send_notices(net, "bureau", "hospital-a")
         self.other_clock = shifted_clock.install(net.programs, net.root, "clock-b")
         self.clock = shifted_clock.install(net.programs, net.root)
         for node, own, claim in (("hospital-a", 0, 0), ("insurer-a", 0, 0), ("hospital-b", 10, 60), ("bureau", 0, 10)):

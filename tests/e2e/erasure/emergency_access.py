@@ -9,7 +9,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import evaluators, insured_stays, network, shifted_clock
+from support import adapters, evaluators, insured_stays, network, shifted_clock
 from support.network import bundles, check, wait_for
 from traffic import made_up_person
 
@@ -43,8 +43,7 @@ def put(net, person, level=3, profile="hospital-a-doctor", content="青霉素过
 
 
 def notices(net, node, person):
-    texts = [file.read_text(encoding="utf-8") for file in net.data(node).glob("notices/*-emergency_access.txt")]
-    return [text for text in texts if f"*{person[-4:]}" in text]
+    return adapters.notices(net, node, "emergency_access", person)
 
 
 def flags(net, of_searches=False):
@@ -222,7 +221,7 @@ def request_lost_record(net):
 
 def check_nothing_leaked(net):
     for path in [*net.root.glob("*.out"), *net.directory.glob("nodes/*/data/**/*")]:
-        if path.is_file() and "payment-service" not in path.parts:
+        if path.is_file():
             content = path.read_bytes()
             check(REASON.encode() not in content and PATIENT.encode() not in content, f"reason or number in {path}")
 
@@ -232,6 +231,7 @@ def test(make, options):
         clock = shifted_clock.install(options, pathlib.Path(folder))
         evaluators.go_to(clock, bundles.today())
         net = make(parameters=[f"pseudonyms_a_day={LIMIT}"], options=["--evaluators", "bureau,hospital-a,insurer-b"])
+        adapters.send_notices(net, "hospital-a", "hospital-b")
         net.start()
         waiting = request_lost_record(net)
         records = make_records(net)

@@ -7,7 +7,7 @@ import sys
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import insured_stays, network, shifted_clock
+from support import adapters, insured_stays, network, shifted_clock
 from support.network import bundles, check, wait_for
 from traffic import made_up_person
 
@@ -21,6 +21,7 @@ DAY_S = 86400
 class World:
     def __init__(self, make):
         self.net = net = make(parameters=[f"filing_lapse_ms={20 * DAY_S * 1000}"])
+        adapters.send_notices(net, "bureau", "hospital-a", "hospital-b")
         self.clock = shifted_clock.install(net.programs, net.root)
         net.start()
         self.product = insured_stays.publish(net, "full-indemnity")
@@ -83,7 +84,7 @@ def requests(w):
         refused = w.erase(profile, person, "--form", FORM, *more, fine=None)
         check(words in refused.get("message", ""), f"{words}: {refused}")
     check([w.ask(BUREAU, ASKS), w.ask(BUREAU, ASKS)] == [3, 0], "a repeated request adds nothing")
-    notices = [file.read_text(encoding="utf-8") for file in net.data("bureau").glob("notices/*-erasure.txt")]
+    notices = adapters.notices(net, "bureau", "erasure")
     check(len(notices) == 1 and "服务窗口" in notices[0], f"one notice says where to object: {notices}")
     check(FORM in json.dumps(net.cli("bureau-compliance", "audit", "staff"), ensure_ascii=False), "the staff log has the form")
 

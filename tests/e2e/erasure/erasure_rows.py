@@ -5,7 +5,7 @@ import shutil
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import network, shifted_clock
+from support import adapters, network, shifted_clock
 from support.network import check, wait_for
 
 PERSON = "999999198001010011"
@@ -56,13 +56,14 @@ def check_evidence(net, record):
 
 def test(make, _):
     net = make()
+    adapters.send_notices(net, "bureau")
     clock = shifted_clock.install(net.programs, net.root)
     net.start(*network.NODES)
     (net.root / "note").write_text("allergic to penicillin")
     record = net.cli("hospital-a-doctor", "record", "put", net.root / "note", "--person", PERSON, "--level", 3)["record"]
     net.cli("hospital-b-doctor", "record", "request", record, "--person", PERSON, "--emergency", "unconscious")
     net.cli(OFFICER, "record", "erase", "--person", PERSON, "--form", "1")
-    wait_for("the notice", 20, lambda: list(net.data("bureau").glob("notices/*-erasure.txt")))
+    wait_for("the notice", 20, lambda: adapters.notices(net, "bureau", "erasure"))
 
     def is_answered():
         clock.move(86400)

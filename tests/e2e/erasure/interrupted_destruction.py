@@ -10,7 +10,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from consortium import join
-from support import evaluators, insured_stays, network, shifted_clock
+from support import adapters, evaluators, insured_stays, network, shifted_clock
 from support.network import bundles, check, wait_for
 from traffic import made_up_person
 
@@ -102,6 +102,7 @@ def holder_skips_the_erasure(net, clock, stay):
 
 def test(make, options):
     net = make(parameters=[f"filing_lapse_ms={DAY_S * 1000}"])
+    adapters.send_notices(net)
     clock = shifted_clock.install(options, net.root)
     for node in network.NODES:
         net.configure(node, keep_own_days=0, keep_claim_days=0, snapshot_heights=8, snapshot_gap_s=0)

@@ -12,7 +12,7 @@ import sys
 from datetime import date
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import evaluators
+from support import adapters, evaluators
 from support import network
 from support import operator_view
 from support.network import bundles, check
@@ -104,7 +104,7 @@ class Scene:
         return self.net.cli(OFFICER, "consent", "authorize", "--person", person, "--grantee", self.insurer, *options)["code"]
 
     def notices(self, node, kind):
-        return len(list((self.net.data(node) / "notices").glob(f"*-{kind}.txt")))
+        return len(adapters.notices(self.net, node, kind))
 
     def sql(self, query, *values):
         with contextlib.closing(sqlite3.connect(self.database, timeout=30)) as database, database:
@@ -129,9 +129,9 @@ class Scene:
         return self.net.cli(CLERK, "discharge", self.file(json.dumps(bundle)))["discharges"][0]
 
     def payments(self):
-        files = (self.net.data(INSURER) / "payment-service").glob("*.json")
-        orders = [json.loads(one.read_text(encoding="utf-8"))["instruction"] for one in files]
-        return [(one["payee"], int(one["amount"])) for one in orders]
+        """Payee and amount of each order that the bank has paid."""
+        orders = self.net.cli(ADJUSTER, "payment", "list", "--payees", fine=None).get("payments", [])
+        return [(one["payee"], one["amount_fen"]) for one in orders if one["state"] in ("paid", "posted") and "payee" in one]
 
     def paid(self, payee, amount):
         self.city.wait(f"a payment of {amount}", lambda: (payee, amount) in self.payments())
@@ -159,7 +159,7 @@ class Scene:
 
 
 def family_account(scene):
-    """The bureau is silent until it has its files, and both nodes are killed meanwhile."""
+    """The bureau is silent until it has its adapter, and both nodes are killed meanwhile."""
     shared = scene.data / "enrolment/5-family-account.csv"
     file = scene.file(shared.read_text(encoding="utf-8-sig") if shared.exists() else OWN_FAMILY)
     payer, child, mother, brother = family = [row[1] for row in csv.reader(file.read_text(encoding="utf-8").splitlines()[1:5])]
@@ -176,13 +176,12 @@ def family_account(scene):
     consent = scene.net.cli(OFFICER, "consent", "list", "--person", scene.revoker)["consents"][0]["consent"]
     scene.net.cli(OFFICER, "consent", "revoke", consent, "--form", "F-4")
     months = [scene.enrol([greedy], scene.family, "own_account", f"2027-{month}-01", f"2027-{month}-28")[0] for month in ("01", "02")]
-    scene.bureau_warns("balances.csv")
+    scene.bureau_warns("set premium_program")
     check(all(scene.show(one)["waits_since_ms"] for one in policies), "all wait")
-    folder = scene.net.data("bureau") / "personal-accounts"
+    folder = adapters.keep_accounts(scene.net)
 
     def bring_files():
         shutil.copytree(scene.net.data(INSURER) / "local", scene.net.root / "old-local")
-        folder.mkdir(exist_ok=True)
         (folder / "balances.csv").write_text(f"holder,balance\n{payer},215.40\n" + "".join(f"{one},500\n" for one in (scene.early, scene.revoker, greedy)))
         rows = [(payer, one, relation, 2027) for one, relation in zip(family, ("self", "child", "parent", "sibling"))]
         # The policies of `early` and `late` begin in 2026.
@@ -450,7 +449,7 @@ def after_last_debit_day(scene):
     for policy in (scene.revoked, scene.unanswered):
         scene.expect(policy, state="pending", premium_refusal="late")
     scene.city.wait("a debit without cover is back", lambda: scene.balance(scene.forgotten) == 50000)
-    check(scene.revoked not in (scene.net.data("bureau") / "personal-accounts/debits.csv").read_text(), "nothing is debited after a revocation")
+    check(scene.revoked not in (scene.net.root / "personal-accounts/debits.csv").read_text(), "nothing is debited after a revocation")
     scene.failure.unlink()
 
 
@@ -519,6 +518,7 @@ def test(_make, options):
         city = City(options, 1, dict.fromkeys((HOSPITAL, "hospital-b", "hospital-c"), "hospital"))
         network.NODES[:] = city.nodes
         try:
+            adapters.send_notices(city.net)
             city.start()
             scene = Scene(city, days, options.data)
             for story in STORIES:

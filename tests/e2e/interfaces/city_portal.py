@@ -11,6 +11,7 @@ import subprocess
 import sys
 import urllib.parse
 
+from support import adapters
 from support.log_senders import write
 from support.network import bundles, check, wait_for
 from support.phone import Phone
@@ -138,7 +139,7 @@ def killed_at_each_step(net):
 
 
 def notices(net, person):
-    return sum(f"*{person[-4:]}" in one.read_text(encoding="utf-8") for one in net.directory.glob("nodes/*/data/notices/*-key_registered.txt"))
+    return len(adapters.notices(net, kind="key_registered", person=person))
 
 
 def registrations(net):

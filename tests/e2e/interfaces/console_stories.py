@@ -70,10 +70,8 @@ def move_to_next_month(net):
 
 
 def pass_time_to_object(net, person):
-    def is_told():
-        return all(row["reason"] != "notice" for row in net.cli("bureau-officer", "audit", "erasure", "--person", person)["records"])
-
-    network.wait_for("the notice of the erasure", 20, is_told)
+    rows = net.cli("bureau-officer", "audit", "erasure", "--person", person)["records"]
+    network.check(all(row["reason"] != "notice" for row in rows), f"the notice of the erasure is delivered: {rows}")
     net.clock.move(4 * 86400)
 
 

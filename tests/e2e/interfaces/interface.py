@@ -14,7 +14,7 @@ import sys
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import command_options
+from support import adapters, command_options
 from support import evaluators
 from support import flagged
 from support import network
@@ -287,6 +287,7 @@ def risk_flags(ask: Answers, net: network.Network) -> None:
 def collect_version4(net: network.Network, cli: str | pathlib.Path) -> dict[str, dict[str, list[str]]]:
     """The fields of commands that came with protocol version 4, or answer more in it. Those of regions would need a second network."""
     ask = Answers(net, cli)
+    adapters.send_notices(net, "bureau")
     net.start()
     _, claim = counter_and_accounts(ask, net)
     ask(ADJUSTER, "policy", "recompute", ask(ADJUSTER, "claim", "show", claim)["policy"])

@@ -5,7 +5,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from interfaces import city_portal
-from support import insured_stays
+from support import adapters, insured_stays
 from support import network
 from support.network import bundles, check
 from support.phone import Phone
@@ -206,6 +206,7 @@ def cut_off(net):
 
 def test(make, _options):
     net = make()
+    adapters.send_notices(net)
     net.start()
     policies = net.enrol([PERSON, OTHER, REVOKER], product=insured_stays.publish(net, "tyynb-demo-2026"))
     phone, other = registration(net), Phone(net, REGISTRAR).admit(OTHER).register()

@@ -89,7 +89,6 @@ def check_paid_once(net):
     check(listed == sorted((f"回单{one['number'][:10]}", one["amount_fen"]) for one in Bank.booked), f"{listed}: {Bank.booked}")
     check(min(Bank.runs.values()) >= 2, f"no first run counted as a payment: {Bank.runs}")
     check(all(one["account"] == "6200" and not one["test"] for one in Bank.booked), f"real orders: {Bank.booked}")
-    check(not list((net.data("insurer-a") / "payment-service").iterdir()), "the embedded service paid nothing")
 
 
 def check_refusal(net):
@@ -154,7 +153,6 @@ def test(make, _):
     check_refusal(net)
     check_unusable_answer(net)
     wait_for("a notice of the insurer", 60, lambda: len({one["id"] for one in Bank.messages if one["to"] == "101"}) > 1)
-    check(not list((net.data("insurer-a") / "notices").iterdir()), "no notice went to a file")
     check_port_test(net)
     check(PERSON not in net.tail("insurer-a", 10_000), "the log names no person")
     print("each decision was paid once; notices were sent")

@@ -359,9 +359,9 @@ def past_cover_needs_an_officer(desk):
 
 
 def everybody_is_told(desk):
-    notices = desk.net.data("bureau") / "notices"
-    told = network.wait_for("the enrolled persons are told", 120, lambda: list(notices.glob("*-enrolled.txt")))
-    text = told[0].read_text(encoding="utf-8")
+    waiting = network.wait_for("the enrolled persons have notices", 120,
+                               lambda: desk.net.cli("bureau-officer", "notice", "list", "--kind", "enrolled")["notices"])
+    text = desk.net.post("bureau-officer", "/v1/notices/query", {"notices": [waiting[0]["notice"]]})[1]["notices"][0]["text"]
     network.check("参保" in text and person(1) not in text, f"the notice: {text}")
 
 

@@ -13,7 +13,7 @@ import sys
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import insured_stays
+from support import adapters, insured_stays
 from support import network
 from support import operator_view
 from support.log_senders import person, report, send, systems, write, yesterday
@@ -37,7 +37,7 @@ def member_of(net, profile):
 
 
 def notices(net, node, kind):
-    return len(list((net.data(node) / "notices").glob(f"*-{kind}.txt")))
+    return len(adapters.notices(net, node, kind))
 
 
 def key_file(net, name):
@@ -342,6 +342,7 @@ def lines_after_a_restore(net):
 
 def test(make, _options):
     net = make()
+    adapters.send_notices(net, "bureau", "hospital-b")
     net.start()
     net.enrol([PERSON, OTHER], product=insured_stays.publish(net, "tyynb-demo-2026"))
     claim = insured_stays.report(net, 1, PERSON, [("drug", 500.0, None)])["claims"][0]["claim"]

@@ -10,7 +10,7 @@ import sys
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import network
+from support import adapters, network
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(ROOT / "tools" / "demo"))
@@ -73,8 +73,8 @@ def steps(net, claim):
 def notices(net, node):
     """Texts by kind."""
     out = {}
-    for path in (net.data(node) / "notices").glob("*.txt"):
-        out.setdefault(path.stem.split("-", 1)[1], []).append(path.read_text(encoding="utf-8"))
+    for kind, _, text in adapters.delivered(net, node):
+        out.setdefault(kind, []).append(text)
     return out
 
 
@@ -242,14 +242,13 @@ def check_privacy(net):
     amounts = ["379972", "5000000", "432109", "123456"]  # as minor units; not as a part of an id
     planted = re.compile("|".join([re.escape(text) for text in texts] +
                                   [f"(?<![0-9a-f]){amount}(?![0-9a-f])" for amount in amounts]))
-    files = [path for node in network.NODES for path in (net.data(node) / "notices").glob("*")]
-    logs = [net.root / f"{node}.out" for node in network.NODES]
-    network.check(len(files) > 10 and all(log.exists() for log in logs), "there are notices and logs to look at")
-    for path in files + logs:
-        text = path.name + path.read_text(encoding="utf-8", errors="replace")
+    told = adapters.notices(net)
+    logs = [(net.root / f"{node}.out").read_text(encoding="utf-8", errors="replace") for node in network.NODES]
+    network.check(len(told) > 10, "there are notices to look at")
+    for text in told + logs:
         found = planted.search(text)
-        network.check(not found, f"{path.name} holds {found}")
-        network.check(path in logs or str(TODAY) not in text, f"{path.name} holds a date")  # logs have times
+        network.check(not found, f"a notice or log holds {found}")
+    network.check(not any(str(TODAY) in text for text in told), "a notice holds a date")  # logs have times
 
 
 def check_alarm(net, product):
@@ -268,6 +267,7 @@ def check_alarm(net, product):
 
 def test(make, _):
     net = make(parameters=[f"insurer_explain_ms={EXPLAIN_MS}"])
+    adapters.send_notices(net)
     folder = net.root / "sent"
     folder.mkdir()
     program = net.root / "send-letter"

@@ -133,7 +133,8 @@ def test(make, _options):
     check_order_of_list(net)
     fail_in_turn(net)
     texts += [lose_two(net), exceed_limit(net), *(net.tail(name, 100_000) for name in network.NODES)]
-    notices = [file.read_text(encoding="utf-8") for file in net.directory.glob("nodes/*/data/notices/*.txt")]
+    waiting = [one["notice"] for one in net.cli("bureau-officer", "notice", "list")["notices"]]
+    notices = [one["text"] for one in net.post("bureau-officer", "/v1/notices/query", {"notices": waiting})[1].get("notices", [])]
     check(notices, "persons got notices")
     found = {word for word in PLANTED for text in texts + notices if word in text}
     check(not found, f"logs, metrics, errors or notices have {found}")

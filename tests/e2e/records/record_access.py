@@ -217,6 +217,9 @@ def person_routes(world):
         "GET /v1/phones/*": Line(f"/v1/phones/{'01' * 33}", profiles=(REGISTRAR,)),
         "POST /v1/phones/query": Line("/v1/phones/query", person, (REGISTRAR,)),
         "POST /v1/phones/remove": Line("/v1/phones/remove", {**person, "form": "2"}, (REGISTRAR,)),
+        "GET /v1/notices": Line("/v1/notices", profiles=(OFFICER,)),
+        **{route: None for route in ("POST /v1/notices/query", "POST /v1/notices/deliver", "GET /v1/my/notices",
+                                     "POST /v1/my/notices/confirm")},  # persons/notices.py
         # No member can call these: tests/e2e/interfaces/phones.py.
         **{f"GET /v1/my/{path}": None for path in ("status", "accesses", "consents", "claims", "reminders", "policies")},
         **{f"POST /v1/my/{path}": None

@@ -10,7 +10,7 @@ import time
 from datetime import date
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import network
+from support import adapters, network
 from support.network import check
 from support.region_scenes import (A, B, BILL, BY_INDEMNITY, BY_TOWN, BY_TOWN_LATER, FORM, INDEMNITY, SMALLER, TO_HOME, TOWN, Patient, World,
                                    back_up, expect, play, restore)
@@ -28,6 +28,7 @@ class Cities(World):
                          parameters=[f"filing_lapse_ms={LAPSE_DAYS * DAY_S * 1000}"])
 
     def start(self):
+        adapters.send_notices(self.away.net, A)
         super().start()
         self.local_product = publish_examples(self.away, ["indemnity"])[LOCAL]
 

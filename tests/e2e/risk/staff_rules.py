@@ -9,7 +9,7 @@ import tempfile
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import evaluators, insured_stays, network, shifted_clock
+from support import adapters, evaluators, insured_stays, network, shifted_clock
 from support.log_senders import MIDNIGHT, OFFICER, person, write, yesterday
 from support.network import check, wait_for
 from support.staff_cases import COMPLIANCE, member_of, send_table, staff_flags, take_form
@@ -136,8 +136,7 @@ def growing_flag(net):
 
 def notices(net):
     def told():
-        texts = [one.read_text() for one in (net.data("hospital-a") / "notices").glob("*improper_access*.txt")]
-        return sorted(n for text in texts for n in (1, 2, 3, 4, 43, 44) if f"*{n:04}" in text)
+        return [n for n in (1, 2, 3, 4, 43, 44) for _ in adapters.notices(net, "hospital-a", "improper_access", person(n))]
 
     net.cli(OFFICER, "access", "report", "--system", "his")
     send_table(net, "patients", "patient number", [("P4", person(43))])
@@ -208,6 +207,7 @@ def test(make, options):
     with tempfile.TemporaryDirectory() as root:
         clock = shifted_clock.install(options, pathlib.Path(root))
         net = make()
+        adapters.send_notices(net, "hospital-a")
         net.start()
         for officer in (COMPLIANCE, INSURER):
             publish(net, officer, RULES)

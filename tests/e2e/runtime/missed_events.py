@@ -9,7 +9,7 @@ import sys
 from datetime import date, timedelta
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import network
+from support import adapters, network
 from consortium.backup import backup, restore
 from support.network import check
 from insurance.policy_life import ADJUSTER, CLERK, HOSPITAL, INSURER, OFFICER, Scene, product
@@ -155,6 +155,7 @@ def test(_make: object, options: argparse.Namespace) -> None:
         try:
             for name in city.nodes:
                 city.net.configure(name, snapshot_heights=8, snapshot_gap_s=0)
+            adapters.send_notices(city.net)
             city.start()
             scene = Scene(city, days, options.data)
             use_accounts_program(scene)

@@ -10,7 +10,7 @@ import subprocess
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import evaluators
+from support import adapters, evaluators
 from support import network
 from support.network import check
 from insurance.policy_life import ADJUSTER, CLERK, EXAMPLE, FAILING, HOSPITAL, INSURER, OFFICER, Scene
@@ -205,6 +205,7 @@ def test(_make, options):
         try:
             for name in city.nodes:
                 city.net.configure(name, snapshot_heights=8, snapshot_gap_s=0)
+            adapters.send_notices(city.net, "bureau")
             city.start()
             scene = Scene(city, days, options.data)
             use_accounts_program(scene)

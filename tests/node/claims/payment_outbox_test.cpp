@@ -553,7 +553,7 @@ struct Rehearsal {
   void restart_all() {
     outbox.reset();
     service.reset();
-    service = std::make_unique<test::RunningBank>(bank, kStart);
+    service = std::make_unique<test::RunningBank>(*store, bank, kStart);
     restart_outbox();
   }
   void restart_outbox() {
@@ -590,26 +590,28 @@ TEST_CASE("payment: refused once by the embedded service, then paid", "[payment]
   rehearsal.work_until([&] { return state() == PaymentState::refused; });
   rehearsal.step_ms = 2'000;
   CHECK(rehearsal.outbox->find(numbered<Hash>(1)).value().last_reason == "收款账户已注销");
-  CHECK(files::names_in(rehearsal.bank, ".json").value().empty());
+  CHECK(test::embedded_payments(*rehearsal.store) == 0);
   rehearsal.work_until([&] { return state() == PaymentState::posted; });
-  CHECK(files::names_in(rehearsal.bank, ".json").value().size() == 1);
+  CHECK(test::embedded_payments(*rehearsal.store) == 1);
 }
 
-TEST_CASE("payment: a crash of both between file and answer pays once", "[payment]") {
+TEST_CASE("payment: a crash of both between payment and answer pays once", "[payment]") {
   Rehearsal rehearsal;
   rehearsal.restart_all();
   rehearsal.put("delay_ms", "86400000");
   REQUIRE(rehearsal.outbox->order(order_of(1)).has_value());
-  const std::string file = rehearsal.bank + "/" + numbered<Hash>(1).hex() + ".json";
-  rehearsal.work_until([&] { return std::filesystem::exists(file); });
-  const Bytes written = files::read_file(file).value();
+  const auto row = [&] {
+    return rehearsal.store->get(kEmbeddedPayments, numbered<Hash>(1)).value();
+  };
+  rehearsal.work_until([&] { return row().has_value(); });
+  const std::string written = row().value();
   CHECK(rehearsal.outbox->find(numbered<Hash>(1)).value().state == PaymentState::ordered);
   REQUIRE(files::remove_file(rehearsal.bank + "/delay_ms").has_value());
   rehearsal.restart_all();
   rehearsal.work_until([&] { return rehearsal.outbox->open_orders().empty(); });
-  CHECK(files::read_file(file).value() == written);
+  CHECK(row() == written);
   const std::string reference = *rehearsal.references[numbered<Hash>(1)].begin();
-  CHECK(as_text(written).find(reference) != std::string_view::npos);
+  CHECK(written.find(reference) != std::string::npos);
 }
 
 TEST_CASE("payment: the embedded service pays once under restarts, refusals and delays",
@@ -646,12 +648,12 @@ TEST_CASE("payment: the embedded service pays once under restarts, refusals and 
       REQUIRE(rehearsal.outbox->order(order_of(i)).has_value());
     }
     rehearsal.work_until([&] { return rehearsal.outbox->open_orders().empty(); });
-    CHECK(files::names_in(rehearsal.bank, ".json").value().size() == kDecisions);
+    CHECK(test::embedded_payments(*rehearsal.store) == kDecisions);
     REQUIRE(rehearsal.references.size() == kDecisions);
     for (const auto& [decision, references] : rehearsal.references) {
       REQUIRE(references.size() == 1);
-      const auto file = files::read_file(rehearsal.bank + "/" + decision.hex() + ".json").value();
-      CHECK(as_text(file).find(*references.begin()) != std::string_view::npos);
+      const std::string row = rehearsal.store->get(kEmbeddedPayments, decision).value().value();
+      CHECK(row.find(*references.begin()) != std::string::npos);
     }
   }
 }

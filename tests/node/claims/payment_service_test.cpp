@@ -1,7 +1,5 @@
 #include "node/claims/payments/payment_service.h"
 
-#include <sys/stat.h>
-
 #include <condition_variable>
 #include <filesystem>
 #include <fstream>
@@ -11,6 +9,7 @@
 #include "core/file.h"
 #include "ledger/fixture.h"
 #include "node/claims/running_bank.h"
+#include "node/test_store.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -56,12 +55,13 @@ class Answers {
 struct Bank {
   TemporaryDirectory data;
   std::string directory = data.path() + "/payment-service";
+  std::unique_ptr<LocalStore> store = test::open_store(data.path());
 
   std::unique_ptr<test::RunningBank> open() const {
-    return std::make_unique<test::RunningBank>(directory, kNow);
+    return std::make_unique<test::RunningBank>(*store, directory, kNow);
   }
-  std::string file_of(std::uint64_t decision) const {
-    return directory + "/" + numbered<Hash>(decision).hex() + ".json";
+  bool has_paid(std::uint64_t decision) const {
+    return store->has(kEmbeddedPayments, numbered<Hash>(decision));
   }
   void put(std::string_view name, std::string_view text) const {
     REQUIRE(files::replace_file(directory + "/" + std::string(name), as_bytes(text)).has_value());
@@ -69,9 +69,9 @@ struct Bank {
   bool holds(std::string_view name) const {
     return std::filesystem::exists(directory + "/" + std::string(name));
   }
-  std::size_t payments() const { return files::names_in(directory, ".json").value().size(); }
+  std::size_t payments() const { return test::embedded_payments(*store); }
   std::string text_of(std::uint64_t decision) const {
-    return std::string(as_text(files::read_file(file_of(decision)).value()));
+    return store->get(kEmbeddedPayments, numbered<Hash>(decision)).value().value();
   }
 };
 
@@ -82,14 +82,14 @@ PaymentAnswer ask(PaymentService& service, const PaymentInstruction& what) {
   return answers.wait_for(1);
 }
 
-TEST_CASE("payment service: the file stands, readable and private, before the answer",
+TEST_CASE("payment service: the payment is stored, and in no file, before the answer",
           "[payment]") {
   const Bank bank;
   const auto service = bank.open();
   Answers answers;
   bool stood = false;
   service->instruct(instruction(1), [&, done = answers.next()](PaymentAnswer answer) {
-    stood = std::filesystem::exists(bank.file_of(1));
+    stood = bank.has_paid(1);
     done(std::move(answer));
   });
   const PaymentAnswer answer = answers.wait_for(1);
@@ -98,9 +98,7 @@ TEST_CASE("payment service: the file stands, readable and private, before the an
   CHECK(answer.at == kNow);
   CHECK(answer.reference.starts_with("EP-"));
   CHECK(from_hex(answer.reference.substr(3)).value().size() == 8);
-  struct stat info {};
-  REQUIRE(::stat(bank.file_of(1).c_str(), &info) == 0);
-  CHECK((info.st_mode & 0777U) == 0600U);
+  CHECK(std::filesystem::is_empty(bank.directory));
   const std::string text = bank.text_of(1);
   for (const std::string& part : {answer.reference, std::string("\"amount\": \"311290\""),
                                   std::string("CNY"), std::string("999999198001010018")}) {
@@ -162,7 +160,7 @@ TEST_CASE("payment service: the file `refuse` refuses one payment and leaves not
   CHECK(ask(*service, instruction(3)).reason == "refused");
 }
 
-TEST_CASE("payment service: a crash between file and answer is answered later, unchanged",
+TEST_CASE("payment service: a crash between payment and answer is answered later, unchanged",
           "[payment]") {
   const Bank bank;
   Answers answers;
@@ -171,7 +169,7 @@ TEST_CASE("payment service: a crash between file and answer is answered later, u
     bank.put("delay_ms", kADay);
     service->instruct(instruction(1), answers.next());
     const auto deadline = std::chrono::steady_clock::now() + kPatience;
-    while (!std::filesystem::exists(bank.file_of(1))) {
+    while (!bank.has_paid(1)) {
       REQUIRE(std::chrono::steady_clock::now() < deadline);
       std::this_thread::yield();
     }
@@ -197,7 +195,7 @@ TEST_CASE("payment service: a late answer comes late and keeps nobody else waiti
   Answers late;
   service->instruct(instruction(2), late.next());
   const auto deadline = std::chrono::steady_clock::now() + kPatience;
-  while (!std::filesystem::exists(bank.file_of(2))) {
+  while (!bank.has_paid(2)) {
     REQUIRE(std::chrono::steady_clock::now() < deadline);
     std::this_thread::yield();
   }
@@ -206,28 +204,35 @@ TEST_CASE("payment service: a late answer comes late and keeps nobody else waiti
   CHECK(late.count() == 0);
 }
 
-TEST_CASE("payment service: a damaged file is refused and never paid again", "[payment]") {
+TEST_CASE("payment service: files of an earlier release move, and none is paid again",
+          "[payment]") {
+  const Bank earlier;
   const Bank bank;
-  const auto service = bank.open();
-  ask(*service, instruction(1));
-  bank.put(numbered<Hash>(1).hex() + ".json", "{\"amount\": ");
-  const PaymentAnswer answer = ask(*service, instruction(1));
-  CHECK(answer.outcome == PaymentOutcome::refused);
-  CHECK(answer.reason.find("cannot be read") != std::string::npos);
-  CHECK(bank.text_of(1) == "{\"amount\": ");
-}
+  const auto name = [](std::uint64_t decision) { return numbered<Hash>(decision).hex() + ".json"; };
+  std::vector<PaymentAnswer> first;
+  for (const std::uint64_t decision : {0U, 1U, 2U})
+    first.push_back(ask(*earlier.open(), instruction(decision)));
+  REQUIRE(files::make_directory(bank.directory).has_value());
+  bank.put(name(0), earlier.text_of(0));
+  bank.put(name(1), earlier.text_of(1));
+  bank.put(name(2), "{\"amount\": ");
+  bank.put("notes.json", "of the operator");
+  // A crash came after the commit of this row, before its file was removed.
+  bank.store->put(kEmbeddedPayments, numbered<Hash>(1), earlier.text_of(1));
 
-TEST_CASE("payment service: what it cannot make durable it does not answer", "[payment]") {
-  const Bank bank;
-  const auto service = bank.open();
-  std::filesystem::rename(bank.directory, bank.directory + ".away");
-  Answers answers;
-  service->instruct(instruction(1), answers.next());
-  // Requests are carried out in order, and this answer needs no disk.
-  CHECK(ask(*service, instruction(2, 0)).outcome == PaymentOutcome::refused);
-  CHECK(answers.count() == 0);
-  std::filesystem::rename(bank.directory + ".away", bank.directory);
-  CHECK(ask(*service, instruction(1)).outcome == PaymentOutcome::paid);
+  CHECK(ask(*bank.open(), instruction(0)) == first[0]);
+  CHECK(files::names_in(bank.directory, ".json").value() == std::vector<std::string>{"notes"});
+  CHECK(ask(*bank.open(), instruction(1)) == first[1]);
+  const PaymentAnswer damaged = ask(*bank.open(), instruction(2));
+  CHECK(damaged.outcome == PaymentOutcome::refused);
+  CHECK(damaged.reason.find("cannot be read") != std::string::npos);
+
+  // A backup mends the damaged one, and cannot damage another.
+  bank.put(name(2), earlier.text_of(2));
+  bank.put(name(1), "");
+  CHECK(ask(*bank.open(), instruction(2)) == first[2]);
+  CHECK(ask(*bank.open(), instruction(1)) == first[1]);
+  CHECK(bank.payments() == 3);
 }
 
 TEST_CASE("payment service: an instruction that says nothing payable is refused, unquoted",

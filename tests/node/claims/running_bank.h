@@ -3,13 +3,18 @@
 
 #include "core/clock.h"
 #include "node/claims/payments/payment_service.h"
+#include "node/runtime/tables/plain_file_tables.h"
 
 namespace baolian::node::test {
 
+inline std::size_t embedded_payments(const LocalStore& store) {
+  return store.keys(kEmbeddedPayments, std::nullopt, LocalStore::kAllRows).value().size();
+}
+
 class RunningBank final : public PaymentService {
  public:
-  RunningBank(const std::string& directory, TimeMs paid_at)
-      : service_(EmbeddedPaymentService::open(reconciler_, directory, [paid_at] {
+  RunningBank(const LocalStore& store, const std::string& directory, TimeMs paid_at)
+      : service_(EmbeddedPaymentService::open(reconciler_, store, directory, [paid_at] {
                    return paid_at;
                  }).value()) {
     reconciler_.start();

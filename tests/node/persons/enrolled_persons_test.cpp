@@ -13,30 +13,12 @@ namespace {
 using ledger::test::TemporaryDirectory;
 
 constexpr TimeMs kStart{1'700'000'000'000};
-constexpr std::uint64_t kMinuteMs = 60'000;
-
-/// Files as the node writes them, unless it is told to fail.
-class Channel final : public NoticeChannel {
- public:
-  explicit Channel(const std::string& directory) : files_(FileChannel::open(directory).value()) {}
-  Result<std::string> deliver(const Notice& notice) override { return files_.deliver(notice); }
-  Result<std::string> deliver_to_group(const GroupNotice& notice) override {
-    ++calls;
-    if (fails) return fail(Errc::connect_failed, "nobody answers");
-    return files_.deliver_to_group(notice);
-  }
-  bool fails = false;
-  int calls = 0;
-
- private:
-  FileChannel files_;
-};
 
 struct Persons {
-  Persons() : channel(data.path() + "/notices") { restart(); }
+  Persons() { restart(); }
   void restart() {
     persons.reset();
-    outbox = std::make_unique<NotificationOutbox>(*store, channel, reconciler);
+    outbox = std::make_unique<NotificationOutbox>(*store, nullptr, reconciler, test::person_key);
     const auto text = [] { return std::string("您好\n"); };
     persons = EnrolledPersons::open(data.path(), key, *outbox, reconciler, text).value();
   }
@@ -52,50 +34,25 @@ struct Persons {
     now = kStart + ms;
     reconciler.run_due();
   }
-  std::vector<std::string> notices() const {
-    std::vector<std::string> out;
-    for (const auto& entry : std::filesystem::directory_iterator(data.path() + "/notices")) {
-      std::ifstream file(entry.path());
-      out.emplace_back(std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>());
-    }
-    return out;
-  }
+  std::uint64_t notices() const { return outbox->waiting(); }
 
   TemporaryDirectory data;
   std::unique_ptr<LocalStore> store = test::open_store(data.path());
   crypto::Secret key = crypto::Secret::copy_of(Bytes(32, 9));
-  Channel channel;
   TimeMs now = kStart;
   Reconciler reconciler{[this] { return now; }};
   std::unique_ptr<NotificationOutbox> outbox;
   std::unique_ptr<EnrolledPersons> persons;
 };
 
-TEST_CASE("enrolled persons: one notice names all of an enrolment, masked", "[notice]") {
+TEST_CASE("enrolled persons: each gets a notice of their own, also after a restart", "[notice]") {
   Persons all;
   all.keep(3);
-  all.tell_at(0);
-  CHECK(all.notices() ==
-        std::vector<std::string>{"致：********1000\n致：********1001\n致：********1002\n\n您好\n"});
-  all.tell_at(1);
-  CHECK(all.channel.calls == 1);
-}
-
-TEST_CASE("enrolled persons: who waits is told after a restart and a failed delivery", "[notice]") {
-  Persons all;
-  all.keep(2);
-  all.channel.fails = true;
-  all.tell_at(0);
-  all.channel.fails = false;
-  all.tell_at(kMinuteMs - 1);
-  CHECK(all.notices().empty());
-  all.tell_at(kMinuteMs);
-  CHECK(all.notices().size() == 1);
-
-  all.keep(2);
   all.restart();
   all.tell_at(0);
-  CHECK(all.notices().size() == 2);
+  CHECK(all.notices() == 3);
+  CHECK(all.outbox->waiting_for("999999198001011002").value().at(0).text == "您好\n");
+  CHECK(std::filesystem::is_empty(all.data.path() + "/enrolled"));
 }
 
 TEST_CASE("enrolled persons: who is confirmed beside a person already told is told", "[notice]") {
@@ -106,7 +63,7 @@ TEST_CASE("enrolled persons: who is confirmed beside a person already told is to
     for (int again = 0; again < 2; ++again) {
       REQUIRE(all.persons->keep(forms));
       all.tell_at(0);
-      CHECK(all.notices().size() == static_cast<std::size_t>(told));
+      CHECK(all.outbox->waiting_for(forms.forms.back().kept.form.person).value().size() == 1);
     }
   }
 }
@@ -116,7 +73,7 @@ TEST_CASE("enrolled persons: a damaged file does not keep the others from being 
   std::ofstream(all.data.path() + "/enrolled/" + Hash{}.hex() + ".sealed") << "damaged";
   all.keep(1);
   all.tell_at(0);
-  CHECK(all.notices().size() == 1);
+  CHECK(all.notices() == 1);
   CHECK(std::filesystem::exists(all.data.path() + "/enrolled/" + Hash{}.hex() + ".sealed"));
 }
 

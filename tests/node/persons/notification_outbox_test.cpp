@@ -2,7 +2,6 @@
 
 #include <spdlog/sinks/ostream_sink.h>
 #include <spdlog/spdlog.h>
-#include <sys/stat.h>
 
 #include <chrono>
 #include <filesystem>
@@ -14,6 +13,7 @@
 #include "ledger/fixture.h"
 #include "node/claims/payments/payment_outbox.h"
 #include "node/claims/running_bank.h"
+#include "node/runtime/tables/notice_tables.h"
 #include "node/test_store.h"
 #include "support/catch.h"
 
@@ -62,11 +62,6 @@ class ScriptedChannel final : public NoticeChannel {
     delivered.insert(notice.id);
     return receipt;
   }
-  Result<std::string> deliver_to_group(const GroupNotice& notice) override {
-    Notice one;
-    one.id = notice.id;
-    return deliver(one);
-  }
   int failures = 0;
   std::string receipt = "sms-1";
   std::size_t calls = 0;
@@ -74,13 +69,13 @@ class ScriptedChannel final : public NoticeChannel {
 };
 
 struct Sender {
-  explicit Sender(NoticeChannel& to) : channel(to) {
+  explicit Sender(NoticeChannel* to) : channel(to) {
     restart();
     reconciler.run_due();
   }
   void restart() {
     outbox.reset();
-    outbox = std::make_unique<NotificationOutbox>(*store, channel, reconciler);
+    outbox = std::make_unique<NotificationOutbox>(*store, channel, reconciler, test::person_key);
   }
   void work_at(std::uint64_t ms) {
     now = kStart + ms;
@@ -90,7 +85,7 @@ struct Sender {
 
   TemporaryDirectory data;
   std::unique_ptr<LocalStore> store = test::open_store(data.path());
-  NoticeChannel& channel;
+  NoticeChannel* channel;
   TimeMs now = kStart;
   Reconciler reconciler{[this] { return now; }};
   std::unique_ptr<NotificationOutbox> outbox;
@@ -111,7 +106,7 @@ TEST_CASE("notice: the id follows from what happened alone", "[notice]") {
 
 TEST_CASE("notice: delivered once, however often it is posted and whatever restarts", "[notice]") {
   ScriptedChannel channel;
-  Sender sender(channel);
+  Sender sender(&channel);
   for (int replay = 0; replay < 3; ++replay) {
     for (std::uint64_t about = 0; about < 5; ++about) {
       REQUIRE(sender.outbox->post(notice_of(about)).has_value());
@@ -143,7 +138,7 @@ TEST_CASE("notice: delivered once, however often it is posted and whatever resta
 
 TEST_CASE("notice: gathered ones leave within half a second, or after a restart", "[notice]") {
   ScriptedChannel channel;
-  Sender sender(channel);
+  Sender sender(&channel);
   REQUIRE(sender.outbox->post_later(notice_of(1)).has_value());
   sender.work_at(499);
   REQUIRE(sender.outbox->post_later(notice_of(2)).has_value());
@@ -160,7 +155,7 @@ TEST_CASE("notice: gathered ones leave within half a second, or after a restart"
 TEST_CASE("notice: a channel that fails twice is asked again after 1 and 2 s", "[notice]") {
   ScriptedChannel channel;
   channel.failures = 2;
-  Sender sender(channel);
+  Sender sender(&channel);
   REQUIRE(sender.outbox->post(notice_of(1)).has_value());
   sender.work_at(0);
   sender.work_at(999);
@@ -179,7 +174,7 @@ TEST_CASE("notice: a channel that fails twice is asked again after 1 and 2 s", "
 TEST_CASE("notice: one that cannot be delivered keeps no other waiting", "[notice]") {
   ScriptedChannel channel;
   channel.failures = 16;
-  Sender sender(channel);
+  Sender sender(&channel);
   for (std::uint64_t about = 0; about < 40; ++about) {
     REQUIRE(sender.outbox->post(notice_of(about)).has_value());
   }
@@ -192,7 +187,7 @@ TEST_CASE("notice: one that cannot be delivered keeps no other waiting", "[notic
 
 TEST_CASE("notice: a delivered one that a backup brings back is not delivered again", "[notice]") {
   ScriptedChannel channel;
-  Sender sender(channel);
+  Sender sender(&channel);
   REQUIRE(sender.outbox->post(notice_of(1)).has_value());
   sender.work_at(0);
   sender.store->put(kWaitingNotices, notice_of(1).id, notice_of(1));
@@ -206,7 +201,7 @@ TEST_CASE("notice: a delivered one that a backup brings back is not delivered ag
 TEST_CASE("notice: the outbox refuses an invalid recipient or text", "[notice]") {
   ScriptedChannel channel;
   channel.receipt.clear();  // an unusable receipt is still a delivery
-  Sender sender(channel);
+  Sender sender(&channel);
   Notice nobody = notice_of(2);
   nobody.recipient.clear();
   Notice garbled = notice_of(2);
@@ -226,26 +221,50 @@ TEST_CASE("notice: the outbox refuses an invalid recipient or text", "[notice]")
   CHECK(sender.receipts().at(0).value.receipt == "delivered");
 }
 
-TEST_CASE("notice: the file is readable, private, masked, and written once", "[notice]") {
-  const TemporaryDirectory data;
-  const std::string directory = data.path() + "/notices";
-  FileChannel channel = FileChannel::open(directory).value();
-  Notice notice = notice_of(1, NoticeKind::needs_paper);
-  const std::string name = notice.id.hex().substr(0, 16) + "-needs_paper.txt";
-  const std::string receipt = channel.deliver(notice).value();
-  CHECK(receipt.starts_with(name + " "));
-  CHECK(std::stoull(receipt.substr(name.size() + 1)) > kStart.value);
-  const std::string path = directory + "/" + name;
-  const std::string text(as_text(files::read_file(path).value()));
-  CHECK(text == "致：********0018\n\n" + notice_text(NoticeKind::needs_paper, "示例保险公司"));
-  struct stat info {};
-  REQUIRE(::stat(path.c_str(), &info) == 0);
-  CHECK((info.st_mode & 0777U) == 0600U);
-  notice.text = "另一段文字\n";
-  CHECK(channel.deliver(notice).value() == receipt);
-  CHECK(as_text(files::read_file(path).value()) == text);
-  std::filesystem::remove_all(directory);
-  CHECK(channel.deliver(notice_of(2)).error().code == Errc::io_failed);
+TEST_CASE("notice: without a channel it waits and is counted, until somebody delivers it",
+          "[notice]") {
+  Sender sender(nullptr);
+  const auto counted = [&] {
+    sender.work_at(86'400'000);
+    return sender.reconciler.status().back().waiting;
+  };
+  REQUIRE(sender.outbox->post(notice_of(1)).has_value());
+  sender.store->put(kWaitingNotices, notice_of(2).id, notice_of(2));  // as a backup brings it
+  sender.restart();
+  CHECK(counted() == 2);
+  CHECK(sender.receipts().empty());
+  CHECK(sender.outbox->waiting_for(kPerson).value() == std::vector{notice_of(1), notice_of(2)});
+  CHECK(sender.outbox->waiting_for("999999198001010026").value().empty());
+
+  const std::vector ids{notice_of(1).id, notice_of(1).id, notice_of(3).id};
+  CHECK(sender.outbox->record_delivery(ids, "a clerk").value() == 1);
+  CHECK(sender.outbox->record_delivery(ids, "another").value() == 0);
+  CHECK(sender.receipts().at(0).value.receipt == "a clerk");
+  CHECK(counted() == 1);
+  CHECK(sender.store->keys(kNoticesByKind, std::nullopt, 9).value().size() == 1);
+  CHECK(sender.store->keys(kNoticesOfPersons, std::nullopt, 9).value().size() == 1);
+}
+
+TEST_CASE("notice: an old file that nobody fetched is no delivery of an erasure", "[notice]") {
+  const Sender sender(nullptr);
+  const std::string folder = sender.data.path() + "/notices";
+  REQUIRE(files::make_directory(folder).has_value());
+  const auto write = [&](const Notice& one, bool is_file_receipt) {
+    const std::string name =
+        one.id.hex().substr(0, 16) + "-" + std::string(enum_name(one.kind)) + ".txt";
+    REQUIRE(files::create_file(folder + "/" + name, as_bytes(one.text)).has_value());
+    sender.store->put(kNoticeReceipts, one.id,
+                      {{}, one.id, one.kind, is_file_receipt ? name + " 1" : "a clerk", kStart});
+    return one.id;
+  };
+  const Hash unfetched = write(notice_of(1, NoticeKind::erasure), true);
+  write(notice_of(2, NoticeKind::erasure), false);  // a backup brought its file back
+  write(notice_of(3), true);
+  REQUIRE(move_notice_files(folder, *sender.store).has_value());
+  CHECK_FALSE(std::filesystem::exists(folder));
+  CHECK_FALSE(sender.store->has(kNoticeReceipts, unfetched));
+  CHECK(sender.receipts().size() == 2);
+  CHECK(sender.store->keys(kUnfetchedNotices, std::nullopt, 9).value().size() == 3);
 }
 
 TEST_CASE("notice: a mask shows four characters of a long id and none of a short one", "[notice]") {
@@ -360,7 +379,7 @@ std::vector<std::string> places_of(const std::string& root, std::string_view tex
   return out;
 }
 
-TEST_CASE("privacy: a planted person stands in the bank's own file and in no error, log or file",
+TEST_CASE("privacy: a planted person stands in no error, log or file",
           "[notice][payment][privacy]") {
   TemporaryDirectory data;
   const auto store = test::open_store(data.path());
@@ -381,7 +400,8 @@ TEST_CASE("privacy: a planted person stands in the bank's own file and in no err
     outbox->work(kStart, announce);
     CHECK(outbox->find(numbered<Hash>(1)).value().last_reason.find(kPerson) != std::string::npos);
   }
-  const auto bank = std::make_unique<test::RunningBank>(data.path() + "/payment-service", kStart);
+  const auto bank =
+      std::make_unique<test::RunningBank>(*store, data.path() + "/payment-service", kStart);
   const auto outbox = PaymentOutbox::open(*store, *bank, clock, {}).value();
   TimeMs now = kStart;
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
@@ -393,30 +413,18 @@ TEST_CASE("privacy: a planted person stands in the bank's own file and in no err
   Reconciler deliveries([] { return kStart; });
   ScriptedChannel down;
   down.failures = 1;
-  FileChannel files = FileChannel::open(data.path() + "/notices").value();
-  {
-    NotificationOutbox notices(*store, down, deliveries);
-    deliveries.run_due();
-    REQUIRE(notices.post(notice_of(1)).has_value());
-    deliveries.run_due();
-  }
-  NotificationOutbox notices(*store, files, deliveries);
+  NotificationOutbox notices(*store, &down, deliveries, test::person_key);
   deliveries.run_due();
-  REQUIRE(notices.post(notice_of(2)).has_value());  // stays in the outbox
-  std::filesystem::rename(data.path() + "/notices", data.path() + "/away");
-  errors += files.deliver(notice_of(2)).error().context;
+  REQUIRE(notices.post(notice_of(1)).has_value());
   deliveries.run_due();
   CHECK(test::waiting_notices(*store) == 1);
 
   CHECK(log.text().find("refused at attempt 1") != std::string::npos);
   CHECK(log.text().find("connect_failed") != std::string::npos);
-  CHECK(log.text().find("io_failed") != std::string::npos);
   CHECK(log.text().find(kPerson) == std::string::npos);
   CHECK_FALSE(errors.empty());
   CHECK(errors.find(kPerson) == std::string::npos);
-  const std::vector<std::string> bank_file{"payment-service/" + numbered<Hash>(1).hex() + ".json"};
-  CHECK(places_of(data.path(), kPerson) == bank_file);
-  CHECK(places_of(data.path(), "********0018").size() == 1);
+  CHECK(places_of(data.path(), kPerson).empty());
 }
 
 }  // namespace

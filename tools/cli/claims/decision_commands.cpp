@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <map>
 
 #include "cli/audit/audit_query.h"
@@ -167,23 +168,32 @@ void add_for_person(CLI::App& group, Context& context, const char* name, const c
 }
 
 void print_payments(const json& answer) {
-  input::Table table({{"ordered"},
-                      {"claim"},
-                      {"decision", input::Align::right},
-                      {"amount", input::Align::right},
-                      {"state"},
-                      {"attempts", input::Align::right},
-                      {"reference"},
-                      {"last reason"}});
+  std::vector<input::Table::Column> columns = {{"ordered"},
+                                               {"claim"},
+                                               {"decision", input::Align::right},
+                                               {"amount", input::Align::right},
+                                               {"state"},
+                                               {"attempts", input::Align::right},
+                                               {"reference"},
+                                               {"last reason"}};
+  const bool has_payees = std::ranges::any_of(
+      answer["payments"], [](const json& one) { return one.contains("payee"); });
+  if (has_payees) columns.push_back({"payee"});
+  input::Table table(std::move(columns));
   std::map<std::string, std::int64_t> totals;
   for (const auto& payment : answer["payments"]) {
     const std::string currency = payment.value("currency", "CNY");
     if (payment.contains("amount_fen")) totals[currency] += signed_number_at(payment, "amount_fen");
-    table.add_row({iso_time(number_at(payment, "ordered_ms")), text_at(payment, "claim"),
-                   std::to_string(number_at(payment, "decision")),
-                   money_at(payment, "amount_fen", currency), text_at(payment, "state"),
-                   std::to_string(number_at(payment, "attempts")), text_at(payment, "reference"),
-                   text_at(payment, "reason")});
+    std::vector<std::string> row = {iso_time(number_at(payment, "ordered_ms")),
+                                    text_at(payment, "claim"),
+                                    std::to_string(number_at(payment, "decision")),
+                                    money_at(payment, "amount_fen", currency),
+                                    text_at(payment, "state"),
+                                    std::to_string(number_at(payment, "attempts")),
+                                    text_at(payment, "reference"),
+                                    text_at(payment, "reason")};
+    if (has_payees) row.push_back(text_at(payment, "payee"));
+    table.add_row(std::move(row));
   }
   fmt::print("{}", table.text());
   for (const auto& [currency, total] : totals) {
@@ -276,13 +286,15 @@ void add_payment_commands(CLI::App& app, Context& context) {
   list->add_option("--limit", *limit, "with amounts: the newest so many, 1000 if not given")
       ->check(CLI::PositiveNumber);
   const auto state = add_optional(*list, "--state", "only ordered, refused, paid or posted");
-  list->callback([amounts, flag, period, limit, state, &context] {
+  const auto payees = add_switch(*list, "--payees", "also amounts and payees' numbers, recorded");
+  list->callback([amounts, flag, period, limit, state, payees, &context] {
     const auto times = read_period(*period);
     if (!times) return context.failed(times.error());
     auto client = context.connect();
     if (!client) return context.failed(client.error());
-    const bool with_amounts = flag->count() > 0 ? *amounts : context.json;
+    const bool with_amounts = *payees || (flag->count() > 0 ? *amounts : context.json);
     std::string target = fmt::format("/v1/payments?amounts={:d}", with_amounts);
+    if (*payees) target += "&payees=1";
     if (!state->empty()) target += "&state=" + *state;
     if (!period->from.empty()) target += fmt::format("&from_ms={}", times->from_ms);
     if (!period->to.empty()) target += fmt::format("&to_ms={}", times->to_ms);

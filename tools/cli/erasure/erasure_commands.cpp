@@ -27,7 +27,9 @@ struct ErasureOptions {
 /// The sentence for a reason, a gap or a state of the answer; empty if it needs none.
 std::string erasure_note(const std::string& name) {
   static const std::map<std::string, std::string> kNotes = {
-      {"notice", "notice: the person's two days to object begin when the notice is delivered."},
+      {"notice",
+       "notice: the person's two days to object begin when the notice is delivered.\n"
+       "  Without an adapter, a clerk does that: 'baolian notice deliver'."},
       {"objection",
        "objection: the person can still object; 'record erase --cancel' records that."},
       {"in_use",
@@ -248,7 +250,7 @@ void add_erasure_commands(CLI::App& app, Context& context) {
       "erase", "Take a person's request for the erasure of records");
   erase->footer(
       "A bureau erases at all custodians, any other institution its own records. The node sends\n"
-      "the erasure on the third day after its notice to the person. Then it is final.\n"
+      "the erasure on the third day after its notice was delivered. Then it is final.\n"
       "Needs protocol version 4.\n\nExamples:\n"
       "  baolian record erase --person-file - --check\n"
       "  baolian record erase --person-file - --form SC-0042");

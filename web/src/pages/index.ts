@@ -17,6 +17,7 @@ export { networkPages } from './explorer';
 export { flagPages } from './flags';
 export { labPages } from './lab';
 export { livePages } from './live';
+export { noticePages } from './notices';
 export { personPages } from './person';
 export { coverPages } from './products';
 export { regionPages } from './regions';

@@ -37,6 +37,15 @@ story('a person asks for an erasure, objects, asks again, and gets the proof', a
   await press(page, 'Show all records');
   await press(page, 'Choose all');
   await ask('Erase 2 records', 'SC-2');
+  await page.getByRole('link', { name: 'Undelivered notices' }).click();
+  await page.getByLabel('About').selectOption('erasure');
+  await see(page, `********${person.slice(-4)}`);
+  await check(page, 'notices');
+  await page.getByLabel('ID number').fill(person);
+  await press(page, 'Hand over');
+  await see(page, '请在两日内提出异议');
+  await press(page, 'Record as delivered');
+  await see(page, 'notices recorded as delivered');
   await page.close();
 
   await net.call('interfaces.console_stories.pass_time_to_object', person);

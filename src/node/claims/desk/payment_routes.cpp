@@ -12,6 +12,7 @@
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_fields.h"
 #include "node/runtime/api/api_json.h"
+#include "node/runtime/api/log_action.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/letter.h"
@@ -122,6 +123,24 @@ bool may_be_paid_outside(const Services& services, const ClaimId& id) {
   return out && *out;
 }
 
+/// With `payees=1`, for an adjuster who enters the orders at the bank. `rows` begins with theirs.
+Result<void> add_payees(const ApiCall& call, const std::vector<PaymentOrder>& orders, json& rows) {
+  TRY(const std::uint64_t is_asked, api::query_number(call.http, "payees", 0));
+  if (is_asked == 0) return ok();
+  if (!call.member.has(Role::claims_adjuster) ||
+      call.member.member.kind != ledger::MemberKind::person) {
+    return fail(Errc::not_authorized, "only a person with the role claims_adjuster sees payees");
+  }
+  std::set<std::string> persons;
+  for (std::size_t i = 0; i < orders.size(); ++i) {
+    const PaymentInstruction& order = orders[i].instruction;
+    if (!rows[i].contains("amount_fen")) continue;
+    rows[i]["payee"] = order.payee;
+    if (order.kind == PayeeKind::person) persons.insert(order.payee);
+  }
+  return api::log_looks(call.services, call.member, "payment list", persons);
+}
+
 Result<std::string> list_payments(const ApiCall& call) {
   TRY(const std::uint64_t with_amounts, api::query_number(call.http, "amounts", 1));
   TRY(const std::uint64_t from_ms, api::query_number(call.http, "from_ms", 0));
@@ -170,6 +189,7 @@ Result<std::string> list_payments(const ApiCall& call) {
         payments.back()["may_be_paid_outside"] = true;
     }
   }
+  TRY(add_payees(call, orders, payments));
   for (const auto& one : returned) {
     const auto later = std::find_if(payments.begin(), payments.end(), [&](const json& row) {
       return row["ordered_ms"].get<std::uint64_t>() > one.ordered_at.value;
@@ -249,6 +269,7 @@ std::vector<ApiRoute> payment_routes() {
        .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
        .retry = Retry::runs_again,
        .parameters = api::window_fields() + Fields{{"amounts", Field::flag},
+                                                   {"payees", Field::flag},
                                                    {"limit", Field::count},
                                                    {"after", Field::number},
                                                    {"state"},

@@ -4,11 +4,12 @@
 
 #include <algorithm>
 #include <charconv>
-#include <filesystem>
 
 #include "core/file.h"
 #include "crypto/random.h"
 #include "ledger/json.h"
+#include "node/runtime/tables/plain_file_tables.h"
+#include "node/runtime/upgrade/plain_files.h"
 
 namespace baolian::node {
 namespace {
@@ -27,13 +28,24 @@ std::string_view trimmed(std::string_view text) {
   return text.substr(first, text.find_last_not_of(kSpaces) - first + 1);
 }
 
-Result<PaymentFile> read_payment(BytesView file) {
-  TRY(const ledger::Json json, ledger::parse_json_text(as_text(file), kFileBounds));
-  return ledger::from_json_form<PaymentFile>(json);
+Result<EmbeddedPayment> read_payment(std::string_view text) {
+  TRY(const ledger::Json json, ledger::parse_json_text(text, kFileBounds));
+  return ledger::from_json_form<EmbeddedPayment>(json);
 }
 
-PaymentAnswer answer_of(const PaymentFile& file) {
-  return {PaymentOutcome::paid, file.reference, "", file.paid_at};
+PaymentAnswer answer_of(const EmbeddedPayment& payment) {
+  return {PaymentOutcome::paid, payment.reference, "", payment.paid_at};
+}
+
+/// A damaged file becomes a row too, so that its decision is not paid again. A backup's copy of the
+/// file replaces that row.
+Result<bool> rows_of_payment_file(const LocalStore& store, const std::string& name,
+                                  const std::string& text, Changes& rows) {
+  const auto decision = Hash::from_hex_text(name);
+  if (!decision) return false;
+  TRY(const auto known, store.get(kEmbeddedPayments, *decision));
+  if (!known || !read_payment(*known)) rows.put(kEmbeddedPayments, *decision, text);
+  return true;
 }
 
 }  // namespace
@@ -51,19 +63,22 @@ Result<void> check_instruction(const PaymentInstruction& instruction) {
   return ok();
 }
 
-EmbeddedPaymentService::EmbeddedPaymentService(Reconciler& reconciler, std::string directory,
-                                               std::function<TimeMs()> clock)
-    : directory_(std::move(directory)),
+EmbeddedPaymentService::EmbeddedPaymentService(Reconciler& reconciler, const LocalStore& store,
+                                               std::string directory, std::function<TimeMs()> clock)
+    : store_(store),
+      directory_(std::move(directory)),
       clock_(std::move(clock)),
       task_(reconciler, {.name = "payment_service", .from = StartPhase::started},
             [this] { return run_once(); }) {}
 
 Result<std::unique_ptr<EmbeddedPaymentService>> EmbeddedPaymentService::open(
-    Reconciler& reconciler, std::string directory, std::function<TimeMs()> clock) {
+    Reconciler& reconciler, const LocalStore& store, std::string directory,
+    std::function<TimeMs()> clock) {
   TRY(files::make_directory(directory));
-  TRY(files::sync_directory(directory + "/.."));
+  TRY(move_plain_files(directory, ".json", store,
+                       std::bind_front(rows_of_payment_file, std::cref(store))));
   return std::unique_ptr<EmbeddedPaymentService>(
-      new EmbeddedPaymentService(reconciler, std::move(directory), std::move(clock)));
+      new EmbeddedPaymentService(reconciler, store, std::move(directory), std::move(clock)));
 }
 
 void EmbeddedPaymentService::instruct(const PaymentInstruction& instruction, Done done) {
@@ -85,12 +100,10 @@ void EmbeddedPaymentService::recall(const Hash& decision, const Done& done) {
 }
 
 std::optional<PaymentAnswer> EmbeddedPaymentService::look_up(const Hash& decision) const {
-  const std::string path = directory_ + "/" + decision.hex() + ".json";
-  std::error_code error;
-  if (!std::filesystem::exists(path, error) && !error) return refusal("not paid");
-  const auto file = files::read_file(path);
-  if (!file || !files::sync_directory(directory_)) return std::nullopt;
-  const auto known = read_payment(*file);
+  const auto row = store_.get(kEmbeddedPayments, decision);
+  if (!row) return std::nullopt;
+  if (!*row) return refusal("not paid");
+  const auto known = read_payment(**row);
   return known ? std::optional(answer_of(*known)) : std::nullopt;
 }
 
@@ -127,36 +140,31 @@ std::optional<PaymentAnswer> EmbeddedPaymentService::carry_out(
   }
   Result<PaymentAnswer> answer = pay(instruction);
   if (answer) return *std::move(answer);
-  // The result may not be durable. Give no answer, so that the instruction is repeated.
+  // Give no answer, so that the instruction is repeated.
   spdlog::warn("payment service: decision {} stays unanswered: {}", instruction.decision.hex(),
                errc_name(answer.error().code));
   return std::nullopt;
 }
 
 Result<PaymentAnswer> EmbeddedPaymentService::pay(const PaymentInstruction& instruction) const {
-  const std::string path = directory_ + "/" + instruction.decision.hex() + ".json";
-  if (const auto known = files::read_file(path)) return answer_known(instruction, *known);
+  TRY(const auto known, store_.get(kEmbeddedPayments, instruction.decision));
+  if (known) return answer_known(instruction, *known);
 
   const std::string refuse = directory_ + std::string(kRefuseFile);
   if (const auto reason = files::read_file(refuse)) {
     TRY(files::remove_file(refuse));
     return refusal(std::string(trimmed(as_text(*reason))));
   }
-  const PaymentFile file{
+  const EmbeddedPayment payment{
       {}, instruction, "EP-" + crypto::random_id<ReferenceBytes>().hex(), clock_()};
-  const std::string text = ledger::json_text(ledger::to_json_form(file)) + "\n";
-  const auto created = files::create_file(path, as_bytes(text));
-  if (created) return answer_of(file);
-  if (created.error().code != Errc::already_exists) return created.error();
-  TRY(const Bytes first, files::read_file(path));  // another service on this directory paid
-  return answer_known(instruction, first);
+  store_.put(kEmbeddedPayments, instruction.decision,
+             ledger::json_text(ledger::to_json_form(payment)));
+  return answer_of(payment);
 }
 
-Result<PaymentAnswer> EmbeddedPaymentService::answer_known(const PaymentInstruction& instruction,
-                                                           BytesView file) const {
-  // A crash may have occurred before the directory was synced, so the file name may not be durable.
-  TRY(files::sync_directory(directory_));
-  const auto known = read_payment(file);
+PaymentAnswer EmbeddedPaymentService::answer_known(const PaymentInstruction& instruction,
+                                                   std::string_view row) const {
+  const auto known = read_payment(row);
   if (!known || known->instruction.decision != instruction.decision) {
     return refusal("the file of an earlier payment of this decision cannot be read; restore it");
   }

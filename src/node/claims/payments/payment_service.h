@@ -2,7 +2,7 @@
 /// one. The durable outbox (payment_outbox.h) needs its interface to be asynchronous and
 /// idempotent.
 ///
-/// The embedded service has its own controller, queue and directory. Refusals, late answers and
+/// The embedded service has its own controller, queue and table. Refusals, late answers and
 /// crashes therefore occur between it and the outbox as with an external service.
 #pragma once
 
@@ -22,6 +22,8 @@
 #include "node/runtime/store/payment_order.h"
 
 namespace baolian::node {
+
+class LocalStore;
 
 /// Returns: Errc::bad_argument if payee or currency is empty, too long or not UTF-8, or if the
 /// amount is zero. The text names the field but not its value.
@@ -50,22 +52,22 @@ class PaymentService {
   virtual bool is_busy_with(const Hash& /*decision*/) const { return false; }
 };
 
-/// One payment of the embedded service, in <decision>.json, mode 0600, in the JSON form of this
-/// type (ledger/json.h). A payment was made if and only if its file exists. It is not encrypted.
-struct PaymentFile {
+/// One payment of the embedded service. It was made if and only if kEmbeddedPayments has a row for
+/// it, which is the JSON form of this type (ledger/json.h).
+struct EmbeddedPayment {
   Version<1> version;
   PaymentInstruction instruction;
   std::string reference;
   TimeMs paid_at;
 
-  FIELDS(PaymentFile){
+  FIELDS(EmbeddedPayment){
       FIELD(instruction, "what was paid"),
       FIELD(reference, between(1, PaymentAnswer::kReferenceBytesMax), "the service's reference"),
-      FIELD(paid_at, "when the file was made, ms"),
+      FIELD(paid_at, "when it was stored, ms"),
   };
 };
 
-/// Writes the payment's file durably before it answers. After a crash in between, the next
+/// Stores the payment durably before it answers. After a crash in between, the next
 /// instruction gets the same reference.
 ///
 /// For tests by operators, two files in its directory change its behaviour:
@@ -81,9 +83,11 @@ class EmbeddedPaymentService final : public PaymentService {
  public:
   static constexpr std::size_t kWaitingMax = 10'000;
 
-  /// Creates the directory; its parent must exist. `clock` gives the time of payments. Returns:
-  /// Errc::io_failed.
+  /// Creates the directory; its parent must exist. Moves the payments that earlier releases kept
+  /// there into the store, which outlives this object. `clock` gives the time of payments.
+  /// Returns: Errc::io_failed, Errc::store_corrupt.
   static Result<std::unique_ptr<EmbeddedPaymentService>> open(Reconciler& reconciler,
+                                                              const LocalStore& store,
                                                               std::string directory,
                                                               std::function<TimeMs()> clock);
   EmbeddedPaymentService(const EmbeddedPaymentService&) = delete;
@@ -104,17 +108,18 @@ class EmbeddedPaymentService final : public PaymentService {
     Done done;
   };
 
-  EmbeddedPaymentService(Reconciler& reconciler, std::string directory,
+  EmbeddedPaymentService(Reconciler& reconciler, const LocalStore& store, std::string directory,
                          std::function<TimeMs()> clock);
   Next run_once();
   /// Returns the answer after its effects are durable; nullopt if they could not be stored.
   std::optional<PaymentAnswer> carry_out(const PaymentInstruction& instruction);
-  Result<PaymentAnswer> answer_known(const PaymentInstruction& instruction, BytesView file) const;
+  PaymentAnswer answer_known(const PaymentInstruction& instruction, std::string_view row) const;
   std::optional<PaymentAnswer> look_up(const Hash& decision) const;
   Result<PaymentAnswer> pay(const PaymentInstruction& instruction) const;
   std::chrono::milliseconds delay() const;
   PaymentAnswer refusal(std::string reason) const;
 
+  const LocalStore& store_;
   const std::string directory_;
   const std::function<TimeMs()> clock_;
   std::mutex mutex_;

@@ -285,8 +285,8 @@ namespace {
 /// Folders whose files a node never removes, and the marks for manual review. Nothing tells a mark
 /// that was ended from one that was lost, and without a mark the program pays.
 std::vector<std::string> permanent_folders() {
-  std::vector<std::string> out = {"archive",       "contents",  "key-evidence",
-                                  "vault/records", "staff-log", "staff-reviews"};
+  std::vector<std::string> out = {"archive",   "contents",      "key-evidence",   "vault/records",
+                                  "staff-log", "staff-reviews", "payment-service"};
   for (const TableInfo& table : kTables) {
     if (table.only_grows) out.emplace_back(table.folder);
   }

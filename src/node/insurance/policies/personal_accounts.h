@@ -1,4 +1,4 @@
-/// The personal accounts of a bureau (docs/spec/adapters.md): its `premium_program`, or else files.
+/// The personal accounts of a bureau (docs/spec/adapters.md), through its `premium_program`.
 #pragma once
 
 #include <atomic>
@@ -41,7 +41,5 @@ class PersonalAccounts {
 /// The arguments outlive the result.
 std::unique_ptr<PersonalAccounts> accounts_of_program(const Services& services,
                                                       const std::atomic<bool>& stopping);
-/// The folder has balances.csv and relatives.csv. The node adds debits.csv.
-std::unique_ptr<PersonalAccounts> accounts_in_files(std::string folder, unsigned minor_digits);
 
 }  // namespace baolian::node

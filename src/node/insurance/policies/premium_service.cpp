@@ -51,10 +51,7 @@ PremiumService::PremiumService(const Services& services, const PublicContents& c
       contents_(contents),
       notices_(notices),
       report_(std::move(report)),
-      accounts_(services.config.premium_program.empty()
-                    ? accounts_in_files(services.config.data_directory + "/personal-accounts",
-                                        services.genesis.minor_digits)
-                    : accounts_of_program(services, services.reconciler.stopping())),
+      accounts_(accounts_of_program(services, services.reconciler.stopping())),
       settlement_(services.reconciler, {.name = "premium_settlement", .backoff = kSettlementPauses},
                   [this] { return settle_open(); }),
       refunds_(services.reconciler, {.name = "premium_refunds"},
@@ -127,6 +124,8 @@ std::vector<PremiumOutcome> PremiumService::answer(const InstitutionId& insurer,
 
 void PremiumService::debit(const InstitutionId& insurer, const std::vector<PremiumOrder>& orders,
                            Outcomes& out) {
+  // Before a debit counts as begun, because only the program could end that.
+  if (!has_program()) return;
   Changes begun;
   for (const PremiumOrder& one : orders) {
     if (!services_.store.has(kOpenDebits, one.policy)) begun.put(kOpenDebits, one.policy, {});
@@ -188,6 +187,7 @@ void PremiumService::settle(const std::vector<PolicyId>& policies) {
 }
 
 void PremiumService::refund(const std::vector<PolicyId>& policies) {
+  if (!has_program()) return;
   const Outcomes answers = reported(accounts_->give_back(policies));
   ByInsurer refunds;
   std::vector<PolicyId> others;
@@ -277,15 +277,20 @@ Result<Next> PremiumService::settle_open() {
   return out;
 }
 
+bool PremiumService::has_program() const {
+  if (!services_.config.premium_program.empty()) return true;
+  report_("premiums and refunds wait for the personal accounts: set premium_program in node.toml");
+  return false;
+}
+
 PremiumService::Outcomes PremiumService::reported(Result<Outcomes> outcomes) const {
   if (outcomes) {
     report_(std::nullopt);
     return *std::move(outcomes);
   }
   if (!services_.reconciler.stopping()) {
-    const bool has_program = !services_.config.premium_program.empty();
-    report_((has_program ? "premium_program failed: " : "the personal accounts cannot be used: ") +
-            outcomes.error().context + ". Premiums wait, and the node tries again");
+    report_("premium_program failed: " + outcomes.error().context +
+            ". Premiums wait, and the node tries again");
   }
   return {};
 }

@@ -53,6 +53,8 @@ class PremiumService {
   void open_refunds(const std::vector<PolicyId>& policies);
   Next find_refunds();
   Result<Next> settle_open();
+  /// Warns if not.
+  bool has_program() const;
   Outcomes reported(Result<Outcomes> outcomes) const;
 
   const Services& services_;

@@ -94,10 +94,6 @@ Result<std::string> NoticeProgram::deliver(const Notice& notice) {
   return std::string("notice_program");
 }
 
-Result<std::string> NoticeProgram::deliver_to_group(const GroupNotice&) {
-  return fail(Errc::bad_argument, "the notice program takes one recipient at a time");
-}
-
 PaymentProgram::PaymentProgram(Reconciler& reconciler, const Config& config, IsOwed is_owed,
                                ReportProblem report)
     : config_(config),

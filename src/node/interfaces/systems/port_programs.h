@@ -39,8 +39,6 @@ class NoticeProgram final : public NoticeChannel {
       : config_(config), report_(std::move(report)), stopping_(reconciler.stopping()) {}
 
   Result<std::string> deliver(const Notice& notice) override;
-  bool takes_groups() const override { return false; }
-  Result<std::string> deliver_to_group(const GroupNotice& notice) override;
 
  private:
   const Config& config_;

@@ -37,7 +37,8 @@ constexpr const char* kSharedObjects[] = {
     "Deciders={decided_ms:int adjusters:[text]}",
     "Check={what holds:bool}",
     // payment_json()
-    "Payment={claim decision:int currency state attempts:int reason reference ordered_ms:int "
+    "Payment={claim decision:int payee? currency state attempts:int reason reference "
+    "ordered_ms:int "
     "next_attempt_ms:int cancelled_by?:int "
     "amount_fen?:int may_be_paid?:bool may_be_paid_outside?:bool "
     "held?:'bill_corrected'|'money_kept'|'payee_dead'|'payee_changed'|'unreadable'|"

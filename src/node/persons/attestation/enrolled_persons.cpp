@@ -69,12 +69,7 @@ Result<Next> EnrolledPersons::notify(const std::string& name) {
   notice.id = notice_id(notice.kind, group, 0);
   notice.text = text_();
   for (const ShownForm& form : forms->forms) notice.recipients.push_back(form.kept.form.person);
-  if (const auto sent = notices_.deliver_to_group(notice); !sent) {
-    // Only the code: the channel's text may name a person.
-    const Errc code = sent.error().code;
-    return fail(code,
-                "the persons of " + file + " were not informed: " + std::string(errc_name(code)));
-  }
+  notices_.post_to_each(notice);
   TRY(waiting_.erase(name));
   return Next::done();
 }

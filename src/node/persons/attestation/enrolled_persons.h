@@ -15,7 +15,7 @@
 
 namespace baolian::node {
 
-/// Files enrolled/<hash of the forms>.sealed, each removed when its persons were notified.
+/// Files enrolled/<hash of the forms>.sealed, each removed when the outbox has its notices.
 /// Threads: safe for concurrent use.
 class EnrolledPersons {
  public:

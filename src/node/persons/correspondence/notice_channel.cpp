@@ -1,18 +1,15 @@
 #include "node/persons/correspondence/notice_channel.h"
 
-#include <sys/stat.h>
-
 #include <algorithm>
+#include <vector>
 
 #include "core/assert.h"
-#include "core/file.h"
 
 namespace baolian::node {
 namespace {
 
 constexpr std::size_t kShownCharacters = 4;
 constexpr std::size_t kMaskedAtLeast = 8;
-constexpr std::size_t kShortIdDigits = 16;
 
 struct NoticeWords {
   NoticeKind kind;
@@ -145,15 +142,6 @@ std::vector<std::size_t> character_starts(std::string_view text) {
   return out;
 }
 
-Result<std::uint64_t> file_time_ms(const std::string& path) {
-  struct stat info {};
-  if (::stat(path.c_str(), &info) != 0) {
-    return fail(Errc::io_failed, "a delivered notice cannot be looked at; check notices/");
-  }
-  return static_cast<std::uint64_t>(info.st_mtim.tv_sec) * 1'000 +
-         static_cast<std::uint64_t>(info.st_mtim.tv_nsec) / 1'000'000;
-}
-
 }  // namespace
 
 std::string notice_text(NoticeKind kind, std::string_view institution_name,
@@ -177,40 +165,6 @@ std::string masked_recipient(std::string_view person) {
     out.append(person.substr(starts[starts.size() - kShownCharacters]));
   }
   return out;
-}
-
-Result<FileChannel> FileChannel::open(std::string directory) {
-  TRY(files::make_directory(directory));
-  TRY(files::sync_directory(directory + "/.."));
-  return FileChannel(std::move(directory));
-}
-
-Result<std::string> FileChannel::write(const Hash& id, NoticeKind kind,
-                                       const std::string& content) const {
-  const std::string name =
-      id.hex().substr(0, kShortIdDigits) + "-" + std::string(enum_name(kind)) + ".txt";
-  const std::string path = directory_ + "/" + name;
-  const auto created = files::create_file(path, as_bytes(content));
-  if (!created) {
-    if (created.error().code != Errc::already_exists) return created.error();
-    // Delivered before a crash. The file's name may not be durable yet.
-    TRY(files::sync_directory(directory_));
-  }
-  TRY(const std::uint64_t time_ms, file_time_ms(path));
-  return name + " " + std::to_string(time_ms);
-}
-
-Result<std::string> FileChannel::deliver(const Notice& notice) {
-  return write(notice.id, notice.kind,
-               "致：" + masked_recipient(notice.recipient) + "\n\n" + notice.text);
-}
-
-Result<std::string> FileChannel::deliver_to_group(const GroupNotice& notice) {
-  std::string content;
-  for (const auto& recipient : notice.recipients) {
-    content.append("致：").append(masked_recipient(recipient)).append("\n");
-  }
-  return write(notice.id, notice.kind, content + "\n" + notice.text);
 }
 
 }  // namespace baolian::node

@@ -10,7 +10,6 @@
 #include <array>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "core/codec.h"
 #include "core/ids.h"
@@ -94,14 +93,6 @@ struct Notice {
   };
 };
 
-/// One text for all persons of an enrolment. Identifies persons: never logged.
-struct GroupNotice {
-  Hash id;
-  NoticeKind kind = NoticeKind::enrolled;
-  std::vector<std::string> recipients;  ///< person ids, at least one
-  std::string text;                     ///< notice_text()
-};
-
 /// Delivers notices. Errors may contain text of the channel; callers log only the code.
 class NoticeChannel {
  public:
@@ -113,32 +104,6 @@ class NoticeChannel {
   /// for some seconds. Not safe for concurrent use. Returns: a receipt of 1 to kReceiptBytesMax
   /// bytes; after any error the caller tries again.
   virtual Result<std::string> deliver(const Notice& notice) = 0;
-  /// If not, each person of a group gets a notice of their own.
-  virtual bool takes_groups() const { return true; }
-  /// Like deliver(), for a group.
-  virtual Result<std::string> deliver_to_group(const GroupNotice& notice) = 0;
-};
-
-/// The default channel: writes each notice to a file that a person reads or a printer fetches. The
-/// recipient is masked except for the last four characters. A group has a single file that lists
-/// all recipients.
-///
-/// File name: <first 16 digits of the id>-<kind>.txt, mode 0600.
-/// Receipt:   file name, space, modification time of the file in ms.
-class FileChannel final : public NoticeChannel {
- public:
-  /// Creates the directory; its parent must exist. Returns: Errc::io_failed.
-  static Result<FileChannel> open(std::string directory);
-
-  /// Returns: Errc::io_failed.
-  Result<std::string> deliver(const Notice& notice) override;
-  Result<std::string> deliver_to_group(const GroupNotice& notice) override;
-
- private:
-  explicit FileChannel(std::string directory) : directory_(std::move(directory)) {}
-  Result<std::string> write(const Hash& id, NoticeKind kind, const std::string& content) const;
-
-  std::string directory_;
 };
 
 /// A person id as it may be shown: eight asterisks and the last four characters. For an id of fewer

@@ -29,6 +29,7 @@
 #include "node/runtime/tables/name_tables.h"
 #include "node/runtime/tables/office_tables.h"
 #include "node/runtime/tables/phone_tables.h"
+#include "node/runtime/tables/plain_file_tables.h"
 #include "node/runtime/tables/staff_checks.h"
 
 namespace baolian::node {
@@ -90,6 +91,8 @@ inline constexpr std::array kTables = {
     info_of(kPostedPayments, "payments", true),
     info_of(kRebuiltPayments, "payments", true),
     info_of(kPaymentsByTime, "payments", true),
+    info_of(kEmbeddedPayments, "", true),
+    info_of(kUnfetchedNotices, "", true),
     info_of(kWaitingLetters, "letters", false),
     info_of(kLettersOfClaims, "letters", false),
     info_of(kGivenLetters, "letters", true),

@@ -133,6 +133,8 @@ export const listWords = defineWords({
   inList: ['本表金额', 'In this list'],
   onChain: ['链上金额', 'On the chain'],
   paymentCount: ['笔数', 'Payments'],
+  payeeNumber: ['收款人证件号码', "Payee's ID number"],
+  saveWithPayees: ['导出（含收款人）', 'Save with payees'],
   saveCsv: ['导出 CSV', 'Save as CSV'],
   sendPayments: ['发送全部未付指令', 'Send all open payments'],
   paymentsSent: (n: number) =>

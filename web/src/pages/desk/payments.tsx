@@ -54,11 +54,13 @@ const periodOf = (month: string) => ({ from_ms: startOfDay(`${month}-01`), to_ms
 const cursor = (after?: string) => (after ? Number(after) : undefined);
 const amountOrDash = (fen?: number) => (fen === undefined ? '–' : amount(fen));
 
-async function withAmounts(month: string) {
+async function withAmounts(month: string, payees?: 1) {
   let height = 0;
   let listedAt: number | undefined;
   const rows = await allRows<Payment>(async (after) => {
-    const page = await api.get('/v1/payments', { query: { ...periodOf(month), amounts: 1, limit: 1000, after: cursor(after) } });
+    const page = await api.get('/v1/payments', {
+      query: { ...periodOf(month), amounts: 1, payees, limit: 1000, after: cursor(after) },
+    });
     height = page.access_height ?? height;
     listedAt ??= page.height;
     return [page.payments.reverse(), page.next];
@@ -79,6 +81,7 @@ async function claimsOf(payments: Payment[], filedToMs: number) {
 
 async function saveCsv(month: string, rows: Payment[]) {
   const claims = await claimsOf(rows, periodOf(month).to_ms);
+  const hasPayees = rows.some((row) => row.payee);
   const heading = [
     listWords.ordered,
     listWords.claim,
@@ -88,6 +91,7 @@ async function saveCsv(month: string, rows: Payment[]) {
     listWords.reference,
     listWords.lastReason,
     listWords.amountIn(currency()),
+    ...(hasPayees ? [listWords.payeeNumber] : []),
   ];
   const cells = rows.map((row) => [
     dayTime(row.ordered_ms),
@@ -98,6 +102,8 @@ async function saveCsv(month: string, rows: Payment[]) {
     row.reference,
     row.reason,
     row.amount_fen === undefined ? '–' : plainAmount(row.amount_fen),
+    // The tab keeps a spreadsheet from rounding the 18 digits.
+    ...(hasPayees ? [`${row.payee ?? ''}\t`] : []),
   ]);
   download(`payments-${month}.csv`, csvText([heading, ...cells]), 'text/csv');
 }
@@ -220,7 +226,9 @@ function MonthWithAmounts({ month, state }: { month: string; state: string }) {
   const load = useLoad(() => withAmounts(month), []);
   const [compares, setCompares] = useState(false);
   const saving = useWrite();
-  const shown = (load.data?.rows ?? []).filter((row) => !state || row.state === state);
+  const isShown = (row: Payment) => !state || row.state === state;
+  const shown = (load.data?.rows ?? []).filter(isShown);
+  const saveWithPayees = async () => saveCsv(month, (await withAmounts(month, 1)).rows.filter(isShown));
   const hidden = shown.filter((row) => row.amount_fen === undefined).length;
   return (
     <Loaded of={load}>
@@ -233,6 +241,11 @@ function MonthWithAmounts({ month, state }: { month: string; state: string }) {
             <WriteButton write={saving} class="" onClick={() => saving.run(() => saveCsv(month, shown))}>
               {listWords.saveCsv}
             </WriteButton>
+            {hasRole('claims_adjuster') && (
+              <WriteButton write={saving} class="" onClick={() => saving.run(saveWithPayees)}>
+                {listWords.saveWithPayees}
+              </WriteButton>
+            )}
             <PrintButton />
           </div>
           <WriteState write={saving} />

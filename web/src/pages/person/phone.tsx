@@ -8,6 +8,7 @@ import { Accesses } from './accesses';
 import { Claims } from './claims';
 import { Consents } from './consents';
 import { useCurrent } from './current';
+import { OwnNotices } from './notices';
 import { my, ownKey, registerPatientOf } from './own_key';
 import { Policies } from './policies';
 import { portalState } from './portal';
@@ -50,7 +51,9 @@ function OwnData({ route, revision, person, onLock, children }: OwnDataProps) {
   const claim = route.parts[1] ?? route.query.get('claim') ?? undefined;
   const tab = TABS.find((one) => one === route.parts[0]) ?? (claim ? 'claims' : 'accesses');
   const reminders = useCurrent(() => my.get('/v1/my/reminders'), revision);
-  const open = reminders.data?.reminders.filter(({ what }) => what !== 'paid').length ?? 0;
+  const notices = useCurrent(() => my.get('/v1/my/notices'), tab === 'reminders');
+  const open =
+    (reminders.data?.reminders.filter(({ what }) => what !== 'paid').length ?? 0) + (notices.data?.notices.length ?? 0);
   const tabs = (
     <nav class="no-print">
       {TABS.map((one) => (
@@ -69,6 +72,7 @@ function OwnData({ route, revision, person, onLock, children }: OwnDataProps) {
       {tab === 'policies' && <Policies revision={revision} />}
       {tab === 'consents' && <Consents revision={revision} />}
       {tab === 'reminders' && <Reminders of={reminders} />}
+      {tab === 'reminders' && <OwnNotices of={notices} />}
       <p class="row soft small">
         <span class="grow">{words.phoneOf(person)}</span>
         <button type="button" class="button small" onClick={onLock}>

@@ -1,0 +1,147 @@
+/// The routes with which clerks and phones deliver the notices that wait (docs/spec/node.md).
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/persons/correspondence/notice_channel.h"
+#include "node/runtime/api/typed_route.h"
+
+namespace baolian::node::v1 {
+
+inline constexpr std::uint64_t kNoticesAtOnce = 1'000;
+
+struct WaitingNotice {
+  Hash notice{};
+  NoticeKind kind = NoticeKind::filed;
+  std::string person{};
+  TimeMs since_ms{};
+
+  FIELDS(WaitingNotice){
+      FIELD(notice, "its id"),
+      FIELD(kind, "what happened"),
+      FIELD(person, kAnyLength, "masked"),
+      FIELD(since_ms, "since when it waits"),
+  };
+};
+
+struct NoticeText {
+  static constexpr std::string_view kSchema = "NoticeText";
+  Hash notice{};
+  NoticeKind kind = NoticeKind::filed;
+  std::string recipient{};
+  std::string text{};
+
+  FIELDS(NoticeText){
+      FIELD(notice, "its id"),
+      FIELD(kind, "what happened"),
+      FIELD(recipient, kAnyLength, "the person's number; masked for a phone"),
+      FIELD(text, kAnyLength, "in Chinese"),
+  };
+};
+
+struct NoticeTexts {
+  std::vector<NoticeText> notices{};
+  FIELDS(NoticeTexts){FIELD(notices, kAnyLength, "only those that wait")};
+};
+
+struct DeliveredNotices {
+  std::uint64_t delivered = 0;
+  FIELDS(DeliveredNotices){FIELD(delivered, "by this request; the others did not wait")};
+};
+
+struct ListNotices {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/notices",
+      .summary = "The notices that wait for their delivery.",
+      .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
+      .retry = Retry::runs_again};
+  struct In {
+    std::optional<NoticeKind> kind = {};
+    std::optional<std::uint64_t> limit = {};
+    std::optional<std::string> after = {};
+    FIELDS(In){
+        INPUT(kind, "only these"),
+        INPUT(limit, "rows of a page; default 100, at most 1000", .is_positive = true),
+        INPUT(after, "`next` of the previous page"),
+    };
+  };
+  struct Out {
+    std::vector<WaitingNotice> notices{};
+    std::optional<std::string> next{};
+    std::uint64_t waiting = 0;
+    FIELDS(Out){
+        FIELD(notices, kAnyLength, "by kind, then the oldest first"),
+        FIELD(next, kAnyLength, "the list goes on"),
+        FIELD(waiting, "all notices, of any kind"),
+    };
+  };
+};
+
+struct ReadNotices {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/notices/query",
+      .summary = "Recipients and texts of waiting notices, for printing. Delivers nothing.",
+      .roles = {Role::claims_adjuster, Role::data_officer},
+      .retry = Retry::runs_again};
+  struct In {
+    std::optional<PersonInput> person = {};
+    std::vector<Hash> notices = {};
+    FIELDS(In){
+        INPUT(person, "all that wait for this person"),
+        INPUT(notices, "or these, at most 1000"),
+    };
+  };
+  using Out = NoticeTexts;
+};
+
+struct DeliverNotices {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/notices/deliver",
+      .summary = "Records that a clerk has handed notices over or posted them.",
+      .roles = {Role::claims_adjuster, Role::data_officer},
+      .retry = Retry::kept_answer};
+  struct In {
+    std::vector<Hash> notices = {};
+    std::string form = {};
+    FIELDS(In){
+        INPUT(notices, "1 to 1000"),
+        INPUT(form, "number of the signed receipt or of the posting list", .max = 128),
+    };
+  };
+  using Out = DeliveredNotices;
+};
+
+struct MyNotices {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/my/notices",
+      .summary = "The own notices that wait at this node, except those about phones and keys.",
+      .roles = kPerson,
+      .retry = Retry::runs_again};
+  struct In {
+    FIELDS(In){};
+  };
+  using Out = NoticeTexts;
+};
+
+struct ConfirmMyNotices {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/my/notices/confirm",
+      .summary = "Records that the phone has shown own notices. They then count as delivered.",
+      .roles = kPerson,
+      .retry = Retry::runs_again};
+  struct In {
+    std::vector<Hash> notices = {};
+    FIELDS(In){INPUT(notices, "those that were shown")};
+  };
+  using Out = DeliveredNotices;
+};
+
+}  // namespace baolian::node::v1
