@@ -23,8 +23,7 @@ TEST_CASE("dry run: the JSON has exactly the promised form", "[gateway][dryrun]"
         R"("skipped":[],"passed_over":[]})");
 }
 
-TEST_CASE("dry run: without a total the sum is null, without an invoice it is 0",
-          "[gateway][dryrun]") {
+TEST_CASE("dry run: without a total the sum is null", "[gateway][dryrun]") {
   const auto total_of = [](const std::string& text) {
     const auto discharges = read_discharges(text, {});
     REQUIRE(discharges.has_value());
@@ -32,7 +31,6 @@ TEST_CASE("dry run: without a total the sum is null, without an invoice it is 0"
   };
   CHECK(total_of(with(small_bundle(), R"("total":{"value":100.50,"currency":"CNY"})", R"("x":1)"))
             .is_null());
-  CHECK(total_of(with(small_bundle(), R"("use":"claim")", R"("use":"x")")) == 0);
 }
 
 TEST_CASE("dry run: for people it shows money, items and problems", "[gateway][dryrun]") {

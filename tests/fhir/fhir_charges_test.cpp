@@ -110,11 +110,7 @@ TEST_CASE("fhir charges: the stay is that of the charges, else that of the accou
   const auto by_account = with(charges_bundle(), context, "");
   CHECK(read_charges(by_account).payload.invoices.size() == 1);
   const auto by_none = with(by_account, R"("account":{"reference":"Account/a"})", R"("x":1)");
-  const auto file = read_discharges(by_none, {});
-  REQUIRE(file.has_value());
-  CHECK(file->discharges[0].payload.invoices.empty());
-  REQUIRE(file->passed_over.size() == 1);
-  CHECK(contains(file->passed_over[0], "entry 3 (Invoice): no bill"));
+  CHECK(contains(why_refused(by_none), "entry 3 (Invoice): no bill"));
 
   const std::string second =
       R"({"resource":{"resourceType":"Encounter","id":"e2","status":"finished",)"
@@ -200,7 +196,12 @@ TEST_CASE("fhir charges: lines that cannot be trusted refuse the stay", "[gatewa
       R"(,{"resource":{"resourceType":"Invoice","id":"again","status":"issued",)"
       R"("lineItem":[{"chargeItemReference":{"reference":"ChargeItem/c"}}]}}]})";
   CHECK(contains(why_refused(text.substr(0, text.size() - 2) + second), "an earlier Invoice"));
-  const auto draft = read_discharges(with(text, R"("issued")", R"("draft")"), {});
-  REQUIRE(draft.has_value());
-  CHECK(draft->discharges[0].payload.invoices.empty());
+  CHECK(contains(why_refused(with(text, R"("issued")", R"("draft")")), "has no invoice"));
+}
+
+TEST_CASE("fhir charges: the issuer of an Invoice is its provider", "[gateway][charges]") {
+  const std::string text = with(charges_bundle(), R"("issued")",
+                                R"("issued","issuer":{"identifier":{"value":"H99999900002"}})");
+  CHECK(read_discharges(text, {.provider_codes = {"H99999900002"}}).has_value());
+  CHECK_FALSE(read_discharges(text, {.provider_codes = {"H99999900001"}}).has_value());
 }

@@ -159,6 +159,10 @@ TEST_CASE("fhir input: a resource that all stays share is not copied without bou
     text += R"(,{"resource":{"resourceType":"Encounter","id":")" + std::to_string(i) +
             R"(","status":"finished","class":{"code":"IMP"},"subject":{"reference":"Patient/p"},)"
             R"("period":{"start":"2026-04-01","end":"2026-04-02"}}})";
+    text += R"(,{"resource":{"resourceType":"Claim","id":")" + std::to_string(i) +
+            R"(","status":"active","use":"claim","type":{"coding":[{"code":"institutional"}]},)"
+            R"("item":[{"encounter":[{"reference":"Encounter/)" +
+            std::to_string(i) + R"("}]}]}})";
   }
   text += "]}";
   const FhirOptions tight{.person_id_systems = {"s"}, .bytes_max = text.size()};
@@ -259,7 +263,7 @@ TEST_CASE("fhir input: ambiguous bundles are refused", "[gateway][fhir][input]")
               R"("period":{"start":"2026-04-01T00:00:00Z","end":"2026-04-02T00:00:00Z"}}}]})");
   const auto separate = read_discharges(two, {});
   REQUIRE(separate.has_value());
-  CHECK(separate->discharges.size() == 2);
+  CHECK(separate->discharges.size() + separate->skipped.size() == 2);
   const auto shared = with(two, R"("sequence":2)", R"("encounter":[{"reference":"urn:uuid:e2"}])");
   CHECK(refused(shared).context.find("entry 3 (Claim)") != std::string::npos);
 }

@@ -200,8 +200,7 @@ TEST_CASE("fhir: no base cost item where items reach their total, exceed it or t
   CHECK(read_one(small_bundle(), adding).payload == read_one(small_bundle()).payload);
   for (const auto& [from, to] :
        {std::pair{R"("value":70.50)", R"("value":70.51)"},
-        std::pair{R"("total":{"value":100.50,"currency":"CNY"})", R"("x":1)"},
-        std::pair{R"("use":"claim")", R"("use":"x")"}}) {
+        std::pair{R"("total":{"value":100.50,"currency":"CNY"})", R"("x":1)"}}) {
     const std::string text = with(small_bundle(), from, to);
     const Discharge discharge = read_one(text, adding);
     CHECK(discharge.payload == read_one(text).payload);
@@ -225,15 +224,43 @@ TEST_CASE("fhir: each invoice of a stay gets its own base cost item, after its o
         std::vector<std::pair<int, std::uint64_t>>{{0, 3000}, {0, 7049}, {0, 1}, {1, 900}, {1, 2}});
 }
 
-TEST_CASE("fhir: a missing total or invoice is a problem, and no balance comes of it",
-          "[gateway][fhir]") {
+TEST_CASE("fhir: a missing total is a problem, and no balance comes of it", "[gateway][fhir]") {
   const Discharge no_total =
       read_one(with(small_bundle(), R"("total":{"value":100.50,"currency":"CNY"})", R"("x":1)"));
   CHECK(problems(no_total) == Texts{"invoice_without_total 0"});
   CHECK_FALSE(initial_balance(no_total.payload.invoices[0]).has_value());
-  const Discharge no_invoice = read_one(with(small_bundle(), R"("use":"claim")", R"("use":"x")"));
-  CHECK(problems(no_invoice) == Texts{"no_invoice 0"});
-  CHECK(no_invoice.payload.invoices.empty());
+}
+
+TEST_CASE("fhir: a stay without an invoice is refused, with the reason", "[gateway][fhir]") {
+  const auto file =
+      read_discharges(with(small_bundle(), R"("institutional")", R"("737481003")"), {});
+  REQUIRE_FALSE(file.has_value());
+  CHECK_THAT(file.error().context,
+             Catch::StartsWith("the stay has no invoice") && Catch::Contains("entry 3"));
+}
+
+TEST_CASE("fhir: a bill with another provider's national code is skipped", "[gateway][fhir]") {
+  const auto passes = [](const std::string& text) {
+    return read_discharges(text, {.provider_codes = {"H99999900001", "H99999900003"}}).has_value();
+  };
+  const auto with_code = [](const std::string& code) {
+    return with(small_bundle(), R"("use":"claim",)",
+                R"("use":"claim","provider":{"identifier":{"value":")" + code + R"("}},)");
+  };
+  CHECK(passes(small_bundle()));
+  CHECK(passes(with_code("H99999900003")));
+  CHECK(passes(with_code("ward-7")));
+  CHECK_FALSE(passes(with_code("H99999900002")));
+  CHECK(read_discharges(with_code("H99999900002"), {}).has_value());
+
+  const std::string of_ward =
+      with(with_entries(R"({"resource":{"resourceType":"Organization","id":"ward",)"
+                        R"("partOf":{"reference":"Organization/o"}}},)"
+                        R"({"resource":{"resourceType":"Organization","id":"o",)"
+                        R"("identifier":[{"value":"7"},{"value":"H99999900002"}]}})"),
+           R"("class":)", R"("serviceProvider":{"reference":"Organization/ward"},"class":)");
+  CHECK_FALSE(passes(of_ward));
+  CHECK(passes(with(of_ward, "H99999900002", "H99999900001")));
 }
 
 TEST_CASE("fhir: payment parts come from our extension, and must give the total",
@@ -337,10 +364,14 @@ TEST_CASE("fhir: doubtful item data is counted as problems", "[gateway][fhir]") 
 
 TEST_CASE("fhir: dates without hours and a discharge before the admission are said",
           "[gateway][fhir]") {
-  const auto text = with(small_bundle(), "2026-03-01T23:30:00Z", "2026-03-04");
-  const Discharge discharge = read_one(text);
-  CHECK(problems(discharge) ==
-        Texts{"discharged_before_admitted 54000000", "time_without_hours 1"});
+  const auto admitted = [](const char* time) {
+    return with(small_bundle(), "2026-03-01T23:30:00Z", time);
+  };
+  CHECK(problems(read_one(admitted("2026-03-02"))) == Texts{"time_without_hours 1"});
+  CHECK(problems(read_one(admitted("2026-03-03T02:00:00Z"))) ==
+        Texts{"discharged_before_admitted 3600000"});
+  CHECK_THAT(read_discharges(admitted("2026-03-04"), {}).error().context,
+             Catch::Contains("ends before it begins"));
 }
 
 TEST_CASE("fhir: encounter diagnoses come first, by rank, with their roles", "[gateway][fhir]") {

@@ -41,6 +41,17 @@ void check_refused(const json& file, const std::string& words) {
   CHECK(read.error().context.find("19880615") == std::string::npos);
 }
 
+TEST_CASE("national calls: those of another provider are skipped", "[national]") {
+  json file = calls(4);
+  file[3]["fixmedins_code"] = "H99999900002";
+  const auto is_read_by = [&](const std::string& code) {
+    return read_discharges(file.dump(), {.has_settlement = true, .provider_codes = {code}})
+        .has_value();
+  };
+  CHECK(is_read_by("H99999900002"));
+  CHECK_FALSE(is_read_by("H99999900001"));
+}
+
 TEST_CASE("national calls: a settled stay", "[national]") {
   const Discharge stay = stay_in(calls(4).dump());
   const ClaimPayload& bill = stay.payload;

@@ -432,7 +432,7 @@ TEST_CASE("real bills: what is no stay is said", "[gateway][bills]") {
   CHECK(file.passed_over ==
         std::vector<std::string>{"2 finished encounters of class AMB: no inpatient stay"});
   const DischargeFile no_bill =
-      read(with(small_bundle(), R"("use":"claim")", R"("use":"complete")"));
+      read(with(small_bundle(), R"("use":"claim")", R"("use":"complete")"), {.may_skip_all = true});
   CHECK(
       no_bill.passed_over ==
       std::vector<std::string>{"entry 3 (Claim): no bill of its stay, since its use is not claim"});
@@ -467,7 +467,7 @@ TEST_CASE("real bills: moves between wards belong to their stay", "[gateway][bil
       R"({"system":"urn:oid:2.16.156.10011.1.3","value":"999999198806150011"}]}},)" +
       encounter_entry("n", R"("class":{"code":"IMP"},"partOf":{"reference":"urn:uuid:e"},)"
                            R"("subject":{"reference":"urn:uuid:q"})");
-  CHECK(read(with_entries(newborn)).discharges.size() == 2);
+  CHECK(read(with_entries(newborn)).skipped.size() == 1);  // it has no invoice yet
   // While the stay goes on, a move is no discharge.
   CHECK(refusal(with(with_entries(moves), R"("id":"e","status":"finished")",
                      R"("id":"e","status":"in-progress")"))

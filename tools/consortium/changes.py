@@ -6,7 +6,7 @@ import shutil
 from typing import Any
 
 from claims import pay_claim
-from founding import configure, make_keys
+from founding import configure, enrol_staff, make_keys
 from hosts import FOLLOW_S, Consortium, Failed, Host, expect, wait_for
 
 VOTES_S = 90
@@ -48,6 +48,7 @@ def join_hospital(consortium: Consortium) -> None:
     send_network_card(consortium, host)
     host.start()
     wait_until_all_vote(consortium)
+    enrol_staff(host, "hospital")
     pay_claim(consortium, NEW)
 
 

@@ -14,6 +14,11 @@ INSTITUTIONS = {  # public name, kind, address
     "insurer-a": ("Harbour Life", "insurer", "10.77.0.13"),
     "bureau": ("Insurance Bureau", "medical_insurance+regulator", "10.77.0.14"),
 }
+STAFF = {  # by kind of institution, with their roles
+    "hospital": {"registrar": ["data_officer"]},
+    "insurer": {"registrar": ["data_officer"], "adjuster": ["claims_adjuster"]},
+    "medical_insurance+regulator": {"officer": ["data_officer", "attestor", "lawful_access"]},
+}
 
 
 def install_package(consortium: Consortium) -> None:
@@ -42,13 +47,28 @@ def found_network(consortium: Consortium) -> None:
 
 def make_keys(consortium: Consortium, host: Host, public_name: str, kind: str, *options: object) -> pathlib.Path:
     """All keys stay on the host; only the card, whose place is returned, goes to the others."""
+    if kind == "hospital":
+        options += ("--provider-code", f"H999999000{host.address.rpartition('.')[2]}")
     made = host.tool("keys", "new", host.settings, "--short-name", host.name, "--name", public_name, "--kind", kind,
-                     "--host", host.address, "--test-keystores", *options)
+                     "--region", "999999", "--host", host.address, "--test-keystores", *options)
     return pathlib.Path(shutil.copy(made["card"], consortium.mail))
 
 
+def add_staff(consortium: Consortium) -> None:
+    """Employees make their own keys once the network runs."""
+    for name, (_, kind, _) in INSTITUTIONS.items():
+        enrol_staff(consortium[name], kind)
+
+
+def enrol_staff(host: Host, kind: str) -> None:
+    for name, roles in STAFF[kind].items():
+        files = host.people / f"profiles/{host.name}-{name}"
+        made = host.ask("security", "member", "new", files, *[f"--role={role}" for role in roles])
+        host.ask("security", "member", "enrol", made["request"])
+
+
 def configure(host: Host) -> None:
-    """Gives the files that the keys came with the places of the package, and the staff their profiles."""
+    """Gives the files that the keys came with the places of the package, and the administrators their profiles."""
     for file in host.config.parent.iterdir():
         file.rename(host.settings / file.name)
     host.data.mkdir(parents=True)

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from changes import join_hospital, remove_hospital, renew_keys, replace_disk
 from claims import compare_nodes, pay_claim
 from emergency import return_validators, survive_emergency
-from founding import found_network, install_package
+from founding import add_staff, found_network, install_package
 from hosts import Consortium
 
 
@@ -26,6 +26,7 @@ ALL: list[Callable[[Consortium], None]] = [
     install_package,
     found_network,
     start_nodes,
+    add_staff,
     pay_claim,
     join_hospital,
     renew_keys,

@@ -149,6 +149,13 @@ Result<std::string> encounter_number(const BundleEntry& encounter) {
   return invalid_at(place, "neither an identifier nor an id names the stay");
 }
 
+bool is_only_id(const BundleEntry& encounter, const std::string& number) {
+  const std::string id = text_in(encounter.resource, "id");
+  const auto is_id = [&](const JsonNode& one) { return text_in(&one, "value") == id; };
+  return id == normalized(number) &&
+         std::ranges::none_of(encounter.resource->items_of("identifier"), is_id);
+}
+
 Result<std::vector<std::string>> identifiers_of(const BundleEntry& encounter) {
   const std::string place = encounter.place();
   TRY(const auto identifiers, shared_list(*encounter.resource, "identifier", place));
@@ -250,16 +257,31 @@ Result<void> check_own_number(const BundleEntry& patient, const ClaimPayload& bi
                  "report a child under its own number, or correct the date");
 }
 
+// No bill can be made of such a stay. Other defects become problems of the bill.
+Result<void> check_reportable(const Stay& stay, const ClaimPayload& bill) {
+  // Cancelled invoices reverse a stay. A file without any may only lack them.
+  if (bill.invoices.empty() && !stay.is_reversed) {
+    return fail(
+        Errc::fhir_invalid,
+        "the stay has no invoice: no active Claim of use claim and type institutional names "
+        "it in item.encounter");
+  }
+  if (bill.discharged_day >= bill.admitted_day) return ok();
+  return fail(Errc::fhir_invalid, "the stay ends before it begins; correct the dates");
+}
+
 Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOptions& options,
                             std::string_view source, std::vector<std::string>& notes) {
   if (stay.refused) return *stay.refused;
   const BundleEntry& encounter = *stay.encounter;
   TRY(refuse_modifiers(*encounter.resource, encounter.place()));
+  TRY(check_providers(bundle, stay, options.provider_codes));
   Discharge discharge;
   ClaimPayload& payload = discharge.payload;
   TRY(const BundleEntry* patient, patient_of(bundle, encounter));
   TRY(payload.encounter_number, encounter_number(encounter));
   TRY(discharge.identifiers, identifiers_of(encounter));
+  discharge.is_numbered_by_id = is_only_id(encounter, payload.encounter_number);
   TRY(read_period(stay, options, discharge));
   TRY(payload.person,
       read_person(*patient, options.person_id_systems, format_civil_day(payload.admitted_day)));
@@ -287,8 +309,6 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
       TRY(refuse_modifiers(*bill->resource, bill->place()));
       TRY(check_patient(bundle, *bill, *patient));
     }
-  } else if (stay.claims.empty()) {
-    payload.problems.push_back({ProblemCode::no_invoice, 0});
   }
   if (context.money.without_currency() > 0) {
     payload.problems.push_back({ProblemCode::currency_absent, context.money.without_currency()});
@@ -310,6 +330,7 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   sources.insert(stay.named_by.begin(), stay.named_by.end());
   sources.insert(stay.encounters.begin(), stay.encounters.end());
   TRY(const auto entries, source_entries(bundle, *patient, std::move(sources)));
+  TRY(check_reportable(stay, payload));
   discharge.source_bundle = bundle.extract(entries, source);
   discharge.source_bundle.shrink_to_fit();
   discharge.has_bill = stay.has_bill;
@@ -407,6 +428,10 @@ Result<DischargeFile> read_bundle(std::string_view text, const FhirOptions& opti
     }
     out.discharges.push_back(*std::move(discharge));
   }
+  // This error is all that the sender sees of the file, and a note says why a bill did not count.
+  if (out.discharges.empty() && found.stays.front().claims.empty() && !out.passed_over.empty()) {
+    out.skipped.front().error.context += " (" + out.passed_over.front() + ")";
+  }
   if (out.discharges.empty() && !options.may_skip_all) return out.skipped.front().error;
   return out;
 }
@@ -414,6 +439,9 @@ Result<DischargeFile> read_bundle(std::string_view text, const FhirOptions& opti
 Result<Discharge> read_national_stay(const StayCalls& calls, FhirOptions options,
                                      std::vector<std::string>& notes) {
   options.may_skip_all = false;
+  for (const NationalCall& call : calls.calls) {
+    TRY(check_provider_codes({call.provider}, options.provider_codes, call.place()));
+  }
   TRY(NationalStay stay, replay_calls(calls, options.is_draft));
   TRY(const std::string bundle, national_bundle(calls.number, stay, options));
   const std::string place = stay.invoices.back().call->place();
@@ -464,6 +492,18 @@ Result<DischargeFile> read_national_calls(std::string_view text, const FhirOptio
 std::vector<std::string> default_person_id_systems() {
   return {"urn:oid:2.16.156.10011.1.3", "http://hl7.org/fhir/sid/us-ssn",
           "https://github.com/synthetichealth/synthea"};
+}
+
+std::vector<std::string> chain_person_id_systems(const std::vector<std::string>& added) {
+  std::vector<std::string> out = {"urn:oid:2.16.156.10011.1.3"};
+  out.insert(out.end(), added.begin(), added.end());
+  return out;
+}
+
+bool is_provider_code(std::string_view text) {
+  constexpr std::size_t kLength = 12;
+  return text.size() == kLength && (text[0] == 'H' || text[0] == 'P') &&
+         text.find_first_not_of("0123456789", 1) == std::string_view::npos;
 }
 
 SkippedStay skipped_stay(const Discharge& read, Error error) {

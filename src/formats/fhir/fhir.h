@@ -23,8 +23,13 @@ namespace baolian::fhir {
 inline constexpr std::size_t kBundleBytesMax = std::size_t{16} << 20;
 inline constexpr std::uint32_t kCallsOfStayMax = 256;  ///< of Discharge::calls
 
-/// The systems of person identifiers to use without a genesis, in a dry run.
+/// All systems of persons' numbers whose form this program knows, for statistics without a chain.
 std::vector<std::string> default_person_id_systems();
+/// The systems of a new chain: resident numbers, and those that its founders add.
+std::vector<std::string> chain_person_id_systems(const std::vector<std::string>& added = {});
+
+/// Whether this is a national code of a hospital or pharmacy (定点医药机构编号): H or P and 11 digits.
+bool is_provider_code(std::string_view text);
 
 /// How to treat a positive difference between an invoice's total and the sum of its items.
 enum class BaseCostItem : std::uint8_t {
@@ -51,6 +56,8 @@ struct FhirOptions {
   bool may_sell = true;       ///< false: pharmacy sales are passed over, as in a hospital's export
   bool is_draft = false;      ///< a 2303 (预结算) counts as the last settlement
   bool may_skip_all = false;  ///< a file whose stays are all skipped is no error
+  /// The reporter's national codes. A bill that states another is skipped. Empty: none is compared.
+  std::vector<std::string> provider_codes = {};
 };
 
 /// An inpatient stay that has ended; with has_settlement, a bill of any kind.
@@ -74,7 +81,9 @@ struct Discharge {
   std::vector<std::string> calls = {};
   /// The most that these calls left to the patient at any time, with settlements since cancelled.
   std::uint64_t highest_receipt = 0;
-  bool lacks_end_mark = false;    ///< its file may have lost a further invoice
+  bool lacks_end_mark = false;  ///< its file may have lost a further invoice
+  /// The stay's number is only the id of a resource, which another patient's file may have too.
+  bool is_numbered_by_id = false;
   std::string patient_name = {};  ///< as shown_name() gives it; empty if the file has none
 };
 

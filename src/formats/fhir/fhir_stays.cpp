@@ -578,6 +578,33 @@ class StayFinder {
   std::map<std::string, std::vector<std::string>> no_bills_;  ///< ignored bills, by reason
 };
 
+/// The national codes in the Reference `key`, or else in the nearest organization that it leads to:
+/// a ward or a doctor's role has those of its hospital.
+std::vector<std::string> provider_codes_at(const Bundle& bundle, const BundleEntry& entry,
+                                           std::string_view key) {
+  constexpr int kLevelsMax = 8;                // references may form a circle
+  constexpr std::size_t kIdentifiersMax = 64;  // many stays can name one organization
+  std::vector<std::string> out;
+  const auto add = [&](const JsonNode* identifier) {
+    if (identifier == nullptr) return;
+    const auto is_valid = is_in_use(*identifier, "");
+    std::string code = text_in(identifier, "value");
+    if (is_valid && *is_valid && is_provider_code(code)) out.push_back(std::move(code));
+  };
+  const BundleEntry* at = &entry;
+  for (int level = 0; level < kLevelsMax && out.empty(); ++level) {
+    add(member_in(at->resource->find(key), "identifier"));
+    at = bundle.follow(*at, key);
+    if (at == nullptr) break;
+    key = at->type == "Organization" ? "partOf" : "organization";
+    if (at->type != "Organization") continue;
+    const auto identifiers = at->resource->items_of("identifier");
+    for (const JsonNode& one : identifiers.first(std::min(identifiers.size(), kIdentifiersMax)))
+      add(&one);
+  }
+  return out;
+}
+
 }  // namespace
 
 bool is_cancelled_bill(const BundleEntry& entry) {
@@ -588,6 +615,38 @@ bool is_cancelled_bill(const BundleEntry& entry) {
 
 FoundStays find_stays(const Bundle& bundle, const FhirOptions& options) {
   return StayFinder(bundle, options).find();
+}
+
+Result<void> check_provider_codes(const std::vector<std::string>& stated,
+                                  const std::vector<std::string>& own, const std::string& place) {
+  bool names_other = false;
+  for (const std::string& written : stated) {
+    const std::string code = normalized(written);
+    if (std::ranges::count(own, code) > 0) return ok();
+    names_other = names_other || is_provider_code(code);
+  }
+  if (own.empty() || !names_other) return ok();
+  return invalid_at(
+      place,
+      "the bill states the national code of another provider. Send it to that provider's node; or, "
+      "for a campus of yours, add the code to provider_codes in node.toml");
+}
+
+Result<void> check_providers(const Bundle& bundle, const Stay& stay,
+                             const std::vector<std::string>& own) {
+  if (own.empty()) return ok();
+  std::set<const BundleEntry*> entries = stay.encounters;
+  entries.insert(stay.claims.begin(), stay.claims.end());
+  entries.insert(stay.void_bills.begin(), stay.void_bills.end());
+  for (const BundleEntry* entry : stay.named_by) {
+    if (entry->type == "Invoice") entries.insert(entry);  // `claims` has a copy without the issuer
+  }
+  for (const BundleEntry* entry : entries) {
+    for (const std::string_view key : {"serviceProvider", "provider", "issuer"}) {
+      TRY(check_provider_codes(provider_codes_at(bundle, *entry, key), own, entry->place()));
+    }
+  }
+  return ok();
 }
 
 }  // namespace baolian::fhir

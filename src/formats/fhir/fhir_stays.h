@@ -68,6 +68,14 @@ std::vector<ReplacedBill> remove_replaced(const Bundle& bundle, std::vector<Stay
 bool is_cancelled_bill(const BundleEntry& entry);
 bool is_credit_note(const BundleEntry& bill);
 
+/// Returns: Errc::fhir_invalid if some of `stated` are national codes and none of them is `own`,
+/// unless `own` is empty. Names and local ids say nothing.
+Result<void> check_provider_codes(const std::vector<std::string>& stated,
+                                  const std::vector<std::string>& own, const std::string& place);
+/// The same for each provider that the stay's Encounters and bills name.
+Result<void> check_providers(const Bundle& bundle, const Stay& stay,
+                             const std::vector<std::string>& own);
+
 /// Never fails: an error in one stay is stored in Stay::refused and does not affect the others.
 FoundStays find_stays(const Bundle& bundle, const FhirOptions& options);
 

@@ -80,6 +80,10 @@ def cases():
                            "fhir_invalid"),
         "negative amount": (broken(lambda p, e, c: c["total"].update(value=-100.00)),
                             "bad_amount"),
+        "no invoice": (broken(lambda p, e, c: c.update(type={"coding": [{"code": "737481003"}]})), "fhir_invalid"),
+        "ends before it begins": (broken(lambda p, e, c: e["period"].update(end="2026-02-05T10:00:00+08:00")), "fhir_invalid"),
+        "social security number": (broken(lambda p, e, c: p.update(identifier=[{"system": "http://hl7.org/fhir/sid/us-ssn", "value": "202600417"}])),
+                                   "fhir_no_person"),
         "wrong check character": (whole.replace(b"999999198001010011", b"999999198001010018"), "fhir_no_person"),
         "one page of several": (json.dumps(bundle() | {"link": [{"relation": "next"}]}).encode(), "fhir_invalid"),
         "no resource": (json.dumps({"resourceType": "Observation"}).encode(), "fhir_invalid"),
@@ -194,6 +198,11 @@ def test(make, options):
               flush=True)
         if answer["code"] != expected or not 400 <= answer["status"] < 500:
             wrong.append(f"{name}: {answer}, expected {expected}")
+        if name in ("no invoice", "ends before it begins", "social security number"):
+            product = network.bundles.EXAMPLES / "products" / "counter-city.json"
+            for trial in (["discharge", file, "--dry-run"], ["product", "explain", product, "--bill", file]):
+                said = net.run(net.programs.cli, "--json", *trial, fine=(1,)).stdout
+                network.check(json.loads(said)["message"] == answer["message"], f"{name}: a trial says {said}, the node {answer}")
         if not answer["message"]:
             wrong.append(f"{name}: no sentence")
     network.check(not wrong, "; ".join(wrong))

@@ -248,6 +248,21 @@ def copies(net):
     is_stopped(net, stay(person, "D2", {"402": 4000}, last=(8, "10:00")), "second_stay")
 
 
+def resource_ids(net):
+    def with_id(name, invoice):
+        bundle = stay(new_person(), name, {invoice: int(invoice)})
+        encounter = bundles.resources(bundle, "Encounter")[0]
+        del encounter["identifier"]
+        encounter["id"] = name
+        return bundle
+
+    passes(net, with_id("e1", "451"))
+    check(not passes(net, with_id("e1", "452"))["corrected"], "another patient's file has the same id")
+    passes(net, stay(new_person(), "e1", {"453": 453}))
+    passes(net, with_id("e1", "454"))
+    check(sorted(totals(net, "e1")) == [451, 452, 453, 454], "the id remains the number of each stay")
+
+
 def wrong_person(net):
     wrong, right = new_person(), new_person()
     passes(net, stay(wrong, "E", {"501": 5000}, has_code=False))
@@ -563,7 +578,7 @@ def order_of_files(net):
 
 
 STORIES = [old_file, facts_of_source, wrong_clocks, reissued_invoices, interim_bills, cancellation_comes_first, cancelled_invoices, copies, wrong_person,
-           honest_stays, one_file, two_windows, two_resident_numbers, large_file, drafts, corrected_draft, drafts_that_nobody_settles, kept_files]
+           resource_ids, honest_stays, one_file, two_windows, two_resident_numbers, large_file, drafts, corrected_draft, drafts_that_nobody_settles, kept_files]
 
 
 def test(make_network, options):

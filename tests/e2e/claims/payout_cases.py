@@ -20,7 +20,7 @@ OFFICER, REGISTRAR, ADJUSTER = "bureau-officer", f"{TOWN}-registrar", f"{TOWN}-a
 TERMS = {"purposes": ["HPAYMT"], "classes": ["bill", "clinical_summary", "document"], "level_max": 3}
 FIRST, LAST, TODAY = "2027-01-01", "2027-12-31", "2027-03-10"
 NUMBERS = itertools.count(1)
-PERSONS = ["honest", "late", "reversed", "limit", "dead", "dying", "renewed", "gap", "lapsed", "again", "own", "twice"]
+PERSONS = ["honest", "late", "reversed", "limit", "dead", "dying", "renewed", "gap", "lapsed", "again", "own", "twice", "deceased"]
 
 
 def new_number():
@@ -61,7 +61,7 @@ class Scene:
         self.enrol(TOWN, self.waiting, ["gap", "lapsed"], last="2027-01-31")
         self.enrol(TOWN, self.waiting, ["gap"], first="2027-03-01")
         self.enrol(TOWN, self.waiting, ["lapsed"], first="2027-02-01")
-        self.enrol(PRIVATE, self.rest, ["honest", "late", "limit", "own"])
+        self.enrol(PRIVATE, self.rest, ["honest", "late", "limit", "own", "deceased"])
 
     def file(self, text):
         path = self.net.root / f"file-{next(NUMBERS)}.csv"
@@ -200,6 +200,18 @@ def ends_of_cover(scene):
     check([one["reason"] for one in marked] == ["有争议"] * 2, f"the renewal is under manual review too: {marked}")
 
 
+def preview_after_death(scene):
+    """One insurer has recorded the death, and the discharge is booked on the next day."""
+    def preview(last):
+        answer = scene.city.ask(f"{HOSPITAL}-registrar", "/v1/counter/preview", scene.bill("deceased", 1, 50000, "2027-02-01", last))
+        return answer["complete"], [one["state"] for one in answer["payers"]]
+
+    scene.end("deceased", "death", "2027-02-05")
+    scene.city.follow(HOSPITAL, TOWN)
+    check(preview("2027-02-05") == (True, ["agreed"] * 2), "a stay that ends on the day of the death")
+    check(preview("2027-02-06") == (False, ["person_decides"] * 2), "the preview promises no amount")
+
+
 def unbroken_cover(scene):
     scene.settle("gap", 1, 3000, "2027-03-05")
     scene.by_officer("enrol-past", "--product", scene.waiting, "--person", scene.person["gap"], "--from", "2027-02-01", "--to", "2027-02-28")
@@ -268,7 +280,7 @@ def pages_and_own_stay(scene):
 
 
 STORIES = [honest_year, released_limit, own_stay, late_consent, changed_year, ends_of_cover, unbroken_cover, second_policy,
-           snapshot_and_reindex, pages_and_own_stay]
+           preview_after_death, snapshot_and_reindex, pages_and_own_stay]
 
 
 def test(_make, options):

@@ -137,7 +137,7 @@ def test(make, options):
         print("SKIPPED: the shared data folder has no fhir-synthea bundles here")
         return network.SKIPPED
     for step in (needs_paper, paid):
-        net = make(currency="USD")
+        net = make(currency="USD", options=["--person-id-system", "http://hl7.org/fhir/sid/us-ssn", "https://github.com/synthetichealth/synthea"])
         net.start()
         moved = []
         for file in files:  # the stays are of many years; covers begin today

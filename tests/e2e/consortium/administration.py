@@ -139,7 +139,7 @@ def many_join(net):
     def new_card(number, name, *options):
         return net.cli(SECURITY, "keys", "new", net.root / f"new-{number}", "--short-name", f"new-{number}", "--name", name, "--kind", "insurer",
                        "--host", "127.0.0.1", "--mesh-port", port + 2 * number, "--api-port", port + 2 * number + 1, "--joins", net.genesis,
-                       "--test-keystores", *options)["card"]
+                       "--region", "999999", "--test-keystores", *options)["card"]
 
     names = ["East", "West", "North"]
     cards = [shutil.copy(new_card(number, name, "--observer"), folder) for number, name in enumerate(names)]

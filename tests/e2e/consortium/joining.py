@@ -8,6 +8,7 @@ import subprocess
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+from support import first_staff
 from support import insured_stays
 from support import network
 from support import ports
@@ -21,7 +22,7 @@ def make_keys(net):
     port = ports.free_range()
     made = net.cli("hospital-a-security", "keys", "new", home, "--short-name", NEW, "--name", "Third Hospital", "--kind",
                    "hospital", "--host", "127.0.0.1", "--mesh-port", port, "--api-port", port + 1, "--joins", net.genesis,
-                   "--test-keystores")
+                   "--region", "999999", "--provider-code", "H99999900003", "--test-keystores")
     for profile in (home / "profiles").iterdir():  # beside those of the others, so that net.cli() finds them
         shutil.copy(profile, net.directory / "profiles")
     return home, made["card"]
@@ -67,6 +68,7 @@ def test(make, _):
     network.wait_for("five validators", 60, lambda: net.status("hospital-a")["validators"] == 5, every=0.5)
     print("the new node votes", flush=True)
 
+    first_staff.enrol(net, NEW, "registrar")
     insured_stays.insure(net, PERSON, product)
     report = insured_stays.report(net, 1, PERSON, [("surgery", 4200.0, "A")], hospital=NEW)
     claim = report["claims"][0]["claim"]

@@ -153,6 +153,8 @@ def fail_in_json(net):
 def test(make, _):
     net = make()
     view.give_metrics(net, *network.NODES)
+    for name in ("hospital-a", "hospital-b"):
+        net.configure(name, provider_codes=["H99999900001"])
     net.start()
     check_healthy(net)
     check_quiet(net)

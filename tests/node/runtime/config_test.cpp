@@ -25,6 +25,11 @@ void require_refused(const std::string& text, const std::string& part) {
   CHECK_THAT(config.error().context, Catch::Contains(part));
 }
 
+TEST_CASE("provider codes are national ones", "[config]") {
+  CHECK(parse(kLeast + "provider_codes = ['H33020000001']")->provider_codes.size() == 1);
+  require_refused(kLeast + "provider_codes = ['First Hospital']", "national codes");
+}
+
 TEST_CASE("access logs come by syslog and from programs", "[config]") {
   const auto config = parse(kLeast +
                             "access_syslog = ['127.0.0.1:6514', 'senders.pem']\n"

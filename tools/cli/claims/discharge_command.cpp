@@ -28,6 +28,7 @@ struct DischargeOptions {
   std::string anyway_for;
   std::string currency = "CNY";
   int utc_offset_minutes = 480;
+  std::vector<std::string> person_id_systems;
   std::optional<std::string> paid;
   std::optional<std::string> refund;
   bool above_bill = false;
@@ -120,6 +121,7 @@ Error in_file(Error error, const Source& source, const std::vector<Source>& all)
 
 void dry_run(Context& context, const DischargeOptions& options) {
   fhir::FhirOptions fhir;
+  fhir.person_id_systems = fhir::chain_person_id_systems(options.person_id_systems);
   fhir.currency = options.currency == "any" ? std::string() : options.currency;
   fhir.minor_digits = fhir::currency_minor_digits(options.currency);
   fhir.utc_offset_minutes = options.utc_offset_minutes;
@@ -359,6 +361,10 @@ void add_discharge_command(CLI::App& app, Context& context) {
                       "with --dry-run: ISO 4217 code the amounts must be in, or 'any'");
   command->add_option("--utc-offset", options->utc_offset_minutes,
                       "with --dry-run: time zone in minutes east of UTC");
+  command
+      ->add_option("--person-id-system", options->person_id_systems,
+                   "with --dry-run: a further system of persons' numbers that the chain has")
+      ->allow_extra_args(false);
   add_payment_options(*command, *options);
   command->add_flag("--json", context.json, "JSON for programs");
   command->callback([options, &context] {

@@ -35,6 +35,7 @@ struct KeysNewOptions {
   node::NewInstitution wanted;
   std::string kinds;
   std::string joins;
+  std::map<std::string, std::string> passphrase_files;  ///< by administrator
   bool observes = false;
   bool fast_cost = false;
   bool test_cost = false;
@@ -58,6 +59,10 @@ struct PassphraseOptions {
 
 // ------------------------------------------------------------------ keys new
 
+std::string passphrase_option(const std::string& administrator) {
+  return "--" + administrator + "-passphrase-file";
+}
+
 Result<json> new_keys(const KeysNewOptions& options) {
   node::NewInstitution wanted = options.wanted;
   TRY(wanted.plan.kinds, parse_kinds(options.kinds));
@@ -65,6 +70,11 @@ Result<json> new_keys(const KeysNewOptions& options) {
   wanted.keystore_cost = options.test_cost   ? crypto::Keystore::Cost::test
                          : options.fast_cost ? crypto::Keystore::Cost::interactive
                                              : crypto::Keystore::Cost::moderate;
+  wanted.passphrase_of = [&options, cost = wanted.keystore_cost](const std::string& administrator) {
+    return own_passphrase(options.wanted.plan.slug + "-" + administrator,
+                          options.passphrase_files.at(administrator),
+                          passphrase_option(administrator), cost);
+  };
   if (!options.joins.empty()) {
     TRY(wanted.genesis_json, read_json_file(options.joins, ledger::kGenesisJsonBytesMax));
   }
@@ -101,7 +111,12 @@ void add_new_options(CLI::App& command, KeysNewOptions& options) {
                   "hospital, insurer, pharmacy, medical_insurance, regulator, operator; several "
                   "with +")
       ->required();
-  command.add_option("--region", wanted.plan.region, "GB/T 2260 code or name; default 330200");
+  command.add_option("--region", wanted.plan.region, "GB/T 2260 code or name")->required();
+  command
+      .add_option("--provider-code", wanted.plan.provider_codes,
+                  "required of a hospital or pharmacy: its national code (定点医药机构编号); "
+                  "once for each campus")
+      ->allow_extra_args(false);
   command
       .add_option("--host", wanted.addresses.host,
                   "name or IP address at which other institutions reach the node")
@@ -125,8 +140,12 @@ void add_new_options(CLI::App& command, KeysNewOptions& options) {
       .add_option("--departments", wanted.plan.departments,
                   "systems with a key of their own, 0 to 64: they sign operations themselves")
       ->check(CLI::Range(0, 64));
+  for (const char* const administrator : {"security", "system", "compliance"}) {
+    command.add_option(passphrase_option(administrator), options.passphrase_files[administrator],
+                       "for scripts: this administrator's own file with the passphrase");
+  }
   command.add_flag("--fast-keystores", options.fast_cost,
-                   "weaker protection by the passphrase: for trials");
+                   "for trials: weaker protection, and all passphrases in files");
   command.add_flag("--test-keystores", options.test_cost, "no protection: for automated tests");
 }
 
@@ -134,14 +153,17 @@ void add_new_command(CLI::App& group, Context& context) {
   auto* command =
       group.add_subcommand("new", "Create the keys of this institution, and its public card");
   command->footer(
-      "Run it on a machine of the institution. All keys are made there and stay there.\n\n"
+      "Run it on a machine of the institution. It makes the keys of the node and of three\n"
+      "administrators: security, system and compliance. Each types a passphrase that is not\n"
+      "stored. Employees make their own keys later, with `member new`.\n\n"
       "Examples:\n"
       "  baolian keys new hospital-a --short-name hospital-a --name 'First Hospital' \\\n"
-      "    --kind hospital --host 192.0.2.11\n"
+      "    --kind hospital --region 330200 --provider-code H33020000001 --host 192.0.2.11\n"
       "  baolian keys new bureau --short-name bureau --name 'Insurance Bureau' \\\n"
-      "    --kind medical_insurance+regulator --host node.bureau.example --listen 192.0.2.14\n"
-      "  baolian keys new hospital-c --short-name hospital-c --name 'Third Hospital' \\\n"
-      "    --kind hospital --host 192.0.2.15 --joins genesis.json");
+      "    --kind medical_insurance+regulator --region 330200 \\\n"
+      "    --host node.bureau.example --listen 192.0.2.14\n"
+      "  baolian keys new insurer-b --short-name insurer-b --name 'Bay Life' \\\n"
+      "    --kind insurer --region 330200 --host 192.0.2.15 --joins genesis.json");
   auto* options = add_action<KeysNewOptions>(*command, context, new_keys, print_new_keys);
   add_new_options(*command, *options);
 }
@@ -207,9 +229,24 @@ std::string entry_words(const std::string& name) {
   return is_of_insurer ? "pseudonym key of an insurer" : "";
 }
 
+/// The named file, else the one beside the keystore. Empty: its holder types the passphrase.
+std::string stored_passphrase(const std::string& keystore, const std::string& named) {
+  if (!named.empty()) return named;
+  const std::string file = passphrase_beside(keystore);
+  std::error_code error;
+  return std::filesystem::exists(file, error) ? file : "";
+}
+
+Result<crypto::Secret> present_passphrase(const std::string& keystore, const std::string& file) {
+  auto out = keystore_passphrase(keystore, file);
+  if (out || !file.empty()) return out;
+  return fail(out.error().code, "type the passphrase of " + keystore +
+                                    " at a terminal, or name its file with --passphrase-file");
+}
+
 Result<json> show_keystore(const std::string& path, const std::string& passphrase_file) {
   TRY(const crypto::Secret passphrase,
-      read_passphrase_file(passphrase_file.empty() ? passphrase_beside(path) : passphrase_file));
+      present_passphrase(path, stored_passphrase(path, passphrase_file)));
   TRY(const crypto::Keystore keystore, crypto::Keystore::load(path, passphrase));
   json entries = json::array();
   for (const auto& entry : keystore.entries()) {
@@ -309,15 +346,16 @@ void add_show_command(CLI::App& group, Context& context) {
 
 Result<json> change_passphrase(const PassphraseOptions& options) {
   TRY(check_no_next_keystore(options.keystore));
-  const std::string current =
-      options.current.empty() ? passphrase_beside(options.keystore) : options.current;
-  if (options.next.empty()) {
+  const std::string current = stored_passphrase(options.keystore, options.current);
+  if (options.next.empty() && !current.empty()) {
     TRY(node::renew_passphrase(options.keystore, current));
     return json{{"keystore", options.keystore}, {"passphrase_file", current}};
   }
-  TRY(const crypto::Secret old, read_passphrase_file(current));
-  TRY(const crypto::Secret next, read_passphrase_file(options.next));
+  TRY(const crypto::Secret old, present_passphrase(options.keystore, current));
   TRY(const crypto::Keystore keystore, crypto::Keystore::load(options.keystore, old));
+  TRY(const crypto::Secret next, options.next.empty()
+                                     ? choose_passphrase(options.keystore, "--new-passphrase-file")
+                                     : read_passphrase_file(options.next));
   TRY(node::replace_keystore(options.keystore, keystore, next));
   return json{{"keystore", options.keystore}, {"passphrase_file", options.next}};
 }
@@ -326,13 +364,17 @@ void add_passphrase_command(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("passphrase", "Change the passphrase of a keystore");
   command->footer(
       "Without --new-passphrase-file, a random passphrase replaces the one in its file, and\n"
-      "nothing else has to be changed. Old copies of the keystore still open with the old one.\n\n"
+      "nothing else has to be changed. A person without such a file types the old and the new\n"
+      "one. Old copies of the keystore still open with the old one.\n\n"
       "Examples:\n"
       "  baolian keys passphrase nodes/hospital-a/node.keystore\n"
       "  baolian keys passphrase profiles/hospital-a-doctor.keystore --new-passphrase-file my.txt");
-  auto* options = add_action<PassphraseOptions>(
-      *command, context, change_passphrase,
-      "{keystore} now opens with the passphrase in {passphrase_file}\n");
+  auto* options =
+      add_action<PassphraseOptions>(*command, context, change_passphrase, [](const json& done) {
+        const bool is_typed = exact_text_at(done, "passphrase_file").empty();
+        if (is_typed) return print_filled(done, "{keystore} now opens with the new passphrase\n");
+        print_filled(done, "{keystore} now opens with the passphrase in {passphrase_file}\n");
+      });
   command->add_option("keystore", options->keystore, "keystore of a node or person")->required();
   command->add_option("--passphrase-file", options->current,
                       "file with the current passphrase; default: beside the keystore");

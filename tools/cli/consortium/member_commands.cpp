@@ -118,7 +118,11 @@ void add_new(CLI::App& group, Context& context) {
                       "name and version, if it is a program and not a person");
   command->add_option("--responsible", options->responsible, "the person in charge of a program");
   command->add_option("--days", options->days, "how long the membership lasts; without it: no end");
+  command->add_option("--passphrase-file", options->member.passphrase_file,
+                      "for scripts: the member's own file with the passphrase");
   command->footer(
+      "A person runs it on their own computer, and types a passphrase that is not stored.\n"
+      "Programs, and persons of a trial network, get a passphrase in a file.\n"
       "--profile is any profile of the same institution; only its addresses are used.\n"
       "Examples:\n"
       "  baolian --profile doctor-1.json member new doctor-2 --role clinician\n"

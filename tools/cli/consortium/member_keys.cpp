@@ -39,18 +39,31 @@ crypto::Keystore::Cost cost_like(const Profile& profile) {
   return cost ? *cost : crypto::Keystore::Cost::moderate;
 }
 
-/// Makes a random passphrase and writes it into a new file.
-Result<crypto::Secret> write_passphrase(const std::string& file) {
-  FixedBytes<struct PassphraseTag, 16> passphrase;
-  crypto::fill_random(passphrase.bytes);
-  const std::string text = passphrase.hex();
-  TRY(node::write_new_file(file, text + "\n", 0600));
-  return crypto::Secret::copy_of(as_bytes(text));
-}
-
 }  // namespace
 
+Result<std::optional<node::OwnPassphrase>> own_passphrase(const std::string& whose,
+                                                          const std::string& file,
+                                                          const std::string& option,
+                                                          crypto::Keystore::Cost cost) {
+  std::optional<node::OwnPassphrase> out;
+  if (file.empty() && cost != crypto::Keystore::Cost::moderate) return out;
+  TRY(crypto::Secret secret,
+      file.empty() ? choose_passphrase(whose, option) : read_passphrase_file(file));
+  std::error_code error;
+  const bool is_lasting = std::filesystem::is_regular_file(file, error);  // a pipe is not
+  out = node::OwnPassphrase{std::move(secret),
+                            is_lasting ? std::filesystem::absolute(file, error).string() : ""};
+  return out;
+}
+
 Result<MemberRequest> make_member(const Profile& like, const NewMember& wanted) {
+  const std::filesystem::path base(wanted.files);
+  const std::string name = base.filename().string();
+  const crypto::Keystore::Cost cost = cost_like(like);
+  std::optional<node::OwnPassphrase> own;
+  if (wanted.kind == ledger::MemberKind::person || !wanted.passphrase_file.empty()) {
+    TRY(own, own_passphrase(name, wanted.passphrase_file, "--passphrase-file", cost));
+  }
   const MemberKeys keys;
   MemberRequest out;
   out.institution = like.institution;
@@ -64,24 +77,19 @@ Result<MemberRequest> make_member(const Profile& like, const NewMember& wanted) 
   keys.fill(out.member);
 
   TRY(write_member_request(wanted.files + ".request.json", out));
-  TRY(const crypto::Secret passphrase, write_passphrase(wanted.files + ".passphrase"));
-  crypto::Keystore keystore;
-  TRY(keystore.add("member", keys.signing.clone()));
-  TRY(keystore.add("encryption", keys.encryption.clone()));
-  TRY(keystore.save_new(wanted.files + ".keystore", passphrase, cost_like(like)));
-  const std::filesystem::path base(wanted.files);
-  const std::string name = base.filename().string();
-  const nlohmann::json profile = {
-      {"version", 1},
-      {"institution", like.institution.hex()},
-      {"institution_name", like.institution_name},
-      {"member", out.member.id.hex()},
-      {"api", "https://" + like.host + ":" + std::to_string(like.port)},
-      {"fingerprint", like.fingerprint.hex()},
-      {"chain_id", like.chain_id.hex()},
-      {"genesis", seen_from(base.parent_path().string(), like.genesis_file)},
-      {"keystore", name + ".keystore"},
-      {"passphrase_file", name + ".passphrase"}};
+  TRY(const std::string passphrase_file,
+      node::write_member_keystore(wanted.files, keys.signing, keys.encryption, cost,
+                                  own ? &*own : nullptr));
+  nlohmann::json profile = {{"version", 1},
+                            {"institution", like.institution.hex()},
+                            {"institution_name", like.institution_name},
+                            {"member", out.member.id.hex()},
+                            {"api", "https://" + like.host + ":" + std::to_string(like.port)},
+                            {"fingerprint", like.fingerprint.hex()},
+                            {"chain_id", like.chain_id.hex()},
+                            {"genesis", seen_from(base.parent_path().string(), like.genesis_file)},
+                            {"keystore", name + ".keystore"}};
+  if (!passphrase_file.empty()) profile["passphrase_file"] = passphrase_file;
   TRY(node::write_new_file(wanted.files + ".json", profile.dump(1) + "\n", 0644));
   return out;
 }
@@ -96,14 +104,10 @@ Result<crypto::Keystore> with_new_seeds(const crypto::Keystore& old,
 }
 
 /// The keystore of a member; an empty one if it was lost.
-Result<crypto::Keystore> old_keystore(const Profile& profile) {
+Result<crypto::Keystore> old_keystore(const Profile& profile, const crypto::Secret& passphrase) {
   std::error_code error;
   if (std::filesystem::exists(profile.keystore_file, error)) {
-    TRY(const crypto::Secret passphrase, read_passphrase_file(profile.passphrase_file));
     return crypto::Keystore::load(profile.keystore_file, passphrase);
-  }
-  if (!std::filesystem::exists(profile.passphrase_file, error)) {
-    TRY(write_passphrase(profile.passphrase_file));
   }
   crypto::Keystore out;
   TRY(out.add("member", crypto::new_seed()));
@@ -111,12 +115,27 @@ Result<crypto::Keystore> old_keystore(const Profile& profile) {
   return out;
 }
 
+/// The present passphrase, or a new one if it was lost with the keystore.
+Result<crypto::Secret> next_passphrase(const Profile& profile) {
+  std::error_code error;
+  const auto is_there = [&](const std::string& file) {
+    return std::filesystem::exists(file, error);
+  };
+  if (is_there(profile.keystore_file) || is_there(profile.keystore_file + ".next") ||
+      is_there(profile.passphrase_file)) {
+    return keystore_passphrase(profile.keystore_file, profile.passphrase_file);
+  }
+  return profile.passphrase_file.empty()
+             ? choose_passphrase(profile.keystore_file, "'passphrase_file' in the profile")
+             : node::write_passphrase(profile.passphrase_file);
+}
+
 /// Makes KEYSTORE.next, or takes the one that exists: the request for it may have been lost.
 Result<crypto::Keystore> next_keystore(const Profile& profile) {
   const std::string file = profile.keystore_file + ".next";
   std::error_code error;
-  TRY(const crypto::Keystore old, old_keystore(profile));
-  TRY(const crypto::Secret passphrase, read_passphrase_file(profile.passphrase_file));
+  TRY(const crypto::Secret passphrase, next_passphrase(profile));
+  TRY(const crypto::Keystore old, old_keystore(profile, passphrase));
   if (std::filesystem::exists(file, error)) return crypto::Keystore::load(file, passphrase);
   TRY(crypto::Keystore next, with_new_seeds(old, [](const std::string& name) {
         return name == "member" || name == "encryption";

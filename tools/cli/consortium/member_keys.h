@@ -2,6 +2,7 @@
 /// beside the old one (FILE.next) until the chain knows its keys.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -9,18 +10,28 @@
 #include "cli/runtime/client.h"
 #include "crypto/keystore.h"
 #include "node/runtime/base/config.h"
+#include "node/runtime/founding/key_files.h"
 
 namespace baolian::cli {
 
 /// A new member of the profile's institution.
 struct NewMember {
-  std::string files;  ///< path without ending: of .json, .keystore, .passphrase and .request.json
+  std::string files;  ///< path without ending: of .json, .keystore and .request.json
   ledger::MemberKind kind{ledger::MemberKind::person};
   std::vector<ledger::Role> roles;
   std::string software;  ///< programs: name and version
   MemberId responsible;  ///< programs: the person in charge
   TimeMs valid_to;
+  std::string passphrase_file;  ///< the member's own
 };
+
+/// A person's new passphrase: from `file`, else typed. nullopt without a file in a trial, which its
+/// weak keystores show. `option` is the one for `file`.
+Result<std::optional<node::OwnPassphrase>> own_passphrase(const std::string& whose,
+                                                          const std::string& file,
+                                                          const std::string& option,
+                                                          crypto::Keystore::Cost cost);
+
 /// Writes the files. `like` is a profile of the same institution, whose addresses are copied.
 Result<MemberRequest> make_member(const Profile& like, const NewMember& wanted);
 

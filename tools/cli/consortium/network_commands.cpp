@@ -138,8 +138,8 @@ void add_network_commands(CLI::App& app, Context& context) {
   auto* command =
       group->add_subcommand("init", "Write genesis, keystores, configurations, profiles");
   command->footer(
-      "This machine knows the keys of all institutions: for trials, or for one operator. Others\n"
-      "begin with `baolian keys new` at each institution.\n\n"
+      "For trials: this machine gets the keys and passphrases of all institutions and employees.\n"
+      "A real network begins with `baolian keys new` at each institution.\n\n"
       "Without --institution: two hospitals, two insurers, and an observer that is regulator and\n"
       "medical-insurance bureau.\n\n"
       "--consensus cannot be changed later. pbft tolerates crashes and lies of less than a third "

@@ -120,6 +120,7 @@ struct ExplainOptions {
   std::vector<std::string> others_paid;
   std::vector<std::string> pre_existing_expense;
   std::vector<std::string> lists;
+  std::vector<std::string> person_id_systems;
   std::string premium_class;
   std::string from;
   std::string to;
@@ -374,6 +375,7 @@ Result<json> explain(const ExplainOptions& options) {
     TRY(map, tried_map(options, notes));
   }
   fhir::FhirOptions fhir;
+  fhir.person_id_systems = fhir::chain_person_id_systems(options.person_id_systems);
   fhir.currency = product.currency;
   fhir.minor_digits = product.minor_digits;
   fhir.has_settlement = true;
@@ -466,7 +468,12 @@ void add_product_explain(CLI::App& group, Context& context) {
       "    --paid 1=630.00\n"
       "  baolian product explain examples/products/residents-shanghai.json --pre-existing yes \\\n"
       "    --bill examples/discharges/counter_bill.json");
-  auto* options = add_action<ExplainOptions>(*command, context, explain, print_explained);
+  const auto ask = [&context](const ExplainOptions& given) {
+    Result<json> answer = explain(given);
+    if (answer && !(*answer)["skipped"].empty()) context.exit = Exit::failed;  // as `discharge`
+    return answer;
+  };
+  auto* options = add_action<ExplainOptions>(*command, context, ask, print_explained);
   command->add_option("file", options->file, "product (JSON)")->required();
   command->add_option("--bill", options->bill, "FHIR, or calls of the national interface")
       ->required();
@@ -486,6 +493,10 @@ void add_product_explain(CLI::App& group, Context& context) {
   command->add_option("--others-paid", options->others_paid,
                       "INVOICE=AMOUNT: paid by other insurers of the invoice with this number; may "
                       "be repeated");
+  command
+      ->add_option("--person-id-system", options->person_id_systems,
+                   "a further system of persons' numbers that the chain has")
+      ->allow_extra_args(false);
   add_policy_options(*command, *options);
   command
       ->add_option("--engine", options->engine,

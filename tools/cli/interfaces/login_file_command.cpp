@@ -4,8 +4,6 @@
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
-#include <cstring>
 
 #include "cli/runtime/output.h"
 #include "core/file.h"
@@ -15,48 +13,24 @@
 namespace baolian::cli {
 namespace {
 
-constexpr int kLoginPassphraseMin = 8;
-
-Result<crypto::Secret> typed_passphrase(const char* prompt) {
-  char* typed = ::getpass(prompt);  // NOLINT(concurrency-mt-unsafe): no other thread asks
-  if (typed == nullptr || *typed == 0) return fail(Errc::bad_argument, "no passphrase was typed");
-  crypto::Secret out = crypto::Secret::copy_of(as_bytes(std::string_view(typed)));
-  ::explicit_bzero(typed, out.size());
-  return out;
-}
-
-Result<crypto::Secret> chosen_passphrase(const std::string& file) {
-  if (!file.empty()) return read_passphrase_file(file);
-  TRY(crypto::Secret first, typed_passphrase("Passphrase for the console: "));
-  TRY(const crypto::Secret second, typed_passphrase("The same again: "));
-  if (as_text(first.view()) != as_text(second.view())) {
-    return fail(Errc::bad_argument, "the two passphrases differ; nothing was written");
-  }
-  return first;
-}
-
 /// The passphrase as a browser will get it from the keyboard: without what an editor adds.
 Result<crypto::Secret> passphrase_for_browser(const crypto::Secret& chosen) {
   std::string_view text = as_text(chosen.view());
   if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
   if (text.ends_with('\r')) text.remove_suffix(1);
-  // Password fields switch input methods off.
-  const auto is_typable = [](char one) { return one >= ' ' && one <= '~'; };
-  if (std::ssize(text) < kLoginPassphraseMin ||
-      !std::all_of(text.begin(), text.end(), is_typable)) {
-    return fail(Errc::bad_argument, fmt::format("the passphrase needs at least {} characters, all "
-                                                "of them ASCII; a file must be UTF-8, not UTF-16",
-                                                kLoginPassphraseMin));
-  }
+  TRY(check_chosen_passphrase(text));
   return crypto::Secret::copy_of(as_bytes(text));
 }
 
 /// Has only the signing key, because the console needs no other.
 Result<Bytes> keystore_for_browser(const Profile& profile, const std::string& passphrase_file) {
-  TRY(const crypto::Secret old_passphrase, read_passphrase_file(profile.passphrase_file));
+  TRY(const crypto::Secret old_passphrase,
+      keystore_passphrase(profile.keystore_file, profile.passphrase_file));
   TRY(const crypto::Keystore whole, crypto::Keystore::load(profile.keystore_file, old_passphrase));
   TRY(const crypto::Secret* seed, whole.require("member"));
-  TRY(const crypto::Secret chosen, chosen_passphrase(passphrase_file));
+  TRY(const crypto::Secret chosen, passphrase_file.empty()
+                                       ? choose_passphrase("the console", "--passphrase-file")
+                                       : read_passphrase_file(passphrase_file));
   TRY(const crypto::Secret passphrase, passphrase_for_browser(chosen));
   crypto::Keystore out;
   TRY(out.add("member", seed->clone()));

@@ -1,5 +1,6 @@
 #include "cli/runtime/client.h"
 
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <unistd.h>
 
@@ -9,12 +10,15 @@
 #include <chrono>
 #include <condition_variable>
 #include <cstdio>
+#include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <mutex>
 #include <thread>
 
 #include "core/clock.h"
+#include "core/file.h"
 #include "crypto/keystore.h"
 #include "crypto/random.h"
 #include "ledger/genesis_json.h"
@@ -141,6 +145,18 @@ void learn_from(const net::HttpHeaders& headers) {
   if (behind && behind_because.empty()) behind_because = *behind;
 }
 
+/// Reads from the terminal itself, because standard input may be a command's file.
+Result<crypto::Secret> typed_passphrase(const std::string& prompt, const std::string& otherwise) {
+  if (!files::Descriptor(::open("/dev/tty", O_RDWR | O_CLOEXEC)).is_open()) {
+    return fail(Errc::bad_argument, "there is no terminal for typing a passphrase; " + otherwise);
+  }
+  char* typed = ::getpass(prompt.c_str());  // NOLINT(concurrency-mt-unsafe): one thread asks
+  if (typed == nullptr || *typed == 0) return fail(Errc::bad_argument, "no passphrase was typed");
+  crypto::Secret out = crypto::Secret::copy_of(as_bytes(std::string_view(typed)));
+  ::explicit_bzero(typed, out.size());
+  return out;
+}
+
 Result<std::unique_ptr<crypto::Signer>> member_signer(const Profile& profile) {
   // An insured person is no member.
   const std::string holder = profile.member.is_zero() ? "person" : "member";
@@ -173,10 +189,47 @@ Result<crypto::Secret> read_passphrase_file(const std::string& path) {
   return passphrase;
 }
 
+Result<crypto::Secret> keystore_passphrase(const std::string& keystore_file,
+                                           const std::string& passphrase_file) {
+  if (!passphrase_file.empty()) return read_passphrase_file(passphrase_file);
+  static std::mutex mutex;
+  static std::map<std::string, crypto::Secret> typed;
+  const std::lock_guard lock(mutex);
+  if (!typed.contains(keystore_file)) {
+    TRY(crypto::Secret one,
+        typed_passphrase(
+            "Passphrase of " + keystore_file + ": ",
+            "for a script, name your file with it as 'passphrase_file' in the profile"));
+    typed.emplace(keystore_file, std::move(one));
+  }
+  return typed.at(keystore_file).clone();
+}
+
+Result<void> check_chosen_passphrase(std::string_view text) {
+  constexpr std::size_t kCharactersMin = 8;
+  // Password fields switch input methods off.
+  const auto is_typable = [](char one) { return one >= ' ' && one <= '~'; };
+  if (text.size() >= kCharactersMin && std::ranges::all_of(text, is_typable)) return ok();
+  return fail(Errc::bad_argument, fmt::format("the passphrase needs at least {} characters, all "
+                                              "of them ASCII; a file must be UTF-8, not UTF-16",
+                                              kCharactersMin));
+}
+
+Result<crypto::Secret> choose_passphrase(const std::string& whose, const std::string& option) {
+  const std::string otherwise = "a script names the person's own file with " + option;
+  TRY(crypto::Secret first, typed_passphrase("New passphrase for " + whose + ": ", otherwise));
+  TRY(check_chosen_passphrase(as_text(first.view())));
+  TRY(const crypto::Secret second, typed_passphrase("The same again: ", otherwise));
+  if (as_text(first.view()) != as_text(second.view())) {
+    return fail(Errc::bad_argument, "the two passphrases differ; nothing was written");
+  }
+  return first;
+}
+
 Result<crypto::Secret> read_seed(const std::string& keystore_file,
                                  const std::string& passphrase_file, std::string_view entry,
                                  const std::string& what) {
-  TRY(const crypto::Secret passphrase, read_passphrase_file(passphrase_file));
+  TRY(const crypto::Secret passphrase, keystore_passphrase(keystore_file, passphrase_file));
   TRY(const crypto::Keystore keystore, crypto::Keystore::load(keystore_file, passphrase));
   TRY(const crypto::Secret* seed, keystore.require(entry));
   if (seed->size() != 32) return fail(Errc::config_invalid, what + " is no 32-byte seed");
@@ -260,10 +313,12 @@ Result<Profile> load_profile(const std::string& path) {
   out.port = address.port;
   TRY(const std::string genesis, text_member(object, "genesis"));
   TRY(const std::string keystore, text_member(object, "keystore"));
-  TRY(const std::string passphrase, text_member(object, "passphrase_file"));
   out.genesis_file = beside(path, genesis);
   out.keystore_file = beside(path, keystore);
-  out.passphrase_file = beside(path, passphrase);
+  if (object.contains("passphrase_file")) {
+    TRY(const std::string passphrase, text_member(object, "passphrase_file"));
+    out.passphrase_file = beside(path, passphrase);
+  }
   return out;
 }
 

@@ -45,7 +45,7 @@ struct Profile {
   ChainId chain_id;
   std::string genesis_file;
   std::string keystore_file;
-  std::string passphrase_file;
+  std::string passphrase_file;  ///< empty: the person types the passphrase
 };
 
 /// Returns: Errc::io_failed, bad_json, config_invalid.
@@ -142,6 +142,14 @@ struct Context {
 
 /// The passphrase in a file. Returns: Errc::io_failed, bad_passphrase.
 Result<crypto::Secret> read_passphrase_file(const std::string& path);
+/// The passphrase of a keystore: from its file or, if `passphrase_file` is empty, as the person
+/// types it, once for each command. Returns also: Errc::bad_argument without a terminal.
+Result<crypto::Secret> keystore_passphrase(const std::string& keystore_file,
+                                           const std::string& passphrase_file);
+/// A new passphrase, typed twice. Without a terminal, the error names `option`.
+Result<crypto::Secret> choose_passphrase(const std::string& whose, const std::string& option);
+/// Returns: Errc::bad_argument for one that is too short, or that a browser's field does not take.
+Result<void> check_chosen_passphrase(std::string_view text);
 /// The 32 bytes of a key in a keystore. `what` names the key in an error.
 Result<crypto::Secret> read_seed(const std::string& keystore_file,
                                  const std::string& passphrase_file, std::string_view entry,

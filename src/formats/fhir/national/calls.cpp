@@ -57,6 +57,7 @@ Result<std::vector<NationalCall>> paired_calls(const JsonNode& file) {
     }
     if (!is_answer) {
       out.push_back({out.size() + 1, infno, name, msgid, one.find("input"), {}, {}, false});
+      out.back().provider = field_of(&one, "fixmedins_code");
     }
     TRY(take_answer(one, out.back()));
   }

@@ -20,8 +20,9 @@ struct NationalCall {
   std::string msgid;
   const JsonNode* input = nullptr;
   const JsonNode* output = nullptr;
-  std::string infcode;      ///< empty: no answer
-  bool is_revoked = false;  ///< by a 2601
+  std::string infcode;        ///< empty: no answer
+  bool is_revoked = false;    ///< by a 2601
+  std::string provider = {};  ///< fixmedins_code
 
   /// Such as "call 4 (2304, msgid H3302…)". It contains no personal data.
   std::string place() const;

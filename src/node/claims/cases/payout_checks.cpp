@@ -9,6 +9,7 @@
 #include "contracts/adjudication/rules.h"
 #include "contracts/calendar.h"
 #include "crypto/hash.h"
+#include "node/claims/cases/cover_end.h"
 #include "node/claims/cases/overpayments.h"
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/decisions/term_facts.h"
@@ -236,35 +237,6 @@ Result<void> check_kept_of_earlier_payers(const PolicyYear& year, PolicyCases& o
 
 // Cover -------------------------------------------------------------------------------------------
 
-/// The days on which a payout rests. They come from the decision's trace, because a review of an
-/// unchanged bill repeats the lines that were computed for earlier days of cover.
-struct JudgedDays {
-  std::uint64_t admitted = 0;
-  std::uint64_t first = 0;  ///< of those that the cover basis looks at
-  std::uint64_t last = 0;
-  std::uint64_t cover_to = 0;
-  std::uint64_t unbroken_from = 0;
-  std::uint64_t discharged = 0;
-};
-
-/// nullopt: the bill is reversed or declined, so its days played no part.
-std::optional<JudgedDays> judged_days(const contracts::Decision& decision, CoverBasis basis,
-                                      std::uint32_t cover_from) {
-  constexpr std::uint16_t kRuleOfDates = 2;
-  const auto& trace = decision.trace;
-  const auto step = std::ranges::find(trace, kRuleOfDates, &contracts::TraceStep::rule);
-  if (step == trace.end()) return std::nullopt;
-  const auto day = [&](std::string_view name) { return contracts::traced(*step, name); };
-  const std::uint64_t admitted = day("admitted_day").value_or(0);
-  const std::uint64_t discharged = day("discharged_day").value_or(0);
-  return JudgedDays{admitted,
-                    basis == CoverBasis::discharge ? discharged : admitted,
-                    basis == CoverBasis::admission ? admitted : discharged,
-                    day("cover_to_day").value_or(0),
-                    day("unbroken_from_day").value_or(cover_from),
-                    discharged};
-}
-
 std::uint64_t unbroken_from_today(const PolicyYear& year, const PaidClaim& claim) {
   Policies known = year.of_product;
   // This node may no longer have the person's pseudonyms of earlier years.
@@ -309,11 +281,8 @@ void check_cover(const PolicyYear& year, PaidClaim& claim, std::vector<PayoutCas
     add(PayoutCaseKind::paid_without_cover,
         claim.has_no_cover ? std::optional<std::uint64_t>(0) : std::nullopt);
   }
-  // Terms that count each item by its day foresee a stay that outlasts the agreed cover.
-  const bool is_foreseen =
-      year.product.cover_basis == CoverBasis::item_date && year.policy.life.ended_at == TimeMs{};
-  if (has_begun && days->cover_to < days->last && claim.has(ReasonCode::outside_cover) &&
-      !is_foreseen && !is_renewed_for(year, days->last)) {
+  if (is_cut_by_end_of_cover(claim.decision, year.product.cover_basis, year.policy) &&
+      !is_renewed_for(year, days->last)) {
     add(PayoutCaseKind::cover_ends_in_stay, std::nullopt);
   }
   if (claim.corrects_itself()) return;

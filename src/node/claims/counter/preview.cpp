@@ -8,9 +8,11 @@
 #include "contracts/adjudication/rules.h"
 #include "contracts/adjudication/terms.h"
 #include "contracts/membership/membership.h"
+#include "node/claims/cases/cover_end.h"
 #include "node/claims/counter/waiting_reasons.h"
 #include "node/claims/decisions/case_file.h"
 #include "node/claims/decisions/term_facts.h"
+#include "node/claims/discharges/bill_gate.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 
 namespace baolian::node {
@@ -59,6 +61,9 @@ class PreviewRound {
     } else {
       judge(payer, out);
       if (out.state != PreviewState::agreed && waits_for_.empty()) waits_for_ = payer.insurer_name;
+      // Later payers do not wait for this case.
+      if (out.state == PreviewState::agreed && is_cover_cut_)
+        leave_to_adjuster(out, kCoverEndsInStay);
     }
     return out;
   }
@@ -68,6 +73,13 @@ class PreviewRound {
     if (!text) return;
     out.reason = text->en;
     out.reason_zh = text->zh;
+  }
+
+  static void leave_to_adjuster(PreviewPayer& out, const CounterText& why) {
+    out.state = PreviewState::person_decides;
+    out.pays_fen.reset();
+    out.benefit_fen = 0;
+    set_reason(out, why);
   }
 
   void judge(const Payer& payer, PreviewPayer& out) {
@@ -108,7 +120,12 @@ class PreviewRound {
       return set_reason(
           out, {{"须等待在先赔付的" + waits_for_, "waits for an earlier payer, " + waits_for_}});
     }
+    is_cover_cut_ = !file_.settlement.grant->has_other_cover &&
+                    is_cut_by_end_of_cover(decision, file_.product.cover_basis, policy);
     ask(payer, *terms, contracts::expense_lines(decision), out);
+    // The report will carry this warning, and then only adjusters make a grant.
+    if (out.pays_fen > 0U && death_fault(services, file_.payload))
+      leave_to_adjuster(out, kMayHaveDied);
     if (file_.engine < 5) return;
     contracts::Accumulators& counted = stay_expenses_[policy.product];
     counted = contracts::stay_expenses_after(
@@ -179,7 +196,8 @@ class PreviewRound {
   std::vector<contracts::InvoiceBalance> left_;
   CaseFile file_;
   std::map<ProductId, contracts::Accumulators> stay_expenses_;
-  std::string waits_for_;  ///< the first payer that would not decide at once
+  std::string waits_for_;      ///< the first payer that would not decide at once
+  bool is_cover_cut_ = false;  ///< of the payer that was asked last
 };
 
 }  // namespace

@@ -389,7 +389,8 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
     TRY(auto totals, services.store.get(kBillTotals, earlier->state.record_list));
     stay.emplace(StayHistory{*earlier, std::move(totals),
                              reported.facts_of_report(earlier->encounter, earlier->state)});
-  } else if (const auto other = reported.find_other_person(bill)) {
+  } else if (const auto other = reported.find_other_person(bill);
+             other && !discharge.is_numbered_by_id) {
     out.push_back({"number_of_other_person", wrong_person_advice(*other),
                    "他人在同一期间已使用该住院号；如系身份录入错误，请先按“身份有误”将该账单冲红"});
   }

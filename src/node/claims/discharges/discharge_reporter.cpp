@@ -50,6 +50,7 @@ fhir::FhirOptions fhir_options(const Services& services, fhir::BaseCostItem base
   const ledger::Genesis& genesis = services.genesis;
   fhir::FhirOptions out;
   out.person_id_systems = genesis.person_id_systems;
+  out.provider_codes = services.config.provider_codes;
   out.currency = genesis.currency;
   out.minor_digits = genesis.minor_digits;
   out.utc_offset_minutes = genesis.utc_offset_minutes;
@@ -156,16 +157,6 @@ std::vector<fhir::Discharge> skip_refused(std::vector<fhir::Discharge> discharge
 Result<void> DischargeReporter::check_reportable(fhir::Discharge& discharge,
                                                  const fhir::NamedCodes& named) const {
   contracts::ClaimPayload& payload = discharge.payload;
-  // Cancelled invoices reverse a stay. A file without any may only lack them.
-  if (payload.invoices.empty() && !discharge.is_reversed) {
-    return fail(
-        Errc::fhir_invalid,
-        "the stay has no invoice: no active Claim of use claim and type institutional names "
-        "it");
-  }
-  if (payload.discharged_day < payload.admitted_day) {
-    return fail(Errc::fhir_invalid, "the stay ends before it begins; correct the dates");
-  }
   TRY(settle_person(services_, payload.person));
   TRY(services_.pseudonyms.known(payload.person.value).visit(payload.admitted_day));
   if (services_.rules().has_second_formats) return ok();

@@ -8,6 +8,7 @@
 #include "node/claims/discharges/bill_versions.h"
 #include "node/records/access/search_words.h"
 #include "node/runtime/store/bill_checks.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 namespace {
@@ -18,6 +19,11 @@ constexpr std::size_t kIndexedAtOnce = 1'000;
 
 Salt invoice_number_name(const Services& services, const std::string& bare) {
   return name_of(services, bare, "invoice of any person");
+}
+
+/// Of a person's stays whose number is only the id of a resource.
+Salt id_name(const Services& services, const std::string& number, const std::string& person) {
+  return name_of(services, number, "resource id\n" + vault::normalize_person_id(person));
 }
 
 bool share_day(const StayFacts& a, const StayFacts& b, std::uint32_t margin = 0) {
@@ -66,7 +72,8 @@ CopySigns signs_of(const ComparedStay& bill, const ComparedStay& other, bool is_
   const bool has_number = bill.normalized_number == other.normalized_number;
   if (!is_one_person) {
     // ReportedStays::find_other_person() judges those that are reported.
-    out.number_and_day = has_number && other.id.is_zero() && share_day(a, b);
+    out.number_and_day = has_number && other.id.is_zero() && share_day(a, b) &&
+                         !bill.is_numbered_by_id && !other.is_numbered_by_id;
     return out;
   }
   out.time = has_same_time(a, b) && !is_transfer(a, b) && !is_transfer(b, a);
@@ -168,11 +175,28 @@ Result<std::set<EncounterId>> stays_of_invoice(const Services& services, const s
   return out;
 }
 
+void keep_id_as_number(const Services& services, const fhir::Discharge& discharge,
+                       const EncounterTag& stay) {
+  if (!discharge.is_numbered_by_id) return;
+  const contracts::ClaimPayload& bill = discharge.payload;
+  Changes changes;
+  changes.put(kStaysOfSigns, {id_name(services, bill.encounter_number, bill.person.value), stay},
+              Mark());
+  services.store.commit_later(std::move(changes));
+}
+
+bool has_id_as_number(const Services& services, const std::string& number,
+                      const std::string& person) {
+  return !or_throw(services.store.scan_of(kStaysOfSigns, id_name(services, number, person)))
+              .empty();
+}
+
 ComparedStay compared_stay(const Services& services, const fhir::Discharge& discharge) {
   const contracts::ClaimPayload& bill = discharge.payload;
   ComparedStay out;
   out.number = bill.encounter_number;
   out.normalized_number = normalized(out.number);
+  out.is_numbered_by_id = discharge.is_numbered_by_id;
   out.facts = outline_of(services, bill, discharge.numbered_by_id);
   out.total = amounts_of(bill).total;
   for (const contracts::Invoice& invoice : bill.invoices) {

@@ -30,4 +30,11 @@ Result<std::set<EncounterId>> stays_of_invoice(const Services& services, const s
 /// As index_invoices(), for the stays that earlier programs reported. It reads them only once.
 Result<void> index_earlier_invoices(const Services& services);
 
+/// The id of a resource counts only among one person's stays. A bill does not show that its number
+/// is one, so the node keeps that. Durable with the next LocalStore::commit().
+void keep_id_as_number(const Services& services, const fhir::Discharge& discharge,
+                       const EncounterTag& stay);
+bool has_id_as_number(const Services& services, const std::string& number,
+                      const std::string& person);
+
 }  // namespace baolian::node

@@ -12,6 +12,7 @@
 #include "crypto/hash.h"
 #include "node/claims/discharges/bill_versions.h"
 #include "node/claims/discharges/old_reports.h"
+#include "node/claims/discharges/other_stays.h"
 #include "node/claims/discharges/reported_numbers.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/search_words.h"
@@ -595,6 +596,7 @@ ReportedStays::Place ReportedStays::place_of(const contracts::ClaimPayload& bill
 
 std::optional<EncounterId> ReportedStays::find_other_person(
     const contracts::ClaimPayload& bill) const {
+  if (has_id_as_number(services_, bill.encounter_number, bill.person.value)) return std::nullopt;
   const auto indexed = stays_with_number(services_, bill.encounter_number);
   std::vector<Hash> stays = indexed ? *indexed : std::vector<Hash>();
   if (const auto first = reported_stay(services_, bill.encounter_number)) {
@@ -609,7 +611,8 @@ std::optional<EncounterId> ReportedStays::find_other_person(
     }
     const StayFacts other = facts_of_report(report->encounter, report->state);
     if (!other.person.empty() && other.person != vault::normalize_person_id(bill.person.value) &&
-        other.admitted_day <= bill.discharged_day && bill.admitted_day <= other.discharged_day) {
+        other.admitted_day <= bill.discharged_day && bill.admitted_day <= other.discharged_day &&
+        !has_id_as_number(services_, bill.encounter_number, other.person)) {
       return report->encounter;
     }
   }
@@ -649,6 +652,7 @@ std::optional<std::string> ReportedStays::holder_of(const std::vector<InvoiceTag
 
 void ReportedStays::keep_identifiers(const fhir::Discharge& discharge,
                                      const EncounterTag& stay) const {
+  keep_id_as_number(services_, discharge, stay);
   std::set<std::string> further = identifier_keys(discharge);
   further.erase(identifier_key(discharge.payload, discharge.payload.encounter_number));
   if (further.empty()) return;

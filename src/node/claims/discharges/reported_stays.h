@@ -85,7 +85,7 @@ class ReportedStays {
   /// Returns: Errc::fhir_invalid if the stay is new under its number, but may have been reported
   /// under another one (identifier_key()).
   Result<void> check_number(const fhir::Discharge& discharge) const;
-  /// Keeps the further identifiers of a stay for check_number().
+  /// Keeps the further identifiers of a stay for check_number(), and whether its number is an id.
   void keep_identifiers(const fhir::Discharge& discharge, const EncounterTag& stay) const;
   /// The tags of the bill's invoices, in their order.
   std::vector<InvoiceTag> tags_of(const fhir::Discharge& discharge, const EncounterId& stay,
@@ -95,7 +95,8 @@ class ReportedStays {
   std::optional<std::string> find_copy(const contracts::ClaimPayload& bill, const Hash& stripped,
                                        const EncounterId& own, const StaysOfFile& file) const;
   /// Another person's stay with the number of this bill and one of its days, on which an insurer
-  /// may have paid. Those known to name the wrong person do not count.
+  /// may have paid. Those known to name the wrong person do not count, nor does a number that
+  /// keep_identifiers() has seen as a mere id.
   std::optional<EncounterId> find_other_person(const contracts::ClaimPayload& bill) const;
   /// The person's stays that have or had a month or an invoice number of this outline_of().
   std::set<EncounterId> stays_of_person(const StayFacts& outline) const;

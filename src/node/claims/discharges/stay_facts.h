@@ -63,6 +63,7 @@ struct ComparedStay {
   std::set<std::string> coded;         ///< the bare numbers of its invoices that have a code
   std::set<std::string> replaced;      ///< those that it names as cancelled or replaced
   std::optional<std::uint64_t> total;  ///< nullopt: not known
+  bool is_numbered_by_id = false;      ///< of a new bill, as fhir::Discharge says
 };
 
 /// Whether both are of one person, and overlap in time.

@@ -116,10 +116,6 @@ Result<Reports> mentioned_reports(const Services& services, const ReportedStays&
   return out;
 }
 
-bool lacks_bill(const fhir::Discharge& one) {
-  return one.payload.invoices.empty() && !one.is_reversed;
-}
-
 /// The stays and the invoices that the reader has taken from a file.
 struct ReadNumbers {
   std::set<std::string> stays;
@@ -129,7 +125,6 @@ struct ReadNumbers {
   explicit ReadNumbers(const Result<fhir::DischargeFile>& read) {
     if (!read) return;
     for (const fhir::Discharge& one : read->discharges) {
-      if (lacks_bill(one)) continue;
       persons.insert(vault::normalize_person_id(one.payload.person.value));
       stays.insert(one.payload.encounter_number);
       stays.insert(one.identifiers.begin(), one.identifiers.end());
@@ -337,7 +332,6 @@ Result<void> UnreportedFile::note_first_bills(fhir::DischargeFile read) const {
   if (!services_->rules().has_settlement) return ok();
   for (fhir::Discharge& one : read.discharges) {
     (void)settle_person(*services_, one.payload.person);
-    if (lacks_bill(one)) continue;
     TRY(const Reports reports,
         reports_with_number(*services_, *reported_, fhir::skipped_stay(one, {})));
     if (reports.empty()) TRY(note_failed_bill(*services_, one, sender_));

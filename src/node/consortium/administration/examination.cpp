@@ -384,6 +384,15 @@ std::vector<Finding> examine_status(const json& status) {
     out.push_back(examine_one(status));
   }
   if (number_at(status, "evaluators") > 0) out.insert(out.end() - 1, examine_evaluators(status));
+  if (status.value("lacks_provider_codes", false)) {
+    out.push_back({"provider",
+                   Words{"the node cannot recognise the bill of another provider",
+                         "本节点无法识别其他医药机构的账单"},
+                   Words{"set provider_codes in node.toml to the national codes of your "
+                         "institution and its campuses, and restart the node",
+                         "请在 node.toml 的 provider_codes "
+                         "中填写本机构及各院区的定点医药机构编号，并重启节点"}});
+  }
   add_warnings(status, out);
   return out;
 }

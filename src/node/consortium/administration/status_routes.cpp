@@ -1,5 +1,6 @@
 #include <array>
 
+#include "contracts/membership/membership.h"
 #include "core/clock.h"
 #include "ledger/files/state_chunk.h"
 #include "ledger/json.h"
@@ -189,6 +190,10 @@ Result<std::string> show_status(const ApiCall& call) {
               {"warnings", warnings}};
   out.update(consensus_of(call.services, status));
   out.update(machine_of(facts));
+  const auto own = contracts::find_institution(call.services.state(), call.services.self);
+  const bool has_bills = own && (own->is(ledger::InstitutionKind::hospital) ||
+                                 own->is(ledger::InstitutionKind::pharmacy));
+  out["lacks_provider_codes"] = has_bills && call.services.config.provider_codes.empty();
   // An error can quote another node or an outside program.
   return out.dump(-1, ' ', false, json::error_handler_t::replace);
 }
@@ -282,6 +287,7 @@ std::vector<ApiRoute> status_routes() {
            "clock_error_ms:int|null validators_reachable:int validators_voting:int reserve:int "
            "has_leader:bool no_vote_because blocks_behind:int disk:{state:'enough'|'low'|'full' "
            "path free_bytes:int size_bytes:int free_files:int size_files:int} "
+           "lacks_provider_codes:bool "
            "certificate_expires_ms:int|null evaluators:int evaluators_answering:int "
            "evaluators_missing controllers:[{name waiting:int since_ms:int|null waits_for "
            "errors:int last_error last_error_ms:int|null}]",

@@ -180,7 +180,7 @@ Result<InstitutionKeys> make_keys(const InstitutionPlan& institution, const Netw
   const std::string mesh = plan.host + ":" + std::to_string(mesh_port);
   const std::string api = plan.host + ":" + std::to_string(api_port);
   return make_institution_keys(institution, {mesh, api, mesh, api, plan.host},
-                               plan.protocol_version);
+                               plan.protocol_version, FirstPersons::with_example_staff);
 }
 
 Result<void> add_consoles(const NetworkPlan& plan, Ports& ports, NetworkFiles& network) {

@@ -13,6 +13,7 @@
 #include <map>
 
 #include "contracts/records/access_report.h"
+#include "formats/fhir/fhir.h"
 #include "ledger/files/archive.h"
 #include "net/loopback.h"
 
@@ -167,6 +168,20 @@ Setter addresses(std::map<PublicKey, std::string>& out) {
   };
 }
 
+Setter provider_codes(std::vector<std::string>& out) {
+  return [&out](std::string_view key, const toml::node& node) -> Result<void> {
+    constexpr const char* kForm =
+        "must be a list of national codes, each H or P and 11 digits, as in [\"H33020000001\"]";
+    const toml::array* const list = node.as_array();
+    if (list == nullptr) return bad(key, kForm);
+    for (const toml::node& one : *list) {
+      out.push_back(one.value_or(std::string()));
+      if (!fhir::is_provider_code(out.back())) return bad(key, kForm);
+    }
+    return ok();
+  };
+}
+
 /// A program's absolute path and its arguments.
 Setter command(std::vector<std::string>& out) {
   return [&out](std::string_view key, const toml::node& node) -> Result<void> {
@@ -302,6 +317,7 @@ std::map<std::string, Setter, std::less<>> setters_of(Config& config,
       {"payment_inquiry_program", command(config.payment_inquiry_program)},
       {"refund_assumed_receipts", number(config.refund_assumed_receipts, 0, 1)},
       {"trust_bill_times", true_or_false(config.trust_bill_times)},
+      {"provider_codes", provider_codes(config.provider_codes)},
       {"service_telephone", telephone(config.service_telephone)},
       {"letter_program", command(config.letter_program)},
       {"settlement_program", command(config.settlement_program)},

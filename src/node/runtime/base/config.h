@@ -67,6 +67,7 @@ struct Config {
   std::uint32_t lab_budget_hundredths = 1'000;
   bool region_office = false;
   bool trust_bill_times = false;
+  std::vector<std::string> provider_codes;
   MemberId phone_portal_member;
   std::string phone_portal_address;  ///< empty: no portal
   std::string console_listen;

@@ -7,6 +7,7 @@
 #include "contracts/parameters.h"
 #include "contracts/rules.h"
 #include "crypto/hash.h"
+#include "formats/fhir/fhir.h"
 #include "ledger/members.h"
 #include "node/runtime/base/parameter_limits.h"
 #include "node/runtime/founding/admission.h"
@@ -141,10 +142,7 @@ Result<ledger::Genesis> make_genesis(const GenesisTerms& terms, TimeMs created,
   genesis.day_tag_check = checks.day_tag;
   genesis.subject_id_scheme = checks.evaluators.empty() ? 0 : 1;
   genesis.evaluators = std::move(checks.evaluators);
-  genesis.person_id_systems = {"urn:oid:2.16.156.10011.1.3", "http://hl7.org/fhir/sid/us-ssn",
-                               "https://github.com/synthetichealth/synthea"};
-  genesis.person_id_systems.insert(genesis.person_id_systems.end(), terms.person_id_systems.begin(),
-                                   terms.person_id_systems.end());
+  genesis.person_id_systems = fhir::chain_person_id_systems(terms.person_id_systems);
   genesis.attestor_kinds = {InstitutionKind::hospital, InstitutionKind::medical_insurance};
   // An operator sees no persons. But the same cards must give the same genesis of a released
   // version with every program.

@@ -24,7 +24,7 @@ struct GenesisTerms {
   std::uint16_t protocol_version = crypto::kProtocolVersionReleased;
   /// Parameters of the first epoch that differ from the defaults (contracts/parameters.h).
   std::vector<crypto::Parameter> parameters;
-  /// FHIR systems of persons' numbers besides those that every chain knows.
+  /// FHIR systems of persons' numbers besides the resident identity number.
   std::vector<std::string> person_id_systems;
   /// Short names of the institutions whose nodes vote. Empty: as the cards say.
   std::vector<std::string> voters;

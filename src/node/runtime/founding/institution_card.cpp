@@ -32,16 +32,13 @@ struct Need {
   Role role;
   std::string_view why;
 };
-constexpr std::array<Need, 11> kNeeds = {{
+constexpr std::array<Need, 8> kNeeds = {{
     {std::nullopt, MemberKind::person, Role::security_admin, "signs the card"},
     {std::nullopt, MemberKind::person, Role::system_admin, "runs the node"},
     {std::nullopt, MemberKind::person, Role::audit_admin, "reads the audit log"},
     {std::nullopt, MemberKind::system, Role::gateway, "signs the node's operations"},
     {std::nullopt, MemberKind::system, Role::agent, "requests and releases records"},
     {std::nullopt, MemberKind::system, Role::vault, "receives keys of records"},
-    {InstitutionKind::hospital, MemberKind::person, Role::data_officer, "reports stays"},
-    {InstitutionKind::insurer, MemberKind::person, Role::data_officer, "enrols persons"},
-    {InstitutionKind::insurer, MemberKind::person, Role::claims_adjuster, "decides claims"},
     {InstitutionKind::medical_insurance, MemberKind::system, Role::attestor, "attests consents"},
     {InstitutionKind::regulator, MemberKind::system, Role::escrow_reader, "opens decisions"},
 }};

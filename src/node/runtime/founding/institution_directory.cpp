@@ -2,12 +2,14 @@
 
 #include <arpa/inet.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 #include <optional>
 
 #include "core/clock.h"
 #include "core/file.h"
+#include "formats/fhir/fhir.h"
 #include "ledger/genesis_json.h"
 #include "ledger/members.h"
 #include "node/runtime/base/config.h"
@@ -121,6 +123,25 @@ Result<void> take_genesis(const std::string& directory, std::string_view json,
   return ok();
 }
 
+Result<void> check_new_plan(const InstitutionPlan& plan) {
+  if (!is_short_name(plan.slug)) {
+    return fail(Errc::bad_argument, "a short name is 1 to 32 of a-z, 0-9 and -");
+  }
+  if (plan.region.empty()) {
+    return fail(Errc::bad_argument, "--region is missing: its code of GB/T 2260, or its name");
+  }
+  const bool has_bills = std::ranges::any_of(plan.kinds, [](ledger::InstitutionKind kind) {
+    return kind == ledger::InstitutionKind::hospital || kind == ledger::InstitutionKind::pharmacy;
+  });
+  if ((has_bills && plan.provider_codes.empty()) ||
+      !std::ranges::all_of(plan.provider_codes, fhir::is_provider_code)) {
+    return fail(Errc::bad_argument,
+                "a hospital or pharmacy needs --provider-code with its national code "
+                "(定点医药机构编号: H or P and 11 digits), once for each campus");
+  }
+  return ok();
+}
+
 }  // namespace
 
 Result<InstitutionCard> sign_card(const InstitutionKeys& keys, InstitutionCard card) {
@@ -166,9 +187,7 @@ Result<NodeAddresses> plan_addresses(const AddressPlan& plan) {
 Result<InstitutionFiles> create_institution(const NewInstitution& wanted) {
   const std::string& root = wanted.directory;
   TRY(check_new_directory(root));
-  if (!is_short_name(wanted.plan.slug)) {
-    return fail(Errc::bad_argument, "a short name is 1 to 32 of a-z, 0-9 and -");
-  }
+  TRY(check_new_plan(wanted.plan));
   TRY(const NodeAddresses addresses, plan_addresses(wanted.addresses));
   std::optional<ChainId> joined;
   if (!wanted.genesis_json.empty()) {
@@ -176,15 +195,24 @@ Result<InstitutionFiles> create_institution(const NewInstitution& wanted) {
     joined = ledger::chain_id_of(genesis);
   }
   TRY(InstitutionKeys keys,
-      make_institution_keys(wanted.plan, addresses, crypto::kProtocolVersionReleased));
+      make_institution_keys(wanted.plan, addresses, crypto::kProtocolVersionReleased,
+                            FirstPersons::administrators));
   InstitutionFiles out;
   TRY(add_pseudonym_keys(keys, out.card, wanted));
   TRY(out.card, sign_card(keys, std::move(out.card)));
+  // Before the first file, so that a typing error leaves nothing behind.
+  std::vector<std::optional<OwnPassphrase>> chosen(keys.holders.size());
+  for (std::size_t i = 0; i < chosen.size(); ++i) {
+    if (!wanted.passphrase_of || keys.holders[i].kind != ledger::MemberKind::person) continue;
+    TRY(chosen[i], wanted.passphrase_of(keys.holders[i].slug));
+  }
 
   TRY(make_directories(root));
   TRY(out.config_file, write_node_files(root, keys, wanted.keystore_cost));
-  for (const auto& holder : keys.holders) {
-    TRY(std::string profile, write_profile_files(root, keys, holder, "", wanted.keystore_cost));
+  for (std::size_t i = 0; i < chosen.size(); ++i) {
+    TRY(std::string profile,
+        write_profile_files(root, keys, keys.holders[i], "", wanted.keystore_cost,
+                            chosen[i] ? &*chosen[i] : nullptr));
     out.profiles.push_back(std::move(profile));
   }
   if (joined) TRY(take_genesis(root, wanted.genesis_json, *joined));

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,6 +13,7 @@
 #include "crypto/keystore.h"
 #include "node/runtime/founding/institution_card.h"
 #include "node/runtime/founding/institution_keys.h"
+#include "node/runtime/founding/key_files.h"
 
 namespace baolian::node {
 
@@ -32,6 +35,8 @@ struct NewInstitution {
   bool creates_shared_keys = false;  ///< care, invoice and day, for the whole network
   std::string genesis_json;          ///< of the running network that it joins; empty: a new one
   crypto::Keystore::Cost keystore_cost = crypto::Keystore::Cost::moderate;
+  /// Gets the passphrase of "security", "system" or "compliance". Empty, or nullopt: a trial.
+  std::function<Result<std::optional<OwnPassphrase>>(const std::string&)> passphrase_of;
 };
 
 struct InstitutionFiles {

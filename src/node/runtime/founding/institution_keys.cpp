@@ -48,15 +48,15 @@ void add_member(InstitutionKeys& keys, ledger::MemberKind kind, const MemberId& 
 /// Adds a person, or a system outside of the node: a member with a profile.
 void add_holder(InstitutionKeys& keys, ledger::MemberKind kind, std::string slug,
                 std::vector<Role> roles) {
-  keys.holders.push_back(
-      {std::move(slug), crypto::random_id<MemberId>(), crypto::new_seed(), crypto::new_seed()});
+  keys.holders.push_back({std::move(slug), kind, crypto::random_id<MemberId>(), crypto::new_seed(),
+                          crypto::new_seed()});
   const InstitutionKeys::Holder& holder = keys.holders.back();
   add_member(keys, kind, holder.id, public_key_of(holder.seed),
              crypto::make_encryption_key_pair(holder.encryption_seed).public_key, std::move(roles));
 }
 
 /// Adds the persons of the initial network, who get profiles for the CLI.
-void add_persons(InstitutionKeys& keys) {
+void add_persons(InstitutionKeys& keys, FirstPersons persons) {
   const auto is = [&](InstitutionKind kind) { return has_kind(keys.institution, kind); };
   const auto add = [&](const char* slug, std::vector<Role> roles) {
     add_holder(keys, ledger::MemberKind::person, slug, std::move(roles));
@@ -64,6 +64,7 @@ void add_persons(InstitutionKeys& keys) {
   add("security", {Role::security_admin});
   add("system", {Role::system_admin});
   add("compliance", {Role::audit_admin, Role::compliance, Role::auditor});
+  if (persons == FirstPersons::administrators) return;
   if (is(InstitutionKind::hospital)) add("doctor", {Role::clinician});
   if (is(InstitutionKind::hospital) || is(InstitutionKind::pharmacy) ||
       is(InstitutionKind::insurer)) {
@@ -139,16 +140,18 @@ Result<void> add_node(InstitutionKeys& keys, bool votes) {
 
 Result<InstitutionKeys> make_institution_keys(const InstitutionPlan& plan,
                                               const NodeAddresses& addresses,
-                                              std::uint16_t protocol_version) {
+                                              std::uint16_t protocol_version,
+                                              FirstPersons persons) {
   InstitutionKeys keys;
   keys.slug = plan.slug;
   keys.addresses = addresses;
+  keys.provider_codes = plan.provider_codes;
   keys.institution.id = crypto::random_id<InstitutionId>();
   keys.institution.name = plan.name;
   keys.institution.kinds = plan.kinds;
   std::sort(keys.institution.kinds.begin(), keys.institution.kinds.end());
   keys.institution.region = plan.region;
-  add_persons(keys);
+  add_persons(keys, persons);
   TRY(add_systems(keys, protocol_version));
   for (std::size_t i = 1; i <= plan.departments; ++i) {
     add_holder(keys, ledger::MemberKind::system, "department-" + std::to_string(i),

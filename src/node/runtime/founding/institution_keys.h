@@ -1,4 +1,4 @@
-/// Makes the keys of one institution: of its node, its first persons and its programs. `keys new`
+/// Makes the keys of one institution: of its node, its administrators and its programs. `keys new`
 /// does it at the institution, `network init` for a whole trial network.
 #pragma once
 
@@ -17,11 +17,12 @@ struct InstitutionPlan {
   std::string slug;  ///< folder name: 1..32 of [a-z0-9-]
   std::string name;  ///< public name
   std::vector<ledger::InstitutionKind> kinds;
-  std::string region = "330200";  ///< GB/T 2260
+  std::string region = {};  ///< GB/T 2260
   bool votes = true;
   /// Number of systems with their own gateway key, which sign operations themselves
   /// (submission_queue.h). Their profiles are `<slug>-department-1` and so on.
   std::size_t departments = 0;
+  std::vector<std::string> provider_codes = {};  ///< for node.toml
 };
 
 /// Where a node is reached, and where it listens. All are host:port.
@@ -38,6 +39,7 @@ struct InstitutionKeys {
   /// A person or a system outside of the node that gets a profile.
   struct Holder {
     std::string slug;
+    ledger::MemberKind kind;
     MemberId id;
     crypto::Secret seed;
     crypto::Secret encryption_seed;
@@ -46,13 +48,17 @@ struct InstitutionKeys {
   ledger::Institution institution;
   crypto::Keystore keystore;  ///< of the node, without pseudonym keys
   NodeAddresses addresses;
+  std::vector<std::string> provider_codes;
   Hash api_fingerprint;
   std::vector<Holder> holders;  ///< persons first; the first one is the security administrator
 };
 
+/// Employees make their own keys. Only a trial network begins with some.
+enum class FirstPersons : std::uint8_t { administrators, with_example_staff };
+
 /// Returns: Errc::bad_argument for a host that a certificate cannot name.
 Result<InstitutionKeys> make_institution_keys(const InstitutionPlan& plan,
                                               const NodeAddresses& addresses,
-                                              std::uint16_t protocol_version);
+                                              std::uint16_t protocol_version, FirstPersons persons);
 
 }  // namespace baolian::node

@@ -25,12 +25,6 @@ std::string new_passphrase() {
   return raw.hex();
 }
 
-Result<crypto::Secret> write_passphrase(const std::string& path) {
-  const std::string text = new_passphrase();
-  TRY(write_new_file(path, text + "\n", 0600));
-  return crypto::Secret::copy_of(as_bytes(text));
-}
-
 std::string config_text(const InstitutionKeys& keys) {
   constexpr std::string_view kText =
       R"(# Configuration of one node; all options are in docs/reference/options.md.
@@ -43,8 +37,12 @@ passphrase_file = "passphrase"
 mesh_listen = "{}"
 api_listen = "{}"
 )";
-  return fmt::format(kText, keys.slug, keys.institution.id.hex(), keys.addresses.mesh_listen,
-                     keys.addresses.api_listen);
+  std::string out = fmt::format(kText, keys.slug, keys.institution.id.hex(),
+                                keys.addresses.mesh_listen, keys.addresses.api_listen);
+  if (!keys.provider_codes.empty()) {
+    out += "provider_codes = " + nlohmann::json(keys.provider_codes).dump() + "\n";
+  }
+  return out;
 }
 
 /// Only root can write the file of another user, and may then also give it back to him.
@@ -99,6 +97,12 @@ Result<void> check_new_directory(const std::string& path) {
   return fail(Errc::already_exists, path + " holds something; name a new directory or empty it");
 }
 
+Result<crypto::Secret> write_passphrase(const std::string& path) {
+  const std::string text = new_passphrase();
+  TRY(write_new_file(path, text + "\n", 0600));
+  return crypto::Secret::copy_of(as_bytes(text));
+}
+
 Result<std::string> write_node_files(const std::string& root, const InstitutionKeys& keys,
                                      crypto::Keystore::Cost cost) {
   const std::string directory = root + "/nodes/" + keys.slug;
@@ -109,18 +113,30 @@ Result<std::string> write_node_files(const std::string& root, const InstitutionK
   return directory + "/node.toml";
 }
 
+Result<std::string> write_member_keystore(const std::string& base, const crypto::Secret& signing,
+                                          const crypto::Secret& encryption,
+                                          crypto::Keystore::Cost cost, const OwnPassphrase* own) {
+  crypto::Keystore keystore;
+  TRY(keystore.add("member", signing.clone()));
+  TRY(keystore.add("encryption", encryption.clone()));
+  if (own != nullptr) {
+    TRY(keystore.save_new(base + ".keystore", own->secret, cost));
+    return own->file;
+  }
+  TRY(const crypto::Secret passphrase, write_passphrase(base + ".passphrase"));
+  TRY(keystore.save_new(base + ".keystore", passphrase, cost));
+  return std::filesystem::path(base).filename().string() + ".passphrase";
+}
+
 Result<std::string> write_profile_files(const std::string& root, const InstitutionKeys& keys,
                                         const InstitutionKeys::Holder& holder,
                                         const std::string& chain_id_hex,
-                                        crypto::Keystore::Cost cost) {
+                                        crypto::Keystore::Cost cost, const OwnPassphrase* own) {
   const std::string name = keys.slug + "-" + holder.slug;
   const std::string base = root + "/profiles/" + name;
   TRY(make_directories(root + "/profiles"));
-  TRY(const crypto::Secret passphrase, write_passphrase(base + ".passphrase"));
-  crypto::Keystore keystore;
-  TRY(keystore.add("member", holder.seed.clone()));
-  TRY(keystore.add("encryption", holder.encryption_seed.clone()));
-  TRY(keystore.save_new(base + ".keystore", passphrase, cost));
+  TRY(const std::string passphrase_file,
+      write_member_keystore(base, holder.seed, holder.encryption_seed, cost, own));
   nlohmann::json profile = {{"version", 1},
                             {"institution", keys.institution.id.hex()},
                             {"institution_name", keys.institution.name},
@@ -128,8 +144,8 @@ Result<std::string> write_profile_files(const std::string& root, const Instituti
                             {"api", "https://" + keys.addresses.api},
                             {"fingerprint", keys.api_fingerprint.hex()},
                             {"genesis", "../genesis.json"},
-                            {"keystore", name + ".keystore"},
-                            {"passphrase_file", name + ".passphrase"}};
+                            {"keystore", name + ".keystore"}};
+  if (!passphrase_file.empty()) profile["passphrase_file"] = passphrase_file;
   if (!chain_id_hex.empty()) profile["chain_id"] = chain_id_hex;
   TRY(write_new_file(base + ".json", profile.dump(1) + "\n", 0644));
   return base + ".json";

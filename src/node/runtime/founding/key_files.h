@@ -1,6 +1,6 @@
 /// The files of one institution: genesis.json, nodes/NAME/ (node.toml, node.keystore, passphrase)
-/// and profiles/NAME-ROLE.* for each person. Files with secrets have mode 0600 and are protected by
-/// a random passphrase in a file beside them.
+/// and profiles/NAME-ROLE.* for each member. Files with secrets have mode 0600. The node, programs
+/// and the persons of a trial network get a random passphrase in a file beside their keystore.
 #pragma once
 
 #include <string>
@@ -27,16 +27,32 @@ Result<void> make_directories(const std::string& path);
 /// Returns: Errc::already_exists if the directory exists and is not empty.
 Result<void> check_new_directory(const std::string& path);
 
+/// Makes a random passphrase and writes it into a new file.
+Result<crypto::Secret> write_passphrase(const std::string& path);
+
 /// Writes the files of the node into `root`/nodes/SLUG. Returns the path of node.toml.
 Result<std::string> write_node_files(const std::string& root, const InstitutionKeys& keys,
                                      crypto::Keystore::Cost cost);
 
-/// Writes the files of one person into `root`/profiles. Returns the path of the profile.
+/// A passphrase that a person has chosen. No copy of it is written.
+struct OwnPassphrase {
+  crypto::Secret secret;
+  std::string file;  ///< the person's own, which the profile names; empty: commands ask for it
+};
+
+/// Writes BASE.keystore with a member's two seeds. Without `own`, it also writes BASE.passphrase.
+/// Returns the `passphrase_file` of the profile BASE.json; empty if it has none.
+Result<std::string> write_member_keystore(const std::string& base, const crypto::Secret& signing,
+                                          const crypto::Secret& encryption,
+                                          crypto::Keystore::Cost cost, const OwnPassphrase* own);
+
+/// Writes the files of one member into `root`/profiles. Returns the path of the profile.
 /// `chain_id_hex` is empty before the genesis exists; adopt_genesis() adds it.
 Result<std::string> write_profile_files(const std::string& root, const InstitutionKeys& keys,
                                         const InstitutionKeys::Holder& holder,
                                         const std::string& chain_id_hex,
-                                        crypto::Keystore::Cost cost);
+                                        crypto::Keystore::Cost cost,
+                                        const OwnPassphrase* own = nullptr);
 
 /// Replaces a keystore file as replace_owned_file(), with the same cost of its passphrase. Returns
 /// also: the errors of Keystore::seal().

@@ -22,6 +22,8 @@ inline NewInstitution wanted(const std::string& directory, const std::string& sl
   out.plan.slug = slug;
   out.plan.name = "Name of " + slug;
   out.plan.kinds = std::move(kinds);
+  out.plan.region = "999999";
+  out.plan.provider_codes = {"H99999900001"};
   out.addresses.host = "192.0.2.1";
   out.keystore_cost = crypto::Keystore::Cost::test;
   return out;

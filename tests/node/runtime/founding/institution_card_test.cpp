@@ -60,10 +60,9 @@ TEST_CASE("a card without a necessary member is refused, and the role is named",
     CHECK_THAT(made.error().context, Catch::Contains(word));
   };
   REQUIRE(signed_again(founders().cards()[kInsurerA], [](auto&) {}).has_value());
-  refused(without(kInsurerA, ledger::MemberKind::person, Role::claims_adjuster), "claims_adjuster");
+  refused(without(kInsurerA, ledger::MemberKind::person, Role::system_admin), "system_admin");
   refused(without(kInsurerA, ledger::MemberKind::system, Role::gateway), "gateway");
   refused(without(kHospitalA, ledger::MemberKind::system, Role::vault), "vault");
-  refused(without(kHospitalA, ledger::MemberKind::person, Role::data_officer), "data_officer");
   refused(without(kBureau, ledger::MemberKind::system, Role::escrow_reader), "escrow_reader");
 }
 

@@ -239,6 +239,7 @@ export const subjectWords = defineWords({
   evaluators: ['去标识化计算方', 'Evaluators'],
   claims: ['理赔', 'Claims'],
   backup: ['备份', 'Backup'],
+  provider: ['机构编号', 'Provider codes'],
   refusals: ['拒绝连接', 'Refusals'],
   warnings: ['警告', 'Warning'],
   contradiction: ['签名冲突', 'Conflict'],
