@@ -14,3 +14,11 @@ baolian_library(node
   PRIVATE nlohmann_json::nlohmann_json tomlplusplus::tomlplusplus spdlog::spdlog fmt::fmt
           Threads::Threads)
 baolian_light_optimization(baolian_node)
+
+file(GLOB_RECURSE declaring CONFIGURE_DEPENDS *.h *.cpp)
+set(table_list ${CMAKE_CURRENT_BINARY_DIR}/table_list.cpp)
+add_custom_command(OUTPUT ${table_list}
+  COMMAND ${CMAKE_COMMAND} -DFOLDER=${CMAKE_CURRENT_SOURCE_DIR} -DOUTPUT=${table_list}
+          -P ${CMAKE_SOURCE_DIR}/cmake/TableList.cmake
+  DEPENDS ${declaring} ${CMAKE_SOURCE_DIR}/cmake/TableList.cmake VERBATIM)
+target_sources(baolian_node PRIVATE ${table_list})

@@ -24,7 +24,6 @@
 #include "node/runtime/store/staff_note.h"
 #include "node/runtime/store/store_copy.h"
 #include "node/runtime/store/stored_bills.h"
-#include "node/runtime/store/table_list.h"
 #include "node/runtime/store/tables.h"
 #include "support/catch.h"
 #include "vault/sealed_directory.h"
@@ -246,10 +245,9 @@ TEST_CASE("old files: each of them is a row afterwards, and the folders are away
   // What an earlier program does first.
   CHECK_FALSE(vault::SealedDirectory::open(data.path + "/openings", "openings", data.key.clone())
                   .has_value());
-  for (const TableInfo& table : kTables) {
-    if (table.folder.empty()) continue;
-    CHECK_FALSE(fs::is_directory(fs::path(data.path) / table.folder));
-    CHECK(fs::exists(fs::path(data.path) / "old-files" / table.folder));
+  for (const auto& old : tables_of_old_folders()) {
+    CHECK_FALSE(fs::is_directory(fs::path(data.path) / old.first));
+    CHECK(fs::exists(fs::path(data.path) / "old-files" / old.first));
   }
 }
 

@@ -331,7 +331,7 @@ void add_restore(CLI::App& app, Context& context) {
   command->add_option(
       "--folder", arguments->folders,
       "with --missing: only this folder of the data directory, for example vault; "
-      "can be repeated. Default: all folders from which a node never removes files");
+      "can be repeated. Default: all that was lost, and nothing that the node has removed");
   command->callback([arguments, &context] { run_restore(context, *arguments); });
 }
 

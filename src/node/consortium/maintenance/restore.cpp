@@ -9,6 +9,7 @@
 #include <set>
 #include <sstream>
 
+#include "core/clock.h"
 #include "core/file.h"
 #include "crypto/keystore.h"
 #include "node/consortium/maintenance/stopped_node.h"
@@ -18,7 +19,9 @@
 #include "node/runtime/base/node_keys.h"
 #include "node/runtime/base/staff_log.h"
 #include "node/runtime/base/start_check.h"
+#include "node/runtime/store/old_files.h"
 #include "node/runtime/store/reencryption.h"
+#include "node/runtime/store/store_history.h"
 #include "node/runtime/store/table_list.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/destruction_tables.h"
@@ -64,6 +67,25 @@ Result<void> note_restored_log(const std::string& data, const BackupInfo& info) 
   TRY(make_folders(folder));
   return files::replace_file(folder + "/" + std::string(StaffLog::kRestoredFrom),
                              as_bytes(std::to_string(info.started_ms)));
+}
+
+/// The period whose work a restored store lacks: from its newest backup until the loss of the store
+/// before it. A backup of that period has rows that this store never had, so it has not ended them.
+constexpr const char* kLackedPeriod = "/local.lacks";
+
+Result<void> note_lacked_period(const std::string& data, const BackupInfo& restored, TimeMs until) {
+  const std::string text = std::to_string(restored.started_ms) + " " + std::to_string(until.value);
+  return files::replace_file(data + kLackedPeriod, as_bytes(text));
+}
+
+/// Zeros if the store was never restored.
+Result<StoreGap> lacked_period(const std::string& data) {
+  StoreGap out;
+  const auto text = files::read_file(data + kLackedPeriod);
+  if (!text && text.error().code == Errc::not_found) return out;
+  if (!text) return text.error();
+  std::istringstream(std::string(as_text(*text))) >> out.first.value >> out.second.value;
+  return out;
 }
 
 /// Its owner can write the store. The owner of the data directory cannot open a store that root has
@@ -119,6 +141,7 @@ Result<void> complete_store(const std::vector<BackedUpFile>& listed, const std::
     if (omits_empty_log(listed)) TRY(files::replace_file(local + RowStore::kEmptyLog, {}));
     if (RowStore::check(local)) {
       TRY(note_restored_store(data, TimeMs{summary.info.started_ms}));
+      TRY(note_lacked_period(data, summary.info, wall_clock()));
       return erase_credentials(data);
     }
     summary.damaged.emplace_back("data/local");
@@ -282,20 +305,38 @@ Result<RestoreSummary> restore_node(const std::string& backup, const RestoreTarg
 
 namespace {
 
-/// Folders whose files a node never removes, and the marks for manual review. Nothing tells a mark
-/// that was ended from one that was lost, and without a mark the program pays.
-std::vector<std::string> permanent_folders() {
-  std::vector<std::string> out = {"archive",   "contents",      "key-evidence",   "vault/records",
-                                  "staff-log", "staff-reviews", "payment-service"};
-  for (const TableInfo& table : kTables) {
-    if (table.only_grows) out.emplace_back(table.folder);
+/// Folders whose files a node never removes. `with_work`: also those of earlier programs that have
+/// only work.
+std::vector<std::string> default_folders(bool with_work) {
+  std::vector<std::string> out = {"archive",       "contents",  "key-evidence",
+                                  "vault/records", "staff-log", "payment-service"};
+  for (const auto& old : tables_of_old_folders()) {
+    const bool is_permanent = std::ranges::any_of(all_tables(), [&](const TableInfo& table) {
+      return table.table_class == TableClass::permanent &&
+             std::ranges::count(old.second, table.number) > 0;
+    });
+    if (with_work || is_permanent) out.emplace_back(old.first);
   }
   return out;
 }
 
 /// A folder whose files are rows of the local store now.
-bool is_in_store(const std::string& folder) {
-  return std::ranges::find(kTables, folder, &TableInfo::folder) != kTables.end();
+bool is_in_store(const std::string& folder) { return tables_of_old_folders().contains(folder); }
+
+/// The numbers of the tables whose rows come back. `named`: the folders of --folder.
+std::vector<std::uint8_t> tables_to_restore(const std::vector<std::string>& named, bool with_work) {
+  std::vector<std::uint8_t> out;
+  for (const TableInfo& table : all_tables()) {
+    const bool is_permanent = table.table_class == TableClass::permanent;
+    if (!is_permanent && table.table_class != TableClass::work) continue;
+    const bool is_named = std::ranges::any_of(named, [&](const std::string& folder) {
+      return folder == "local" ||
+             (is_in_store(folder) &&
+              std::ranges::count(tables_of_old_folders().at(folder), table.number) > 0);
+    });
+    if (named.empty() ? is_permanent || with_work : is_named) out.push_back(table.number);
+  }
+  return out;
 }
 
 /// The changes to kLosses or kStoreMade that a restore of this backup makes. They erase each row
@@ -322,9 +363,35 @@ Result<std::vector<RowStore::Change>> losses_after(const Table<TimeMs, Mark>& ma
   return out;
 }
 
+/// What a backup means for a store that was lost, repaired or restored.
+struct Recovery {
+  std::vector<RowStore::Change> losses;
+  /// Set if the store lacks the time of the backup: the end of the period that it lacks.
+  std::optional<TimeMs> lacks_until;
+};
+
+Result<Recovery> find_recovery(const std::string& backup, const BackupInfo& info,
+                               RowStore::Access access, const std::string& data) {
+  Recovery out;
+  TRY(out.losses, losses_after(kLosses, backup, access, data));
+  if (fs::exists(backup + "/data/local")) {
+    TRY(const auto made, losses_after(kStoreMade, backup, access, data));
+    out.losses.insert(out.losses.end(), made.begin(), made.end());
+  }
+  TRY(const StoreGap lacked, lacked_period(data));
+  const TimeMs copied{info.started_ms};
+  if (lacked.first < copied && copied < lacked.second) out.lacks_until = lacked.second;
+  for (const RowStore::Change& change : out.losses) {
+    if (change.value) continue;
+    BytesView key = BytesView(change.key).subspan(1);
+    out.lacks_until = std::max(out.lacks_until.value_or(TimeMs{}), take_key<TimeMs>(key));
+  }
+  return out;
+}
+
 /// Adds rows that the node's store lacks. They need no decryption: the node has their key.
 Result<void> restore_rows(const std::string& backup, RowStore::Access access,
-                          const std::string& data, const std::vector<std::string>& folders,
+                          const std::string& data, const std::vector<std::uint8_t>& tables,
                           RestoreSummary& summary) {
   TRY(const auto old, RowStore::open(backup + "/data/local", access));
   const AsOwner owner(store_file(data));
@@ -336,13 +403,8 @@ Result<void> restore_rows(const std::string& backup, RowStore::Access access,
   reopened.reserve(finished.size());
   for (const ledger::KeyValue& row : finished) reopened.push_back({row.key, std::nullopt});
   store->commit(reopened);
-  for (const TableInfo& table : kTables) {
-    if (table.number == kCodes.number) continue;  // see erase_credentials()
-    const bool is_wanted = std::any_of(folders.begin(), folders.end(), [&](const auto& folder) {
-      return folder == table.folder || folder == "local";
-    });
-    if (!is_wanted) continue;
-    TRY(for_each_page(*old, Bytes{table.number}, [&](const auto& rows) -> Result<void> {
+  for (const std::uint8_t table : tables) {
+    TRY(for_each_page(*old, Bytes{table}, [&](const auto& rows) -> Result<void> {
       std::vector<RowStore::Change> missing;
       for (const ledger::KeyValue& row : rows) {
         TRY(const std::optional<Bytes> present, store->read(row.key));
@@ -438,25 +500,20 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
                                        const std::vector<std::string>& asked,
                                        const BackupProgress& progress) {
   const std::string& data = config.data_directory;
-  std::vector<std::string> folders =
-      asked.empty() ? permanent_folders() : std::vector<std::string>();
-  for (const std::string& typed : asked) folders.push_back(normal_folder(typed));
+  std::vector<std::string> named;
+  named.reserve(asked.size());
+  for (const std::string& typed : asked) named.push_back(normal_folder(typed));
   const bool has_staff_log = fs::exists(data + kStaffLog);
   const bool has_store = fs::exists(backup + "/data/local");
   RestoreRun run(backup, progress);
   TRY(const std::vector<BackedUpFile> listed, run.open());
   TRY(check_restorable(backup, config));
-  std::vector<RowStore::Change> losses;
+  Recovery recovery;
+  std::vector<std::string> folders = named;
   if (asked.empty()) {
+    TRY(recovery, find_recovery(backup, run.info(), access_to_store(listed), data));
+    folders = default_folders(recovery.lacks_until.has_value());
     for (const std::string& folder : lost_folders(listed, data)) folders.push_back(folder);
-    TRY(losses, losses_after(kLosses, backup, access_to_store(listed), data));
-    for (const TableInfo& table : kTables) {
-      if (!losses.empty()) folders.emplace_back(table.folder);
-    }
-    if (has_store) {
-      TRY(const auto made, losses_after(kStoreMade, backup, access_to_store(listed), data));
-      losses.insert(losses.end(), made.begin(), made.end());
-    }
   } else {
     TRY(check_folders(listed, folders, has_store));
   }
@@ -469,8 +526,9 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   }
   if (adds_rows) {
     compare_logs(backup, listed, run.summary());
-    if (!run.summary().damaged.empty()) losses.clear();
-    TRY(restore_rows(backup, access_to_store(listed), data, folders, run.summary()));
+    const auto tables = tables_to_restore(named, recovery.lacks_until.has_value());
+    if (!run.summary().damaged.empty()) recovery = {};
+    TRY(restore_rows(backup, access_to_store(listed), data, tables, run.summary()));
   }
   for (const BackedUpFile& file : listed) {
     if (!file.path.starts_with(kDataFolder)) continue;
@@ -490,7 +548,8 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   }
   if (!has_staff_log) TRY(note_restored_log(data, run.info()));
   TRY(sync_file_system(data));
-  TRY(change_store(data, losses));
+  if (recovery.lacks_until) TRY(note_lacked_period(data, run.info(), *recovery.lacks_until));
+  TRY(change_store(data, recovery.losses));
   return std::move(run.summary());
 }
 

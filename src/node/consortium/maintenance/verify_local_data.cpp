@@ -114,7 +114,7 @@ void check_sealed(const std::string& data, const SealedBook& book, const vault::
 }
 
 std::string table_name(const Bytes& row_key) {
-  for (const TableInfo& table : kTables) {
+  for (const TableInfo& table : all_tables()) {
     if (table.number == row_key.front()) return std::string(table.name);
   }
   return "table " + std::to_string(row_key.front());

@@ -54,8 +54,8 @@ namespace {
 
 /// The pseudonyms at an insurer of a person on a list, by Pseudonyms::local(). An insurer shows
 /// only those of the last two years, and a list must not undo an older revocation.
-constexpr Table<std::pair<Pseudonym, Pseudonym>, Mark> kPseudonymsOfListed{212,
-                                                                           "pseudonyms_of_listed"};
+constexpr Table<std::pair<Pseudonym, Pseudonym>, Mark> kPseudonymsOfListed{
+    212, "pseudonyms_of_listed", TableClass::permanent};
 
 constexpr int kConfirmRounds = 3;
 /// A consent that has had effect for this long needs no notice: its person was informed then.

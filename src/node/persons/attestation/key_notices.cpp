@@ -23,9 +23,9 @@ struct KeyNotice {
   };
 };
 
-/// By a hash of key and subject. Not in kTables: a row lasts minutes, and a restore must not
+/// By a hash of key and subject. A row lasts minutes, and a restore must not
 /// bring back its person.
-constexpr Table<Hash, KeyNotice> kKeyNotices{97, "key_notices"};
+constexpr Table<Hash, KeyNotice> kKeyNotices{97, "key_notices", TableClass::transient};
 
 namespace {
 

@@ -33,10 +33,11 @@ struct KeptRequest {
 /// The time, and hashes under a key of this node: of what the request changes, and of its id.
 using TimeOfRequest = std::pair<TimeMs, std::pair<Salt, Salt>>;
 
-/// Not in kTables: they serve only retries. A request without an answer is open.
-constexpr Table<Salt, KeptRequest> kKeptRequests{180, "kept_requests"};
-constexpr Table<Salt, std::string> kKeptAnswers{181, "kept_answers"};
-constexpr Table<TimeOfRequest, Mark> kRequestsByTime{182, "requests_by_time"};
+/// They serve only retries. A request without an answer is open.
+constexpr Table<Salt, KeptRequest> kKeptRequests{180, "kept_requests", TableClass::transient};
+constexpr Table<Salt, std::string> kKeptAnswers{181, "kept_answers", TableClass::transient};
+constexpr Table<TimeOfRequest, Mark> kRequestsByTime{182, "requests_by_time",
+                                                     TableClass::transient};
 
 Salt keyed_hash_of(const Services& services, std::string_view purpose, const std::string& text) {
   const Hash hash = crypto::sha256(as_bytes(text));

@@ -12,8 +12,8 @@ namespace baolian::node {
 
 /// The stays that have or had an invoice number, without its code and leading zeros. A row of zeros
 /// says that the stays of earlier programs are entered too.
-inline constexpr Table<std::pair<Salt, EncounterId>, Mark> kStaysOfInvoices{190,
-                                                                            "stays_of_invoices"};
+inline constexpr Table<std::pair<Salt, EncounterId>, Mark> kStaysOfInvoices{
+    190, "stays_of_invoices", TableClass::permanent};
 
 /// Whose file has caused a mark. Several stays can have one number or one person.
 struct MarkedFile {
@@ -34,21 +34,21 @@ struct MarkedFile {
 using StayMarks = Table<std::pair<EncounterId, Salt>, Mark>;
 using FileMarks = Table<std::pair<Salt, Salt>, MarkedFile>;
 /// What each version of a bill charges, also one that a newer file has overtaken.
-inline constexpr StayMarks kChargesOfBills{225, "charges_of_bills"};
+inline constexpr StayMarks kChargesOfBills{225, "charges_of_bills", TableClass::work};
 /// The totals that a stay's receipt has had.
-inline constexpr StayMarks kReceiptTotals{226, "receipt_totals"};
+inline constexpr StayMarks kReceiptTotals{226, "receipt_totals", TableClass::work};
 /// The versions of bill and receipt that a member has seen.
-inline constexpr StayMarks kSeenByClerks{227, "seen_by_clerks"};
-inline constexpr FileMarks kCancelledInvoices{229, "cancelled_invoices"};
+inline constexpr StayMarks kSeenByClerks{227, "seen_by_clerks", TableClass::work};
+inline constexpr FileMarks kCancelledInvoices{229, "cancelled_invoices", TableClass::work};
 /// The faults and warnings that a member was shown for a bill, and the confirmations.
-inline constexpr FileMarks kBillConfirmations{230, "bill_confirmations"};
+inline constexpr FileMarks kBillConfirmations{230, "bill_confirmations", TableClass::work};
 /// Why the next file needs a closer look: one has failed, is missing, was dated in the future, or
 /// was paid as another person's.
-inline constexpr FileMarks kFileDoubts{231, "file_doubts"};
+inline constexpr FileMarks kFileDoubts{231, "file_doubts", TableClass::work};
 
 /// The marks of releases up to 0.4, also those of deaths. They have no owner, so no erasure finds
 /// them. Nothing adds rows.
-inline constexpr Table<Salt, Mark> kSuperseded{191, "superseded"};
+inline constexpr Table<Salt, Mark> kSuperseded{191, "superseded", TableClass::work};
 
 struct KeptCall {
   std::string name;
@@ -65,6 +65,7 @@ struct CallHistory {
 };
 
 /// By stay number: the calls of the newest file. By record list: those of that version.
-inline constexpr Table<Salt, CallHistory> kCallHistories{189, "call_histories"};
+inline constexpr Table<Salt, CallHistory> kCallHistories{189, "call_histories",
+                                                         TableClass::permanent};
 
 }  // namespace baolian::node

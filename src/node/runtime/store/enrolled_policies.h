@@ -33,9 +33,10 @@ struct EnrolledPolicy {
   };
 };
 
-inline constexpr Table<PolicyId, EnrolledPolicy> kEnrolledPolicies{155, "enrolled_policies"};
+inline constexpr Table<PolicyId, EnrolledPolicy> kEnrolledPolicies{155, "enrolled_policies",
+                                                                   TableClass::permanent};
 /// By a hash of the holder's normalized name, under a key of this node.
-inline constexpr Table<std::pair<Salt, PolicyId>, Mark> kPoliciesOfHolders{156,
-                                                                           "policies_of_holders"};
+inline constexpr Table<std::pair<Salt, PolicyId>, Mark> kPoliciesOfHolders{
+    156, "policies_of_holders", TableClass::permanent};
 
 }  // namespace baolian::node

@@ -7,6 +7,7 @@
 
 namespace baolian::node {
 
-inline constexpr Table<ClaimId, HistoryAnswer> kHistoryAnswers{150, "history_answers"};
+inline constexpr Table<ClaimId, HistoryAnswer> kHistoryAnswers{150, "history_answers",
+                                                               TableClass::permanent};
 
 }  // namespace baolian::node

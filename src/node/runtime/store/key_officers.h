@@ -6,8 +6,10 @@
 namespace baolian::node {
 
 /// By the member who registered keys: the data officer who has taken them over.
-inline constexpr Table<MemberId, MemberId> kKeySuccessors{214, "key_successors"};
+inline constexpr Table<MemberId, MemberId> kKeySuccessors{214, "key_successors",
+                                                          TableClass::permanent};
 /// By a key that was registered with a one-time code: the member who issued the code.
-inline constexpr Table<PublicKey, MemberId> kKeyCodeIssuers{198, "key_code_issuers"};
+inline constexpr Table<PublicKey, MemberId> kKeyCodeIssuers{198, "key_code_issuers",
+                                                            TableClass::permanent};
 
 }  // namespace baolian::node

@@ -40,12 +40,24 @@ concept StoredByItself = requires(const Value& value, BytesView bytes) {
   { Value::from_stored(bytes) } -> std::same_as<Result<Value>>;
 };
 
-/// `Value` is a type of the codec, one that stores itself, or std::string for plain text. Declared
-/// in tables.h.
+/// Whether `baolian restore --missing` adds the rows of a backup that the store does not have.
+enum class TableClass : std::uint8_t {
+  permanent,  ///< always: the node erases no row that counts
+  work,       ///< only if the store lacks the backup's time: otherwise a missing row has ended
+  index,      ///< never: the node computes the rows again
+  transient,  ///< never: the rows hold only for this store, and a copy would do harm
+};
+
+/// `Value` is a type of the codec, one that stores itself, or std::string for plain text. The build
+/// collects all declarations (table_list.h).
 template <typename Key, typename Value>
 struct Table {
+  constexpr Table(std::uint8_t first_byte, std::string_view table_name, TableClass of_rows)
+      : number(first_byte), name(table_name), table_class(of_rows) {}
+
   std::uint8_t number;  ///< first byte of its keys; never changes
   std::string_view name;
+  TableClass table_class;
 };
 
 /// Keys are ids, times and enums of one byte, or pairs of them. Their bytes have the order of the

@@ -14,13 +14,14 @@ namespace baolian::node {
 struct ForgottenRows;
 struct KeptSender;
 
-inline constexpr Table<SystemId, access_log::UnreadableLines> kUnreadableLines{215,
-                                                                               "unreadable_lines"};
+inline constexpr Table<SystemId, access_log::UnreadableLines> kUnreadableLines{
+    215, "unreadable_lines", TableClass::permanent};
 /// By system and the beginning of the civil day.
-inline constexpr Table<std::pair<SystemId, TimeMs>, ForgottenRows> kForgottenRows{216,
-                                                                                  "forgotten_rows"};
+inline constexpr Table<std::pair<SystemId, TimeMs>, ForgottenRows> kForgottenRows{
+    216, "forgotten_rows", TableClass::work};
 /// By the mark of host and program.
-inline constexpr Table<LogMark, KeptSender> kLogSenders{217, "log_senders"};
-inline constexpr Table<SystemId, access_log::Issuers> kLogIssuers{218, "log_issuers"};
+inline constexpr Table<LogMark, KeptSender> kLogSenders{217, "log_senders", TableClass::work};
+inline constexpr Table<SystemId, access_log::Issuers> kLogIssuers{218, "log_issuers",
+                                                                  TableClass::permanent};
 
 }  // namespace baolian::node

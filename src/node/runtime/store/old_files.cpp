@@ -16,8 +16,8 @@
 #include "node/runtime/store/consent_forms.h"
 #include "node/runtime/store/letter.h"
 #include "node/runtime/store/payment_order.h"
+#include "node/runtime/store/store_history.h"
 #include "node/runtime/store/stored_bills.h"
-#include "node/runtime/store/table_list.h"
 #include "node/runtime/store/tables.h"
 #include "vault/sealed_directory.h"
 
@@ -234,9 +234,8 @@ class FolderImport {
   }
 
   Result<void> erase_rows() const {
-    for (const TableInfo& table : kTables) {
-      if (table.folder != folder_.name) continue;
-      const Bytes prefix = {table.number};
+    for (const std::uint8_t table : tables_of_old_folders().at(folder_.name)) {
+      const Bytes prefix = {table};
       for (;;) {
         TRY(const auto rows, store_.rows().scan({prefix, {}, {}}, kRowsOfCommit));
         if (rows.empty()) break;
@@ -296,6 +295,34 @@ class FolderImport {
 };
 
 }  // namespace
+
+const OldFolders& tables_of_old_folders() {
+  static const OldFolders folders = {
+      {"recipients", {kPersons.number, kLaterPersons.number, kReplacedRecords.number}},
+      {"reported",
+       {kBills.number, kStaysOfBills.number, kArrivals.number, kStayTimes.number, kLateBills.number,
+        kOtherVersions.number, kStaysOfSigns.number, kCorrectedReports.number,
+        kSentInvoices.number}},
+      {"staff-reviews",
+       {kHeldPolicies.number, kHeldClaims.number, kHeldStays.number, kClosedCases.number,
+        kSamePersons.number}},
+      {"questions", {kAuditQuestions.number, kBillOrders.number}},
+      {"openings",
+       {kDecisions.number, kDecisionsByCommitment.number, kSums.number, kAccumulators.number}},
+      {"pending-decisions", {kSignedProposals.number, kAskedReporters.number}},
+      {"consents", {kForms.number, kFormLines.number}},
+      {"authorizations", {kCodes.number, kUsedCodes.number}},
+      {"wrong-codes", {kWrongCodes.number}},
+      {"payments",
+       {kOpenPayments.number, kPostedPayments.number, kRebuiltPayments.number,
+        kPaymentsByTime.number}},
+      {"letters", {kWaitingLetters.number, kLettersOfClaims.number, kGivenLetters.number}},
+      {"notice-outbox", {kWaitingNotices.number}},
+      {"notice-receipts", {kNoticeReceipts.number}},
+      {"pending", {kStays.number, kStaysOfPersons.number}},
+      {"pending-filed", {kFiledStays.number}}};
+  return folders;
+}
 
 /// The folder's time of change is that of the last folder that was moved into it.
 void remove_expired_files(const std::string& data_directory, TimeMs now) {

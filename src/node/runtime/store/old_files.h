@@ -5,12 +5,18 @@
 /// which the node deletes after 30 days, and the earlier program does not start any more.
 #pragma once
 
+#include <map>
 #include <string>
+#include <vector>
 
 #include "crypto/secret.h"
 #include "node/runtime/store/local_store.h"
 
 namespace baolian::node {
+
+using OldFolders = std::map<std::string_view, std::vector<std::uint8_t>>;
+/// The numbers of the tables that replace each folder. `baolian restore --folder` takes its name.
+const OldFolders& tables_of_old_folders();
 
 /// Runs at each start: a restored backup can bring back a folder that was moved before. Its rows
 /// are added then, and rows that exist stay. Returns: Errc::io_failed; Errc::cannot_open for a

@@ -22,6 +22,6 @@ using ProductDay = std::pair<ProductId, VersionAndDay>;
 
 /// By day and first policy, so an operation that is read twice has one row.
 inline constexpr Table<std::pair<ProductDay, PolicyId>, PaidPolicies> kPaidPolicies{
-    170, "paid_policies"};
+    170, "paid_policies", TableClass::work};
 
 }  // namespace baolian::node

@@ -83,19 +83,22 @@ struct OwnStay {
   };
 };
 
-/// An index, so not in kTables: claims/cases/payout_checker.h computes its rows.
-inline constexpr Table<ClaimId, PayoutCases> kPayoutCases{202, "payout_cases"};
+/// claims/cases/payout_checker.h computes its rows.
+inline constexpr Table<ClaimId, PayoutCases> kPayoutCases{202, "payout_cases", TableClass::index};
 /// By PayoutCase::cause.
-inline constexpr Table<Hash, StaffNote> kClosedPayoutCases{203, "closed_payout_cases"};
+inline constexpr Table<Hash, StaffNote> kClosedPayoutCases{203, "closed_payout_cases",
+                                                           TableClass::work};
 /// What adjusters have paid (plus) or collected (minus) outside the network: the differences of a
 /// policy's closed cases year_differs. Later decisions do not know it, and move that money again.
-inline constexpr Table<PolicyId, std::int64_t> kSettledOutside{199, "settled_outside"};
+inline constexpr Table<PolicyId, std::int64_t> kSettledOutside{199, "settled_outside",
+                                                               TableClass::permanent};
 /// The sum that a year's bookings reach once the money that an adjuster has stated is booked. The
 /// key is that of the statement in kClosedPayoutCases.
-inline constexpr Table<Hash, std::int64_t> kBookingsDue{206, "bookings_due"};
+inline constexpr Table<Hash, std::int64_t> kBookingsDue{206, "bookings_due", TableClass::work};
 /// The reader checks a row against the chain's state.
-inline constexpr Table<EncounterId, OwnStay> kOwnStays{204, "own_stays"};
+inline constexpr Table<EncounterId, OwnStay> kOwnStays{204, "own_stays", TableClass::permanent};
 /// Policies whose enrolment agreed to new deductibles and limits.
-inline constexpr Table<PolicyId, Mark> kNewPolicyYears{205, "new_policy_years"};
+inline constexpr Table<PolicyId, Mark> kNewPolicyYears{205, "new_policy_years",
+                                                       TableClass::permanent};
 
 }  // namespace baolian::node

@@ -77,13 +77,15 @@ struct PolicyPayee {
 using LeafNumber = Number<struct LeafNumberTag>;
 using ErrandKey = std::pair<Height, LeafNumber>;
 
-inline constexpr Table<ErrandKey, BureauErrand> kBureauErrands{160, "bureau_errands"};
+inline constexpr Table<ErrandKey, BureauErrand> kBureauErrands{160, "bureau_errands",
+                                                               TableClass::work};
 /// At the insurer and at the bureau. A refusal is final, so that nobody can probe a balance.
-inline constexpr Table<PolicyId, PremiumRefusal> kPremiumRefusals{161, "premium_refusals"};
-inline constexpr Table<PolicyId, OpenDebit> kOpenDebits{162, "open_debits"};
-inline constexpr Table<PolicyId, PolicyPayee> kPayees{163, "payees"};
+inline constexpr Table<PolicyId, PremiumRefusal> kPremiumRefusals{161, "premium_refusals",
+                                                                  TableClass::permanent};
+inline constexpr Table<PolicyId, OpenDebit> kOpenDebits{162, "open_debits", TableClass::work};
+inline constexpr Table<PolicyId, PolicyPayee> kPayees{163, "payees", TableClass::permanent};
 /// What was paid before the chain. The chain took at most one row of a policy.
 inline constexpr Table<std::pair<PolicyId, GroupElement>, contracts::BalanceOpening> kOpeningTotals{
-    164, "opening_totals"};
+    164, "opening_totals", TableClass::permanent};
 
 }  // namespace baolian::node

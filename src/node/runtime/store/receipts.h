@@ -91,17 +91,23 @@ struct PaymentStatement {
 };
 
 /// By the commitment to the record list, so that a row counts only with its version of the bill.
-inline constexpr Table<Commitment, StatedReceipt> kStatedReceipts{208, "stated_receipts"};
-inline constexpr Table<EncounterId, ReceiptTime> kReceiptTimes{209, "receipt_times"};
-inline constexpr Table<EncounterId, ReceiptChange> kReceiptChanges{211, "receipt_changes"};
+inline constexpr Table<Commitment, StatedReceipt> kStatedReceipts{208, "stated_receipts",
+                                                                  TableClass::permanent};
+inline constexpr Table<EncounterId, ReceiptTime> kReceiptTimes{209, "receipt_times",
+                                                               TableClass::permanent};
+inline constexpr Table<EncounterId, ReceiptChange> kReceiptChanges{211, "receipt_changes",
+                                                                   TableClass::permanent};
 /// Of files that wait for the network, by a hash of the file under a key of this node.
-inline constexpr Table<Salt, PaymentStatement> kUnsentStatements{210, "unsent_statements"};
+inline constexpr Table<Salt, PaymentStatement> kUnsentStatements{210, "unsent_statements",
+                                                                 TableClass::work};
 /// When such a file arrived, if its receipt or refund was left out. The receipt is then missing.
-inline constexpr Table<EncounterId, TimeMs> kUnrecordedStatements{195, "unrecorded_statements"};
+inline constexpr Table<EncounterId, TimeMs> kUnrecordedStatements{195, "unrecorded_statements",
+                                                                  TableClass::work};
 /// Cancelled settlements of the national interface, until a clerk records what was paid.
-inline constexpr Table<EncounterId, StatedRefund> kStatedRefunds{171, "stated_refunds"};
+inline constexpr Table<EncounterId, StatedRefund> kStatedRefunds{171, "stated_refunds",
+                                                                 TableClass::work};
 /// From the last split that a member saw, if money was still open. Member zero: anybody.
 inline constexpr Table<std::pair<EncounterId, MemberId>, ShownAmount> kShownAmounts{
-    175, "shown_amounts"};
+    175, "shown_amounts", TableClass::work};
 
 }  // namespace baolian::node

@@ -23,6 +23,6 @@ struct RejectedStay {
 };
 
 /// By a keyed hash of file and number.
-inline constexpr Table<Salt, RejectedStay> kRejectedStays{192, "rejected_stays"};
+inline constexpr Table<Salt, RejectedStay> kRejectedStays{192, "rejected_stays", TableClass::work};
 
 }  // namespace baolian::node

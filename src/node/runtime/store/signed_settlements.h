@@ -19,6 +19,7 @@ struct SignedSettlement {
 };
 
 /// By a hash of person and settlement number under a key of this node.
-inline constexpr Table<Salt, SignedSettlement> kSignedSettlements{151, "signed_settlements"};
+inline constexpr Table<Salt, SignedSettlement> kSignedSettlements{151, "signed_settlements",
+                                                                  TableClass::permanent};
 
 }  // namespace baolian::node

@@ -5,8 +5,8 @@
 
 namespace baolian::node {
 
-/// By the height of the snapshot: the last block below it whose events were acted on. Not in
-/// kTables: a row from a backup may be finished.
-inline constexpr Table<Height, Height> kSkippedBlocks{228, "skipped_blocks"};
+/// By the height of the snapshot: the last block below it whose events were acted on. A row
+/// from a backup may be finished.
+inline constexpr Table<Height, Height> kSkippedBlocks{228, "skipped_blocks", TableClass::transient};
 
 }  // namespace baolian::node

@@ -12,15 +12,15 @@ namespace baolian::node {
 
 /// From the first time until the second. A period from zero: the store has nothing older.
 using StoreGap = std::pair<TimeMs, TimeMs>;
-inline constexpr Table<StoreGap, Mark> kStoreGaps{223, "store_gaps"};
-/// At most one row; a store that an earlier program made has none. Not in kTables: a restore that
+inline constexpr Table<StoreGap, Mark> kStoreGaps{223, "store_gaps", TableClass::permanent};
+/// At most one row; a store that an earlier program made has none. A restore that
 /// brings the rows of an earlier store back replaces it.
-inline constexpr Table<TimeMs, Mark> kStoreMade{224, "store_made"};
+inline constexpr Table<TimeMs, Mark> kStoreMade{224, "store_made", TableClass::transient};
 /// When rows were lost that staff may have entered to steer money: payees, deaths, marks for manual
 /// review, receipts. An insurer pays nothing until staff have resumed after each of these times.
-/// Neither table is in kTables, because a restore must not end a pause.
-inline constexpr Table<TimeMs, Mark> kPayoutPauses{193, "payout_pauses"};
-inline constexpr Table<TimeMs, Mark> kEndedPauses{194, "ended_pauses"};
+/// A restore must not end a pause.
+inline constexpr Table<TimeMs, Mark> kPayoutPauses{193, "payout_pauses", TableClass::transient};
+inline constexpr Table<TimeMs, Mark> kEndedPauses{194, "ended_pauses", TableClass::transient};
 
 /// Those of kPayoutPauses that have not ended. Returns: as LocalStore::keys().
 Result<std::vector<TimeMs>> open_pauses(const LocalStore& store);

@@ -10,15 +10,18 @@ namespace baolian::node {
 
 /// By a keyed hash of the stay number and the kind of time: how the reported file dates itself. The
 /// kind "clock lead" is a duration: how far that date was ahead of this node's clock.
-inline constexpr Table<Salt, TimeMs> kSourceTimes{157, "source_times"};
+inline constexpr Table<Salt, TimeMs> kSourceTimes{157, "source_times", TableClass::permanent};
 /// By a version of a bill or a draft (claims/duplicates/bill_order.h), and a member who has sent
 /// it: the time of that file's export; zero if it states none.
-inline constexpr Table<std::pair<Salt, MemberId>, TimeMs> kBillSenders{169, "bill_senders"};
+inline constexpr Table<std::pair<Salt, MemberId>, TimeMs> kBillSenders{169, "bill_senders",
+                                                                       TableClass::permanent};
 /// By the start of their day: rows on the chain with an access that was another person's
 /// (records/reports/misreported_rows.h).
-inline constexpr Table<std::pair<TimeMs, LogMark>, Mark> kMisreportedRows{158, "misreported_rows"};
+inline constexpr Table<std::pair<TimeMs, LogMark>, Mark> kMisreportedRows{158, "misreported_rows",
+                                                                          TableClass::work};
 /// At an insurer, by their commitments (claims/desk/missing_facts.h).
-inline constexpr Table<Commitment, Mark> kDecisionsOnOtherFacts{251, "decisions_on_other_facts"};
+inline constexpr Table<Commitment, Mark> kDecisionsOnOtherFacts{251, "decisions_on_other_facts",
+                                                                TableClass::permanent};
 
 /// Why a clerk must check the reported bill of a stay (claims/duplicates/bill_conflicts.h).
 struct BillConflict {
@@ -45,6 +48,7 @@ struct BillConflict {
 };
 /// The stay, and a keyed hash of the bill or the error.
 using BillConflictKey = std::pair<EncounterId, Salt>;
-inline constexpr Table<BillConflictKey, BillConflict> kBillConflicts{177, "bill_conflicts"};
+inline constexpr Table<BillConflictKey, BillConflict> kBillConflicts{177, "bill_conflicts",
+                                                                     TableClass::work};
 
 }  // namespace baolian::node

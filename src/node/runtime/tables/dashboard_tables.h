@@ -1,5 +1,4 @@
-/// Running totals of the dashboard (node/interfaces/dashboard). They follow from the chain. They
-/// are not in kTables: their rows are of one moment, so a restore must not add others.
+/// Running totals of the dashboard (node/interfaces/dashboard). They follow from the chain.
 #pragma once
 
 #include <optional>
@@ -105,12 +104,15 @@ struct CountedPolicies {
                           FIELD(changes, at_most(UINT32_MAX), "by insurer and day")};
 };
 
-inline constexpr Table<Cell, Counts> kTotals{65, "dashboard_totals"};
-inline constexpr Table<EncounterId, CountedStay> kCountedStays{66, "dashboard_stays"};
+inline constexpr Table<Cell, Counts> kTotals{65, "dashboard_totals", TableClass::index};
+inline constexpr Table<EncounterId, CountedStay> kCountedStays{66, "dashboard_stays",
+                                                               TableClass::index};
 /// Claims that went to a person. The state does not say that.
-inline constexpr Table<ClaimId, Mark> kManualClaims{67, "dashboard_manual_claims"};
+inline constexpr Table<ClaimId, Mark> kManualClaims{67, "dashboard_manual_claims",
+                                                    TableClass::index};
 /// Each has one row, with the key 0.
-inline constexpr Table<Height, Position> kPosition{68, "dashboard_position"};
-inline constexpr Table<Height, CountedPolicies> kCountedPolicies{69, "dashboard_policies"};
+inline constexpr Table<Height, Position> kPosition{68, "dashboard_position", TableClass::index};
+inline constexpr Table<Height, CountedPolicies> kCountedPolicies{69, "dashboard_policies",
+                                                                 TableClass::index};
 
 }  // namespace baolian::node::dashboard

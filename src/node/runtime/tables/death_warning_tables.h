@@ -40,10 +40,13 @@ struct DeathWarning {
 };
 
 /// The payer writes its row first, and the hospital after the reply.
-inline constexpr Table<ClaimId, DeathWarning> kDeathWarnings{153, "death_warnings"};
+inline constexpr Table<ClaimId, DeathWarning> kDeathWarnings{153, "death_warnings",
+                                                             TableClass::permanent};
 /// At the payer: the block time since which the reporter does not confirm the claim's warnings.
-inline constexpr Table<ClaimId, TimeMs> kUnconfirmedWarnings{159, "unconfirmed_warnings"};
+inline constexpr Table<ClaimId, TimeMs> kUnconfirmedWarnings{159, "unconfirmed_warnings",
+                                                             TableClass::work};
 /// When each other insurer last ended any policy.
-inline constexpr Table<InstitutionId, TimeMs> kLastPolicyEnds{176, "last_policy_ends"};
+inline constexpr Table<InstitutionId, TimeMs> kLastPolicyEnds{176, "last_policy_ends",
+                                                              TableClass::permanent};
 
 }  // namespace baolian::node

@@ -1,4 +1,4 @@
-/// Indexes for the destruction of erased records (node/erasure). They are not in kTables.
+/// Tables for the destruction of erased records (node/erasure).
 #pragma once
 
 #include <string>
@@ -10,16 +10,17 @@ namespace baolian::node {
 
 /// Of the index of records: all erased records of the chain, and all its claims. kClaimsOfPolicies
 /// lacks the claims of other hospitals.
-inline constexpr Table<RecordId, Mark> kErasedRecords{121, "erased_records"};
+inline constexpr Table<RecordId, Mark> kErasedRecords{121, "erased_records", TableClass::index};
 inline constexpr Table<std::pair<PolicyId, ClaimId>, Mark> kAllClaimsOfPolicies{
-    122, "all_claims_of_policies"};
+    122, "all_claims_of_policies", TableClass::index};
 /// Records of which this store has nothing left. A restore that adds rows empties the table.
-inline constexpr Table<RecordId, Mark> kFinishedDestructions{123, "finished_destructions"};
+inline constexpr Table<RecordId, Mark> kFinishedDestructions{123, "finished_destructions",
+                                                             TableClass::transient};
 /// The bill of each report that this node sealed, accepted or not, by stay, source document and
 /// record list.
 inline constexpr Table<std::pair<EncounterId, std::pair<RecordId, Commitment>>,
                        contracts::RecordRef>
-    kSealedReports{127, "sealed_reports"};
+    kSealedReports{127, "sealed_reports", TableClass::transient};
 /// A report or correction that the chain may lack.
 struct UncheckedReport {
   Version<1> version;
@@ -37,9 +38,11 @@ struct UncheckedReport {
 };
 /// By time of sealing and record list.
 inline constexpr Table<std::pair<TimeMs, Commitment>, UncheckedReport> kUncheckedReports{
-    152, "unchecked_reports"};
+    152, "unchecked_reports", TableClass::transient};
 /// The doubt that a data officer must decide now, and those that one has decided.
-inline constexpr Table<RecordId, std::string> kHeldDestructions{128, "held_destructions"};
-inline constexpr Table<std::pair<RecordId, Hash>, Mark> kDecidedDoubts{129, "decided_doubts"};
+inline constexpr Table<RecordId, std::string> kHeldDestructions{128, "held_destructions",
+                                                                TableClass::transient};
+inline constexpr Table<std::pair<RecordId, Hash>, Mark> kDecidedDoubts{129, "decided_doubts",
+                                                                       TableClass::transient};
 
 }  // namespace baolian::node

@@ -1,4 +1,4 @@
-/// Bills that wait for a clerk (claims/drafts). Not in kTables, and erased by a restore: a backup
+/// Bills that wait for a clerk (claims/drafts). A restore erases them: a backup
 /// does not show which were replaced after it.
 #pragma once
 
@@ -101,10 +101,11 @@ struct EndedDraft {
   FIELDS(EndedDraft){FIELD(state, "why it ended"), FIELD(at, "when the node noticed that")};
 };
 
-inline constexpr Table<DraftKey, KeptDraft> kDrafts{166, "drafts"};
-inline constexpr Table<DraftId, std::string> kDraftFiles{167, "draft_files"};
+inline constexpr Table<DraftKey, KeptDraft> kDrafts{166, "drafts", TableClass::transient};
+inline constexpr Table<DraftId, std::string> kDraftFiles{167, "draft_files", TableClass::transient};
 /// So that a sender's late retry does not bring an old draft back.
-inline constexpr Table<DraftId, EndedDraft> kEndedDrafts{168, "ended_drafts"};
+inline constexpr Table<DraftId, EndedDraft> kEndedDrafts{168, "ended_drafts",
+                                                         TableClass::transient};
 
 inline void erase_draft(const DraftKey& key, Changes& changes) {
   changes.erase(kDrafts, key);

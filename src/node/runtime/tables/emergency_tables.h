@@ -46,11 +46,13 @@ struct EmergencyCursor {
 };
 
 /// By the commitment.
-inline constexpr Table<Hash, StatedEmergency> kStatedEmergencies{101, "stated_emergencies"};
-inline constexpr Table<ledger::LogKind, EmergencyCursor> kEmergencyCursors{102,
-                                                                           "emergency_cursors"};
+inline constexpr Table<Hash, StatedEmergency> kStatedEmergencies{101, "stated_emergencies",
+                                                                 TableClass::permanent};
+inline constexpr Table<ledger::LogKind, EmergencyCursor> kEmergencyCursors{102, "emergency_cursors",
+                                                                           TableClass::permanent};
 using PersonsAsked = Number<struct PersonsAskedTag>;
 /// For how many persons a hospital's node has asked the evaluators.
-inline constexpr Table<CivilDay, PersonsAsked> kPersonsAsked{103, "persons_asked"};
+inline constexpr Table<CivilDay, PersonsAsked> kPersonsAsked{103, "persons_asked",
+                                                             TableClass::permanent};
 
 }  // namespace baolian::node

@@ -1,4 +1,4 @@
-/// The index of the chain explorer. It follows from the chain, so it is not in kTables.
+/// The index of the chain explorer. It follows from the chain.
 #pragma once
 
 #include <vector>
@@ -25,6 +25,7 @@ struct IndexedBlocks {
 };
 
 /// By the complement of `first`, so that the newest row comes first.
-inline constexpr Table<Height, IndexedBlocks> kIndexedBlocks{183, "explorer_index"};
+inline constexpr Table<Height, IndexedBlocks> kIndexedBlocks{183, "explorer_index",
+                                                             TableClass::index};
 
 }  // namespace baolian::node::explorer

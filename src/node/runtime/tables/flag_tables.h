@@ -12,22 +12,26 @@ struct Flag;
 struct CheckedStay;
 struct StoredRules;
 
-inline constexpr Table<Hash, Flag> kFlags{235, "flags"};
+inline constexpr Table<Hash, Flag> kFlags{235, "flags", TableClass::permanent};
 /// The parts of the list of flags, in its order.
 enum class FlagQueue : std::uint8_t { stops = 1, emergencies = 2, marks = 3, confirmed_marks = 4 };
 /// With Flag::due_at and the id.
 using FlagPlace = std::pair<FlagQueue, std::pair<TimeMs, Hash>>;
-inline constexpr Table<FlagPlace, Mark> kListedFlags{236, "listed_flags"};
+inline constexpr Table<FlagPlace, Mark> kListedFlags{236, "listed_flags", TableClass::work};
 /// By Flag::opened_at.
-inline constexpr Table<std::pair<TimeMs, Hash>, Mark> kFlagsByTime{237, "flags_by_time"};
+inline constexpr Table<std::pair<TimeMs, Hash>, Mark> kFlagsByTime{237, "flags_by_time",
+                                                                   TableClass::permanent};
 /// By a stay, or by a day of accesses.
-inline constexpr Table<std::pair<Hash, Hash>, Mark> kFlagsByGroup{238, "flags_by_group"};
+inline constexpr Table<std::pair<Hash, Hash>, Mark> kFlagsByGroup{238, "flags_by_group",
+                                                                  TableClass::permanent};
 using RulesNumber = Number<struct RulesNumberTag>;
-inline constexpr Table<RulesNumber, StoredRules> kRiskRules{239, "risk_rules"};
+inline constexpr Table<RulesNumber, StoredRules> kRiskRules{239, "risk_rules",
+                                                            TableClass::permanent};
 using CheckMonth = Number<struct CheckMonthTag>;
 inline constexpr Table<std::pair<CheckMonth, EncounterId>, CheckedStay> kCheckedStays{
-    240, "checked_stays"};
+    240, "checked_stays", TableClass::permanent};
 using LackingDay = Number<struct LackingDayTag>;
-inline constexpr Table<LackingDay, Mark> kDaysWithoutBlocks{241, "days_without_blocks"};
+inline constexpr Table<LackingDay, Mark> kDaysWithoutBlocks{241, "days_without_blocks",
+                                                            TableClass::work};
 
 }  // namespace baolian::node

@@ -8,6 +8,6 @@ namespace baolian::node {
 struct LabApproval;
 
 /// By the question, until its answer is public.
-inline constexpr Table<CatalogId, LabApproval> kLabApprovals{64, "lab_approvals"};
+inline constexpr Table<CatalogId, LabApproval> kLabApprovals{64, "lab_approvals", TableClass::work};
 
 }  // namespace baolian::node

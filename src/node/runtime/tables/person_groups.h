@@ -1,5 +1,5 @@
 /// Indexes by the group of a person (docs/spec/person-answer.md). They point to rows that have the
-/// ID number, and follow from those, so they are not in kTables.
+/// ID number, and follow from those.
 #pragma once
 
 #include <optional>
@@ -64,8 +64,11 @@ struct QuestionCursor {
   };
 };
 
-inline constexpr Table<GroupKey, EncounterId> kStaysOfGroups{89, "stays_of_groups"};
-inline constexpr Table<GroupKey, QuestionPlace> kQuestionsOfGroups{90, "questions_of_groups"};
-inline constexpr Table<Height, QuestionCursor> kQuestionCursor{91, "question_cursor"};
+inline constexpr Table<GroupKey, EncounterId> kStaysOfGroups{89, "stays_of_groups",
+                                                             TableClass::index};
+inline constexpr Table<GroupKey, QuestionPlace> kQuestionsOfGroups{90, "questions_of_groups",
+                                                                   TableClass::index};
+inline constexpr Table<Height, QuestionCursor> kQuestionCursor{91, "question_cursor",
+                                                               TableClass::index};
 
 }  // namespace baolian::node

@@ -7,6 +7,7 @@ namespace baolian::node {
 
 using PortalQuestions = Number<struct PortalQuestionsTag>;
 /// For how many persons the portal has made this node ask the evaluators.
-inline constexpr Table<CivilDay, PortalQuestions> kPortalQuestions{98, "portal_questions"};
+inline constexpr Table<CivilDay, PortalQuestions> kPortalQuestions{98, "portal_questions",
+                                                                   TableClass::permanent};
 
 }  // namespace baolian::node

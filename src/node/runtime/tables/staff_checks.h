@@ -13,10 +13,11 @@ struct KeptVisit;
 
 /// By hashes under a key of this node: of the number; and of number, department and first day.
 using VisitKey = std::pair<LogMark, LogMark>;
-inline constexpr Table<VisitKey, KeptVisit> kVisits{247, "visits"};
+inline constexpr Table<VisitKey, KeptVisit> kVisits{247, "visits", TableClass::work};
 /// When the last complete list of visits came. Its one key is 0.
-inline constexpr Table<Height, TimeMs> kVisitsArrived{248, "visits_arrived"};
+inline constexpr Table<Height, TimeMs> kVisitsArrived{248, "visits_arrived", TableClass::permanent};
 /// The column `number` of the list of staff.
-inline constexpr Table<contracts::AccessReader, std::string> kStaffNumbers{249, "staff_numbers"};
+inline constexpr Table<contracts::AccessReader, std::string> kStaffNumbers{249, "staff_numbers",
+                                                                           TableClass::permanent};
 
 }  // namespace baolian::node

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <thread>
 
+#include "core/clock.h"
 #include "core/file.h"
 #include "crypto/keystore.h"
 #include "ledger/genesis_json.h"
@@ -17,6 +18,8 @@
 #include "node/fixture.h"
 #include "node/load_checked.h"
 #include "node/runtime/base/node_keys.h"
+#include "node/runtime/store/old_files.h"
+#include "node/runtime/store/rejected_stays.h"
 #include "node/runtime/store/staff_note.h"
 #include "node/runtime/store/tables.h"
 #include "support/catch.h"
@@ -324,11 +327,41 @@ TEST_CASE("restore: rows that the local store lacks come back, and no others", "
     CHECK(store->get(kPersons, other).value() == "corrected since");
     CHECK_FALSE(store->has(kHeldPolicies, policy));
   }
-  CHECK(restore_missing(backup, hospital.config, {}, {})->files == 1);
+  CHECK(restore_missing(backup, hospital.config, {}, {})->files == 0);  // staff ended the mark
+  CHECK(restore_missing(backup, hospital.config, {"staff-reviews"}, {})->files == 1);
   CHECK(LocalStore::open(path, hospital.key()).value()->has(kHeldPolicies, policy));
   fs::remove_all(path);
   REQUIRE(restore_missing(backup, hospital.config, {}, {}).has_value());
   CHECK(LocalStore::open(path, hospital.key()).value()->has(kPersons, other));
+}
+
+TEST_CASE("restore: work comes back only if the store lacks the time of the backup", "[backup]") {
+  const Hospital hospital;
+  const auto open = [&] {
+    return open_local_store(hospital.data.string(), hospital.key(), wall_clock()).value();
+  };
+  const auto restore = [&](const std::string& backup) {
+    REQUIRE(restore_missing(backup, hospital.config, {}, {}).has_value());
+  };
+  const Salt stay = Salt::from(Bytes(Salt::kSize, 1));
+  fs::remove_all(hospital.data / "pending");
+  open().reset();
+  const std::string older = hospital.backup().path;
+  open()->put(kRejectedStays, stay, RejectedStay{});
+  const std::string newer = hospital.backup().path;
+  SECTION("the store was lost, and the older backup is tried first") {
+    fs::remove_all(hospital.data / "local");
+    if (GENERATE(false, true)) open().reset();
+    restore(older);
+    restore(newer);
+    CHECK(open()->has(kRejectedStays, stay));
+  }
+  SECTION("the store was never lost") {}
+  open()->erase(kRejectedStays, stay);
+  restore(newer);
+  restore(older);
+  restore(newer);
+  CHECK_FALSE(open()->has(kRejectedStays, stay));
 }
 
 /// Removes files of the store from a backup and from its list, as if they were never copied.

@@ -18,7 +18,7 @@ namespace {
 
 using vault::StorageKeys;
 
-constexpr Table<Height, std::string> kUnlistedTable{169, "unlisted"};
+constexpr Table<Height, std::string> kUnlistedTable{169, "unlisted", TableClass::transient};
 
 struct ReplacedKey {
   ledger::test::TemporaryDirectory directory;
