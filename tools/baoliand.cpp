@@ -1,6 +1,7 @@
 /// baoliand(8): one node. Thin: reads the configuration and the passphrase, starts the node, waits
 /// for a signal. With --reindex: makes the index of a stopped node's chain again; with --compact:
-/// rewrites its store; with --repair: opens its damaged local database.
+/// rewrites its store; with --repair: opens its damaged local database; with --accept-data-loss:
+/// lets it begin anew.
 #include <fmt/format.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
@@ -91,6 +92,7 @@ struct Options {
   bool reindex = false;
   bool compact = false;
   bool repair = false;
+  bool accepts_data_loss = false;
 };
 
 /// Bounds the writing to the terminal: a picture every so many blocks.
@@ -156,6 +158,16 @@ Result<void> repair(const Options& options) {
       "one-time codes. A copy of the damaged files is in %s. Now run 'baolian restore BACKUP "
       "--missing' with the newest backup\n",
       copy->c_str());
+  return ok();
+}
+
+Result<void> accept_data_loss(const std::string& config_file) {
+  TRY(const node::Config config, config_of_stopped_node(config_file));
+  TRY(node::accept_data_loss(config));
+  std::printf(
+      "the node now begins anew in %s, without its earlier records. Start it, and go on as after "
+      "a restore: docs/operate/backup.md, A lost disk\n",
+      config.data_directory.c_str());
   return ok();
 }
 
@@ -311,8 +323,8 @@ void print_openapi() {
 
 /// Why the program ends. A node says it in its log, the other commands at the terminal.
 void report_end(const Options& options, const std::string& why) {
-  const bool is_node =
-      !options.check_only && !options.reindex && !options.compact && !options.repair;
+  const bool is_node = !options.check_only && !options.reindex && !options.compact &&
+                       !options.repair && !options.accepts_data_loss;
   if (is_node) return node::log_fatal(why);
   std::fprintf(stderr, "baoliand: %s\n", why.c_str());
 }
@@ -344,6 +356,9 @@ int main(int argc, char** argv) {
   app.add_flag("--repair", options.repair,
                "if the start asks for it: keep a copy of the stopped node's damaged local/, drop "
                "the rows from the damage on, and exit");
+  app.add_flag("--accept-data-loss", options.accepts_data_loss,
+               "if the data directory is lost and there is no backup: let the stopped node begin "
+               "anew in an empty one, and exit");
   app.add_flag(
       "--join", options.join,
       "get the newest snapshot from the other nodes, then the blocks above it, and show the "
@@ -357,10 +372,11 @@ int main(int argc, char** argv) {
     baolian::node::set_up_log(until_it_is_read);
     baolian::crypto::initialize();
     baolian::tools::protect_process();
-    const auto done = options.reindex   ? reindex(options.config_file)
-                      : options.compact ? compact(options.config_file)
-                      : options.repair  ? repair(options)
-                                        : run(options);
+    const auto done = options.reindex             ? reindex(options.config_file)
+                      : options.compact           ? compact(options.config_file)
+                      : options.repair            ? repair(options)
+                      : options.accepts_data_loss ? accept_data_loss(options.config_file)
+                                                  : run(options);
     if (done) return 0;
     report_end(options, fmt::format("{}: {}", errc_name(done.error().code), done.error().context));
   } catch (const std::exception& error) {

@@ -492,6 +492,7 @@ Result<Next> InstitutionParts::State::warn_of_overdue_flags() {
 }
 
 Next InstitutionParts::State::warn_of_missing_records() {
+  if (!monitor.has_caught_up()) return Next::within(1'000);
   const auto warning =
       missing_records_warning(config.data_directory, chain.state(), config.institution,
                               std::bind_front(is_replaced_source, std::cref(services)));

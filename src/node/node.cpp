@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <functional>
 
+#include "contracts/state_keys.h"
 #include "core/clock.h"
 #include "core/file.h"
 #include "ledger/members.h"
@@ -37,6 +38,7 @@
 #include "node/runtime/monitoring/administrator_term.h"
 #include "node/runtime/monitoring/metrics.h"
 #include "node/runtime/monitoring/monitor.h"
+#include "node/runtime/store/store_history.h"
 #include "node/runtime/submit/outbox.h"
 #include "node/runtime/submit/submission_queue.h"
 #include "node/runtime/submit/submitter.h"
@@ -86,6 +88,8 @@ struct Node::State {
   Bytes public_certificate;                         // in use, with its authorities
   std::unique_ptr<net::TextServer> metrics_server;  // null if not configured
   Height known_certified;  ///< newest certified height in the log at the start
+  /// See store_history.h. The submitter starts when this ends.
+  std::atomic<bool> is_unconfirmed{false};
   std::atomic<bool> failed{false};
   std::atomic<bool> needs_restart{false};
   std::atomic<bool> stopped{false};
@@ -98,6 +102,9 @@ struct Node::State {
 
   void save_received_votes();
   void check_programs();
+  bool has_lost_directory() const;
+  Result<void> check_directory();
+  void confirm_new_directory();
   void give_up_ignored_votes();
   void end_if_programs_stay_unknown();
   void say_what_it_waits_for();
@@ -403,6 +410,46 @@ void Node::State::check_programs() {
                        "'baolian member renew-programs'");
 }
 
+/// A node signs nothing in an unconfirmed directory. So if the chain has a signature of its
+/// programs, they made it with another directory, and that one has the institution's data.
+bool Node::State::has_lost_directory() const {
+  const auto has_signed = [this](std::string_view name) {
+    return keys->has_member(name) &&
+           ledger::read_as<contracts::NonceWindow>(
+               replica->chain().state(), contracts::keys::nonce(keys->member(name).public_key()))
+               .has_value();
+  };
+  return is_unconfirmed && (has_signed(key_name::kGateway) || has_signed(key_name::kAgent) ||
+                            has_signed(key_name::kVault) || has_signed(key_name::kAttestor));
+}
+
+Result<void> Node::State::check_directory() {
+  is_unconfirmed = is_directory_unconfirmed(config.data_directory);
+  if (!has_lost_directory()) return ok();
+  return fail(Errc::config_invalid,
+              "the data directory " + config.data_directory +
+                  " is new, but the chain shows that this node has worked before. Mount its disk, "
+                  "or correct data_directory. If the disk is lost, run `baolian restore BACKUP "
+                  "--missing`; without any backup, `baoliand --accept-data-loss`");
+}
+
+void Node::State::confirm_new_directory() {
+  if (!is_unconfirmed) return;
+  const bool has_all_blocks = monitor->has_caught_up();
+  if (has_lost_directory()) {
+    needs_restart = true;  // check_directory() then ends the program
+  } else if (has_all_blocks) {
+    if (const auto confirmed = confirm_directory(config.data_directory); !confirmed) {
+      spdlog::error("{}", confirmed.error().context);
+      failed = true;
+      return;
+    }
+    is_unconfirmed = false;
+    submitter->start();
+    monitor->set_directory_confirmed(true);
+  }
+}
+
 /// Only receives blocks: the chain on this disk ends before the operation that registered this
 /// node's keys, so nothing else could work. The program starts the node again as soon as the chain
 /// has it.
@@ -442,7 +489,7 @@ void Node::State::run() {
   replica->on_certified([this](Height height) {
     submitter->on_certified(height);
     transactions->on_certified(height);
-    institution->on_certified(height);
+    if (!has_lost_directory()) institution->on_certified(height);
     feed->on_certified();
   });
   check_programs();
@@ -454,7 +501,8 @@ void Node::State::run() {
       std::bind_front(&InstitutionParts::on_connection, institution.get()));
   replica->start(*mesh);
   mesh->start(std::bind_front(&Peers::on_message, &services.peers));
-  submitter->start();
+  monitor->set_directory_confirmed(!is_unconfirmed);
+  if (!is_unconfirmed) submitter->start();
   transactions->start();
   institution->start();
   if (pruner) pruner->start();
@@ -512,7 +560,9 @@ Result<std::unique_ptr<Node>> Node::start(Config config, const crypto::Secret& p
                                      ": " + error.message());
   }
   TRY(state->load_keys(passphrase));
+  TRY(mark_unused_directory(state->config.data_directory));
   TRY(state->open_replica());
+  TRY(state->check_directory());
   TRY(state->open_mesh());
   if (!state->waits_because.empty()) {
     state->follow();
@@ -625,6 +675,7 @@ void Node::watch() {
   state_->check_programs();
   state_->keep_known_nodes();
   state_->monitor->watch();
+  state_->confirm_new_directory();
   for (const auto& line : state_->warning_log.look(state_->warnings(), steady_ms())) {
     spdlog::log(line.is_over ? spdlog::level::info : spdlog::level::warn, "{}", line.text);
   }

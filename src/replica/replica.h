@@ -39,8 +39,7 @@ struct NetworkNode {
 /// Why a validator that has a chain but no record of its votes does not vote.
 inline constexpr std::string_view kLostVotes =
     "this node may have forgotten votes, because its consensus log was removed, replaced or comes "
-    "from a backup: it does not vote. Everything else works. Give it a new key: baolian gov "
-    "renew-node";
+    "from a backup: it does not vote. Give it a new key: baolian gov renew-node";
 /// Why a validator is silent between its report for an emergency plan and the block of the plan.
 inline constexpr std::string_view kEndedVotes =
     "this node votes no more in this epoch, because it reported for an emergency plan. Add the "

@@ -490,6 +490,7 @@ def test(make, _):
     net.start()
     product = publish(net)
     net.equal_roots()
+    net.wait_confirmed()
     net.stop()
     old = net.root / "old"
     for node in network.NODES:

@@ -99,6 +99,7 @@ def refuse_changed_blocks(net, block, other):
 
 def return_by_vote(net, node):
     config = config_of(net, node)
+    net.accept_data_loss(node)
     net.start(node)
     height = net.status("bureau")["certified_height"]
     network.wait_for("the lost validator has all blocks", 60, lambda: (  # it opens its store again in between

@@ -179,6 +179,7 @@ def lose_disk(net, node):
     """Its institution goes on, without a vote, though most others have other keys than the blocks that it begins with."""
     kill_one(net, node)
     shutil.rmtree(net.data(node))
+    net.accept_data_loss(node)
     config = net.directory / "nodes" / node / "node.toml"
     net.cli("hospital-a-system", "network", "card", net.root / "network.json")
     config.write_text(f'network_card = "{net.root / "network.json"}"\n' + config.read_text())

@@ -103,6 +103,7 @@ def cloned(net, trial, node=NODE):
 def test(make, _options):
     net = make()
     net.start()
+    net.wait_confirmed()
     write(net, 99999)
     net.equal_roots()
     for trial in range(TRIALS):

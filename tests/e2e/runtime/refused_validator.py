@@ -119,6 +119,7 @@ def others_keep_votes(make):
     net.kill(*lost)
     for node in lost:
         net.data(node).rename(net.root / f"disk-of-{node}")
+    net.accept_data_loss(*lost)
     net.start(*lost)
     for node in ("hospital-a", "insurer-a"):
         network.wait_for(f"{node} refuses both", 60, lambda: sum(
@@ -136,6 +137,7 @@ def others_keep_votes(make):
 def test(make, options):
     net = make()
     net.start()
+    net.wait_confirmed()
     data, backup, current = net.data(LOST), net.root / "backup", net.root / "current"
     net.kill(LOST)
     shutil.copytree(data, backup)
@@ -148,6 +150,7 @@ def test(make, options):
     lose_log(net)
     shutil.rmtree(data)
 
+    net.accept_data_loss(LOST)
     net.start(LOST)
     check_named(net, "an empty disk")
     is_not_counted(net)

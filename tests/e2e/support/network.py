@@ -108,6 +108,15 @@ class Network:
 
         wait_for(f"{name} answers", READY_S, ready)
 
+    def wait_confirmed(self):
+        """Until the running nodes know that they are new. An earlier copy of a data directory counts as an empty one."""
+        wait_for("the data directories are confirmed", READY_S,
+                 lambda: not any((self.data(name) / "local.unconfirmed").exists() for name in self.processes))
+
+    def accept_data_loss(self, *names):
+        for name in names:
+            self.run(self.programs.node, "--config", self.data(name).with_name("node.toml"), "--accept-data-loss")
+
     def kill(self, *names):
         """kill -9, all signals before the first wait: at once as far as a program can."""
         for name in names:

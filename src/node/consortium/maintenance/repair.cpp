@@ -66,4 +66,14 @@ Result<std::optional<std::string>> repair_local_store(const Config& config,
   return std::optional(copy);
 }
 
+Result<void> accept_data_loss(const Config& config) {
+  const std::string& data = config.data_directory;
+  TRY(files::make_directory(data));
+  const AsOwner owner(data);
+  TRY(mark_unused_directory(data));
+  if (is_directory_unconfirmed(data)) return accept_lost_directory(data, TimeMs{});
+  return fail(Errc::already_exists,
+              "the node already starts with " + data + "; nothing was changed");
+}
+
 }  // namespace baolian::node

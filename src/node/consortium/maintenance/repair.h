@@ -16,4 +16,8 @@ namespace baolian::node {
 Result<std::optional<std::string>> repair_local_store(const Config& config,
                                                       const crypto::Secret& passphrase);
 
+/// Lets a stopped node begin anew in an empty data directory. Returns: Errc::already_exists for a
+/// directory that needs no such decision; Errc::io_failed.
+Result<void> accept_data_loss(const Config& config);
+
 }  // namespace baolian::node

@@ -49,7 +49,7 @@ std::vector<RequiredFiles> verify_required(const std::string& data_directory,
                                            const InstitutionId& self, const LocalData& books,
                                            ledger::AuditReport& report);
 
-/// A quick check for the start of a node: looks for the files of at most 20,000 records of the
+/// A quick check once a node has caught up: looks for the files of at most 20,000 records of the
 /// chain, which takes less than a second. Returns a warning if some of them are missing, unless
 /// other systems of the institution may have them. Earlier versions and replaced records do not
 /// count, because a bill that is sent again cannot bring them back.

@@ -546,10 +546,12 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
     std::error_code ignored;  // the node removes it too
     fs::remove(data + kOldTokensMark, ignored);
   }
-  if (!has_staff_log) TRY(note_restored_log(data, run.info()));
+  const bool was_lost = asked.empty() && is_directory_unconfirmed(data);
+  if (!has_staff_log || was_lost) TRY(note_restored_log(data, run.info()));
   TRY(sync_file_system(data));
   if (recovery.lacks_until) TRY(note_lacked_period(data, run.info(), *recovery.lacks_until));
   TRY(change_store(data, recovery.losses));
+  if (was_lost) TRY(accept_lost_directory(data, TimeMs{run.info().started_ms}));
   return std::move(run.summary());
 }
 

@@ -560,6 +560,9 @@ net::HttpResponse Api::answer_member(const ApiRoute& route, const contracts::Mem
     out.status = 415;
     return out;
   }
+  if (route.method != "GET") {
+    if (auto known = parts_.monitor.await_directory(); !known) return error_response(known.error());
+  }
   if (!route.names_its_height) {
     if (auto recovered = reach_recovered(); !recovered) return error_response(recovered.error());
   }

@@ -275,6 +275,24 @@ Result<void> Monitor::expect_blocks() const {
   return fail(Errc::not_certified, node::obstacles(now).front() + ". Nothing was done");
 }
 
+Result<void> Monitor::await_directory() const {
+  {
+    std::unique_lock lock(mutex_);
+    const auto is_confirmed = [this] { return is_directory_confirmed_; };
+    if (confirmed_.wait_for(lock, std::chrono::milliseconds(kOutageMs), is_confirmed)) return ok();
+  }
+  TRY(expect_blocks());
+  return fail(Errc::busy, "the data directory " + parts_.config.data_directory +
+                              " is new, so this node takes writes only once it has all blocks. "
+                              "Nothing was done");
+}
+
+void Monitor::set_directory_confirmed(bool is_confirmed) {
+  const std::lock_guard lock(mutex_);
+  is_directory_confirmed_ = is_confirmed;
+  confirmed_.notify_all();
+}
+
 bool Monitor::has_caught_up() {
   const NodeFacts now = facts();
   const std::lock_guard lock(mutex_);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <atomic>
+#include <condition_variable>
 #include <functional>
 #include <map>
 #include <memory>
@@ -66,6 +67,10 @@ class Monitor {
   /// Returns: Errc::not_certified if a write would only wait, because the validators have made no
   /// blocks for some time.
   Result<void> expect_blocks() const;
+  /// Waits some seconds while the data directory is unconfirmed (store/store_history.h). Returns:
+  /// Errc::busy; as expect_blocks().
+  Result<void> await_directory() const;
+  void set_directory_confirmed(bool is_confirmed);
 
   /// Handles a message of another node if it is one of peer_reports.h. Returns false for others.
   bool on_message(ReplicaId from, BytesView message) { return reports_.on_message(from, message); }
@@ -105,6 +110,8 @@ class Monitor {
   std::atomic<std::uint64_t> awaited_since_ms_ = 0;  // 0: no certificate is due
   mutable std::atomic<std::uint64_t> could_write_ms_;
   mutable std::mutex mutex_;  // guards the members below
+  mutable std::condition_variable confirmed_;
+  bool is_directory_confirmed_ = true;
   ChangeLog changes_;
   CatchUp catch_up_;
   std::shared_ptr<const Needs> needs_ = std::make_shared<const Needs>();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <filesystem>
 
 #include "core/file.h"
 
@@ -9,6 +10,7 @@ namespace baolian::node {
 namespace {
 
 constexpr const char* kRestoreNote = "/local.restored";
+constexpr const char* kUnconfirmedMark = "/local.unconfirmed";
 
 template <typename Key>
 Result<std::vector<Key>> plain_keys(const ledger::RowStore& store, const Table<Key, Mark>& table) {
@@ -53,6 +55,29 @@ Result<TimeMs> store_whole_since(const ledger::RowStore& store) {
   TRY(const std::vector<StoreGap> gaps, store_gaps(store));
   for (const StoreGap& gap : gaps) out = std::max(out, gap.second);
   return out;
+}
+
+bool is_directory_unconfirmed(const std::string& data_directory) {
+  std::error_code error;
+  return std::filesystem::exists(data_directory + kUnconfirmedMark, error);
+}
+
+Result<void> mark_unused_directory(const std::string& data_directory) {
+  // Every release has left `openings`, as a folder or as a file.
+  for (const char* trace : {"/local/CURRENT", "/openings", kRestoreNote}) {
+    std::error_code error;
+    if (std::filesystem::exists(data_directory + trace, error)) return ok();
+  }
+  return files::replace_file(data_directory + kUnconfirmedMark, {});
+}
+
+Result<void> confirm_directory(const std::string& data_directory) {
+  return files::remove_file(data_directory + kUnconfirmedMark);
+}
+
+Result<void> accept_lost_directory(const std::string& data_directory, TimeMs copied) {
+  TRY(note_restored_store(data_directory, copied));
+  return confirm_directory(data_directory);
 }
 
 Result<void> note_restored_store(const std::string& data_directory, TimeMs copied) {

@@ -41,6 +41,15 @@ Result<std::vector<StoreGap>> store_gaps(const ledger::RowStore& store);
 /// RowStore::scan().
 Result<TimeMs> store_whole_since(const ledger::RowStore& store);
 
+/// A data directory that no node has used is *unconfirmed*: the node may be new, or its disk may be
+/// missing. Only the chain tells which. Until then the node signs nothing and takes no write.
+bool is_directory_unconfirmed(const std::string& data_directory);
+/// For the node's start, before it writes anything else. Leaves a used directory as it is.
+Result<void> mark_unused_directory(const std::string& data_directory);
+Result<void> confirm_directory(const std::string& data_directory);
+/// Lets the node go on in an unconfirmed directory that lacks what happened after `copied`.
+Result<void> accept_lost_directory(const std::string& data_directory, TimeMs copied);
+
 /// For a restore: the store is the copy of this time.
 Result<void> note_restored_store(const std::string& data_directory, TimeMs copied);
 /// For the node's start: turns that note into a gap.
