@@ -17,11 +17,13 @@ install(FILES ${manuals}/baolian.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
 install(FILES ${manuals}/baoliand.8.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man8)
 install(FILES ${manuals}/baolian ${manuals}/baoliand DESTINATION share/bash-completion/completions)
 
-# The unit names the folder of the program, which is known only now.
-install(CODE "
-  configure_file(\"${CMAKE_CURRENT_SOURCE_DIR}/baoliand.service.in\"
-                 \"${CMAKE_CURRENT_BINARY_DIR}/baoliand.service\" @ONLY)")
-install(FILES ${CMAKE_CURRENT_BINARY_DIR}/baoliand.service DESTINATION lib/systemd/system)
+# The services name the folder of the programs, which is known only now.
+foreach(unit baoliand.service baolian-backup.service)
+  install(CODE "
+    configure_file(\"${CMAKE_CURRENT_SOURCE_DIR}/${unit}.in\" \"${CMAKE_CURRENT_BINARY_DIR}/${unit}\" @ONLY)")
+  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${unit} DESTINATION lib/systemd/system)
+endforeach()
+install(FILES baolian-backup.timer DESTINATION lib/systemd/system)
 install(FILES sysusers.conf DESTINATION lib/sysusers.d RENAME baolian.conf)
 install(FILES tmpfiles.conf DESTINATION lib/tmpfiles.d RENAME baolian.conf)
 

@@ -204,6 +204,19 @@ tests:
               summary: "No backup has the newest keys and key parts of a."
               what_to_do: "Run baolian backup on its host now."
 
+  # A node that never had a backup.
+  - interval: 1m
+    input_series:
+      - {series: 'baolian_backup_timestamp_seconds{instance="a"}', values: '0x1700'}
+    alert_rule_test:
+      - eval_time: 28h
+        alertname: BaolianNoBackup
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The node a has no backup of the last 26 hours."
+              what_to_do: "Run systemctl start baolian-backup on its host; journalctl -u baolian-backup says why it fails."
+
   # One backup, which fails its check after ten minutes, and none after it.
   - interval: 1m
     input_series:
@@ -225,7 +238,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: "The node a has no backup of the last 26 hours."
-              what_to_do: "Run baolian backup on its host, at least once a day."
+              what_to_do: "Run systemctl start baolian-backup on its host; journalctl -u baolian-backup says why it fails."
 
   # A wrong clock, a disk that fills up, a certificate that ends after 20 days.
   - interval: 1m

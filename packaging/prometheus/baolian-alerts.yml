@@ -129,7 +129,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The node {{ $labels.instance }} has no backup of the last 26 hours."
-          what_to_do: "Run baolian backup on its host, at least once a day."
+          what_to_do: "Run systemctl start baolian-backup on its host; journalctl -u baolian-backup says why it fails."
 
       - alert: BaolianBackupInFuture
         expr: baolian_backup_timestamp_seconds - time() > 300

@@ -258,6 +258,11 @@ class Trial:
             folder="/srv/files",
         )
 
+    def backs_up(self):
+        self.do("systemctl is-active baolian-backup.timer")
+        self.do("systemctl start baolian-backup")
+        self.do("baolian restore /var/backups/baolian/daily/hospital-a-* --check")
+
     def upgrades(self):
         before, height = self.state()["MainPID"], self.wait_until_connected()["height"]
         check(height > 0, "the chain has blocks")
@@ -346,6 +351,7 @@ def main():
                 trial.serves_console,
                 trial.reloads,
                 trial.works,
+                trial.backs_up,
                 trial.upgrades,
                 trial.removes,
                 trial.installs_from_source,

@@ -96,7 +96,7 @@ def backups(net):
     def doctor():
         return next(one for one in net.cli(SYSTEM, "node", "doctor", fine=(0, 1))["findings"] if one["subject"] == "backup")
     check(finding()["advice"]["zh"], "no backup is a problem")
-    check(doctor()["ok"] and "no backup" in doctor()["found"], "the doctor says so, and lets a new node pass")
+    check(not doctor()["ok"] and "no backup" in doctor()["found"], "also for the doctor")
     (net.data("insurer-a") / "backups.jsonl").write_text('\n{"time_ms": 17')  # as a crash leaves it
     if os.geteuid() == 0:
         os.chown(net.data("insurer-a"), 65534, 65534)

@@ -72,7 +72,7 @@ def back_up_key_parts(net):
     found = backup_finding(net, "hospital-b")
     check(not found["ok"] and "key parts" in found["found"], f"an evaluator without a backup: {found}")
     check(sample(net, "hospital-b", "baolian_backup_lacks_key_parts") == 1, "the metric says it")
-    check(backup_finding(net, "insurer-a")["ok"], "a new node that is no evaluator passes")
+    check(not backup_finding(net, "insurer-a")["ok"], "every other node needs a backup too")
     made = backup(net, "hospital-b")
     net.cli("hospital-b-system", "restore", made["backup"], "--check")
     check(backup_finding(net, "hospital-b")["ok"] and sample(net, "hospital-b", "baolian_backup_lacks_key_parts") == 0, "with a backup")

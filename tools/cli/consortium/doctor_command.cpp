@@ -70,7 +70,6 @@ Finding examine_connection(const Error& error, const Profile& profile) {
   return out;
 }
 
-/// Having no backup is a problem only at an evaluator, because a new node must pass.
 Finding examine_backup(const json& answer) {
   const json backups = answer.value("backups", json::array());
   const bool lacks_parts = answer.value("lacks_key_parts", false);
@@ -81,9 +80,6 @@ Finding examine_backup(const json& answer) {
   }
   const node::Finding found =
       node::examine_newest_backup(backups.empty() ? nullptr : &newest, lacks_parts, now_ms());
-  if (backups.empty() && !lacks_parts) {
-    return {found.subject, found.found.en + ": " + found.advice.en, ""};
-  }
   return {found.subject, found.found.en, found.advice.en};
 }
 

@@ -109,7 +109,7 @@ Result<Hash> hash_of_keys(const ledger::RowStore& store, const std::string& keys
 
 bool lacks_keys(const std::vector<ListedBackup>& backups, const ledger::RowStore& store,
                 const std::string& keystore_file) {
-  // A new node must pass, and earlier releases listed no hash.
+  // Earlier releases listed no hash.
   if (backups.empty() || backups.front().key_parts.is_zero()) {
     const auto parts = store.scan({Bytes{kKeyParts.number}, {}, {}}, 1);
     return !parts || !parts->empty();
