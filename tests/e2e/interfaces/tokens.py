@@ -106,7 +106,9 @@ def check_limits(net, new, member):
     refused(call(net, new(networks=["10.0.0.0/8"])["token"], "GET /v1/me"), "address 127.0.0.1")
     listed = net.cli(ADMIN, "token", "list")["tokens"]
     row = next(one for one in listed if one["id"] == made["id"])
-    check(row["refused"] == 3 and row["last_used_ms"] >= row["created_ms"], row)
+    logged = operator_view.log(net, NODE)
+    check(logged.count("from 127.0.0.1 for GET /v1/me: the token is unknown") == 3 and token[-64:-1] not in logged, logged[-2000:])
+    check(row["refused"] == 5 and row["last_used_ms"] >= row["created_ms"], row)
     stored = json.dumps(listed).encode() + b"".join(file.read_bytes() for file in [*(net.data(NODE) / "local").iterdir(), net.root / f"{NODE}.out"])
     check(token[-64:].encode() not in stored and hashlib.sha256(token.encode()).digest() not in stored, "the token can be read")
 

@@ -86,13 +86,13 @@ Result<PublicKey> Tokens::admit(std::string_view text, const net::HttpRequest& r
       text.substr(std::min(text.size(), kTokenPrefix.size()), 2 * TokenId::kSize));
   const std::lock_guard lock(mutex_);
   auto token = id ? or_throw(services_.store.get(kTokens, *id)) : std::nullopt;
+  const Error unknown = token_refusal("is unknown to this node");
+  if (!token) return unknown;
   // The time of comparing hashes tells nothing about the secret.
-  if (!token || token->hash != crypto::sha256(as_bytes(text))) {
-    return token_refusal("is unknown to this node");
-  }
+  const bool is_right = token->hash == crypto::sha256(as_bytes(text));
   const auto member = member_by_id(services_.state(), services_.self, token->member);
-  if (!member) return token_refusal("is of a member that this node does not know yet");
-  const auto allowed = check_limits(*token, request, route);
+  if (is_right && !member) return token_refusal("is of a member that this node does not know yet");
+  const auto allowed = is_right ? check_limits(*token, request, route) : Result<void>(unknown);
   const TimeMs now = services_.clock();
   if (!allowed || now.value / kTokenUseStepMs != token->last_used.value / kTokenUseStepMs) {
     if (allowed) {

@@ -103,6 +103,19 @@ net::HttpResponse refused_token_response(const Error& error) {
   return out;
 }
 
+/// Answers and logs a request whose signature or token does not count. The log gets the route and
+/// nothing that the sender wrote: a path can have a person's number, a header a secret.
+net::HttpResponse refuse_credentials(const net::HttpRequest& request, const ApiRoute* route,
+                                     const Error& error) {
+  net::HttpResponse out =
+      bearer_token(request) ? refused_token_response(error) : api::unsigned_response(error);
+  if (out.status == 401 || out.status == 403) {
+    spdlog::warn("refused the credentials of a request from {} for {}: {}", request.remote_address,
+                 route != nullptr ? route_name(*route) : "an unknown path", error.context);
+  }
+  return out;
+}
+
 /// The chain names the member of an access, but only the institution of other writes.
 Result<void> log_token_write(const ApiRoute& route, const ApiCall& call) {
   if (!call.key.is_zero() || route.records_access || only_asks(call.http)) return ok();
@@ -382,17 +395,17 @@ net::HttpHeaderCheck Api::header_check() {
   return [this](net::HttpRequest& request) -> std::optional<net::HttpResponse> {
     if (is_of_stranger(request)) return open_route_.check_header(request);
     if (is_transactions(request) || is_open(request)) return std::nullopt;
+    const auto route = [&] { return find_route(routed_method(request), segments(request.path)); };
     if (const auto token = bearer_token(request)) {
-      const auto key =
-          check_token_(*token, request, find_route(routed_method(request), segments(request.path)));
-      if (!key) return refused_token_response(key.error());
+      const auto key = check_token_(*token, request, route());
+      if (!key) return refuse_credentials(request, route(), key.error());
       request.client = key->hex();
       return std::nullopt;
     }
     const auto header = net::find_header(request.headers, "authorization");
-    if (!header) return api::unsigned_response(unsigned_error());
+    if (!header) return refuse_credentials(request, route(), unsigned_error());
     auto admitted = authenticator_.admit(*header, services_.clock());
-    if (!admitted) return api::unsigned_response(admitted.error());
+    if (!admitted) return refuse_credentials(request, route(), admitted.error());
     request.client = (*admitted)->key.hex();
     request.admission = *std::move(admitted);
     return std::nullopt;
@@ -532,8 +545,7 @@ net::HttpResponse Api::answer_signed(Job& job) {
   const ApiRoute* const route = find_route(routed_method(request), path);
   const auto token = bearer_token(request);
   const auto key = token ? check_token_(*token, request, route) : authenticate(request);
-  if (!key)
-    return token ? refused_token_response(key.error()) : api::unsigned_response(key.error());
+  if (!key) return refuse_credentials(request, route, key.error());
   const auto member =
       route != nullptr && route->roles.is_person() ? admit_person(*key) : admit(*key);
   if (!member) return error_response(member.error());
