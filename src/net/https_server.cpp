@@ -536,7 +536,7 @@ class HttpsServer::Connection : public std::enable_shared_from_this<HttpsServer:
 
 Result<void> HttpsServer::Core::listen() {
   if (config.uses_tls) {
-    TRY(SslContextHandle context, https_server_tls_context(config.identity, config.allows_tls12));
+    TRY(SslContextHandle context, https_server_tls_context(config.identity));
     config.identity = {};
     tls.emplace(context.release());
   }

@@ -60,7 +60,6 @@ struct HttpsServerConfig {
   std::uint32_t rate_min = 8 * 1024;
   std::uint32_t stop_grace_ms = 2000;  ///< how long stop() waits for requests in progress
   HttpHeaderCheck check_header = {};   ///< for requests with a body; none: accept all
-  bool allows_tls12 = false;           ///< also TLS 1.2 with forward secrecy, for older clients
   bool uses_tls = true;  ///< false: plain HTTP, for a loopback address; `identity` is not used
 };
 

@@ -76,7 +76,7 @@ Result<TlsIdentity> load_pem_identity(const std::string& certificate_file,
     out.authorities_der.push_back(std::move(authority));
   }
   TRY(out.private_key_der, key_to_der(key));
-  if (const auto context = https_server_tls_context(out, true); !context) {
+  if (const auto context = https_server_tls_context(out); !context) {
     return fail(Errc::tls_failed, certificate_file + ": " + context.error().context);
   }
   return out;

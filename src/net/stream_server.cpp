@@ -108,7 +108,7 @@ struct StreamServer::State {
 
 Result<std::unique_ptr<StreamServer>> StreamServer::start(StreamServerConfig config,
                                                           const TlsIdentity& identity) {
-  TRY(SslContextHandle context, https_server_tls_context(identity, /*allows_tls12=*/true));
+  TRY(SslContextHandle context, https_server_tls_context(identity));
   if (SSL_CTX_load_verify_locations(context.get(), config.senders_file.c_str(), nullptr) != 1) {
     return openssl_error(Errc::tls_failed,
                          "no certificate can be read from " + config.senders_file);

@@ -130,11 +130,10 @@ Result<SslContextHandle> mesh_tls_context(const TlsIdentity& identity) {
   return context;
 }
 
-Result<SslContextHandle> https_server_tls_context(const TlsIdentity& identity, bool allows_tls12) {
+Result<SslContextHandle> https_server_tls_context(const TlsIdentity& identity) {
   TRY(SslContextHandle context, plain_context());
-  if (allows_tls12 &&
-      (SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION) != 1 ||
-       SSL_CTX_set_cipher_list(context.get(), "ECDHE+AESGCM:ECDHE+CHACHA20") != 1)) {
+  if (SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION) != 1 ||
+      SSL_CTX_set_cipher_list(context.get(), "ECDHE+AESGCM:ECDHE+CHACHA20") != 1) {
     return openssl_error(Errc::tls_failed, "this OpenSSL lacks TLS 1.2 with ECDHE and AEAD");
   }
   TRY(use_identity(context.get(), identity));

@@ -30,9 +30,9 @@ using CertificateJudge = std::function<bool(BytesView certificate_der)>;
 /// Returns: Errc::tls_failed for an identity that cannot be used.
 Result<SslContextHandle> mesh_tls_context(const TlsIdentity& identity);
 
-/// A server context: no client certificates, ALPN "http/1.1" if the client asks. `allows_tls12`:
-/// also TLS 1.2, with ECDHE and AEAD only.
-Result<SslContextHandle> https_server_tls_context(const TlsIdentity& identity, bool allows_tls12);
+/// A server context: no client certificates, ALPN "http/1.1" if the client asks. It also takes
+/// TLS 1.2 with ECDHE and AEAD, because Windows before Server 2022 has nothing newer.
+Result<SslContextHandle> https_server_tls_context(const TlsIdentity& identity);
 
 /// A client context. Every connection needs a judge.
 Result<SslContextHandle> https_client_tls_context();

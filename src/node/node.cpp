@@ -381,8 +381,7 @@ Result<void> Node::State::open_public_api() {
   if (public_server && certificate == public_certificate) return ok();
   TRY(const net::CertificateDates dates, net::chain_dates(identity));
   net::HttpsServerConfig server_config = https_config(listen, std::move(identity));
-  server_config.allows_tls12 = true;  // of Windows before Server 2022, for example
-  public_server.reset();              // frees the port
+  public_server.reset();  // frees the port
   TRY(public_server, net::HttpsServer::start(std::move(server_config),
                                              site->handler(Listener::public_api, api->handler())));
   public_certificate = std::move(certificate);

@@ -332,16 +332,8 @@ TEST_CASE("https: HEAD, 204 and Expect are answered as HTTP asks", "[net][https]
   CHECK(raw.read_until("abc").rfind("HTTP/1.1 200", 0) == 0);
 }
 
-TEST_CASE("https: a client of TLS 1.2 is refused", "[net][https]") {
+TEST_CASE("https: a client of TLS 1.2 is served", "[net][https]") {
   const Server server(echo);
-  RawTls raw(server.port(), {.is_tls12 = true});
-  CHECK_FALSE(raw.handshake());
-}
-
-TEST_CASE("https: where it is allowed, a client of TLS 1.2 is served", "[net][https]") {
-  net::HttpsServerConfig config;
-  config.allows_tls12 = true;
-  const Server server(echo, std::move(config));
   for (const bool is_tls12 : {true, false}) {
     RawTls raw(server.port(), {.is_tls12 = is_tls12});
     REQUIRE(raw.handshake());
