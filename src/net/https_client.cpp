@@ -2,6 +2,7 @@
 
 #include <sys/socket.h>
 
+#include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl.hpp>
@@ -11,7 +12,9 @@
 #include <boost/beast/ssl.hpp>
 #include <cerrno>
 #include <chrono>
+#include <future>
 #include <optional>
+#include <thread>
 
 #include "net/http_words.h"
 #include "net/tls_context.h"
@@ -41,6 +44,14 @@ Error exchange_error(const error_code& ec) {
   return fail(Errc::closed, "the connection ended before the answer was complete: " + ec.message());
 }
 
+Result<tcp::resolver::results_type> look_up(const std::string& host, std::uint16_t port) {
+  asio::io_context io{1};
+  error_code ec;
+  auto found = tcp::resolver(io).resolve(host, std::to_string(port), ec);
+  if (ec) return fail(Errc::connect_failed, "cannot find " + host + ": " + ec.message());
+  return found;
+}
+
 }  // namespace
 
 class HttpsClient::State {
@@ -53,7 +64,8 @@ class HttpsClient::State {
   }
 
   Result<HttpResponse> request(const std::string& method, const std::string& target,
-                               std::string body, const HttpHeaders& headers) {
+                               std::string body, const HttpHeaders& headers, Instant deadline) {
+    deadline_ = deadline;
     if (has_line_break(method) || has_line_break(target) || method.empty() || target.empty()) {
       return fail(Errc::bad_argument, "method or target is empty or holds a line break");
     }
@@ -109,12 +121,19 @@ class HttpsClient::State {
       return tcp::resolver::results_type::create(tcp::endpoint(address, config_.port), config_.host,
                                                  std::to_string(config_.port));
     }
-    tcp::resolver resolver(io_);
-    auto found = resolver.resolve(config_.host, std::to_string(config_.port), ec);
-    if (ec) {
-      return fail(Errc::connect_failed, "cannot find " + config_.host + ": " + ec.message());
-    }
-    return found;
+    if (deadline_ == Instant::max()) return look_up(config_.host, config_.port);
+    // The system's lookup cannot be cancelled, so a late one ends on a thread of its own.
+    std::packaged_task<Result<tcp::resolver::results_type>()> lookup(
+        [host = config_.host, port = config_.port] { return look_up(host, port); });
+    auto found = lookup.get_future();
+    std::thread(std::move(lookup)).detach();
+    if (found.wait_until(deadline_) == std::future_status::ready) return found.get();
+    return fail(Errc::timed_out, "cannot find " + config_.host + " in time");
+  }
+
+  /// The end of a wait that begins at `from`.
+  Instant limit(Instant from, std::uint32_t wait_ms) const {
+    return std::min<Instant>(deadline_, from + std::chrono::milliseconds(wait_ms));
   }
 
   Result<void> connect() {
@@ -128,7 +147,7 @@ class HttpsClient::State {
     stream_.emplace(io_, *tls_);
     auto& lowest = beast::get_lowest_layer(*stream_);
     TRY(set_certificate_judge(stream_->native_handle(), &judge_));
-    lowest.expires_after(std::chrono::milliseconds(config_.connect_timeout_ms));
+    lowest.expires_at(limit(std::chrono::steady_clock::now(), config_.connect_timeout_ms));
     error_code failed = asio::error::would_block;
     lowest.async_connect(endpoints,
                          [&](const error_code& ec, const tcp::endpoint&) { failed = ec; });
@@ -173,13 +192,11 @@ class HttpsClient::State {
   /// Replaces the stream's timeouts, which apply to single operations: reading may wait as long as
   /// writing makes progress.
   void watch(Transfer& transfer) {
-    const auto deadline = transfer.moved + std::chrono::milliseconds(config_.request_timeout_ms);
+    const Instant deadline = limit(transfer.moved, config_.request_timeout_ms);
     timer_.expires_at(deadline);
     timer_.async_wait([this, &transfer, deadline](const error_code& cancelled) {
       if (cancelled || transfer.is_ended) return;
-      if (transfer.moved + std::chrono::milliseconds(config_.request_timeout_ms) > deadline) {
-        return watch(transfer);
-      }
+      if (limit(transfer.moved, config_.request_timeout_ms) > deadline) return watch(transfer);
       end(transfer, beast::error::timeout);
     });
   }
@@ -251,6 +268,7 @@ class HttpsClient::State {
   }
 
   const HttpsClientConfig config_;
+  Instant deadline_ = Instant::max();  // of the present request
   asio::io_context io_{1};
   std::optional<asio::ssl::context> tls_;
   CertificateJudge judge_;
@@ -269,8 +287,9 @@ HttpsClient::HttpsClient(HttpsClient&&) noexcept = default;
 HttpsClient& HttpsClient::operator=(HttpsClient&&) noexcept = default;
 
 Result<HttpResponse> HttpsClient::request(const std::string& method, const std::string& target,
-                                          std::string body, const HttpHeaders& headers) {
-  return state_->request(method, target, std::move(body), headers);
+                                          std::string body, const HttpHeaders& headers,
+                                          Instant deadline) {
+  return state_->request(method, target, std::move(body), headers, deadline);
 }
 
 std::uint64_t HttpsClient::connection_count() const { return state_->connection_count(); }

@@ -2,6 +2,7 @@
 /// generator use it. TLS 1.3, one persistent connection, one request at a time.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -28,13 +29,16 @@ struct HttpsClientConfig {
 /// Threads: one at a time.
 class HttpsClient {
  public:
+  using Instant = std::chrono::steady_clock::time_point;
+
   explicit HttpsClient(HttpsClientConfig config);
   ~HttpsClient();
   HttpsClient(HttpsClient&&) noexcept;
   HttpsClient& operator=(HttpsClient&&) noexcept;
 
   /// Sends a request and waits for the response. Any HTTP status is a value, not an error. `target`
-  /// is sent unchanged: see percent_encode().
+  /// is sent unchanged: see percent_encode(). The call ends at `deadline`, whether it is
+  /// looking up the name, connecting or receiving.
   ///
   /// If a persistent connection turns out to be closed before any byte of a response arrived, GET
   /// and HEAD are sent once more on a new one. Other requests may have been carried out (RFC 9110,
@@ -44,7 +48,8 @@ class HttpsClient {
   /// Errc::timed_out; Errc::closed; Errc::http_malformed; Errc::limit_exceeded for a response above
   /// response_bytes_max; Errc::bad_argument for a line break in method, target or header.
   Result<HttpResponse> request(const std::string& method, const std::string& target,
-                               std::string body = {}, const HttpHeaders& headers = {});
+                               std::string body = {}, const HttpHeaders& headers = {},
+                               Instant deadline = Instant::max());
 
   /// Number of connections opened so far; stays 1 while keep-alive works.
   std::uint64_t connection_count() const;

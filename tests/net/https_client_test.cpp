@@ -58,6 +58,8 @@ class Relay {
 
   std::uint16_t port() const { return port_; }
   void cut() const { is_cut_ = true; }
+  /// From now on, 512 bytes pass every 10 ms.
+  void slow_down() const { is_slow_ = true; }
 
  private:
   static sockaddr_in loopback(std::uint16_t port) {
@@ -77,9 +79,10 @@ class Relay {
     std::array<char, 4096> buffer{};
     while (is_open && !is_cut_) {
       poll(ends.data(), ends.size(), 10);
+      if (is_slow_) poll(nullptr, 0, 10);
       for (std::size_t i = 0; i < ends.size(); ++i) {
         if (ends[i].revents == 0) continue;
-        const ssize_t got = recv(ends[i].fd, buffer.data(), buffer.size(), 0);
+        const ssize_t got = recv(ends[i].fd, buffer.data(), is_slow_ ? 512 : buffer.size(), 0);
         is_open =
             is_open && got > 0 &&
             send(ends[1 - i].fd, buffer.data(), static_cast<std::size_t>(got), MSG_NOSIGNAL) == got;
@@ -92,6 +95,7 @@ class Relay {
   int listener_ = -1;
   std::uint16_t port_ = 0;
   mutable std::atomic<bool> is_cut_ = false;
+  mutable std::atomic<bool> is_slow_ = false;
   std::thread thread_;
 };
 
@@ -194,6 +198,23 @@ TEST_CASE("https client: a slow answer that moves is waited for", "[net][https]"
   const std::string body(20u << 20, 'x');
   for (int i = 0; i < 3; ++i)
     CHECK(client.request("POST", "/", body).value().body.size() == body.size());
+}
+
+TEST_CASE("https client: a deadline ends an answer that still moves", "[net][https]") {
+  std::unique_ptr<net::HttpsServer> server;
+  const Hash fingerprint =
+      start(server, {}, [](const net::HttpRequest&, const net::Responder& responder) {
+        responder.respond({.body = std::string(200'000, 'x')});
+      });
+  const Relay relay(server->bound_port());
+  net::HttpsClient client(
+      {.host = "localhost", .port = relay.port(), .certificate_fingerprint = fingerprint});
+  const auto now = [] { return std::chrono::steady_clock::now(); };
+  REQUIRE(client.request("GET", "/", {}, {}, now() + test::kDeadline).has_value());
+  relay.slow_down();  // the answer now takes four seconds
+  const auto late = client.request("GET", "/", {}, {}, now() + std::chrono::seconds(1));
+  REQUIRE_FALSE(late.has_value());
+  CHECK(late.error().code == Errc::timed_out);
 }
 
 TEST_CASE("https client: an answer above its limit is an error", "[net][https]") {

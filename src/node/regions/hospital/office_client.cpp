@@ -18,6 +18,8 @@ namespace {
 
 constexpr std::uint32_t kClerkPatienceMs = 5'000;
 constexpr std::uint32_t kNodePatienceMs = 10'000;
+/// For an exchange that no clerk waits for: a large bill on a slow line must arrive too.
+constexpr std::uint32_t kBackgroundExchangeMs = 60'000;
 /// What the office needs besides its wait for the insurers.
 constexpr std::uint32_t kOfficeWorkMs = 3'000;
 constexpr std::uint64_t kEvidenceReuseMs = kEvidenceLifeMs - 3'600'000;
@@ -96,7 +98,10 @@ OfficeClient::Connection OfficeClient::take_connection(const net::HttpsClientCon
 }
 
 Result<OfficeReply> OfficeClient::post(const Region& home, const Request& request,
-                                       std::uint32_t timeout_ms) {
+                                       std::uint32_t timeout_ms, bool has_clerk) {
+  const auto deadline = std::chrono::steady_clock::now() +
+                        std::chrono::milliseconds(
+                            has_clerk ? timeout_ms : std::max(timeout_ms, kBackgroundExchangeMs));
   const OfficeAddress office = home.office.value_or(OfficeAddress{});
   TRY(const HostPort address, parse_host_port(office.address));
   Connection connection = take_connection({.host = address.host,
@@ -108,7 +113,7 @@ Result<OfficeReply> OfficeClient::post(const Region& home, const Request& reques
   TRY(net::HttpResponse response,
       connection.client.request("POST", kMessagesPath,
                                 request_body(request, ledger::genesis_to_json(services_.genesis)),
-                                {{"Content-Type", "application/json"}}));
+                                {{"Content-Type", "application/json"}}, deadline));
   TRY(Answer answer, read_response(response, home, request.commitment()));
   connection.idle_since = std::chrono::steady_clock::now();
   const MutexLock hold(mutex_);
@@ -152,7 +157,8 @@ Result<OfficeReply> OfficeClient::send(const ChainId& home, const Message& messa
   const bool was_kept = kept.has_value();
   TRY(Recorded recorded,
       kept ? Result<Recorded>(*std::move(kept)) : record(home, message, *request, clerk));
-  auto reply = post(*region, recorded.request, patience_for(message, clerk.has_value()));
+  auto reply =
+      post(*region, recorded.request, patience_for(message, clerk.has_value()), clerk.has_value());
   if (!reply) {
     if (is_repeatable) keep(key, std::move(recorded));
     return fail(Errc::busy, "the office of " + region->name +

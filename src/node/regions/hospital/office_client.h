@@ -53,7 +53,8 @@ class OfficeClient {
 
   Result<Recorded> record(const ChainId& home, const Message& message, Request request,
                           const std::optional<MemberId>& clerk) const;
-  Result<OfficeReply> post(const Region& home, const Request& request, std::uint32_t timeout_ms);
+  Result<OfficeReply> post(const Region& home, const Request& request, std::uint32_t timeout_ms,
+                           bool has_clerk);
   Connection take_connection(const net::HttpsClientConfig& config);
   std::optional<Recorded> take_kept(const RequestKey& key, const Request& request);
   void keep(const RequestKey& key, Recorded recorded);
