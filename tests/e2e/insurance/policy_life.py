@@ -350,6 +350,24 @@ def death_and_payees(scene):
     check(scene.show(second)["payee"] == scene.show(policy)["payee"], "the heir counts for the person's other policy")
 
 
+def child_without_payee(scene):
+    """Only the hospital knows the guardian."""
+    child, guardian = "999999201706010016", scene.person()
+    policy = scene.enrol([child], scene.family, first="2027-01-08", agreed=False)[0]
+    scene.city.follow(HOSPITAL, INSURER)
+    scene.net.cli(CLERK, "consent", "give", "--person", child, "--guardian", guardian, "--grantee", scene.insurer, "--to", "2030-12-31", "--form", "F-7")
+    claim = scene.report(child, "2027-01-08", "188.01")["claims"][0]["claim"]
+
+    def orders():
+        return [(one.get("held"), one["attempts"]) for one in scene.city.ask(ADJUSTER, f"/v1/payments?amounts=0&claim={claim}")["payments"]]
+
+    scene.city.wait("the order is held, and the bank was not asked", lambda: orders() == [("payee_minor", 0)])
+    scene.refused("under 18", "payee", policy, "--person-file", scene.file(CHILD), "--form", "G-6")
+    scene.policy("payee", policy, "--person-file", scene.file(guardian), "--form", "G-6")
+    scene.policy("payee", policy, "--person-file", scene.file(guardian), profile=ADJUSTER)
+    scene.paid(guardian, 18_801)
+
+
 def payee_of_renewal(scene):
     adult, pupil, guardian, payee = scene.person(), PUPIL, scene.person(), scene.person()
     renewal = scene.city.publish(INSURER, scene.file(json.dumps(FAMILY | {"from": "2027-12-21", "to": "2028-12-20"})))
@@ -509,8 +527,8 @@ def nothing_is_published(scene):
     check(list(in_blocks) == [HOSPITAL], f"blocks and state have only the hospital's name: {in_blocks}")
 
 
-STORIES = [family_account, seven_days, failing_program, consent_and_agreement, employer_and_key, death_and_payees, ends_without_consent,
-           payee_of_renewal, verdict_before_death, no_consent, after_last_debit_day, opening_balances, coming_of_age, feed, nothing_is_published]
+STORIES = [family_account, seven_days, failing_program, consent_and_agreement, employer_and_key, death_and_payees, child_without_payee,
+           ends_without_consent, payee_of_renewal, verdict_before_death, no_consent, after_last_debit_day, opening_balances, coming_of_age, feed, nothing_is_published]
 
 
 def test(_make, options):

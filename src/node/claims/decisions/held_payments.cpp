@@ -122,6 +122,8 @@ Result<OrderCheck> check_payee(const Services& services, const claims::ClaimRows
   TRY(std::string payee, payee_of_claim(services, rows.claim, std::move(insured)));
   TRY(const bool has_died, is_dead(services, payee));
   if (has_died) return OrderCheck{Hold::payee_dead};
+  TRY(const bool is_child, is_minor_payee(services, rows.claim.policy, payee));
+  if (is_child) return OrderCheck{Hold::payee_minor};
   if (payee == order.instruction.payee) return OrderCheck{};
   if (!order.is_known_unpaid()) return OrderCheck{Hold::payee_changed};
   return OrderCheck{Hold::none, std::move(payee)};
@@ -159,6 +161,7 @@ std::string hold_text(Hold hold, const PaymentOrder& order) {
       "held after a loss of data: see 'baolian payment resume'",
       "held, because a case says that it pays too much: see 'baolian claim cases'",
       "held, because the insured person may have died: see 'baolian claim cases'",
+      "held, because the payee is under 18: name the guardian with 'baolian policy payee'",
   });
   static_assert(kTexts.size() == enum_names(Hold{}).size());
   return std::string(kTexts[static_cast<std::size_t>(hold)]) +

@@ -1,6 +1,6 @@
 /// Bill and payee are checked before each attempt at the bank. An order that may be too high waits
 /// until an adjuster has lowered it or closed the claim's case of kept money. An order for a dead
-/// person waits until staff have named another payee.
+/// person or a minor waits until staff have named another payee.
 #pragma once
 
 #include "claims/claim_rows.h"

@@ -78,6 +78,17 @@ Result<std::string> payee_of_claim(const Services& services, const contracts::Cl
   return insured;
 }
 
+Result<bool> is_minor_payee(const Services& services, const PolicyId& policy,
+                            const std::string& payee) {
+  const auto number = read_person_number(payee, services.genesis.person_id_systems);
+  if (number && number->birth) return is_minor(*number, civil_date(services.pseudonyms.today()));
+  TRY(const auto enrolled, services.store.get(kEnrolledPolicies, policy));
+  if (!enrolled || enrolled->person != payee || !enrolled->age || *enrolled->age >= kAdultAge)
+    return false;
+  TRY(const std::string named, named_payee(services, policy));
+  return named != payee;
+}
+
 Salt death_key(const Services& services, std::string_view person) {
   return services.keys.keyed_hash("death", as_bytes(person));
 }

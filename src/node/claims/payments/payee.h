@@ -24,6 +24,11 @@ Result<std::string> named_payee(const Services& services, const PolicyId& policy
 Result<std::string> payee_of_claim(const Services& services, const contracts::ClaimState& claim,
                                    std::string insured);
 
+/// Whether this payee of the policy is under 18 today. The enrolled age counts for an insured person
+/// whose number has no date of birth, until two members name that person as payee.
+Result<bool> is_minor_payee(const Services& services, const PolicyId& policy,
+                            const std::string& payee);
+
 /// The key of a normalized number in kReportedDeaths.
 Salt death_key(const Services& services, std::string_view person);
 /// Whether this insurer has ended a policy for the death of the person with this normalized number.

@@ -39,11 +39,12 @@ enum class Hold : std::uint8_t {
   paused,          ///< the node has lost rows that may name another payee
   overpayment,     ///< an open case says that the claim pays too much
   possible_death,  ///< the claim has an open case of this name
+  payee_minor,
 };
 constexpr auto enum_names(Hold) {
   return std::to_array<std::string_view>({"none", "bill_corrected", "money_kept", "payee_dead",
                                           "payee_changed", "unreadable", "paused", "overpayment",
-                                          "possible_death"});
+                                          "possible_death", "payee_minor"});
 }
 
 /// PaymentAnswer::reason of an unpaid order that the insurer then paid in another way.

@@ -133,12 +133,13 @@ Result<v1::SetPayee::Out> set_payee(const ApiCall& call, const v1::SetPayee::In&
     return fail(Errc::not_found, "no such policy here");
   }
   TRY(const std::string number, v1::number_of(call.services, in.person));
-  if (const auto read = read_person_number(number, call.services.genesis.person_id_systems);
-      read && !read->defect.empty()) {
-    return api::bad_body("the payee's number: " + read->defect);
-  }
+  const auto read = read_person_number(number, call.services.genesis.person_id_systems);
+  if (read && !read->defect.empty()) return api::bad_body("the payee's number: " + read->defect);
   if (api::has_died(call.services, number)) {
     return api::bad_body("this insurer has recorded the death of that payee; name another one");
+  }
+  if (read && is_minor(*read, civil_date(api::civil_today(call.services)))) {
+    return api::bad_body("that payee is under 18; name a guardian");
   }
   TRY(const PayeeScope scope, payee_scope(call.services, id));
   if (std::ranges::count(scope.policies, id) == 0) {

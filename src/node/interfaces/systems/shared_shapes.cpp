@@ -42,7 +42,7 @@ constexpr const char* kSharedObjects[] = {
     "next_attempt_ms:int cancelled_by?:int "
     "amount_fen?:int may_be_paid?:bool may_be_paid_outside?:bool "
     "held?:'bill_corrected'|'money_kept'|'payee_dead'|'payee_changed'|'unreadable'|"
-    "'paused'|'overpayment'|'possible_death'}",
+    "'paused'|'overpayment'|'possible_death'|'payee_minor'}",
     // access_json(); the height is null in an entry of the staff log
     "Access={time_ms:int height:int|null leaf:int outcome reader reader_name member:text|null "
     "member_name? roles:[Role] read_by:'person'|'program' purpose:Purpose basis basis_id:text|null "

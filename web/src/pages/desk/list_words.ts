@@ -187,6 +187,7 @@ export const holdWords = defineWords({
   bill_corrected: ['账单已更正，等待重新核定', 'The bill was corrected and is not decided again yet'],
   money_kept: ['账单更正后付款金额过高，请在待办中处理', 'The order is too high after a correction; see the case'],
   payee_dead: ['收款人已身故，请指定继承人为收款人', 'The payee has died; name the heir as payee'],
+  payee_minor: ['收款人未满 18 岁，请指定监护人为收款人', 'The payee is under 18; name the guardian as payee'],
   payee_changed: ['收款人已变更', 'Another payee was named'],
   paused: ['节点数据恢复后赔付已暂停', 'Payouts are paused after a loss of data'],
   overpayment: ['本案可能多付，请在待办中处理', 'The claim may pay too much; see the case'],
