@@ -4,6 +4,7 @@
 #include <numeric>
 
 #include "claims/self_pay.h"
+#include "claims/uncompared_diagnosis.h"
 #include "contracts/adjudication/policy_year.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/adjudication/terms.h"
@@ -115,6 +116,11 @@ class PreviewRound {
     if (claims::decision_with_self_pay(input, decision)) {
       out.state = PreviewState::person_decides;
       return set_reason(out, kSelfPayPart);
+    }
+    if (const auto found = claims::uncompared_diagnosis(input, decision)) {
+      out.state = PreviewState::person_decides;
+      return set_reason(out,
+                        waiting_text({{contracts::ReasonCode::diagnosis_unmapped, found->place}}));
     }
     if (!waits_for_.empty()) {
       return set_reason(

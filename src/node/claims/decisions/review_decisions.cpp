@@ -5,6 +5,7 @@
 #include "claims/claim_rows.h"
 #include "claims/diagnosis_choice.h"
 #include "claims/self_pay.h"
+#include "claims/uncompared_diagnosis.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/codes.h"
 #include "contracts/operations.h"
@@ -258,7 +259,9 @@ Result<bool> ClaimAdjudicator::has_bill_doubt(const Draft& draft,
   TRY(const Comparison comparison, compare_bill(draft.file, /*for_program=*/true));
   const contracts::Decision& decision = draft.decision;
   if (decision.outcome != Outcome::payable) return false;
-  if (claims::decision_with_self_pay(input, decision)) return true;
+  if (claims::decision_with_self_pay(input, decision) ||
+      claims::uncompared_diagnosis(input, decision))
+    return true;
   const std::optional<contracts::Decision>& standing = draft.file.settlement.standing;
   const std::uint64_t due = decision.granted();
   const bool falls = standing && due < standing->granted();
@@ -375,7 +378,7 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
   const auto input =
       drafted.file.input(drafted.kept.file.standings, drafted.decision.before, ruled);
   out.doubts = ruling_doubts(input, earlier_ruling(drafted, adjuster));
-  std::ranges::move(self_pay_doubts(input), std::back_inserter(out.doubts));
+  std::ranges::move(reading_doubts(input), std::back_inserter(out.doubts));
   std::ranges::move(missing_entry_doubts(input), std::back_inserter(out.doubts));
   if (drafted.needs_choice) {
     out.doubts.push_back(

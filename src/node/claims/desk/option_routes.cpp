@@ -246,7 +246,7 @@ json doubts_json(const Services& services, const CaseLook& look) {
   std::vector<BillDoubt> of_node = duplicate_doubts(look.comparison);
   const DecisionInput accepted = input_of(look, Ruling{ReviewDecision::accept, "…"});
   std::ranges::move(ruling_doubts(accepted, look.earlier_ruling), std::back_inserter(of_node));
-  std::ranges::move(self_pay_doubts(accepted), std::back_inserter(of_node));
+  std::ranges::move(reading_doubts(accepted), std::back_inserter(of_node));
   if (look.death) of_node.push_back(*look.death);
   if (const auto doubt = doubt_of_facts(services, look.file, accepted)) of_node.push_back(*doubt);
   json out = bill_doubts_json(of_node);

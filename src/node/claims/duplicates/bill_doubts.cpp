@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "claims/self_pay.h"
+#include "claims/uncompared_diagnosis.h"
 #include "contracts/adjudication/explain.h"
 #include "contracts/adjudication/rules.h"
 #include "node/claims/desk/claim_questions.h"
@@ -132,6 +133,62 @@ std::optional<BillDoubt> missing_amount(const contracts::DecisionInput& input,
                        "for a corrected bill"};
 }
 
+std::optional<BillDoubt> self_pay_doubt(const contracts::DecisionInput& input,
+                                        const contracts::Decision& as_sent) {
+  using contracts::Language;
+  const auto as_class_c = claims::decision_with_self_pay(input, as_sent);
+  if (!as_class_c || as_class_c->outcome != contracts::Outcome::payable) return std::nullopt;
+  const auto text = [&](std::uint64_t amount, Language language) {
+    return contracts::money_text(input.product, amount, language);
+  };
+  BillDoubt out{
+      "self_pay_part",
+      fmt::format("有非丙类项目注明了自费金额。按账单所列类别赔付 {}，自费金额按丙类计算则"
+                  "赔付 {}",
+                  text(amount_to_approve(as_sent), Language::zh),
+                  text(amount_to_approve(*as_class_c), Language::zh)),
+      fmt::format("an item that is not of class C has a self-pay part. By its class the "
+                  "claim pays {}; with that part as class C it pays {}",
+                  text(amount_to_approve(as_sent), Language::en),
+                  text(amount_to_approve(*as_class_c), Language::en))};
+  if (amount_to_approve(as_sent) == amount_to_approve(*as_class_c)) {
+    out.text_zh += "，但保单年度的累计金额不同";
+    out.text_en += ", but the sums of the policy year differ";
+  }
+  add_expenses(input.product, claims::expenses_to_enter(as_sent, *as_class_c), out);
+  return out;
+}
+
+/// Offers expenses only if they give the other payout. None lifts a waiting period, for example.
+std::optional<BillDoubt> diagnosis_doubt(const contracts::DecisionInput& input,
+                                         const contracts::Decision& as_sent) {
+  using contracts::Language;
+  const auto found = claims::uncompared_diagnosis(input, as_sent);
+  if (!found) return std::nullopt;
+  const contracts::Diagnosis& diagnosis = input.payload.diagnoses[found->place];
+  const std::uint64_t if_named = amount_to_approve(found->if_named);
+  const auto money = [&](std::uint64_t amount, Language language) {
+    return contracts::money_text(input.product, amount, language);
+  };
+  BillDoubt out{
+      "diagnosis_not_comparable",
+      fmt::format(
+          "诊断编码 {}（{}）无法与条款所列疾病比较，可请医院改用条款的编码体系，或请医保部门发布"
+          "编码对照表。不属于所列疾病时赔付 {}，属于时赔付 {}",
+          diagnosis.code, diagnosis.system, money(amount_to_approve(as_sent), Language::zh),
+          money(if_named, Language::zh)),
+      fmt::format("the diagnosis {} ({}) cannot be compared with the diseases that the terms name; "
+                  "a corrected bill or a code map settles it. If it is none of them, the claim "
+                  "pays {}; if it is one, {}",
+                  diagnosis.code, diagnosis.system, money(amount_to_approve(as_sent), Language::en),
+                  money(if_named, Language::en))};
+  contracts::Ruling ruling = *input.ruling;
+  ruling.entries.expenses = claims::expenses_to_enter(as_sent, found->if_named);
+  if (other_result(input, ruling) == if_named)
+    add_expenses(input.product, ruling.entries.expenses, out);
+  return out;
+}
+
 }  // namespace
 
 BillDoubt death_doubt() {
@@ -203,31 +260,12 @@ std::vector<BillDoubt> duplicate_doubts(const Comparison& comparison) {
   return out;
 }
 
-std::vector<BillDoubt> self_pay_doubts(const contracts::DecisionInput& input) {
-  using contracts::Language;
-  if (claims::self_pay_items(input.payload).empty()) return {};
+std::vector<BillDoubt> reading_doubts(const contracts::DecisionInput& input) {
   const contracts::Decision as_sent = contracts::decide(input);
-  const auto as_class_c = claims::decision_with_self_pay(input, as_sent);
-  if (!as_class_c || as_class_c->outcome != contracts::Outcome::payable) return {};
-  const auto text = [&](std::uint64_t amount, Language language) {
-    return contracts::money_text(input.product, amount, language);
-  };
-  BillDoubt out{
-      "self_pay_part",
-      fmt::format("有非丙类项目注明了自费金额。按账单所列类别赔付 {}，自费金额按丙类计算则"
-                  "赔付 {}",
-                  text(amount_to_approve(as_sent), Language::zh),
-                  text(amount_to_approve(*as_class_c), Language::zh)),
-      fmt::format("an item that is not of class C has a self-pay part. By its class the "
-                  "claim pays {}; with that part as class C it pays {}",
-                  text(amount_to_approve(as_sent), Language::en),
-                  text(amount_to_approve(*as_class_c), Language::en))};
-  if (amount_to_approve(as_sent) == amount_to_approve(*as_class_c)) {
-    out.text_zh += "，但保单年度的累计金额不同";
-    out.text_en += ", but the sums of the policy year differ";
-  }
-  add_expenses(input.product, claims::expenses_to_enter(as_sent, *as_class_c), out);
-  return {out};
+  std::vector<BillDoubt> out;
+  if (auto doubt = self_pay_doubt(input, as_sent)) out.push_back(*std::move(doubt));
+  if (auto doubt = diagnosis_doubt(input, as_sent)) out.push_back(*std::move(doubt));
+  return out;
 }
 
 std::vector<BillDoubt> missing_entry_doubts(const contracts::DecisionInput& input) {

@@ -26,9 +26,9 @@ BillDoubt unchecked_death_doubt();
 BillDoubt withdrawn_death_doubt();
 std::vector<BillDoubt> duplicate_doubts(const Comparison& comparison);
 
-/// Empty unless counting the self-pay parts of the bill as class C changes what the ruling of
-/// `input` pays.
-std::vector<BillDoubt> self_pay_doubts(const contracts::DecisionInput& input);
+/// What the engine cannot read of the bill, if it changes what the ruling of `input` pays: a self-pay
+/// part, and a diagnosis that cannot be compared with the terms. Requires: `input` has a ruling.
+std::vector<BillDoubt> reading_doubts(const contracts::DecisionInput& input);
 
 /// A ruling settles all doubts of the engine. These are the ones for which it has no entry,
 /// although an entry changes the result. Requires: `input` has a ruling.

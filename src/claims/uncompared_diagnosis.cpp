@@ -1,0 +1,86 @@
+#include "claims/uncompared_diagnosis.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "contracts/adjudication/rules.h"
+
+namespace baolian::claims {
+namespace {
+
+/// Asks the engine as if the ranges were exclusions.
+std::set<std::uint32_t> uncompared_with(const std::vector<contracts::CodeRange>& ranges,
+                                        const contracts::DecisionInput& input) {
+  std::set<std::uint32_t> out;
+  if (ranges.empty()) return out;
+  contracts::Product probe;
+  probe.excluded_diagnoses = ranges;
+  probe = probe.with_comparable_codes(input.engine);
+  contracts::Findings found;
+  contracts::check_codes({probe, {}, {}, input.payload, {}, {}, input.map, {}, input.engine}, {},
+                         found);
+  for (const contracts::DecisionReason& one : found.persons) {
+    if (one.code == contracts::ReasonCode::diagnosis_unmapped) out.insert(one.detail);
+  }
+  return out;
+}
+
+const std::vector<contracts::CodeRange>& named_diagnoses(const contracts::LiabilityTerms& terms,
+                                                         const contracts::TermFacts& facts) {
+  const auto used =
+      std::ranges::find(facts.lists, terms.diagnosis_list, &contracts::UsedList::catalog);
+  return used != facts.lists.end() && used->list ? used->list->entries : terms.diagnoses;
+}
+
+bool has_same_effect(const contracts::Decision& a, const contracts::Decision& b) {
+  const auto differs = [&](const contracts::AccumulatorValue& one) {
+    return a.after.value(one.id) - a.before.value(one.id) !=
+           b.after.value(one.id) - b.before.value(one.id);
+  };
+  return a.outcome == b.outcome && a.granted() == b.granted() && a.reasons == b.reasons &&
+         std::ranges::none_of(a.after.values, differs) &&
+         std::ranges::none_of(b.after.values, differs);
+}
+
+}  // namespace
+
+std::optional<UncomparedDiagnosis> uncompared_diagnosis(const contracts::DecisionInput& input,
+                                                        const contracts::Decision& as_sent) {
+  if (as_sent.outcome != contracts::Outcome::payable) return std::nullopt;
+  const contracts::Product& product = input.product;
+  const auto exempt = uncompared_with(product.policies.waiting_not_for, input);
+  const auto earlier = uncompared_with(product.policies.pre_existing, input);
+  std::set<std::uint32_t> all = exempt;
+  all.insert(earlier.begin(), earlier.end());
+  std::vector<std::size_t> liabilities;
+  for (std::size_t i = 0; i < product.liabilities.size(); ++i) {
+    const auto places = uncompared_with(
+        named_diagnoses(product.liabilities[i].terms, input.settlement.terms), input);
+    if (!places.empty()) liabilities.push_back(i);
+    all.insert(places.begin(), places.end());
+  }
+  if (all.empty()) return std::nullopt;
+
+  contracts::Product naming = product;
+  const auto range_of = [&](std::uint32_t place) {
+    const contracts::Diagnosis& one = input.payload.diagnoses[place];
+    return contracts::CodeRange{one.system, one.code, one.code};
+  };
+  for (const auto place : exempt) naming.policies.waiting_not_for.push_back(range_of(place));
+  for (const auto place : earlier) naming.policies.pre_existing.push_back(range_of(place));
+  for (const std::size_t i : liabilities) {
+    naming.liabilities[i].terms.diagnoses.clear();
+    naming.liabilities[i].terms.diagnosis_list = {};
+  }
+  contracts::DecisionInput named = contracts::with_product(input, naming);
+  std::optional<bool>& history = named.settlement.terms.is_pre_existing;
+  if (!earlier.empty()) history = history.value_or(true);
+  if (!contracts::check_ruling(named)) return std::nullopt;  // its expenses leave no item for them
+  contracts::Decision if_named = contracts::decide(named);
+  if (has_same_effect(if_named, as_sent)) return std::nullopt;
+  return UncomparedDiagnosis{*all.begin(), std::move(if_named)};
+}
+
+}  // namespace baolian::claims

@@ -1,0 +1,114 @@
+"""What a payout depends on and nobody knows goes to an adjuster, and the preview says so (docs/spec/products.md)."""
+from __future__ import annotations
+
+import argparse
+import itertools
+import json
+import sys
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+from support import network
+from support.network import bundles, check
+from support.settlement_files import Json
+from support.settlement_network import Calendar, City, bill, calendar, person_number
+
+HOSPITAL, INSURER, OTHER = "hospital-a", "insurer-0", "insurer-1"
+CLERK, ADJUSTER = f"{HOSPITAL}-registrar", f"{INSURER}-adjuster"
+CHINESE, INTERNATIONAL = "urn:oid:2.16.156.10011.2.3.3.11", "http://hl7.org/fhir/sid/icd-10"
+CANCERS = [{"system": CHINESE, "first": "C00", "last": "C97"}]
+NUMBERS = itertools.count(1)
+
+
+class Scene:
+    def __init__(self, city: City, days: Calendar) -> None:
+        self.city, self.net, self.days = city, city.net, days
+
+    def file(self, content: Json) -> Path:
+        path = self.net.root / f"file-{next(NUMBERS)}.json"
+        path.write_text(json.dumps(content), encoding="utf-8")
+        return path
+
+    def product(self, diagnoses: Any = None, **terms: Any) -> Path:
+        out = bundles.product("full-indemnity") | {"from": "2026-01-01", "to": "2026-12-31", "cover_basis": "discharge"} | terms
+        out["liabilities"][0] |= {"diagnoses": diagnoses} if diagnoses else {}
+        return self.file(out)
+
+    def insure(self, product: Path, *covers: tuple[str, str], person: str = "", insurer: str = INSURER) -> str:
+        person, published = person or person_number(next(NUMBERS)), self.city.publish(insurer, product)
+        for cover in covers or [("2026-01-01", "2026-12-31")]:
+            self.city.enrol(insurer, published, [person], *cover)
+        return person
+
+    def bill(self, person: str, first: str, last: str, system: str = CHINESE) -> Json:
+        items = [{"name": "drug", "class": "C", "amount": "1000"}]
+        out = bill(f"ZY-{next(NUMBERS)}", person, {"from": first, "to": last, "invoices": [{"number": "1", "public": "0", "items": items}]})
+        bundles.resources(out, "Condition")[0]["code"]["coding"] = [{"system": system, "code": "C34.101"}]
+        return out
+
+    def go_to(self, month: int, day: int) -> None:
+        self.days.go_to(date(2026, month, day))
+        self.city.wait("blocks after the jump", lambda: self.city.try_to_ask(CLERK, "/v1/counter/cover", {"person": {"value": "999999198504040044"}})[0])
+
+    def preview(self, bundle: Json) -> Json:
+        self.city.follow(HOSPITAL, INSURER)
+        return self.city.ask(CLERK, "/v1/counter/preview", bundle)
+
+    def report(self, bundle: Json) -> str:
+        return self.city.settle(HOSPITAL, bundle, anyway=True)["stay"]
+
+    def payer(self, stay: str, state: str) -> Json:
+        def probe() -> Json | None:
+            found = self.city.ask(CLERK, f"/v1/stays/{stay}")["payers"][0]
+            return found if found["state"] == state else None
+
+        return self.city.wait(f"the payer is {state}", probe)
+
+    def doubt(self, claim: str) -> Json:
+        self.city.follow(INSURER, HOSPITAL)
+        return self.city.ask(ADJUSTER, f"/v1/claims/{claim}/options", {})["doubts"][0]
+
+    def review(self, claim: str, *options: str, fine: tuple[int, ...] = (0,)) -> Json:
+        return self.net.cli(ADJUSTER, "claim", "review", claim, "--reason=checked", *options, fine=fine)
+
+    def recomputes(self, claim: str) -> None:
+        self.city.follow(INSURER, HOSPITAL)
+        answer = self.city.ask(ADJUSTER, f"/v1/claims/{claim}/recompute", {})
+        check(answer["holds"] and answer["decisions"], answer)
+
+
+def other_code_system(scene: Scene, person: str) -> None:
+    check(scene.payer(scene.report(scene.bill(person, "2026-03-01", "2026-03-02")), "agreed")["pays_fen"] == 1000_00, "the system of the terms")
+    bundle = scene.bill(person, "2026-04-01", "2026-04-02", INTERNATIONAL)
+    check(scene.preview(bundle)["payers"][0]["state"] == "person_decides", "the preview does not promise 0.00")
+    stay = scene.report(bundle)
+    claim = scene.payer(stay, "person_decides")["claim"]
+    doubt = scene.doubt(claim)
+    check(doubt["code"] == "diagnosis_not_comparable" and "1,000.00 CNY for liability 1" in doubt["text_en"], doubt)
+    check("cannot be compared" in scene.review(claim, "--pay-nothing", fine=(1, 2))["message"], "nobody pays 0.00 unawares")
+    check(scene.review(claim, "--expense=1=1000.00")["payable_fen"] == 1000_00, "the adjuster pays")
+    scene.payer(stay, "agreed")
+    scene.recomputes(claim)
+
+
+def test(_make: Any, options: argparse.Namespace) -> None:
+    with calendar(options, date(2025, 12, 31)) as days:
+        city = City(options, 2, dict.fromkeys((HOSPITAL, "hospital-b"), "hospital"))
+        network.NODES[:] = city.nodes
+        try:
+            city.start()
+            scene = Scene(city, days)
+            with_cancer = scene.insure(scene.product(CANCERS))
+            scene.go_to(6, 10)
+            other_code_system(scene, with_cancer)
+        except network.Failed:
+            print(*(f"--- {name}\n{city.net.tail(name)}" for name in (INSURER, HOSPITAL)), sep="\n")
+            raise
+        finally:
+            city.close(options.keep)
+
+
+if __name__ == "__main__":
+    network.main(test)
