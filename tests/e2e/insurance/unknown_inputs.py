@@ -93,6 +93,47 @@ def other_code_system(scene: Scene, person: str) -> None:
     scene.recomputes(claim)
 
 
+def publish_unsent_list(scene: Scene) -> str:
+    """The second version is lost before the insurer has it. Returns a person whose product names the list."""
+    city, net = scene.city, scene.net
+
+    def publish(last: str) -> Json:
+        entries = [{"system": "", "first": "C00", "last": last}]
+        return net.cli(f"{OTHER}-registrar", "catalog", "publish", scene.file({"kind": "diagnoses", "name": {"zh": "重疾", "en": "serious"}, "entries": entries}))
+
+    named = publish("C20")["catalog"]
+    city.follow(INSURER, OTHER)
+    person = person_number(next(NUMBERS))
+    product = city.wait("the list arrives", lambda: net.cli(ADJUSTER, "product", "publish", scene.product(named), "--foreign-lists", fine=(0, 1, 2, 3)).get("product"))
+    city.enrol(INSURER, product, [person], "2026-01-01", "2026-12-31")
+    known = set((net.data(OTHER) / "contents").iterdir())
+    net.kill(INSURER)
+    publish("C97")
+    for file in set((net.data(OTHER) / "contents").iterdir()) - known:
+        if b"C97" in file.read_bytes() and b"serious" in file.read_bytes():
+            for name in city.nodes:
+                (net.data(name) / "contents" / file.name).unlink(missing_ok=True)
+    net.start(INSURER)
+    return person
+
+
+def missing_list(scene: Scene, person: str) -> None:
+    """Version 1 would pay 0.00 for a disease that version 2 covers."""
+    stay = scene.report(scene.bill(person, "2026-03-01", "2026-03-02"))
+    claim = scene.payer(stay, "no_answer")["claim"]
+    scene.city.wait("the insurer says why it waits",
+                    lambda: "has not arrived" in json.dumps(scene.city.try_to_ask(ADJUSTER, f"/v1/claims/{claim}/explanation")))
+    scene.go_to(6, 12)
+    check(scene.city.claim(INSURER, claim)["state"] == "opened", "the claim waits on the second day")
+    scene.go_to(6, 14)
+    scene.payer(stay, "person_decides")
+    check(scene.doubt(claim)["code"] == "content_missing", "the adjuster is told")
+    check("has not arrived" in scene.review(claim, "--expense=1=1000.00", fine=(1, 2))["message"], "and must confirm it")
+    check(scene.review(claim, "--expense=1=1000.00", "--anyway")["payable_fen"] == 1000_00, "the adjuster can pay")
+    scene.payer(stay, "agreed")
+    scene.recomputes(claim)
+
+
 def test(_make: Any, options: argparse.Namespace) -> None:
     with calendar(options, date(2025, 12, 31)) as days:
         city = City(options, 2, dict.fromkeys((HOSPITAL, "hospital-b"), "hospital"))
@@ -101,8 +142,10 @@ def test(_make: Any, options: argparse.Namespace) -> None:
             city.start()
             scene = Scene(city, days)
             with_cancer = scene.insure(scene.product(CANCERS))
+            with_list = publish_unsent_list(scene)
             scene.go_to(6, 10)
             other_code_system(scene, with_cancer)
+            missing_list(scene, with_list)
         except network.Failed:
             print(*(f"--- {name}\n{city.net.tail(name)}" for name in (INSURER, HOSPITAL)), sep="\n")
             raise

@@ -3,6 +3,7 @@
 
 #include "contracts/calendar.h"
 #include "contracts/policies/state.h"
+#include "node/claims/decisions/missing_contents.h"
 #include "node/hospital_node.h"
 #include "node/insurance/products/pre_existing_query.h"
 #include "support/catch.h"
@@ -87,15 +88,22 @@ constexpr std::uint64_t kTermsDayMs = 24 * 3'600'000ULL;
 
 }  // namespace
 
-TEST_CASE("terms: a version of a list that never arrives stops nothing", "[terms]") {
+TEST_CASE("terms: no older version of a list replaces a missing one", "[terms]") {
   CaseWithTerms one;
   one.publish(2, "");
   ++one.file.payload.discharged_day;
   one.file.claim.opened_at = one.node.clock();
-  CHECK(one.terms().error().code == Errc::not_found);
-  CHECK(check_maps(one.node.services(), *one.contents, one.node.clock()).has_value());
-  one.node.move_clock(kMapOnItsWayMs + 1);
-  CHECK(one.terms()->lists.at(0).catalog_version == 1);
+  one.node.move_clock(kContentWaitMs - kTermsDayMs);
+  one.file.settlement.terms = one.terms().value();
+  CHECK(one.file.settlement.terms.lists.empty());
+  CHECK_FALSE(await_contents(one.file, one.node.clock()).has_value());
+  CHECK(await_contents(one.file, one.node.clock() + kTermsDayMs).has_value());
+  CHECK(doubt_of_contents(one.file).has_value());
+  CHECK(one.holds(one.file.settlement.terms));
+  one.publish(2, "K36");
+  CHECK_FALSE(one.holds(one.file.settlement.terms));
+  one.file.settlement.terms = one.terms().value();
+  CHECK_FALSE(doubt_of_contents(one.file).has_value());
 }
 
 TEST_CASE("terms: only policies that began make the cover unbroken", "[terms]") {

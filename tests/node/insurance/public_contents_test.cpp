@@ -17,27 +17,31 @@ namespace keys = contracts::keys;
 
 constexpr std::uint64_t kMinuteMs = 60'000;
 
-TEST_CASE("code maps: decisions wait only for institutions that send them", "[contents]") {
+TEST_CASE("code maps: no older one replaces a missing one", "[contents]") {
   test::HospitalNode node;
   const auto contents = PublicContents::open(node.path("contents")).value();
-  const auto publish = [&](std::uint64_t number, const InstitutionId& publisher) {
-    const contracts::CatalogState state{{}, publisher, numbered<Hash>(number), node.clock()};
-    node.write(keys::catalog(numbered<CatalogId>(number), 1), state);
+  contracts::CodeMap codes;
+  codes.source.system = "urn:clinical";
+  codes.target.system = "urn:insurance";
+  codes.name = {"对照", "map"};
+  codes.provenance = "made for this test";
+  const Hash here = contents->put(encode(codes)).value();
+  const auto publish = [&](std::uint64_t id, std::uint32_t version, const Hash& content) {
+    node.write(keys::catalog(numbered<CatalogId>(id), version),
+               contracts::CatalogState{{}, node.insurer(), content, node.clock()});
+    node.move_clock(60 * kMinuteMs);
   };
-  // A claim that was opened now.
-  const auto wait_for_maps = [&] { return check_maps(node.services(), *contents, node.clock()); };
-  CHECK(wait_for_maps().has_value());
-  publish(1, node.insurer());
-  CHECK_FALSE(wait_for_maps().has_value());
-  node.move_clock(11 * kMinuteMs);
-  CHECK(wait_for_maps().has_value());
-
-  publish(2, node.insurer());
-  CHECK(wait_for_maps().has_value());
-  publish(3, node.self());
-  CHECK_FALSE(wait_for_maps().has_value());
-  const TimeMs long_ago{node.clock().value - 11 * kMinuteMs};
-  CHECK(check_maps(node.services(), *contents, long_ago).has_value());
+  const auto chosen = [&](const std::string& system) {
+    CaseFile file;
+    file.payload.diagnoses.emplace_back().system = system;
+    choose_map(node.services(), *contents, file);
+    return file.missing_map ? std::nullopt : std::optional(file.map_hash);
+  };
+  publish(1, 1, here);
+  publish(1, 2, numbered<Hash>(2));
+  CHECK_FALSE(chosen("urn:clinical").has_value());
+  publish(1, 3, here);
+  CHECK((chosen("urn:clinical") == here && chosen("urn:other") == Hash{}));
 }
 
 TEST_CASE("code maps: any coding of a diagnosis selects one, in any spelling", "[contents]") {
@@ -165,7 +169,7 @@ TEST_CASE("public files: a missing one is fetched, and stops nothing", "[content
   CHECK_FALSE(listed("regions").at(0).is_here);
   CHECK(public_files(node.services().state(), *contents, "regions", node.self()).empty() ==
         !is_own);
-  CHECK(check_maps(node.services(), *contents, node.clock()).has_value());
+  CHECK(published_maps(node.services()).empty());
 
   std::set<InstitutionId> asked;
   node.on_sent = [&](const InstitutionId& to, const Bytes&) { asked.insert(to); };

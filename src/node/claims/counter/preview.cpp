@@ -92,9 +92,9 @@ class PreviewRound {
     const contracts::PolicyState& policy = payer.cover.policy;
     const auto terms = payer.product
                            ? public_terms(services, parts_.contents, *payer.product, policy,
-                                          file_.payload, services.self, services.clock())
+                                          file_.payload, services.self)
                            : Result<contracts::TermFacts>(fail(Errc::not_found, "no product"));
-    if (!terms || (payer.product->needs_version_3() && file_.engine < 4)) {
+    if (!terms || file_.missing_map || (payer.product->needs_version_3() && file_.engine < 4)) {
       return set_reason(out, {{"本节点尚无法使用该产品的条款",
                                "this node cannot use the terms of the product yet"}});
     }

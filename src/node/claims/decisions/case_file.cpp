@@ -9,6 +9,7 @@
 #include "contracts/adjudication/explain.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/calendar.h"
+#include "contracts/membership/membership.h"
 #include "core/normalized_text.h"
 #include "node/claims/decisions/term_facts.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -136,6 +137,21 @@ std::optional<std::pair<std::string, std::string>> owed_explanations(
   return std::nullopt;
 }
 
+/// A map that never comes is given up when its publisher replaces it, or may not act any more.
+bool is_awaited(const Services& services, const contracts::CatalogState& map) {
+  const ledger::StateReader& state = services.state();
+  if (!contracts::may_act(contracts::standing_of(state, map.publisher))) return false;
+  bool out = false;
+  ledger::for_each_row(state, to_bytes("catalog/"), [&](const ledger::KeyValue& row) {
+    const auto one = decode<contracts::CatalogState>(row.value);
+    if (!one || one->content != map.content) return;
+    const BytesView id = BytesView(row.key).last(CatalogId::kSize + sizeof(std::uint32_t));
+    const auto versions = catalog_versions(state, CatalogId::from(id.first(CatalogId::kSize)));
+    out = out || (!versions.empty() && versions.back().content == map.content);
+  });
+  return out;
+}
+
 }  // namespace
 
 bool is_paper(const contracts::BillSupplement& supplement) {
@@ -228,24 +244,6 @@ std::vector<contracts::CatalogState> published_maps(const Services& services) {
   return out;
 }
 
-Result<void> check_maps(const Services& services, const PublicContents& contents, TimeMs opened) {
-  // Block time stops while the chain is idle, so the node's clock counts too.
-  const TimeMs now =
-      std::max(services.clock(), services.chain.header(services.chain.height())->timestamp);
-  if (opened + kMapOnItsWayMs < now) return ok();
-  std::set<InstitutionId> expected;
-  std::set<InstitutionId> unreliable;  // otherwise one institution could stop all decisions
-  for (const auto& one : published_maps(services)) {
-    if (contents.contains(one.content)) continue;
-    const bool is_lost = one.published_at + kMapOnItsWayMs < now;
-    (is_lost ? unreliable : expected).insert(one.publisher);
-  }
-  if (std::includes(unreliable.begin(), unreliable.end(), expected.begin(), expected.end())) {
-    return ok();
-  }
-  return fail(Errc::not_found, "a code map that was published a moment ago is not here yet");
-}
-
 void choose_map(const Services& services, const PublicContents& contents, CaseFile& file) {
   // A map for a further coding must not displace the one for the bill's main system.
   std::array<std::set<std::string>, 2> first_and_further;
@@ -257,11 +255,16 @@ void choose_map(const Services& services, const PublicContents& contents, CaseFi
   }
   const auto maps = published_maps(services);
   for (const std::set<std::string>& systems : first_and_further) {
+    if (systems.empty()) continue;
     for (const auto& one : maps) {
       const auto system = contents.source_system(one.content);
-      if (!system || !systems.contains(normalized(*system))) continue;
-      auto map = contents.code_map(one.content, file.payload);
-      if (!map) continue;
+      if (system && !systems.contains(normalized(*system))) continue;
+      auto map = system ? contents.code_map(one.content, file.payload) : system.error();
+      if (!map && !is_awaited(services, one)) continue;
+      if (!map) {
+        file.missing_map = one;
+        return;
+      }
       file.map_hash = one.content;
       file.map = *std::move(map);
       return;

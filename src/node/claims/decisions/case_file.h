@@ -37,6 +37,7 @@ struct CaseFile {
   TimeMs enrolled_at{};                        ///< the time of `policy.enrolled_day`
   std::optional<claims::PayoutTerms> terms{};  ///< if the hospital was asked and has answered
   bool has_bill = true;
+  std::optional<contracts::CatalogState> missing_map{};  ///< it may be due, and has not arrived
 
   contracts::DecisionInput input(std::vector<contracts::InvoiceBalance> standings,
                                  contracts::Accumulators accumulators,
@@ -90,12 +91,8 @@ inline constexpr std::uint64_t kFactsBytesMax = 4 * 1024 * 1024;
 
 /// Published code maps: the bureau's before those of others, then the newest first.
 std::vector<contracts::CatalogState> published_maps(const Services& services);
-/// Returns: Errc::not_found while a recently published code map has not arrived. A bill that is
-/// decided without it could be decided differently. Maps of an institution that never sent an
-/// earlier one are not waited for, and a claim waits at most kMapOnItsWayMs after it was opened:
-/// otherwise one institution could stop all decisions with a new map every few minutes.
-Result<void> check_maps(const Services& services, const PublicContents& contents, TimeMs opened);
-/// Selects the newest code map for a code system in which the bill states diagnoses.
+/// Selects the newest code map for a code system in which the bill states diagnoses. Only its content
+/// tells the system of a map. So if one that would come first is missing, none is selected.
 void choose_map(const Services& services, const PublicContents& contents, CaseFile& file);
 
 /// The texts for the insured person about the claim's decision of this number: Chinese, English.

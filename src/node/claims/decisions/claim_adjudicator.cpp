@@ -13,6 +13,7 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/claims/decisions/claim_index.h"
+#include "node/claims/decisions/missing_contents.h"
 #include "node/claims/decisions/standing_decisions.h"
 #include "node/claims/decisions/term_facts.h"
 #include "node/claims/desk/missing_facts.h"
@@ -587,8 +588,6 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
     const contracts::MemberState* person, Height look, const std::vector<std::string>& diagnoses) {
   using contracts::ReasonCode;
   Draft out;
-  const auto claim = contracts::find_claim(services_.state(), id);
-  TRY(check_maps(services_, contents_, claim ? claim->opened_at : TimeMs{}));
   TRY(out.file, open_case(services_, contents_, id, person, look));
   choose_map(services_, contents_, out.file);
   if (!out.file.differences.empty()) {
@@ -601,6 +600,7 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
   }
   claimants_.keep_later(id, out.file.payload.person.value);  // complete() syncs
   TRY(contracts::Accumulators accumulators, open_all(out));
+  if (!ruling) TRY(await_contents(out.file, services_.clock()));
   out.kept.file.ruling = ruling;
   TRY(ruling ? add_choice(out, accumulators, diagnoses) : add_history(out));
   TRY(const bool is_outdated, ruling ? Result<bool>(false) : carry_ruling(out, accumulators));
@@ -649,7 +649,6 @@ Result<void> ClaimAdjudicator::complete(Draft& draft) const {
 
 Result<void> ClaimAdjudicator::open_sums(CaseLook& look, const contracts::MemberState& adjuster) {
   TRY(check_reported(look.file));
-  TRY(check_maps(services_, contents_, look.file.claim.opened_at));
   choose_map(services_, contents_, look.file);
   Draft drafted;
   drafted.file = look.file;

@@ -25,8 +25,8 @@ namespace baolian::node {
 /// H("public" || bytes).
 Hash public_hash(BytesView bytes);
 
-/// Claims wait this long for a code map or list that was just published. Then it counts as lost,
-/// for example because its publisher does not exist any more.
+/// A content that is still missing after this time is a warning of the node. An audit accepts that a
+/// decision lacks a younger code map.
 inline constexpr std::uint64_t kMapOnItsWayMs = 10 * 60'000;
 
 /// Threads: safe for concurrent use.

@@ -13,6 +13,7 @@
 #include "node/claims/cases/death_warnings.h"
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/decisions/claim_index.h"
+#include "node/claims/decisions/missing_contents.h"
 #include "node/claims/decisions/term_facts.h"
 #include "node/claims/desk/missing_facts.h"
 #include "node/claims/years/held_years.h"
@@ -248,6 +249,7 @@ Result<Comparison> ClaimAdjudicator::compare_bill(const CaseFile& file, bool for
 /// it uses up a deductible, and its payout may always fall.
 Result<bool> ClaimAdjudicator::has_bill_doubt(const Draft& draft,
                                               const contracts::DecisionInput& input) {
+  if (doubt_of_contents(draft.file)) return true;
   if (draft.decision.outcome == Outcome::payable && may_facts_differ(services_, draft.file, input))
     return true;
   if (draft.standing && !draft.file.settlement.is_corrected) {
@@ -380,6 +382,8 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
   out.doubts = ruling_doubts(input, earlier_ruling(drafted, adjuster));
   std::ranges::move(reading_doubts(input), std::back_inserter(out.doubts));
   std::ranges::move(missing_entry_doubts(input), std::back_inserter(out.doubts));
+  if (const auto doubt = doubt_of_contents(drafted.file); doubt && pays)
+    out.doubts.push_back(*doubt);
   if (drafted.needs_choice) {
     out.doubts.push_back(
         {"diagnosis_not_chosen", "赔付金额取决于有歧义的诊断，请先认定诊断",

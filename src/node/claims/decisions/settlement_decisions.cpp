@@ -238,8 +238,7 @@ contracts::EarlierPayer payer_of(const Services& services, const PublicContents&
   if (!policy || !product) return out;
   auto content = contents.product(product->content);
   if (!content) return out;
-  auto terms = public_terms(services, contents, *content, *policy, file.payload, claim.reporter,
-                            file.claim.opened_at);
+  auto terms = public_terms(services, contents, *content, *policy, file.payload, claim.reporter);
   if (!terms) return out;
   out.terms = as_earlier_payer(*content, *std::move(terms));
   out.content = product->content;

@@ -8,6 +8,7 @@
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
 #include "crypto/signing.h"
+#include "node/claims/decisions/missing_contents.h"
 #include "node/persons/pseudonyms/policy_days.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
@@ -43,18 +44,29 @@ std::shared_ptr<const contracts::CodeList> usable_list(const PublicContents& con
   return list && (*list)->kind == version.kind ? *list : nullptr;
 }
 
-Result<UsedList> list_on(const Services& services, const PublicContents& contents,
-                         const CatalogId& id, std::uint32_t day, TimeMs needed_at) {
+/// The version that is due on this day; nullopt while it is missing.
+std::optional<UsedList> list_on(const Services& services, const PublicContents& contents,
+                                const CatalogId& id, std::uint32_t day) {
   const std::vector<CatalogState> versions = catalog_versions(services.state(), id);
-  for (std::uint32_t number = version_on(services, versions, day); number > 0; --number) {
-    const CatalogState& one = versions[number - 1];
-    if (auto list = usable_list(contents, one)) {
-      return UsedList{id, number, one.content, std::move(list)};
-    }
-    if (services.clock() < needed_at + kMapOnItsWayMs) break;
+  const std::uint32_t number = version_on(services, versions, day);
+  auto list = number > 0 ? usable_list(contents, versions[number - 1]) : nullptr;
+  if (!list) return std::nullopt;
+  return UsedList{id, number, versions[number - 1].content, std::move(list)};
+}
+
+/// public_terms() without the lists that are missing.
+TermFacts arrived_terms(const Services& services, const PublicContents& contents,
+                        const contracts::Product& product, const contracts::PolicyState& policy,
+                        const contracts::ClaimPayload& bill, const InstitutionId& reporter) {
+  TermFacts out;
+  out.premium_class = policy.premium_class;
+  out.reporter = reporter;
+  out.reporter_name = institution_name(services.state(), reporter);
+  for (const CatalogId& id : product.lists()) {
+    if (auto list = list_on(services, contents, id, service_day(product, bill)))
+      out.lists.push_back(*std::move(list));
   }
-  return fail(Errc::not_found, "the list " + id.hex().substr(0, 12) +
-                                   " that the product names has not arrived from its publisher");
+  return out;
 }
 
 bool does_list_count(const Services& services, const PublicContents& contents, const UsedList& used,
@@ -156,8 +168,8 @@ Result<std::uint64_t> benefit_by_bill(const Services& services, const PublicCont
   const contracts::RecordRef record{claim.payload.record, content.payload_version};
   TRY(const auto plain, services.access.open_claim(content.claim, {record}, /*person=*/nullptr));
   TRY(const contracts::ClaimPayload bill, contracts::decode_bill(plain.front().view()));
-  TRY(const TermFacts terms,
-      public_terms(services, contents, product, policy, bill, claim.reporter, claim.opened_at));
+  const TermFacts terms = arrived_terms(services, contents, product, policy, bill, claim.reporter);
+  if (services.clock() < claim.opened_at + kContentWaitMs) TRY(check_lists_arrived(product, terms));
   std::optional<contracts::CodeMap> map;
   if (!content.map.is_zero()) {
     TRY(map, contents.code_map(content.map, bill));
@@ -190,16 +202,9 @@ std::vector<CatalogState> catalog_versions(const ledger::StateReader& state, con
 Result<TermFacts> public_terms(const Services& services, const PublicContents& contents,
                                const contracts::Product& product,
                                const contracts::PolicyState& policy,
-                               const contracts::ClaimPayload& bill, const InstitutionId& reporter,
-                               TimeMs needed_at) {
-  TermFacts out;
-  out.premium_class = policy.premium_class;
-  out.reporter = reporter;
-  out.reporter_name = institution_name(services.state(), reporter);
-  for (const CatalogId& id : product.lists()) {
-    TRY(UsedList list, list_on(services, contents, id, service_day(product, bill), needed_at));
-    out.lists.push_back(std::move(list));
-  }
+                               const contracts::ClaimPayload& bill, const InstitutionId& reporter) {
+  TermFacts out = arrived_terms(services, contents, product, policy, bill, reporter);
+  TRY(check_lists_arrived(product, out));
   return out;
 }
 
@@ -241,8 +246,8 @@ Result<TermFacts> terms_of_case(const Services& services, const PublicContents& 
   const contracts::ClaimState& claim = file.claim;
   const auto policy = contracts::find_policy(services.state(), claim.policy);
   if (!policy) return fail(Errc::not_found, "the policy is not on the chain");
-  TRY(TermFacts out, public_terms(services, contents, file.product, *policy, file.payload,
-                                  claim.reporter, claim.opened_at));
+  TermFacts out =
+      arrived_terms(services, contents, file.product, *policy, file.payload, claim.reporter);
   TRY(find_unbroken_cover(services, file, *policy, TimeMs{UINT64_MAX}, {}, out));
   return out;
 }
@@ -278,13 +283,18 @@ bool do_public_terms_hold(const Services& services, const PublicContents& conten
                           const CaseFile& file, const contracts::Product& product,
                           const contracts::PolicyState& policy,
                           const contracts::TermFacts& stated) {
+  const std::uint32_t day = service_day(product, file.payload);
+  std::vector<CatalogId> lists = product.lists();
+  std::erase_if(lists, [&](const CatalogId& id) {
+    return std::ranges::count(stated.lists, id, &UsedList::catalog) == 0 &&
+           !list_on(services, contents, id, day);
+  });
   const auto counts = [&](const UsedList& used, const CatalogId& id) {
-    return used.catalog == id &&
-           does_list_count(services, contents, used, service_day(product, file.payload));
+    return used.catalog == id && does_list_count(services, contents, used, day);
   };
   return stated.premium_class == policy.premium_class && stated.reporter == file.claim.reporter &&
          stated.reporter_name == institution_name(services.state(), file.claim.reporter) &&
-         std::ranges::equal(stated.lists, product.lists(), counts);
+         std::ranges::equal(stated.lists, lists, counts);
 }
 
 Result<bool> do_terms_hold(const Services& services, const PublicContents& contents,

@@ -21,14 +21,13 @@ bool has_lost_days(const Services& services, const contracts::ClaimState& claim,
 std::vector<contracts::CatalogState> catalog_versions(const ledger::StateReader& state,
                                                       const CatalogId& id);
 
-/// The facts that any payer of the bill can know: without unbroken cover and history. A version of
-/// a list that is still missing kMapOnItsWayMs after `needed_at` gives way to the one before it, or
-/// its publisher could stop all decisions. Returns: Errc::not_found while a list is missing.
+/// The facts that any payer of the bill can know: without unbroken cover and history. Returns:
+/// Errc::not_found while the due version of a list is missing.
 Result<contracts::TermFacts> public_terms(const Services& services, const PublicContents& contents,
                                           const contracts::Product& product,
                                           const contracts::PolicyState& policy,
                                           const contracts::ClaimPayload& bill,
-                                          const InstitutionId& reporter, TimeMs needed_at);
+                                          const InstitutionId& reporter);
 
 /// Public terms for a later payer, who cannot find this one's earlier policies. So what this one
 /// pays counts as paid after its waiting period.
@@ -45,7 +44,8 @@ void add_unbroken_cover(const ledger::StateReader& state, const contracts::Produ
                         const contracts::PolicyState& policy, const Person& person,
                         contracts::TermFacts& terms);
 
-/// Public terms and unbroken cover. Returns: as public_terms() and Pseudonyms::find().
+/// Public terms and unbroken cover. A list whose due version is missing is left out, and so counts
+/// as empty: see missing_contents.h. Returns: as Pseudonyms::find().
 Result<contracts::TermFacts> terms_of_case(const Services& services, const PublicContents& contents,
                                            const CaseFile& file);
 
@@ -57,7 +57,7 @@ Bytes history_message(const ChainId& chain, const ClaimId& claim, bool is_pre_ex
 bool is_signed_by_bureau(const Services& services, const ClaimId& claim,
                          const HistoryAnswer& answer);
 
-/// Whether public_terms() can have given `stated` for this bill.
+/// Whether a node can have found `stated` for this bill. It may have lacked what this one lacks.
 bool do_public_terms_hold(const Services& services, const PublicContents& contents,
                           const CaseFile& file, const contracts::Product& product,
                           const contracts::PolicyState& policy, const contracts::TermFacts& stated);

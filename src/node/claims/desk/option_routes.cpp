@@ -9,6 +9,7 @@
 #include "ledger/field_limits.h"
 #include "node/claims/cases/ruling_json.h"
 #include "node/claims/decisions/claim_adjudicator.h"
+#include "node/claims/decisions/missing_contents.h"
 #include "node/claims/decisions/term_facts.h"
 #include "node/claims/desk/case_json.h"
 #include "node/claims/desk/claim_questions.h"
@@ -247,6 +248,7 @@ json doubts_json(const Services& services, const CaseLook& look) {
   const DecisionInput accepted = input_of(look, Ruling{ReviewDecision::accept, "…"});
   std::ranges::move(ruling_doubts(accepted, look.earlier_ruling), std::back_inserter(of_node));
   std::ranges::move(reading_doubts(accepted), std::back_inserter(of_node));
+  if (const auto doubt = doubt_of_contents(look.file)) of_node.push_back(*doubt);
   if (look.death) of_node.push_back(*look.death);
   if (const auto doubt = doubt_of_facts(services, look.file, accepted)) of_node.push_back(*doubt);
   json out = bill_doubts_json(of_node);

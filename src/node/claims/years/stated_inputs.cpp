@@ -116,8 +116,8 @@ Result<bool> do_terms_hold_with_due_lists(const Services& services, const Public
                                           DecisionFile decided) {
   const auto policy = contracts::find_policy(services.state(), file.claim.policy);
   if (!policy || !decided.settlement) return false;
-  const auto due = public_terms(services, contents, file.product, *policy, file.payload,
-                                file.claim.reporter, {});
+  const auto due =
+      public_terms(services, contents, file.product, *policy, file.payload, file.claim.reporter);
   if (!due) return false;
   decided.settlement->facts.terms.lists = file.settlement.terms.lists = due->lists;
   TRY(const bool are_right, do_terms_hold(services, contents, file, content, decided));

@@ -93,8 +93,8 @@ bool add_payers_product(const Services& services, const PublicContents& contents
                         contracts::EarlierPayer& payer) {
   const auto product = contents.product(posted.product);
   if (!product) return false;
-  const auto terms = public_terms(services, contents, *product, posted.policy, file.payload,
-                                  file.claim.reporter, {});
+  const auto terms =
+      public_terms(services, contents, *product, posted.policy, file.payload, file.claim.reporter);
   if (!terms) return false;
   payer = {posted.product,
            {posted.policy.from_day, posted.policy.to_day, 0},

@@ -171,7 +171,6 @@ Next ContentExchange::report_missing() {
   return Next::within(kReportEveryMs + wanted_.size() / kContentsPerMs);
 }
 
-/// Claims do not wait for ever: one institution could stop them. So the operator must know.
 std::optional<std::string> ContentExchange::missing_text(TimeMs now) const {
   std::map<InstitutionId, std::size_t> missing;
   for (const auto& [content, wanted] : wanted_) {
@@ -192,8 +191,7 @@ std::optional<std::string> ContentExchange::missing_text(TimeMs now) const {
               institution_name(services_.state(), publisher);
   }
   return "a published product, code map or list has not arrived (" + counts +
-         "); claims are decided by the older code map or list. Ask each publisher to start its "
-         "node";
+         "); claims that may need it wait. Ask each publisher to start its node";
 }
 
 }  // namespace baolian::node
