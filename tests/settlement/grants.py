@@ -37,11 +37,12 @@ def is_same_product(one: Json, other: Json) -> bool:
 @dataclass(eq=False)
 class Cover(Policy):
     run_off_days: int = 0
+    unbroken_from: str = ""
     others: tuple[tuple[str, str], ...] = ()  # the days of the product's other policies
 
     def covers_day(self, bill: Bill, item: Item) -> bool:
         return super().covers_day(bill, item) or (
-            self.run_off_days > 0 and self.first_covered_day <= bill.first_day <= self.last_day < bill.last_day <= later(self.last_day, self.run_off_days)
+            self.run_off_days > 0 and (self.unbroken_from or self.first_covered_day) <= bill.first_day <= self.last_day < bill.last_day <= later(self.last_day, self.run_off_days)
             and not any(first <= bill.last_day <= last for first, last in self.others))
 
 
@@ -50,11 +51,11 @@ def cover_of(name: str, policies: dict[str, Json]) -> Cover:
     terms, product = terms_in(own["file"])
     others = sorted((one["from"], one["last_day"]) for one in policies.values() if one is not own and is_same_product(one, own))
     since = own["from"]
-    for first, last in reversed(others if "renewal_gap_days" in terms else []):
-        if first < since <= later(last, terms["renewal_gap_days"] + 1):
+    for first, last in reversed(others):
+        if first < since <= later(last, terms.get("renewal_gap_days", 0) + 1):
             since = first
     return Cover(name, own["insurer"], product, own["from"], max(own["from"], later(since, product.waiting_days)), own["last_day"],
-                 run_off_days=terms.get("run_off_days", 0), others=tuple(others))
+                 run_off_days=terms.get("run_off_days", 0), unbroken_from=since, others=tuple(others))
 
 
 class YearSums:

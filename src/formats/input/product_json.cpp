@@ -290,6 +290,21 @@ Result<void> read_frame(fhir::StrictObject& object, Product& out) {
   return ok();
 }
 
+/// A renewal without a gap continues the cover. Stored products without the value begin anew with
+/// each policy, so the reader states it. It leaves it out where no term depends on unbroken cover,
+/// so that such a file keeps its hash.
+void add_default_renewal_gap(Product& product) {
+  contracts::PolicyTerms& terms = product.policies;
+  const bool matters =
+      product.waiting_days > 0 || !terms.pre_existing.empty() || product.run_off_days;
+  if (terms.renewal_gap_days || !matters) return;
+  terms.renewal_gap_days = 0;
+  std::erase_if(product.provenance,
+                [](const Provenance& one) { return one.path == "renewal_gap_days"; });
+  product.provenance.push_back(
+      {"renewal_gap_days", contracts::ProvenanceKind::assumed, "the default"});
+}
+
 /// Whether `path` equals `above` or is below it.
 bool lies_under(std::string_view path, std::string_view above) {
   return path.starts_with(above) && (path.size() == above.size() || path[above.size()] == '/');
@@ -550,6 +565,7 @@ Result<Product> read_product_json(std::string_view text, const ListFinder& find_
   TRY(out.policies, read_policy_terms(object, digits));
   TRY(out.provenance, read_list(object, "provenance", read_provenance));
   TRY(object.finish());
+  add_default_renewal_gap(out);
   // This check comes first, because its errors refer to the file. check_field_limits() refers to
   // the canonical form.
   TRY(contracts::check_product(out));

@@ -93,6 +93,13 @@ def other_code_system(scene: Scene, person: str) -> None:
     scene.recomputes(claim)
 
 
+def renewal(scene: Scene, seamless: str, with_gap: str) -> None:
+    """The product's file has a waiting period, and no `renewal_gap_days`."""
+    for person, fen in (seamless, 1000_00), (with_gap, 0):
+        paid = scene.payer(scene.report(scene.bill(person, "2026-04-10", "2026-04-11")), "agreed")
+        check(paid["pays_fen"] == fen, f"in the first days of a renewal: {paid}")
+
+
 def publish_unsent_list(scene: Scene) -> str:
     """The second version is lost before the insurer has it. Returns a person whose product names the list."""
     city, net = scene.city, scene.net
@@ -142,9 +149,12 @@ def test(_make: Any, options: argparse.Namespace) -> None:
             city.start()
             scene = Scene(city, days)
             with_cancer = scene.insure(scene.product(CANCERS))
+            renewed = [scene.insure(scene.product(waiting_days=days_of_waiting), ("2026-01-01", "2026-03-31"), (first, "2026-12-31"))
+                       for days_of_waiting, first in ((30, "2026-04-01"), (31, "2026-04-02"))]
             with_list = publish_unsent_list(scene)
             scene.go_to(6, 10)
             other_code_system(scene, with_cancer)
+            renewal(scene, *renewed)
             missing_list(scene, with_list)
         except network.Failed:
             print(*(f"--- {name}\n{city.net.tail(name)}" for name in (INSURER, HOSPITAL)), sep="\n")

@@ -216,10 +216,8 @@ Result<contracts::TermFacts> tried_terms(input::ProductFile file, std::uint32_t 
   TRY(out.premium_class, tried_class(file.product, options.premium_class));
   if (!options.unbroken_from.empty()) {
     TRY(out.unbroken_from_day, tried_day("--unbroken-from", options.unbroken_from));
-    if (out.unbroken_from_day > from_day || !file.product.policies.renewal_gap_days) {
-      return fail(Errc::bad_argument,
-                  "--unbroken-from needs a product with renewal_gap_days, and "
-                  "a day up to the first day of the policy");
+    if (out.unbroken_from_day > from_day) {
+      return fail(Errc::bad_argument, "--unbroken-from is after the first day of the policy");
     }
   }
   if (!options.pre_existing.empty()) out.is_pre_existing = options.pre_existing == "yes";
