@@ -100,6 +100,22 @@ def renewal(scene: Scene, seamless: str, with_gap: str) -> None:
         check(paid["pays_fen"] == fen, f"in the first days of a renewal: {paid}")
 
 
+def death_in_hospital(scene: Scene, person: str, twice_insured: str) -> None:
+    """The discharge is booked on the day after the death."""
+    net = scene.net
+    persons, request = net.root / "dead.txt", net.root / "death.json"
+    persons.write_text(f"{person}\n{twice_insured}\n", encoding="utf-8")
+    net.cli(f"{INSURER}-registrar", "policy", "end", "--person-file", persons, "--reason=death", "--last-day=2026-06-05", "--form=F-1", "--output", request)
+    scene.city.follow("bureau", INSURER)
+    net.cli("bureau-officer", "policy", "approve", request)
+    net.cli(f"{INSURER}-registrar", "policy", "send", request)
+    for one, last, states in ((person, "05", ["agreed"]), (person, "06", ["person_decides"]), (twice_insured, "06", ["person_decides"] * 2)):
+        preview = scene.preview(scene.bill(one, "2026-06-01", f"2026-06-{last}"))
+        check([payer["state"] for payer in preview["payers"]] == states and preview["complete"] == (last == "05"), preview)
+    scene.report(scene.bill(person, "2026-06-01", "2026-06-06"))
+    scene.city.wait("adjusters get the case", lambda: "cover_ends_in_stay" in json.dumps(scene.city.ask(ADJUSTER, "/v1/cases")))
+
+
 def publish_unsent_list(scene: Scene) -> str:
     """The second version is lost before the insurer has it. Returns a person whose product names the list."""
     city, net = scene.city, scene.net
@@ -151,10 +167,13 @@ def test(_make: Any, options: argparse.Namespace) -> None:
             with_cancer = scene.insure(scene.product(CANCERS))
             renewed = [scene.insure(scene.product(waiting_days=days_of_waiting), ("2026-01-01", "2026-03-31"), (first, "2026-12-31"))
                        for days_of_waiting, first in ((30, "2026-04-01"), (31, "2026-04-02"))]
+            dying = [scene.insure(scene.product(payer_rank=rank)) for rank in (11, 12)]
+            scene.insure(scene.product(payer_rank=40), person=dying[1], insurer=OTHER)
             with_list = publish_unsent_list(scene)
             scene.go_to(6, 10)
             other_code_system(scene, with_cancer)
             renewal(scene, *renewed)
+            death_in_hospital(scene, *dying)
             missing_list(scene, with_list)
         except network.Failed:
             print(*(f"--- {name}\n{city.net.tail(name)}" for name in (INSURER, HOSPITAL)), sep="\n")

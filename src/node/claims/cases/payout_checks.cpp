@@ -9,7 +9,7 @@
 #include "contracts/adjudication/rules.h"
 #include "contracts/calendar.h"
 #include "crypto/hash.h"
-#include "node/claims/cases/cover_end.h"
+#include "node/claims/cases/judged_days.h"
 #include "node/claims/cases/overpayments.h"
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/decisions/term_facts.h"
@@ -250,17 +250,6 @@ std::uint64_t unbroken_from_today(const PolicyYear& year, const PaidClaim& claim
   return terms.unbroken_from_day > 0 ? terms.unbroken_from_day : year.policy.from_day;
 }
 
-/// Whether a later policy of the product pays for a stay that ends on this day.
-bool is_renewed_for(const PolicyYear& year, std::uint64_t discharged) {
-  return std::ranges::any_of(year.of_product, [&](const auto& one) {
-    const contracts::PolicyState& next = one.second;
-    const auto terms =
-        contracts::find_product(year.services.state(), next.product, next.product_version);
-    return next.holds_its_days() && next.from_day <= discharged && discharged <= next.to_day &&
-           terms && terms->cover_basis != CoverBasis::admission;
-  });
-}
-
 void check_cover(const PolicyYear& year, PaidClaim& claim, std::vector<PayoutCase>& out) {
   const std::optional<JudgedDays> days =
       judged_days(claim.decision, year.product.cover_basis, year.policy.from_day);
@@ -281,8 +270,8 @@ void check_cover(const PolicyYear& year, PaidClaim& claim, std::vector<PayoutCas
     add(PayoutCaseKind::paid_without_cover,
         claim.has_no_cover ? std::optional<std::uint64_t>(0) : std::nullopt);
   }
-  if (is_cut_by_end_of_cover(claim.decision, year.product.cover_basis, year.policy) &&
-      !is_renewed_for(year, days->last)) {
+  if (ends_in_stay(year.services.state(), year.product, year.policy, year.of_product,
+                   claim.decision)) {
     add(PayoutCaseKind::cover_ends_in_stay, std::nullopt);
   }
   if (claim.corrects_itself()) return;

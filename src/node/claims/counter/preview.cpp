@@ -9,7 +9,7 @@
 #include "contracts/adjudication/rules.h"
 #include "contracts/adjudication/terms.h"
 #include "contracts/membership/membership.h"
-#include "node/claims/cases/cover_end.h"
+#include "node/claims/cases/judged_days.h"
 #include "node/claims/counter/waiting_reasons.h"
 #include "node/claims/decisions/case_file.h"
 #include "node/claims/decisions/term_facts.h"
@@ -30,6 +30,7 @@ class PreviewRound {
     // A draft has no public settlement yet.
     file_.settlement.is_confirmed = is_confirmed || bill.details.settlement_number.empty();
     choose_map(parts.services, parts.contents, file_);
+    may_have_died_ = death_fault(parts.services, bill).has_value();
   }
 
   std::uint64_t left() const {
@@ -60,11 +61,9 @@ class PreviewRound {
     } else if (!contracts::may_act(contracts::standing_of(parts_.services.state(), insurer))) {
       set_reason(out, {{"该保险公司已被暂停或退出网络", "the insurer is suspended or removed"}});
     } else {
-      judge(payer, out);
+      const auto decision = judge(payer, out);
       if (out.state != PreviewState::agreed && waits_for_.empty()) waits_for_ = payer.insurer_name;
-      // Later payers do not wait for this case.
-      if (out.state == PreviewState::agreed && is_cover_cut_)
-        leave_to_adjuster(out, kCoverEndsInStay);
+      if (decision && out.pays_fen == 0U) mark_end_in_stay(payer, all, *decision, out);
     }
     return out;
   }
@@ -76,17 +75,33 @@ class PreviewRound {
     out.reason_zh = text->zh;
   }
 
-  static void leave_to_adjuster(PreviewPayer& out, const CounterText& why) {
-    out.state = PreviewState::person_decides;
-    out.pays_fen.reset();
-    out.benefit_fen = 0;
-    set_reason(out, why);
+  static std::nullopt_t stop(PreviewPayer& out, const std::optional<CounterText>& reason) {
+    set_reason(out, reason);
+    return std::nullopt;
   }
 
-  void judge(const Payer& payer, PreviewPayer& out) {
+  /// The program grants nothing at once, so later payers do not wait. But adjusters get a case.
+  void mark_end_in_stay(const Payer& payer, const std::vector<Payer>& all,
+                        const contracts::Decision& decision, PreviewPayer& out) const {
+    Policies of_product;
+    for (const Payer& other : all) {
+      if (other.cover.policy.product == payer.cover.policy.product)
+        of_product.emplace_back(other.cover.id, other.cover.policy);
+    }
+    if (!ends_in_stay(parts_.services.state(), file_.product, payer.cover.policy, of_product,
+                      decision))
+      return;
+    out.state = PreviewState::person_decides;
+    out.pays_fen.reset();
+    set_reason(out, outside_cover_text(payer.days.from_day, payer.days.to_day,
+                                       file_.payload.admitted_day, file_.payload.discharged_day));
+  }
+
+  /// Returns the decision of the engine if the insurer was asked.
+  std::optional<contracts::Decision> judge(const Payer& payer, PreviewPayer& out) {
     if (!payer.cover.may_program_read) {
       out.state = PreviewState::person_decides;
-      return set_reason(out, kNoProgramMayRead);
+      return stop(out, kNoProgramMayRead);
     }
     const Services& services = parts_.services;
     const contracts::PolicyState& policy = payer.cover.policy;
@@ -95,8 +110,8 @@ class PreviewRound {
                                           file_.payload, services.self)
                            : Result<contracts::TermFacts>(fail(Errc::not_found, "no product"));
     if (!terms || file_.missing_map || (payer.product->needs_version_3() && file_.engine < 4)) {
-      return set_reason(out, {{"本节点尚无法使用该产品的条款",
-                               "this node cannot use the terms of the product yet"}});
+      return stop(out, {{"本节点尚无法使用该产品的条款",
+                         "this node cannot use the terms of the product yet"}});
     }
     file_.product = *payer.product;
     file_.product.additions.person_above.reset();  // only the insurer knows the payout
@@ -111,31 +126,26 @@ class PreviewRound {
       out.state = decision.outcome == contracts::Outcome::needs_paper
                       ? PreviewState::needs_paper
                       : PreviewState::person_decides;
-      return set_reason(out, waiting_text(decision.reasons));
+      return stop(out, waiting_text(decision.reasons));
     }
     if (claims::decision_with_self_pay(input, decision)) {
       out.state = PreviewState::person_decides;
-      return set_reason(out, kSelfPayPart);
+      return stop(out, kSelfPayPart);
     }
     if (const auto found = claims::uncompared_diagnosis(input, decision)) {
       out.state = PreviewState::person_decides;
-      return set_reason(out,
-                        waiting_text({{contracts::ReasonCode::diagnosis_unmapped, found->place}}));
+      return stop(out, waiting_text({{contracts::ReasonCode::diagnosis_unmapped, found->place}}));
     }
     if (!waits_for_.empty()) {
-      return set_reason(
-          out, {{"须等待在先赔付的" + waits_for_, "waits for an earlier payer, " + waits_for_}});
+      return stop(out,
+                  {{"须等待在先赔付的" + waits_for_, "waits for an earlier payer, " + waits_for_}});
     }
-    is_cover_cut_ = !file_.settlement.grant->has_other_cover &&
-                    is_cut_by_end_of_cover(decision, file_.product.cover_basis, policy);
     ask(payer, *terms, contracts::expense_lines(decision), out);
-    // The report will carry this warning, and then only adjusters make a grant.
-    if (out.pays_fen > 0U && death_fault(services, file_.payload))
-      leave_to_adjuster(out, kMayHaveDied);
-    if (file_.engine < 5) return;
+    if (file_.engine < 5) return decision;
     contracts::Accumulators& counted = stay_expenses_[policy.product];
     counted = contracts::stay_expenses_after(
         {{}, {}, std::make_shared<const contracts::Product>(file_.product), decision, {}, counted});
+    return decision;
   }
 
   void ask(const Payer& payer, const contracts::TermFacts& terms,
@@ -170,6 +180,11 @@ class PreviewRound {
                                                      file_.map ? &*file_.map : nullptr)) {
       return set_reason(out, {{"保险公司的答复与账单不符", "its answer does not fit the bill"}});
     }
+    const auto is_zero = [](std::uint64_t payout) { return payout == 0; };
+    if (may_have_died_ && (answer->benefit > 0 || !std::ranges::all_of(answer->payouts, is_zero))) {
+      out.state = PreviewState::person_decides;  // only adjusters make a grant then
+      return set_reason(out, kMayHaveDied);
+    }
     const std::uint64_t before = left();
     for (std::size_t i = 0; i < left_.size(); ++i) left_[i].balance -= answer->payouts[i];
     out.state = PreviewState::agreed;
@@ -201,9 +216,9 @@ class PreviewRound {
   const EncounterId corrects_;
   std::vector<contracts::InvoiceBalance> left_;
   CaseFile file_;
+  bool may_have_died_ = false;
   std::map<ProductId, contracts::Accumulators> stay_expenses_;
-  std::string waits_for_;      ///< the first payer that would not decide at once
-  bool is_cover_cut_ = false;  ///< of the payer that was asked last
+  std::string waits_for_;  ///< the first payer that would not decide at once
 };
 
 }  // namespace

@@ -1,11 +1,10 @@
-/// Compares the days of a decided stay with the cover, for an insurer's cases and for previews.
+/// What a decision says about the days of its stay and of its cover.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 
-#include "contracts/adjudication/decision.h"
-#include "contracts/policies/state.h"
+#include "node/claims/decisions/term_facts.h"
 
 namespace baolian::node {
 
@@ -24,9 +23,11 @@ struct JudgedDays {
 std::optional<JudgedDays> judged_days(const contracts::Decision& decision,
                                       contracts::CoverBasis basis, std::uint32_t cover_from);
 
-/// Whether the stay began under cover, and the end of that cover cuts its payout. Adjusters then
-/// get a case, unless a renewal covers the discharge.
-bool is_cut_by_end_of_cover(const contracts::Decision& decision, contracts::CoverBasis basis,
-                            const contracts::PolicyState& policy);
+/// Whether the end of cover cuts the payout of a stay that began under cover, so that adjusters get
+/// a case. The insurer asks it of a decision, the counter of a preview. `of_product`: the person's
+/// policies of the product.
+bool ends_in_stay(const ledger::StateReader& state, const contracts::Product& product,
+                  const contracts::PolicyState& policy, const Policies& of_product,
+                  const contracts::Decision& decision);
 
 }  // namespace baolian::node
