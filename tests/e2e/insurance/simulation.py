@@ -83,6 +83,20 @@ def published_sums(actuary, data):
     check(rows == wanted, f"sums: {rows}")
 
 
+def persons_of_a_file(actuary):
+    """Each person bears the deductible once."""
+    product = actuary.file("2026.json", with_terms(**{"from": "2026-01-01", "to": "2026-12-31"}))
+    lines = [line(20000), line(20000, "999999198504040044", day="2026-03-11"), line(20000, day="2026-04-10")]
+    stays = [simulated_bills.as_bundle(number, bill) for number, bill in enumerate(csv.DictReader([HEADING, *lines]))]
+    file = actuary.file("persons.json", stays[0] | {"entry": [{"resource": one} for one in stays]})
+    explain = "--json", "product", "explain", product, "--bill", file
+    paid = [one["payable_minor"] for one in json.loads(actuary.run(*explain))["decisions"]]
+    check(paid == [2800_00, 2800_00, 16000_00], paid)
+    for option in "--expense=1=100.00", "--paid=1=100.00", "--pre-existing=no", "--unbroken-from=2025-01-01":
+        check("several persons" in actuary.run(*explain, option, code=2), option)
+    return product, file, paid
+
+
 def as_explain(actuary):
     """The same bills as a table, as lines of FHIR, as a folder, and one by one in `product explain`."""
     with TABLE.open(encoding="utf-8") as file:
@@ -283,12 +297,15 @@ def test(make, programs):
     actuary.folder.mkdir()
     published_sums(actuary, programs.data)
     as_explain(actuary)
+    product, bills, paid = persons_of_a_file(actuary)
     office_files(actuary)
     doubtful_tables(actuary)
     bad_input(actuary)
     products = options(actuary), adjusters(actuary)
     net.start()
     on_a_node(net, actuary, *products)
+    files = {f"{kind}_base64": base64.b64encode(file.read_bytes()).decode() for kind, file in (("file", product), ("bill", bills))}
+    check([one["payable_fen"] for one in net.post(OFFICER, "/v1/products/check", files)[1]["stays"]] == paid, "the console's sample bills")
 
 
 network.main(test)

@@ -25,6 +25,7 @@
 #include "formats/input/supplement_json.h"
 #include "formats/input/table.h"
 #include "ledger/field_limits.h"
+#include "node/insurance/pricing/tried_years.h"
 
 namespace baolian::cli {
 namespace {
@@ -359,12 +360,24 @@ Result<contracts::CodeMap> tried_map(const ExplainOptions& options,
   return out;
 }
 
+Result<void> check_for_several_persons(const ExplainOptions& options) {
+  if (options.expense.empty() && options.paid.empty() && options.pre_existing_expense.empty() &&
+      options.pre_existing.empty() && options.unbroken_from.empty() &&
+      options.supplements.empty()) {
+    return ok();
+  }
+  return fail(Errc::bad_argument,
+              "the file has bills of several persons. --expense, --paid, --pre-existing, "
+              "--pre-existing-expense, --unbroken-from and --supplement are about one person; "
+              "give a file with that person's bills");
+}
+
 Result<json> explain(const ExplainOptions& options) {
   TRY(const input::ProductFile loaded, input::load_product_file(options.file));
   const Product& product = loaded.product;
   TRY(const contracts::PolicyFacts policy, tried_policy(product, options));
   TRY(const contracts::TermFacts terms, tried_terms(loaded, policy.from_day, options));
-  TRY(auto kept, accumulators(product, options));
+  TRY(const auto sums, accumulators(product, options));
   TRY(auto others, others_paid(product, options));
   TRY(const auto supplements, read_supplements(product, options));
   std::optional<contracts::CodeMap> map;
@@ -383,12 +396,13 @@ Result<json> explain(const ExplainOptions& options) {
   if (engine >= 5) std::ranges::stable_sort(file.discharges, {}, place_of_discharge);
   const Language language = options.language == "zh" ? Language::zh : Language::en;
 
+  node::pricing::TriedYears years(fhir.person_id_systems, sums);
   json decisions = json::array();
   for (const auto& discharge : file.discharges) {
     const auto& payload = discharge.payload;
     contracts::DecisionInput input{.product = product,
                                    .policy = policy,
-                                   .accumulators = kept,
+                                   .accumulators = {},
                                    .payload = payload,
                                    .supplements = supplements,
                                    .invoices = {},
@@ -400,10 +414,9 @@ Result<json> explain(const ExplainOptions& options) {
       input.settlement.earlier = {as_earlier_payer(input)};
     input.settlement.is_confirmed = !payload.details.settlement_number.empty();
     input.settlement.terms = terms;
-    const Decision decision = contracts::decide(input);
-    decisions.push_back(decision_json(product, payload, decision, language));
-    kept = decision.after;
+    decisions.push_back(decision_json(product, payload, years.decide(input), language));
   }
+  if (years.persons() > 1) TRY(check_for_several_persons(options));
   if (!others.empty()) {
     return fail(Errc::bad_argument,
                 "--others-paid: the file has no invoice " + others.begin()->first);
@@ -456,8 +469,8 @@ void add_policy_options(CLI::App& command, ExplainOptions& options) {
 void add_product_explain(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("explain", "Decide the bills of a file under a product");
   command->footer(
-      "Needs no node and changes nothing: what the program would decide, and why. The stays of a\n"
-      "bundle follow each other in one policy year. Without --expense and --paid the year begins\n"
+      "Needs no node and changes nothing: what the program would decide, and why. Each person's\n"
+      "stays follow each other in one policy year. Without --expense and --paid the year begins\n"
       "with the first of them. A bill with a settlement number counts as confirmed by the bureau.\n"
       "\nExamples:\n"
       "  baolian product explain examples/products/full-indemnity.json \\\n"

@@ -9,6 +9,7 @@
 #include "node/consortium/administration/routes.h"
 #include "node/insurance/pricing/payout_curve.h"
 #include "node/insurance/pricing/product_upload.h"
+#include "node/insurance/pricing/tried_years.h"
 #include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
@@ -209,7 +210,7 @@ struct CheckedProduct {
       FIELD(errors, at_most(kTrialStaysMax), "the first of the file, or those of the bill"),
       FIELD(content_base64, at_most(kProductTextMax), "for POST /v1/products; empty if wrong"),
       FIELD(terms, "null if the file is wrong"),
-      FIELD(stays, at_most(kTrialStaysMax), "of the bill, in one policy year"),
+      FIELD(stays, at_most(kTrialStaysMax), "of the bill, in one policy year for each person"),
   };
 };
 
@@ -327,12 +328,12 @@ Result<void> try_bill(const ApiCall& call, const input::ProductFile& upload, Byt
   for (const auto& stay : file.skipped) {
     out.errors.push_back({"bill", stay.encounter_number + ": " + stay.error.context});
   }
-  contracts::Accumulators year;
+  pricing::TriedYears years(genesis.person_id_systems);
   for (const fhir::Discharge& discharge : file.discharges) {
     const auto& payload = discharge.payload;
     contracts::DecisionInput facts{.product = product,
                                    .policy = {product.from_day, product.to_day},
-                                   .accumulators = year,
+                                   .accumulators = {},
                                    .payload = payload,
                                    .supplements = {},
                                    .invoices = {},
@@ -345,8 +346,7 @@ Result<void> try_bill(const ApiCall& call, const input::ProductFile& upload, Byt
       const auto balance = contracts::initial_balance(invoice);
       facts.invoices.push_back({balance ? *balance : 0});
     }
-    const contracts::Decision decision = contracts::decide(facts);
-    year = decision.after;
+    const contracts::Decision decision = years.decide(facts);
     std::uint64_t covered = 0;
     for (const auto& line : decision.lines) {
       if (line.invoice != contracts::kNoInvoice)

@@ -4,7 +4,9 @@
 #include <chrono>
 #include <set>
 
+#include "claims/uncompared_diagnosis.h"
 #include "node/claims/desk/claim_questions.h"
+#include "node/insurance/pricing/tried_years.h"
 
 namespace baolian::node::pricing {
 namespace {
@@ -88,13 +90,6 @@ contracts::Ruling accepting_ruling(const DecisionInput& input) {
   return out;
 }
 
-/// A decision has only the sums that it looked at.
-void keep_sums(contracts::Accumulators& sums, const Decision& decision) {
-  if (decision.outcome != Outcome::payable) return;
-  sums.total_paid = decision.after.total_paid;
-  for (const auto& one : decision.after.values) sums.set(one.id, one.amount);
-}
-
 void count_reasons(const Decision& waiting, BillCounts& counts) {
   ++counts.adjuster;
   std::set<ReasonCode> codes;
@@ -159,6 +154,11 @@ void PolicySimulator::decide_bill(const Bill& bill, const contracts::ClaimPayloa
     if (!policy.declined) policy.declined = policy.accepted;
     input.ruling = accepting_ruling(input);
     decision = contracts::decide(input);
+  } else if (auto found = claims::uncompared_diagnosis(input, decision)) {
+    ++counts.adjuster;
+    ++counts.reasons[ReasonCode::diagnosis_unmapped];
+    if (!policy.declined) policy.declined = policy.accepted;
+    if (found->if_named.granted() > decision.granted()) decision = std::move(found->if_named);
   }
   if (std::ranges::count(decision.reasons, ReasonCode::in_waiting_period,
                          &contracts::DecisionReason::code) > 0) {
