@@ -9,8 +9,8 @@ namespace {
 
 Result<void> check_item(std::size_t count, std::uint16_t item) {
   if (item < count) return ok();
-  return fail(Errc::bad_argument, "the bill has no item " + std::to_string(item) +
-                                      "; items count from 0, and it has " + std::to_string(count));
+  return fail(Errc::bad_argument, "the bill has no item " + std::to_string(item + 1) +
+                                      "; counted from 1, its last one is " + std::to_string(count));
 }
 
 /// A refused return is not deducted, so refusing it alone would pay what the patient got back.
@@ -40,7 +40,7 @@ Result<void> check_refused_returns(const AssembledBill& bill, const RulingEntrie
     return fail(Errc::bad_argument,
                 "a returned item cannot be refused without its charge, because that raises the "
                 "payout: item " +
-                    std::to_string(refused.item));
+                    std::to_string(refused.item + 1));
   }
   return ok();
 }
@@ -123,8 +123,8 @@ Result<void> check_ruling(const DecisionInput& input) {
   for (std::size_t i = 0; i < entries.item_classes.size(); ++i) {
     TRY(check_item(count, entries.item_classes[i].item));
     if (i > 0 && entries.item_classes[i].item == entries.item_classes[i - 1].item) {
-      return fail(Errc::bad_argument,
-                  "item " + std::to_string(entries.item_classes[i].item) + " is given two classes");
+      return fail(Errc::bad_argument, "item " + std::to_string(entries.item_classes[i].item + 1) +
+                                          " is given two classes");
     }
   }
   for (const RefusedItem& refused : entries.refused_items) TRY(check_item(count, refused.item));

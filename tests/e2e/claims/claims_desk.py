@@ -49,7 +49,7 @@ def paper_and_part(net):
     facts.write_text('{"items": [{"item": 0, "class": "A"}]}', encoding="utf-8")
     net.cli(HOSPITAL, "claim", "supplement", claim, "--facts", facts)
     wait(net, claim, "in_review")  # the program leaves it to who asked
-    review = ["claim", "review", claim, "--reason", "已核对说明", "--item-class", "0=C", "--refuse", "1=整形项目", "--anyway"]
+    review = ["claim", "review", claim, "--reason", "已核对说明", "--set-class", "1=C", "--refuse-item", "2=整形项目", "--anyway"]
     shown = net.cli(ADJUSTER, *review, "--preview")
     network.check([one["name"] for one in shown["bill"]["items"]] == ["device", "cosmetics"], f"the items: {shown['bill']}")
     # 20% of 14,000.00 above 6,000.00, 80% of 10,000.00 above 20,000.00.

@@ -51,7 +51,7 @@ def is_listed(one, wanted):
 
 def facts_after_ruling(one):
     take_over(one, FIRST)
-    one.review(FIRST, 6, "--item-class=0=C")
+    one.review(FIRST, 6, "--set-class=1=C")
     one.is_granted(FIRST, 6, 2800)
     supply(one, SECOND, "B", is_refused=True)
     one.report(6, "B", 20000)
@@ -124,7 +124,7 @@ def same_facts_at_once(one):
 def facts_before_confirmed_ruling(one):
     supply(one, SECOND, "B")
     take_over(one, FIRST)
-    one.review(FIRST, 6, "--item-class=0=C", "--anyway")
+    one.review(FIRST, 6, "--set-class=1=C", "--anyway")
     one.is_granted(FIRST, 6, 2800)
     one.review(SECOND, 6, doubt="or made a ruling")
     claim = one.payer(SECOND, 6)["claim"]
@@ -136,8 +136,8 @@ def ruling_after_facts(one):
     supply(one, FIRST, "C")
     one.is_granted(FIRST, 6, 2800)
     take_over(one, SECOND)
-    one.review(SECOND, 6, "--item-class=0=B", doubt="another insurer has got a supplement")
-    one.review(SECOND, 6, "--item-class=0=C", "--pay-nothing", "--anyway")
+    one.review(SECOND, 6, "--set-class=1=B", doubt="another insurer has got a supplement")
+    one.review(SECOND, 6, "--set-class=1=C", "--pay-nothing", "--anyway")
     one.is_granted(SECOND, 6, 0)
     is_listed(one, True)
     one.city.net.cli("hospital-a-registrar", "stay", "rejected", "--close", one.stays[6]["number"])
@@ -148,7 +148,7 @@ def entered_expense(one):
     confirmed_override(one, "--expense=1=20000.00")
 
 
-def confirmed_override(one, entry="--item-class=0=C"):
+def confirmed_override(one, entry="--set-class=1=C"):
     one.city.ask(f"{FIRST}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[FIRST]], "reason": "sample"})
     one.report(6, "B", 20000)
     one.review(FIRST, 6, entry, "--anyway")
@@ -163,29 +163,29 @@ def confirmed_override(one, entry="--item-class=0=C"):
 
 def ruling_after_ruling(one):
     take_over(one, FIRST)
-    one.review(FIRST, 6, "--item-class=0=C")
+    one.review(FIRST, 6, "--set-class=1=C")
     take_over(one, SECOND)
-    one.review(SECOND, 6, "--item-class=0=B", doubt="or made a ruling")
+    one.review(SECOND, 6, "--set-class=1=B", doubt="or made a ruling")
 
 
 def old_entry_after_newer_ruling(one):
     take_over(one, FIRST)
-    one.review(FIRST, 6, "--item-class=0=B", "--pay-nothing")
+    one.review(FIRST, 6, "--set-class=1=B", "--pay-nothing")
     take_over(one, SECOND)
-    one.review(SECOND, 6, "--item-class=0=B", "--anyway")
+    one.review(SECOND, 6, "--set-class=1=B", "--anyway")
     one.is_granted(SECOND, 6, 12600)
     one.report(6, "", 20000, days=("01", "06"))
-    one.review(FIRST, 6, "--item-class=0=C", "--anyway")
+    one.review(FIRST, 6, "--set-class=1=C", "--anyway")
     one.is_granted(FIRST, 6, 2800)
-    one.review(SECOND, 6, "--item-class=0=B", doubt="or made a ruling")
+    one.review(SECOND, 6, "--set-class=1=B", doubt="or made a ruling")
 
 
 def ruling_against_facts(one):
     hold_with_facts(one, "B")
-    one.review(FIRST, 6, "--item-class=0=C", doubt='gives "item 0" another class')
+    one.review(FIRST, 6, "--set-class=1=C", doubt='gives "item 0" another class')
     one.report(6, "A", 20000)
-    one.review(FIRST, 6, "--item-class=0=C", doubt='gives "item 0" another class')
-    one.review(FIRST, 6, "--item-class=0=A", "--pay-nothing")
+    one.review(FIRST, 6, "--set-class=1=C", doubt='gives "item 0" another class')
+    one.review(FIRST, 6, "--set-class=1=A", "--pay-nothing")
     one.is_granted(SECOND, 6, 12600)
 
 
@@ -209,7 +209,7 @@ def facts_that_were_not_applied(one):
 
 def facts_that_were_overridden(one):
     hold_with_facts(one, "B")
-    one.review(FIRST, 6, "--item-class=0=C", "--anyway")
+    one.review(FIRST, 6, "--set-class=1=C", "--anyway")
     one.is_granted(FIRST, 6, 2800)
     supply(one, SECOND, "B")
     one.review(SECOND, 6, doubt="or made a ruling")

@@ -268,7 +268,7 @@ def rulings(net):
     surgery, bed, cosmetic = ("手术", 3000.0, "A", "S1"), ("床位", 200.0, "A", "B1"), ("整形", 500.0, "A", "C1")
     claim = file_claim(net, bill(surgery, cosmetic))
     wait(net, claim, 1, "in_review")
-    net.cli(ADJUSTER, "claim", "review", claim, "--reason", "已核对", "--refuse", "1=整形项目")
+    net.cli(ADJUSTER, "claim", "review", claim, "--reason", "已核对", "--refuse-item", "2=整形项目")
     wait(net, claim, 1)
     send(net, bill(bed, surgery, cosmetic))
     wait(net, claim, 2)
@@ -281,7 +281,7 @@ def rulings(net):
     check("ruling_outdated" in json.dumps(net.cli(ADJUSTER, "claim", "options", claim)["doubts"]), "its item has changed")
     check("waits for a new decision" in net.cli(CLERK, "letter", "deliver", claim, fine=None)["message"], "no letter holds now")
     check(claim not in json.dumps(net.cli(ADJUSTER, "letter", "list")), "and none waits")
-    net.cli(ADJUSTER, "claim", "review", claim, "--reason", "已核对", "--refuse", "2=整形项目", "--anyway")
+    net.cli(ADJUSTER, "claim", "review", claim, "--reason", "已核对", "--refuse-item", "3=整形项目", "--anyway")
     wait(net, claim, 3)
 
     net.cli(OFFICER, "claim", "request-review", claim, "--reference", "R-2")

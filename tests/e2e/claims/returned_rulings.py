@@ -88,12 +88,12 @@ def freed_benefit(one: Patient) -> None:
     one.review(FIRST, 5, BENEFIT)
     one.is_granted(FIRST, 5, 11000)
     one.report(6, "A", 1500, 5000)
-    one.review(FIRST, 6, "--refuse=1=cosmetic")
+    one.review(FIRST, 6, "--refuse-item=2=cosmetic")
     one.is_granted(FIRST, 6, 1400)
     one.report(5, "A")
     one.review(FIRST, 6, BENEFIT, doubt="was refused (cosmetic)")
     one.review(FIRST, 6, "--verdict=decline", doubt="1,400.00")
-    one.review(FIRST, 6, BENEFIT, "--refuse=1=cosmetic")
+    one.review(FIRST, 6, BENEFIT, "--refuse-item=2=cosmetic")
     one.is_granted(FIRST, 6, 11000)
     one.city.ask(f"{FIRST}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[FIRST]], "end": True})
     one.report(6, "A")
@@ -127,7 +127,7 @@ def entered_expense(one: Patient) -> None:
 
 
 def refused_by_both(one: Patient) -> None:
-    refusals = "--refuse=1=cosmetic", "--refuse=2=television"
+    refusals = "--refuse-item=2=cosmetic", "--refuse-item=3=television"
     one.report(5, "C", 20000, 10000, 1000)
     one.review(FIRST, 5, *refusals)
     one.is_granted(FIRST, 5, 2800)
@@ -141,14 +141,14 @@ def refused_by_both(one: Patient) -> None:
 def time_without_cover(one: Patient) -> None:
     """The cover ends on 10 May, and one version of the bill has later days."""
     one.report(5, "C", 20000, 10000)
-    one.review(FIRST, 5, "--refuse=1=cosmetic")
+    one.review(FIRST, 5, "--refuse-item=2=cosmetic")
     one.is_granted(FIRST, 5, 2800)
     one.city.ask(f"{FIRST}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[FIRST]], "end": True})
     one.report(5, "C", 20000, 10000, days=("21", "25"))
     one.is_granted(FIRST, 5, 0)
     one.report(5, "C", 20000, 10000, days=("01", "06"))
     one.review(FIRST, 5, doubt="(cosmetic)")
-    one.review(FIRST, 5, "--refuse=1=cosmetic", "--anyway")  # the item has another day now
+    one.review(FIRST, 5, "--refuse-item=2=cosmetic", "--anyway")  # the item has another day now
     one.is_granted(FIRST, 5, 2800)
 
 
@@ -500,7 +500,7 @@ def test(_network: object, options: argparse.Namespace) -> None:
             plays = [freed_benefit, entered_benefit, entered_expense, refused_by_both, time_without_cover, omitted_for_year, death_in_hospital, death_in_hospital,
                      lambda one: death_after_cover(one, stranger), death_today, corrected_death,
                      lambda one: declined_for_death(one, FIRST, "--verdict=decline"),
-                     lambda one: declined_for_death(one, THIRD, "--refuse=0=died", "--pay-nothing", "--anyway"), death_after_many_mistakes]
+                     lambda one: declined_for_death(one, THIRD, "--refuse-item=1=died", "--pay-nothing", "--anyway"), death_after_many_mistakes]
             with ThreadPoolExecutor(len(patients)) as threads:
                 list(threads.map(lambda play, one: play(one), plays, patients))
             audited_fall(patients[2])

@@ -41,9 +41,9 @@ def review(city: City, claim: str, *entries: str, fine: tuple[int, ...] = (0,)) 
 def unclear_return(city: City) -> None:
     """The product pays 20 % of class C from 6,000, and 80 % from 20,000."""
     claim = in_review(city, stay(0, [item("drug", 30000), item("beauty", 10000)], [item("bed", 20000, "A"), item("drug", -5000)]))
-    refusal = review(city, claim, "--refuse=1=cosmetic", fine=(1, 2))["message"]
+    refusal = review(city, claim, "--refuse-item=2=cosmetic", fine=(1, 2))["message"]
     check("pays 6,800.00" in refusal and "25,000.00 CNY for liability 1" in refusal, refusal)
-    check(review(city, claim, "--refuse=1=cosmetic", "--expense=1=25000.00")["granted_fen"] == 680000, "the return is deducted")
+    check(review(city, claim, "--refuse-item=2=cosmetic", "--expense=1=25000.00")["granted_fen"] == 680000, "the return is deducted")
 
 
 def unknown_class(city: City) -> None:
@@ -53,14 +53,14 @@ def unknown_class(city: City) -> None:
     claim = in_review(city, bundle)
     refusal = review(city, claim, fine=(1, 2))["message"]
     check("lacks its catalogue class" in refusal and "10,800.00" in refusal, refusal)
-    check(review(city, claim, "--item-class=1=A")["granted_fen"] == 280000, "an entered class needs no confirmation")
+    check(review(city, claim, "--set-class=2=A")["granted_fen"] == 280000, "an entered class needs no confirmation")
 
 
 def more_of_a_refused_item(city: City) -> None:
     items = [item("drug", 30000), item("beauty", 10000)]
     policy = policy_of(city, 2)
     city.net.cli(ADJUSTER, "policy", "manual-review", policy, "--reason=sample")
-    check(review(city, in_review(city, stay(2, items)), "--refuse=1=cosmetic")["granted_fen"] == 1080000, "the item is refused")
+    check(review(city, in_review(city, stay(2, items)), "--refuse-item=2=cosmetic")["granted_fen"] == 1080000, "the item is refused")
     city.net.cli(ADJUSTER, "policy", "manual-review", policy, "--end")
     city.follow(HOSPITAL, INSURER)
     in_review(city, stay(2, [*items, item("beauty", 10000, day="2026-03-02")], version=2))

@@ -176,7 +176,7 @@ def newer_desk(ask, net):
     ask(ADJUSTER, "claim", "to-person", claim)
     ask(ADJUSTER, "claim", "cases")
     ask(ADJUSTER, "claim", "bill", claim)
-    review = ["claim", "review", claim, "--reason", "x", "--item-class", "0=C"]
+    review = ["claim", "review", claim, "--reason", "x", "--set-class", "1=C"]
     ask(ADJUSTER, *review, "--preview")
     ask(ADJUSTER, *review)
     wait(lambda: ask(ADJUSTER, "claim", "show", claim)["state"] == "closed")

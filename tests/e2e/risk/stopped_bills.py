@@ -252,7 +252,7 @@ def two_claims(scene: Scene) -> None:
     flag, = refused.has("one flag for the stay", "beds stop open")
     shown = scene.city.ask(OFFICER, f"/v1/risk/flags/{flag['flag']}")
     check(round((shown["due_ms"] - shown["opened_ms"]) / DAY_MS) == 3, f"a later payer waits for three days: {shown}")
-    check(refused.review("--refuse", "0=多收") == 50000 and refused.waits(1), "the second policy does not pay what the adjuster refused")
+    check(refused.review("--refuse-item", "1=多收") == 50000 and refused.waits(1), "the second policy does not pay what the adjuster refused")
     refused.review("--verdict", "decline", payer=1)
     refused.closes(flag, "confirmed", 32000)
     accepted.review()

@@ -119,7 +119,7 @@ std::string invoices_text(const ClaimPayload& bill, const AmountText& amount, co
   std::vector<std::vector<std::string>> rows;
   for (std::size_t i = 0; i < bill.invoices.size(); ++i) {
     const auto& one = bill.invoices[i];
-    rows.push_back({std::to_string(i), text_or_unknown(one.code), one.number, amount(one.total),
+    rows.push_back({std::to_string(i + 1), text_or_unknown(one.code), one.number, amount(one.total),
                     amount(one.basic_pool), amount(one.serious_illness), amount(one.aid),
                     amount(one.other_funds), amount(one.account), amount(one.cash),
                     amount(one.rest)});
@@ -143,7 +143,7 @@ std::string items_text(const ClaimPayload& bill, const AmountText& amount, const
   std::vector<std::vector<std::string>> rows;
   for (std::size_t i = 0; i < bill.items.size(); ++i) {
     const auto& one = bill.items[i];
-    rows.push_back({std::to_string(i), std::to_string(one.invoice),
+    rows.push_back({std::to_string(i + 1), std::to_string(one.invoice + 1),
                     codes_text(one.code, bill.additions.item_codes, i), text_or_unknown(one.name),
                     class_text(one.catalogue_class), quantity_text(one.quantity_millionths),
                     (is_credit(bill, i) ? "-" : "") + amount(one.amount), amount(one.self_pay),

@@ -130,7 +130,7 @@ void add_supplement(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("supplement", "Bring what a claim waits for");
   command->footer(
       "--facts is JSON: classes of items that had none, and lines that were missing; the program\n"
-      "decides on them. Items and invoices count from 0, in the order of the bill:\n"
+      "decides on them. 'item' and 'invoice' are indexes: the numbers of 'claim bill' less 1.\n"
       "  {\"items\": [{\"item\": 0, \"class\": \"C\"}],\n"
       "   \"lines\": [{\"invoice\": 0, \"name\": \"床位费\", \"code\": \"110900001\",\n"
       "              \"amount\": \"75.00\", \"class\": \"B\"}]}\n"

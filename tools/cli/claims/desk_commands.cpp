@@ -28,10 +28,10 @@ std::string review_flags(const json& ruling, const BillMoney& unit) {
     out += fmt::format("--diagnosis '{}' ", one.get<std::string>());
   }
   for (const json& one : ruling["item_classes"]) {
-    out += fmt::format("--item-class {}={} ", number_at(one, "item"), text_at(one, "class"));
+    out += fmt::format("--set-class {}={} ", number_at(one, "item") + 1, text_at(one, "class"));
   }
   for (const json& one : ruling["refused_items"])
-    out += fmt::format("--refuse {}=REASON ", number_at(one, "item"));
+    out += fmt::format("--refuse-item {}=REASON ", number_at(one, "item") + 1);
   for (const json& one : ruling["expenses"]) {
     std::string amount = fhir::format_money(number_at(one, "amount_fen"), unit.minor_digits, "");
     std::erase_if(amount, [](char c) { return c == ',' || c == ' '; });

@@ -66,17 +66,28 @@ Result<Entry> read_entry(const std::string& text, const char* option, const char
   return out;
 }
 
+/// People count a bill's items from 1. The result has the index that the API takes.
+Result<Entry> read_item_entry(const std::string& text, const char* option, const char* example) {
+  TRY(Entry out, read_entry(text, option, example));
+  if (out.number == 0) {
+    return fail(Errc::bad_argument,
+                fmt::format("{}: items count from 1, as 'claim bill' shows them", option));
+  }
+  --out.number;
+  return out;
+}
+
 /// The ruling as the API takes it.
 Result<v1::RulingInput> ruling_body(const ReviewOptions& options, const BillMoney& money) {
   v1::RulingInput out{
       .verdict = options.verdict, .reason = options.reason, .diagnoses = options.diagnoses};
   if (!options.pre_existing.empty()) out.pre_existing = options.pre_existing == "yes";
   for (const std::string& text : options.item_classes) {
-    TRY(const Entry one, read_entry(text, "--item-class", "ITEM=CLASS, such as 3=C"));
+    TRY(const Entry one, read_item_entry(text, "--set-class", "ITEM=CLASS, such as 3=C"));
     out.item_classes.push_back({one.number, one.value});
   }
   for (const std::string& text : options.refused_items) {
-    TRY(const Entry one, read_entry(text, "--refuse", "ITEM=REASON, such as 3=整形项目"));
+    TRY(const Entry one, read_item_entry(text, "--refuse-item", "ITEM=REASON, such as 3=整形项目"));
     out.refused_items.push_back({one.number, one.value});
   }
   for (const std::string& text : options.expenses) {
@@ -368,9 +379,10 @@ void add_entries(CLI::App& command, ReviewOptions& options) {
     // One value each time, so that the claim's id may follow.
     command.add_option(name, values, what)->allow_extra_args(false);
   };
-  add("--item-class", options.item_classes,
+  add("--set-class", options.item_classes,
       "ITEM=CLASS: the catalogue class of an item, A, B or C; may be repeated");
-  add("--refuse", options.refused_items, "ITEM=REASON: pay nothing for an item; may be repeated");
+  add("--refuse-item", options.refused_items,
+      "ITEM=REASON: pay nothing for an item; may be repeated");
   add("--diagnosis", options.diagnoses,
       "CODE=CANDIDATE: what an ambiguous diagnosis means, as 'claim options' lists\n"
       "it; may be repeated");
@@ -395,11 +407,11 @@ void add_review(CLI::App& group, Context& context) {
       "proposal (--proposal, the first one's JSON answer). Whoever enrolled the person cannot "
       "sign.\n"
       "--preview shows the bill and what the ruling would pay, and why; nothing is signed. Items\n"
-      "count from 0, as it shows them.\n\n"
+      "count from 1, as it shows them.\n\n"
       "Examples:\n"
       "  baolian claim review 41d0… --reason 诊断已人工核对 --preview\n"
       "  baolian claim review 41d0… --reason 已核对病历 --diagnosis K80.200=K80.500\n"
-      "  baolian claim review 41d0… --reason 已核对发票 --item-class 3=C --refuse 5=整形项目\n"
+      "  baolian claim review 41d0… --reason 已核对发票 --set-class 3=C --refuse-item 5=整形项目\n"
       "  baolian claim review 41d0… --reason 属于特定药品目录 --expense 2=50000.00\n"
       "  baolian claim review 41d0… --verdict decline --reason 不属于保障范围\n"
       "  baolian claim review 41d0… --proposal first.json");

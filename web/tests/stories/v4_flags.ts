@@ -43,8 +43,8 @@ story('an officer publishes rules, an adjuster works on their flags, and the mon
     'accept',
     '--reason',
     '无适应症',
-    '--refuse',
-    '1=无适应症',
+    '--refuse-item',
+    '2=无适应症',
     '--anyway',
   );
   await waitFor('the saved money', async () => (await net.get(COMPLIANCE, '/v1/risk/report')).total.saved_fen === 80_000);

@@ -46,15 +46,15 @@ std::vector<BillDoubt> dropped_entries(const contracts::DecisionInput& input,
     const auto place = item < earlier.places.size() ? earlier.places[item] : std::nullopt;
     if (!place) {
       out.push_back({"earlier_ruling",
-                     fmt::format("更正前账单中序号为 {} 的项目{}，请在新账单中核对", item, zh),
+                     fmt::format("更正前账单中序号为 {} 的项目{}，请在新账单中核对", item + 1, zh),
                      fmt::format("item {} of the earlier bill {}; check it on the corrected bill",
-                                 item, en)});
+                                 item + 1, en)});
     } else if (std::ranges::none_of(entered, [&](const auto& one) { return one.item == *place; })) {
       const std::string& code = bill.items.at(*place).item->code;
       out.push_back(
           {"earlier_ruling",
-           fmt::format("序号为 {} 的项目（{}）{}，如需维持请重新录入", *place, code, zh),
-           fmt::format("item {} ({}) {}; to keep that, enter it again", *place, code, en)});
+           fmt::format("序号为 {} 的项目（{}）{}，如需维持请重新录入", *place + 1, code, zh),
+           fmt::format("item {} ({}) {}; to keep that, enter it again", *place + 1, code, en)});
     }
   };
   const contracts::RulingEntries& now = input.ruling->entries;
