@@ -45,7 +45,8 @@ enum class ParameterId : std::uint16_t {
   block_weight_max = 10,
   /// Time for the insured person to bring a requested document (`person_paper`).
   person_paper_ms = 11,
-  /// Time for an adjuster to decide a claim in manual review, from the filing (`insurer_review`).
+  /// Time for an adjuster to decide a claim in manual review, from the opening of the bill
+  /// (`insurer_review`).
   insurer_review_ms = 12,
   /// Time for two adjusters to decide after the insured person asks for a review
   /// (`insurer_review`).
