@@ -1,4 +1,4 @@
-/// A diagnosis is in a code range, is not, or cannot be compared with it. The engines know the third
+/// A diagnosis is in a code range, is not, or cannot be compared with it. Engines know the third
 /// answer only for exclusions. For the other terms they take it as "no", so the node must ask.
 #pragma once
 

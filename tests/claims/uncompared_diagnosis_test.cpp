@@ -6,7 +6,7 @@
 namespace baolian::contracts::test::uncompared {
 namespace {
 
-/// A bill of 1,000.00 with a cancer, under terms that name their diseases in the system "insurance".
+/// A bill of 1,000.00 with a cancer, under terms that name diseases in the system "insurance".
 struct Cancer {
   Cancer() {
     one.engine = 5;

@@ -50,6 +50,11 @@ def paper_and_part(net):
     net.cli(HOSPITAL, "claim", "supplement", claim, "--facts", facts)
     wait(net, claim, "in_review")  # the program leaves it to who asked
     review = ["claim", "review", claim, "--reason", "已核对说明", "--set-class", "1=C", "--refuse-item", "2=整形项目", "--anyway"]
+    printed = net.run(net.programs.cli, "--profile", net.profile(ADJUSTER), "claim", "bill", claim).stdout
+    network.check([row.split()[0] for row in printed.splitlines() if "cosmetics" in row] == ["2"], f"items count from 1: {printed}")
+    for item, words in ((0, "count from 1"), (3, "no item 3")):
+        refused = net.cli(ADJUSTER, "claim", "review", claim, "--reason=x", f"--refuse-item={item}=x", fine=(1, 2))
+        network.check(words in refused["message"], refused)
     shown = net.cli(ADJUSTER, *review, "--preview")
     network.check([one["name"] for one in shown["bill"]["items"]] == ["device", "cosmetics"], f"the items: {shown['bill']}")
     # 20% of 14,000.00 above 6,000.00, 80% of 10,000.00 above 20,000.00.

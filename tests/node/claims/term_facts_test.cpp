@@ -3,7 +3,7 @@
 
 #include "contracts/calendar.h"
 #include "contracts/policies/state.h"
-#include "node/claims/decisions/missing_contents.h"
+#include "node/claims/desk/missing_contents.h"
 #include "node/hospital_node.h"
 #include "node/insurance/products/pre_existing_query.h"
 #include "support/catch.h"

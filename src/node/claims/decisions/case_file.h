@@ -91,7 +91,7 @@ inline constexpr std::uint64_t kFactsBytesMax = 4 * 1024 * 1024;
 
 /// Published code maps: the bureau's before those of others, then the newest first.
 std::vector<contracts::CatalogState> published_maps(const Services& services);
-/// Selects the newest code map for a code system in which the bill states diagnoses. Only its content
+/// Selects the newest code map for a code system of the bill's diagnoses. Only its content
 /// tells the system of a map. So if one that would come first is missing, none is selected.
 void choose_map(const Services& services, const PublicContents& contents, CaseFile& file);
 

@@ -25,7 +25,7 @@ namespace baolian::node {
 /// H("public" || bytes).
 Hash public_hash(BytesView bytes);
 
-/// A content that is still missing after this time is a warning of the node. An audit accepts that a
+/// A content that is missing after this time is a warning of the node. An audit accepts that a
 /// decision lacks a younger code map.
 inline constexpr std::uint64_t kMapOnItsWayMs = 10 * 60'000;
 

@@ -8,7 +8,7 @@
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
 #include "crypto/signing.h"
-#include "node/claims/decisions/missing_contents.h"
+#include "node/claims/desk/missing_contents.h"
 #include "node/persons/pseudonyms/policy_days.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"

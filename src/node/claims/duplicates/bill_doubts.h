@@ -26,7 +26,7 @@ BillDoubt unchecked_death_doubt();
 BillDoubt withdrawn_death_doubt();
 std::vector<BillDoubt> duplicate_doubts(const Comparison& comparison);
 
-/// What the engine cannot read of the bill, if it changes what the ruling of `input` pays: a self-pay
+/// What the engine cannot read, if it changes what the ruling of `input` pays: a self-pay
 /// part, and a diagnosis that cannot be compared with the terms. Requires: `input` has a ruling.
 std::vector<BillDoubt> reading_doubts(const contracts::DecisionInput& input);
 

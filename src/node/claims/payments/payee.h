@@ -24,7 +24,7 @@ Result<std::string> named_payee(const Services& services, const PolicyId& policy
 Result<std::string> payee_of_claim(const Services& services, const contracts::ClaimState& claim,
                                    std::string insured);
 
-/// Whether this payee of the policy is under 18 today. The enrolled age counts for an insured person
+/// Whether the policy's payee is under 18 today. The enrolled age counts for an insured person
 /// whose number has no date of birth, until two members name that person as payee.
 Result<bool> is_minor_payee(const Services& services, const PolicyId& policy,
                             const std::string& payee);

@@ -1,4 +1,4 @@
-#include "node/claims/decisions/missing_contents.h"
+#include "node/claims/desk/missing_contents.h"
 
 #include <algorithm>
 #include <string>

@@ -1,4 +1,4 @@
-/// Only the due version of a list or code map decides. The program waits for it, and then leaves the
+/// Only the due version of a list or code map decides. The program waits for it, then leaves the
 /// claim to an adjuster, who decides without it.
 #pragma once
 
