@@ -88,7 +88,9 @@ def persons_of_a_file(actuary):
     product = actuary.file("2026.json", with_terms(**{"from": "2026-01-01", "to": "2026-12-31"}))
     lines = [line(20000), line(20000, "999999198504040044", day="2026-03-11"), line(20000, day="2026-04-10")]
     stays = [simulated_bills.as_bundle(number, bill) for number, bill in enumerate(csv.DictReader([HEADING, *lines]))]
-    file = actuary.file("persons.json", stays[0] | {"entry": [{"resource": one} for one in stays]})
+    texts = [json.dumps(one["entry"]).replace("published-case", f"stay-{number}").replace("uuid:00000001", f"uuid:0000000{number}")
+             for number, one in enumerate(stays)]
+    file = actuary.file("persons.json", stays[0] | {"entry": [entry for text in texts for entry in json.loads(text)]})
     explain = "--json", "product", "explain", product, "--bill", file
     paid = [one["payable_minor"] for one in json.loads(actuary.run(*explain))["decisions"]]
     check(paid == [2800_00, 2800_00, 16000_00], paid)
