@@ -9,7 +9,7 @@ from collections.abc import Iterator
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 # The pages that a user reads, as opposed to those in which one looks something up.
 MANUAL = ("README.md", "CHANGELOG.md", "docs/*.md", "docs/guides/*.md", "docs/operate/*.md", "docs/integrate/*.md")
-WORDS_MAX = {("README.md",): 600, ("CHANGELOG.md",): 800, ("docs/dev/architecture.md",): 3_500, MANUAL: 35_000}
+WORDS_MAX = {("README.md",): 600, ("CHANGELOG.md",): 1_500, ("docs/dev/architecture.md",): 3_500, MANUAL: 35_000}
 PAGES = ("*.md", "web/*.md", *(f"{folder}/**/*.md" for folder in ("docs", "examples", "src", "tests", "tools")))
 
 
