@@ -231,7 +231,8 @@ VALUES = {
     "portal_of_phones": "a member and an address", "telephone": "text",
     "text": "text", "level": "text", "path": "path", "institution_id": "64 hexadecimal digits", "address": "IP address:port",
     "loopback_address": "loopback address:port", "span": "duration", "retention": 'duration or `"forever"`', "command": "command",
-    "syslog_listener": "list of two texts", "log_programs": "list of texts", "addresses": "table",
+    "syslog_listener": "list of two texts", "log_programs": "list of texts", "provider_codes": "list of texts",
+    "addresses": "table",
     "hundredths": "0 to 1,000, with up to two decimals", "true_or_false": "`true` or `false`",
 }
 

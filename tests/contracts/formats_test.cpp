@@ -185,7 +185,7 @@ std::string parameters() {
       {ParameterId::transaction_weight_max, "key writes that a transaction declares at most"},
       {ParameterId::block_weight_max, "key writes that a block's transactions declare at most"},
       {ParameterId::person_paper_ms, "waiting_paper: the person brings the paper"},
-      {ParameterId::insurer_review_ms, "needs_person: a person decides, from the filing"},
+      {ParameterId::insurer_review_ms, "needs_person: a person decides, from the opening"},
       {ParameterId::second_review_ms, "review requested: two persons decide"},
       {ParameterId::insurer_pay_ms, "decided: the insurer pays"},
       {ParameterId::insurer_explain_ms, "decided: the insurer explains what is withheld"},

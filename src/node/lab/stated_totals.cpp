@@ -17,7 +17,8 @@ void StatedTotals::add(const input::TableNotes& notes, const input::SheetRow& ro
   if (says({"小计", "SUBTOTAL"})) return;
   const bool is_total = says({"合计", "总计", "共计", "汇总", "TOTAL"});
   for (std::size_t i = 0; i < notes.width(); ++i) {
-    if (!input::is_any(notes.meaning(i), {"total", "paid_by_basic", "class_c", "other_fund"}))
+    if (!input::is_any(notes.meaning(i),
+                       {"total", "paid_by_basic", "class_c", "other_fund", "above_price_limit"}))
       continue;
     const std::optional<double> fen = pricing::signed_fen(row.cell(i));
     if (!fen) continue;

@@ -206,6 +206,18 @@ def copies_at_one_moment(scene: Scene) -> None:
     check(paying == 1, f"one of three copies is paid, not {paying}")
 
 
+def prescription_over_renewal(scene: Scene) -> None:
+    person = person_number(102)
+    scene.enrol(TOWN, [person], 0, 49)
+    scene.enrol(TOWN, [person], 50, 300)
+
+    def sale(number: int, yuan: int) -> Stay:
+        return Stay(scene.city, person, number, number, kind="pharmacy_sale", at=C).change(number, number, yuan, prescription="CF-1")
+
+    sale(45, 8000).paid("the first sale")
+    check("prescription_filled" in codes(sale(55, 9000).stopped("the prescription under the next policy")), "as filled before")
+
+
 def stay_of_another_insurer(scene: Scene) -> None:
     """The second insurer's cover begins after the first stay, so it has only the chain's day tags."""
     city = scene.city
@@ -285,7 +297,7 @@ def self_pay_part(scene: Scene) -> None:
 
 def test(_make: Any, options: argparse.Namespace) -> None:
     with calendar(options, FIRST_DAY) as days:
-        city = City(options, 2, dict.fromkeys((A, B, C), "hospital"))
+        city = City(options, 2, dict.fromkeys((A, B), "hospital") | {C: "hospital+pharmacy"})
         network.NODES[:] = city.nodes
         try:
             city.start()
@@ -293,7 +305,7 @@ def test(_make: Any, options: argparse.Namespace) -> None:
             days.go_to(FIRST_DAY + timedelta(110))
             probe = {"person": {"value": scene.renewing}}
             city.wait("blocks after the jump", lambda: city.try_to_ask(f"{A}-registrar", "/v1/counter/cover", probe)[0])
-            for story in (copy_from_another_hospital, copies_of_one_hospital, copies_at_one_moment, stay_of_another_insurer,
+            for story in (copy_from_another_hospital, copies_of_one_hospital, copies_at_one_moment, prescription_over_renewal, stay_of_another_insurer,
                           doubts_that_come_and_go, cases_of_copies, honest_stays, self_pay_part):
                 story(scene)
                 print(f"{story.__name__}: ok", flush=True)

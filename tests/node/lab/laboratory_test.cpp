@@ -198,15 +198,15 @@ TEST_CASE("control totals stop a file that differs from the accounts") {
 TEST_CASE("the headings of the national interface name the columns") {
   const auto exact =
       count_lines({2024, {Dimension::sex, Dimension::insurance, Dimension::county}, "", {"330212"}},
-                  "X,P1,2024-03-01,2024-03-02,J18.9,900,400,100,500,70,2,310,330212\n"
-                  "X,P2,2024-03-01,2024-03-02,J18.9,900,400,100,500,70,2,310,330212\n",
+                  "X,P1,2024-03-01,2024-03-02,J18.9,900,400,100,500,70,2,310,330212,30\n"
+                  "X,P2,2024-03-01,2024-03-02,J18.9,900,400,100,500,70,2,310,330212,\n",
                   "certno,psn_no,begndate,enddate,diag_code,medfee_sumamt,hifp_pay,maf_pay,"
-                  "fund_pay_sumamt,fulamt_ownpay_amt,gend,insutype,insu_admdvs\n");
+                  "fund_pay_sumamt,fulamt_ownpay_amt,gend,insutype,insu_admdvs,overlmt_selfpay\n");
   REQUIRE(exact);
   CHECK(exact->counts.front() == 2);
   CHECK(exact->file.total_fen == 180'000);
   CHECK(exact->file.paid_by_basic_fen == 100'000);
-  CHECK(exact->file.class_c_fen == 14'000);
+  CHECK(exact->file.class_c_fen == 17'000);
 }
 
 TEST_CASE("doubts name misspelled counties, but reveal no rare county or diagnosis") {

@@ -14,6 +14,7 @@
 #include "node/claims/decisions/claim_adjudicator.h"
 #include "node/claims/decisions/standing_decisions.h"
 #include "node/claims/decisions/term_facts.h"
+#include "node/claims/duplicates/duplicate_check.h"
 #include "node/claims/years/held_years.h"
 #include "node/claims/years/policy_years.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
@@ -568,12 +569,15 @@ bool ClaimAdjudicator::is_prescription_filled(const Draft& draft) const {
     return false;
   const auto has_it = [&](const claims::ClaimOfStay& other) {
     const auto payout = contracts::find_payout(services_.state(), other.id);
-    if (!payout) return false;
+    if (!payout || other.claim.encounter == draft.file.claim.encounter) return false;
     const auto file = standing_file(services_, other.id, *payout);
     return file && file->settlement->prescription == own;
   };
-  return std::ranges::any_of(
-      other_claims_of_policy(services_, draft.file.id, draft.file.claim.policy), has_it);
+  const std::set<PolicyId> policies = policies_of_claimant(
+      services_, {draft.file.id, draft.file.claim}, draft.file.payload.person.value);
+  return std::ranges::any_of(policies, [&](const PolicyId& policy) {
+    return std::ranges::any_of(other_claims_of_policy(services_, draft.file.id, policy), has_it);
+  });
 }
 
 PayeeKind payee_of_decision(const CaseFile& file, const contracts::Decision& decision,

@@ -44,6 +44,7 @@ const std::vector<ColumnNames>& column_names() {
       {"other_fund",
        {"大病保险支付", "大病支付", "大额支付", "医疗救助支付", "医疗救助基金支出", "公务员补助",
         "公务员补助支付", "其他基金支付"}},
+      {"above_price_limit", {"超限价自费费用", "超限价自费", "超限价金额"}, {"OVERLMTSELFPAY"}},
   };
   return names;
 }
@@ -181,7 +182,7 @@ BillColumns::BillColumns(input::Sheet& sheet) : notes_(sheet.notes()) {
     if (column == other_fund && std::ranges::none_of(places_[paid_by_basic], is_pool)) {
       std::erase_if(found, [&](std::size_t place) { return notes_.title(place) != "OTHER_FUND"; });
     }
-    const bool is_amount = (column >= total && column <= class_c) || column == other_fund;
+    const bool is_amount = (column >= total && column <= class_c) || column >= other_fund;
     const input::Holds other = column == person ? input::Holds::person : input::Holds::text;
     places_[column] =
         sheet.use(column_names()[column].name, found, is_amount ? input::Holds::amount : other);
@@ -268,7 +269,9 @@ Result<void> BillColumns::read_invoice(const input::SheetRow& row, unsigned mino
   TRY(const std::uint64_t whole, amount(total));
   TRY(const std::uint64_t pool, amount(paid_by_basic));
   TRY(const std::uint64_t others, amount(other_fund));
-  TRY(const std::uint64_t outside, amount(class_c));
+  TRY(std::uint64_t outside, amount(class_c));
+  TRY(const std::uint64_t above_limit, amount(above_price_limit));
+  outside += above_limit;
   const std::uint64_t basic = pool + others;
   if (whole > contracts::kExpenseMax) return in_column(total, "it is too large");
   if (basic > whole) return in_column(paid_by_basic, "it is more than total");

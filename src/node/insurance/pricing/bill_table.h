@@ -52,7 +52,8 @@ class BillColumns {
     premium_class,
     pre_existing,
     equal_persons,
-    other_fund,  ///< any number of columns, which are added to paid_by_basic
+    other_fund,         ///< any number of columns, which are added to paid_by_basic
+    above_price_limit,  ///< the same for class_c
     kColumns
   };
 

@@ -55,6 +55,7 @@ export const billColumnWords = defineWords({
   diagnosis: ['诊断编码', 'Diagnosis'],
   total: ['医疗总费用', 'Total'],
   paid_by_basic: ['医保支付', 'Paid by basic insurance'],
+  above_price_limit: ['超限价自费（另计）', 'Above price limits'],
   other_fund: ['其他基金支付（另计）', 'Paid by a further fund'],
   class_c: ['自费金额', 'Outside the catalogue'],
   birth: ['出生日期', 'Day of birth'],
