@@ -2,17 +2,20 @@
 
 #include <algorithm>
 #include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
 #include "contracts/adjudication/rules.h"
+#include "core/normalized_text.h"
 
 namespace baolian::claims {
 namespace {
 
-/// Asks the engine as if the ranges were exclusions.
-std::set<std::uint32_t> uncompared_with(const std::vector<contracts::CodeRange>& ranges,
-                                        const contracts::DecisionInput& input) {
+/// The diagnoses for which the engine gives this reason if the ranges are exclusions.
+std::set<std::uint32_t> places_with(contracts::ReasonCode reason,
+                                    const std::vector<contracts::CodeRange>& ranges,
+                                    const contracts::DecisionInput& input) {
   std::set<std::uint32_t> out;
   if (ranges.empty()) return out;
   contracts::Product probe;
@@ -22,8 +25,39 @@ std::set<std::uint32_t> uncompared_with(const std::vector<contracts::CodeRange>&
   contracts::check_codes({probe, {}, {}, input.payload, {}, {}, input.map, {}, input.engine}, {},
                          found);
   for (const contracts::DecisionReason& one : found.persons) {
-    if (one.code == contracts::ReasonCode::diagnosis_unmapped) out.insert(one.detail);
+    if (one.code == reason) out.insert(one.detail);
   }
+  return out;
+}
+
+/// A range without a system is one of ICD-10 if it begins with a letter and a digit.
+bool is_icd10_of_any_system(const contracts::CodeRange& range) {
+  const std::string first = normalized(range.first);
+  return range.system.empty() && first.size() > 1 && first[0] >= 'A' && first[0] <= 'Z' &&
+         first[1] >= '0' && first[1] <= '9';
+}
+
+/// The engine compares such a range with every code, as text. That says nothing about a code which
+/// is not ICD-10, as written or as mapped.
+std::set<std::uint32_t> outside_icd10(const std::vector<contracts::CodeRange>& ranges,
+                                      const contracts::DecisionInput& input) {
+  std::set<std::uint32_t> out;
+  if (std::ranges::none_of(ranges, is_icd10_of_any_system)) return out;
+  std::vector<contracts::CodeRange> all_codes;
+  for (char letter = 'A'; letter <= 'Z'; ++letter) {
+    all_codes.push_back({"", {letter, '0', '0'}, {letter, '9', '9'}});
+  }
+  const auto inside = places_with(contracts::ReasonCode::diagnosis_excluded, all_codes, input);
+  for (std::uint32_t place = 0; place < input.payload.diagnoses.size(); ++place) {
+    if (!inside.contains(place)) out.insert(place);
+  }
+  return out;
+}
+
+std::set<std::uint32_t> uncompared_with(const std::vector<contracts::CodeRange>& ranges,
+                                        const contracts::DecisionInput& input) {
+  auto out = places_with(contracts::ReasonCode::diagnosis_unmapped, ranges, input);
+  out.merge(outside_icd10(ranges, input));
   return out;
 }
 
@@ -50,6 +84,12 @@ std::optional<UncomparedDiagnosis> uncompared_diagnosis(const contracts::Decisio
                                                         const contracts::Decision& as_sent) {
   if (as_sent.outcome != contracts::Outcome::payable) return std::nullopt;
   const contracts::Product& product = input.product;
+  if (const auto places = outside_icd10(product.excluded_diagnoses, input);
+      !places.empty() && (as_sent.granted() > 0 || as_sent.before != as_sent.after)) {
+    contracts::Decision if_excluded;
+    if_excluded.outcome = contracts::Outcome::needs_person;
+    return UncomparedDiagnosis{*places.begin(), std::move(if_excluded)};
+  }
   const auto exempt = uncompared_with(product.policies.waiting_not_for, input);
   const auto earlier = uncompared_with(product.policies.pre_existing, input);
   std::set<std::uint32_t> all = exempt;

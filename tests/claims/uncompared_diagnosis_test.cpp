@@ -58,6 +58,21 @@ TEST_CASE_METHOD(Cancer, "each term asks about a code of another system", "[unco
   CHECK(if_named() == expected);
 }
 
+TEST_CASE_METHOD(Cancer, "a range without a system compares only ICD-10", "[uncompared]") {
+  std::int64_t expected = 1'000;
+  SECTION("a liability") { one.product.liabilities[0].terms.diagnoses = {{"", "C00", "C97"}}; }
+  SECTION("an exclusion") {
+    one.product.excluded_diagnoses = {{"", "O00", "O99"}};
+    expected = 0;
+  }
+  for (const char* foreign : {"363358000", "BD0012", "肺癌"}) {
+    code("other", foreign);
+    CHECK(if_named() == expected);
+  }
+  code("other", "K35.800");
+  CHECK(if_named() == -1);
+}
+
 TEST_CASE_METHOD(Cancer, "a code that changes nothing needs no adjuster", "[uncompared]") {
   Product& product = one.product;
   SECTION("no term") {}

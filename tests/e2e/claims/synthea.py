@@ -30,6 +30,7 @@ def product_of(limit):
     """The example product in dollars; each value keeps its provenance."""
     product = payouts.example_product()
     product.update({"currency": "USD", "minor_digits": 2, "total_limit": limit})
+    product["excluded_diagnoses"] = []  # its ranges of ICD-10 would send each bill with SNOMED codes to an adjuster
     product["liabilities"][0]["limit"] = limit
     product["liabilities"][0]["not_covered"].append(NOT_COVERED)
     return product

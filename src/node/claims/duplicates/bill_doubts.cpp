@@ -182,6 +182,7 @@ std::optional<BillDoubt> diagnosis_doubt(const contracts::DecisionInput& input,
                   "pays {}; if it is one, {}",
                   diagnosis.code, diagnosis.system, money(amount_to_approve(as_sent), Language::en),
                   money(if_named, Language::en))};
+  if (found->if_named.outcome != contracts::Outcome::payable) return out;
   contracts::Ruling ruling = *input.ruling;
   ruling.entries.expenses = claims::expenses_to_enter(as_sent, found->if_named);
   if (other_result(input, ruling) == if_named)
