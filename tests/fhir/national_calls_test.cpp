@@ -43,7 +43,8 @@ void check_refused(const json& file, const std::string& words) {
 
 TEST_CASE("national calls: those of another provider are skipped", "[national]") {
   json file = calls(4);
-  file[3]["fixmedins_code"] = "H99999900002";
+  const bool is_in_answer = GENERATE(false, true);
+  (is_in_answer ? file[3]["output"]["setlinfo"] : file[3])["fixmedins_code"] = "H99999900002";
   const auto is_read_by = [&](const std::string& code) {
     return read_discharges(file.dump(), {.has_settlement = true, .provider_codes = {code}})
         .has_value();

@@ -441,6 +441,10 @@ Result<Discharge> read_national_stay(const StayCalls& calls, FhirOptions options
   options.may_skip_all = false;
   for (const NationalCall& call : calls.calls) {
     TRY(check_provider_codes({call.provider}, options.provider_codes, call.place()));
+    for (const JsonNode* part : {call.input, call.output}) {
+      const std::string stated = field_of(member_in(part, "setlinfo"), "fixmedins_code");
+      TRY(check_provider_codes({stated}, options.provider_codes, call.place()));
+    }
   }
   TRY(NationalStay stay, replay_calls(calls, options.is_draft));
   TRY(const std::string bundle, national_bundle(calls.number, stay, options));

@@ -348,6 +348,29 @@ def copies_of_wrong_person(scene: Scene) -> None:
     check("Ask bureau" in str(why), f"the keeper of a form is named: {why}")
 
 
+def reversal_of_stranger(scene: Scene) -> None:
+    """It has the number and the days of another patient's reversed stay."""
+    first, stranger = Patient(scene, TOWN), Patient(scene, TOWN)
+    first.settle_and_leave()
+    scene.city.ask(CLERK, "/v1/discharges", bundles.with_details(first.bundle(BILL), cancelled=True))
+    before = first.wait()
+    stranger.number = first.number
+    cancelled = bundles.with_details(stranger.bundle(SMALLER), cancelled=True)
+    bundles.resources(cancelled, "Claim")[0]["identifier"][1]["value"] += "-2"
+    answer, = scene.city.ask(CLERK, "/v1/discharges", cancelled)["discharges"]
+    check(answer["code"] == "encounter_unknown", f"there is nothing to reverse: {answer}")
+    expect(first.split(), bill_version=before["bill_version"], due_now_fen=before["due_now_fen"])
+
+
+def unexplained_money(scene: Scene) -> None:
+    patient = Patient(scene, TOWN)
+    bundle = patient.bundle(BILL)
+    bundles.resources(bundle, "Claim")[0]["extension"][0]["extension"].pop()  # the patient's cash
+    scene.city.ask(CLERK, "/v1/discharges", bundle)
+    listed = [one["number"] for one in scene.city.ask(CLERK, "/v1/stays?state=open")["stays"]]
+    check(patient.number in listed, f"a claim that waits for the hospital is an open point: {listed}")
+
+
 def wrong_person_paid_by_bank(scene: Scene) -> None:
     """The real patient gets back all that was paid, and the wrong person owes the insurer."""
     wrong, right = Patient(scene, TOWN, INDEMNITY), Patient(scene, TOWN)
@@ -668,7 +691,7 @@ def nothing_is_published(scene: Scene) -> None:
 
 
 STORIES = [silent_insurer, earlier_payer_needs_person, undecided_corrections, patient_pays_twice, revoked_consent, insurer_outside, no_refund,
-           wrong_person, copies_of_wrong_person, wrong_person_paid_by_bank, wrong_person_after_refund, wrong_person_and_invoice,
+           reversal_of_stranger, unexplained_money, wrong_person, copies_of_wrong_person, wrong_person_paid_by_bank, wrong_person_after_refund, wrong_person_and_invoice,
            wrong_person_without_claim, repeats_of_right_person, outage, right_person_after_reversal, unintended_versions,
            leave_during_decisions, contradicting_bill, failing_hospital, restored_hospital, nothing_is_published]
 

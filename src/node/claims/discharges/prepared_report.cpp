@@ -343,8 +343,10 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(
     TRY(keep_assumed_receipt(services_, *out.amends, changes));
   if (source.relayed) changes.put(kRelayedVersions, out.stay.list(), *source.relayed);
   if (receipt) changes.put(kStatedReceipts, out.stay.list(), *receipt);
-  if (out.amends || payload.details.is_at_counter || receipt || of_calls.is_in_doubt)
+  if (out.amends || payload.details.is_at_counter || receipt || of_calls.is_in_doubt ||
+      !payload.problems.empty()) {
     changes.put(kCounterStays, out.stay.encounter, Mark());
+  }
   if (out.totals) services_.store.commit_later(std::move(changes));
   stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, source.arrived);
   if (const TimeMs drafted = source.gate.sender.drafted_at; drafted != TimeMs{})
