@@ -22,7 +22,7 @@ def section(text, name):
 
 def option_of(line):
     """Name and kind of one line of --help, such as `--from TEXT REQUIRED  first day`."""
-    words = line.split("  ")[0]
+    words = re.split(r"  | Needs:| Excludes:", line)[0]
     name = re.search(r"--[a-z0-9-]+", words) or re.match(r"\S+", words)
     kind = re.search(r"\b(TEXT|UINT|INT|FLOAT)\b", words)
     return name.group(0), {"value": bool(kind), "required": "REQUIRED" in words}

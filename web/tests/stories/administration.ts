@@ -56,6 +56,8 @@ story('administrators propose, read the warning, vote and withdraw', async () =>
     'keys',
     'new',
     `${net.root}/third`,
+    '--region',
+    '330200',
     '--short-name',
     'third',
     '--name',

@@ -61,7 +61,7 @@ story('a clerk connects a system and finds a lost line; auditor, counter and pho
 
   for (const [profile, address] of [
     ['bureau-auditor', '#/audit'],
-    ['hospital-b-registrar', '#/counter'],
+    ['hospital-a-registrar', '#/counter'],
   ] as const) {
     const asker = await signIn(profile, address);
     await asker.getByLabel('ID number').fill(person);

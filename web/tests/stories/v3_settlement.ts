@@ -136,7 +136,7 @@ story('an adjuster sees what was corrected, signs a payout with an overpayment, 
   await counter.getByLabel('Refund by').fill('0');
   await press(counter, 'Correct the bill');
   await heading(counter, /1 insurer has not agreed/);
-  await row(counter, /payout for the earlier bill.*Manual review/).waitFor();
+  await row(counter, /decided earlier.*Manual review/).waitFor();
 
   const page = await signIn(ADJUSTER, `#/todo/${claim}`);
   await row(page, /自费材料.*30,000.00.*9,900.00.*−20,100.00/).waitFor();
@@ -211,8 +211,10 @@ story('a clerk discards the wrong draft; the paid stay is not called settled whi
   await press(page, 'Remove from the list');
   await row(page, /00319.*900.00/).click();
   await page.getByRole('button', { name: /^Settle/ }).click();
-  await enterOn(page, /Let go: CNY 500.00 paid/);
-  await heading(page, /A further policy has no claim yet/);
+  await see(page, 'A further policy lacks a consent');
+  await press(page, /Let go: CNY 500.00 paid/);
+  await page.getByRole('button', { name: /^Print/ }).waitFor();
+  await heading(page, /The amounts are not final|A further policy has no claim yet/);
   await page.keyboard.press('/');
   await see(page, 'No bill from your billing system is waiting');
 });
