@@ -102,10 +102,10 @@ class Scene:
         for insurer in city.insurers:
             city.net.cli(f"{insurer}-compliance", "risk", "publish", file)
         self.persons = [person_number(number) for number in range(1, 27)]
-        self.renewing, self.twice_insured = person_number(100), person_number(101)
+        self.renewing, self.twice_insured, self.buyer = map(person_number, (100, 101, 102))
         self.enrol(TOWN, [*self.persons, self.twice_insured], 0, 300)
-        self.enrol(TOWN, [self.renewing], 0, 49)
-        self.enrol(TOWN, [self.renewing], 50, 300)
+        self.enrol(TOWN, [self.renewing, self.buyer], 0, 49)
+        self.enrol(TOWN, [self.renewing, self.buyer], 50, 300)
         self.enrol(INDEMNITY, [self.twice_insured], 20, 300)
 
     def enrol(self, insurer: str, persons: list[str], first: int, last: int) -> None:
@@ -207,12 +207,8 @@ def copies_at_one_moment(scene: Scene) -> None:
 
 
 def prescription_over_renewal(scene: Scene) -> None:
-    person = person_number(102)
-    scene.enrol(TOWN, [person], 0, 49)
-    scene.enrol(TOWN, [person], 50, 300)
-
     def sale(number: int, yuan: int) -> Stay:
-        return Stay(scene.city, person, number, number, kind="pharmacy_sale", at=C).change(number, number, yuan, prescription="CF-1")
+        return Stay(scene.city, scene.buyer, number, number, kind="pharmacy_sale", at=C).change(number, number, yuan, prescription="CF-1")
 
     sale(45, 8000).paid("the first sale")
     check("prescription_filled" in codes(sale(55, 9000).stopped("the prescription under the next policy")), "as filled before")

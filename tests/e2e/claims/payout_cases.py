@@ -280,7 +280,7 @@ def pages_and_own_stay(scene):
 
 
 STORIES = [honest_year, released_limit, own_stay, late_consent, changed_year, ends_of_cover, unbroken_cover, second_policy,
-           preview_after_death, snapshot_and_reindex, pages_and_own_stay]
+           snapshot_and_reindex, preview_after_death, pages_and_own_stay]
 
 
 def test(_make, options):

@@ -298,7 +298,8 @@ def rulings(net):
     send(net, reversal(dearer))
     wait(net, claim, 5, "in_review")
     nothing = sign_twice(net, claim)
-    check(figures(nothing) == (0, -380000, 0, 5, "hospital"), f"adjusters sign a decision without lines: {nothing}")
+    # The hospital holds 3,500.00 of the first bill and a credit of 200.00. The rest is an overpayment.
+    check(figures(nothing) == (10000, -370000, 10000, 5, "hospital"), f"adjusters sign a decision without lines: {nothing}")
     recomputed(net, claim, 5)
 
 
@@ -350,7 +351,7 @@ def month_end(net):
     by_bank = sum(one["amount_fen"] for one in net.cli(ADJUSTER, "payment", "list")["payments"])
     on_chain = net.cli(COMPLIANCE, "audit", "payouts", "--insurer", "insurer-a", "--month", month)["entries"]
     standing = sum(one.get("payable_fen", 0) for one in net.cli(ADJUSTER, "claim", "list", "--amounts")["claims"])
-    with_hospital = -240000 + 20000 - 380000
+    with_hospital = -240000 + 20000 - 370000
     check(by_bank + with_hospital == standing, f"bank {by_bank} and account are the payouts {standing}")
     check(sum(one["amount_fen"] for one in on_chain) == standing, f"the chain has both: {on_chain}")
     return by_bank

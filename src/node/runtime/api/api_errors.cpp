@@ -35,8 +35,11 @@ void show_rejection(const Error& error, ShownError& out) {
 std::string_view advice_for(const Error& error, bool has_request_id) {
   if (error.code == Errc::not_certified && !has_request_id)
     return "send the same request again: nothing is done twice";
-  if (error.code == Errc::request_conflict)
-    return "look at what was done before; a different request needs a new request id";
+  if (error.code == Errc::request_conflict) {
+    return has_request_id
+               ? "look at what was done before; a different request needs a new request id"
+               : "look at what was done before, and correct the request";
+  }
   if (is_refusal(error, NodeReason::other_patients_record))
     return "correct the patient's number, or choose another record";
   return errc_entry(error.code).api_advice;
