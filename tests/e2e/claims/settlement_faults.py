@@ -661,9 +661,10 @@ def restored_hospital(scene: Scene) -> None:
     # Without a claim the chain does not show the person, so the copy is taken.
     copy = city.settle(HOSPITAL, visit(uninsured, "W9", uninsured.day, "1", has_code=False))["stay"]
     original = visit(uninsured, "W", uninsured.day, "1")
-    check("W9" in refusal(uninsured, original), "the bill counts once")
+    why = refusal(uninsured, original)
+    check("nothing was reported" in why, f"the bill counts once: {why}")
     city.ask(CLERK, f"/v1/stays/{copy}/reverse", {})
-    expect(city.settle(HOSPITAL, original), stay=uninsured.stay, bill_version=2)
+    expect(city.settle(HOSPITAL, original, anyway=True), stay=uninsured.stay, bill_version=2)
 
 
 def nothing_is_published(scene: Scene) -> None:

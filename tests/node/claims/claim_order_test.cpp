@@ -96,7 +96,7 @@ TEST_CASE("the claims of a stay are decided in one order, also those of one insu
   CHECK(stay.waits(second));
   CHECK_FALSE(stay.waits(first));
   const auto elsewhere = stay.add(8, 0, 0, contracts::ClaimPhase::opened, kOther);
-  CHECK_FALSE(stay.waits(first));
+  CHECK(stay.waits(first));  // of equal ranks, the earlier cover pays first
   CHECK_FALSE(stay.waits(elsewhere));
   CHECK(stay.waits(second));
   stay.add(8, 0, 0, contracts::ClaimPhase::decided, kOther);

@@ -93,7 +93,7 @@ TEST_CASE("api: parameters are checked as members are", "[node][api]") {
       "unknown parameter 'limt'; allowed are after, amounts, count, due_before_ms, filed_from_ms, "
       "filed_to_ms, insurer, limit, min_height, newest, reporter, state");
   CHECK(ask({{"limit", "0"}}) == "'limit' must be a whole number from 1 on");
-  CHECK(ask({{"limit", "5x"}}) == "'limit' must be a number");
+  CHECK(ask({{"limit", "5x"}}) == "'limit' must be a whole number (rows of a page, at most 1000)");
   CHECK(ask({{"min_height", "-1"}}) == "'min_height' must be a number");
 }
 

@@ -7,6 +7,7 @@
 #include <functional>
 #include <iostream>
 
+#include "cli/persons/person_file.h"
 #include "cli/records/reported_rows.h"
 #include "cli/runtime/output.h"
 #include "core/bytes.h"
@@ -414,12 +415,6 @@ Result<std::string> NumberOptions::read_one() const {
   }
   note_mistyped_number(all.front());
   return std::move(all.front());
-}
-
-void note_mistyped_number(const std::string& number) {
-  const auto read = fhir::read_person_number(number, {"urn:oid:2.16.156.10011.1.3"});
-  if (read && !read->defect.empty())
-    fmt::print(stderr, "baolian: this is no valid ID number: {}\n", read->defect);
 }
 
 }  // namespace baolian::cli

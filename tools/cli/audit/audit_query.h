@@ -32,9 +32,6 @@ void add_window_options(CLI::App& command, AuditQuery& query);
 /// Asks, prints, writes evidence; sets context.exit.
 void run_audit_query(Context& context, const AuditQuery& query);
 
-/// A node takes a test person's number with a wrong check character, and then finds nothing.
-void note_mistyped_number(const std::string& number);
-
 /// Times with from <= time < to.
 struct Period {
   std::uint64_t from_ms = 0;

@@ -1,6 +1,7 @@
 #include "cli/persons/notice_commands.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <CLI/CLI.hpp>
 #include <cstdio>
@@ -116,8 +117,11 @@ CLI::Option* add_notice_choice(CLI::App& command, NoticeOptions& options) {
   command.add_option("--person-file", options.person_file, "file with that number; - = stdin");
   command.add_option("--limit", options.limit, "without a person: at most so many; default 100")
       ->check(CLI::Range(std::uint64_t{1}, v1::kNoticesAtOnce));
-  return command.add_option("--kind", options.kind, "the oldest notices of this kind")
-      ->check(CLI::IsMember(std::vector<std::string>(names.begin() + 1, names.end())))
+  const std::vector<std::string> kinds(names.begin() + 1, names.end());
+  return command
+      .add_option("--kind", options.kind,
+                  fmt::format("the oldest notices of this kind: {}", fmt::join(kinds, ", ")))
+      ->check(CLI::IsMember(kinds).description(""))
       ->excludes("--person", "--person-file");
 }
 

@@ -7,8 +7,8 @@
 #include <filesystem>
 
 #include "attestation/person_number.h"
-#include "cli/audit/audit_query.h"
 #include "cli/runtime/terminal.h"
+#include "formats/fhir/person_number.h"
 #include "formats/input/row_sources.h"
 #include "formats/input/table_cells.h"
 #include "ledger/genesis.h"
@@ -215,6 +215,12 @@ Result<std::string> read_one_code(const std::string& path) {
   }
   if (found.empty()) return fail(Errc::bad_argument, path + ": there is no code in it");
   return found;
+}
+
+void note_mistyped_number(const std::string& number) {
+  const auto read = fhir::read_person_number(number, {"urn:oid:2.16.156.10011.1.3"});
+  if (read && !read->defect.empty())
+    fmt::print(stderr, "baolian: this is no valid ID number: {}\n", read->defect);
 }
 
 }  // namespace baolian::cli

@@ -65,4 +65,7 @@ Result<std::map<std::string, std::string>> read_codes(const Context& context,
 /// The one code in a file.
 Result<std::string> read_one_code(const std::string& path);
 
+/// A node takes a test person's number with a wrong check character, and then finds nothing.
+void note_mistyped_number(const std::string& number);
+
 }  // namespace baolian::cli
