@@ -44,8 +44,8 @@ BENCHMARKS = [
     Benchmark(f"baolian-bench --workload gateway --clients 128 --subjects 500 --records 100 {SHORT}", [
         Figure("accesses, one a request", "a second", RATE)]),
     Benchmark(f"baolian-bench --workload enrolment --clients 8 {SHORT}", [Figure("persons enrolled", "a second", RATE)]),
-    Benchmark("baolian-bench --workload gateway --rate 3 --clients 4 --subjects 100 --records 100 --warm-up 0 --duration 60 --compact", [
-        Figure("compacted chain for a single access", "bytes", rf"compacted +{NUMBER}")], False),
+    Benchmark("baolian-bench --workload gateway --rate 31 --clients 8 --subjects 100 --records 100 --warm-up 0 --duration 40 --compact", [
+        Figure("compacted chain for each of 31 accesses a second", "bytes", rf"compacted +{NUMBER}")], False),
     Benchmark("bench/reported_accesses.py --years 0 --vault 0 --node $BIN/baoliand --cli $BIN/baolian --load $BIN/baolian-load", [
         Figure("chain and index for a reported access", "bytes", rf"chain: {NUMBER} .*\nindex: {NUMBER}"),
         Figure("its original, at the hospital", "bytes", rf"only at the hospital: {NUMBER}")], False),
@@ -77,7 +77,7 @@ def measure(benchmark: Benchmark, programs: Path) -> list[float]:
 
 
 def rows_of(benchmark: Benchmark, runs: list[list[float]]) -> list[str]:
-    rows = []
+    rows: list[str] = []
     for figure, values in zip(benchmark.figures, zip(*runs)):
         spread = f"{min(values):,.0f}–{max(values):,.0f}" if len(values) > 1 else "one run"
         command = "the same" if rows else f"`{benchmark.command}`"

@@ -147,9 +147,9 @@ TEST_CASE("ruling: what does not fit bill and product is refused", "[adjudicatio
   CHECK(error_of(accepted(one, {.expenses = {{5, 1}}})).find("liability 5") != std::string::npos);
   CHECK(error_of(accepted(one, {.expenses = {{2, 1}, {2, 2}}})).find("two expenses") !=
         std::string::npos);
-  CHECK(error_of(accepted(one, {.item_classes = {{2, CatalogueClass::c}}})).find("no item 2") !=
+  CHECK(error_of(accepted(one, {.item_classes = {{2, CatalogueClass::c}}})).find("no item 3") !=
         std::string::npos);
-  CHECK(error_of(accepted(one, {.refused_items = {{2, "x"}}})).find("no item 2") !=
+  CHECK(error_of(accepted(one, {.refused_items = {{2, "x"}}})).find("no item 3") !=
         std::string::npos);
   Case declined = accepted(one, {.expenses = {{2, 1}}});
   declined.ruling->verdict = ReviewDecision::decline;

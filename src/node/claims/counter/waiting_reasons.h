@@ -37,9 +37,8 @@ inline const CounterText kNoProgramMayRead{"患者未同意程序自动调阅账
 inline const CounterText kSelfPayPart{
     "有非丙类项目注明了自费金额，请将该金额单列为丙类项目",
     "an item that is not of class C has a self-pay part; send that part as an item of class C"};
-inline const CounterText kMayHaveDied{
-    "被保险人可能已身故，由保险公司人工核定",
-    "the insured person may have died, so an adjuster decides"};
+inline const CounterText kMayHaveDied{"被保险人可能已身故，由保险公司人工核定",
+                                      "the insured person may have died, so an adjuster decides"};
 inline const CounterText kInsurerOffline{"保险公司节点未连接",
                                          "the insurer's node is not connected"};
 

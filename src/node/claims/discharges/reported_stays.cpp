@@ -164,9 +164,8 @@ bool was_refused(const Services& services, const contracts::EncounterState& repo
 bool was_reversed_as_other(const Services& services, const EarlierReport& report,
                            const std::string& person, const contracts::ClaimPayload& bill) {
   if (!report.state.invoices.empty() || report.claims.empty() || person.empty()) return false;
-  if (bill.invoices.empty()) return false;  // all reversals of the same days look alike
   const auto totals = or_throw(services.store.get(kBillTotals, report.state.record_list));
-  return totals && !totals->versions.back().is_of_other_person &&
+  return !bill.invoices.empty() && totals && !totals->versions.back().is_of_other_person &&
          std::ranges::count(totals->bills, hashes_for(bill, person).bill) > 0;
 }
 

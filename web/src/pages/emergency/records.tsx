@@ -84,7 +84,9 @@ function FoundRecords({ person }: { person: { value: string } }) {
             <Table
               rows={found.records}
               rowKey={(row) => row.record}
-              empty={found.lacks_consent || found.other_classes > 0 ? words.noneConsented : notFoundText(person.value, words.none)}
+              empty={
+                found.lacks_consent || found.other_classes > 0 ? words.noneConsented : notFoundText(person.value, words.none)
+              }
               columns={[
                 { title: words.registered, cell: (row) => row.day },
                 { title: words.custodian, cell: (row) => <b>{row.custodian_name}</b> },
