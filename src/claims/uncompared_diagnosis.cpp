@@ -47,7 +47,9 @@ std::set<std::uint32_t> outside_icd10(const std::vector<contracts::CodeRange>& r
   for (char letter = 'A'; letter <= 'Z'; ++letter) {
     all_codes.push_back({"", {letter, '0', '0'}, {letter, '9', '9'}});
   }
-  const auto inside = places_with(contracts::ReasonCode::diagnosis_excluded, all_codes, input);
+  auto inside = places_with(contracts::ReasonCode::diagnosis_excluded, all_codes, input);
+  // The engine itself asks about these, and compares them with nothing.
+  inside.merge(places_with(contracts::ReasonCode::diagnosis_ambiguous, all_codes, input));
   for (std::uint32_t place = 0; place < input.payload.diagnoses.size(); ++place) {
     if (!inside.contains(place)) out.insert(place);
   }
