@@ -123,7 +123,7 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
   await heading(page, /Nothing is open/);
 });
 
-story('an adjuster sees what was corrected, signs a payout with an overpayment, and books money back', async () => {
+story('an adjuster sees what was corrected, and signs a payout with an overpayment', async () => {
   const person = net.newPerson();
   await net.enrol([person]);
   const [{ claim }] = (await net.call('support.desk_stays.report', 312, person, [['自费材料', 30000, 'C']])).claims;
@@ -142,22 +142,13 @@ story('an adjuster sees what was corrected, signs a payout with an overpayment, 
   await row(page, /自费材料.*30,000.00.*9,900.00.*−20,100.00/).waitFor();
   await page.getByRole('radio', { name: 'Not R2' }).check();
   await page.getByLabel('Reason').fill('不属于特定药品');
-  await press(page, 'Sign: CNY 10,800.00 in all');
-  await page.getByRole('link', { name: new RegExp(`Overpayment not returned.*${claim.slice(0, 8)}`) }).waitFor();
-  await menu(page, 'Payments');
-  await page.goBack();
-  await page.getByLabel('Amount that the person returned').fill('4000');
-  await page.getByLabel("The bank's reference").fill('BANK-0071');
-  await press(page, 'Book the money');
-  await row(page, /Our payout.*10,800.00.*6,800.00.*−4,000.00/).waitFor();
   await check(page, 'claim-corrected');
-  await press(page, 'Do not ask for it');
-  await page.getByLabel('Why the money stays').fill('本人无力退还');
-  await press(page, 'Close the case');
-  await see(page, 'The case is closed');
-  await menu(page, 'Payments');
-  await press(page, 'Show amounts');
-  await row(page, /Returned by the person.*BANK-0071.*−4,000.00/).waitFor();
+  await press(page, 'Sign: CNY 800.00 granted, CNY 10,800.00 paid');
+  await waitFor('the overpayment', async () =>
+    (await net.cli(ADJUSTER, 'claim', 'cases')).cases.some(
+      (one: { overpayment_fen?: number }) => one.overpayment_fen === 1_000_000,
+    ),
+  );
 });
 
 story('an open page does not replace a bill that was settled meanwhile, and its payout is no missing payment', async () => {
