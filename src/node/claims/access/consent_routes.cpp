@@ -210,8 +210,8 @@ Result<v1::WrittenOrToSign> write_revocation(const ApiCall& call, const ConsentI
   content.consent = id;
   return api::write_request(
       call, evidence, content, contracts::id_cast<Hash>(id), "consent revoke",
-      call.node.attestation.attestor().can_attest() || !may_revoke_alone(call.services, id),
-      own_id);
+      {call.node.attestation.attestor().can_attest() || !may_revoke_alone(call.services, id),
+       own_id});
 }
 
 Result<v1::WrittenOrToSign> revoke_consent(const ApiCall& call, const v1::RevokeConsent::In& in) {

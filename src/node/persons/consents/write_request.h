@@ -6,15 +6,19 @@
 
 namespace baolian::node::api {
 
+struct WriteOptions {
+  bool needs_attestor = true;         ///< false if the chain lets this institution decide alone
+  std::optional<RequestId> own_id{};  ///< of an operation that is one of several for this call
+};
+
 /// Writes the request with the signature of an attestor, or returns it for the person's or the
 /// employee's own. `about`: the consent or claim. `content`: everything but the evidence.
-/// `needs_attestor` is false if the chain lets this institution decide alone. `own_id`: of an
-/// operation that is one of several for this call.
 template <typename Content>
 Result<v1::WrittenOrToSign> write_request(const ApiCall& call, const v1::EvidenceInput& in,
                                           Content content, const Hash& about,
-                                          const std::string& command, bool needs_attestor = true,
-                                          const std::optional<RequestId>& own_id = std::nullopt) {
+                                          const std::string& command,
+                                          const WriteOptions& options = {}) {
+  const auto& [needs_attestor, own_id] = options;
   const Services& services = call.services;
   const Stopwatch watch;
   TRY(const RequestId id, own_id ? Result<RequestId>(*own_id) : request_id(call, call.body));
