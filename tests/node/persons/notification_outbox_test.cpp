@@ -221,7 +221,7 @@ TEST_CASE("notice: the outbox refuses an invalid recipient or text", "[notice]")
   CHECK(sender.receipts().at(0).value.receipt == "delivered");
 }
 
-TEST_CASE("notice: without a channel it waits and is counted, until somebody delivers it",
+TEST_CASE("notice: without a channel it waits and is counted, until it has been delivered",
           "[notice]") {
   Sender sender(nullptr);
   const auto counted = [&] {
@@ -245,7 +245,7 @@ TEST_CASE("notice: without a channel it waits and is counted, until somebody del
   CHECK(sender.store->keys(kNoticesOfPersons, std::nullopt, 9).value().size() == 1);
 }
 
-TEST_CASE("notice: an old file that nobody fetched is no delivery of an erasure", "[notice]") {
+TEST_CASE("notice: an unfetched old file is no delivery of an erasure", "[notice]") {
   const Sender sender(nullptr);
   const std::string folder = sender.data.path() + "/notices";
   REQUIRE(files::make_directory(folder).has_value());

@@ -31,7 +31,7 @@ std::uint32_t civil_today(const Services& services);
 
 /// So that late bills and corrections still get a claim.
 inline constexpr std::uint32_t kConsentDaysAfterCover = 730;
-/// Of each consent to an insurer for which nobody names another day.
+/// The last day of a consent to an insurer, unless the request names one.
 std::uint32_t last_day_of_consent(const Services& services, std::uint32_t cover_to);
 /// Of the policies under this pseudonym; nullopt if there is none.
 std::optional<std::uint32_t> last_day_of_cover(const Services& services,

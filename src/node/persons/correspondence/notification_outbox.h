@@ -99,7 +99,7 @@ class NotificationOutbox {
   Task gathering_;
 };
 
-/// Moves the files that earlier releases wrote to `folder` into the store. Nobody has fetched them,
+/// Moves the files that earlier releases wrote to `folder` into the store. They are undelivered,
 /// so the notice of an erasure loses its receipt, and is posted again.
 Result<void> move_notice_files(const std::string& folder, const LocalStore& store);
 
