@@ -227,6 +227,7 @@ def hold(net, number, corrected):
     net.post(CLERK, "/v1/counter/settle?refund=0", bundles.stay(number, UNPAID, [("靶向药", corrected, "C")]))
     wait(net, claim, 2, "decided")
     network.wait_for("the order is held", 30, lambda: "held" in order_of(net, claim)["reason"])
+    network.wait_for("its case is listed", 30, lambda: claim in [one["claim"] for one in net.cli(ADJUSTER, "claim", "cases")["cases"]])
     enough.set()
     bank.join()
     refuse.unlink(missing_ok=True)
