@@ -37,8 +37,28 @@ bool is_icd10_of_any_system(const contracts::CodeRange& range) {
          first[1] >= '0' && first[1] <= '9';
 }
 
-/// The engine compares such a range with every code, as text. That says nothing about a code which
-/// is not ICD-10, as written or as mapped.
+/// Whether the name of a code system says ICD-10, or the product's code map knows the system.
+/// A bill that names no system counts as ICD-10, as for the engine.
+bool is_icd10_system(const std::string& written, const contracts::CodeMap* map) {
+  const std::string system = normalized(written);
+  if (system.empty() || system.find("ICD") != std::string::npos) return true;
+  // The national registry (WS 364), and that of HL7. Editions add further arcs.
+  for (const char* oid : {"2.16.156.10011.2.3.3.11.", "2.16.840.1.113883.6.3."}) {
+    if ((system + '.').find(oid) != std::string::npos) return true;
+  }
+  return map != nullptr && (same_normalized(written, map->source.system) ||
+                            same_normalized(written, map->target.system));
+}
+
+bool has_icd10_system(const contracts::DecisionInput& input, std::uint32_t place) {
+  return is_icd10_system(input.payload.diagnoses[place].system, input.map) ||
+         std::ranges::any_of(input.payload.additions.diagnosis_codes, [&](const auto& further) {
+           return further.index == place && is_icd10_system(further.system, input.map);
+         });
+}
+
+/// The engine compares such a range with every code, as text. That says nothing about a code of
+/// another system, whatever it looks like, or about one that is in no chapter of ICD-10.
 std::set<std::uint32_t> outside_icd10(const std::vector<contracts::CodeRange>& ranges,
                                       const contracts::DecisionInput& input) {
   std::set<std::uint32_t> out;
@@ -51,7 +71,7 @@ std::set<std::uint32_t> outside_icd10(const std::vector<contracts::CodeRange>& r
   // The engine itself asks about these, and compares them with nothing.
   inside.merge(places_with(contracts::ReasonCode::diagnosis_ambiguous, all_codes, input));
   for (std::uint32_t place = 0; place < input.payload.diagnoses.size(); ++place) {
-    if (!inside.contains(place)) out.insert(place);
+    if (!inside.contains(place) || !has_icd10_system(input, place)) out.insert(place);
   }
   return out;
 }
@@ -68,6 +88,10 @@ const std::vector<contracts::CodeRange>& named_diagnoses(const contracts::Liabil
   const auto used =
       std::ranges::find(facts.lists, terms.diagnosis_list, &contracts::UsedList::catalog);
   return used != facts.lists.end() && used->list ? used->list->entries : terms.diagnoses;
+}
+
+contracts::CodeRange range_of(const contracts::Diagnosis& one) {
+  return {one.system, one.code, one.code};
 }
 
 bool has_same_effect(const contracts::Decision& a, const contracts::Decision& b) {
@@ -106,12 +130,9 @@ std::optional<UncomparedDiagnosis> uncompared_diagnosis(const contracts::Decisio
   if (all.empty()) return std::nullopt;
 
   contracts::Product naming = product;
-  const auto range_of = [&](std::uint32_t place) {
-    const contracts::Diagnosis& one = input.payload.diagnoses[place];
-    return contracts::CodeRange{one.system, one.code, one.code};
-  };
-  for (const auto place : exempt) naming.policies.waiting_not_for.push_back(range_of(place));
-  for (const auto place : earlier) naming.policies.pre_existing.push_back(range_of(place));
+  const auto& diagnoses = input.payload.diagnoses;
+  for (const auto at : exempt) naming.policies.waiting_not_for.push_back(range_of(diagnoses[at]));
+  for (const auto at : earlier) naming.policies.pre_existing.push_back(range_of(diagnoses[at]));
   for (const std::size_t i : liabilities) {
     naming.liabilities[i].terms.diagnoses.clear();
     naming.liabilities[i].terms.diagnosis_list = {};
@@ -123,6 +144,25 @@ std::optional<UncomparedDiagnosis> uncompared_diagnosis(const contracts::Decisio
   contracts::Decision if_named = contracts::decide(named);
   if (has_same_effect(if_named, as_sent)) return std::nullopt;
   return UncomparedDiagnosis{*all.begin(), std::move(if_named)};
+}
+
+Result<void> check_history_counts(const contracts::DecisionInput& input,
+                                  const contracts::Decision& as_sent) {
+  if (!input.ruling || !input.ruling->is_pre_existing.value_or(false)) return ok();
+  for (const auto place : uncompared_with(input.product.policies.pre_existing, input)) {
+    const contracts::Diagnosis& diagnosis = input.payload.diagnoses[place];
+    contracts::Product naming = input.product;
+    naming.policies.pre_existing.push_back(range_of(diagnosis));
+    if (has_same_effect(contracts::decide(contracts::with_product(input, naming)), as_sent)) {
+      continue;
+    }
+    return fail(Errc::bad_argument,
+                "the terms for a pre-existing disease cannot be applied: the diagnosis " +
+                    diagnosis.code + " (" + diagnosis.system +
+                    ") cannot be compared with the diseases that they name. Ask the hospital for "
+                    "a bill with the code of ICD-10, or the bureau for a code map");
+  }
+  return ok();
 }
 
 }  // namespace baolian::claims

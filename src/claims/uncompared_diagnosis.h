@@ -20,4 +20,9 @@ struct UncomparedDiagnosis {
 std::optional<UncomparedDiagnosis> uncompared_diagnosis(const contracts::DecisionInput& input,
                                                         const contracts::Decision& as_sent);
 
+/// Fails for a ruling "treated before the cover" that the engine ignores because it cannot compare
+/// the diagnosis. The claim would get the ordinary rate.
+Result<void> check_history_counts(const contracts::DecisionInput& input,
+                                  const contracts::Decision& as_sent);
+
 }  // namespace baolian::claims

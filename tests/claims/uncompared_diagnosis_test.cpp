@@ -66,11 +66,39 @@ TEST_CASE_METHOD(Cancer, "a range without a system compares only ICD-10", "[unco
     expected = 0;
   }
   for (const char* foreign : {"363358000", "BD0012", "肺癌"}) {
-    code("other", foreign);
+    code("urn:oid:2.16.156.10011.2.3.3.11", foreign);
     CHECK(if_named() == expected);
   }
-  code("other", "K35.800");
+  for (const char* own : {"Z0012", "A1234", "K35.800"}) {
+    code("https://hospital.example/diagnoses", own);
+    CHECK(if_named() == expected);
+  }
+  one.payload.additions.diagnosis_codes = {{0, "http://hl7.org/fhir/sid/icd-10", "K35.8"}};
   CHECK(if_named() == -1);
+  one.payload.additions.diagnosis_codes.clear();
+  for (const char* system : {"", "http://hl7.org/fhir/sid/icd-10",
+                             "urn:oid:2.16.156.10011.2.3.3.11", "2.16.156.10011.2.3.3.11.3"}) {
+    code(system, "K35.800");
+    CHECK(if_named() == -1);
+  }
+  code("urn:oid:2.16.156.10011.2.3.3.110", "K35.800");
+  CHECK(if_named() == expected);
+}
+
+TEST_CASE_METHOD(Cancer, "a ruling on the history that cannot count is refused", "[uncompared]") {
+  one.product.policies.pre_existing = {{"", "C00", "C97"}};
+  one.product.groups[0].pre_existing_tiers = {{0, 500'000}};
+  const auto counts = [&](bool is_pre_existing) {
+    one.settlement.terms.is_pre_existing = is_pre_existing;
+    DecisionInput input = one.input();
+    input.ruling = Ruling{ReviewDecision::accept, "seen", {}, is_pre_existing};
+    return static_cast<bool>(claims::check_history_counts(input, decide(input)));
+  };
+  code("http://snomed.info/sct", "363358000");
+  CHECK_FALSE(counts(true));
+  CHECK(counts(false));
+  code("", "C34.101");
+  CHECK(counts(true));
 }
 
 TEST_CASE_METHOD(Cancer, "a code that changes nothing needs no adjuster", "[uncompared]") {
@@ -78,6 +106,7 @@ TEST_CASE_METHOD(Cancer, "a code that changes nothing needs no adjuster", "[unco
   SECTION("no term") {}
   SECTION("a range of any system") {
     product.liabilities[0].terms.diagnoses = {{"", "I20", "I25"}};
+    code("", "C34.101");
   }
   SECTION("another diagnosis is covered") {
     product.liabilities[0].terms.diagnoses = cancers;

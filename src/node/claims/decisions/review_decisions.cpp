@@ -367,6 +367,9 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
     return refuse(Errc::rejected, contracts::Code::outcome_not_allowed,
                   "no ruling makes this bill computable");
   }
+  const auto input =
+      drafted.file.input(drafted.kept.file.standings, drafted.decision.before, ruled);
+  TRY(claims::check_history_counts(input, drafted.decision));
   const bool pays = drafted.content.outcome == Outcome::payable;
   SignedProposal proposal;
   proposal.height = drafted.file.height;
@@ -377,8 +380,6 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
   proposal.content_alone = drafted.kept.file.content;
   Proposal out = shown_proposal(pending_.propose(proposal), proposal, drafted.file, drafted.kept,
                                 drafted.decision);
-  const auto input =
-      drafted.file.input(drafted.kept.file.standings, drafted.decision.before, ruled);
   out.doubts = ruling_doubts(input, earlier_ruling(drafted, adjuster));
   std::ranges::move(reading_doubts(input), std::back_inserter(out.doubts));
   std::ranges::move(missing_entry_doubts(input), std::back_inserter(out.doubts));

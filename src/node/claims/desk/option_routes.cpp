@@ -2,6 +2,7 @@
 #include <set>
 
 #include "claims/diagnosis_choice.h"
+#include "claims/uncompared_diagnosis.h"
 #include "contracts/adjudication/comparable_code.h"
 #include "contracts/calendar.h"
 #include "contracts/claims/claims.h"
@@ -50,6 +51,7 @@ Result<contracts::Decision> try_ruling(const DecisionInput& input) {
   TRY(ledger::check_field_limits(input.ruling->entries));
   TRY(contracts::check_ruling(input));
   contracts::Decision out = contracts::decide(input);
+  TRY(claims::check_history_counts(input, out));
   if (out.outcome != contracts::Outcome::needs_person) return out;
   return api::bad_body("an amount of this bill is beyond what the program computes; decline it");
 }
