@@ -12,7 +12,7 @@
 #include "contracts/records/state.h"
 #include "core/file.h"
 #include "ledger/storage/write_behind.h"
-#include "node/claims/payments/payment_outbox.h"
+#include "node/claims/insurer/payments/payment_outbox.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/genesis_file.h"
 #include "node/runtime/base/services.h"

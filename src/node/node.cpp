@@ -14,7 +14,7 @@
 #include "net/https_server.h"
 #include "net/pem_identity.h"
 #include "net/text_server.h"
-#include "node/claims/drafts/bill_file.h"
+#include "node/claims/hospital/drafts/bill_file.h"
 #include "node/consortium/administration/backup_list.h"
 #include "node/consortium/governance/governance_routes.h"
 #include "node/consortium/governance/network_card.h"

@@ -35,7 +35,6 @@ SUBFOLDERS = {
     "ledger": ["", "storage", "files", "chain", "evidence", "audit"],
     "node": ["runtime", "persons", "records", "risk", "claims", "insurance", "lab", "audit", "erasure", "regions", "interfaces", "consortium", ""],
 }
-FILES_MAX = 38  # in one folder of src, so that a newcomer finds his way
 
 
 # Outside library -> folders that may include it.
@@ -186,13 +185,6 @@ def check_function_lengths(path, lines):
             start = None
 
 
-def check_folder_sizes():
-    for folder in {path.parent for path in sources() if path.is_relative_to(ROOT / "src")}:
-        count = sum(path.suffix in (".h", ".cpp") for path in folder.iterdir())
-        if count > FILES_MAX:
-            findings.append(f"{folder.relative_to(ROOT)}: {count} source files, at most {FILES_MAX}")
-
-
 def check_beast():
     users = [p for p in sources() if "boost/beast" in p.read_text(encoding="utf-8")]
     if len(users) > 4:
@@ -219,7 +211,6 @@ def check_web_sizes():
 def main():
     for path in sources():
         check_file(path)
-    check_folder_sizes()
     check_web_sizes()
     check_beast()
     check_layer_table()

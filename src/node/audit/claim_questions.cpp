@@ -8,8 +8,8 @@
 #include "node/audit/audit_routes.h"
 #include "node/audit/opened_escrow.h"
 #include "node/audit/ordered_case.h"
-#include "node/claims/decisions/recompute.h"
-#include "node/claims/payments/decision_json.h"
+#include "node/claims/insurer/payments/decision_json.h"
+#include "node/claims/years/recompute.h"
 #include "node/claims/years/year_checks.h"
 #include "node/persons/consents/consent_request.h"
 

@@ -5,7 +5,7 @@
 #include "crypto/hash.h"
 #include "crypto/sealed_box.h"
 #include "ledger/members.h"
-#include "node/claims/decisions/stay_ledger.h"
+#include "node/claims/hospital/countersigning/stay_ledger.h"
 #include "node/claims/years/cover_history.h"
 #include "node/runtime/founding/institution_card.h"
 #include "node/runtime/store/commitment_openings.h"

@@ -9,7 +9,7 @@
 #include "contracts/operations.h"
 #include "core/clock.h"
 #include "node/audit/operation_search.h"
-#include "node/claims/discharges/reported_numbers.h"
+#include "node/claims/common/reported_numbers.h"
 
 namespace baolian::node {
 namespace {

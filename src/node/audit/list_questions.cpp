@@ -15,7 +15,7 @@
 #include "node/audit/audit_routes.h"
 #include "node/audit/deadline_rows.h"
 #include "node/audit/legal_bases.h"
-#include "node/claims/decisions/held_payments.h"
+#include "node/claims/insurer/decisions/held_payments.h"
 #include "node/records/access/record_access.h"
 #include "node/records/access/record_index.h"
 #include "node/runtime/api/api_fields.h"

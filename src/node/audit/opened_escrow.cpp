@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "node/claims/decisions/recompute.h"
-#include "node/claims/payments/decision_json.h"
+#include "node/claims/insurer/payments/decision_json.h"
+#include "node/claims/years/recompute.h"
 
 namespace baolian::node {
 namespace {

@@ -2,7 +2,7 @@
 /// is opened in the name of the member who asks. Each opening is recorded and certified first.
 #pragma once
 
-#include "node/claims/decisions/case_file.h"
+#include "node/claims/common/case_file.h"
 #include "node/runtime/store/audit_questions.h"
 
 namespace baolian::node {

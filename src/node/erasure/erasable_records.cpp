@@ -4,7 +4,7 @@
 
 #include "contracts/parameters.h"
 #include "node/audit/person_accesses.h"
-#include "node/claims/desk/search_ids.h"
+#include "node/claims/common/search_ids.h"
 #include "node/erasure/erasure_tasks.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/pseudonyms/pseudonyms.h"

@@ -6,7 +6,7 @@
 
 #include "crypto/random.h"
 #include "node/audit/person_accesses.h"
-#include "node/claims/decisions/claim_index.h"
+#include "node/claims/common/claim_index.h"
 #include "node/erasure/erasable_records.h"
 #include "node/erasure/erasure_status.h"
 #include "node/erasure/record_destroyer.h"

@@ -1,4 +1,4 @@
-#include "node/claims/discharges/claim_filer.h"
+#include "node/claims/hospital/discharges/claim_filer.h"
 
 #include <vector>
 

@@ -1,4 +1,4 @@
-#include "node/claims/decisions/claim_index.h"
+#include "node/claims/common/claim_index.h"
 
 #include "node/audit/person_accesses.h"
 #include "node/hospital_node.h"

@@ -3,7 +3,7 @@
 #include "contracts/claims/state.h"
 #include "contracts/policies/state.h"
 #include "contracts/state_keys.h"
-#include "node/claims/decisions/claim_queue.h"
+#include "node/claims/common/claim_queue.h"
 #include "node/hospital_node.h"
 
 namespace baolian::node {

@@ -1,4 +1,4 @@
-#include "node/claims/decisions/claim_work.h"
+#include "node/claims/common/claim_work.h"
 
 #include "ledger/fixture.h"
 #include "support/catch.h"

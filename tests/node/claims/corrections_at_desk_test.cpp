@@ -1,6 +1,6 @@
 #include <nlohmann/json.hpp>
 
-#include "node/claims/desk/bill_changes.h"
+#include "node/claims/insurer/desk/bill_changes.h"
 #include "node/persons/correspondence/letter_text.h"
 #include "support/catch.h"
 

@@ -1,8 +1,8 @@
-#include "node/claims/counter/bill_faults.h"
-#include "node/claims/counter/bureau_desk.h"
-#include "node/claims/counter/preview_desk.h"
-#include "node/claims/counter/split.h"
-#include "node/claims/counter/waiting_reasons.h"
+#include "node/claims/common/bureau_desk.h"
+#include "node/claims/hospital/counter/bill_faults.h"
+#include "node/claims/hospital/counter/split.h"
+#include "node/claims/hospital/counter/waiting_reasons.h"
+#include "node/claims/insurer/decisions/preview_desk.h"
 #include "node/runtime/api/api_errors.h"
 #include "support/catch.h"
 

@@ -1,8 +1,8 @@
-#include "node/claims/decisions/decision_countersigner.h"
+#include "node/claims/hospital/countersigning/decision_countersigner.h"
 
 #include "crypto/pedersen.h"
 #include "crypto/sealed_box.h"
-#include "node/claims/decisions/countersignatures.h"
+#include "node/claims/insurer/decisions/countersignatures.h"
 #include "node/hospital_node.h"
 #include "node/runtime/store/tables.h"
 #include "support/catch.h"

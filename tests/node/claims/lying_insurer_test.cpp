@@ -10,7 +10,7 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/audit/escrow_exchange.h"
-#include "node/claims/decisions/decision_countersigner.h"
+#include "node/claims/hospital/countersigning/decision_countersigner.h"
 #include "node/claims/years/grant_checks.h"
 #include "node/hospital_node.h"
 #include "node/runtime/store/commitment_openings.h"

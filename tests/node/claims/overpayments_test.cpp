@@ -1,4 +1,4 @@
-#include "node/claims/cases/overpayments.h"
+#include "node/claims/insurer/cases/overpayments.h"
 
 #include "crypto/random.h"
 #include "support/catch.h"

@@ -1,4 +1,4 @@
-#include "node/claims/payments/payment_outbox.h"
+#include "node/claims/insurer/payments/payment_outbox.h"
 
 #include <spdlog/spdlog.h>
 

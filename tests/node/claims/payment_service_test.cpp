@@ -1,4 +1,4 @@
-#include "node/claims/payments/payment_service.h"
+#include "node/claims/insurer/payments/payment_service.h"
 
 #include <condition_variable>
 #include <filesystem>

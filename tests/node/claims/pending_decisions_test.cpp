@@ -1,5 +1,5 @@
 /// What persons signed, and since when a reporter was asked, outlives the node.
-#include "node/claims/decisions/pending_decisions.h"
+#include "node/claims/insurer/decisions/pending_decisions.h"
 
 #include "ledger/fixture.h"
 #include "support/catch.h"

@@ -1,4 +1,4 @@
-#include "node/claims/decisions/recompute.h"
+#include "node/claims/years/recompute.h"
 
 #include "contracts/adjudication/explain.h"
 #include "contracts/adjudication/payout.h"

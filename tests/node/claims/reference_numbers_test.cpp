@@ -1,4 +1,4 @@
-#include "node/claims/duplicates/reference_numbers.h"
+#include "node/claims/common/reference_numbers.h"
 
 #include <array>
 #include <string_view>

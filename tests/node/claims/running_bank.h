@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/clock.h"
-#include "node/claims/payments/payment_service.h"
+#include "node/claims/insurer/payments/payment_service.h"
 #include "node/runtime/tables/plain_file_tables.h"
 
 namespace baolian::node::test {

@@ -1,4 +1,4 @@
-#include "node/claims/decisions/standing_decisions.h"
+#include "node/claims/common/standing_decisions.h"
 
 #include "contracts/adjudication/decision.h"
 #include "contracts/operations.h"

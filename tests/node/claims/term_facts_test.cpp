@@ -1,9 +1,9 @@
 // The facts of a product's terms, and what a verifier and a countersigner say to wrong ones.
-#include "node/claims/decisions/term_facts.h"
+#include "node/claims/common/term_facts.h"
 
 #include "contracts/calendar.h"
 #include "contracts/policies/state.h"
-#include "node/claims/desk/missing_contents.h"
+#include "node/claims/insurer/desk/missing_contents.h"
 #include "node/hospital_node.h"
 #include "node/insurance/products/pre_existing_query.h"
 #include "support/catch.h"

@@ -1,4 +1,4 @@
-#include "node/claims/discharges/unfiled_encounters.h"
+#include "node/claims/hospital/discharges/unfiled_encounters.h"
 
 #include <set>
 

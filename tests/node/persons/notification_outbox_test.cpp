@@ -11,7 +11,7 @@
 
 #include "core/file.h"
 #include "ledger/fixture.h"
-#include "node/claims/payments/payment_outbox.h"
+#include "node/claims/insurer/payments/payment_outbox.h"
 #include "node/claims/running_bank.h"
 #include "node/runtime/tables/notice_tables.h"
 #include "node/test_store.h"

@@ -1,6 +1,6 @@
 #include "node/regions/hospital/amount_checks.h"
 
-#include "node/claims/counter/exported_stays.h"
+#include "node/claims/hospital/counter/exported_stays.h"
 #include "support/catch.h"
 
 namespace baolian::node::regions {

@@ -6,7 +6,7 @@
 #include "crypto/commitment.h"
 #include "crypto/pedersen.h"
 #include "ledger/fixture.h"
-#include "node/claims/decisions/public_contents.h"
+#include "node/claims/common/public_contents.h"
 #include "support/catch.h"
 
 using namespace baolian;

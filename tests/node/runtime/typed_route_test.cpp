@@ -1,8 +1,8 @@
 #include "node/runtime/api/typed_route.h"
 
 #include "net/http_target.h"
-#include "node/claims/counter/counter_api.h"
-#include "node/claims/desk/claims_api.h"
+#include "node/claims/hospital/counter/counter_api.h"
+#include "node/claims/insurer/desk/claims_api.h"
 #include "node/insurance/policies/import_api.h"
 #include "node/persons/consents/request_api.h"
 #include "node/runtime/api/api_fields.h"

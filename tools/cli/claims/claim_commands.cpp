@@ -9,8 +9,8 @@
 #include "cli/runtime/institutions.h"
 #include "cli/runtime/output.h"
 #include "formats/input/table.h"
-#include "node/claims/desk/claims_api.h"
-#include "node/claims/desk/details_api.h"
+#include "node/claims/insurer/desk/claims_api.h"
+#include "node/claims/insurer/desk/details_api.h"
 
 namespace baolian::cli {
 namespace {

@@ -7,8 +7,8 @@
 #include "cli/claims/desk_commands.h"
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
-#include "node/claims/cases/years_api.h"
-#include "node/claims/desk/claims_api.h"
+#include "node/claims/insurer/cases/years_api.h"
+#include "node/claims/insurer/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {

@@ -13,7 +13,7 @@
 #include "cli/runtime/short_ids.h"
 #include "crypto/random.h"
 #include "formats/input/table.h"
-#include "node/claims/counter/counter_api.h"
+#include "node/claims/hospital/counter/counter_api.h"
 #include "node/interfaces/phone/my_policies_api.h"
 
 namespace baolian::cli {

@@ -15,7 +15,7 @@
 #include "formats/input/supplement_json.h"
 #include "formats/input/table.h"
 #include "ledger/genesis.h"
-#include "node/claims/desk/claims_api.h"
+#include "node/claims/insurer/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {

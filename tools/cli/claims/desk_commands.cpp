@@ -12,7 +12,7 @@
 #include "core/file.h"
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
-#include "node/claims/desk/claims_api.h"
+#include "node/claims/insurer/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {

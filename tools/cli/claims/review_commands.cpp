@@ -17,7 +17,7 @@
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
 #include "ledger/transaction.h"
-#include "node/claims/desk/claims_api.h"
+#include "node/claims/insurer/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {

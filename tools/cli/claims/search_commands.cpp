@@ -8,7 +8,7 @@
 #include "cli/runtime/institutions.h"
 #include "formats/fhir/money.h"
 #include "ledger/genesis.h"
-#include "node/claims/desk/claims_api.h"
+#include "node/claims/insurer/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {

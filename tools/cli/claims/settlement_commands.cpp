@@ -18,9 +18,9 @@
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
 #include "ledger/genesis.h"
-#include "node/claims/counter/counter_api.h"
-#include "node/claims/desk/claims_api.h"
-#include "node/claims/drafts/drafts_api.h"
+#include "node/claims/hospital/counter/counter_api.h"
+#include "node/claims/hospital/drafts/drafts_api.h"
+#include "node/claims/insurer/desk/claims_api.h"
 #include "node/regions/hospital/regions_api.h"
 
 namespace baolian::cli {

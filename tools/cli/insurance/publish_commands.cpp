@@ -18,7 +18,7 @@
 #include "formats/input/code_table.h"
 #include "formats/input/product_file.h"
 #include "formats/input/table.h"
-#include "node/claims/cases/years_api.h"
+#include "node/claims/insurer/cases/years_api.h"
 #include "node/insurance/policies/policies_api.h"
 #include "node/regions/bureau/directory_api.h"
 

@@ -11,7 +11,7 @@
 #include "cli/runtime/output.h"
 #include "core/file.h"
 #include "formats/input/table.h"
-#include "node/claims/desk/claims_api.h"
+#include "node/claims/insurer/desk/claims_api.h"
 
 namespace baolian::cli {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "cli/runtime/member_names.h"
 #include "formats/input/risk/rules_file.h"
-#include "node/claims/risk/risk_api.h"
+#include "node/claims/insurer/risk/risk_api.h"
 
 namespace baolian::cli {
 namespace {

@@ -8,7 +8,7 @@
 #include <set>
 
 #include "cli/runtime/output.h"
-#include "node/claims/desk/search_ids.h"
+#include "node/claims/common/search_ids.h"
 
 namespace baolian::cli {
 namespace {

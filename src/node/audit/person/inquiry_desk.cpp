@@ -6,7 +6,7 @@
 #include "crypto/oprf.h"
 #include "formats/access_log/log_time.h"
 #include "node/audit/person_accesses.h"
-#include "node/claims/decisions/claim_index.h"
+#include "node/claims/common/claim_index.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/reports/kept_logs.h"
 #include "node/runtime/tables/person_groups.h"

@@ -7,7 +7,7 @@
 #include "contracts/calendar.h"
 #include "crypto/commitment.h"
 #include "formats/input/table.h"
-#include "node/claims/decisions/claim_index.h"
+#include "node/claims/common/claim_index.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/corrected_reports.h"

@@ -5,7 +5,7 @@
 #include "contracts/calendar.h"
 #include "contracts/consent/consent.h"
 #include "contracts/operations.h"
-#include "node/claims/duplicates/reference_numbers.h"
+#include "node/claims/common/reference_numbers.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/mesh/peers.h"

@@ -10,7 +10,7 @@
 #include "core/clock.h"
 #include "formats/input/table.h"
 #include "node/claims/accounts/account_agent.h"
-#include "node/claims/discharges/reported_stays.h"
+#include "node/claims/hospital/discharges/reported_stays.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_json.h"

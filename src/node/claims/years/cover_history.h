@@ -5,7 +5,7 @@
 #include <functional>
 
 #include "claims/year_audit.h"
-#include "node/claims/decisions/case_file.h"
+#include "node/claims/common/case_file.h"
 
 namespace baolian::node {
 

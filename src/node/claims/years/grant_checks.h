@@ -4,7 +4,7 @@
 
 #include "contracts/claims/state.h"
 #include "ledger/storage/state_view.h"
-#include "node/claims/decisions/claim_messages.h"
+#include "node/claims/common/claim_messages.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node {

@@ -5,7 +5,7 @@
 #include "claims/claim_rows.h"
 #include "claims/decision_sums.h"
 #include "crypto/hash.h"
-#include "node/claims/decisions/standing_decisions.h"
+#include "node/claims/common/standing_decisions.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/policy_life.h"

@@ -3,7 +3,7 @@
 
 #include "claims/cover_years.h"
 #include "contracts/adjudication/policy_year.h"
-#include "node/claims/decisions/public_contents.h"
+#include "node/claims/common/public_contents.h"
 #include "node/runtime/base/decision_file.h"
 #include "node/runtime/base/services.h"
 

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "core/normalized_text.h"
-#include "node/claims/decisions/recompute.h"
-#include "node/claims/decisions/term_facts.h"
+#include "node/claims/common/term_facts.h"
+#include "node/claims/years/recompute.h"
 
 namespace baolian::node {
 namespace {

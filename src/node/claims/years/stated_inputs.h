@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "node/claims/decisions/case_file.h"
+#include "node/claims/common/case_file.h"
 #include "node/claims/years/cover_history.h"
 
 namespace baolian::node {

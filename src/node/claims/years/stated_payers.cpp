@@ -7,8 +7,8 @@
 #include "claims/cover_years.h"
 #include "claims/decision_sums.h"
 #include "crypto/pedersen.h"
-#include "node/claims/decisions/recompute.h"
-#include "node/claims/decisions/term_facts.h"
+#include "node/claims/common/term_facts.h"
+#include "node/claims/years/recompute.h"
 #include "node/runtime/store/commitment_openings.h"
 
 namespace baolian::node {

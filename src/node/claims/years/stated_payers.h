@@ -1,7 +1,7 @@
 /// Compares the earlier payers that a decision of engine 5 states with those on the chain.
 #pragma once
 
-#include "node/claims/decisions/case_file.h"
+#include "node/claims/common/case_file.h"
 
 namespace baolian::node {
 

@@ -6,7 +6,7 @@
 #include "contracts/operations.h"
 #include "core/assertion_scope.h"
 #include "formats/fhir/money.h"
-#include "node/claims/decisions/term_facts.h"
+#include "node/claims/common/term_facts.h"
 #include "node/claims/years/stated_inputs.h"
 
 namespace baolian::node {

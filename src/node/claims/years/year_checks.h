@@ -1,8 +1,8 @@
 /// What the replay of the policy year adds to the recomputation of a claim.
 #pragma once
 
-#include "node/claims/decisions/recompute.h"
 #include "node/claims/years/cover_history.h"
+#include "node/claims/years/recompute.h"
 
 namespace baolian::node {
 

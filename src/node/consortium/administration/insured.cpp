@@ -3,8 +3,8 @@
 #include <map>
 
 #include "contracts/calendar.h"
-#include "node/claims/decisions/public_contents.h"
-#include "node/claims/discharges/claim_filer.h"
+#include "node/claims/common/public_contents.h"
+#include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/consortium/administration/routes.h"
 #include "node/insurance/policies/enrolment_routes.h"
 #include "node/insurance/policies/policies_api.h"

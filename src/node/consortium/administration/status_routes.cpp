@@ -4,7 +4,7 @@
 #include "core/clock.h"
 #include "ledger/files/state_chunk.h"
 #include "ledger/json.h"
-#include "node/claims/discharges/discharge_reporter.h"
+#include "node/claims/hospital/discharges/discharge_reporter.h"
 #include "node/persons/pseudonyms/key_warnings.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/api/api_answer.h"

@@ -8,7 +8,7 @@
 
 #include "core/file.h"
 #include "crypto/hash.h"
-#include "node/claims/decisions/public_contents.h"
+#include "node/claims/common/public_contents.h"
 #include "node/consortium/maintenance/verify_parts.h"
 #include "node/runtime/base/decision_file.h"
 #include "node/runtime/mesh/peer_incarnations.h"

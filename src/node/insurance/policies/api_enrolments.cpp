@@ -7,7 +7,7 @@
 #include "contracts/state.h"
 #include "core/clock.h"
 #include "crypto/base64.h"
-#include "node/claims/discharges/claim_filer.h"
+#include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/policies_api.h"
 #include "node/persons/attestation/chosen_pseudonyms.h"

@@ -4,7 +4,7 @@
 #include "contracts/calendar.h"
 #include "contracts/membership/membership.h"
 #include "contracts/policies/policies.h"
-#include "node/claims/discharges/claim_filer.h"
+#include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/life_routes.h"
 #include "node/persons/attestation/attestation_client.h"

@@ -6,7 +6,7 @@
 
 #include "claims/cover_years.h"
 #include "contracts/calendar.h"
-#include "node/claims/payments/payee.h"
+#include "node/claims/insurer/payments/payee.h"
 #include "node/insurance/policies/policy_forms.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/runtime/mesh/peers.h"

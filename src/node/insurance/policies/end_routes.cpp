@@ -5,7 +5,7 @@
 
 #include "contracts/calendar.h"
 #include "contracts/policies/policies.h"
-#include "node/claims/payments/payee.h"
+#include "node/claims/insurer/payments/payee.h"
 #include "node/claims/years/held_years.h"
 #include "node/insurance/policies/death_records.h"
 #include "node/insurance/policies/enrolment.h"

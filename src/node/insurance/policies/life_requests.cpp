@@ -10,7 +10,7 @@
 #include "core/clock.h"
 #include "crypto/base64.h"
 #include "crypto/pedersen.h"
-#include "node/claims/decisions/claim_index.h"
+#include "node/claims/common/claim_index.h"
 #include "node/insurance/policies/death_records.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/pseudonyms/person_policies.h"

@@ -3,9 +3,9 @@
 #include <map>
 
 #include "contracts/calendar.h"
-#include "node/claims/decisions/claim_index.h"
-#include "node/claims/decisions/public_contents.h"
-#include "node/claims/payments/payee.h"
+#include "node/claims/common/claim_index.h"
+#include "node/claims/common/public_contents.h"
+#include "node/claims/insurer/payments/payee.h"
 #include "node/claims/years/policy_years.h"
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/enrolment_routes.h"

@@ -5,9 +5,9 @@
 
 #include "attestation/person_number.h"
 #include "formats/fhir/money.h"
-#include "node/claims/decisions/claim_index.h"
-#include "node/claims/payments/payee.h"
-#include "node/claims/payments/payment_outbox.h"
+#include "node/claims/common/claim_index.h"
+#include "node/claims/insurer/payments/payee.h"
+#include "node/claims/insurer/payments/payment_outbox.h"
 #include "node/insurance/policies/enrolment.h"
 #include "node/insurance/policies/life_requests.h"
 #include "node/insurance/policies/life_routes.h"

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/claims/decisions/public_contents.h"
+#include "node/claims/common/public_contents.h"
 #include "node/persons/correspondence/notification_outbox.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/store/consent_forms.h"

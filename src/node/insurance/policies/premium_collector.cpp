@@ -10,7 +10,7 @@
 #include "contracts/policies/policies.h"
 #include "crypto/hash.h"
 #include "crypto/sealed_box.h"
-#include "node/claims/discharges/claim_filer.h"
+#include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/runtime/store/enrolled_policies.h"
 #include "node/runtime/submit/readiness.h"

@@ -11,7 +11,7 @@
 #include "contracts/policies/policies.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
-#include "node/claims/discharges/claim_filer.h"
+#include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/persons/consents/consent_request.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/submit/submitter.h"

@@ -4,8 +4,8 @@
 #include <filesystem>
 
 #include "formats/fhir/json_tree.h"
-#include "node/claims/decisions/public_contents.h"
-#include "node/claims/decisions/term_facts.h"
+#include "node/claims/common/public_contents.h"
+#include "node/claims/common/term_facts.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 

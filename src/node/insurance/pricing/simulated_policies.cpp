@@ -5,7 +5,7 @@
 #include <set>
 
 #include "claims/uncompared_diagnosis.h"
-#include "node/claims/desk/claim_questions.h"
+#include "node/claims/common/claim_questions.h"
 #include "node/insurance/pricing/tried_years.h"
 
 namespace baolian::node::pricing {

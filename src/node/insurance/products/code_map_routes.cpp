@@ -10,7 +10,7 @@
 #include "formats/input/code_map_json.h"
 #include "formats/input/code_table.h"
 #include "ledger/field_limits.h"
-#include "node/claims/decisions/case_file.h"
+#include "node/claims/common/case_file.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/scheduling/freed_memory.h"

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/clock.h"
-#include "node/claims/decisions/claim_messages.h"
+#include "node/claims/common/claim_messages.h"
 #include "node/runtime/mesh/peers.h"
 #include "node/runtime/submit/readiness.h"
 

@@ -15,7 +15,7 @@
 #include <vector>
 
 #include "contracts/events.h"
-#include "node/claims/decisions/public_contents.h"
+#include "node/claims/common/public_contents.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/scheduling/controller.h"
 

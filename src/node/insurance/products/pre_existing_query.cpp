@@ -8,7 +8,7 @@
 #include "contracts/consent/consent.h"
 #include "contracts/membership/membership.h"
 #include "crypto/sealed_box.h"
-#include "node/claims/decisions/term_facts.h"
+#include "node/claims/common/term_facts.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
 #include "node/runtime/base/json_file.h"

@@ -14,7 +14,7 @@
 #include <optional>
 #include <string>
 
-#include "node/claims/decisions/public_contents.h"
+#include "node/claims/common/public_contents.h"
 #include "node/runtime/base/decision_file.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/mesh/peers.h"

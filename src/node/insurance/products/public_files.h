@@ -8,7 +8,7 @@
 
 #include "contracts/catalog/operations.h"
 #include "ledger/storage/state_view.h"
-#include "node/claims/decisions/public_contents.h"
+#include "node/claims/common/public_contents.h"
 
 namespace baolian::node {
 

@@ -6,7 +6,7 @@
 
 #include "contracts/calendar.h"
 #include "contracts/products/figures.h"
-#include "node/claims/decisions/public_contents.h"
+#include "node/claims/common/public_contents.h"
 #include "node/insurance/products/person_counts.h"
 #include "node/runtime/api/api_answer.h"
 #include "node/runtime/api/api_json.h"

@@ -5,8 +5,8 @@
 
 #include "contracts/calendar.h"
 #include "contracts/policies/policies.h"
-#include "node/claims/decisions/public_contents.h"
-#include "node/claims/discharges/claim_filer.h"
+#include "node/claims/common/public_contents.h"
+#include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/interfaces/phone/my_policies_api.h"
 #include "node/interfaces/phone/person_routes.h"
 #include "node/persons/consents/consent_request.h"

@@ -5,7 +5,7 @@
 #include "core/clock.h"
 #include "node/audit/key_rows.h"
 #include "node/audit/person_accesses.h"
-#include "node/claims/desk/letter_routes.h"
+#include "node/claims/insurer/desk/letter_routes.h"
 #include "node/interfaces/phone/own_data.h"
 #include "node/interfaces/phone/person_routes.h"
 #include "node/persons/attestation/allowed_writes.h"

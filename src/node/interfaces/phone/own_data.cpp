@@ -5,7 +5,7 @@
 
 #include "contracts/claims/claims.h"
 #include "contracts/consent/consent.h"
-#include "node/claims/discharges/bill_versions.h"
+#include "node/claims/hospital/discharges/bill_versions.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/records/access/corrected_reports.h"
 #include "node/records/access/record_index.h"

@@ -4,7 +4,7 @@
 #include "contracts/membership/membership.h"
 #include "crypto/hash.h"
 #include "crypto/random.h"
-#include "node/claims/decisions/claim_index.h"
+#include "node/claims/common/claim_index.h"
 #include "node/interfaces/phone/own_data.h"
 #include "node/interfaces/phone/person_routes.h"
 #include "node/persons/attestation/allowed_writes.h"

@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-#include "node/claims/payments/payment_service.h"
+#include "node/claims/insurer/payments/payment_service.h"
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/runtime/base/config.h"
 #include "node/runtime/scheduling/controller.h"

@@ -2,7 +2,7 @@
 
 #include "core/clock.h"
 #include "crypto/random.h"
-#include "node/claims/decisions/term_facts.h"
+#include "node/claims/common/term_facts.h"
 #include "node/insurance/products/public_files.h"
 #include "node/regions/protocol/directory.h"
 #include "node/runtime/api/api_json.h"

@@ -6,7 +6,7 @@
 #include "contracts/events.h"
 #include "core/clock.h"
 #include "ledger/evidence/evidence_facts.h"
-#include "node/claims/discharges/bill_versions.h"
+#include "node/claims/hospital/discharges/bill_versions.h"
 #include "node/records/access/record_index.h"
 #include "node/regions/hospital/stay_exchange.h"
 #include "node/runtime/api/api_json.h"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "node/claims/counter/home_regions.h"
+#include "node/claims/hospital/counter/home_regions.h"
 #include "node/regions/hospital/office_client.h"
 #include "node/regions/hospital/regions_api.h"
 #include "node/runtime/scheduling/controller.h"

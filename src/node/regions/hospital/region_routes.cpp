@@ -3,8 +3,8 @@
 #include <functional>
 #include <utility>
 
-#include "node/claims/counter/counter_routes.h"
-#include "node/claims/counter/looks.h"
+#include "node/claims/hospital/counter/counter_routes.h"
+#include "node/claims/hospital/counter/looks.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/base/refusal.h"
 

@@ -1,7 +1,7 @@
 /// The routes for stays and accounts across regions (docs/spec/regions.md).
 #pragma once
 
-#include "node/claims/counter/counter_api.h"
+#include "node/claims/hospital/counter/counter_api.h"
 #include "node/regions/protocol/messages.h"
 
 namespace baolian::node::v1 {

@@ -5,8 +5,8 @@
 
 #include "contracts/adjudication/rules.h"
 #include "crypto/random.h"
-#include "node/claims/counter/bill_faults.h"
-#include "node/claims/discharges/bill_versions.h"
+#include "node/claims/hospital/counter/bill_faults.h"
+#include "node/claims/hospital/discharges/bill_versions.h"
 #include "node/records/access/record_access.h"
 #include "node/regions/hospital/amount_checks.h"
 #include "node/runtime/scheduling/reconciler.h"

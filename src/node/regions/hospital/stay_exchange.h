@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "node/claims/counter/home_regions.h"
+#include "node/claims/hospital/counter/home_regions.h"
 #include "node/regions/hospital/office_client.h"
 
 namespace baolian::node::regions {

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "node/claims/counter/counter_routes.h"
+#include "node/claims/hospital/counter/counter_routes.h"
 #include "node/persons/correspondence/letter_counter.h"
 #include "node/regions/office/office_stays.h"
 #include "node/regions/protocol/proved_message.h"

@@ -8,8 +8,8 @@
 #include "contracts/claims/amounts.h"
 #include "contracts/claims/encounter_id.h"
 #include "core/normalized_text.h"
-#include "node/claims/discharges/reported_numbers.h"
-#include "node/claims/discharges/tag_scope.h"
+#include "node/claims/common/reported_numbers.h"
+#include "node/claims/common/tag_scope.h"
 #include "node/runtime/store/store_history.h"
 
 namespace baolian::node::regions {

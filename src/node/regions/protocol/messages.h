@@ -21,8 +21,8 @@
 #include "contracts/records/operations.h"
 #include "crypto/signing.h"
 #include "net/http_message.h"
-#include "node/claims/counter/preview.h"
-#include "node/claims/counter/split.h"
+#include "node/claims/hospital/counter/preview.h"
+#include "node/claims/hospital/counter/split.h"
 #include "node/regions/protocol/directory.h"
 
 namespace baolian::node::regions {

@@ -1,4 +1,4 @@
-/// What the rules on bills keep besides their flags (node/claims/risk).
+/// What the rules on bills keep besides their flags (node/claims/insurer/risk).
 #pragma once
 
 #include "node/runtime/store/tables.h"

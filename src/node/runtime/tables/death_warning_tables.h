@@ -1,4 +1,4 @@
-/// What a hospital has told a payer (node/claims/cases/death_warnings.h).
+/// What a hospital has told a payer (node/claims/insurer/cases/death_warnings.h).
 #pragma once
 
 #include <cstdint>

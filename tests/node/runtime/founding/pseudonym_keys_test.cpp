@@ -4,7 +4,7 @@
 #include <set>
 
 #include "ledger/genesis_json.h"
-#include "node/claims/discharges/unfiled_encounters.h"
+#include "node/claims/hospital/discharges/unfiled_encounters.h"
 #include "node/runtime/base/node_keys.h"
 #include "node/runtime/founding/fixture.h"
 #include "node/test_store.h"

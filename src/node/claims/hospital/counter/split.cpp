@@ -1,0 +1,415 @@
+#include "node/claims/hospital/counter/split.h"
+
+#include <algorithm>
+#include <set>
+
+#include "claims/available_money.h"
+#include "claims/claim_rows.h"
+#include "contracts/calendar.h"
+#include "contracts/consent/consent.h"
+#include "formats/fhir/money.h"
+#include "node/claims/hospital/counter/exported_stays.h"
+#include "node/claims/hospital/counter/kept_previews.h"
+#include "node/claims/hospital/counter/two_persons.h"
+#include "node/claims/hospital/counter/waiting_reasons.h"
+#include "node/claims/hospital/countersigning/stay_ledger.h"
+#include "node/claims/hospital/discharges/reported_stays.h"
+#include "node/claims/hospital/drafts/draft_conflicts.h"
+#include "node/claims/hospital/duplicates/bill_conflicts.h"
+#include "node/claims/insurer/cases/death_warnings.h"
+#include "node/claims/years/held_years.h"
+#include "node/persons/correspondence/claimant_index.h"
+#include "node/persons/correspondence/notice_channel.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/stored_bills.h"
+#include "node/runtime/store/tables.h"
+#include "node/runtime/submit/readiness.h"
+
+namespace baolian::node {
+namespace {
+
+using contracts::ClaimPhase;
+
+struct DoubtWords {
+  PayerDoubt doubt;
+  std::string_view zh;
+  std::string_view en;  ///< names the doubt between regions, so it never changes
+};
+
+constexpr auto kDoubtWords = std::to_array<DoubtWords>({
+    {PayerDoubt::may_have_died, "尚非最终金额，被保险人可能已身故，请向该保险公司核实",
+     "not final, the insured person may have died; ask this insurer"},
+    {PayerDoubt::falls_again, "尚非最终金额，保险公司即将收回多付部分",
+     "not final, the insurer is about to take back kept money"},
+    {PayerDoubt::facts_differ, "尚非最终金额，各保单认定的医保类别或明细可能不同，待医院核对",
+     "not final, the policies may be paid on different classes or items; the hospital must check"},
+    {PayerDoubt::bill_lost, "尚非最终金额，本节点已丢失该账单，请重新发送",
+     "not final, this node has lost the bill; send it again"},
+});
+
+void set_doubt(SplitPayer& payer, PayerDoubt doubt) {
+  const DoubtWords& words = *std::ranges::find(kDoubtWords, doubt, &DoubtWords::doubt);
+  payer.doubt = doubt;
+  payer.reason = std::string(words.en);
+  payer.reason_zh = std::string(words.zh);
+}
+
+bool may_program_read(const ledger::StateReader& state, const contracts::ClaimState& claim) {
+  const auto consent = contracts::find_consent(state, claim.consent);
+  return !consent || consent->terms.automatic != contracts::AutomaticReading::refused;
+}
+
+/// What this node knows without asking the insurer.
+void add_known_reason(const Services& services, const contracts::ClaimState& claim,
+                      SplitPayer& payer) {
+  const CounterText* text = nullptr;
+  if (payer.state == PayerState::no_answer && !services.readiness.since(claim.insurer())) {
+    text = &kInsurerOffline;
+  }
+  if (payer.state == PayerState::person_decides && !may_program_read(services.state(), claim)) {
+    text = &kNoProgramMayRead;
+  }
+  if (text == nullptr) return;
+  payer.reason = text->en;
+  payer.reason_zh = text->zh;
+}
+
+PayerState state_of(const ledger::StateReader& state, const claims::ClaimOfStay& one) {
+  if (claims::current_payout(state, one) || contracts::has_final_payout(state, one.id, one.claim)) {
+    return PayerState::agreed;
+  }
+  if (one.claim.phase == ClaimPhase::waiting_paper) return PayerState::needs_paper;
+  return one.claim.phase == ClaimPhase::in_review || !may_program_read(state, one.claim)
+             ? PayerState::person_decides
+             : PayerState::no_answer;
+}
+
+/// An overpayment or a charge counts on the claim's transfers, which the patient may not have yet.
+std::optional<std::uint64_t> untransferred_part(const Services& services,
+                                                const claims::ClaimOfStay& one,
+                                                std::int64_t by_bank) {
+  std::uint64_t sum = 0;
+  for (std::uint16_t number = 1; number < one.claim.next_decision; ++number) {
+    if (!is_unpaid(services.state(), one.id, number)) continue;
+    if (const auto amounts = services.openings.amounts(services.state(), one.id, number))
+      sum += amounts->by_bank();
+  }
+  if (sum == 0 || by_bank <= 0) return std::nullopt;
+  return std::min(sum, static_cast<std::uint64_t>(by_bank));
+}
+
+SplitPayer split_payer(const SplitReader& reader, const claims::ClaimOfStay& one,
+                       const claims::StayMoney& money) {
+  const ledger::StateReader& state = reader.services.state();
+  SplitPayer out;
+  out.claim = one.id;
+  out.policy = one.claim.policy;
+  out.insurer_name = institution_name(state, one.claim.insurer());
+  if (const auto row =
+          contracts::find_product(state, one.claim.product, one.claim.product_version)) {
+    if (const auto product = reader.contents.product(row->content)) {
+      out.product_name = product->name.zh;
+      out.product_name_en = product->name.en;
+    }
+  }
+  const std::uint32_t newest = money.versions.back().number;
+  const claims::StayPayout* const standing = money.standing(one.id);
+  // By the payouts that were read, so that state and amounts are of one moment.
+  const bool has_agreed = standing != nullptr && !money.is_open(*standing);
+  out.state = has_agreed ? PayerState::agreed : state_of(state, one);
+  if (out.state == PayerState::agreed && !has_agreed) {
+    out.state = PayerState::no_answer;
+  }
+  if (standing == nullptr) return out;
+  // The standing payout still counts, but adjusters may change it.
+  if (money.replays_years && one.claim.phase == ClaimPhase::in_review)
+    out.state = PayerState::person_decides;
+  if (money.replays_years && one.claim.phase == ClaimPhase::waiting_paper)
+    out.state = PayerState::needs_paper;
+  out.pays_fen = standing->payout;
+  out.kept_fen = standing->kept;
+  out.benefit_fen = standing->benefit;
+  if (const auto granted = standing->granted) {
+    out.granted_fen = granted;
+    out.set_off_fen = *granted - std::min(*granted, standing->payout);
+  }
+  for (const claims::StayPayout& payout : money.payouts) {
+    if (payout.claim != one.id) continue;
+    (payout.payee == claims::PayeeKind::person ? out.by_bank_fen : out.to_hospital_fen) +=
+        payout.difference;
+    if (newest > 1 && payout.version == newest) out.difference_fen += payout.difference;
+  }
+  if (out.kept_fen > 0 || out.to_hospital_fen < 0)
+    out.untransferred_fen = untransferred_part(reader.services, one, out.by_bank_fen);
+  return out;
+}
+
+/// Whether money has become available for a kept part, so that the insurer's node decides again.
+bool falls_again(const ledger::StateReader& state, const claims::ClaimOfStay& one,
+                 const claims::PatientAccount& account, const SplitPayer& payer) {
+  return payer.state == PayerState::agreed && payer.kept_fen > 0 &&
+         account.terms_of(one.id).available > 0 && contracts::is_decided(one.claim.phase) &&
+         (account.money.replays_years || may_program_read(state, one.claim));
+}
+
+/// The policies that were ended since the report for a death before this day. The bill carries no
+/// warning of them.
+std::vector<PolicyId> deaths_since_report(const Services& services, const EncounterId& id,
+                                          const StayTimes& times, std::uint32_t day) {
+  const ledger::StateReader& state = services.state();
+  const auto reported = contracts::find_encounter(state, id);
+  const auto person = ClaimantIndex(services.store).find(id);
+  if (!reported || !person) return {};
+  UnfiledEncounter stay;
+  stay.person = vault::normalize_person_id(*person);
+  stay.admitted_day = contracts::civil_day(times.admitted, services.genesis.utc_offset_minutes);
+  stay.discharged_day = std::max(day, stay.admitted_day);
+  std::vector<PolicyId> out = policies_ended_by_death(services, stay);
+  std::erase_if(out, [&](const PolicyId& ended) {
+    return end_recorded_at(services, ended) < reported->reported_at;
+  });
+  return out;
+}
+
+/// Whether this payer may have decided without knowing of a death before the discharge.
+bool decided_before_death_record(const Services& services, const claims::ClaimOfStay& one,
+                                 const StayTimes& times, const SplitPayer& payer) {
+  if (payer.state != PayerState::agreed || payer.granted_fen.value_or(0) == 0) return false;
+  const ledger::StateReader& state = services.state();
+  const auto own = contracts::find_policy(state, one.claim.policy);
+  if (!own) return false;
+  const std::uint32_t day = std::min(
+      own->to_day, contracts::civil_day(times.discharged, services.genesis.utc_offset_minutes));
+  if (services.rules().replays_years) {
+    const Result<bool> is_open = has_unanswered_warning(services, one.id, one.claim);
+    if (!is_open || *is_open) return true;
+  }
+  std::vector<PolicyId> ended = deaths_since_report(services, one.claim.encounter, times, day);
+  for (const auto& other : claims::payers_of(state, one.claim.encounter)) {
+    if (suggests_death_before(services, other.claim.policy, day))
+      ended.push_back(other.claim.policy);
+  }
+  return std::ranges::any_of(ended, [&](const PolicyId& other) {
+    const TimeMs recorded = end_recorded_at(services, other);
+    return !have_adjusters_decided_after(services, one.id, recorded);
+  });
+}
+
+/// nullopt if nothing suggests that the payer's amount will change.
+std::optional<PayerDoubt> why_not_final(const Services& services, const claims::ClaimOfStay& one,
+                                        const std::optional<StayTimes>& times,
+                                        const claims::PatientAccount& account,
+                                        const SplitPayer& payer) {
+  if (times && decided_before_death_record(services, one, *times, payer))
+    return PayerDoubt::may_have_died;
+  if (falls_again(services.state(), one, account, payer)) return PayerDoubt::falls_again;
+  if (times || !services.rules().replays_years || payer.state != PayerState::agreed ||
+      payer.granted_fen.value_or(0) == 0)
+    return std::nullopt;
+  // Without the bill, this node cannot see a death that another insurer has recorded.
+  const auto reported = contracts::find_encounter(services.state(), one.claim.encounter);
+  if (reported && or_throw(may_have_left(services, *reported))) return PayerDoubt::bill_lost;
+  return std::nullopt;
+}
+
+/// Tells two policies of one product apart, and says why one of them pays nothing.
+void add_days_of_policy(const Services& services, const StayTimes& times, SplitPayer& payer) {
+  const auto policy = contracts::find_policy(services.state(), payer.policy);
+  if (!policy || payer.state != PayerState::agreed || payer.pays_fen != 0U ||
+      payer.granted_fen > 0U)
+    return;
+  // By the dates of items, a policy pays for its part of a stay.
+  const auto claim = contracts::find_claim(services.state(), payer.claim);
+  const auto product =
+      claim ? contracts::find_product(services.state(), claim->product, claim->product_version)
+            : std::nullopt;
+  if (product && product->cover_basis == contracts::CoverBasis::item_date) return;
+  const auto day = [&](TimeMs time) {
+    return contracts::civil_day(time, services.genesis.utc_offset_minutes);
+  };
+  if (const auto text = outside_cover_text(policy->from_day, policy->to_day, day(times.admitted),
+                                           day(times.discharged))) {
+    payer.reason = text->en;
+    payer.reason_zh = text->zh;
+  }
+}
+
+/// Several stays can have one number, so the clerk must see whose this is.
+void add_person_and_days(const Services& services, const std::optional<StayTimes>& times,
+                         Split& out) {
+  if (const auto person = ClaimantIndex(services.store).find(out.stay)) {
+    out.person = masked_recipient(*person);
+  }
+  if (!times) return;
+  const auto offset = services.genesis.utc_offset_minutes;
+  out.admitted = contracts::civil_date_text(contracts::civil_day(times->admitted, offset));
+  out.discharged = contracts::civil_date_text(contracts::civil_day(times->discharged, offset));
+}
+
+Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay,
+                             const Commitment& record_list, Split& out) {
+  const ClaimantIndex claimants(reader.services.store);
+  const ReportedStays reported(reader.services, reader.unfiled, claimants);
+  TRY(const bool waits, has_waiting_draft(reader.services, reported, stay, out.number));
+  out.draft_waits = waits ? std::optional(true) : std::nullopt;
+  TRY(const StayConflicts conflicts, conflicts_of_stay(reader.services, stay));
+  TRY(const bool has_unassigned, has_later_unassigned_file(reader.services, record_list));
+  if (conflicts.has_refused_file || has_unassigned) out.file_refused = true;
+  if (conflicts.may_be_older) out.may_be_older = true;
+  for (SplitPayer& payer : out.payers) {
+    if (conflicts.facts_may_differ && payer.state == PayerState::agreed &&
+        payer.doubt != PayerDoubt::may_have_died)
+      set_doubt(payer, PayerDoubt::facts_differ);
+  }
+  out.complete = out.complete && !waits && !out.file_refused.has_value() &&
+                 !conflicts.facts_may_differ &&
+                 !(conflicts.may_be_older && reader.services.rules().replays_years);
+  return ok();
+}
+
+void add_correction(const claims::StayMoney& money, Split& out) {
+  const std::uint32_t paid_for = money.departure ? money.departure->version : 1;
+  if (money.is_at_counter || out.bill_version <= paid_for) return;
+  if (money.versions.back().is_of_other_person) {
+    // The refund of such a version goes to the insurers. The patient gets all that was paid.
+    const std::int64_t paid = std::max<std::int64_t>(out.paid_fen, 0);
+    out.patient_gets_back_fen = static_cast<std::uint64_t>(paid);
+    out.certain_fen =
+        static_cast<std::uint64_t>(std::clamp<std::int64_t>(-out.due_now_fen, 0, paid));
+    return;
+  }
+  // Beyond the rise of the bill, insurers took money that the patient had not got yet.
+  std::uint64_t rise = 0;
+  for (std::size_t v = 1; v < money.versions.size(); ++v) {
+    const std::uint64_t open = money.versions[v].open;
+    if (money.versions[v].number > paid_for) {
+      rise += open - std::min(open, money.versions[v - 1].open);
+    }
+  }
+  const std::int64_t held = out.due_now_fen > 0
+                                ? -out.due_now_fen
+                                : std::max<std::int64_t>(out.paid_fen - money.due_to_hospital(), 0);
+  const std::int64_t back =
+      std::max(money.replays_years ? held : money.gets_back(), -static_cast<std::int64_t>(rise));
+  (back >= 0 ? out.patient_gets_back_fen : out.patient_pays_more_fen) =
+      static_cast<std::uint64_t>(std::abs(back));
+  // The fall of a bill gives back only what the hospital holds.
+  const auto limit = [](std::uint64_t amount, std::int64_t most) {
+    return std::min(amount, static_cast<std::uint64_t>(std::max<std::int64_t>(most, 0)));
+  };
+  if (out.patient_gets_back_fen) {
+    out.patient_gets_back_fen =
+        limit(*out.patient_gets_back_fen, out.paid_fen - money.due_to_hospital());
+  }
+  out.certain_fen = limit(money.replays_years ? UINT64_MAX : money.certain(), -out.due_now_fen);
+}
+
+}  // namespace
+
+void read_doubts(Split& of_office) {
+  for (SplitPayer& payer : of_office.payers) {
+    for (const DoubtWords& words : kDoubtWords) {
+      if (payer.reason == words.en) payer.doubt = words.doubt;
+    }
+  }
+}
+
+bool has_equal_ranks(const ledger::StateReader& state, const EncounterId& stay) {
+  std::set<contracts::PayerPlace> seen;
+  return std::ranges::any_of(claims::payers_of(state, stay), [&](const claims::ClaimOfStay& one) {
+    auto place = contracts::place_of(state, one.claim);
+    if (place) place->policy = {};
+    return place && !seen.insert(*place).second;
+  });
+}
+
+void SplitReader::unlist(const std::vector<EncounterId>& stays) const {
+  Changes finished;
+  for (const EncounterId& stay : stays) finished.erase(kCounterStays, stay);
+  services.store.commit_later(std::move(finished));
+  for (const EncounterId& stay : stays) {
+    const auto split = read(stay);
+    if (!split || split->is_open()) services.store.put(kCounterStays, stay, Mark());
+  }
+}
+
+Result<Split> SplitReader::read(const EncounterId& stay) const {
+  TRY(const claims::StayMoney money, read_stay_money(services, stay));
+  const auto reported = contracts::find_encounter(services.state(), stay);
+  if (!reported) return fail(Errc::not_found, "this hospital has no such stay");
+  TRY(const auto totals, services.store.get(kBillTotals, reported->record_list));
+  const claims::BillVersion& bill = money.versions.back();
+  Split out;
+  out.stay = stay;
+  out.number = stay_number(services, stay, reported->record_list);
+  out.kind = reported->kind;
+  out.bill_version = bill.number;
+  out.interim = totals && totals->is_interim;
+  out.reversed = reported->invoices.empty();
+  out.at_counter = money.is_at_counter;
+  out.currency = services.genesis.currency;
+  out.total = totals ? bill.total : 0;  // not known without the row
+  out.public_funds = out.total - std::min(out.total, bill.open);
+  out.complete = true;
+  bool is_final = true;
+  bool is_earlier_open = false;
+  TRY(const claims::PatientAccount account, patient_account(services, stay, money));
+  TRY(const auto times, services.store.get(kStayTimes, reported->record_list));
+  add_person_and_days(services, times, out);
+  for (const claims::ClaimOfStay& one : claims::payers_of(services.state(), stay)) {
+    SplitPayer& payer = out.payers.emplace_back(split_payer(*this, one, money));
+    if (payer.state == PayerState::no_answer && is_earlier_open &&
+        one.claim.phase == ClaimPhase::opened) {
+      payer.state = PayerState::waits_for_earlier;
+    }
+    add_known_reason(services, one.claim, payer);
+    if (times) add_days_of_policy(services, *times, payer);
+    if (const auto doubt = why_not_final(services, one, times, account, payer)) {
+      set_doubt(payer, *doubt);
+      is_final = false;
+    }
+    out.complete = out.complete && payer.state == PayerState::agreed;
+    const claims::StayPayout* const standing = money.standing(one.id);
+    is_earlier_open = is_earlier_open || standing == nullptr || money.is_open(*standing);
+  }
+  // The true receipt can make insurers restore money, which changes the share.
+  TRY(const bool awaits_receipt, is_debt_in_doubt(services, stay, account));
+  if (awaits_receipt && money.replays_years) is_final = false;
+  out.complete = out.complete && is_final && !account.needs_next_version();
+  const auto waiting = out.reversed ? std::nullopt : unfiled.waiting(reported->record_list);
+  const ClaimFiler::Fileable left = waiting ? filer.find(*waiting) : ClaimFiler::Fileable{};
+  out.consent_missing = left.lacks_consent;
+  out.premium_pending = left.awaits_premium;
+  out.patient_pays_fen = money.patients_share();
+  if (out.payers.size() > 1 && out.patient_pays_fen > 0 && has_equal_ranks(services.state(), stay))
+    out.equal_ranks = true;
+  out.share_is_unknown = !is_open_amount_known(services, *reported);
+  if (!out.share_is_unknown) out.patient_pays_at_most_fen = claims::highest_share(money);
+  out.paid_fen = account.counted();
+  out.paid_is_assumed = account.is_assumed;
+  TRY(const bool is_unanswered, is_settlement_unanswered(services, stay));
+  out.receipt_missing = account.lacks_receipt() || is_unanswered;
+  TRY(out.refund_unconfirmed, is_refund_unconfirmed(services, stay, money));
+  out.due_now_fen = out.share_is_unknown ? 0 : account.due_now();
+  if (!out.receipt_missing && !out.share_is_unknown) add_correction(money, out);
+  if (bill.is_of_other_person) add_owners_of_money(services, account, out);
+  TRY(out, with_home_split(services, std::move(out)));
+  add_previewed(services, out);
+  TRY(add_other_bills(*this, stay, reported->record_list, out));
+  return out;
+}
+
+bool is_being_decided(const ledger::StateReader& state, const EncounterId& stay, ClaimId& awaited) {
+  const auto last = awaited.is_zero() ? std::nullopt : contracts::find_claim(state, awaited);
+  if (last && !contracts::is_over(last->phase) &&
+      state_of(state, {awaited, *last}) == PayerState::no_answer)
+    return true;
+  for (const claims::ClaimOfStay& one : claims::payers_of(state, stay)) {
+    const PayerState found = state_of(state, one);
+    awaited = one.id;
+    if (found != PayerState::agreed) return found == PayerState::no_answer;
+  }
+  return false;
+}
+
+}  // namespace baolian::node

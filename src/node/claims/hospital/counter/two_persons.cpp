@@ -1,0 +1,263 @@
+#include "node/claims/hospital/counter/two_persons.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <string>
+
+#include "claims/available_money.h"
+#include "claims/wrong_person.h"
+#include "contracts/adjudication/explain_words.h"
+#include "formats/fhir/money.h"
+#include "node/claims/hospital/counter/exported_stays.h"
+#include "node/claims/hospital/countersigning/stay_ledger.h"
+#include "node/persons/correspondence/wrong_person_debt.h"
+#include "node/runtime/base/refusal.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr contracts::Words kOwesInsurer{
+    "被记错的参保人尚欠保险公司 {}，与实际患者无关",
+    "The wrongly named person, not the patient, owes the insurer {}"};
+
+std::string signed_money(const Services& services, std::int64_t amount) {
+  return (amount < 0 ? "-" : "") + fhir::format_money(static_cast<std::uint64_t>(std::abs(amount)),
+                                                      services.genesis.minor_digits, "");
+}
+
+std::uint64_t claimable_of(const SplitPayer& payer) {
+  return payer.state == PayerState::agreed ? payer.kept_fen : payer.pays_fen.value_or(0);
+}
+
+/// What insurers may still charge: their credits, and what the named person has paid in.
+std::int64_t held_for_insurers(const Split& split) {
+  std::int64_t out = 0;
+  for (const SplitPayer& one : split.payers) {
+    const auto most = static_cast<std::int64_t>(claimable_of(one));
+    out += split.wrong_person_paid_fen > 0 ? most
+                                           : std::clamp<std::int64_t>(one.to_hospital_fen, 0, most);
+  }
+  return out;
+}
+
+bool have_all_agreed(const Split& split) {
+  return std::ranges::all_of(split.payers,
+                             [](const SplitPayer& one) { return one.state == PayerState::agreed; });
+}
+
+/// Whether an insurer's amounts depend on whose money the receipt has.
+bool awaits_parts(const Split& split) {
+  return held_for_insurers(split) > 0 ||
+         std::ranges::any_of(split.payers, [](const SplitPayer& one) { return one.kept_fen > 0; });
+}
+
+/// What the wrongly named person still gets, after paying this much; negative: owes the hospital.
+std::int64_t refund_of_wrong_person(const Split& split, std::int64_t paid) {
+  const std::int64_t held = paid + credited_in(split);
+  return held - std::clamp<std::int64_t>(held, 0, held_for_insurers(split));
+}
+
+void advise_clerk(const Services& services, const claims::PatientAccount& account, Split& split) {
+  std::string en = "the bill named the wrong person: refund the receipt only to whoever paid it";
+  std::string zh = "该账单记错了患者，已收款只能退给实际付款人";
+  const auto say = [&](const contracts::Words& words, std::int64_t amount) {
+    if (amount <= 0) return;
+    en += ". " + contracts::filled(words.en, {signed_money(services, amount)});
+    zh += "。" + contracts::filled(words.zh, {signed_money(services, amount)});
+  };
+  const auto other = split.wrong_person_paid_fen;
+  const std::int64_t refund = refund_of_wrong_person(split, other.value_or(0));
+  const auto share = claims::share_in_mixed_receipt(account);
+  std::int64_t debt = 0;
+  for (const SplitPayer& one : split.payers) debt += static_cast<std::int64_t>(one.kept_fen);
+  const bool is_due = split.two_persons
+                          ? split.is_open() || debt > 0
+                          : split.due_now_fen < 0 || (debt > 0 && account.money.replays_years);
+  if (!is_due && !share && refund <= 0) return;
+  if (other) {
+    say({"实际患者还应退款 {}", "The real patient still gets {}"}, split.paid_fen - *other);
+    say({"实际患者应交回 {}", "The real patient returns {}"}, *other - split.paid_fen);
+    say({"被记错的参保人还应退款 {}", "The wrongly named person still gets {}"}, refund);
+    say({"被记错的参保人应交回 {}", "The wrongly named person returns {}"}, -refund);
+    say(kOwesInsurer,
+        debt - std::clamp<std::int64_t>(*other + credited_in(split), 0, held_for_insurers(split)));
+  } else {
+    say({"结算时患者应付 {}", "The patient's share was {} at the settlement"}, share.value_or(0));
+    say({"结算时患者应领 {}", "The patient was to get {} at the settlement"}, -share.value_or(0));
+    say({"另有 {} 须单独退给向保险公司退款的人，通常是被记错的参保人。如已退出，请核实收款人",
+         "A second refund of {} belongs to whoever repaid the insurer, normally the wrongly named "
+         "person. If it is paid out already, check who received it"},
+        refund);
+    if (!split.two_persons && account.money.replays_years) say(kOwesInsurer, debt);
+    if (share || split.two_persons) {
+      en +=
+          ". The wrongly named person may have paid or collected money: check the cash records, "
+          "and settle with each person";
+      zh += "。被记错的参保人可能交过款或领过款，请核对收退款记录，分别结清";
+    }
+    if (split.two_persons)
+      en += ". Record that person's part with 'counter leave --wrong-person-paid'";
+  }
+  SplitPayer& payer = split.payers.front();
+  payer.reason = payer.reason ? *payer.reason + "; " + en : en;
+  payer.reason_zh = payer.reason_zh ? *payer.reason_zh + "；" + zh : zh;
+}
+
+/// Names the whole options for the two usual cases, so that no clerk must compute a total.
+Error ask_for_part(const Services& services, const Split& split, const std::string& tag) {
+  const auto options = [&](std::int64_t total, std::int64_t part) {
+    std::string out = "--paid=" + signed_money(services, total) +
+                      " --wrong-person-paid=" + signed_money(services, part);
+    std::erase(out, ',');
+    return out + " --receipt-tag " + tag;
+  };
+  std::string out =
+      "nothing was done. The bill named the wrong person, so this money may be of two persons. "
+      "Give the total of both with --paid, and the wrongly named person's part with "
+      "--wrong-person-paid; a part is all that was paid less all that was collected, and can be "
+      "negative";
+  const auto other = split.wrong_person_paid_fen;
+  if (!other) {
+    return refuse(ApiCode::receipt_missing,
+                  out + ". The cash records show who paid or collected what");
+  }
+  if (split.paid_fen != *other)
+    out += ". After settling with the real patient: " + options(*other, *other);
+  if (const std::int64_t refund = refund_of_wrong_person(split, *other);
+      refund != 0 && split.complete)
+    out += ". After settling with the wrongly named person: " +
+           options(split.paid_fen - refund, *other - refund);
+  return refuse(ApiCode::receipt_missing, out + ". Record only money that has changed hands");
+}
+
+/// The recorded total is the real patient's until a clerk divides it. That is a step of its own,
+/// because a new payment with an old total looks the same.
+Result<void> check_division(const Services& services, const Split& before, std::int64_t total,
+                            std::int64_t others, bool is_confirmed) {
+  const std::string recorded = signed_money(services, before.paid_fen);
+  if (total != before.paid_fen) {
+    return fail(Errc::bad_argument,
+                "nothing was done. First divide the recorded total of " + recorded +
+                    ": give it as --paid, with the wrongly named person's part of it, which can be "
+                    "0. Then record further money");
+  }
+  if (is_confirmed) return ok();
+  return refuse(
+      ApiCode::receipt_above_bill,
+      "nothing was done. This divides the recorded total of " + recorded +
+          ", and leaves the real patient " + signed_money(services, total - others) +
+          ". If that is right, confirm it with --above-bill (above_bill in a request). If "
+          "the wrongly named person's money is new, the total is " +
+          signed_money(services, total + others));
+}
+
+/// Stands in for the check of a receipt against the bill, whose open amount is now 0.
+Result<void> check_parts(const Services& services, const Split& before, std::int64_t total,
+                         std::int64_t others, bool is_confirmed) {
+  const auto known = before.two_persons ? before.wrong_person_paid_fen : 0;
+  const std::int64_t was = before.paid_fen - known.value_or(0);
+  const std::int64_t patients = total - others;
+  // A forgotten minus sign or an old total would move money from one person to the other. No option
+  // passes this, because clerks add options by habit.
+  if (known && others != *known && patients != was) {
+    return fail(Errc::bad_argument,
+                "nothing was done. This also changes the real patient's part, from " +
+                    signed_money(services, was) + " to " + signed_money(services, patients) +
+                    ". Record one person at a time. --paid is the total of both, so it would be " +
+                    signed_money(services, was + others) + ". Collected money is negative");
+  }
+  if (!known && others != 0 && patients != was)
+    return check_division(services, before, total, others, is_confirmed);
+  if (is_confirmed) return ok();
+  const bool is_usual =
+      std::min<std::int64_t>(was, 0) <= patients && patients <= std::max<std::int64_t>(was, 0);
+  if (!is_usual || (!known && others < 0)) {
+    return refuse(ApiCode::receipt_above_bill,
+                  "nothing was done. The real patient would then have paid " +
+                      signed_money(services, patients) +
+                      ", less refunds. A part is all that a person has paid, less all that this "
+                      "person has collected. Check the signs, or confirm it with --above-bill "
+                      "(above_bill in a request)");
+  }
+  std::int64_t due = -credited_in(before);
+  for (const SplitPayer& one : before.payers) due += static_cast<std::int64_t>(claimable_of(one));
+  if (others <= std::max(known.value_or(0), due) || total <= before.paid_fen) return ok();
+  return refuse(ApiCode::receipt_above_bill,
+                "nothing was done. The wrongly named person would then have paid " +
+                    signed_money(services, others) +
+                    ", more than is due here. Collected money is negative. Confirm a payment "
+                    "with --above-bill (above_bill in a request)");
+}
+
+bool is_debt_final_here(const Services& services, const InstitutionId& insurer, const ClaimId& id) {
+  const auto claim = contracts::find_claim(services.state(), id);
+  if (!claim || claim->insurer() != insurer || claim->reporter != services.self) return false;
+  const auto money = read_stay_money(services, claim->encounter);
+  if (!money || !money->replays_years) return false;
+  const auto account = patient_account(services, claim->encounter, *money);
+  return account && claims::is_debt_final(*account, id);
+}
+
+}  // namespace
+
+void serve_debt_questions(const Services& services) {
+  services.peers.serve(
+      kDebtCall,
+      [&services](const InstitutionId& from, const DebtQuestion& question) -> Served<DebtAnswer> {
+        if (services.chain.height() < question.height) return question.height;
+        return DebtAnswer{.is_final = is_debt_final_here(services, from, question.claim)};
+      });
+}
+
+void add_owners_of_money(const Services& services, const claims::PatientAccount& account,
+                         Split& split) {
+  if (claims::is_of_two_persons(account)) {
+    const auto other = claims::paid_by_wrong_person(account);
+    split.two_persons = true;
+    split.wrong_person_paid_fen = other;
+    split.patient_gets_back_fen.reset();
+    if (other && split.paid_fen >= *other)
+      split.patient_gets_back_fen = static_cast<std::uint64_t>(split.paid_fen - *other);
+    split.certain_fen = split.patient_gets_back_fen;
+    // Refunds, an insurer's charge and its letter about a debt wait for the clerk's answer.
+    if (!other && (split.due_now_fen != 0 || awaits_parts(split))) split.complete = false;
+  }
+  if (!split.payers.empty() && have_all_agreed(split)) advise_clerk(services, account, split);
+}
+
+std::optional<std::int64_t> net_amount(std::optional<std::uint64_t> paid,
+                                       std::optional<std::uint64_t> paid_out) {
+  if (!paid && !paid_out) return std::nullopt;
+  return static_cast<std::int64_t>(paid.value_or(0)) -
+         static_cast<std::int64_t>(paid_out.value_or(0));
+}
+
+Result<std::optional<std::int64_t>> wrong_persons_part(const Services& services,
+                                                       const Split& before,
+                                                       const v1::Leave::In& in) {
+  const auto total = net_amount(in.paid_fen, in.paid_out_fen);
+  const auto stated = net_amount(in.wrong_person_paid_fen, in.wrong_person_paid_out_fen);
+  if (!needs_present_state(services) || (!before.two_persons && !stated)) return stated;
+  const auto known = before.wrong_person_paid_fen;
+  const bool is_same_total =
+      total.value_or(before.paid_fen + before.due_now_fen) == before.paid_fen;
+  if (!stated && is_same_total && (total || !before.is_open())) return known;
+  TRY(const std::string tag, receipt_tag(services, before.stay));
+  // The last refund has only one possible owner, so a script need not know the option.
+  const bool has_one_owner = known ? known == before.paid_fen || known == total : total == 0;
+  const bool is_final = known ? before.complete : have_all_agreed(before) && !awaits_parts(before);
+  if (!stated && is_final && has_one_owner && total == -credited_in(before) &&
+      total < before.paid_fen)
+    return total;
+  if (!stated || !total) return ask_for_part(services, before, tag);
+  TRY(check_parts(services, before, *total, *stated, in.above_bill));
+  if (is_same_total && known && stated != known && !in.receipt_tag) {
+    return fail(Errc::request_conflict,
+                "nothing was done. This total is recorded with other parts. If yours are right, "
+                "repeat them with --receipt-tag " +
+                    tag + " (receipt_tag in a request)");
+  }
+  return stated;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,720 @@
+#include "node/claims/hospital/discharges/discharge_reporter.h"
+
+#include <algorithm>
+
+#include "claims/self_pay.h"
+#include "contracts/calendar.h"
+#include "contracts/claims/encounter_id.h"
+#include "contracts/codes.h"
+#include "core/clock.h"
+#include "crypto/random.h"
+#include "formats/fhir/person_number.h"
+#include "node/claims/common/reported_numbers.h"
+#include "node/claims/common/tag_scope.h"
+#include "node/claims/hospital/counter/bill_warnings.h"
+#include "node/claims/hospital/countersigning/stay_ledger.h"
+#include "node/claims/hospital/discharges/call_history.h"
+#include "node/claims/hospital/discharges/old_reports.h"
+#include "node/claims/hospital/discharges/other_stays.h"
+#include "node/claims/hospital/discharges/prepared_report.h"
+#include "node/claims/hospital/discharges/stated_receipts.h"
+#include "node/claims/hospital/discharges/stay_persons.h"
+#include "node/claims/hospital/duplicates/bill_conflicts.h"
+#include "node/claims/hospital/duplicates/bill_order.h"
+#include "node/claims/hospital/duplicates/late_files.h"
+#include "node/claims/hospital/duplicates/unreported_files.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/runtime/scheduling/freed_memory.h"
+#include "node/runtime/store/tables.h"
+#include "node/runtime/submit/pending_outcomes.h"
+
+namespace baolian::node {
+namespace {
+
+/// Of one file. Operations of other institutions wait for the block that has them.
+constexpr std::size_t kReportsInFlight = 2;
+/// On a slow network more are in flight, so that all are sent this long before the client needs
+/// the answer.
+constexpr std::uint64_t kLastReportMs = 10'000;
+
+/// A stay is judged by the state, which lacks a report that has no outcome yet. The error lets the
+/// file be kept.
+Result<void> wait_for_earlier_reports(Submitter& submitter, const Result<void>& network) {
+  if (!submitter.has_unanswered()) return ok();
+  if (!network) return network.error();
+  if (submitter.wait_for_unanswered()) return ok();
+  return fail(Errc::not_certified, "an earlier write of this node has no outcome yet");
+}
+
+fhir::FhirOptions fhir_options(const Services& services, fhir::BaseCostItem base_cost_item) {
+  const ledger::Genesis& genesis = services.genesis;
+  fhir::FhirOptions out;
+  out.person_id_systems = genesis.person_id_systems;
+  out.provider_codes = services.config.provider_codes;
+  out.currency = genesis.currency;
+  out.minor_digits = genesis.minor_digits;
+  out.utc_offset_minutes = genesis.utc_offset_minutes;
+  out.today = contracts::civil_day(services.clock(), genesis.utc_offset_minutes);
+  out.base_cost_item = base_cost_item;
+  out.may_skip_all = true;
+  out.has_settlement = services.rules().has_settlement;
+  const auto own = contracts::find_institution(services.state(), services.self);
+  out.may_sell = own && own->is(ledger::InstitutionKind::pharmacy);
+  return out;
+}
+
+/// Whether the stay has a report that no bill can replace.
+bool is_final(const Services& services, const ReportedStays::Place& place) {
+  return place.earlier &&
+         (!takes_corrections(services, *place.earlier) || place.earlier->has_decision);
+}
+
+/// Whether the stay has a valid bill that was lost with a disk. This node cannot tell a correction
+/// of it from the same bill.
+bool has_lost_bill(const ReportedStays::Place& place) {
+  return place.earlier && place.earlier->bill == Hash{} && !place.earlier->state.invoices.empty();
+}
+
+std::string ambiguity_message(const ReportedStays::Place& place) {
+  if (!place.earlier || place.earlier->bill != Hash{}) {
+    return "the bill may correct either of two stays with this number; check its person, days and "
+           "invoice number";
+  }
+  return "stay " + place.earlier->encounter.hex().substr(0, 12) +
+         " has this number, and its bill was lost with a disk. This node cannot tell whether this "
+         "bill replaces it. Send the lost bill again unchanged, and then this one; or give another "
+         "stay a number of its own";
+}
+
+/// Rejects a bill that may be that of another stay. No sign here is sure enough to reverse the
+/// report that the bill was to correct. `original`: of BillGate::Findings.
+bool refuse_likely_copy(const Services& services, const UnfiledEncounters& stays,
+                        const contracts::ClaimPayload& bill, const ReportedStays::Place& place,
+                        const std::optional<std::string>& original, DischargeOutcome& outcome) {
+  const EncounterId own = contracts::encounter_id(services.self, place.tag);
+  // A lost bill was compared with the others when it came first.
+  if (!has_lost_bill(place) && is_old_copy(services, stays, bill, own)) {
+    reject(outcome, contracts::Code::encounter_already_reported,
+           "a stay of this person with the same days was reported, and this node cannot compare "
+           "the two bills. After a restore, send the lost bills again, and then "
+           "this one. If it is still rejected and is another stay, speak with the insurer");
+    return true;
+  }
+  if (!original) return false;
+  reject(outcome, contracts::Code::invoice_already_reported, taken_invoice_advice(*original));
+  return true;
+}
+
+/// Whether this is the first bill of a stay whose number was reported for a wrong person before.
+bool follows_wrong_person(const Services& services, const EarlierReport& report) {
+  const auto totals = or_throw(services.store.get(kBillTotals, report.state.record_list));
+  const bool is_first = totals && totals->versions.size() == 1;
+  const auto first = is_first ? reported_stay(services, totals->number) : std::nullopt;
+  return first && is_wrong_persons_stay(services, contracts::encounter_id(services.self, *first));
+}
+
+constexpr const char* kBillErased =
+    "the bill of this stay was erased at the person's request, so it gets no claim and no "
+    "correction";
+
+bool has_erased_bill(const Services& services, const std::optional<EarlierReport>& report) {
+  return report && contracts::is_erased(services.state(), report->state.payload.record);
+}
+
+/// `sender`: null for a check. Returns: the error of the first stay, if no stay can be read.
+Result<void> refuse_unread(const Services& services, const ReportedStays& reported,
+                           std::string_view content, const Result<fhir::DischargeFile>& read,
+                           const BillSender* sender) {
+  if (sender != nullptr) {
+    const UnreportedFile file(services, reported, content, *sender);
+    TRY(file.note_passed_over(read));
+    if (read && read->discharges.empty()) TRY(file.note_skipped(read->skipped));
+  }
+  if (!read) return read.error();
+  if (read->discharges.empty()) return read->skipped.front().error;
+  return ok();
+}
+
+/// The discharges that pass `check`. The report lists the others as skipped.
+template <typename Check>
+std::vector<fhir::Discharge> skip_refused(std::vector<fhir::Discharge> discharges,
+                                          DischargeReport& report, const Check& check) {
+  std::vector<fhir::Discharge> out;
+  out.reserve(discharges.size());
+  for (fhir::Discharge& one : discharges) {
+    if (const Result<void> checked = check(one)) {
+      out.push_back(std::move(one));
+    } else {
+      report.skipped.push_back(fhir::skipped_stay(one, checked.error()));
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+/// Refuses stays that cannot be reported at all. Other defects become problems of the bill.
+Result<void> DischargeReporter::check_reportable(fhir::Discharge& discharge,
+                                                 const fhir::NamedCodes& named) const {
+  contracts::ClaimPayload& payload = discharge.payload;
+  TRY(settle_person(services_, payload.person));
+  TRY(services_.pseudonyms.known(payload.person.value).visit(payload.admitted_day));
+  if (services_.rules().has_second_formats) return ok();
+  // A copy: the hashes by which a report is recognised are those of the bill as it came.
+  contracts::ClaimPayload fitted = payload;
+  return fhir::fit_version1(fitted, named, version1_.products_of(payload));
+}
+
+bool DischargeReporter::can_report() const {
+  return services_.pseudonyms.can_tag() && services_.pseudonyms.can_derive(kCare);
+}
+
+/// Keeps the corrected report and its person, also if the chain refuses the correction because a
+/// claim is decided: the earlier bill keeps its list of accesses on the chain.
+Result<void> DischargeReporter::keep_earlier(const EarlierReport& earlier,
+                                             const std::string& person) const {
+  stores_.reported.keep_corrected(earlier);
+  const auto before = stores_.claimants.find(earlier.encounter);
+  if (before && !stores_.claimants.find(earlier.state.payload.record)) {
+    stores_.claimants.keep(earlier.state.payload.record, *before);
+  }
+  return stores_.claimants.keep_corrected(earlier.encounter, stores_.reported.records_of(earlier),
+                                          person);
+}
+
+/// The last file counts, so the reported bill takes back a correction that came too late.
+Result<void> DischargeReporter::confirm_report(const EarlierReport& report,
+                                               const contracts::ClaimPayload& bill) const {
+  TRY(const auto later, stores_.claimants.later_persons(report.state.payload.record));
+  if (later.empty()) return ok();
+  stores_.reported.keep_late_bill(report.state.record_list, Hash{});
+  return keep_earlier(report, vault::normalize_person_id(bill.person.value));
+}
+
+struct DischargeReporter::Open {
+  Prepared prepared;
+  DischargeOutcome outcome;
+  std::optional<std::string> original;  ///< of BillGate::Findings
+  std::string note;                     ///< a warning of the gate
+  bool is_settled = false;              ///< the outcome is known; nothing must be sent
+  bool is_new = false;                  ///< the chain had none of its invoices
+  std::optional<Correction> correction;
+  PendingOutcomes answer;
+};
+
+/// The result for a repeated report: its claims in their current state.
+DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
+                                                 const contracts::ClaimPayload& payload) const {
+  DischargeOutcome out;
+  for (const auto& claim : earlier.claims) {
+    out.claims.push_back({claim.id, claim.state.insurer()});
+  }
+  const UnfiledEncounter stay = stay_without_records(earlier.encounter, payload);
+  out.set(outcome_of_stay(earlier.state.invoices.size(), out.claims.size(), filings_.find(stay)));
+  // The client may never have got the first answer.
+  out.message = or_throw(services_.store.get(kBillNotes, earlier.state.record_list)).value_or("");
+  if (out.outcome == "unfiled" && out.message.empty()) out.message = wait_for_keys();
+  if (!filings_.find(stay).own_policies.empty()) add_to_message(out.message, kOwnPolicyNote);
+  if (follows_wrong_person(services_, earlier)) {
+    add_to_message(out.message, wrong_person_note(/*is_at_counter=*/true));
+  }
+  out.problems = claims::problem_texts(payload);
+  const auto other =
+      services_.rules().has_settlement ? stores_.reported.find_other_person(payload) : std::nullopt;
+  if (other) add_to_message(out.message, wrong_person_advice(*other));
+  out.encounter_number = payload.encounter_number;
+  out.encounter = earlier.encounter;
+  out.payload = earlier.state.payload.record;
+  if (const auto place = stores_.reported.position_of(earlier)) {
+    out.height = place->height;
+    out.leaf = place->leaf;
+  }
+  out.is_repeated = true;
+  return out;
+}
+
+/// A clerk who sends the bill again to change its refund must learn that nothing changed.
+Result<void> DischargeReporter::check_repeated(const EarlierReport& earlier,
+                                               const Source& source) const {
+  TRY(const auto totals, services_.store.get(kBillTotals, earlier.state.record_list));
+  if (!source.counter.refund || !totals) return ok();
+  const std::vector<claims::BillVersion>& versions = totals->versions;
+  // The refund of a bill for the right person went with the reversal of the wrong stay.
+  if (follows_wrong_person(services_, earlier)) return ok();
+  const std::uint64_t before =
+      versions[versions.size() - std::min<std::size_t>(versions.size(), 2)].open;
+  const std::uint64_t fall = before - std::min(before, versions.back().open);
+  if (versions.back().refund.value_or(fall) == source.counter.refund) return ok();
+  return fail(
+      Errc::request_conflict,
+      "this version of the bill was reported with another refund, and insurers have counted on it");
+}
+
+/// Why this bill is one that was reported as another stay than `stay`; empty if it is none.
+std::string DischargeReporter::copy_message(const contracts::ClaimPayload& bill,
+                                            const BillHashes& hashes, const EncounterId& stay,
+                                            const StaysOfFile& others) const {
+  if (const auto copy = stores_.reported.find_copy(bill, hashes.stripped, stay, others)) {
+    return "the same bill was reported as stay " + *copy +
+           ": person, days, items, amounts and invoices are equal. It counts under that number "
+           "only";
+  }
+  return "";
+}
+
+/// Tells the chain that the earlier report was wrong, and sends no new one.
+Result<DischargeReporter::Prepared> DischargeReporter::take_back(
+    const EarlierReport& earlier, const contracts::ClaimPayload& bill, const Hash& hash) const {
+  Prepared out;
+  out.hashes.bill = hash;
+  out.take_back(earlier);
+  TRY(keep_earlier(earlier, vault::normalize_person_id(bill.person.value)));
+  return out;
+}
+
+bool DischargeReporter::is_other_persons(const EarlierReport& earlier,
+                                         const contracts::ClaimPayload& bill) const {
+  const auto first = stores_.claimants.find(earlier.encounter);
+  return first && *first != vault::normalize_person_id(bill.person.value);
+}
+
+/// Returns false, and rejects the bill, if it has faults that no person has accepted.
+Result<bool> DischargeReporter::pass_gate(const Locked& locked, const fhir::Discharge& discharge,
+                                          const ReportedStays::Place& place, const Source& source,
+                                          const StaysOfFile& others, Open& out) const {
+  if (source.made != nullptr) return true;  // a clerk has named this very stay
+  const GateOptions& options = source.gate;
+  TRY(const auto found, gate_.check(locked, discharge, options.sender, place, others));
+  out.original = found.original;
+  if (found.may_be_older && !source.relayed) out.note = may_be_older_note(discharge).text;
+  std::vector<BillFault>& faults = out.outcome.faults;
+  // The counter has asked the bureau already.
+  faults = source.counter.is_present || !compare_ ? options.found : compare_(discharge.payload);
+  faults.insert(faults.end(), found.faults.begin(), found.faults.end());
+  const bool is_confirmed = options.confirms(discharge.payload.encounter_number);
+  // A clerk who selects and confirms a file says that it is the newest. A program may confirm all.
+  std::vector<BillFault> unanswered = faults;
+  if (options.sender.is_selected)
+    std::erase_if(unanswered, [](const BillFault& one) { return one.code == "order_unknown"; });
+  // An office gets numbered versions, so none can be late.
+  const bool passes =
+      (is_confirmed &&
+       (source.relayed || use_confirmation(services_, discharge.payload, place.earlier, unanswered,
+                                           options.member, source.counter.is_present))) ||
+      faults.empty();
+  const bool is_unordered =
+      found.may_be_older &&
+      !(options.sender.is_selected &&
+        had_order_warning(services_, discharge.payload, place.earlier, options.member));
+  if (!place.earlier) {
+    const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
+    TRY(const StayConflicts listed, conflicts_of_stay(services_, stay));
+    if ((is_unordered && passes) || listed.has_refused_file)
+      out.correction.emplace(services_, stay, discharge, options.sender);
+  }
+  if (out.correction && found.is_outdated && !passes) {
+    out.correction->forget();
+  } else if (out.correction) {
+    TRY(out.correction->begin(is_unordered));
+  }
+  if (passes) return true;
+  if (!is_confirmed) note_shown_faults(services_, discharge.payload, place.earlier, options.member);
+  TRY(keep_refused(locked, discharge, place.earlier, source));
+  out.outcome.outcome = "rejected";
+  out.outcome.code = kBillHasFaults;
+  out.outcome.message = is_confirmed ? kConfirmationUsed : faults_message(faults);
+  return false;
+}
+
+Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked,
+                                                            fhir::Discharge discharge,
+                                                            const fhir::NamedCodes& named,
+                                                            const Source& source,
+                                                            StaysOfFile& others) {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  const ReportedStays::Place place = stores_.reported.place_of(bill, others, source.arrived);
+  const std::optional<EarlierReport>& earlier = place.earlier;
+  const BillHashes hashes = hashes_of(bill);
+  Open out;
+  out.outcome.encounter_number = bill.encounter_number;
+  if (!place.is_ambiguous && has_erased_bill(services_, earlier)) {
+    out.is_settled = true;
+    reject(out.outcome, contracts::Code::record_erased, kBillErased);
+    return out;
+  }
+  out.is_settled = !source.repeats;
+  if (source.repeats) {
+    TRY(out.prepared, prepare_same_bill(std::move(discharge), place, source));
+    return out;
+  }
+  if (earlier && !is_final(services_, place) && services_.rules().has_settlement && !source.relayed)
+    out.correction.emplace(services_, earlier->encounter, discharge, source.gate.sender);
+  TRY(keep_seen_calls(services_, discharge, /*is_accepted=*/false));
+  // An arrival after the present time only shows that the clock was set back.
+  const TimeMs latest = source.was_queued() ? ReportedStays::kForEver : services_.clock();
+  if (!earlier && (discharge.calls.empty() || discharge.is_reversed)) {
+    TRY(const bool is_refused, refuse_cancelled(locked, discharge, source, latest, out.outcome));
+    if (is_refused) {
+      stores_.reported.forget_refused(hashes.stripped,
+                                      contracts::encounter_id(services_.self, place.tag));
+      return out;
+    }
+  }
+  if (place.is_ambiguous) {
+    reject(out.outcome, contracts::Code::encounter_already_reported, ambiguity_message(place));
+    if (out.correction) TRY(out.correction->begin());
+    return out;
+  }
+  stores_.reported.keep_identifiers(discharge, place.tag);
+  TRY(const bool is_newer, is_overtaken(discharge, earlier, source, latest));
+  // Calls after a 2305 may move the end of the stay, which changes nothing.
+  const bool stays_reversed = earlier && discharge.is_reversed && !discharge.calls.empty() &&
+                              earlier->state.invoices.empty() && !is_other_persons(*earlier, bill);
+  // A reversal is repeated if the clerk learns only afterwards that the person was wrong.
+  const bool is_same = earlier && (stays_reversed || is_repetition(*earlier, bill)) &&
+                       !source.counter.is_of_other_person;
+  if (is_same || is_newer) {
+    TRY(out.outcome, answer_again(locked, discharge, place, source, is_same, is_newer));
+    if (out.correction && out.outcome.outcome == "rejected") TRY(out.correction->begin());
+    return out;
+  }
+  TRY(const bool has_passed, pass_gate(locked, discharge, place, source, others, out));
+  if (!has_passed) return out;
+  TRY(keep_seen_calls(services_, discharge, /*is_accepted=*/true));
+  if (source.counter.refund && !earlier && !source.was_queued()) {
+    return fail(
+        Errc::bad_argument,
+        "a refund goes with a corrected bill, and this stay is new or still waits for the network");
+  }
+  gate_.keep_cancelled(locked, discharge);
+  const bool can_correct = earlier && takes_corrections(services_, *earlier);
+  // A decision may come before the correction. If the chain takes it, this row has no effect.
+  if (earlier) stores_.reported.keep_version(place, bill, ReportedStays::kForEver);
+  if (can_correct && earlier->has_decision) {
+    stores_.reported.keep_repeated(*earlier, source.arrived);
+    TRY(out.prepared, take_back(*earlier, bill, hashes.bill));
+    out.is_settled = stores_.reported.is_late_bill(*earlier, hashes.bill);
+    if (out.is_settled) refuse_late(out.outcome);
+    return out;
+  }
+  return open_new_bill(std::move(out), std::move(discharge), place, hashes, named, source, others);
+}
+
+/// For a bill that the stay has not had: refuses a copy, or prepares the report or the correction.
+Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
+    Open out, fhir::Discharge discharge, const ReportedStays::Place& place,
+    const BillHashes& hashes, const fhir::NamedCodes& named, const Source& source,
+    StaysOfFile& others) {
+  const contracts::ClaimPayload& bill = discharge.payload;
+  const std::string number = bill.encounter_number;
+  const std::optional<EarlierReport>& earlier = place.earlier;
+  const bool can_correct = earlier && takes_corrections(services_, *earlier);
+  const bool amends = can_correct && services_.rules().has_settlement;
+  const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
+  const std::vector<InvoiceTag> invoices = stores_.reported.tags_of(discharge, stay, others);
+  // The chain refuses a known invoice by itself, and auditors find that there.
+  const bool is_known = stores_.reported.has_invoice_of_another(invoices, stay, others);
+  if (can_correct) others.corrected.insert(stay);
+  const bool may_be_copy =
+      !source.relayed && !invoices.empty() && (!is_known || others.bills.contains(hashes.stripped));
+  if (const auto why = may_be_copy ? copy_message(bill, hashes, stay, others) : ""; !why.empty()) {
+    reject(out.outcome, contracts::Code::encounter_already_reported, why);
+    if (has_lost_bill(place)) others.corrected.erase(stay);
+    if (!can_correct || has_lost_bill(place) || (amends && earlier->state.invoices.empty())) {
+      return out;
+    }
+    TRY(out.prepared,
+        amends ? reverse(bill, place, source) : take_back(*earlier, bill, hashes.bill));
+    out.prepared.is_copy = true;
+    out.is_settled = false;
+    return out;
+  }
+  if (may_be_copy &&
+      refuse_likely_copy(services_, stores_.stays, bill, place, out.original, out.outcome)) {
+    others.corrected.erase(stay);
+    return out;
+  }
+  out.is_settled = false;
+  if (amends && is_other_persons(*earlier, bill)) {
+    if (source.relayed) return fail(Errc::bad_argument, "the stay is of another person");
+    Source of_other = source;
+    of_other.counter.is_of_other_person = true;
+    TRY(out.prepared, reverse(bill, place, of_other));
+    out.prepared.is_of_other_person = !invoices.empty();
+    if (!invoices.empty())
+      TRY(keep_earlier(*earlier, vault::normalize_person_id(bill.person.value)));
+    return out;
+  }
+  others.stays.insert(place.tag);
+  others.invoices.insert(invoices.begin(), invoices.end());
+  others.bills.emplace(hashes.stripped, number);
+  if (!invoices.empty()) others.compared.push_back(compared_stay(services_, discharge));
+  if (!services_.rules().has_second_formats) {
+    TRY(fhir::fit_version1(discharge.payload, named, version1_.products_of(bill)));
+  }
+  const auto other = !earlier && services_.rules().has_settlement
+                         ? stores_.reported.find_other_person(bill)
+                         : std::nullopt;
+  TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source, out.note));
+  if (other) add_to_message(out.prepared.note, wrong_person_advice(*other));
+  out.is_new = !earlier && !is_known;
+  return out;
+}
+
+/// A bill that has no outcome stays listed.
+Result<void> DischargeReporter::end_correction(const Open& open, const Source& source) {
+  const DischargeOutcome& outcome = open.outcome;
+  if (!open.correction || outcome.outcome.empty()) return ok();
+  if (outcome.outcome == "rejected" && !outcome.is_corrected)
+    return open.correction->rejected(outcome.code == kBillHasFaults ? outcome.faults[0].code
+                                                                    : outcome.code);
+  const bool is_confirmed =
+      source.made != nullptr ||
+      (source.gate.sender.is_selected && source.gate.confirms(outcome.encounter_number));
+  return open.correction->accepted(!outcome.is_repeated,
+                                   is_confirmed ? std::optional(source.seen()) : std::nullopt);
+}
+
+void DischargeReporter::send(const Locked&, Open& open) {
+  services_.submitter.submit(services_.gateway_key(), open.prepared.operations,
+                             completion_of(open.answer));
+}
+
+/// The valid discharges. Skips the others before anything is sealed.
+std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeFile file,
+                                                                const fhir::NamedCodes& named,
+                                                                DischargeReport& out) const {
+  out.skipped = std::move(file.skipped);
+  out.passed_over = std::move(file.passed_over);
+  std::vector<fhir::Discharge> valid =
+      skip_refused(std::move(file.discharges), out,
+                   [&](fhir::Discharge& one) { return check_reportable(one, named); });
+  // The order of a bundle's entries has no meaning, so it does not show which version is right.
+  const std::set<std::size_t> versions = find_versions(services_, valid);
+  const std::set<std::size_t> unread = find_unread_versions(valid, out.skipped);
+  std::vector<fhir::Discharge> reportable;
+  reportable.reserve(valid.size());
+  for (std::size_t i = 0; i < valid.size(); ++i) {
+    if (versions.contains(i)) {
+      out.skipped.push_back(fhir::skipped_stay(
+          valid[i], fail(Errc::fhir_invalid,
+                         "the file has this stay in two versions; send the right one alone. Two "
+                         "stays of one person at one time must not share an identifier")));
+    } else if (unread.contains(i)) {
+      out.skipped.push_back(fhir::skipped_stay(
+          valid[i],
+          fail(Errc::fhir_invalid,
+               "a skipped stay with one of its identifiers may be another version of this "
+               "one; correct that stay, or send this one alone")));
+    } else {
+      reportable.push_back(std::move(valid[i]));
+    }
+  }
+  return reportable;
+}
+
+/// A bill may be the copy of a version that stands later in the file. So versions of final reports
+/// come first, then other corrections, then new stays.
+std::vector<std::size_t> DischargeReporter::order_of(const std::vector<fhir::Discharge>& discharges,
+                                                     TimeMs arrived) const {
+  if (discharges.size() == 1) return {0};
+  std::set<std::pair<int, std::size_t>> ranked;
+  for (std::size_t i = 0; i < discharges.size(); ++i) {
+    const auto place = stores_.reported.place_of(discharges[i].payload, {}, arrived);
+    ranked.emplace(is_final(services_, place) ? 0 : place.earlier ? 1 : 2, i);
+  }
+  std::vector<std::size_t> out;
+  for (const auto& [rank, i] : ranked) out.push_back(i);
+  return out;
+}
+
+Result<std::vector<DischargeReporter::Open>> DischargeReporter::prepare_all(
+    const Locked& locked, std::vector<fhir::Discharge> discharges, const fhir::NamedCodes& named,
+    const Source& source) {
+  std::vector<Open> open(discharges.size());
+  StaysOfFile others;
+  for (const std::size_t i : order_of(discharges, source.arrived)) {
+    std::vector<BillFault> warnings = bill_warnings(services_, discharges[i].payload);
+    TRY(open[i], open_one(locked, std::move(discharges[i]), named, source, others));
+    open[i].outcome.warnings = std::move(warnings);
+  }
+  return open;
+}
+
+DischargeReporter::DischargeReporter(const Services& services, const Stores& stores,
+                                     ClaimFiler& filings, Confirm confirm, Compare compare)
+    : services_(services),
+      stores_(stores),
+      filings_(filings),
+      confirm_(std::move(confirm)),
+      compare_(std::move(compare)),
+      version1_(services, stores.contents),
+      gate_(services, stores.reported),
+      sender_(services.reconciler,
+              {.name = "unsent_discharges", .backoff = {kUnsentEveryMs, kUnsentEveryMs}}, [this] {
+                Next next = send_unsent();
+                next.items = stores_.unsent.files().size();
+                return next;
+              }) {}
+
+Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
+                                                     fhir::BaseCostItem base_cost_item,
+                                                     TagScope& tags, std::uint32_t days_ahead,
+                                                     const BillSender* sender) {
+  if (!can_report()) return fail(Errc::not_authorized, "this node cannot report discharges");
+  fhir::FhirOptions options = fhir_options(services_, base_cost_item);
+  *options.today += days_ahead;
+  options.is_draft = days_ahead > 0;
+  auto read = fhir::read_discharges(file, options);
+  TRY(refuse_unread(services_, stores_.reported, file, read, sender));
+  TRY(ask_for_stays(services_, read->discharges, tags));
+  DischargeReport out;
+  const auto named =
+      services_.rules().has_second_formats ? fhir::NamedCodes{} : version1_.named_codes();
+  auto valid = skip_refused(take_reportable(*std::move(read), named, out), out,
+                            [&](const auto& one) { return stores_.reported.check_number(one); });
+  read = fhir::DischargeFile{std::move(valid), std::move(out.skipped), std::move(out.passed_over)};
+  if (sender != nullptr && !read->skipped.empty()) {
+    const UnreportedFile unreported(services_, stores_.reported, file, *sender);
+    TRY(unreported.note_passed_over(read));
+    TRY(unreported.note_skipped(read->skipped));
+  }
+  return read;
+}
+
+Result<void> DischargeReporter::note_refused(std::string_view file,
+                                             fhir::BaseCostItem base_cost_item,
+                                             const BillSender& sender) const {
+  auto read = fhir::read_discharges(file, fhir_options(services_, base_cost_item));
+  const UnreportedFile unreported(services_, stores_.reported, file, sender);
+  TRY(unreported.note_passed_over(read));
+  if (!read) return ok();
+  TRY(const auto queued, stores_.unsent.arrival_of(file, base_cost_item));
+  if (!queued) TRY(unreported.note_first_bills(*read));
+  return unreported.note_failed(*std::move(read));
+}
+
+Result<std::vector<ExaminedBill>> DischargeReporter::examine(
+    const std::vector<fhir::Discharge>& discharges, BillSender sender) {
+  sender.is_batch = discharges.size() > 1;
+  TRY(const Locked locked, gate_.lock(discharges));
+  const ReportedStays& reported = stores_.reported;
+  const TimeMs now = services_.clock();
+  std::vector<ExaminedBill> out(discharges.size());
+  StaysOfFile others;
+  for (const std::size_t i : order_of(discharges, now)) {
+    const contracts::ClaimPayload& bill = discharges[i].payload;
+    ExaminedBill& one = out[i];
+    one.place = reported.place_of(bill, {}, now);
+    const std::optional<EarlierReport>& earlier = one.place.earlier;
+    if (!one.place.is_ambiguous && has_erased_bill(services_, earlier)) {
+      one.faults = {
+          {"record_erased", kBillErased, "本次就诊的账单已应本人申请删除，不能再理赔或更正"}};
+      continue;
+    }
+    if (one.place.is_ambiguous || (earlier && is_repetition(*earlier, bill))) continue;
+    TRY(BillGate::Findings found, gate_.check(locked, discharges[i], sender, one.place, others));
+    one.may_be_older = found.may_be_older;
+    one.faults = std::move(found.faults);
+    const EncounterId stay = contracts::encounter_id(services_.self, one.place.tag);
+    if (earlier && one.faults.empty()) others.corrected.insert(stay);
+    if (bill.invoices.empty() || !services_.rules().has_settlement) continue;
+    const Hash stripped = hashes_of(bill).stripped;
+    one.reported_as = reported.holder_of(reported.tags_of(discharges[i], stay, others), stay);
+    if (!one.reported_as) one.reported_as = reported.find_copy(bill, stripped, stay, others);
+    if (!one.reported_as) one.reported_as = found.original;
+    one.reverses_other_person = earlier && !one.reported_as && is_other_persons(*earlier, bill);
+    if (one.reported_as || !one.faults.empty()) continue;
+    others.bills.emplace(stripped, bill.encounter_number);
+    others.compared.push_back(compared_stay(services_, discharges[i]));
+  }
+  return out;
+}
+
+Result<fhir::DischargeFile> DischargeReporter::read_source(const Source& source) const {
+  if (source.made != nullptr) return fhir::DischargeFile{{*source.made}, {}, {}};
+  return fhir::read_discharges(source.content, fhir_options(services_, source.base_cost_item));
+}
+
+Result<DischargeReporter::Reportable> DischargeReporter::read_reportable(const Source& source,
+                                                                         TagScope& tags) {
+  Reportable out;
+  out.started = services_.clock();
+  if (!can_report()) {
+    return fail(
+        Errc::not_authorized,
+        "this node cannot report discharges: it lacks the care, invoice or day key; `baolian "
+        "node status` says how a hospital gets them");
+  }
+  auto read = read_source(source);
+  if (read && source.made == nullptr) TRY(check_one_stay(source.counter, *read));
+  TRY(refuse_unread(services_, stores_.reported, source.content, read, &source.gate.sender));
+  TRY(ask_for_stays(services_, read->discharges, tags));
+  if (!services_.rules().has_second_formats) out.named = version1_.named_codes();
+  const std::size_t count = read->discharges.size();
+  out.discharges = take_reportable(*std::move(read), out.named, out.report);
+  if (out.discharges.size() < count) {
+    const UnreportedFile file(services_, stores_.reported, source.content, source.gate.sender);
+    TRY(file.note_passed_over(fhir::DischargeFile{out.discharges, {}, {}}));
+  }
+  return out;
+}
+
+Result<DischargeReport> DischargeReporter::report_once(const Locked& locked, Reportable file,
+                                                       const Source& source) {
+  const Stopwatch& watch = file.watch;
+  DischargeReport out = std::move(file.report);
+  TRY(wait_for_earlier_reports(services_.submitter, source.network));
+  auto discharges =
+      skip_refused(std::move(file.discharges), out, [&](const auto& one) -> Result<void> {
+        if (!source.relayed && !source.repeats)
+          TRY(note_cancellation(services_, one, source.gate.sender));
+        const Result<void> checked = stores_.reported.check_number(one);
+        if (!checked) TRY(keep_refused(locked, one, std::nullopt, source));
+        return checked;
+      });
+  const UnreportedFile unreported(services_, stores_.reported, source.content, source.gate.sender);
+  if (source.made == nullptr) TRY(unreported.note_skipped(out.skipped));
+  if (discharges.empty()) return out.skipped.front().error;
+  TRY(std::vector<Open> open, prepare_all(locked, std::move(discharges), file.named, source));
+  if (open.size() > 10) return_freed_memory(source.content.size());  // single bills come too often
+  out.outcomes.reserve(open.size());
+  const std::uint64_t sealed_ms = watch.ms();  // all are sealed before the first is sent
+  std::optional<Error> first_error;
+  Result<void> network = source.network;
+  std::size_t sent = 0;
+  for (std::size_t i = 0; i < open.size(); ++i) {
+    const std::size_t due =
+        std::max<std::size_t>(i + kReportsInFlight, open.size() * (watch.ms() - sealed_ms) /
+                                                        (source.wait_ms - kLastReportMs));
+    for (; network && sent < std::min(open.size(), due); ++sent) {
+      if (!open[sent].is_settled) send(locked, open[sent]);
+    }
+    Open& next = open[i];
+    next.outcome.sealed_ms = sealed_ms;
+    if (!next.is_settled) {
+      const auto outcomes =
+          i < sent ? next.answer.get() : Result<std::vector<OperationOutcome>>(network.error());
+      if (outcomes) {
+        conclude(next.prepared, *outcomes, next.outcome);
+        next.outcome.was_overtaken = next.is_new && is_duplicate(next.outcome.code);
+      } else {
+        // What was not sent or timed out does not execute. After other errors the outcome is open.
+        if (outcomes.error().code == Errc::timed_out || i >= sent) {
+          stores_.stays.forget(next.prepared.stay);
+        }
+        close_counter(next.prepared);
+        if (is_unanswered(outcomes.error())) network = outcomes.error();
+        if (!first_error) first_error = outcomes.error();
+      }
+    }
+    TRY(end_correction(next, source));
+    next.outcome.started = file.started;
+    next.outcome.certified_ms = watch.ms();
+    out.outcomes.push_back(std::move(next.outcome));
+  }
+  if (first_error) return *std::move(first_error);
+  return out;
+}
+
+}  // namespace baolian::node

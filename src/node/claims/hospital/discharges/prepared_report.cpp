@@ -1,0 +1,457 @@
+/// DischargeReporter: seals one bill and makes the operations that report it.
+#include "node/claims/hospital/discharges/prepared_report.h"
+
+#include <algorithm>
+
+#include "claims/self_pay.h"
+#include "contracts/adjudication/report_check.h"
+#include "contracts/calendar.h"
+#include "contracts/claims/encounter_id.h"
+#include "crypto/commitment.h"
+#include "crypto/hash.h"
+#include "crypto/pedersen.h"
+#include "formats/fhir/money.h"
+#include "node/claims/hospital/counter/exported_stays.h"
+#include "node/claims/hospital/countersigning/stay_ledger.h"
+#include "node/claims/hospital/discharges/bill_gate.h"
+#include "node/claims/hospital/discharges/call_history.h"
+#include "node/claims/hospital/discharges/other_stays.h"
+#include "node/claims/hospital/discharges/stated_receipts.h"
+#include "node/claims/hospital/duplicates/bill_order.h"
+#include "node/claims/hospital/duplicates/check_marks.h"
+#include "node/claims/hospital/duplicates/source_checks.h"
+#include "node/claims/years/held_years.h"
+#include "node/persons/correspondence/patient_names.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/records/access/record_access.h"
+#include "node/runtime/base/refusal.h"
+#include "node/runtime/scheduling/thread_pool.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/deletion_time.h"
+#include "node/runtime/store/tables.h"
+#include "node/runtime/tables/destruction_tables.h"
+#include "node/runtime/tables/office_tables.h"
+#include "vault/envelope.h"
+
+namespace baolian::node {
+namespace {
+
+using contracts::RecordRef;
+
+Result<std::vector<contracts::InvoiceLine>> invoice_lines(const Services& services,
+                                                          const std::vector<InvoiceTag>& tags,
+                                                          contracts::ClaimPayload& payload) {
+  std::vector<contracts::InvoiceLine> lines;
+  SumOpenings balances;
+  for (std::size_t i = 0; i < payload.invoices.size(); ++i) {
+    // If the total of a bill is unknown or inconsistent, the payable balance is 0. The problems of
+    // the report name the reason.
+    auto balance = contracts::initial_balance(payload.invoices[i]);
+    const contracts::BalanceOpening opening{balance ? *balance : 0, crypto::new_blinding()};
+    TRY(const GroupElement commitment, crypto::pedersen_commit(opening.amount, opening.blinding));
+    lines.push_back({tags[i], commitment});
+    balances.sums.push_back({commitment, opening});
+    payload.openings.balances.push_back(opening);
+  }
+  std::sort(lines.begin(), lines.end());
+  // This node countersigns payouts later and then needs the openings of these balances.
+  Changes changes;
+  put_openings(changes, balances);
+  services.store.commit_later(std::move(changes));  // seal() syncs
+  return lines;
+}
+
+Result<contracts::ClaimsReport> unsealed_report(const Services& services, const EncounterTag& stay,
+                                                const std::vector<InvoiceTag>& tags,
+                                                contracts::ClaimPayload& payload) {
+  contracts::ClaimsReport out;
+  out.kind = payload.details.kind;
+  out.encounter = stay;
+  out.first_month = static_cast<std::uint16_t>(contracts::civil_month(payload.admitted_day));
+  out.last_month = static_cast<std::uint16_t>(contracts::civil_month(payload.discharged_day));
+  TRY(out.invoices, invoice_lines(services, tags, payload));
+  return out;
+}
+
+/// What later bills are checked against.
+Changes rows_of_version(const Services& services, const fhir::Discharge& discharge,
+                        const UnfiledEncounter& stay, const BillTotals& totals) {
+  Changes out;
+  add_reported_calls(services, discharge, stay.list(), out);
+  index_invoices(services, discharge, stay.encounter, out);
+  keep_source_time(services, discharge, out);
+  index_charges(services, stay.encounter, discharge.payload, totals.bills.back(), out);
+  out.put(kBillTotals, stay.list(), totals);
+  return out;
+}
+
+void note_correction(const Services& services, const contracts::EncounterState& amended,
+                     const fhir::Discharge& next, std::string& note) {
+  if (contracts::home_of_bill(services.state(), amended.payload.record))
+    add_to_message(note, "this bill goes on to the region in which the patient is insured");
+  const auto reported = or_throw(services.store.get(kBillTotals, amended.record_list));
+  if (!reported) return;
+  std::string numbers;
+  for (const std::string& number : dropped_invoices(*reported, next)) {
+    numbers += (numbers.empty() ? "" : ", ") + number;
+  }
+  if (numbers.empty()) return;
+  add_to_message(note, "invoices of the earlier bill are missing and now count as reversed: " +
+                           numbers + ". If they are valid, send the stay with all its invoices");
+}
+
+/// A clerk can take the refund for the patient's part alone.
+void note_partial_refund(const Services& services, const BillTotals& totals, std::string& note) {
+  if (totals.versions.size() < 2 || services.config.region_office) return;
+  const claims::BillVersion& now = totals.versions.back();
+  const std::uint64_t before = totals.versions[totals.versions.size() - 2].open;
+  const std::uint64_t refund = now.refund.value_or(0);
+  if (refund == 0 || now.is_of_other_person || before <= now.open + refund) return;
+  const std::string rest = fhir::format_money(
+      before - now.open - refund, services.genesis.minor_digits, services.genesis.currency);
+  add_to_message(note, "WARNING: the refund is " + rest +
+                           " below the fall of the bill, so that much counts as never paid. A "
+                           "refund includes the insurers' part. If the patient did pay it, "
+                           "correct the receipt with 'baolian counter leave --paid'");
+}
+
+/// A patient who has paid under another person's number has not paid the new stay's open amount.
+/// Marks the reversal of such a stay, and returns whether `bill` follows one.
+Result<bool> follows_paid_stay(const Services& services,
+                               const std::optional<EarlierReport>& earlier,
+                               const CounterOptions& counter, const contracts::ClaimPayload& bill) {
+  const FileMark mark = file_mark(services, kFileDoubts, bill,
+                                  "paid as another person " + std::to_string(bill.admitted_day));
+  if (!earlier) return mark.is_in(services.store);
+  if (!counter.is_of_other_person) return false;
+  TRY(const auto receipt, find_receipt(services, earlier->encounter));
+  if (receipt && !receipt->is_assumed) mark.put_in(services.store);
+  return false;
+}
+
+/// What the calls and an earlier stay say about a receipt that the sender has not stated.
+Result<ReceiptOfCalls> implied_receipt(const Services& services,
+                                       const std::optional<EarlierReport>& amended,
+                                       const BillTotals& totals, const fhir::Discharge& discharge,
+                                       const CounterOptions& counter) {
+  ReceiptOfCalls out;
+  TRY(const bool has_paid, follows_paid_stay(services, amended, counter, discharge.payload));
+  if (counter.paid) return out;
+  if (!discharge.calls.empty() && !counter.is_present) {
+    TRY(out, receipt_of_calls(services, amended, totals, discharge));
+  } else if (amended && !discharge.calls.empty()) {
+    out = refund_at_counter(services, amended->encounter, totals, discharge);
+  }
+  if (has_paid && !out.paid && !counter.is_present && !services.config.region_office)
+    out.is_in_doubt = true;
+  return out;
+}
+
+/// Only this node can link the person's policies at insurers that have never shared a stay.
+void add_death_warning(const Services& services, contracts::ClaimPayload& bill) {
+  if (warns_of_death(bill) || !death_fault(services, bill)) return;
+  // Another region's hospital can send a full list.
+  if (bill.problems.size() >= contracts::kProblemsMax) bill.problems.pop_back();
+  bill.problems.push_back({contracts::ProblemCode::possible_death, 1});
+}
+
+void state_implied_receipt(const ReceiptOfCalls& of_calls, TimeMs arrived,
+                           CounterOptions& counter) {
+  if (counter.paid || counter.is_present) return;
+  counter.paid = of_calls.paid;
+  counter.paid_at = arrived;
+  counter.is_above_bill = true;  // receipt_of_calls() has compared it with the recorded one
+}
+
+void keep_doubts(const ReceiptOfCalls& of_calls, const EncounterId& stay, TimeMs seen,
+                 Changes& changes) {
+  if (of_calls.is_in_doubt) changes.put(kUnrecordedStatements, stay, seen);
+  if (of_calls.fell_from) changes.put(kStatedRefunds, stay, {{}, seen, *of_calls.fell_from});
+}
+
+void begin_receipt(const EncounterId& stay, const contracts::ClaimPayload& bill,
+                   const BillTotals& totals, Changes& changes) {
+  if (bill.details.is_at_counter) {
+    changes.put(kCounterReceipts, stay,
+                receipt_without_answer(totals.versions.back(), /*is_waiting=*/true));
+  } else {
+    changes.erase(kCounterReceipts, stay);  // of an attempt that never arrived
+  }
+}
+
+/// A patient may wait, so the syncs of the two records overlap.
+Result<void> put_together(const Services& services,
+                          const std::array<const vault::SealedRecord*, 2>& records) {
+  std::array<Result<void>, 2> stored = {ok(), ok()};
+  in_parallel(records.size(),
+              [&](std::size_t i) { stored[i] = services.records.put(*records[i]); });
+  return stored[0] ? stored[1] : stored[0];
+}
+
+}  // namespace
+
+/// The source bundle and the bill are two records. The report registers the bill. `amended`: the
+/// stay, if this is its next version.
+Result<void> DischargeReporter::seal(fhir::Discharge& discharge,
+                                     const contracts::EncounterState* amended,
+                                     Prepared& out) const {
+  contracts::ClaimPayload& payload = discharge.payload;
+  contracts::ClaimsReport& report = out.report;
+  const RecordRef bundle{crypto::random_id<RecordId>(), 1};
+  TRY(const vault::SealedRecord sealed_bundle,
+      vault::seal_record(bundle, as_bytes(discharge.source_bundle)));
+  out.stay.list_salt = crypto::new_salt();
+  out.stay.records = {bundle};
+  out.stay.record_commitments = {sealed_bundle.commitment};
+
+  TRY(contracts::SubjectId care,
+      services_.pseudonyms.known(out.stay.person).visit(out.stay.admitted_day));
+  services_.pseudonyms.remember(care, out.stay.person, /*is_synced=*/false);
+  if (amended != nullptr) care = amended->care_subject.value_or(care);
+  payload.openings.subject = {care, crypto::new_salt()};
+  payload.openings.record_list_salt = out.stay.list_salt;
+  payload.records = out.stay.records;
+  if (!payload.details.settlement_number.empty())
+    payload.details.settlement_salt = crypto::new_salt();
+  report.subject_commitment =
+      crypto::commit(crypto::domain::kSubject, payload.openings.subject.salt, encode(care));
+  report.record_list = out.stay.list();
+
+  Bytes plain = contracts::encode_bill(payload);
+  const RecordRef bill = amended != nullptr
+                             ? RecordRef{amended->payload.record, amended->payload.version + 1}
+                             : RecordRef{crypto::random_id<RecordId>(), 1};
+  auto sealed = vault::seal_record(bill, plain);
+  crypto::wipe(plain);
+  if (!sealed) return std::move(sealed).error();
+  report.payload = {bill.record, bill.version, kPayloadLevel, sealed->commitment};
+  report.vault = services_.vault_member;
+  // Before the files: if the chain refuses the report, only these rows lead an erasure to them.
+  Changes notes;
+  notes.put(kSealedReports, {out.stay.encounter, {bundle.record, report.record_list}}, bill);
+  if (amended == nullptr || services_.rules().has_settlement) {
+    // A transaction's life counts from the newest block if this node's clock is behind.
+    const TimeMs now =
+        std::max(services_.clock(), deletion_time(services_.chain, TimeMs{UINT64_MAX}));
+    notes.put(kUncheckedReports, {now, report.record_list},
+              UncheckedReport{{}, bill, sealed->commitment, bundle.record, out.stay.person});
+  }
+  keep_patient_name(services_, out.stay.encounter, bill, sealed->commitment,
+                    {{}, out.stay.person, discharge.patient_name}, notes);
+  services_.store.commit(std::move(notes));
+  if (amended == nullptr) return put_together(services_, {&sealed_bundle, &*sealed});
+  TRY(services_.records.put(sealed_bundle));
+  keep_unplaced(services_, *sealed);
+  return ok();
+}
+
+Result<void> DischargeReporter::add_filings(const contracts::EncounterState* amended,
+                                            Prepared& out) const {
+  contracts::ClaimsReport& report = out.report;
+  if (!report.invoices.empty())
+    report.filings = filings_.find(out.stay, out.corrects.has_value()).filings;
+  const bool was_filed = amended != nullptr && amended->care_subject;
+  if (report.filings.empty() && !was_filed) return ok();
+  TRY(report.disclosure, filings_.disclose(out.stay));
+  if (was_filed) report.disclosure->care_subject = *amended->care_subject;
+  out.operations = filings_.registrations(out.stay);
+  return ok();
+}
+
+/// With a bureau's signature if it gives one. The bill is reported in any case.
+void DischargeReporter::add_report(const contracts::ClaimPayload& bill, bool is_amendment,
+                                   Prepared& out) const {
+  const auto operation_of = [&](const contracts::ClaimsReport& report) {
+    const auto id = crypto::random_id<RequestId>();
+    return is_amendment ? contracts::make_operation(as_amendment(report, out.stay.encounter), id)
+                        : contracts::make_operation(report, id);
+  };
+  out.operations.push_back(operation_of(out.report));
+  if (!confirm_ || bill.details.settlement_number.empty() || bill.invoices.empty()) return;
+  const contracts::PublicSettlement settlement = contracts::public_settlement(bill);
+  contracts::ClaimsReport confirmed = out.report;
+  confirmed.settlement = contracts::commit_settlement(bill.details.settlement_salt, settlement);
+  ledger::Operation operation = operation_of(confirmed);
+  const auto signature = confirm_(operation, settlement, bill.details.settlement_salt);
+  if (!signature) {
+    // The home's bureau confirms such a bill, and the office says so if it does not.
+    const auto task = find_export(services_, out.stay.encounter);
+    if (task && task->value_or(ExportTask{}).policy == HomePolicy::found) return;
+    out.note = "no bureau has confirmed the public settlement: " + signature.error().context;
+    return;
+  }
+  operation.cosignatures = {*signature};
+  out.operations.back() = std::move(operation);
+}
+
+Result<DischargeReporter::Prepared> DischargeReporter::prepare(
+    fhir::Discharge discharge, const ReportedStays::Place& place, const BillHashes& hashes,
+    const std::vector<InvoiceTag>& tags, const Source& source, const std::string& note) {
+  contracts::ClaimPayload& payload = discharge.payload;
+  const std::optional<EarlierReport>& earlier = place.earlier;
+  Prepared out;
+  out.hashes = hashes;
+  add_death_warning(services_, payload);
+  out.problems = claims::problem_texts(payload);
+  out.stay = stay_without_records(contracts::encounter_id(services_.self, place.tag), payload);
+  const bool is_correction = earlier && takes_corrections(services_, *earlier);
+  if (is_correction) (services_.rules().has_settlement ? out.amends : out.corrects) = earlier;
+  const contracts::EncounterState* const amended = out.amends ? &out.amends->state : nullptr;
+  if (payload.invoices.empty() && amended == nullptr) {
+    return refuse(Errc::rejected, contracts::Code::encounter_already_reported,
+                  "this node cannot reverse the stay, because it lacks "
+                  "what it kept of the bill. Speak with the insurer");
+  }
+  std::optional<StatedReceipt> receipt;
+  ReceiptOfCalls of_calls;
+  if (services_.rules().has_settlement) {
+    CounterOptions counter = source.counter;
+    // The refund of a kept file went with the reversal of a wrong person's stay.
+    if (source.was_queued() && !out.amends) counter.refund.reset();
+    TRY(out.totals, add_version(services_, out.amends, counter, payload));
+    out.totals->bills.push_back(hashes.bill);
+    TRY(of_calls, implied_receipt(services_, out.amends, *out.totals, discharge, counter));
+    if (!discharge.calls.empty()) state_implied_receipt(of_calls, source.arrived, counter);
+    TRY(receipt, next_receipt(services_, out.amends, *out.totals, counter, source.was_queued()));
+  }
+  TRY(out.report, unsealed_report(services_, place.tag, tags, payload));
+  TRY(seal(discharge, amended, out));
+  if (out.amends) {
+    // A stay that was given to another person by mistake is this person's again.
+    TRY(const auto later, stores_.claimants.later_persons(amended->payload.record));
+    if (!later.empty() && !payload.invoices.empty()) TRY(keep_earlier(*earlier, out.stay.person));
+    stores_.reported.keep_corrected(*earlier);
+  }
+  TRY(add_filings(amended, out));
+  if (out.corrects) out.take_back(*earlier);
+  add_report(payload, out.amends.has_value(), out);
+  if (amended != nullptr) note_correction(services_, *amended, discharge, out.note);
+  if (!note.empty()) add_to_message(out.note, note);
+  if (amended != nullptr && amended->invoices.empty() && !payload.invoices.empty() &&
+      source.gate.anyway && !source.relayed)
+    add_to_message(out.note, "this stay was reversed, and insurers now decide on it again");
+  if (out.totals) note_partial_refund(services_, *out.totals, out.note);
+
+  Changes changes =
+      out.totals ? rows_of_version(services_, discharge, out.stay, *out.totals) : Changes();
+  if (const BillSender& sender = source.gate.sender; !sender.member.is_zero())
+    TRY(add_sender(services_, discharge, sender, senders_key(services_, out.stay.list()), changes));
+  keep_doubts(of_calls, out.stay.encounter, source.seen(), changes);
+  if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
+  if (!earlier && out.totals) begin_receipt(out.stay.encounter, payload, *out.totals, changes);
+  if (amended != nullptr && payload.details.is_at_counter)
+    TRY(keep_assumed_receipt(services_, *out.amends, changes));
+  if (source.relayed) changes.put(kRelayedVersions, out.stay.list(), *source.relayed);
+  if (receipt) changes.put(kStatedReceipts, out.stay.list(), *receipt);
+  if (out.amends || payload.details.is_at_counter || receipt || of_calls.is_in_doubt ||
+      !payload.problems.empty()) {
+    changes.put(kCounterStays, out.stay.encounter, Mark());
+  }
+  if (out.totals) services_.store.commit_later(std::move(changes));
+  stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, source.arrived);
+  if (const TimeMs drafted = source.gate.sender.drafted_at; drafted != TimeMs{})
+    note_draft_arrival(services_, out.stay.list(), drafted);
+  if (!earlier) stores_.claimants.keep_later(out.stay.encounter, out.stay.person);
+  stores_.stays.keep(out.stay);  // its sync makes the rows above durable
+  if (out.corrects) TRY(keep_earlier(*earlier, out.stay.person));
+  // The chain refuses this report if it corrects nothing, and the stay remains the first person's.
+  if (is_correction || !stores_.claimants.find(out.stay.encounter))
+    stores_.claimants.keep(out.stay.encounter, out.stay.person);
+  return out;
+}
+
+/// Reverses the stay that `bill` would have corrected. Requires: place.earlier.
+Result<DischargeReporter::Prepared> DischargeReporter::reverse(const contracts::ClaimPayload& bill,
+                                                               const ReportedStays::Place& place,
+                                                               const Source& source) {
+  const auto first = stores_.claimants.find(place.earlier->encounter);
+  fhir::Discharge reversal = reversal_of(bill, first ? *first : bill.person.value);
+  const BillHashes hashes = hashes_of(reversal.payload);
+  Source without_receipt = source;  // that belongs to the stay which has the bill
+  without_receipt.counter.paid.reset();
+  return prepare(std::move(reversal), place, hashes, {}, without_receipt);
+}
+
+void DischargeReporter::close_counter(const Prepared& prepared) const {
+  if (!prepared.totals || !prepared.totals->was_at_counter || prepared.amends) return;
+  services_.store.put(
+      kCounterReceipts, prepared.stay.encounter,
+      receipt_without_answer(prepared.totals->versions.back(), /*is_waiting=*/false));
+}
+
+/// A lowered receipt can show that the hospital returned money that it never
+/// got. The same bill as a next version opens the claims, so that the insurers restore that money.
+Result<Next> DischargeReporter::report_lowered_receipts() {
+  constexpr std::uint64_t kEveryMs = 2'000;
+  if (!services_.rules().replays_years) return Next::within(kEveryMs);
+  std::uint64_t watched = 0;
+  std::vector<EncounterId> lacking;
+  TRY(services_.store.find_key(kCounterStays, EncounterId(), [&](const EncounterId& stay) {
+    ++watched;
+    const auto receipt = find_receipt(services_, stay);
+    const auto mark = receipt && *receipt ? (*receipt)->mark : std::nullopt;
+    if (mark && (mark->lack > 0 || mark->wrong_person_paid)) lacking.push_back(stay);
+    return services_.reconciler.stopping().load();
+  }));
+  Next next = Next::within(kEveryMs + 2 * watched);  // a long list takes a small share of the time
+  for (const EncounterId& stay : lacking) {
+    if (const auto done = report_same_bill(stay); !done) {
+      next =
+          Next::retry("stay " + stay.hex().substr(0, 12) +
+                      " must be reported again for its lowered receipt: " + done.error().context);
+    }
+  }
+  return next;
+}
+
+Result<void> DischargeReporter::report_same_bill(const EncounterId& stay) {
+  TRY(const claims::StayMoney money, read_stay_money(services_, stay));
+  TRY(const claims::PatientAccount account, patient_account(services_, stay, money));
+  const auto reported = contracts::find_encounter(services_.state(), stay);
+  if (!reported || !account.needs_next_version()) return ok();
+  const contracts::RecordRef record{reported->payload.record, money.versions.back().number};
+  place_bill(services_, record);  // after a crash, the vault may not have this version yet
+  TRY(const auto plain,
+      services_.access.open_claim(money.payouts.back().claim, {record}, /*person=*/nullptr));
+  TRY(contracts::ClaimPayload bill, contracts::decode_bill(plain.front().view()));
+  fhir::Discharge same = reversal_of(bill, bill.person.value);
+  same.has_bill = true;
+  same.is_reversed = bill.invoices.empty();
+  same.payload = std::move(bill);
+  Source source{"", fhir::BaseCostItem::leave_out, services_.clock()};
+  source.made = &same;
+  source.repeats = record;
+  source.counter.is_of_other_person = money.versions.back().is_of_other_person;
+  TRY(const DischargeReport report, report_file(source));
+  const DischargeOutcome& outcome = report.outcomes.front();
+  if (outcome.outcome == "rejected") return fail(Errc::rejected, outcome.code);
+  return ok();
+}
+
+Result<DischargeReporter::Prepared> DischargeReporter::prepare_same_bill(
+    fhir::Discharge same, const ReportedStays::Place& place, Source source) {
+  const std::optional<EarlierReport>& earlier = place.earlier;
+  if (!earlier || earlier->state.payload.record != source.repeats->record ||
+      earlier->state.payload.version != source.repeats->version) {
+    return fail(Errc::busy, "the bill has just changed");
+  }
+  std::vector<contracts::InvoiceLine> lines;
+  for (const InvoiceTag& tag : earlier->state.invoices) {
+    const auto invoice = contracts::find_invoice(services_.state(), tag, services_.self);
+    if (invoice) lines.push_back({tag, invoice->reported});
+  }
+  TRY(const std::vector<InvoiceTag> tags, contracts::match_invoices(same.payload, lines));
+  same.payload.openings = {};
+  same.payload.details.refund.reset();
+  // Files of the hospital's system must compare with this version as with the one before it.
+  source.arrived = earlier->arrived;
+  TRY(source.relayed, services_.store.get(kRelayedVersions, earlier->state.record_list));
+  TRY(const auto kept, services_.store.get(kBills, earlier->state.record_list));
+  const BillHashes hashes = kept ? *kept : hashes_of(same.payload);
+  TRY(Prepared out, prepare(std::move(same), place, hashes, tags, source));
+  TRY(copy_reported_calls(services_, earlier->state.record_list, out.stay.list()));
+  TRY(copy_senders(services_, earlier->state.record_list, out.stay.list()));
+  return out;
+}
+
+}  // namespace baolian::node

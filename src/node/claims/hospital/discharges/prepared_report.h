@@ -1,0 +1,59 @@
+/// Types that the files of DischargeReporter share.
+#pragma once
+
+#include "contracts/codes.h"
+#include "contracts/operations.h"
+#include "crypto/random.h"
+#include "node/claims/hospital/discharges/discharge_reporter.h"
+
+namespace baolian::node {
+
+/// Whether the network may have taken nothing: no block came in time.
+inline bool is_unanswered(const Error& error) {
+  return error.code == Errc::not_certified || error.code == Errc::timed_out;
+}
+
+inline bool is_duplicate(const std::string& code) {
+  return code == contracts::code_name(contracts::Code::invoice_already_reported) ||
+         code == contracts::code_name(contracts::Code::encounter_already_reported);
+}
+
+/// The stay of a bill, without its records.
+inline UnfiledEncounter stay_without_records(const EncounterId& id,
+                                             const contracts::ClaimPayload& bill) {
+  UnfiledEncounter out;
+  out.encounter = id;
+  out.person = vault::normalize_person_id(bill.person.value);
+  out.admitted_day = bill.admitted_day;
+  out.discharged_day = bill.discharged_day;
+  return out;
+}
+
+/// A discharge that is sealed and ready to be sent.
+struct DischargeReporter::Prepared {
+  UnfiledEncounter stay;
+  contracts::ClaimsReport report;
+  std::vector<ledger::Operation> operations;  // registrations first, the report last
+  std::vector<std::string> problems;
+  std::string note;                       ///< for the clerk, once the bill is reported
+  std::optional<EarlierReport> corrects;  ///< the report that claims.amend_discharge takes back
+  std::optional<EarlierReport> amends;    ///< the report of which this is the next version
+  std::optional<BillTotals> totals;       ///< since protocol version 3
+  BillHashes hashes;
+  bool is_copy = false;  ///< of another stay's bill: only the earlier report is taken back
+  bool is_of_other_person = false;  ///< it reverses the stay, and the bill follows as a new one
+
+  /// Puts the operation that takes back the earlier report before all others.
+  void take_back(const EarlierReport& earlier) {
+    corrects = earlier;
+    const contracts::ClaimsAmendDischarge amendment{{}, earlier.encounter};
+    operations.insert(operations.begin(),
+                      contracts::make_operation(amendment, crypto::random_id<RequestId>()));
+  }
+};
+
+void reject(DischargeOutcome& outcome, contracts::Code code, std::string message);
+/// The result for a correction that came after an insurer had decided on a claim of the stay.
+void refuse_late(DischargeOutcome& outcome);
+
+}  // namespace baolian::node

@@ -1,0 +1,276 @@
+#include "node/claims/hospital/duplicates/source_checks.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cstdlib>
+#include <map>
+
+#include "core/normalized_text.h"
+#include "formats/fhir/dates.h"
+#include "formats/fhir/json_tree.h"
+#include "formats/fhir/money.h"
+#include "formats/fhir/person_number.h"
+#include "node/claims/hospital/duplicates/check_marks.h"
+#include "node/runtime/tables/correction_tables.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr std::uint64_t kClocksDifferMs = 5'000;
+
+using fhir::written_text;
+
+fhir::JsonNode source_tree(const fhir::Discharge& discharge) {
+  return fhir::parse_json_start(discharge.source_bundle);
+}
+
+/// The times by which a file dates itself; zero for those that it lacks.
+struct FileTimes {
+  TimeMs exported;
+  TimeMs updated;
+  TimeMs issued;
+  TimeMs issue_day;
+};
+
+FileTimes times_of_file(const Services& services, const fhir::JsonNode& source) {
+  const auto time_at = [&](const fhir::JsonNode* object, std::string_view key,
+                           fhir::Precision precision = fhir::Precision::instant) {
+    const auto time =
+        fhir::parse_fhir_time(written_text(object, key), services.genesis.utc_offset_minutes);
+    return time && time->precision == precision ? time->at : TimeMs{};
+  };
+  FileTimes out;
+  out.exported = time_at(&source, "timestamp");
+  for (const fhir::JsonNode& entry : source.items_of("entry")) {
+    const fhir::JsonNode* const resource = entry.find("resource");
+    const std::string type = written_text(resource, "resourceType");
+    // No items, because a correction may leave out the newest one.
+    if (type != "Claim" && type != "Invoice" && type != "ExplanationOfBenefit") continue;
+    out.updated = std::max(out.updated, time_at(fhir::member_in(resource, "meta"), "lastUpdated"));
+    const std::string_view date = type == "Invoice" ? "date" : "created";
+    out.issued = std::max(out.issued, time_at(resource, date));
+    out.issue_day = std::max(out.issue_day, time_at(resource, date, fhir::Precision::day));
+  }
+  return out;
+}
+
+/// The times that a file has, with their keys in kSourceTimes.
+std::vector<std::pair<Salt, TimeMs>> source_times(const Services& services,
+                                                  const fhir::Discharge& discharge,
+                                                  const fhir::JsonNode& source) {
+  const FileTimes times = times_of_file(services, source);
+  // The date also moves back if a correction drops an invoice, or the discharge was earlier.
+  std::string invoices = std::to_string(discharge.payload.discharged.value);
+  for (const contracts::Invoice& one : discharge.payload.invoices) invoices += '\n' + one.number;
+  std::vector<std::pair<Salt, TimeMs>> out;
+  const auto add = [&](const std::string& kind, TimeMs time) {
+    if (time != TimeMs{})
+      out.emplace_back(name_of(services, discharge.payload.encounter_number, kind), time);
+  };
+  add("last update", times.updated);
+  add("export", times.exported);
+  add("issue " + invoices, times.issued);
+  add("day of issue " + invoices, times.issue_day);
+  return out;
+}
+
+Salt lead_name(const Services& services, const fhir::Discharge& discharge) {
+  return name_of(services, discharge.payload.encounter_number, "clock lead");
+}
+
+/// A date in the lunar calendar, or one computed from an age, can be a year off. The numbers of
+/// test persons need no true date.
+bool contradicts_number(const fhir::Discharge& discharge, const fhir::JsonNode& source) {
+  const contracts::PersonId& person = discharge.payload.person;
+  const auto number = fhir::read_person_number(person.value, {person.system});
+  if (!number || !number->birth || number->number.starts_with("999999")) return false;
+  return std::ranges::any_of(source.items_of("entry"), [&](const fhir::JsonNode& entry) {
+    const fhir::JsonNode* const resource = entry.find("resource");
+    if (written_text(resource, "resourceType") != "Patient") return false;
+    const std::string date = written_text(resource, "birthDate").substr(0, 4);
+    int year = 0;
+    std::from_chars(date.data(), date.data() + date.size(), year);
+    constexpr int kPlaceholderYearMax = 1900;
+    return year > kPlaceholderYearMax && std::abs(year - number->birth->year) > 1;
+  });
+}
+
+struct InvoiceCharges {
+  std::vector<const contracts::Item*> items;
+  std::uint64_t sum = 0;
+  bool has_days = true;
+  std::string first_day;  ///< of its `billablePeriod`, as YYYY-MM-DD; empty if it has none
+  std::string last_day;
+
+  bool ends_before(const InvoiceCharges& other) const {
+    return !last_day.empty() && last_day <= other.first_day && first_day < other.last_day &&
+           (first_day < other.first_day || last_day < other.last_day);
+  }
+};
+
+std::vector<InvoiceCharges> charges_of(const contracts::ClaimPayload& bill,
+                                       const fhir::JsonNode& source) {
+  std::vector<InvoiceCharges> out(bill.invoices.size());
+  for (std::size_t i = 0; i < bill.items.size(); ++i) {
+    if (std::ranges::binary_search(bill.additions.credits, i)) continue;
+    InvoiceCharges& invoice = out.at(bill.items[i].invoice);
+    invoice.items.push_back(&bill.items[i]);
+    invoice.sum += bill.items[i].amount.value_or(0);
+    invoice.has_days = invoice.has_days && bill.items[i].day.has_value();
+  }
+  for (const fhir::JsonNode& entry : source.items_of("entry")) {
+    const fhir::JsonNode* const resource = entry.find("resource");
+    const fhir::JsonNode* const period = fhir::member_in(resource, "billablePeriod");
+    if (period == nullptr) continue;
+    for (const fhir::JsonNode& identifier : resource->items_of("identifier")) {
+      const auto found = std::ranges::find(bill.invoices, written_text(&identifier, "value"),
+                                           &contracts::Invoice::number);
+      if (found == bill.invoices.end()) continue;
+      InvoiceCharges& invoice = out[static_cast<std::size_t>(found - bill.invoices.begin())];
+      invoice.first_day = written_text(period, "start").substr(0, 10);
+      invoice.last_day = written_text(period, "end").substr(0, 10);
+    }
+  }
+  return out;
+}
+
+/// What two invoices both charge for items with the same key and day. An empty key matches none.
+std::uint64_t charged_by_both(const InvoiceCharges& a, const InvoiceCharges& b, auto key_of) {
+  std::map<std::pair<std::string, std::uint32_t>, std::array<std::uint64_t, 2>> sums;
+  for (const std::size_t side : {0U, 1U}) {
+    for (const contracts::Item* one : (side == 0 ? a : b).items) {
+      const std::uint32_t day = a.has_days && b.has_days ? one->day.value_or(0) : 0;
+      sums[{key_of(*one), day}].at(side) += one->amount.value_or(0);
+    }
+  }
+  std::uint64_t out = 0;
+  for (const auto& [key, both] : sums) out += key.first.empty() ? 0 : std::min(both[0], both[1]);
+  return out;
+}
+
+/// An invoice is issued again to correct some of its codes, names, classes or amounts, so each of
+/// these counts alone. A small invoice that only adds to a large one must agree in two of them.
+bool bill_same_items(const InvoiceCharges& a, const InvoiceCharges& b) {
+  const auto by_text = [&](std::string contracts::Item::*text) {
+    return charged_by_both(a, b, [text](const contracts::Item& one) {
+      const std::string key = normalized(one.*text);
+      return key.empty() ? key : key + std::string(enum_name(one.catalogue_class));
+    });
+  };
+  const std::uint64_t by_item =
+      std::max(by_text(&contracts::Item::code), by_text(&contracts::Item::name));
+  const std::uint64_t by_amount = charged_by_both(
+      a, b, [](const contracts::Item& one) { return std::to_string(one.amount.value_or(0)); });
+  return std::max(by_item, by_amount) > std::max(a.sum, b.sum) / 2 ||
+         std::min(by_item, by_amount) > std::min(a.sum, b.sum) / 2;
+}
+
+std::optional<std::pair<std::string, std::string>> find_overlap(const contracts::ClaimPayload& bill,
+                                                                const fhir::JsonNode& source) {
+  if (bill.invoices.size() < 2) return std::nullopt;
+  const bool is_inpatient = bill.details.kind == contracts::ReportKind::inpatient_discharge;
+  const std::vector<InvoiceCharges> all = charges_of(bill, source);
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    for (std::size_t k = i + 1; k < all.size(); ++k) {
+      // An outpatient can get the same treatment at each visit.
+      const bool may_share_days =
+          (all[i].has_days && all[k].has_days) ||
+          (is_inpatient && !all[i].ends_before(all[k]) && !all[k].ends_before(all[i]));
+      if (may_share_days && bill_same_items(all[i], all[k]))
+        return std::pair(bill.invoices[i].number, bill.invoices[k].number);
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+Result<SourceFindings> check_source(const Services& services, const fhir::Discharge& discharge) {
+  SourceFindings out;
+  const fhir::JsonNode source = source_tree(discharge);
+  // The reversal of a wrong person's stay must pass.
+  out.contradicts_number =
+      !discharge.payload.invoices.empty() && contradicts_number(discharge, source);
+  out.overlap = find_overlap(discharge.payload, source);
+  TRY(const auto lead, services.store.get(kSourceTimes, lead_name(services, discharge)));
+  out.follows_wrong_clock = lead && lead->value > kClocksDifferMs;
+  for (const auto& [name, time] : source_times(services, discharge, source)) {
+    TRY(const auto reported, services.store.get(kSourceTimes, name));
+    if (reported && time < *reported) out.is_older = true;
+    if (reported && time > *reported) out.is_newer = true;
+  }
+  return out;
+}
+
+TimeMs export_time(const Services& services, const fhir::Discharge& discharge) {
+  const FileTimes times = times_of_file(services, source_tree(discharge));
+  return std::max(times.exported, times.updated);
+}
+
+bool is_exported_since(const Services& services, TimeMs exported, TimeMs since) {
+  // Most files state whole seconds.
+  return exported.value / 1000 >= since.value / 1000 &&
+         exported <= services.clock() + kClocksDifferMs;
+}
+
+std::map<std::string, std::uint64_t> cancelled_totals(const fhir::Discharge& discharge) {
+  std::map<std::string, std::uint64_t> out;
+  if (discharge.void_invoices.empty()) return out;
+  const fhir::JsonNode source = source_tree(discharge);
+  for (const fhir::JsonNode& entry : source.items_of("entry")) {
+    const fhir::JsonNode* const resource = entry.find("resource");
+    if (written_text(resource, "status") != "cancelled") continue;
+    const auto total = fhir::parse_amount(written_text(fhir::member_in(resource, "total"), "value"),
+                                          discharge.minor_digits);
+    if (!total || *total == 0) continue;
+    for (const fhir::JsonNode& identifier : resource->items_of("identifier")) {
+      const std::string number = written_text(&identifier, "value");
+      if (std::ranges::count(discharge.void_invoices, number) > 0) out[number] = *total;
+    }
+  }
+  return out;
+}
+
+Result<bool> note_future_times(const Services& services, const fhir::Discharge& discharge) {
+  TRY(const auto lead, services.store.get(kSourceTimes, lead_name(services, discharge)));
+  const TimeMs latest = services.clock() + kClocksDifferMs + lead.value_or(TimeMs{}).value;
+  bool out = false;
+  for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge))) {
+    TRY(const auto reported, services.store.get(kSourceTimes, name));
+    if (reported && time <= *reported) continue;
+    const Salt fact = name_of(services, "", "future\n" + name.hex() + std::to_string(time.value));
+    const FileMark seen = file_mark(services, kFileDoubts, discharge.payload,
+                                    discharge.payload.encounter_number, fact);
+    if (!seen.is_in(services.store)) {
+      if (time <= latest) continue;
+      seen.put_in(services.store);
+    }
+    out = true;
+  }
+  return out;
+}
+
+void keep_source_time(const Services& services, const fhir::Discharge& discharge,
+                      Changes& changes) {
+  const TimeMs now = services.clock();
+  TimeMs latest = now;
+  for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge))) {
+    changes.put(kSourceTimes, name, time);
+    latest = std::max(latest, time);
+  }
+  const Salt lead = lead_name(services, discharge);
+  if (latest > now || services.store.has(kSourceTimes, lead))
+    changes.put(kSourceTimes, lead, TimeMs{latest.value - now.value});
+}
+
+Result<void> raise_source_times(const Services& services, const fhir::Discharge& discharge,
+                                Changes& changes) {
+  for (const auto& [name, time] : source_times(services, discharge, source_tree(discharge))) {
+    TRY(const auto reported, services.store.get(kSourceTimes, name));
+    if (!reported || *reported < time) changes.put(kSourceTimes, name, time);
+  }
+  return ok();
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,246 @@
+#include "node/claims/insurer/cases/payout_checker.h"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+
+#include "claims/claim_rows.h"
+#include "contracts/events.h"
+#include "contracts/operations.h"
+#include "contracts/policies/life.h"
+#include "contracts/policies/policies.h"
+#include "node/claims/common/claim_index.h"
+#include "node/claims/common/claim_work.h"
+#include "node/claims/insurer/cases/payout_checks.h"
+#include "node/persons/pseudonyms/person_policies.h"
+#include "node/runtime/tables/death_warning_tables.h"
+
+namespace baolian::node {
+namespace {
+
+/// One check serves the decisions of all payers of a stay, and comes after their payments.
+constexpr std::uint64_t kCheckAfterMs = 1'000;
+constexpr std::uint64_t kCheckAgainMs = 5'000;
+constexpr std::size_t kClaimsOfPage = 100;
+constexpr std::uint64_t kPagePauseMs = 200;
+/// Short, because no patient waits for these checks.
+constexpr std::uint64_t kCheckTurnMs = 2;
+
+template <typename Event>
+bool is_event_of(const ledger::Event& event, const InstitutionId& insurer) {
+  const auto body = contracts::event_as<Event>(event);
+  return body && body->insurer == insurer;
+}
+
+bool may_change_cases(const ledger::Event& event) {
+  using contracts::EventKind;
+  const auto kind = static_cast<EventKind>(event.kind);
+  return kind == EventKind::claim_decided || kind == EventKind::decision_voided ||
+         kind == EventKind::discharge_amended || kind == EventKind::encounter_amended ||
+         kind == EventKind::claim_withdrawn || kind == EventKind::claims_withdrawn;
+}
+
+}  // namespace
+
+std::vector<PolicyId> changed_policies(const InstitutionId& insurer, const ledger::Event& event,
+                                       const ledger::OperationLeaf& leaf) {
+  std::vector<PolicyId> out;
+  if (!is_event_of<contracts::Enrolled>(event, insurer) &&
+      !is_event_of<contracts::PoliciesEnded>(event, insurer) &&
+      !is_event_of<contracts::PremiumsAnswered>(event, insurer)) {
+    return out;
+  }
+  const auto operation = decode<ledger::Operation>(leaf.operation);
+  if (!operation) return out;
+  if (const auto enrolled = contracts::content_of<contracts::PoliciesEnrol>(*operation)) {
+    for (const auto& line : enrolled->lines) out.push_back(contracts::policy_id(line));
+  } else if (const auto ended = contracts::content_of<contracts::PoliciesEnd>(*operation)) {
+    for (const auto& line : ended->lines) out.push_back(line.policy);
+  } else if (const auto paid = contracts::content_of<contracts::PoliciesPremium>(*operation)) {
+    out = paid->policies;
+  }
+  return out;
+}
+
+PayoutChecker::PayoutChecker(const Services& services, const PublicContents& contents,
+                             const ClaimIndex& index, ClaimWork& work)
+    : services_(services),
+      contents_(contents),
+      index_(index),
+      work_(work),
+      checks_(services.reconciler,
+              {.name = "payout_checks",
+               .concurrency = kEventLoop,
+               .page_pause_ms = kPagePauseMs,
+               .turn_ms = kCheckTurnMs},
+              std::bind_front(&PayoutChecker::scan, this),
+              std::bind_front(&PayoutChecker::reconcile, this)),
+      persons_(
+          services.reconciler,
+          {.name = "cover_changes", .concurrency = kEventLoop, .turn_ms = kCheckTurnMs},
+          [](const auto&) { return KeyPage<PolicyId>(); },
+          std::bind_front(&PayoutChecker::reconcile_person, this)) {}
+
+bool PayoutChecker::has_checked_all() const {
+  const MutexLock lock(mutex_);
+  return is_scanned_ && !is_checking_ && unchecked_.empty() && changed_.empty();
+}
+
+void PayoutChecker::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
+  for (const PolicyId& policy : changed_policies(services_.self, event, leaf)) {
+    enqueue_person_of(policy);
+  }
+  const auto ended = contracts::event_as<contracts::PoliciesEnded>(event);
+  if (ended && !linked_.empty()) {
+    for (const PolicyId& other : changed_policies(ended->insurer, event, leaf))
+      enqueue_linked_to(other);
+  }
+  if (!may_change_cases(event)) return;
+  const auto own = contracts::find_institution(services_.state(), services_.self);
+  if (!own || !own->is(ledger::InstitutionKind::insurer)) return;
+  for (const ClaimId& claim : claims::claims_of(services_.state(), event)) enqueue_stay_of(claim);
+}
+
+void PayoutChecker::enqueue(const PolicyId& policy) {
+  enqueue_at(policy, services_.clock() + kCheckAfterMs);
+}
+
+void PayoutChecker::enqueue_at(const PolicyId& policy, TimeMs time) {
+  const MutexLock lock(mutex_);
+  unchecked_.insert(policy);
+  checks_.enqueue_at(policy, time);
+}
+
+void PayoutChecker::enqueue_person_of(const PolicyId& policy) {
+  if (!index_.is_complete()) return;  // the scan is still to come
+  const MutexLock lock(mutex_);
+  changed_.insert(policy);
+  persons_.enqueue(policy);
+}
+
+void PayoutChecker::enqueue_stay_of(const ClaimId& claim) {
+  const auto named = contracts::find_claim(services_.state(), claim);
+  if (!named) return;
+  if (named->insurer() == services_.self) {
+    enqueue(named->policy);
+    // Its expenses concern a policy that follows in the same year.
+    const auto policy = contracts::find_policy(services_.state(), named->policy);
+    // Its corrected bill may be the original of a copy under another policy.
+    const bool is_ended = policy && policy->life.ended_at != TimeMs{};
+    // A replayed year can have its case under an earlier policy.
+    if (is_ended || named->payload.version > 1 || services_.rules().replays_years) {
+      enqueue_person_of(named->policy);
+    }
+  }
+  for (const auto& one : claims::claims_of_stay(services_.state(), named->encounter)) {
+    if (one.claim.insurer() == services_.self) enqueue(one.claim.policy);
+  }
+}
+
+void PayoutChecker::enqueue_linked_to(const PolicyId& other) {
+  const auto policy = contracts::find_policy(services_.state(), other);
+  if (!policy) return;
+  // The policy may be younger than our last check, which then knew another one of its pseudonym.
+  ledger::for_each_row(services_.state(), contracts::keys::subject_policies(policy->subject),
+                       [&](const ledger::KeyValue& row) {
+                         const auto id = contracts::keys::last_id<PolicyId>(row.key);
+                         for (auto one = linked_.lower_bound({id, PolicyId{}});
+                              one != linked_.end() && one->first == id; ++one) {
+                           enqueue_person_of(one->second);
+                         }
+                       });
+}
+
+Next PayoutChecker::reconcile_person(const PolicyId& policy) {
+  if (const auto same = policies_of_same_person(services_, policy)) {
+    for (const auto& one : *same) {
+      if (services_.state().read(contracts::keys::policy_total(one.first))) enqueue(one.first);
+    }
+  } else {
+    enqueue(policy);  // its check reports the row that cannot be read
+  }
+  const MutexLock lock(mutex_);
+  changed_.erase(policy);
+  return Next::done();
+}
+
+/// It reads claims, so its place is round_, and `after` only says whether it goes on.
+KeyPage<PolicyId> PayoutChecker::scan(const std::optional<PolicyId>& after) {
+  const Bytes all = contracts::keys::insurer_claims(services_.self);
+  if (!after) round_ = all;
+  if (!index_.is_complete()) return {.next = PolicyId{}};
+  const ledger::StateReader& state = services_.state();
+  const auto page = state.scan(all, round_, kClaimsOfPage);
+  for (const ledger::KeyValue& row : page) {
+    const auto claim = contracts::find_claim(state, contracts::keys::last_id<ClaimId>(row.key));
+    if (claim) enqueue_at(claim->policy, TimeMs{});
+  }
+  const MutexLock lock(mutex_);
+  is_scanned_ = page.size() < kClaimsOfPage;
+  if (is_scanned_) return {};
+  round_ = page.back().key;
+  round_.push_back(0);
+  return {.next = PolicyId{}};
+}
+
+Result<Next> PayoutChecker::update_cases(const PolicyId& policy) {
+  const LocalStore& store = services_.store;
+  TRY(PolicyCases found, check_policy(services_, contents_, policy));
+  for (const PolicyId& other : found.linked) linked_.emplace(other, policy);
+  const bool has_linked_death = std::ranges::any_of(found.linked, [&](const PolicyId& other) {
+    return contracts::find_death(services_.state(), other).has_value();
+  });
+  for (auto& [claim, cases] : found.of_claims) {
+    std::erase_if(cases,
+                  [&](const PayoutCase& one) { return store.has(kClosedPayoutCases, one.cause); });
+    // A corrected death can end a ruling, which no case shows.
+    if (store.has(kDeathWarnings, claim) || has_linked_death) work_.enqueue(claim);
+    const auto stored = store.get(kPayoutCases, claim);
+    if (stored && (*stored ? (*stored)->cases == cases : cases.empty())) continue;
+    Changes changes;
+    cases.empty() ? changes.erase(kPayoutCases, claim)
+                  : changes.put(kPayoutCases, claim, PayoutCases{{}, cases});
+    store.commit_later(std::move(changes));
+    work_.enqueue(claim);  // for its key in the index of cases
+  }
+  if (!found.is_provisional) return Next::done();
+  // No event says that the program has found a payout unchanged.
+  return Next::retry("a claim may be decided again", services_.clock() + kCheckAgainMs);
+}
+
+Next PayoutChecker::check(const PolicyId& policy) {
+  constexpr std::uint64_t kPausePerFailureMs = 10;
+  const Result<Next> done = update_cases(policy);
+  if (done) {
+    failed_.erase(policy);
+    return *done;
+  }
+  if (done.error().code == Errc::busy) {
+    return Next::retry(done.error().context, services_.clock() + kCheckAfterMs);
+  }
+  if (failed_.insert(policy).second) {
+    spdlog::warn("the payouts of policy {} cannot be checked: {}", policy.hex().substr(0, 12),
+                 done.error().context);
+  }
+  // After the loss of local/ they all fail, until their decisions are fetched again.
+  return Next::retry(done.error().context,
+                     services_.clock() + kCheckAgainMs + kPausePerFailureMs * failed_.size());
+}
+
+Next PayoutChecker::reconcile(const PolicyId& policy) {
+  if (!index_.is_complete())
+    return Next::retry("the index of claims is being built", services_.clock() + kCheckAfterMs);
+  {
+    // Before the check, so that a change during it counts.
+    const MutexLock lock(mutex_);
+    unchecked_.erase(policy);
+    is_checking_ = true;
+  }
+  Next next = check(policy);
+  const MutexLock lock(mutex_);
+  if (next.is_owed) unchecked_.insert(policy);
+  is_checking_ = false;
+  return next;
+}
+
+}  // namespace baolian::node

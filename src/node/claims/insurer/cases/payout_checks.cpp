@@ -1,0 +1,751 @@
+#include "node/claims/insurer/cases/payout_checks.h"
+
+#include <algorithm>
+#include <numeric>
+#include <set>
+
+#include "claims/claim_rows.h"
+#include "claims/year_replay.h"
+#include "contracts/adjudication/rules.h"
+#include "contracts/calendar.h"
+#include "crypto/hash.h"
+#include "node/claims/common/judged_days.h"
+#include "node/claims/common/term_facts.h"
+#include "node/claims/insurer/cases/overpayments.h"
+#include "node/claims/insurer/decisions/claim_adjudicator.h"
+#include "node/claims/insurer/duplicates/duplicate_check.h"
+#include "node/claims/insurer/payments/payee.h"
+#include "node/claims/years/held_years.h"
+#include "node/claims/years/policy_years.h"
+#include "node/persons/correspondence/claimant_index.h"
+#include "node/persons/pseudonyms/person_policies.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/compared_bills.h"
+#include "node/runtime/store/policy_life.h"
+#include "node/runtime/store/posted_openings.h"
+#include "node/runtime/store/tables.h"
+#include "node/runtime/tables/death_warning_tables.h"
+
+namespace baolian::node {
+namespace {
+
+using claims::ClaimOfStay;
+using contracts::CoverBasis;
+using contracts::ReasonCode;
+
+std::uint64_t sum_of(const std::vector<std::uint64_t>& amounts) {
+  return std::accumulate(amounts.begin(), amounts.end(), std::uint64_t{0});
+}
+
+/// A claim with a payout, and the payers of its stay that decided out of order.
+struct PaidClaim {
+  ClaimOfStay own;
+  contracts::PayoutState payout;
+  TimeMs first_decided_at{};
+  TimeMs last_decided_at{};
+  bool is_provisional = false;
+  /// Places among the stay's decisions, with the claims: of earlier payers that came after this
+  /// claim, and of later payers that came before it.
+  std::map<std::uint32_t, ClaimId> late_earlier{};
+  std::map<std::uint32_t, ClaimId> early_later{};
+  // After open_decision().
+  contracts::Decision decision{};
+  std::vector<contracts::InvoiceBalance> invoices{};
+  std::vector<PolicyId> earlier_policies{};
+  bool has_no_cover = false;
+
+  /// A corrected or reopened claim gets a new decision anyway.
+  bool is_current() const { return payout.is_current(own.claim); }
+  /// The program decides such a claim again when cover or earlier payers change.
+  bool corrects_itself() const { return decision.engine >= 5; }
+  std::uint64_t paid() const { return decision.granted(); }
+  /// As if no later payer had taken anything. An expense is without what came before already.
+  std::vector<contracts::InvoiceBalance> uncut_invoices() const {
+    std::vector<contracts::InvoiceBalance> out(invoices.size(), {contracts::kExpenseMax});
+    return out;
+  }
+  bool has(ReasonCode code) const {
+    return std::ranges::count(decision.reasons, code, &contracts::DecisionReason::code) > 0;
+  }
+};
+
+struct PolicyYear {
+  const Services& services;
+  const PublicContents& contents;
+  PolicyId id;
+  contracts::PolicyState policy;
+  std::uint32_t revision = 0;
+  std::int64_t settled_outside = 0;
+  Policies of_product{};          ///< of the same person, with this one
+  std::vector<PaidClaim> paid{};  ///< in the order of their first payouts
+  contracts::Product product{};
+};
+
+// The order of payers -----------------------------------------------------------------------------
+
+struct PlacedDecision {
+  std::uint16_t number = 0;
+  std::uint32_t place = 0;
+};
+
+/// The claim's decisions on the newest bill that may have raised its payout. One that replaces a
+/// replacement and goes to the hospital lowers a kept part, which belongs to no invoice.
+std::vector<PlacedDecision> possible_rises(const ledger::StateReader& state,
+                                           const ClaimOfStay& one) {
+  std::vector<PlacedDecision> out;
+  bool may_have_kept = false;
+  for (std::uint16_t number = 1; number < one.claim.next_decision; ++number) {
+    const auto decision = contracts::find_decision(state, one.id, number);
+    if (!decision || !decision->settled) continue;
+    if (decision->payload_version != one.claim.payload.version) continue;
+    if (!may_have_kept || decision->settled->payee == contracts::PayeeKind::person) {
+      out.push_back({number, decision->settled->sequence});
+    }
+    may_have_kept = decision->settled->replaces != 0;
+  }
+  return out;
+}
+
+/// A later payer's first decision counts, because an unchanged bill never pays less afterwards.
+void add_order_of_payers(const ledger::StateReader& state, PaidClaim& claim) {
+  const std::vector<ClaimOfStay> payers = claims::payers_of(state, claim.own.claim.encounter);
+  if (payers.size() < 2) return;
+  const std::vector<PlacedDecision> own = possible_rises(state, claim.own);
+  bool is_earlier = true;
+  for (const ClaimOfStay& other : payers) {
+    is_earlier = is_earlier && other.id != claim.own.id;
+    if (other.id == claim.own.id) continue;
+    const std::vector<PlacedDecision> theirs = possible_rises(state, other);
+    if (own.empty() || theirs.empty()) continue;
+    if (is_earlier && theirs.back().place > own.front().place) {
+      claim.late_earlier.emplace(theirs.back().place, other.id);
+    } else if (!is_earlier && own.back().place > theirs.front().place) {
+      claim.early_later.emplace(theirs.front().place, other.id);
+    }
+  }
+}
+
+/// Fixed benefits take nothing from an invoice, so their place in the order does not matter.
+void drop_benefit_payers(const PolicyYear& year, std::map<std::uint32_t, ClaimId>& payers) {
+  std::erase_if(payers, [&](const auto& payer) {
+    const ledger::StateReader& state = year.services.state();
+    const contracts::ClaimState claim = *contracts::find_claim(state, payer.second);
+    const auto row = contracts::find_product(state, claim.product, claim.product_version);
+    const auto product = year.contents.product(row ? row->content : Hash{});
+    return product && std::ranges::all_of(product->liabilities, [](const auto& liability) {
+             return liability.terms.benefit.has_value();
+           });
+  });
+}
+
+Result<contracts::Decision> posted_decision_of(const Services& services, const ClaimId& claim,
+                                               std::uint16_t number) {
+  TRY(const KeptDecision kept, find_posted(services.store, services.state(), claim, number));
+  return decode<contracts::Decision>(kept.file.decision);
+}
+
+/// What the claim paid of the invoices when the stay's decision of this place was made.
+Result<std::uint64_t> paid_before(const Services& services, const ClaimOfStay& claim,
+                                  std::uint32_t place) {
+  std::uint16_t number = 0;
+  for (const PlacedDecision& one : possible_rises(services.state(), claim)) {
+    if (one.place < place) number = one.number;
+  }
+  if (number == 0) return std::uint64_t{0};
+  TRY(const auto decision, posted_decision_of(services, claim.id, number));
+  return sum_of(decision.invoice_payouts);
+}
+
+Result<void> check_order(const PolicyYear& year, PaidClaim& claim, std::vector<PayoutCase>& out) {
+  drop_benefit_payers(year, claim.late_earlier);
+  drop_benefit_payers(year, claim.early_later);
+  const contracts::Decision& decision = claim.decision;
+  // The earlier payer's due is its own secret.
+  if (!claim.late_earlier.empty() && sum_of(decision.invoice_payouts) > 0) {
+    constexpr auto kKind = PayoutCaseKind::earlier_payer_late;
+    out.push_back(
+        {kKind, cause_of(kKind, claim.own.id, claim.late_earlier.rbegin()->first), claim.paid()});
+  }
+  // Money that came back changes nothing in what the claim takes of the invoices.
+  std::vector<PlacedDecision> own = possible_rises(year.services.state(), claim.own);
+  contracts::Decision decided;
+  for (; !claim.early_later.empty() && !own.empty(); own.pop_back()) {
+    TRY(decided, posted_decision_of(year.services, claim.own.id, own.back().number));
+    if (!decided.replacement || decided.replacement->returned == 0) break;
+  }
+  if (claim.early_later.empty() || own.empty()) return ok();
+  const std::uint32_t first_later = claim.early_later.begin()->first;
+  if (own.back().place < first_later) return ok();
+  TRY(const contracts::Decision due,
+      contracts::pay_expenses(year.product, decided.engine, decided.before, claim.uncut_invoices(),
+                              contracts::expense_lines(decided)));
+  TRY(const std::uint64_t deducted, paid_before(year.services, claim.own, first_later));
+  if (sum_of(due.invoice_payouts) <= deducted) return ok();
+  constexpr auto kKind = PayoutCaseKind::decided_late;
+  out.push_back({kKind, cause_of(kKind, claim.own.id, own.back().place), claim.paid(),
+                 std::max(due.payable, claim.paid())});
+  return ok();
+}
+
+/// The policies of the payers before this claim that pay for expenses.
+std::set<PolicyId> earlier_policies_of(const PolicyYear& year, const ClaimOfStay& claim) {
+  const ledger::StateReader& state = year.services.state();
+  std::map<std::uint32_t, ClaimId> earlier;
+  for (const ClaimOfStay& one : claims::payers_of(state, claim.claim.encounter)) {
+    if (one.id == claim.id) break;
+    earlier.emplace(static_cast<std::uint32_t>(earlier.size()), one.id);
+  }
+  drop_benefit_payers(year, earlier);
+  std::set<PolicyId> out;
+  for (const auto& one : earlier) out.insert(contracts::find_claim(state, one.second)->policy);
+  return out;
+}
+
+Result<bool> has_ever_kept(const Services& services, const PaidClaim& claim) {
+  if (claim.decision.kept() > 0) return true;
+  for (const PlacedDecision& one : possible_rises(services.state(), claim.own)) {
+    TRY(const auto decision, posted_decision_of(services, claim.own.id, one.number));
+    if (decision.kept() > 0) return true;
+  }
+  return false;
+}
+
+/// If our payout could not fall, that of an earlier payer may have been kept too. That payer then
+/// takes less of the person's next invoices, and we pay its share. Its amounts are its own secret.
+Result<void> check_kept_of_earlier_payers(const PolicyYear& year, PolicyCases& out) {
+  for (const PaidClaim& corrected : year.paid) {
+    if (corrected.corrects_itself()) continue;
+    const std::set<PolicyId> keeping = earlier_policies_of(year, corrected.own);
+    if (keeping.empty()) continue;
+    TRY(const bool has_kept, has_ever_kept(year.services, corrected));
+    if (!has_kept) continue;
+    const auto is_keeping = [&](const PolicyId& one) { return keeping.contains(one); };
+    for (const PaidClaim& one : year.paid) {
+      std::vector<PayoutCase>& cases = out.of_claims[one.own.id];
+      constexpr auto kKind = PayoutCaseKind::earlier_payer_kept;
+      if (one.last_decided_at < corrected.first_decided_at || one.own.id == corrected.own.id ||
+          one.corrects_itself() || sum_of(one.decision.invoice_payouts) == 0 ||
+          std::ranges::count(cases, kKind, &PayoutCase::kind) > 0 ||
+          std::ranges::none_of(earlier_policies_of(year, one.own), is_keeping)) {
+        continue;
+      }
+      cases.push_back({kKind, cause_of(kKind, one.own.id, one.payout.number), one.paid()});
+    }
+  }
+  return ok();
+}
+
+// Cover -------------------------------------------------------------------------------------------
+
+std::uint64_t unbroken_from_today(const PolicyYear& year, const PaidClaim& claim) {
+  Policies known = year.of_product;
+  // This node may no longer have the person's pseudonyms of earlier years.
+  for (const PolicyId& id : claim.earlier_policies) {
+    if (const auto one = contracts::find_policy(year.services.state(), id)) {
+      known.emplace_back(id, *one);
+    }
+  }
+  contracts::TermFacts terms;
+  add_unbroken_cover(year.product, year.policy, known, terms);
+  return terms.unbroken_from_day > 0 ? terms.unbroken_from_day : year.policy.from_day;
+}
+
+void check_cover(const PolicyYear& year, PaidClaim& claim, std::vector<PayoutCase>& out) {
+  const std::optional<JudgedDays> days =
+      judged_days(claim.decision, year.product.cover_basis, year.policy.from_day);
+  if (!days) return;
+  const std::uint64_t cover_to = year.policy.last_covered_day();
+  const std::uint64_t unbroken_from = unbroken_from_today(year, claim);
+  const std::uint64_t waiting_ends = unbroken_from + year.product.waiting_days;
+  const auto add = [&](PayoutCaseKind kind, std::optional<std::uint64_t> due) {
+    const Hash cause =
+        cause_of(kind, claim.own.id, claim.payout.payload_version, cover_to, unbroken_from);
+    out.push_back({kind, cause, claim.paid(), due});
+  };
+  const bool has_begun = year.policy.holds_its_days() && days->admitted <= cover_to;
+  const bool is_shortened = cover_to < days->cover_to && (cover_to < days->last || !has_begun);
+  const bool has_new_gap = unbroken_from > days->unbroken_from && waiting_ends > days->first;
+  claim.has_no_cover = (is_shortened && !has_begun) || (has_new_gap && waiting_ends > days->last);
+  if ((is_shortened || has_new_gap) && claim.paid() > 0 && !claim.corrects_itself()) {
+    add(PayoutCaseKind::paid_without_cover,
+        claim.has_no_cover ? std::optional<std::uint64_t>(0) : std::nullopt);
+  }
+  if (ends_in_stay(year.services.state(), year.product, year.policy, year.of_product,
+                   claim.decision)) {
+    add(PayoutCaseKind::cover_ends_in_stay, std::nullopt);
+  }
+  if (claim.corrects_itself()) return;
+  const bool has_waited = claim.has(ReasonCode::in_waiting_period) && waiting_ends <= days->last;
+  if (unbroken_from < days->unbroken_from && (has_waited || claim.has(ReasonCode::pre_existing))) {
+    add(PayoutCaseKind::gap_closed, std::nullopt);
+  }
+}
+
+// The policy year ---------------------------------------------------------------------------------
+
+/// A claim with a kept part does not count: its program asks the hospital again and again.
+bool is_being_decided_again(const PolicyYear& year) {
+  return std::ranges::any_of(year.paid, [&](const PaidClaim& one) {
+    const Services& services = year.services;
+    const auto rows = claims::read_claim(services.state(), services.epoch(), one.own.id);
+    return rows && one.decision.kept() == 0 && may_pay_otherwise(services, *rows);
+  });
+}
+
+/// The share of a late decision follows from the year's bills at that time. `unpaid`: what the
+/// terms grant for today's bills, less the payouts.
+void limit_late_shares(const PolicyYear& year, std::uint64_t unpaid, PolicyCases& out) {
+  for (const PaidClaim& claim : year.paid) {
+    std::vector<PayoutCase>& cases = out.of_claims[claim.own.id];
+    const auto late = std::ranges::find(cases, PayoutCaseKind::decided_late, &PayoutCase::kind);
+    if (late == cases.end()) continue;
+    const std::uint64_t lacking = std::min(*late->due - late->paid, unpaid);
+    unpaid -= lacking;
+    late->due = late->paid + lacking;
+    if (*late->due == 0) cases.erase(late);
+  }
+}
+
+/// Kept parts, and what later payers took of an invoice, have cases of their own. So a year pays
+/// too much or too little only if it does so whichever way these two are counted.
+Result<void> check_year(const PolicyYear& year, PolicyCases& out) {
+  // open_year_sums() would then read all claims of the insurer, at each attempt.
+  if (!year.services.openings.sum(claims::total_of(year.services.state(), year.id))) {
+    return fail(Errc::not_found, "local/ lacks the opening of what the policy has paid");
+  }
+  TRY(contracts::Accumulators opening, open_year_sums(year.services, year.id, year.product));
+  std::vector<const PaidClaim*> covered;
+  std::vector<claims::YearBill> whole;
+  std::vector<claims::YearBill> as_left;
+  std::uint64_t paid = 0;
+  std::uint64_t kept = 0;
+  for (const PaidClaim& one : year.paid) {
+    opening = contracts::without(std::move(opening), one.decision);
+    if (one.has_no_cover) continue;
+    covered.push_back(&one);
+    whole.push_back({one.uncut_invoices(), contracts::expense_lines(one.decision)});
+    as_left.push_back({one.invoices, whole.back().expenses});
+    paid += one.paid();
+    kept += one.decision.kept();
+  }
+  paid = static_cast<std::uint64_t>(
+      std::max<std::int64_t>(static_cast<std::int64_t>(paid) + year.settled_outside, 0));
+  const std::uint16_t engine = year.paid.front().decision.engine;
+  TRY(auto grants, claims::replay_year(year.product, engine, opening, whole));
+  const bool is_overpaid = paid > sum_of(grants);
+  limit_late_shares(year, is_overpaid ? 0 : sum_of(grants) - paid, out);
+  if (!is_overpaid) {
+    TRY(grants, claims::replay_year(year.product, engine, opening, as_left));
+    if (paid + kept >= sum_of(grants)) return ok();
+    out.is_provisional = is_being_decided_again(year);
+    if (out.is_provisional) return ok();
+  }
+  // The case belongs to the claim that differs most.
+  std::map<std::int64_t, ClaimId> by_excess;
+  for (std::size_t i = 0; i < covered.size(); ++i) {
+    by_excess.emplace(
+        static_cast<std::int64_t>(covered[i]->paid()) - static_cast<std::int64_t>(grants[i]),
+        covered[i]->own.id);
+  }
+  const ClaimId claim = is_overpaid ? by_excess.rbegin()->second : by_excess.begin()->second;
+  constexpr auto kKind = PayoutCaseKind::year_differs;
+  const Hash cause = cause_of(kKind, year.id, year.revision, year.settled_outside, paid,
+                              static_cast<std::uint64_t>(year.paid.size() - covered.size()));
+  out.of_claims[claim].push_back({kKind, cause, is_overpaid ? paid : paid + kept, sum_of(grants)});
+  return ok();
+}
+
+/// The enrolment is refused if the ended policy has expenses then, but its bills can come later.
+Result<void> check_second_policy(const PolicyYear& year, PolicyCases& out) {
+  const Services& services = year.services;
+  const auto shares_year = [&](const auto& one) {
+    return one.second.from_day < year.policy.from_day &&
+           may_be_of_ended_year(one.second, year.policy.from_day) &&
+           services.state().read(contracts::keys::policy_total(one.first)).has_value();
+  };
+  const auto first = std::ranges::find_if(year.paid, [](const PaidClaim& one) {
+    return !one.has_no_cover && !one.decision.lines.empty();
+  });
+  if (first == year.paid.end() || std::ranges::none_of(year.of_product, shares_year) ||
+      services.store.has(kNewPolicyYears, year.id)) {
+    return ok();
+  }
+  // Opening balances carry the sums over.
+  TRY(const auto balances, services.store.keys_of(kOpeningTotals, {year.id}));
+  if (!balances.empty()) return ok();
+  std::uint64_t paid = 0;
+  for (const PaidClaim& one : year.paid) paid += one.paid();
+  constexpr auto kKind = PayoutCaseKind::second_policy;
+  const Hash cause = cause_of(kKind, year.id, static_cast<std::uint64_t>(year.paid.size()));
+  out.of_claims[first->own.id].push_back({kKind, cause, paid});
+  return ok();
+}
+
+// Reading -----------------------------------------------------------------------------------------
+
+std::optional<PaidClaim> read_paid_claim(const ledger::StateReader& state, ClaimOfStay own) {
+  auto payout = contracts::find_payout(state, own.id);
+  if (!payout) return std::nullopt;
+  PaidClaim out{std::move(own), *std::move(payout)};
+  for (std::uint16_t number = out.payout.number; number > 0; --number) {
+    const auto decision = contracts::find_decision(state, out.own.id, number);
+    if (!decision) continue;
+    out.first_decided_at = decision->decided_at;
+    if (number == out.payout.number) {
+      out.last_decided_at = decision->decided_at;
+      out.is_provisional = decision->withheld == contracts::Withheld::provisional;
+    }
+  }
+  add_order_of_payers(state, out);
+  return out;
+}
+
+Result<void> open_decision(const Services& services, PaidClaim& claim) {
+  TRY(KeptDecision kept,
+      find_posted(services.store, services.state(), claim.own.id, claim.payout.number));
+  TRY(claim.decision, decode<contracts::Decision>(kept.file.decision));
+  claim.invoices = std::move(kept.file.standings);
+  if (kept.file.settlement) {
+    claim.earlier_policies = kept.file.settlement->facts.terms.earlier_policies;
+  }
+  return ok();
+}
+
+/// Most years show on the chain that nothing can be wrong, and their decisions stay unread.
+bool is_plain(const PolicyYear& year) {
+  const auto has_ended = [](const auto& one) { return one.second.life.ended_at != TimeMs{}; };
+  const auto is_special = [](const PaidClaim& one) {
+    return one.is_provisional || !one.late_earlier.empty() || !one.early_later.empty();
+  };
+  return year.revision == 0 && std::ranges::none_of(year.of_product, has_ended) &&
+         std::ranges::none_of(year.paid, is_special);
+}
+
+/// A payout may always fall, so the program pays a copy that a lowering correction has made. And
+/// no decision follows when the original of a declined copy is reversed.
+Result<void> check_duplicate(const PolicyYear& year, const PaidClaim& claim,
+                             std::vector<PayoutCase>& out) {
+  const Services& services = year.services;
+  TRY(const auto compared, services.store.get(kComparedBills, claim.own.id));
+  if (!compared || !compared->is_duplicate || !claim.is_current() ||
+      compared->bill_version != claim.payout.payload_version) {
+    return ok();
+  }
+  TRY(const KeptDecision kept,
+      find_posted(services.store, services.state(), claim.own.id, claim.payout.number));
+  TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
+  const std::uint64_t paid = decision.granted();
+  const auto& ruling = kept.file.ruling;
+  const bool is_declined = ruling && ruling->verdict == contracts::ReviewDecision::decline;
+  if (paid > 0 ? ruling.has_value() : !is_declined) return ok();
+  TRY(const Policies same, policies_of_same_person(services, year.id));
+  std::set<PolicyId> policies = {year.id};
+  for (const auto& one : same) policies.insert(one.first);
+  TRY(const bool is_duplicate,
+      is_still_duplicate(services, claim.own, *compared, std::move(policies)));
+  if (is_duplicate != (paid > 0)) return ok();
+  const auto kind = is_duplicate ? PayoutCaseKind::paid_duplicate : PayoutCaseKind::duplicate_gone;
+  out.push_back({kind, cause_of(kind, claim.own.id, compared->bill_version), paid});
+  return ok();
+}
+
+contracts::PolicyTotal total_row(const ledger::StateReader& state, const PolicyId& policy) {
+  return ledger::read_as<contracts::PolicyTotal>(state, contracts::keys::policy_total(policy))
+      .value_or(contracts::PolicyTotal{});
+}
+
+/// Each policy of the year finds the same case, and that of its claim takes it.
+Result<void> check_overpayment(const PolicyYear& year, PolicyCases& out) {
+  TRY(const OpenedYear opened, open_policy_year(year.services, year.contents, year.id));
+  std::uint64_t revisions = 0;
+  for (const PolicyId& one : opened.policies)
+    revisions += total_row(year.services.state(), one).revision;
+  const auto found = overpayment_case(opened.year, opened.replayed, revisions);
+  if (found && out.of_claims.contains(found->first)) {
+    out.of_claims[found->first].push_back(found->second);
+  }
+  return ok();
+}
+
+/// The task stands on the year's last bill, and on each claim that an adjuster is about to decide.
+/// Closing it confirms nothing, and it returns when the year changes.
+Result<void> check_holds(const PolicyYear& year, PolicyCases& out) {
+  const Services& services = year.services;
+  TRY(const OpenedYear opened, open_policy_year(services, year.contents, year.id));
+  TRY(const auto holds, holds_of_year(services, opened));
+  if (holds.empty()) return ok();
+  TRY(const auto periods, cover_periods_of(services, year.id));
+  const Hash cover = cover_fingerprint(services, periods);
+  constexpr auto kKind = PayoutCaseKind::year_differs;
+  for (auto& [id, cases] : out.of_claims) {
+    const auto claim = contracts::find_claim(services.state(), id);
+    const bool is_last = !opened.year.bills.empty() && opened.year.bills.back().claim == id;
+    if (!claim || (!is_last && claim->phase != contracts::ClaimPhase::in_review)) continue;
+    // A case with an amount names the holds too.
+    const auto is_open = [&](const PayoutCase& one) {
+      return one.kind == kKind && !services.store.has(kClosedPayoutCases, one.cause);
+    };
+    if (std::ranges::any_of(cases, is_open)) continue;
+    cases.push_back(
+        {kKind, cause_of(kKind, id, cover, claim->next_decision), opened.replayed.paid});
+  }
+  return ok();
+}
+
+/// False also if this node lacks the blocks, so that it asks once more.
+bool has_ruling_after(const Services& services, const ClaimId& claim, TimeMs time) {
+  const auto posted = decisions_of(services.chain, claim);
+  return posted && std::ranges::any_of(*posted, [&](const PostedDecision& one) {
+           if (one.at <= time || one.adjusters.empty()) return false;
+           const auto decision = posted_decision_of(services, claim, one.content.number);
+           return decision && decision->cause() != contracts::CauseKind::money;
+         });
+}
+
+struct GrantedStay {
+  std::uint64_t granted = 0;
+  JudgedDays days;
+};
+
+Result<GrantedStay> granted_stay(const Services& services, const ClaimId& claim,
+                                 std::uint16_t number, std::uint32_t cover_from) {
+  TRY(const KeptDecision kept, find_posted(services.store, services.state(), claim, number));
+  TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
+  JudgedDays days = judged_days(decision, CoverBasis::discharge, cover_from)
+                        .value_or(JudgedDays{.discharged = UINT32_MAX});
+  if (kept.file.settlement && kept.file.settlement->facts.grant) {
+    days.admitted = kept.file.settlement->facts.grant->admitted_day;
+    days.discharged = kept.file.settlement->facts.grant->order.discharged_day;
+  }
+  return GrantedStay{decision.granted(), days};
+}
+
+/// Whether the hospital's warning counts this end too. It counts the last policy of each insurer
+/// that has no claim on the stay.
+bool is_in_warning(const ledger::StateReader& state, const ClaimOfStay& own, const PolicyId& id,
+                   const contracts::PolicyState& ended, const std::set<PolicyId>& others) {
+  const auto has_claim = [&](const auto& one) { return one.claim.policy == id; };
+  const auto is_not_earlier = [&](const PolicyId& other) {
+    const auto policy = other == id ? std::nullopt : contracts::find_policy(state, other);
+    return policy && policy->insurer() == ended.insurer() &&
+           death_precedence(state, other, *policy) >= death_precedence(state, id, ended);
+  };
+  return std::ranges::none_of(contracts::claims_of_stay(state, own.claim.encounter), has_claim) &&
+         std::ranges::none_of(others, is_not_earlier);
+}
+
+/// Asks about a standing grant after the hospital's warning, once for each set of ends. `answered`
+/// counts those of them whose own case an adjuster has closed.
+Result<std::optional<PayoutCase>> find_warned_case(const Services& services, const ClaimOfStay& own,
+                                                   const EndedCovers& answered) {
+  constexpr auto kKind = PayoutCaseKind::possible_death;
+  std::optional<PayoutCase> out;
+  TRY(const auto warning, services.store.get(kDeathWarnings, own.id));
+  if (!warning) return out;
+  const EndedCovers& ended = warning->ended;
+  if (ended.all <= answered.all && ended.backdated <= answered.backdated) return out;
+  // The person may just have left, so one answer serves all later stays at that hospital.
+  const Hash cause = ended.backdated == 0 ? cause_of(kKind, own.claim.policy, ended.tag)
+                                          : cause_of(kKind, own.id, ended.tag);
+  const auto policy = contracts::find_policy(services.state(), own.claim.policy);
+  const auto payout = contracts::find_payout(services.state(), own.id);
+  if (!policy || !payout || !policy->holds_its_days() ||
+      services.store.has(kClosedPayoutCases, cause))
+    return out;
+  TRY(const GrantedStay stay, granted_stay(services, own.id, payout->number, policy->from_day));
+  if (stay.granted == 0 || (ended.backdated > 0 && has_ruling_after(services, own.id, warning->at)))
+    return out;
+  return std::optional(PayoutCase{kKind, cause, stay.granted});
+}
+
+/// After a death from the discharge on, the grant is right, but an heir must get an unpaid order.
+/// Nor does an order leave while the reporter cannot say whether there was a death.
+Result<std::optional<PayoutCase>> find_order_case(const Services& services, const ClaimOfStay& own,
+                                                  std::uint32_t later_ends) {
+  constexpr auto kKind = PayoutCaseKind::possible_death;
+  std::optional<PayoutCase> out;
+  TRY(const auto since, services.store.get(kUnconfirmedWarnings, own.id));
+  TimeMs unconfirmed;
+  if (since && !has_ruling_after(services, own.id, *since)) unconfirmed = *since;
+  if (later_ends == 0 && unconfirmed == TimeMs{}) return out;
+  if (const auto insured = ClaimantIndex(services.store).find(own.id)) {
+    TRY(const bool is_recorded, is_dead(services, *insured));
+    if (is_recorded) return out;
+  }
+  for (std::uint16_t number = 1; number < own.claim.next_decision; ++number) {
+    const auto decided = contracts::find_decision(services.state(), own.id, number);
+    if (!decided || decided->paid_at != TimeMs{}) continue;
+    const auto amounts = services.openings.amounts(services.state(), own.id, number);
+    const Hash cause = cause_of(kKind, own.id, decided->decision, later_ends, unconfirmed);
+    if (amounts && amounts->by_bank() > 0 && !services.store.has(kClosedPayoutCases, cause))
+      return std::optional(PayoutCase{kKind, cause, amounts->by_bank()});
+  }
+  return out;
+}
+
+/// Asks about a standing grant whose stay or bank order outlasts another insurer's ended policy.
+Result<std::optional<PayoutCase>> find_death_case(const Services& services, const ClaimOfStay& own,
+                                                  const std::set<PolicyId>& others) {
+  constexpr auto kKind = PayoutCaseKind::possible_death;
+  const ledger::StateReader& state = services.state();
+  EndedCovers answered;
+  TRY(const auto warning, services.store.get(kDeathWarnings, own.id));
+  std::uint32_t later_ends = warning ? warning->ended.later : 0U;
+  if (warning && warning->changes >= kWarningChangesMax) ++later_ends;  // it may have refused one
+  for (const PolicyId& other : others) {
+    const auto ended = contracts::find_policy(state, other);
+    const auto sign = sign_of_death(services, other);
+    if (!ended || !sign) continue;
+    const auto [ended_at, last, is_backdated] = *sign;
+    const auto policy = contracts::find_policy(state, own.claim.policy);
+    const auto payout = contracts::find_payout(state, own.id);
+    if (!policy || !payout) continue;
+    TRY(const GrantedStay stay, granted_stay(services, own.id, payout->number, policy->from_day));
+    const bool is_later = policy->to_day <= last || stay.days.discharged <= last;
+    if (is_later && is_backdated) ++later_ends;
+    if (is_later || stay.granted == 0) continue;
+    // Adjusters who decide a claim are told only of an end on a past day.
+    if (is_backdated && has_ruling_after(services, own.id, ended_at)) continue;
+    // Persons who leave have an end on its own day too, so one answer serves all later stays.
+    // A claim's answer holds for each earlier day, or a rival could hold its order again and again.
+    const Hash cause = !is_backdated && stay.days.admitted > last
+                           ? cause_of(kKind, own.claim.policy, other, last)
+                           : cause_of(kKind, own.id, ended->insurer(), is_backdated);
+    if (!services.store.has(kClosedPayoutCases, cause))
+      return std::optional(PayoutCase{kKind, cause, stay.granted});
+    if (!is_in_warning(state, own, other, *ended, others)) continue;
+    ++answered.all;
+    if (is_backdated) ++answered.backdated;
+  }
+  TRY(const auto warned, find_warned_case(services, own, answered));
+  if (warned) return warned;
+  return find_order_case(services, own, later_ends);
+}
+
+Result<void> check_death(const PolicyYear& year, PolicyCases& out) {
+  TRY(out.linked, policies_at_other_insurers(year.services, year.paid.front().own.claim));
+  for (const PaidClaim& one : year.paid) {
+    std::vector<PayoutCase>& cases = out.of_claims[one.own.id];
+    const auto asks_already = [&](const PayoutCase& open) {
+      return open.kind == PayoutCaseKind::possible_death &&
+             !year.services.store.has(kClosedPayoutCases, open.cause);
+    };
+    if (std::ranges::any_of(cases, asks_already)) continue;
+    TRY(const auto found, find_death_case(year.services, one.own, out.linked));
+    if (found) cases.push_back(*found);
+  }
+  return ok();
+}
+
+Result<void> check_payouts(PolicyYear& year, PolicyCases& out) {
+  const Services& services = year.services;
+  TRY(year.of_product, policies_of_same_person(services, year.id));
+  std::erase_if(year.of_product,
+                [&](const auto& one) { return one.second.product != year.policy.product; });
+  for (const PaidClaim& one : year.paid) {
+    TRY(check_duplicate(year, one, out.of_claims[one.own.id]));
+  }
+  if (services.rules().replays_years) TRY(check_death(year, out));
+  if (is_plain(year)) return ok();
+  const auto row =
+      contracts::find_product(services.state(), year.policy.product, year.policy.product_version);
+  TRY(const contracts::Product product, year.contents.product(row ? row->content : Hash{}));
+  year.product = product.for_class(year.policy.premium_class);
+  std::ranges::stable_sort(year.paid, {}, &PaidClaim::first_decided_at);
+  for (PaidClaim& one : year.paid) {
+    TRY(open_decision(services, one));
+    if (!one.is_current()) continue;
+    check_cover(year, one, out.of_claims[one.own.id]);
+    if (!one.corrects_itself()) TRY(check_order(year, one, out.of_claims[one.own.id]));
+  }
+  TRY(check_kept_of_earlier_payers(year, out));
+  TRY(const bool is_replayed, is_year_replayed(services, year.id));
+  if (is_replayed) return check_overpayment(year, out);
+  TRY(check_second_policy(year, out));
+  const bool has_changed =
+      year.revision > 0 || std::ranges::any_of(year.paid, &PaidClaim::has_no_cover);
+  return has_changed ? check_year(year, out) : ok();
+}
+
+}  // namespace
+
+bool may_be_of_ended_year(const contracts::PolicyState& ended, std::uint32_t from_day) {
+  constexpr std::uint32_t kDaysOfYear = 365;
+  return ended.life.ended_at != TimeMs{} && from_day < ended.from_day + kDaysOfYear;
+}
+
+Result<PolicyCases> check_policy(const Services& services, const PublicContents& contents,
+                                 const PolicyId& id) {
+  const ledger::StateReader& state = services.state();
+  PolicyCases out;
+  TRY(const auto indexed, services.store.keys_of(kClaimsOfPolicies, {id}));
+  const auto policy = indexed.empty() ? std::nullopt : contracts::find_policy(state, id);
+  if (!policy || policy->insurer() != services.self) return out;
+  const contracts::PolicyTotal total = total_row(state, id);
+  TRY(const auto outside, services.store.get(kSettledOutside, id));
+  PolicyYear year{services, contents, id, *policy, total.revision, outside.value_or(0)};
+  for (const auto& row : indexed) {
+    std::vector<PayoutCase>& cases = out.of_claims[row.second];
+    const auto claim = contracts::find_claim(state, row.second);
+    if (!claim) continue;
+    // Earlier programs filed such claims.
+    if (claim->reporter == services.self && claim->phase == contracts::ClaimPhase::filed) {
+      constexpr auto kKind = PayoutCaseKind::own_stay;
+      cases.push_back({kKind, cause_of(kKind, row.second, claim->payload.version)});
+    }
+    TRY(const bool may_have_died, claim->phase == contracts::ClaimPhase::in_review
+                                      ? may_have_died_before(services, row.second, UINT32_MAX)
+                                      : Result<bool>(false));
+    if (may_have_died) {
+      constexpr auto kKind = PayoutCaseKind::possible_death;
+      const auto payout = contracts::find_payout(state, row.second);
+      const auto amounts =
+          payout ? services.openings.amounts(state, row.second, payout->number) : std::nullopt;
+      cases.push_back({kKind, cause_of(kKind, row.second, claim->next_decision),
+                       amounts ? amounts->payout : 0});
+    }
+    if (auto paid = read_paid_claim(state, {row.second, *claim})) {
+      year.paid.push_back(*std::move(paid));
+    }
+  }
+  if (!year.paid.empty()) TRY(check_payouts(year, out));
+  if (services.rules().replays_years) TRY(check_holds(year, out));
+  if (total_row(state, id).total == total.total) return out;
+  return fail(Errc::busy, "the policy has just got a decision");
+}
+
+Result<bool> has_death_case(const Services& services, const ClaimId& id,
+                            const contracts::ClaimState& claim) {
+  if (!services.rules().replays_years) return false;
+  TRY(const auto others, policies_at_other_insurers(services, claim));
+  TRY(const auto found, find_death_case(services, {id, claim}, others));
+  return found.has_value();
+}
+
+Result<std::vector<PayoutCase>> open_payout_cases(const Services& services, const ClaimId& claim) {
+  TRY(const auto stored, services.store.get(kPayoutCases, claim));
+  std::vector<PayoutCase> out = stored ? stored->cases : std::vector<PayoutCase>();
+  std::erase_if(out, [&](const PayoutCase& one) {
+    return services.store.has(kClosedPayoutCases, one.cause);
+  });
+  return out;
+}
+
+Result<std::optional<OwnStayCase>> open_own_stay(const Services& services,
+                                                 const EncounterId& stay) {
+  std::optional<OwnStayCase> out;
+  TRY(const auto row, services.store.get(kOwnStays, stay));
+  const auto report = row ? contracts::find_encounter(services.state(), stay) : std::nullopt;
+  if (!report || report->record_list != row->record_list || report->invoices.empty()) return out;
+  const Hash cause = cause_of(PayoutCaseKind::own_stay, stay, report->payload.version);
+  if (services.store.has(kClosedPayoutCases, cause)) return out;
+  for (const PolicyId& id : row->policies) {
+    const auto policy = contracts::find_policy(services.state(), id);
+    if (!policy || !policy->holds_its_days() || policy->to_day < row->admitted_day) continue;
+    out = OwnStayCase{cause, id, report->reported_at};
+    break;
+  }
+  return out;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,693 @@
+/// The routes of claims (docs/integrate/api.md).
+#pragma once
+
+#include "contracts/claims/amounts.h"
+#include "node/claims/insurer/desk/desk_answers.h"
+#include "node/claims/insurer/payments/claim_answers.h"
+#include "node/runtime/api/typed_route.h"
+#include "node/runtime/api/write_receipt.h"
+#include "node/runtime/store/consent_forms.h"
+
+namespace baolian::node::v1 {
+
+struct OneClaim {
+  ClaimId claim = {};
+
+  FIELDS(OneClaim){INPUT(claim, "id of the claim", .place = Place::path)};
+};
+
+struct ClaimSteps {
+  std::uint64_t reported_ms = 0;
+  std::uint64_t opened_ms = 0;
+  std::uint64_t decided_ms = 0;
+  bool countersigned = false;
+  std::uint64_t paid_ms = 0;
+
+  FIELDS(ClaimSteps){
+      FIELD(reported_ms, "when the stay was reported"),
+      FIELD(opened_ms, "when the insurer opened the bill; 0: not yet"),
+      FIELD(decided_ms, "of the last payable decision on the newest bill; 0: none yet"),
+      FIELD(countersigned, "the hospital has countersigned that decision"),
+      FIELD(paid_ms, "when it was paid; 0: not yet"),
+  };
+};
+
+struct TimelineEntry {
+  TimeMs time_ms = {};
+  Height height = {};
+  std::uint64_t leaf = 0;
+  std::string operation = {};
+  std::string event = {};
+  std::string institution_name = {};
+
+  FIELDS(TimelineEntry){
+      FIELD(time_ms, "of its block"),
+      FIELD(height, "of its block"),
+      FIELD(leaf, "its place in the block"),
+      FIELD(operation, kAnyLength, "its name"),
+      FIELD(event, kAnyLength, "what came of it"),
+      FIELD(institution_name, kAnyLength, "of its sender"),
+  };
+};
+
+struct LoweredPayout {
+  ClaimId claim = {};
+  std::uint64_t decision = 0;
+  std::string currency = "CNY";
+  std::uint64_t payable_fen = 0;
+  std::int64_t difference_fen = 0;
+  std::uint64_t kept_fen = 0;
+  std::uint64_t benefit_fen = 0;
+  std::uint64_t bill_version = 0;
+  std::string payee = {};
+
+  FIELDS(LoweredPayout){
+      FIELD(claim, "its id"),
+      FIELD(decision, "number of the new decision"),
+      FIELD(currency, kAnyLength, "ISO 4217"),
+      FIELD(payable_fen, "the payout that stands now"),
+      FIELD(difference_fen, "to the payout before"),
+      FIELD(kept_fen, "the part that is no longer due"),
+      FIELD(benefit_fen, "the part that is a fixed benefit"),
+      FIELD(bill_version, "on which it was decided"),
+      SHAPED_FIELD(payee, "'person'|'hospital'", "who gets the payout"),
+  };
+};
+
+struct ListClaims {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/claims",
+      .summary = "The claims that this institution may see.",
+      .roles = kAnyMember,
+      .retry = Retry::runs_again,
+      .records_access = true,
+      .allows_token = true,
+  };
+  struct In {
+    std::optional<std::string> state = {};
+    std::uint64_t limit = 1000;
+    std::optional<ClaimId> after = {};
+    bool newest = false;
+    std::optional<std::string> reporter = {};
+    std::optional<std::string> insurer = {};
+    std::optional<std::uint64_t> filed_from_ms = {};
+    std::optional<std::uint64_t> filed_to_ms = {};
+    std::optional<std::uint64_t> due_before_ms = {};
+    bool amounts = false;
+    bool count = false;
+
+    FIELDS(In){
+        INPUT(state, "only claims in this state"),
+        INPUT(limit, "rows of a page, at most 1000", .is_positive = true),
+        INPUT(after, "`next` of the page before"),
+        INPUT(newest, "begins with the newest claims, as every filter but `state` does"),
+        INPUT(reporter, "id of the hospital"),
+        INPUT(insurer, "id of the insurer"),
+        INPUT(filed_from_ms, "filed at this time or later"),
+        INPUT(filed_to_ms, "filed before this time"),
+        INPUT(due_before_ms, "with a deadline before this time"),
+        INPUT(amounts, "adds the payouts, and records the access; for insurers"),
+        INPUT(count, "adds `total`"),
+    };
+  };
+  struct Out {
+    std::vector<Claim> claims = {};
+    std::optional<ClaimId> next = {};
+    std::optional<std::string> currency = {};
+    std::optional<std::uint64_t> total = {};
+    std::optional<Height> access_height = {};
+
+    FIELDS(Out){
+        FIELD(claims, kAnyLength, "of this page, the oldest first"),
+        OMITTED_FIELD(total, "the claims of all pages; with `count`"),
+        FIELD(next, "`after` of the next page; null at the end"),
+        OMITTED_FIELD(currency, "ISO 4217; with `amounts`"),
+        OMITTED_FIELD(access_height, "the block that records the access"),
+    };
+  };
+};
+
+struct SearchInput {
+  std::optional<std::string> text = {};
+  std::optional<PersonInput> person = {};
+  std::optional<std::string> stay = {};
+  std::optional<std::string> policy = {};
+  std::optional<std::string> claim = {};
+  std::uint64_t amount_fen = 0;
+  std::optional<std::string> state = {};
+  std::uint64_t limit = 50;
+
+  FIELDS(SearchInput){
+      INPUT(text, "a person, stay, policy, claim or amount, in place of those inputs"),
+      INPUT(person, "the insured person"),
+      INPUT(stay, "the hospital's number"),
+      INPUT(policy, "its id, or at least the first 8 digits"),
+      INPUT(claim, "its id, or at least the first 8 digits"),
+      INPUT(amount_fen, "the payout of a decision", .is_positive = true),
+      INPUT(state, "only claims in this state"),
+      INPUT(limit, "rows of a page; default 50, at most 1000", .is_positive = true),
+  };
+};
+
+struct SearchClaims {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/search",
+      .summary = "Finds claims by person, stay, policy, claim or payout.",
+      .roles = kAnyMember,
+      .retry = Retry::runs_again,
+      .records_access = true,
+      .allows_token = true,
+  };
+  struct In {
+    SearchInput terms = {};
+    std::string after = {};
+
+    FIELDS(In){
+        INLINE_INPUTS(terms),
+        INPUT(after, "`next` of the page before"),
+    };
+  };
+  struct Out {
+    std::vector<Claim> claims = {};
+    std::optional<ClaimId> next = {};
+    std::vector<std::string> searched_by = {};
+    std::optional<Height> access_height = {};
+
+    FIELDS(Out){
+        FIELD(claims, kAnyLength, "the newest first"),
+        FIELD(next, "`after` of the next page; null at the end"),
+        FIELD(searched_by, kAnyLength, "the terms that were used"),
+        OMITTED_FIELD(access_height, "the block that records the access"),
+    };
+  };
+};
+
+struct ShowClaim {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/claims/*",
+      /// `kind` is `inpatient_discharge`, `special_outpatient`, `therapy_course` or
+      /// `pharmacy_sale`. Without a running deadline, `due` is `none` and `due_ms` is 0.
+      .summary = "One claim.",
+      .roles = kAnyMember,
+      .retry = Retry::runs_again,
+      .allows_token = true,
+  };
+  using In = OneClaim;
+  using Out = Claim;
+};
+
+struct ShowTimeline {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/claims/*/timeline",
+      /// At most 1,000 entries. `steps` has the times for the newest bill; 0 means not yet.
+      .summary = "What happened to a claim, in order.",
+      .roles = kAnyMember,
+      .retry = Retry::runs_again,
+      .allows_token = true,
+  };
+  using In = OneClaim;
+  struct Out {
+    ClaimId claim = {};
+    ClaimSteps steps = {};
+    std::uint64_t first_index_here = 0;
+    std::vector<TimelineEntry> entries = {};
+
+    FIELDS(Out){
+        FIELD(claim, "its id"),
+        FIELD(steps, "when it reached each step"),
+        FIELD(first_index_here, "above 0 if this node lacks the earliest entries"),
+        FIELD(entries, kAnyLength, "the oldest first"),
+    };
+  };
+};
+
+struct ExplainClaim {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/claims/*/explanation",
+      .summary = "The decisions on a claim with their reasons.",
+      .roles = kAnyMember,
+      .retry = Retry::runs_again,
+      .records_access = true,
+      .allows_token = true,
+  };
+  using In = OneClaim;
+  using Out = ExplainedClaim;
+};
+
+struct SupplementClaim {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/*/supplement",
+      /// Works only at the claim's insurer, its hospital and a bureau.
+      .summary = "Adds a paper to a claim.",
+      .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+      .retry = Retry::by_operation,
+      .allows_token = true,
+  };
+  struct In {
+    ClaimId claim = {};
+    std::string content_base64 = {};
+    std::string form = {};
+
+    FIELDS(In){
+        INPUT(claim, "id of the claim", .place = Place::path),
+        INPUT(content_base64, "a document, or the JSON file of claim supplement --facts",
+              .is_required = true),
+        INPUT(form, "its reference", .max = ConsentForm::kReferenceBytesMax),
+    };
+  };
+  struct Out {
+    WriteReceipt written = {};
+    std::optional<ClaimId> claim = {};
+    std::optional<RecordId> record = {};
+
+    FIELDS(Out){
+        INLINE_FIELDS(written),
+        OMITTED_FIELD(claim, "its id"),
+        OMITTED_FIELD(record, "id of the paper"),
+    };
+  };
+};
+
+struct PayoutCheck {
+  std::string what = {};
+  bool holds = false;
+
+  FIELDS(PayoutCheck){
+      FIELD(what, kAnyLength, "was checked"),
+      FIELD(holds, "its result"),
+  };
+};
+
+struct RecomputedDecision {
+  std::uint64_t number = 0;
+  Payout payout = {};
+  std::uint64_t bill_version = 0;
+  std::uint64_t recomputed_fen = 0;
+  std::vector<PayoutCheck> checks = {};
+  std::string explanation_zh = {};
+  std::string explanation_en = {};
+
+  FIELDS(RecomputedDecision){
+      FIELD(number, "of the decision"),
+      INLINE_FIELDS(payout),
+      FIELD(bill_version, "on which it was decided"),
+      FIELD(recomputed_fen, "what the engine computes now"),
+      SHAPED_FIELD(checks, "[Check]", "of the decision"),
+      FIELD(explanation_zh, kAnyLength, "in Chinese"),
+      FIELD(explanation_en, kAnyLength, "in English"),
+  };
+};
+
+struct RecomputePayout {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/*/recompute",
+      .summary = "Computes the payout again from the bill.",
+      .roles = kAnyMember,
+      .retry = Retry::runs_again,
+      .records_access = true,
+  };
+  using In = OneClaim;
+  struct Out {
+    ClaimId claim = {};
+    bool holds = false;
+    std::string currency = {};
+    std::vector<RecomputedDecision> decisions = {};
+
+    FIELDS(Out){
+        FIELD(claim, "its id"),
+        FIELD(holds, "all checks hold"),
+        FIELD(currency, kAnyLength, "ISO 4217"),
+        FIELD(decisions, kAnyLength, "the payable ones"),
+    };
+  };
+};
+
+struct DeliverLetter {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/*/letter",
+      .summary = "Hands a letter to its person.",
+      .roles = {Role::clinician, Role::claims_adjuster, Role::data_officer},
+      .retry = Retry::runs_again,  // each showing of a letter is recorded
+      .records_access = true,
+  };
+  struct In {
+    ClaimId claim = {};
+    std::optional<std::uint64_t> decision = {};
+    std::optional<std::string> language = {};
+    std::optional<std::string> form = {};
+
+    FIELDS(In){
+        INPUT(claim, "id of the claim", .place = Place::path),
+        INPUT(decision, "its number; default: the first letter that waits", .max = UINT16_MAX),
+        INPUT(language, "zh or en; default: zh"),
+        INPUT(form, "reference of the paper that the person signed",
+              .max = ConsentForm::kReferenceBytesMax),
+    };
+  };
+  struct Out {
+    ClaimId claim = {};
+    std::uint64_t decision = 0;
+    std::string language = {};
+    std::string letter = {};
+    std::uint64_t more = 0;
+    Height height = {};
+    bool repeated = false;
+    RequestId request_id = {};
+
+    FIELDS(Out){
+        FIELD(claim, "its id"),
+        FIELD(decision, "number of the decision"),
+        FIELD(language, kAnyLength, "of the letter"),
+        FIELD(letter, kAnyLength, "its text"),
+        FIELD(more, "further letters that wait"),
+        FIELD(height, "the block that records the delivery"),
+        FIELD(repeated, "the request id was used before"),
+        FIELD(request_id, "for a retry"),
+    };
+  };
+};
+
+struct CompareVersions {
+  static constexpr Route kRoute{
+      .method = "GET",
+      .path = "/v1/claims/*/versions",
+      .summary = "The difference between two versions of a claim's bill.",
+      .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
+      .retry = Retry::runs_again,
+      .records_access = true,
+  };
+  struct In {
+    ClaimId claim = {};
+    std::optional<std::uint64_t> from = {};
+    std::optional<std::uint64_t> to = {};
+
+    FIELDS(In){
+        INPUT(claim, "id of the claim", .place = Place::path),
+        INPUT(from, "the earlier version; default: the one before `to` that is here",
+              .is_positive = true),
+        INPUT(to, "the later version; default: the newest one here", .is_positive = true),
+    };
+  };
+  using Out = ComparedVersions;
+};
+
+struct BookMoneyBack {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/*/money-back",
+      /// The amount is at most the overpayment; `reference` has 1 to 128 bytes. The same reference
+      /// and amount are booked only once.
+      .summary = "Books money that the person returned of a kept part.",
+      .roles = {Role::claims_adjuster},
+      .retry = Retry::kept_answer,
+      .records_access = true,
+  };
+  struct In {
+    ClaimId claim = {};
+    std::uint64_t amount_fen = 0;
+    std::string reference = {};
+    bool anyway = false;
+
+    FIELDS(In){
+        INPUT(claim, "id of the claim", .place = Place::path),
+        INPUT(amount_fen, "what arrived", .is_required = true, .is_positive = true,
+              .max = contracts::kAmountMax),
+        INPUT(reference, "the bank's reference, 1 to 128 bytes", .is_required = true),
+        INPUT(anyway, "a similar booking is another transfer"),
+    };
+  };
+  using Out = LoweredPayout;
+};
+
+struct CancelMoneyBack {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/*/cancel-money-back",
+      /// Needs protocol version 4. No money moves, and a repeat cancels nothing.
+      .summary = "Cancels the part of a repayment that was booked by mistake.",
+      .roles = {Role::claims_adjuster},
+      .retry = Retry::kept_answer,
+      .records_access = true,
+  };
+  struct In {
+    ClaimId claim = {};
+    std::uint64_t decision = 0;
+    std::uint64_t right_amount_fen = 0;
+    std::string reason = {};
+
+    FIELDS(In){
+        INPUT(claim, "id of the claim", .place = Place::path),
+        INPUT(decision, "that booked the repayment", .is_required = true, .is_positive = true,
+              .max = UINT16_MAX),
+        INPUT(right_amount_fen, "what did arrive for this claim, or 0; it stays booked",
+              .is_required = true, .max = contracts::kAmountMax),
+        INPUT(reason, "for the staff log, 1 to 128 bytes", .is_required = true),
+    };
+  };
+  using Out = LoweredPayout;
+};
+
+struct LowerPayment {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/*/lower-payment",
+      /// Subtracts the overpayment from the claim's held bank orders. A repeat books nothing.
+      .summary = "Takes the kept part off a bank order that is held.",
+      .roles = {Role::claims_adjuster},
+      .retry = Retry::kept_answer,
+      .records_access = true,
+  };
+  using In = OneClaim;
+  using Out = LoweredPayout;
+};
+
+struct SignDecision {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/*/decision",
+      .summary = "Signs a proposed decision.",
+      .roles = {Role::claims_adjuster},
+      .retry = Retry::runs_again,  // goes on with what is still open
+  };
+  struct In {
+    ClaimId claim = {};
+    Hash content_hash = {};
+    std::optional<std::string> cosignature = {};
+    std::optional<std::string> cosignature_alone = {};
+
+    FIELDS(In){
+        INPUT(claim, "id of the claim", .place = Place::path),
+        INPUT(content_hash, "of the proposal", .is_required = true),
+        INPUT(cosignature, "the caller's, of `content`; hexadecimal"),
+        INPUT(cosignature_alone, "the same of `content_alone`, if the proposal has it"),
+    };
+  };
+  struct Out {
+    std::optional<WriteReceipt> written = {};
+    std::string outcome = {};
+    std::optional<std::string> waits_for = {};
+
+    FIELDS(Out){
+        INLINE_FIELDS(written),
+        SHAPED_FIELD(outcome, "'decided'|'signed'|'another_person_must_sign'", "of this signature"),
+        OMITTED_FIELD(waits_for, "why a signed decision is not posted yet"),
+    };
+  };
+};
+
+struct PassToPerson {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/*/to-person",
+      .summary = "Takes a claim from the program.",
+      .roles = {Role::claims_adjuster},
+      .retry = Retry::kept_answer,
+  };
+  using In = OneClaim;
+  struct Out {
+    ClaimId claim = {};
+    contracts::ClaimPhase state = {};
+    Height height = {};
+    RequestId request_id = {};
+
+    FIELDS(Out){
+        FIELD(claim, "its id"),
+        SHAPED_FIELD(state, "ClaimState", "in_review"),
+        FIELD(height, "the block with the change"),
+        FIELD(request_id, "of the operation"),
+    };
+  };
+};
+
+struct CloseCase {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/*/close-case",
+      .summary = "Ends a case that no decision ends, with a note.",
+      .roles = {Role::claims_adjuster},
+      .retry = Retry::kept_answer,
+  };
+  struct In {
+    ClaimId claim = {};
+    std::string reason = {};
+    std::string name = {};
+    bool same_person = false;
+    bool pay_in_full = false;
+
+    FIELDS(In){
+        INPUT(claim, "id of the claim", .place = Place::path),
+        INPUT(reason, "what came of it, 1 to 1,024 bytes", .is_required = true),
+        NAMED_INPUT("case", name, "such as year_differs, if the claim has several"),
+        INPUT(same_person, "the hospital confirms that the stay is this person's"),
+        INPUT(pay_in_full, "sends a held bank order unchanged"),
+    };
+  };
+  struct Out {
+    ClaimId claim = {};
+    std::string state = "closed";
+    std::optional<bool> same_person = {};
+    std::optional<std::string> closed = {};
+
+    FIELDS(Out){
+        FIELD(claim, "as in the path"),
+        field("case", &Self::state, kAnyLength, "closed"),
+        OMITTED_FIELD(same_person, "for a corrected bill: as in the request"),
+        OMITTED_FIELD(closed, "for a case of a payout: its name"),
+    };
+  };
+};
+
+struct ItemClassInput {
+  std::uint64_t item = 0;
+  std::string name = {};
+
+  FIELDS(ItemClassInput){
+      INPUT(item, "its place in the bill, from 0", .is_required = true, .max = UINT16_MAX),
+      NAMED_INPUT("class", name, "A, B or C"),
+  };
+};
+
+struct RefusedItemInput {
+  std::uint64_t item = 0;
+  std::optional<std::string> reason = {};
+
+  FIELDS(RefusedItemInput){
+      INPUT(item, "its place in the bill, from 0", .is_required = true, .max = UINT16_MAX),
+      INPUT(reason, "for the person, 1 to 512 bytes"),
+  };
+};
+
+struct ExpenseInput {
+  std::uint64_t liability = 0;
+  std::uint64_t amount_fen = 0;
+
+  FIELDS(ExpenseInput){
+      INPUT(liability, "its number", .is_required = true, .max = UINT16_MAX),
+      INPUT(amount_fen, "the expense under it", .is_required = true, .max = INT64_MAX),
+  };
+};
+
+struct RulingInput {
+  std::optional<std::string> verdict = {};
+  std::optional<std::string> reason = {};
+  std::optional<bool> pre_existing = {};
+  std::vector<std::string> diagnoses = {};
+  std::vector<ItemClassInput> item_classes = {};
+  std::vector<RefusedItemInput> refused_items = {};
+  std::vector<ExpenseInput> expenses = {};
+
+  FIELDS(RulingInput){
+      INPUT(verdict, "accept, decline or ask_paper"),
+      INPUT(reason, "for the person, 1 to 1024 bytes"),
+      INPUT(pre_existing, "whether the disease is pre-existing; with accept"),
+      INPUT(diagnoses, "CODE=CANDIDATE for each ambiguous diagnosis"),
+      INPUT(item_classes, "that the adjuster gives"),
+      INPUT(refused_items, "that are not paid"),
+      INPUT(expenses, "that the adjuster states"),
+  };
+};
+
+struct ProposeDecision {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/*/proposal",
+      .summary = "The decision that would follow from a ruling.",
+      .roles = {Role::claims_adjuster},
+      .retry = Retry::runs_again,
+      .records_access = true,
+  };
+  struct In {
+    ClaimId claim = {};
+    RulingInput ruling = {};
+    std::uint64_t access = 0;
+    std::optional<Hash> content_hash = {};
+    bool with_bill = false;
+
+    FIELDS(In){
+        INPUT(claim, "id of the claim", .place = Place::path),
+        INLINE_INPUTS(ruling),
+        INPUT(access, "`access_height` of an earlier answer, to go on under that access"),
+        INPUT(content_hash, "of an earlier proposal, in place of a ruling"),
+        INPUT(with_bill, "adds the bill and the ids of its papers"),
+    };
+  };
+  using Out = ProposedDecision;
+};
+
+struct ShowSignedProposal {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/proposals/*",
+      .summary = "The decision that another adjuster has signed.",
+      .roles = {Role::claims_adjuster},
+      .retry = Retry::runs_again,
+      .records_access = true,
+  };
+  struct In {
+    Hash proposal = {};
+    bool with_bill = false;
+    std::uint64_t access = 0;
+
+    FIELDS(In){
+        INPUT(proposal, "its `content_hash`", .place = Place::path),
+        INPUT(with_bill, "adds the bill and the ids of its papers"),
+        INPUT(access, "`access_height` of an earlier answer, to go on under that access"),
+    };
+  };
+  using Out = ProposedDecision;
+};
+
+struct ShowOptions {
+  static constexpr Route kRoute{
+      .method = "POST",
+      .path = "/v1/claims/*/options",
+      .summary = "The bill of a claim, its open questions, and the payout of each answer.",
+      .roles = {Role::claims_adjuster},
+      .retry = Retry::runs_again,
+      .records_access = true,
+  };
+  struct In {
+    ClaimId claim = {};
+    RulingInput ruling = {};
+    std::uint64_t access = 0;
+    std::vector<std::string> answers = {};
+
+    FIELDS(In){
+        INPUT(claim, "id of the claim", .place = Place::path),
+        INLINE_INPUTS(ruling),
+        INPUT(access, "`access_height` of an earlier answer, to go on under that access"),
+        INPUT(answers, "a `choice` for each question, in their order"),
+    };
+  };
+  using Out = ClaimOptions;
+};
+
+}  // namespace baolian::node::v1

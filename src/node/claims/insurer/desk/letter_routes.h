@@ -1,0 +1,35 @@
+/// API routes of letters (docs/integrate/api.md).
+#pragma once
+
+#include <vector>
+
+#include "node/claims/insurer/desk/claims_api.h"
+#include "node/persons/correspondence/letter_counter.h"
+#include "node/runtime/api/api_route.h"
+
+namespace baolian::node {
+
+/// State of a claim and its letters, without medical facts.
+nlohmann::json letter_state(const Services& services, const ClaimId& id,
+                            const contracts::ClaimState& claim);
+
+class LetterRoutes {
+ public:
+  /// All parameters must outlive the routes.
+  LetterRoutes(const Services& services, LetterOutbox& letters, LetterCounter& counter)
+      : services_(services), letters_(letters), counter_(counter) {}
+
+  std::vector<ApiRoute> routes();
+
+ private:
+  Result<std::string> list(const ApiCall& call) const;
+  Result<std::string> find(const ApiCall& call) const;
+  Result<v1::DeliverLetter::Out> deliver(const ApiCall& call,
+                                         const v1::DeliverLetter::In& in) const;
+
+  const Services& services_;
+  LetterOutbox& letters_;
+  LetterCounter& counter_;
+};
+
+}  // namespace baolian::node

@@ -1,0 +1,123 @@
+#include "node/claims/insurer/payments/decision_json.h"
+
+#include <nlohmann/json.hpp>
+
+#include "node/claims/insurer/payments/claim_answers.h"
+
+namespace baolian::node {
+
+using nlohmann::json;
+
+v1::Claim claim_answer(const ledger::StateReader& state, const ClaimId& id,
+                       const contracts::ClaimState& claim) {
+  const auto stay = contracts::find_encounter(state, claim.encounter);
+  return {.claim = id,
+          .state = claim.phase,
+          .insurer = claim.insurer(),
+          .insurer_name = institution_name(state, claim.insurer()),
+          .reporter = claim.reporter,
+          .reporter_name = institution_name(state, claim.reporter),
+          .policy = claim.policy,
+          .product = claim.product,
+          .consent = claim.consent,
+          .encounter = claim.encounter,
+          .filed_ms = claim.filed_at,
+          .due = std::string(enum_name(claim.due_kind)),
+          .due_ms = claim.due,
+          .record = claim.payload.record,
+          .version = claim.payload.version,
+          .bill_version = claim.payload.version,
+          .kind = std::string(
+              enum_name(stay ? stay->kind : contracts::ReportKind::inpatient_discharge))};
+}
+
+v1::Payout payout_answer(const DecisionAmounts& amounts) {
+  v1::Payout out{.payable_fen = amounts.payout,
+                 .difference_fen = amounts.difference,
+                 .kept_fen = amounts.kept,
+                 .benefit_fen = amounts.benefit,
+                 .payee = amounts.payee == PayeeKind::person ? "person" : "hospital"};
+  if (!amounts.granted) return out;
+  out.granted_fen = amounts.granted;
+  out.set_off_fen = *amounts.granted - std::min(*amounts.granted, amounts.payout);
+  out.cause = amounts.cancels_repayment ? "repayment_cancelled" : enum_name(amounts.cause);
+  return out;
+}
+
+DecisionAmounts decided_amounts(const contracts::Decision& decision, PayeeKind payee) {
+  const std::uint64_t before = decision.replacement ? decision.replacement->paid_before : 0;
+  const auto difference = static_cast<std::int64_t>(decision.payable - before);
+  DecisionAmounts out{decision.payable, decision.kept(), difference, {}, payee, decision.benefit()};
+  if (decision.engine >= 5 && decision.outcome == contracts::Outcome::payable) {
+    out.granted = decision.granted();
+    out.cause = decision.cause();
+    out.cancels_repayment = decision.cancels_repayment();
+  }
+  return out;
+}
+
+v1::Payout payout_answer(const contracts::Decision& decision, PayeeKind payee) {
+  v1::Payout out = payout_answer(decided_amounts(decision, payee));
+  if (out.granted_fen) {
+    out.year_overpayment_fen =
+        static_cast<std::uint64_t>(std::max<std::int64_t>(decision.year_balance(), 0));
+  }
+  return out;
+}
+
+json payout_change_json(const DecisionAmounts& amounts, std::uint32_t bill_version) {
+  json out = api::answer_json(payout_answer(amounts));
+  out["bill_version"] = bill_version;
+  return out;
+}
+
+json payout_change_json(const contracts::Decision& decision, std::uint32_t bill_version,
+                        PayeeKind payee) {
+  json out = api::answer_json(payout_answer(decision, payee));
+  out["bill_version"] = bill_version;
+  return out;
+}
+
+PayeeKind payee_in(const contracts::ClaimsDecide& content) {
+  return content.settlement ? content.settlement->payee : PayeeKind::person;
+}
+
+v1::ShownAmounts amounts_answer(const contracts::Decision& decision,
+                                const contracts::ClaimsDecide& content) {
+  v1::ShownAmounts out{.billed_fen = decision.billed,
+                       .payout = payout_answer(decision, payee_in(content)),
+                       .bill_version = content.payload_version,
+                       .withheld = std::string(enum_name(decision.withheld))};
+  for (const auto& reason : decision.reasons) {
+    out.reasons.push_back({std::string(enum_name(reason.code)), reason.detail});
+  }
+  return out;
+}
+
+json decision_json(const contracts::Decision& decision, const contracts::ClaimsDecide& content) {
+  json out = api::answer_json(amounts_answer(decision, content));
+  out["outcome"] = enum_name(decision.outcome);
+  return out;
+}
+
+void add_deciders(json& decision, const PostedDecision& posted) {
+  decision["decided_ms"] = posted.at.value;
+  decision["adjusters"] = json::array();
+  for (const MemberId& one : posted.adjusters) decision["adjusters"].push_back(one.hex());
+}
+
+json payment_json(const PaymentOrder& order, bool with_amount) {
+  json out = {{"claim", order.claim.hex()},
+              {"decision", order.number},
+              {"currency", order.instruction.currency},
+              {"state", std::string(enum_name(order.state))},
+              {"attempts", order.attempts},
+              {"reason", order.last_reason},
+              {"reference", order.answer ? order.answer->reference : std::string()},
+              {"ordered_ms", order.ordered_at.value},
+              {"next_attempt_ms", order.next_attempt.value}};
+  if (with_amount) out["amount_fen"] = order.instruction.amount;
+  return out;
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,187 @@
+/// The insurer's durable outbox of payments. An order is stored before the payment service is
+/// asked. It is repeated until it is paid, and claims.pay is repeated until the chain has it.
+///
+/// The payment service pays an order only once, because the decision's id is its idempotency key.
+/// No order is lost, because it stays open until claims.pay is certified.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/codec.h"
+#include "core/ids.h"
+#include "core/result.h"
+#include "node/claims/insurer/payments/payment_service.h"
+#include "node/runtime/scheduling/backoff.h"
+#include "node/runtime/scheduling/reconciler.h"
+
+namespace baolian::node {
+
+class LocalStore;
+
+/// Why an order is not sent.
+enum class Hold : std::uint8_t {
+  none,
+  bill_corrected,  ///< and not decided again yet
+  money_kept,
+  payee_dead,
+  payee_changed,   ///< and the order may have been paid to the earlier one
+  unreadable,      ///< this node lacks what it needs for the check
+  paused,          ///< the node has lost rows that may name another payee
+  overpayment,     ///< an open case says that the claim pays too much
+  possible_death,  ///< the claim has an open case of this name
+  payee_minor,
+};
+constexpr auto enum_names(Hold) {
+  return std::to_array<std::string_view>({"none", "bill_corrected", "money_kept", "payee_dead",
+                                          "payee_changed", "unreadable", "paused", "overpayment",
+                                          "possible_death", "payee_minor"});
+}
+
+/// PaymentAnswer::reason of an unpaid order that the insurer then paid in another way.
+inline constexpr const char* kPaidOutside = "paid outside the network";
+
+/// What bill and payee say about an order now.
+struct OrderCheck {
+  Hold hold = Hold::none;
+  std::string payee{};  ///< another one, who gets an order that is known to be unpaid; or empty
+};
+
+/// Invariants:  (1) an order is durable before its first instruction is sent  (2) reference and
+///              salt of a payment are durable before on_paid is called  (3) the first reference is
+///              final.
+/// Threads:     work() on one thread, which calls the service and on_paid without holding a lock;
+///              the rest on any. The service may answer on any thread, even after this object's
+///              end.
+/// Persistence: rows of the local store. Only orders that are not posted are in memory.
+class PaymentOutbox {
+ public:
+  struct Config {
+    Backoff backoff{};                      ///< after refusals
+    std::uint64_t answer_wait_ms = 10'000;  ///< pause before an unanswered instruction is repeated
+    std::size_t sends_at_once = 64;         ///< instructions per call of work()
+    /// Whether the payment may be sent now: the node has caught up, the chain has no payment, and
+    /// the decision was not voided. Null: always.
+    std::function<bool(const PaymentOrder&)> is_owed = nullptr;
+    /// Called on the service's thread when an answer waits for work().
+    std::function<void()> on_answer = [] {};
+    /// Asked before each attempt. Null: all orders are sent as they are.
+    std::function<OrderCheck(const PaymentOrder&)> check = nullptr;
+    /// Told by work() when the number of held orders has changed.
+    std::function<void(std::size_t)> on_held = [](std::size_t) {};
+  };
+  using OnPaid = std::function<void(const PaymentOrder&)>;
+  using Clock = std::function<TimeMs()>;
+
+  /// `store` and `service` outlive this object. The first work() reports orders that were paid and
+  /// not posted. Returns: the errors of LocalStore::scan().
+  static Result<std::unique_ptr<PaymentOutbox>> open(const LocalStore& store,
+                                                     PaymentService& service, Clock clock,
+                                                     const Config& config);
+
+  /// Stores an order with the given instruction, claim and number; a later work() sends it. An
+  /// existing order of this decision stays unchanged. Returns: Errc::bad_argument (see
+  /// check_instruction); Errc::request_conflict if the existing order has another instruction.
+  /// `may_repeat`: this node may have sent the order before, and lost it with its data.
+  Result<void> order(const PaymentOrder& order, bool may_repeat = false);
+
+  /// Processes answers, passes orders that were paid to `on_paid`, and sends those that are due.
+  /// One pass of the controller `payments`, so that many orders share a commit.
+  Next work(TimeMs now, const OnPaid& on_paid);
+
+  /// Ends the pause of all orders that are not paid. Returns how many of them are not held.
+  std::size_t send_now();
+
+  /// Takes `part` off an order. With nothing left, the order counts as paid and is not sent.
+  /// Returns: Errc::busy unless the order is known to be unpaid and has that much.
+  Result<void> lower(const Hash& decision, std::uint64_t part);
+
+  /// Sends an order to another payee. Returns false unless it is known to be unpaid.
+  bool readdress(const Hash& decision, const std::string& payee);
+
+  /// Records what the bank says about an order without an answer. `reference`: of the payment;
+  /// empty if nothing was paid. Returns: Errc::busy while the service has the order;
+  /// Errc::request_conflict if another outcome is known; Errc::not_found.
+  Result<void> record_outcome(const Hash& decision, const std::string& reference,
+                              bool is_paid_outside = false);
+
+  /// Marks an order as posted, so that it is not reported again. Does nothing if it already is.
+  /// Returns: Errc::not_found; Errc::bad_argument if it is not paid.
+  Result<void> posted(const Hash& decision);
+
+  /// nullopt: the decision has no order here. One that was rebuilt is posted.
+  std::optional<PaymentState> state_of(const Hash& decision) const;
+  /// Stores as posted what the chain shows as paid, so that lists stay complete after a loss. Ends
+  /// an open order of the decision.
+  void rebuild(PaymentOrder order);
+
+  /// The order of a decision, posted or not. Returns: Errc::not_found; the errors of
+  /// LocalStore::get().
+  Result<PaymentOrder> find(const Hash& decision) const;
+  /// Orders that are not posted, ascending by decision.
+  std::vector<PaymentOrder> open_orders() const;
+
+  struct Page {
+    std::vector<PaymentOrder> orders;  ///< the oldest first
+    bool has_older = false;
+  };
+  /// The newest `limit` orders from `from` on and before `to`, and others of the same time as the
+  /// oldest of them. Returns: as find().
+  Result<Page> newest(TimeMs from, TimeMs to, std::size_t limit) const;
+
+ private:
+  struct Answered {
+    Hash decision;
+    PaymentAnswer answer;
+    /// Of a recall: the order's attempts then. Its refusal says nothing about later ones.
+    std::optional<std::uint32_t> recalled_at{};
+  };
+  /// What one call of work() has to do.
+  struct Round {
+    std::vector<PaymentInstruction> instructions;
+    std::vector<std::pair<Hash, std::uint32_t>> recalls;  ///< with the attempts so far
+    std::vector<Hash> changed;
+  };
+  /// Shared with the callbacks given to the service, which may outlive this object.
+  struct Inbox {
+    std::mutex mutex;
+    std::deque<Answered> answers;
+  };
+
+  PaymentOutbox(const LocalStore& store, PaymentService& service, Clock clock,
+                const Config& config);
+  void take_answers(TimeMs now);
+  const PaymentOrder* take(const Answered& answered, TimeMs now);
+  void send_due(TimeMs now);
+  Next next_pass(TimeMs now);
+  TimeMs attempt(PaymentOrder& order, TimeMs now, Round& round);
+  TimeMs hold(PaymentOrder& order, TimeMs now, Round& round);
+  PaymentService::Done to_inbox(const Hash& decision,
+                                std::optional<std::uint32_t> recalled_at) const;
+  std::uint64_t pause_without_answer_ms(std::uint32_t attempts) const;
+
+  const LocalStore& store_;
+  PaymentService& service_;
+  const Clock clock_;
+  const Config config_;
+  const std::shared_ptr<Inbox> inbox_ = std::make_shared<Inbox>();
+  mutable std::mutex mutex_;
+  std::map<Hash, PaymentOrder> open_;  ///< not posted
+  std::map<Hash, TimeMs> due_;         ///< the next check of those that are not paid
+  std::deque<Hash> unannounced_;       ///< paid; on_paid not called since the start
+  std::set<Hash> never_sent_;  ///< made since the start; `attempts` of others may be too low
+  std::set<Hash> held_;        ///< at their last check
+  std::size_t told_held_ = 0;  ///< work() only
+  TimeMs last_pass_;           ///< work() only
+};
+
+}  // namespace baolian::node

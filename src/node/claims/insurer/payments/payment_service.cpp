@@ -1,0 +1,192 @@
+#include "node/claims/insurer/payments/payment_service.h"
+
+#include <spdlog/spdlog.h>
+
+#include <algorithm>
+#include <charconv>
+
+#include "core/file.h"
+#include "crypto/random.h"
+#include "ledger/json.h"
+#include "node/runtime/tables/plain_file_tables.h"
+#include "node/runtime/upgrade/plain_files.h"
+
+namespace baolian::node {
+namespace {
+
+constexpr std::string_view kRefuseFile = "/refuse";
+constexpr std::string_view kDelayFile = "/delay_ms";
+constexpr std::uint64_t kDelayMsMax = 86'400'000;
+constexpr ledger::JsonBounds kFileBounds{.bytes_max = 16 * 1024, .depth_max = 4, .values_max = 64};
+using ReferenceBytes = FixedBytes<struct ReferenceTag, 8>;
+
+/// Removes white space at both ends.
+std::string_view trimmed(std::string_view text) {
+  constexpr std::string_view kSpaces = " \t\r\n";
+  const std::size_t first = text.find_first_not_of(kSpaces);
+  if (first == std::string_view::npos) return {};
+  return text.substr(first, text.find_last_not_of(kSpaces) - first + 1);
+}
+
+Result<EmbeddedPayment> read_payment(std::string_view text) {
+  TRY(const ledger::Json json, ledger::parse_json_text(text, kFileBounds));
+  return ledger::from_json_form<EmbeddedPayment>(json);
+}
+
+PaymentAnswer answer_of(const EmbeddedPayment& payment) {
+  return {PaymentOutcome::paid, payment.reference, "", payment.paid_at};
+}
+
+/// A damaged file becomes a row too, so that its decision is not paid again. A backup's copy of the
+/// file replaces that row.
+Result<bool> rows_of_payment_file(const LocalStore& store, const std::string& name,
+                                  const std::string& text, Changes& rows) {
+  const auto decision = Hash::from_hex_text(name);
+  if (!decision) return false;
+  TRY(const auto known, store.get(kEmbeddedPayments, *decision));
+  if (!known || !read_payment(*known)) rows.put(kEmbeddedPayments, *decision, text);
+  return true;
+}
+
+}  // namespace
+
+Result<void> check_instruction(const PaymentInstruction& instruction) {
+  if (!is_text_within(instruction.payee, PaymentInstruction::kPayeeBytesMax)) {
+    return fail(Errc::bad_argument, "a payment needs a payee of 1 to 128 bytes of UTF-8");
+  }
+  if (!is_text_within(instruction.currency, PaymentInstruction::kCurrencyBytesMax)) {
+    return fail(Errc::bad_argument, "a payment needs a currency code of 1 to 8 bytes");
+  }
+  if (instruction.amount == 0) {
+    return fail(Errc::bad_argument, "a payment of nothing: close the claim without one");
+  }
+  return ok();
+}
+
+EmbeddedPaymentService::EmbeddedPaymentService(Reconciler& reconciler, const LocalStore& store,
+                                               std::string directory, std::function<TimeMs()> clock)
+    : store_(store),
+      directory_(std::move(directory)),
+      clock_(std::move(clock)),
+      task_(reconciler, {.name = "payment_service", .from = StartPhase::started},
+            [this] { return run_once(); }) {}
+
+Result<std::unique_ptr<EmbeddedPaymentService>> EmbeddedPaymentService::open(
+    Reconciler& reconciler, const LocalStore& store, std::string directory,
+    std::function<TimeMs()> clock) {
+  TRY(files::make_directory(directory));
+  TRY(move_plain_files(directory, ".json", store,
+                       std::bind_front(rows_of_payment_file, std::cref(store))));
+  return std::unique_ptr<EmbeddedPaymentService>(
+      new EmbeddedPaymentService(reconciler, store, std::move(directory), std::move(clock)));
+}
+
+void EmbeddedPaymentService::instruct(const PaymentInstruction& instruction, Done done) {
+  {
+    const std::lock_guard lock(mutex_);
+    if (requests_.size() + late_.size() >= kWaitingMax) return;  // the outbox asks again later
+    requests_.push_back({instruction, std::move(done)});
+  }
+  task_.wake();
+}
+
+void EmbeddedPaymentService::recall(const Hash& decision, const Done& done) {
+  {
+    const std::lock_guard lock(mutex_);
+    if (requests_.size() + late_.size() >= kWaitingMax) return;
+    requests_.push_back({{decision, PayeeKind::person, "", 0, ""}, done, /*is_recall=*/true});
+  }
+  task_.wake();
+}
+
+std::optional<PaymentAnswer> EmbeddedPaymentService::look_up(const Hash& decision) const {
+  const auto row = store_.get(kEmbeddedPayments, decision);
+  if (!row) return std::nullopt;
+  if (!*row) return refusal("not paid");
+  const auto known = read_payment(**row);
+  return known ? std::optional(answer_of(*known)) : std::nullopt;
+}
+
+Next EmbeddedPaymentService::run_once() {
+  std::unique_lock lock(mutex_);
+  const Instant now = std::chrono::steady_clock::now();
+  if (!late_.empty() && late_.begin()->first <= now) {
+    const LateAnswer late = std::move(late_.extract(late_.begin()).mapped());
+    lock.unlock();
+    late.done(late.answer);
+    return Next::within(0);
+  }
+  if (!requests_.empty()) {
+    Request request = std::move(requests_.front());
+    requests_.pop_front();
+    lock.unlock();
+    const auto lateness = delay();
+    auto answer =
+        request.is_recall ? look_up(request.instruction.decision) : carry_out(request.instruction);
+    const Instant due = std::chrono::steady_clock::now() + lateness;
+    lock.lock();
+    if (answer) late_.emplace(due, LateAnswer{std::move(*answer), std::move(request.done)});
+    return Next::within(0);
+  }
+  if (late_.empty()) return Next::done();
+  const auto left = std::chrono::ceil<std::chrono::milliseconds>(late_.begin()->first - now);
+  return Next::within(static_cast<std::uint64_t>(left.count()));
+}
+
+std::optional<PaymentAnswer> EmbeddedPaymentService::carry_out(
+    const PaymentInstruction& instruction) {
+  if (auto checked = check_instruction(instruction); !checked) {
+    return refusal(checked.error().context);
+  }
+  Result<PaymentAnswer> answer = pay(instruction);
+  if (answer) return *std::move(answer);
+  // Give no answer, so that the instruction is repeated.
+  spdlog::warn("payment service: decision {} stays unanswered: {}", instruction.decision.hex(),
+               errc_name(answer.error().code));
+  return std::nullopt;
+}
+
+Result<PaymentAnswer> EmbeddedPaymentService::pay(const PaymentInstruction& instruction) const {
+  TRY(const auto known, store_.get(kEmbeddedPayments, instruction.decision));
+  if (known) return answer_known(instruction, *known);
+
+  const std::string refuse = directory_ + std::string(kRefuseFile);
+  if (const auto reason = files::read_file(refuse)) {
+    TRY(files::remove_file(refuse));
+    return refusal(std::string(trimmed(as_text(*reason))));
+  }
+  const EmbeddedPayment payment{
+      {}, instruction, "EP-" + crypto::random_id<ReferenceBytes>().hex(), clock_()};
+  store_.put(kEmbeddedPayments, instruction.decision,
+             ledger::json_text(ledger::to_json_form(payment)));
+  return answer_of(payment);
+}
+
+PaymentAnswer EmbeddedPaymentService::answer_known(const PaymentInstruction& instruction,
+                                                   std::string_view row) const {
+  const auto known = read_payment(row);
+  if (!known || known->instruction.decision != instruction.decision) {
+    return refusal("the file of an earlier payment of this decision cannot be read; restore it");
+  }
+  if (known->instruction != instruction) {
+    return refusal("this decision was paid with another payee, amount or currency");
+  }
+  return answer_of(*known);
+}
+
+std::chrono::milliseconds EmbeddedPaymentService::delay() const {
+  const auto file = files::read_file(directory_ + std::string(kDelayFile));
+  if (!file) return {};
+  const std::string_view text = trimmed(as_text(*file));
+  std::uint64_t value = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  const bool is_number = error == std::errc() && end == text.data() + text.size();
+  return std::chrono::milliseconds(is_number ? std::min(value, kDelayMsMax) : 0);
+}
+
+PaymentAnswer EmbeddedPaymentService::refusal(std::string reason) const {
+  if (!is_text_within(reason, PaymentAnswer::kReasonBytesMax)) reason = "refused";
+  return {PaymentOutcome::refused, "", std::move(reason), clock_()};
+}
+
+}  // namespace baolian::node
