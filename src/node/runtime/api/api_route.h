@@ -163,6 +163,8 @@ struct ApiRoute {
   bool names_its_height = false;
   /// A token may list the route. Not for decisions, cosignatures, votes, members or audits.
   bool allows_token = false;
+  /// It also works while the chain has an older protocol version, because it does no business.
+  bool in_upgrade_mode = false;
   std::string_view content_type = "application/json";  ///< of the answer
   /// The members of the answer, in the notation of interfaces/systems/answer_shape.h.
   std::string answer = {};

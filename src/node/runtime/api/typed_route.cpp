@@ -158,6 +158,7 @@ ApiRoute untyped(const Route& route, const Inputs& inputs, std::string answer, A
                .is_frequent = route.is_frequent,
                .names_its_height = route.names_its_height,
                .allows_token = route.allows_token,
+               .in_upgrade_mode = route.in_upgrade_mode,
                .answer = std::move(answer),
                .handler = std::move(handler)};
   for (const Input& input : inputs) {

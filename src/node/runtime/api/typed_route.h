@@ -39,6 +39,7 @@ struct Route {
   bool is_frequent = false;
   bool names_its_height = false;
   bool allows_token = false;
+  bool in_upgrade_mode = false;
 };
 
 /// For the FIELD of a text or a list in an answer, which is never encoded.

@@ -39,6 +39,8 @@ struct CallRules {
   /// By default a call fails at once unless the other node is known to have caught up (Readiness).
   /// With this, a connection is enough.
   bool needs_only_connection = false;
+  /// It is also sent and answered while the chain has an older protocol version.
+  bool in_upgrade_mode = false;
 };
 
 template <typename Request, typename Reply>

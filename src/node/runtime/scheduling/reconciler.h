@@ -70,6 +70,7 @@ struct ControllerOptions {
   std::uint64_t turn_ms = 10;       ///< on the event loop, before the others have a turn
   StartPhase from = StartPhase::current;
   bool has_low_priority = false;  ///< for long computations; not on the event loop
+  bool in_upgrade_mode = false;   ///< it also runs while the chain has an older protocol version
 };
 
 struct ControllerStatus {
