@@ -1,4 +1,4 @@
-/// What an insurer needs to compare a bill with the person's other bills (node/claims/hospital/duplicates).
+/// What an insurer needs to compare a bill with the person's other bills.
 #pragma once
 
 #include "node/runtime/store/tables.h"
