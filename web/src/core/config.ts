@@ -22,9 +22,3 @@ export type Config = {
 
 /** /console/config.json. It is filled before the first page is shown. */
 export const config = {} as Config;
-
-/** Whether the chain settles at the counter, and decisions replace each other. */
-export const hasSettlement = () => config.protocol_version >= 3;
-
-/** Whether a claim has a grant, which can differ from what was paid. */
-export const replaysYears = () => config.protocol_version >= 4;

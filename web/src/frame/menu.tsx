@@ -1,12 +1,11 @@
 import { Fragment } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { config, count, countsChanged, GROUPS, hasRole, isKind, link, type Page, session, useLoad, useReloadOn } from '../core';
+import { count, countsChanged, GROUPS, hasRole, isKind, link, type Page, session, useLoad, useReloadOn } from '../core';
 import * as areas from '../pages';
 import { groupWords, words } from './words';
 
 export const allPages = [...new Set([areas.cityPages, ...Object.values<Page[]>(areas)].flat())];
-export const isForMember = ({ roles, kinds, protocol = 0 }: Page) =>
-  (!roles || hasRole(...roles)) && (!kinds || isKind(...kinds)) && config.protocol_version >= protocol;
+export const isForMember = ({ roles, kinds }: Page) => (!roles || hasRole(...roles)) && (!kinds || isKind(...kinds));
 const pagesOf = (group: Page['group']) => allPages.filter((page) => page.group === group && isForMember(page));
 const isClerk = () => isKind('hospital', 'pharmacy') && session.value?.roles.every((role) => role === 'data_officer');
 const dailyPages = () => (isClerk() ? pagesOf('work').filter((page) => page.isDaily) : []);

@@ -7,7 +7,6 @@ export type Doubt = { text: string; remedy: string; ways: Way[] };
 
 export const NO_CHOICES: Choices = { columns: '', rows: '', sheet: '' };
 
-/** An older node refuses fields that it does not know, so empty ones are not sent. */
 export const givenChoices = (choices: Choices): Partial<Choices> =>
   Object.fromEntries(Object.entries(choices).filter(([, value]) => value.trim()));
 

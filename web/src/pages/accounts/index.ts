@@ -14,7 +14,6 @@ export const monthlyPages: Page[] = [
     isDaily: true,
     roles: ['claims_adjuster', 'compliance', 'data_officer'],
     kinds: ['insurer', 'hospital', 'pharmacy'],
-    protocol: 3,
     count: countToConfirm,
   },
   {
@@ -25,6 +24,5 @@ export const monthlyPages: Page[] = [
     group: 'checks',
     roles: AUDIT_ROLES,
     kinds: ['medical_insurance', 'regulator'],
-    protocol: 3,
   },
 ];

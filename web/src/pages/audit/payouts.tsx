@@ -1,7 +1,7 @@
 // What an insurer settled in a period. Its own staff sees the amounts, so the page asks only after a click.
 
 import { useState } from 'preact/hooks';
-import { amount, api, config, hasSettlement, isKind, money, useLoad } from '../../core';
+import { amount, api, config, isKind, money, useLoad } from '../../core';
 import { ErrorNote, Head, Height, Loaded, Panel, Select, Table } from '../../ui';
 import { gapWords } from './access_words';
 import { useClaimFilter } from './claim_search';
@@ -52,7 +52,7 @@ function Settled({ answer }: { answer: Awaited<ReturnType<typeof askNode>> }) {
         <p class="soft">
           {hasAmounts ? payoutWords.shown(entries.filter((one) => one.nothing_paid).length) : payoutWords.hidden}
         </p>
-        {hasSettlement() && <p class="soft">{payoutWords.onlyBank}</p>}
+        <p class="soft">{payoutWords.onlyBank}</p>
       </Card>
     </>
   );

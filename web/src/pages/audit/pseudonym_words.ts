@@ -5,10 +5,7 @@ export const pseudonymWords = defineWords({
   question: ['各机构查询了多少去标识化编号？', 'How many pseudonyms did each institution ask for?'],
   note: ['计算方只能看到数量，看不到证件号码和去标识化编号。', 'An evaluator sees counts, never a number or a pseudonym.'],
   month: ['月份', 'Month'],
-  noEvaluators: [
-    '本网络尚未设立去标识化计算方，需先升级到第 3 版协议。',
-    'This network has no evaluators. They need protocol version 3.',
-  ],
+  noEvaluators: ['本网络尚未设立去标识化计算方。', 'This network has no evaluators.'],
   elsewhere: [
     '本机构不是去标识化计算方。查询数量由各计算方的审计员查看。',
     'This institution is no evaluator. An auditor of an evaluator sees the counts.',

@@ -8,7 +8,6 @@ import {
   day,
   dayTime,
   hasRole,
-  hasSettlement,
   isKind,
   listed,
   normalized,
@@ -262,12 +261,7 @@ function NewCode({ person }: ForPerson) {
         )
       }
     >
-      <Select
-        label={words.codeFor}
-        value={use}
-        onChange={setUse}
-        options={Object.entries(codeWords).filter(([one]) => one !== 'end' || hasSettlement()) as [typeof use, string][]}
-      />
+      <Select label={words.codeFor} value={use} onChange={setUse} options={Object.entries(codeWords) as [typeof use, string][]} />
       <TermsFields terms={terms} onChange={setTerms} hasScope={use === 'consent'} isCode />
       <WriteState write={write} />
       <WriteButton write={write}>{words.issueCode}</WriteButton>

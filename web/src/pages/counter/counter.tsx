@@ -1,6 +1,6 @@
 import type { ComponentType } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
-import { route as address, api, config, go, hasRole, isKind, normalized, type PageProps, useLoad } from '../../core';
+import { route as address, api, go, hasRole, isKind, normalized, type PageProps, useLoad } from '../../core';
 import { causeOf, Form, Head, Loaded, NodeText, Notice, Panel, PrintButton, Tabs, TextField } from '../../ui';
 import type { PersonAnswer } from '../audit/access_words';
 import { AccessTable, accessSummary, Gaps } from '../audit/accesses';
@@ -24,13 +24,13 @@ const treats = () => isKind('hospital', 'pharmacy');
 const attests = () => isKind('hospital', 'medical_insurance');
 const isErasurePage = () => address.value.page === 'erasure';
 const IS_HERE: Record<Task, () => boolean> = {
-  cover: () => treats() && hasRole('data_officer') && config.protocol_version >= 2,
+  cover: () => treats() && hasRole('data_officer'),
   letters: () => !isErasurePage(),
   consents: () => !isErasurePage(),
   stays: treats,
   accesses: () => attests() && hasRole('data_officer'),
   phone: attests,
-  erasure: () => hasRole('data_officer') && config.protocol_version >= 4,
+  erasure: () => hasRole('data_officer'),
 };
 const tasksHere = () => (Object.keys(taskWords) as Task[]).filter((task) => IS_HERE[task]());
 const taskOfPage = () => tasksHere().find((task) => task === address.value.page && task !== 'stays') ?? 'letters';

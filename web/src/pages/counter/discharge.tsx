@@ -7,9 +7,7 @@ import {
   asProblem,
   badInput,
   type Client,
-  config,
   hasRole,
-  hasSettlement,
   inLanguage,
   isKind,
   type Load,
@@ -84,8 +82,6 @@ async function check(file: File, draft?: 1): Promise<Checked> {
   }
 }
 
-const mayPreview = () => hasRole('data_officer') && config.protocol_version >= 2;
-
 /** A pre-settlement (2303) can also follow an interim bill or a cancelled one. */
 async function withDraft(file: File): Promise<Checked> {
   const checked = await check(file);
@@ -98,7 +94,7 @@ async function withDraft(file: File): Promise<Checked> {
 async function checkAll(files: File[]): Promise<Checked[]> {
   const checked = [];
   const joined = joinExport(files);
-  for (const file of joined) checked.push(await (joined.length === 1 && mayPreview() ? withDraft(file) : check(file)));
+  for (const file of joined) checked.push(await (joined.length === 1 && maySettle() ? withDraft(file) : check(file)));
   return checked;
 }
 
@@ -196,7 +192,7 @@ function Bills({ bills }: Pick<Checked, 'bills'>) {
             title: words.remark,
             cell: (row) => (
               <>
-                {reportText(row.report)}
+                {wordFor(reportWords, row.report)}
                 {bills.some((one) => one !== row && one.number === row.number) && <p class="warn small">{words.numberTwice}</p>}
                 {faultsOf(row, false, row.faults).map((one) => (
                   <p class="warn small">
@@ -235,13 +231,7 @@ function Reported({ reports }: { reports: Map<Checked, Report> }) {
   const taken = discharges.filter(({ outcome }) => outcome !== 'rejected');
   const [open, setOpen] = useState(discharges.length === 1 ? taken[0] : undefined);
   const remark = (row: Row) =>
-    [
-      row.corrected && (hasSettlement() ? settleWords.corrected : row.outcome === 'filed' ? words.claimedAnew : words.corrected),
-      row.repeated && reportWords.repeated,
-      row.message,
-    ]
-      .filter(Boolean)
-      .join(' ');
+    [row.corrected && settleWords.corrected, row.repeated && reportWords.repeated, row.message].filter(Boolean).join(' ');
   if (open)
     return (
       <>
@@ -301,9 +291,6 @@ function stepsBefore(faults: number, preview: Load<Preview>, settles: boolean): 
   ];
 }
 
-const reportText = (report: string) =>
-  report === 'correction' && hasSettlement() ? settleWords.isCorrection : wordFor(reportWords, report);
-
 type FindingsProps = {
   files: Checked[];
   only?: Checked['bills'][number];
@@ -321,7 +308,7 @@ function Findings({ files, only, preview, isDraft, home }: FindingsProps) {
       {shares && <Bar {...shares} aside={settleWords.preview} />}
       <div class="stack">
         <Skipped files={files} />
-        {only && only.report !== 'new' && <Notice tone="warn">{reportText(only.report)}</Notice>}
+        {only && only.report !== 'new' && <Notice tone="warn">{wordFor(reportWords, only.report)}</Notice>}
         {(preview.data ?? only)?.notes.map((one) => (
           <Notice tone="warn">{inLanguage([one.text_zh, one.text])}</Notice>
         ))}
@@ -343,7 +330,7 @@ function Findings({ files, only, preview, isDraft, home }: FindingsProps) {
 
 function dueTitle(isPreviewed: boolean, isCorrection: boolean) {
   const estimate = isCorrection ? settleWords.previewBears : settleWords.previewPays;
-  return hasSettlement() ? (isPreviewed ? estimate : words.openAmount) : words.afterFunds;
+  return isPreviewed ? estimate : words.openAmount;
 }
 
 function usePreview(content: Content | undefined, { home, isPending }: HomeChoice) {
@@ -361,7 +348,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   const only = bills.length === 1 ? bills[0] : undefined;
   const content = only && skipped === 0 ? files.find((file) => file.bills.length)?.content : undefined;
   const isCorrection = only?.report === 'correction';
-  const asks = content && (only?.report === 'new' || isCorrection) && mayPreview() && !files[0]?.draft;
+  const asks = content && (only?.report === 'new' || isCorrection) && maySettle() && !files[0]?.draft;
   const settles = Boolean(content) && maySettle() && only?.report !== 'too_late';
   const choice = useHome(settles ? only?.person : '');
   const { home, isPending } = choice;

@@ -31,7 +31,6 @@ export const counterPages: Page[] = [
     title: () => settleWords.cover,
     component: atCounter(FindPerson),
     roles: ['data_officer'],
-    protocol: 2,
   },
   { ...forClerks, path: 'discharge', guide: 'guides/counter', title: dischargeTitle, component: atCounter(Discharge) },
   { ...forClerks, path: 'stays', guide: 'guides/counter', title: staysTitle, component: atCounter(Stays) },
@@ -43,7 +42,6 @@ export const counterPages: Page[] = [
     group: 'checks',
     roles: ['data_officer'],
     kinds: ['insurer'],
-    protocol: 4,
   },
   {
     path: 'person-keys',

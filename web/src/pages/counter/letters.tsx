@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { api, config, dayTime, type Load, language, type PostAnswer, useLoad, wordFor } from '../../core';
 import { claimStateWords, common, Height, Loaded, Notice, Panel, printOnly, Select, Table } from '../../ui';
-import { canReview, canWithdraw, LetterText, reviewEffect } from '../person/parts';
+import { canReview, canWithdraw, LetterText } from '../person/parts';
 import { words as personWords } from '../person/words';
 import { LetterSheet } from './documents';
 import { TakePaper } from './papers';
@@ -74,7 +74,7 @@ function Actions({ claim, onDone }: { claim: Claim; onDone: (letter?: Letter) =>
           act={(client, form) => sendForPerson(client, 'review', claim.claim, form).then(done)}
         >
           {which}
-          <p>{reviewEffect()}</p>
+          <p>{personWords.reviewEffect}</p>
         </FormAction>
       )}
       {canWithdraw(claim) && (

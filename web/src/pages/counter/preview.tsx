@@ -1,7 +1,7 @@
 // One bill before it is sent: what insurers would pay, and the settlement.
 
 import { useState } from 'preact/hooks';
-import { amount, type Client, hasSettlement, type Load, type PostAnswer, type Write, withQuery } from '../../core';
+import { amount, type Client, type Load, type PostAnswer, type Write, withQuery } from '../../core';
 import { ErrorNote, Form, WriteButton } from '../../ui';
 import { LargeSum } from '../person/parts';
 import { regionWords } from '../regions/words';
@@ -33,10 +33,9 @@ export async function sendFile(client: Client, target: string, body?: Content) {
 
 /** Of one bill only: several may be those of different persons, or copies and corrections of each other. */
 export function PatientsShare({ bill, preview }: { bill: Bill; preview?: Preview }) {
-  const deducts = preview && hasSettlement();
   return (
     <div>
-      {deducts ? <LargeSum fen={preview.patient_pays_fen} /> : <AmountDue bill={bill} />}
+      {preview ? <LargeSum fen={preview.patient_pays_fen} /> : <AmountDue bill={bill} />}
       <dl class="counter-sums">
         <dt>{words.total}</dt>
         <dd>{amount(bill.total_fen)}</dd>
@@ -44,12 +43,8 @@ export function PatientsShare({ bill, preview }: { bill: Bill; preview?: Preview
         <dd>{bill.has_payment_split ? `− ${amount(fundsOf(bill))}` : words.notStated}</dd>
         {preview && (
           <>
-            <dt>{deducts ? words.insurersShare : settleWords.previewBears}</dt>
-            <dd>
-              {deducts
-                ? `− ${amount(preview.payers.reduce((sum, one) => sum + (one.pays_fen ?? 0), 0))}`
-                : amount(preview.patient_pays_fen)}
-            </dd>
+            <dt>{words.insurersShare}</dt>
+            <dd>− {amount(preview.payers.reduce((sum, one) => sum + (one.pays_fen ?? 0), 0))}</dd>
           </>
         )}
       </dl>

@@ -1,4 +1,4 @@
-// What a person asks for at the counter. From protocol version 3 on, the employee's key signs it.
+// What a person asks for at the counter. The employee's key signs it.
 
 import { type Client, memberKey, notAfter } from '../../core';
 

@@ -61,10 +61,6 @@ export const settleWords = defineWords({
   ],
   reportOnly: ['仅上报，赔款付给患者', 'Only report: insurers pay the patient'],
   correct: ['更正账单', 'Correct the bill'],
-  isCorrection: [
-    '这是更正：保险公司按新账单重新核定，只结算差额。请核对患者：如与原账单不同，原账单将冲红，另行上报。',
-    'This is a correction: insurers decide again, and only the difference moves. Check the patient: if the first bill names another one, that stay is reversed.',
-  ],
   corrected: ['账单已更正，保险公司重新核定。', 'The bill was corrected. Insurers decide again.'],
   refund: ['本院实际退费（选填）', 'Refund by this institution (optional)'],
   refundHint: [

@@ -8,7 +8,6 @@ import {
   dayTime,
   type GetAnswer,
   hasRole,
-  hasSettlement,
   language,
   link,
   listed,
@@ -95,11 +94,7 @@ function insurersShare(claim: Claim, at: number): Share {
   const { insurer_name: name, payable_fen: fen, state } = claim;
   const isPaid = isSettled(claim) && Boolean(fen);
   const paysNothing = isDecided(claim) && fen === 0;
-  const progress = paysNothing
-    ? words.reasonInLetter
-    : isPaid && !hasSettlement()
-      ? words.paidToPerson
-      : wordFor(progressWords, state);
+  const progress = paysNothing ? words.reasonInLetter : wordFor(progressWords, state);
   return {
     name,
     fen,
@@ -150,12 +145,12 @@ function Result({ stay, remark }: { stay: Payers; remark?: string }) {
           )}
           <Faults bill={bill} isDecided={isFinal && claims.length > 0} />
         </div>
-        <Panel title={hasSettlement() ? words.openAmount : words.afterFunds} padded>
+        <Panel title={words.openAmount} padded>
           <div>
             <AmountDue bill={bill} />
             <dl class="counter-sums">
               <dt class="counter-key" data-part="insurer-0">
-                {hasSettlement() ? words.insurersShare : words.backFromInsurers}
+                {words.insurersShare}
               </dt>
               <dd>{isFinal || insuredFen(stay) ? amount(insuredFen(stay)) : words.notKnown}</dd>
               <dt class="counter-key" data-part="own">
@@ -165,7 +160,7 @@ function Result({ stay, remark }: { stay: Payers; remark?: string }) {
             </dl>
           </div>
           <p class="small soft">
-            {hasSettlement() ? words.askDataOfficer : words.noSettlement} {!isFinal && words.updatesItself}
+            {words.askDataOfficer} {!isFinal && words.updatesItself}
           </p>
           <button type="button" class="button main" onClick={() => serve(bill.person)}>
             {words.serve}
@@ -231,7 +226,7 @@ function Reported({ id, remark }: { id: string; remark?: string }) {
   );
 }
 
-export const maySettle = () => hasSettlement() && hasRole('data_officer');
+export const maySettle = () => hasRole('data_officer');
 
 /** `id`: of the stay, its bill or one of its claims. */
 export const Stay = (props: { id: string; remark?: string }) =>

@@ -192,11 +192,6 @@ export const words = defineWords({
   notReported: (what: string) => [`${what} 未上报。`, `${what} is not reported.`],
   reportedCount: (n: number) =>
     n ? [`已上报 ${n} 次住院`, `${plural(n, 'stay')} reported`] : ['未能上报', 'Nothing was reported'],
-  corrected: ['已更正，原理赔作废。', 'Corrected. The earlier claims are void.'],
-  claimedAnew: [
-    '账单已更正，已按新账单重新理赔，原理赔作废。',
-    'The bill was corrected and claimed anew. The earlier claims are void.',
-  ],
   billCheck: ['账单核对', 'Bill check'],
   stepReport: ['出院上报', 'Report'],
   stepClaim: ['自动报案', 'Claims'],
@@ -259,7 +254,6 @@ export const words = defineWords({
   asBilled: ['各项基金均按医保结算单', 'All funds as stated on the bill'],
   settled: ['已结算', 'Settled'],
   paid: ['已赔付', 'Paid'],
-  paidToPerson: ['已付给患者，计算过程见通知书', 'Paid to the patient, as the letter explains'],
   noPayout: ['无赔款', 'No payout'],
   reasonInLetter: ['理由见通知书', 'The letter has the reasons'],
   seeLetter: ['见通知书', 'see letter'],
@@ -275,9 +269,6 @@ export const words = defineWords({
   total: ['账单合计', 'Total of the bill'],
   patientBears: ['患者最终负担', 'The patient bears in the end'],
   patientBearsAtMost: ['患者最多负担', 'The patient bears at most'],
-  afterFunds: ['患者应付（含个人账户支付）', 'Patient pays, in cash or from the account'],
-  backFromInsurers: ['商保赔给患者', 'Insurers pay the patient'],
-  noSettlement: ['赔款直接付给患者，收费时请勿抵扣。', 'Payouts go to the patient. Do not deduct them.'],
   openAmount: ['基金支付后的金额', 'Open after public funds'],
   insurersShare: ['商保赔付', 'Insurers pay'],
   askDataOfficer: ['窗口应收多少，以经办人的结算页为准。', "What the patient pays at the counter is on a clerk's page."],
@@ -340,8 +331,8 @@ export const reportWords = defineWords({
   new: ['首次上报', 'New'],
   repeated: ['相同内容已上报过，不会重复理赔。', 'The same bill was reported before. No second claim is filed.'],
   correction: [
-    '这是更正：上报后原理赔作废，按新账单重新报案。请核对患者：如与原账单不同，这次住院将改记在新患者名下。',
-    'This is a correction: earlier claims become void, and new ones are filed. Check the patient: if the first bill names another one, the stay moves to this one.',
+    '这是更正：保险公司按新账单重新核定，只结算差额。请核对患者：如与原账单不同，原账单将冲红，另行上报。',
+    'This is a correction: insurers decide again, and only the difference moves. Check the patient: if the first bill names another one, that stay is reversed.',
   ],
   too_late: [
     '原账单已不能替换。上报后通知书暂缓发出，请与保险公司联系处理。如选错了文件或患者，请不要上报。',

@@ -1,19 +1,7 @@
 // What was decided.
 
 import { useState } from 'preact/hooks';
-import {
-  amount,
-  api,
-  count,
-  dayTime,
-  hasSettlement,
-  inLanguage,
-  money,
-  replaysYears,
-  signed,
-  useLoad,
-  wordFor,
-} from '../../core';
+import { amount, api, count, dayTime, inLanguage, money, signed, useLoad, wordFor } from '../../core';
 import { Facts, Height, Loaded, NodeText, Notice, Panel } from '../../ui';
 import { ClaimFlags } from '../flags/claim_flags';
 import { Button } from './claim_list';
@@ -83,7 +71,7 @@ export function Verdict({ look, payout }: { look: Look; payout: Payout & { numbe
           <span class="desk-sum">{money(payout.payable_fen)}</span>
         )}
       </div>
-      {hasSettlement() && payout.outcome === 'payable' && <Movement payout={payout} />}
+      {payout.outcome === 'payable' && <Movement payout={payout} />}
       {ruling && (
         <dl>
           <dt class="small soft">{words.reasonGiven}</dt>
@@ -125,7 +113,7 @@ export function Decisions({ id, look, reopen }: { id: string; look: Look; reopen
               {wordFor(paymentWords, one.payment.state)} {one.payment.reference || <NodeText of={one.payment.reason} />}
             </p>
           )}
-          {replaysYears() && one.payee === 'person' && one.difference_fen < 0 && (
+          {one.payee === 'person' && one.difference_fen < 0 && (
             <Repayment id={id} decision={one.number} newest={look.decisions.length} reopen={reopen} />
           )}
           <details open={index === 0 && look.state !== 'in_review'}>

@@ -1,7 +1,7 @@
 // Policy years that have paid too much, and the request to decide a year again.
 
 import { useState } from 'preact/hooks';
-import { amount, api, badInput, hasRole, link, parseAmount, replaysYears, usePages, useWrite } from '../../core';
+import { amount, api, badInput, hasRole, link, parseAmount, usePages, useWrite } from '../../core';
 import { Head, Id, Notice, Panel, Table, TextField, WriteButton, WriteState } from '../../ui';
 import { words as claimWords } from './claim_words';
 import { correctionWords as words } from './correction_words';
@@ -18,7 +18,7 @@ export function Recompute({ policy }: { policy: string }) {
   const [outside, setOutside] = useState<{ paid: string; collected: string }>();
   const [correction, setCorrection] = useState('');
   const [isHeld, setHeld] = useState(false);
-  if (!replaysYears() || !hasRole('claims_adjuster')) return null;
+  if (!hasRole('claims_adjuster')) return null;
   const anyway = write.error?.message.includes('--anyway') ?? false;
   const typed = outside ?? (write.error?.message.includes('--paid-outside') ? { paid: '', collected: '' } : undefined);
   const ask = () =>

@@ -14,7 +14,6 @@ export const emergencyPages: Page[] = [
     group: 'work',
     roles: ['clinician'],
     kinds: ['hospital'],
-    protocol: 4,
   },
   {
     path: 'emergency',
@@ -24,7 +23,6 @@ export const emergencyPages: Page[] = [
     group: 'work',
     roles: ['clinician'],
     kinds: ['hospital'],
-    protocol: 4,
   },
   {
     path: 'emergencies',
@@ -34,6 +32,5 @@ export const emergencyPages: Page[] = [
     group: 'checks',
     roles: AUDIT_ROLES,
     kinds: ['medical_insurance', 'regulator'],
-    protocol: 4,
   },
 ];

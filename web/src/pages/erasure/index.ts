@@ -11,6 +11,5 @@ export const erasurePages: Page[] = [
     component: LateErasures,
     group: 'checks',
     roles: AUDIT_ROLES,
-    protocol: 4,
   },
 ];

@@ -16,7 +16,6 @@ export const flagPages: Page[] = [
     component: Flags,
     group: 'checks',
     roles: ['claims_adjuster', 'compliance'],
-    protocol: 3,
     count: countOpen,
   },
 ];

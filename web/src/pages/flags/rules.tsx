@@ -42,11 +42,7 @@ export function Rules({ inForce, onPublished }: Props) {
   if (inForce.published_ms) facts.push(words.version(inForce.rules_version), dayTime(inForce.published_ms));
   return (
     <Panel title={words.rules} aside={facts.join(' · ')} padded>
-      {inForce.rules_version === 0 && (
-        <Notice>
-          {words.defaultRuns} {!inForce.may_stop && words.onlyMarks}
-        </Notice>
-      )}
+      {inForce.rules_version === 0 && <Notice>{words.defaultRuns}</Notice>}
       <div class="row">
         {hasRole('compliance') && <FileButton label={words.chooseRules} onFile={choose} />}
         <button type="button" class="button" onClick={() => save(false)}>

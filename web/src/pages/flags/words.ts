@@ -108,7 +108,6 @@ export const words = defineWords({
     '当前使用默认规则。核对价格及其他适应症，需要本市的目录。',
     "The default rules are running. Prices and other indications need the city's lists.",
   ],
-  onlyMarks: ['协议版本 4 之前，默认规则只标记、不拦截。', 'Before protocol version 4 the default rules only mark.'],
   chooseRules: ['选择规则文件', 'Choose a rules file'],
   addList: ['添加目录文件', 'Add a list'],
   publish: ['发布规则', 'Publish the rules'],

@@ -11,6 +11,5 @@ export const labPages: Page[] = [
     component: Laboratory,
     group: 'checks',
     roles: ['data_officer', 'claims_adjuster', 'compliance', 'auditor'],
-    protocol: 4,
   },
 ];

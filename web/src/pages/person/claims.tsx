@@ -17,7 +17,7 @@ import {
 import { claimStateWords, Empty, Loaded, Notice, Tabs } from '../../ui';
 import { useCurrent } from './current';
 import { my } from './own_key';
-import { canReview, canWithdraw, LargeSum, LetterText, reviewEffect } from './parts';
+import { canReview, canWithdraw, LargeSum, LetterText } from './parts';
 import { RequestButton } from './request';
 import { lineWords, progressWords, stepWords, words } from './words';
 
@@ -168,7 +168,7 @@ function OneClaim({ claim, onChange }: { claim: Claim; onChange: () => void }) {
           ids={[id]}
           question={words.reviewQuestion}
           about={stayOf(claim)}
-          effect={reviewEffect()}
+          effect={words.reviewEffect}
           onDone={onChange}
         />
       )}

@@ -1,7 +1,7 @@
 // What the phone and the counter both show.
 
 import qrcode from 'qrcode-generator';
-import { amount, config, day, hasSettlement, listed, wordFor } from '../../core';
+import { amount, config, day, listed, wordFor } from '../../core';
 import type { ConsentRow } from './consent_rows';
 import { classWords, purposeWords, words } from './words';
 
@@ -47,8 +47,6 @@ export function revocationEffect({ purpose, grants }: ConsentRow) {
   const effect = purpose === 'HPAYMT' ? words.revokeEffectOnClaims : words.revokeEffect;
   return others.length ? `${effect} ${words.endsToo(listed(others.map((one) => wordFor(purposeWords, one))))}` : effect;
 }
-
-export const reviewEffect = () => (hasSettlement() ? words.reviewMayAdd : words.reviewEffect);
 
 type Progress = { state: string; reviews: number };
 export const canReview = ({ state }: Progress) => ['decided', 'paid', 'closed'].includes(state);

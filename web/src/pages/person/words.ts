@@ -185,10 +185,6 @@ export const words = defineWords({
   ],
   reviewQuestion: ['申请复核？', 'Ask for a review?'],
   reviewEffect: [
-    '保险公司的两位理赔员将重新审核。已决定的赔付不会减少。已赔付或已计入免赔额的账单，复核不能追加赔付；如认为少赔，请直接联系保险公司。',
-    'Two adjusters of the insurer decide again. A review takes nothing back. It cannot add to a bill that was paid or counted for the deductible: for that, contact the insurer.',
-  ],
-  reviewMayAdd: [
     '保险公司的两位理赔员将重新审核。赔付可能增加，不会减少。',
     'Two adjusters of the insurer decide again. A review can pay more, and takes nothing back.',
   ],

@@ -1,6 +1,6 @@
 // A product file while it is edited. A value that cannot be read stays in it as it was typed.
 
-import { config, hasSettlement, normalized, parseAmount, plainAmount, today } from '../../core';
+import { config, normalized, parseAmount, plainAmount, today } from '../../core';
 import { designWords as words } from './design_words';
 
 type Name = { zh: string; en: string };
@@ -78,7 +78,7 @@ export function firstDesign(): Design {
     groups: [{ id: 1, amount: deductible, scope: 'policy_year' as const, tiers: [{ above: deductible, ratio: '0.7' }] }],
     liabilities: [{ id: 1, name, decider: 'engine', base: 'whole_bill', group: 1, limit, covered: [], not_covered: [] }],
     excluded_diagnoses: [],
-    ...(hasSettlement() && { classes: usualClasses() }),
+    classes: usualClasses(),
   };
   const frame = { name: { zh: `新产品 ${year}`, en: `New product ${year}` }, minor_digits: config.minor_digits };
   return { ...frame, ...values, provenance: Object.keys(values).map((path) => ({ path, ...SET_HERE })) };

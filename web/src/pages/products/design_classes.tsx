@@ -1,6 +1,6 @@
 // The classes of a design, with the persons that a simulation expects in each.
 
-import { count, currency, hasSettlement } from '../../core';
+import { count, currency } from '../../core';
 import { agesText, nameOf, plain } from './data';
 import { type Design, type FileClass, type FileLiability, fenOf, usualClasses } from './design';
 import { AMOUNT, bind, Cell, COUNT, Entry, optional, rowLook, TEXT, useEditing } from './design_cell';
@@ -103,7 +103,6 @@ export function ClassesForm(props: Props) {
   const { chosen, onSelect, liability, insured } = props;
   const { design, faults, edit } = useEditing();
   const classes = classesOf(design);
-  if (!hasSettlement() && !design.classes) return null;
   const sum = (each: (one: FileClass) => number) =>
     classes.reduce((all, one) => all + (Number(insured[one.id]) || 0) * each(one), 0);
   const setClasses = (all: FileClass[]) => edit((copy) => Object.assign(copy, { classes: all }));

@@ -1,6 +1,6 @@
 // The limits of a design, and its name and days.
 
-import { currency, hasSettlement } from '../../core';
+import { currency } from '../../core';
 import { Checkbox, TextField } from '../../ui';
 import { LiabilityName, markOf } from './curve';
 import { nameOf } from './data';
@@ -92,11 +92,11 @@ export function FrameForm() {
         <TextField label={designWords.startsFrom} type="date" {...field('from')} />
         <TextField label={designWords.startsUntil} type="date" {...field('to')} />
         <Entry label={designWords.waitingDays} kind={COUNT} {...field('waiting_days')} />
-        {hasSettlement() && <Entry label={designWords.renewalGap} kind={optional(COUNT)} {...field('renewal_gap_days')} />}
+        <Entry label={designWords.renewalGap} kind={optional(COUNT)} {...field('renewal_gap_days')} />
       </div>
       <fieldset>
         <legend>{words.premium}</legend>
-        {SOURCES.filter((one) => one !== 'policyholder' || hasSettlement()).map((one) => (
+        {SOURCES.map((one) => (
           <Checkbox
             label={words[one]}
             value={sources.value.includes(one)}

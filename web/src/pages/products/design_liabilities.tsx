@@ -1,6 +1,6 @@
 // What a liability covers, and what the product excludes.
 
-import { hasSettlement, normalized } from '../../core';
+import { normalized } from '../../core';
 import { Checkbox, Notice, Select } from '../../ui';
 import { Button } from '../desk/claim_list';
 import { nameOf } from './data';
@@ -72,10 +72,7 @@ function ExpenseFields({ of }: { of: FileLiability }) {
         label={designWords.base}
         value={of.base ?? ''}
         onChange={field('base').onChange}
-        options={BASES.filter((one) => one !== 'inside_catalogue' || hasSettlement() || one === of.base).map((one) => [
-          one,
-          words[one],
-        ])}
+        options={BASES.map((one) => [one, words[one]])}
       />
       <Select<string>
         label={words.sharedWith}
@@ -155,22 +152,16 @@ function LiabilityFields({ of }: { of: FileLiability }) {
         />
         {of.benefit ? <BenefitFields of={of} benefit={of.benefit} /> : <ExpenseFields of={of} />}
       </div>
-      {hasSettlement() && (
-        <fieldset>
-          <legend>{words.kinds('')}</legend>
-          {REPORTS.map((kind) => (
-            <Checkbox
-              label={words[kind]}
-              value={Boolean(of.reports?.includes(kind))}
-              onChange={(isOn) => setReport(kind, isOn)}
-            />
-          ))}
-          {!of.reports && <p class="small soft">{words.usualKinds}</p>}
-        </fieldset>
-      )}
+      <fieldset>
+        <legend>{words.kinds('')}</legend>
+        {REPORTS.map((kind) => (
+          <Checkbox label={words[kind]} value={Boolean(of.reports?.includes(kind))} onChange={(isOn) => setReport(kind, isOn)} />
+        ))}
+        {!of.reports && <p class="small soft">{words.usualKinds}</p>}
+      </fieldset>
       <Ranges title={designWords.onlyItems} path={`${at}/covered`} {...field('covered')} />
       <Ranges title={designWords.exceptItems} path={`${at}/not_covered`} {...field('not_covered')} />
-      {hasSettlement() && typeof of.diagnoses !== 'string' && (
+      {typeof of.diagnoses !== 'string' && (
         <Ranges
           title={designWords.onlyDiagnoses}
           path={`${at}/diagnoses`}
@@ -217,9 +208,7 @@ export function LiabilityForm({ of, onSelect }: { of: FileLiability; onSelect: (
       })}
       <div class="row links">
         {room > 1 && button(designWords.addLiability, liabilities.length + 1, (copy) => addLiability(copy, false))}
-        {room > 0 &&
-          hasSettlement() &&
-          button(designWords.addBenefit, liabilities.length + 1, (copy) => addLiability(copy, true))}
+        {room > 0 && button(designWords.addBenefit, liabilities.length + 1, (copy) => addLiability(copy, true))}
         {of.id > 1 && button(designWords.moveUp, of.id - 1, moveUp)}
         {liabilities.length > 1 && button(designWords.removeLiability, 1, remove)}
       </div>

@@ -1,6 +1,6 @@
 // The deductible and the tiers of one group.
 
-import { currency, hasSettlement, plainAmount } from '../../core';
+import { currency, plainAmount } from '../../core';
 import { Checkbox } from '../../ui';
 import { type Design, type FileGroup, type FileTier, fenOf, type TierTable } from './design';
 import { AMOUNT, bind, Cell, Entry, optional, RANGES, RATIO, useEditing } from './design_cell';
@@ -95,22 +95,20 @@ export function GroupForm({ id, mark }: { id: number; mark: string }) {
   return (
     <>
       <Tiers id={id} table="tiers" title={words[group.scope](mark)} />
-      {hasSettlement() && (
-        <div>
-          <div class="inset stack">
-            <Checkbox label={designWords.ownTiers} value={hasOwnTiers} onChange={setOwnTiers} />
-            {hasOwnTiers && (
-              <Entry
-                label={designWords.diseases}
-                kind={optional(RANGES)}
-                placeholder="C00-C97, N18"
-                {...bind(editing, 'pre_existing', (design: Design) => design, 'pre_existing')}
-              />
-            )}
-          </div>
-          {hasOwnTiers && <Tiers id={id} table="pre_existing_tiers" title={words.preExisting} />}
+      <div>
+        <div class="inset stack">
+          <Checkbox label={designWords.ownTiers} value={hasOwnTiers} onChange={setOwnTiers} />
+          {hasOwnTiers && (
+            <Entry
+              label={designWords.diseases}
+              kind={optional(RANGES)}
+              placeholder="C00-C97, N18"
+              {...bind(editing, 'pre_existing', (design: Design) => design, 'pre_existing')}
+            />
+          )}
         </div>
-      )}
+        {hasOwnTiers && <Tiers id={id} table="pre_existing_tiers" title={words.preExisting} />}
+      </div>
     </>
   );
 }

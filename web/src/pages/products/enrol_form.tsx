@@ -4,7 +4,6 @@ import {
   type Client,
   DAY_MS,
   download,
-  hasSettlement,
   normalized,
   type PostBody,
   Problem,
@@ -14,7 +13,7 @@ import {
   useWrite,
   wordFor,
 } from '../../core';
-import { Checkbox, Notice, Select, TextField, WriteButton, WriteState } from '../../ui';
+import { Notice, Select, TextField, WriteButton, WriteState } from '../../ui';
 import { nameOf, termsOf, type Version } from './data';
 import { consentWords, enrolWords as words } from './enrol_words';
 import { words as termWords } from './words';
@@ -58,6 +57,10 @@ async function enrolNow(client: Client, body: PostBody<'/v1/policies'>): Promise
   return lines?.[0]?.state ?? 'not_asked';
 }
 
+function explainDouble(error: unknown): never {
+  throw error instanceof Problem && error.code === 'already_exists' ? badInput(words.enrolledAlready) : error;
+}
+
 function Outcome({ person, state }: { person: string; state: string }) {
   if (state === 'prepared') return <Notice tone="warn">{words.prepared(person)}</Notice>;
   if (state === 'confirmed') return <Notice tone="ok">{words.enrolledWithConsent(person)}</Notice>;
@@ -69,17 +72,7 @@ export function EnrolForm({ product, version, onEnrolled }: { product: string; v
   const [entry, setEntry] = useState(() => firstEntry(version));
   const [outcome, setOutcome] = useState({ person: '', state: '' });
   const [consentTo, setConsentTo] = useState('');
-  // Undefined until the node has refused a person for that reason.
-  const [newYear, setNewYear] = useState<{ person: string; isAgreed: boolean }>();
-  const isRefused = newYear?.person === entry.person;
   const write = useWrite();
-  const explainDouble = (error: unknown): never => {
-    if (!(error instanceof Problem)) throw error;
-    if (error.code === 'already_exists') throw badInput(words.enrolledAlready);
-    if (!error.message.includes('new_policy_year')) throw error;
-    setNewYear({ person: entry.person, isAgreed: false });
-    throw badInput(words.yearHasExpenses);
-  };
   const field = (name: keyof typeof entry) => ({
     value: entry[name],
     onChange: (value: string) => setEntry((old) => ({ ...old, [name]: value })),
@@ -87,7 +80,7 @@ export function EnrolForm({ product, version, onEnrolled }: { product: string; v
   const setFrom = (from: string) =>
     setEntry((old) => ({ ...old, from, to: old.to === endOfYearFrom(old.from) ? endOfYearFrom(from) : old.to }));
   const terms = useLoad(() => termsOf(product, version.version), []);
-  const needsPayer = hasSettlement() && entry.premium_source === 'lineal_account';
+  const needsPayer = entry.premium_source === 'lineal_account';
   const isPast = entry.from !== '' && entry.from < today();
   const enrol = () =>
     write.run(async (client) => {
@@ -105,7 +98,6 @@ export function EnrolForm({ product, version, onEnrolled }: { product: string; v
         product,
         version: version.version,
         consent_to: consentTo || undefined,
-        new_policy_year: isRefused ? newYear.isAgreed : undefined,
         lines: [line],
       };
       setOutcome({ person, state: await (isPast ? prepare : enrolNow)(client, body).catch(explainDouble) });
@@ -131,23 +123,14 @@ export function EnrolForm({ product, version, onEnrolled }: { product: string; v
           options={version.premium_sources.map((one) => [one, termWords[one]])}
         />
       </div>
-      {hasSettlement() && (
-        <div class="fields">
-          <TextField label={words.guardian} {...field('guardian')} />
-          {needsPayer && <TextField label={words.payer} {...field('payer')} />}
-        </div>
-      )}
+      <div class="fields">
+        <TextField label={words.guardian} {...field('guardian')} />
+        {needsPayer && <TextField label={words.payer} {...field('payer')} />}
+      </div>
       <div class="fields">
         <TextField label={words.code} {...field('code')} />
         <TextField label={words.consentTo} type="date" min={today()} value={consentTo} onChange={setConsentTo} />
       </div>
-      {isRefused && (
-        <Checkbox
-          label={words.newPolicyYear}
-          value={newYear.isAgreed}
-          onChange={(isAgreed) => setNewYear({ ...newYear, isAgreed })}
-        />
-      )}
       <WriteButton write={write} disabled={!(entry.person && entry.from && entry.to)} onClick={enrol}>
         {isPast ? words.prepare : words.enrol}
       </WriteButton>

@@ -30,11 +30,6 @@ export const enrolWords = defineWords({
     `${person} 已参保，但授权尚未生效：${why}。`,
     `${person} is enrolled, but the consent has no effect yet. ${why}.`,
   ],
-  yearHasExpenses: [
-    '此人本保单年度已有理赔，且保单已提前终止。再次投保将重新计算免赔额和限额，因此未予投保。确需如此，请勾选“另起保单年度”。',
-    "This person's policy ended early, and its year has expenses. A second one would begin with new deductibles and limits, so none was made. If that is agreed, tick the box.",
-  ],
-  newPolicyYear: ['另起保单年度：免赔额和限额重新计算', 'Begin a new policy year, with new deductibles and limits'],
   enrolledAlready: [
     '此人在该期间已有本产品的保单，未重复参保。',
     'This person has a policy of this product for these days already. No second one was made.',

@@ -1,19 +1,7 @@
 // A list of persons goes in as it is, and comes back with a result for each line.
 
 import { useState } from 'preact/hooks';
-import {
-  api,
-  count,
-  download,
-  go,
-  type PageProps,
-  type PostAnswer,
-  readBase64,
-  replaysYears,
-  today,
-  useLoad,
-  useWrite,
-} from '../../core';
+import { api, count, download, go, type PageProps, type PostAnswer, readBase64, today, useLoad, useWrite } from '../../core';
 import {
   askingAgain,
   Checkbox,
@@ -156,7 +144,6 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
     holder: '',
     table: NO_CHOICES,
     again: false,
-    new_policy_year: false,
   });
   const [file, setFile] = useState<File>();
   const [asked, ask] = useState<{ file: File; entry: typeof entry }>();
@@ -210,7 +197,6 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
         <details>
           <summary class="soft">{words.more}</summary>
           <Checkbox label={words.again} {...field('again')} />
-          {!replaysYears() && <Checkbox label={enrolWords.newPolicyYear} {...field('new_policy_year')} />}
         </details>
         <TableChoices
           {...field('table')}

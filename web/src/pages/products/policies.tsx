@@ -9,7 +9,6 @@ import {
   normalized,
   type PostAnswer,
   type Problem,
-  replaysYears,
   useLoad,
   useWrite,
   wordFor,
@@ -28,16 +27,15 @@ import { words as termWords } from './words';
 type Policy = PostAnswer<'/v1/policies/query'>['policies'][number];
 
 function totalRows({ year, paid_fen: paid }: GetAnswer<'/v1/policies/{id}'>, limit?: number) {
-  const used = replaysYears() ? year?.limit_used_fen : paid;
-  const left = [words.limitLeft, limit != null && used != null && money(Math.max(limit - used, 0))] as const;
-  if (!year) return [[words.paid, paid != null && <b>{money(paid)}</b>], left] as const;
+  if (!year) return [[words.paid, paid != null && <b>{money(paid)}</b>]] as const;
+  const used = year.limit_used_fen;
   return [
     [correctionWords.yearPolicies, year.policies.length > 1 && year.policies.length],
     [correctionWords.granted, money(year.granted_fen)],
     [correctionWords.paid, <b>{money(year.paid_fen)}</b>],
     [correctionWords.setOff, year.set_off_fen > 0 && money(year.set_off_fen)],
     [correctionWords.overpaid, year.overpayment_fen > 0 && <b class="warn">{money(year.overpayment_fen)}</b>],
-    left,
+    [words.limitLeft, limit != null && used != null && money(Math.max(limit - used, 0))],
   ] as const;
 }
 

@@ -6,11 +6,9 @@ import {
   type Client,
   currency,
   hasRole,
-  hasSettlement,
   normalized,
   type PostAnswer,
   parseAmount,
-  replaysYears,
   shortId,
   today,
   useLoad,
@@ -34,7 +32,7 @@ type Policy = {
 };
 type Props = { policy: Policy };
 
-export const mayChange = () => hasSettlement() && hasRole('data_officer');
+export const mayChange = () => hasRole('data_officer');
 
 /** A form that writes once. Its task returns what the page then says. */
 function Change({
@@ -268,13 +266,11 @@ const FORMS = { received: Received, end: End, changeClass: ChangeClass, payee: P
 type Action = keyof typeof FORMS;
 
 function actionsFor({ state, to }: Policy): Action[] {
-  if (!hasSettlement()) return [];
   if (!mayChange()) return state === 'active' || state === 'ended' ? ['payee'] : [];
   if (state === 'pending') return ['received', 'end'];
-  // An ended policy offers it too, so that an interrupted change can be completed.
-  const ofClass: Action[] = replaysYears() ? ['changeClass'] : [];
-  if (state === 'active') return to < today() ? ['end', 'payee'] : ['end', ...ofClass, 'payee', 'balances'];
-  return state === 'ended' ? ['end', ...ofClass, 'payee'] : [];
+  if (state === 'active') return to < today() ? ['end', 'payee'] : ['end', 'changeClass', 'payee', 'balances'];
+  // An interrupted change of class leaves an ended policy, and can be completed there.
+  return state === 'ended' ? ['end', 'changeClass', 'payee'] : [];
 }
 
 /** `onChanged` is called when a dialog closes, so that its outcome stays readable until then. */

@@ -1,7 +1,7 @@
 // An insurer's policies by holder, state and product. The list names no person.
 
 import { useState } from 'preact/hooks';
-import { api, day, dayRange, type GetAnswer, type GetQuery, hasSettlement, today, useLoad, usePages, wordFor } from '../../core';
+import { api, day, dayRange, type GetAnswer, type GetQuery, today, useLoad, usePages, wordFor } from '../../core';
 import { common, Form, Id, Panel, Select, Table, TextField } from '../../ui';
 import { allProducts, isOwn, nameOf } from './data';
 import { enrolWords } from './enrol_words';
@@ -96,18 +96,14 @@ export function PolicyList() {
             { title: enrolWords.cover, class: 'nowrap', cell: (row) => dayRange(row.from, row.to) },
             { title: termWords.premium, cell: (row) => termWords[row.premium_source as 'cash'] },
             { title: words.state, cell: stateOf },
-            ...(hasSettlement()
-              ? [
-                  {
-                    title: '',
-                    cell: (row: Row) => (
-                      <div class="row links">
-                        <PolicyActions policy={row} look="small plain" onChanged={rows.reload} />
-                      </div>
-                    ),
-                  },
-                ]
-              : []),
+            {
+              title: '',
+              cell: (row) => (
+                <div class="row links">
+                  <PolicyActions policy={row} look="small plain" onChanged={rows.reload} />
+                </div>
+              ),
+            },
           ]}
         />
       </Panel>

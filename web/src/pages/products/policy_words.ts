@@ -63,10 +63,7 @@ export const policyWords = defineWords({
   endOn: (day: string) => [`确认终止，保障至 ${day}`, `End the cover on ${day}`],
   cancelPolicy: ['确认撤销保单', 'Cancel the policy'],
   ended: ['保单已终止。', 'The policy is ended.'],
-  aboutAlive: [
-    '撤销后恢复向本人付款。协议版本 4 下，原保单随之恢复；版本 3 下须另行补办参保。',
-    'Payouts reach the person again. On protocol version 4 the policies come back; on version 3, enrol the person again.',
-  ],
+  aboutAlive: ['撤销后恢复向本人付款，原保单随之恢复。', 'Payouts reach the person again, and the policies come back.'],
   noDeath: ['此人现无身故登记。', 'No death is recorded for this person now.'],
   deathRecorded: [
     '已登记身故，保障期间不变。未付赔款暂缓支付，请指定领款人。其他保险公司可能尚未获知，请联系医保局转告。',

@@ -1,18 +1,5 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
-import {
-  api,
-  dayTime,
-  download,
-  fits,
-  go,
-  hasRole,
-  hasSettlement,
-  link,
-  listed,
-  type PageProps,
-  shortId,
-  useLoad,
-} from '../../core';
+import { api, dayTime, download, fits, go, hasRole, link, listed, type PageProps, shortId, useLoad } from '../../core';
 import { Empty, Facts, FileButton, Head, Id, Loaded, Panel, SearchField, Table, Tabs } from '../../ui';
 import { allProducts, isOwn, mayWrite, nameOf, percent, type Terms } from './data';
 import { firstDesign } from './design';
@@ -39,11 +26,9 @@ function Published({ id, version, onFile }: OnFile & { id: string; version?: num
       <Head title={row ? nameOf(row.name) : words.products} note={row && <span class="chip ok">{words.published}</span>}>
         {shown.data?.terms && <Subtitle source={shown.data.published.publisher_name} terms={shown.data.terms} />}
         <div class="row">
-          {hasSettlement() && (
-            <a class="button small" href={link(`figures/${id}`)}>
-              {words.figures}
-            </a>
-          )}
+          <a class="button small" href={link(`figures/${id}`)}>
+            {words.figures}
+          </a>
           {shown.data && isOwn(shown.data.published) && mayWrite() && (
             <>
               <a class="button small" href={link(`enrolment/${id}/${shown.data.version}`)}>
@@ -150,12 +135,10 @@ function ProductList({ onFile, onDraft }: OnFile & { onDraft: (draft: Draft) => 
           ]}
         />
       </Panel>
-      {hasSettlement() && (
-        <div class="policies">
-          <SharedProduct />
-          {hasRole('data_officer', 'compliance') && <PublishList />}
-        </div>
-      )}
+      <div class="policies">
+        <SharedProduct />
+        {hasRole('data_officer', 'compliance') && <PublishList />}
+      </div>
     </>
   );
 }

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { amount, currency, hasSettlement, language, listed, money, type PostAnswer, replaysYears, useLoad } from '../../core';
+import { amount, currency, language, listed, money, type PostAnswer, useLoad } from '../../core';
 import { Facts, FileButton, Loaded, NodeText, Notice, Panel } from '../../ui';
 import { Curve, LiabilityName, markOf, rangesText } from './curve';
 import { agesText, checkProduct, type Group, type ListFile, nameOf, percent, plain, type Terms } from './data';
@@ -99,10 +99,7 @@ function Values({ terms, liability, onSelect, children }: ValuesProps) {
       <Facts
         rows={[
           [words.sharedWith, listed(sharing.map(({ name }) => nameOf(name)))],
-          [
-            words.kinds(markOf(nameOf(chosen?.name))),
-            listed(kinds.map((kind) => words[kind])) || (hasSettlement() && words.usualKinds),
-          ],
+          [words.kinds(markOf(nameOf(chosen?.name))), listed(kinds.map((kind) => words[kind])) || words.usualKinds],
           [words.coveredDate, words[values.cover_basis]],
           [words.runOff, file.run_off_days != null && words.days(file.run_off_days)],
           [words.waiting, values.waiting_days ? words.days(values.waiting_days) : words.none],
@@ -112,9 +109,8 @@ function Values({ terms, liability, onSelect, children }: ValuesProps) {
           [words.premium, listed(values.premium_sources.map((source) => words[source]))],
           [words.twoAdjusters, personAbove != null && money(personAbove)],
           [words.tolerance, terms.items_tolerance_fen > 0 && money(terms.items_tolerance_fen)],
-          [words.publicSettlement, hasSettlement() && words[terms.public_settlement]],
+          [words.publicSettlement, words[terms.public_settlement]],
           [words.excluded, rangesText(values.excluded_diagnoses) || words.none],
-          [words.order, !replaysYears() && (terms.order_free ? words.orderFree : words.orderMatters)],
         ]}
       />
     </div>

@@ -110,9 +110,6 @@ export const words = defineWords({
   stated: ['以医院申报为准', 'as the hospital states them'],
   confirmed: ['须经医保局确认', 'the bureau must confirm them'],
   excluded: ['除外诊断', 'Excluded diagnoses'],
-  order: ['账单先后顺序', 'Order of bills'],
-  orderFree: ['不影响全年赔付', 'has no effect'],
-  orderMatters: ['可能影响全年赔付', 'may alter the sum'],
 
   curve: ['赔付曲线', 'What a person gets'],
   tiers: (deductible: string, ratios: string) => [

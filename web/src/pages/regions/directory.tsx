@@ -22,7 +22,7 @@ import { regionWords as words } from './words';
 
 type Region = GetAnswer<'/v1/regions'>['regions'][number];
 
-export const useDirectory = () => useLoad(config.protocol_version >= 4 ? () => api.get('/v1/regions') : null, []);
+export const useDirectory = () => useLoad(() => api.get('/v1/regions'), []);
 
 const save = (name: string, content: unknown) => download(name, JSON.stringify(content, null, 2), 'application/json');
 

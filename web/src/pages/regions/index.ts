@@ -10,6 +10,5 @@ export const regionPages: Page[] = [
     component: Directory,
     group: 'network',
     kinds: ['hospital', 'pharmacy', 'medical_insurance'],
-    protocol: 4,
   },
 ];
