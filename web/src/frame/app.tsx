@@ -3,11 +3,11 @@ import {
   asProblem,
   config,
   language,
+  loadConfig,
   lock,
   type Page,
   Problem,
   route,
-  sender,
   session,
   signIn,
   useIdleLock,
@@ -26,7 +26,7 @@ import { words } from './words';
 const demoName = new URLSearchParams(location.search).get('as');
 
 async function start() {
-  Object.assign(config, JSON.parse(await sender()({ method: 'GET', target: '/console/config.json' })));
+  await loadConfig();
   const demo = config.demo?.logins.find(({ name }) => demoName === null || name === demoName);
   if (demo) await signIn(demo.login, demo.passphrase).catch((error) => lock(asProblem(error)));
   watchHealth();

@@ -4,6 +4,8 @@ import {
   dayTime,
   health,
   lock,
+  NEEDED_VERSION,
+  outdatedVersion,
   type Page,
   Problem,
   readiness,
@@ -20,13 +22,24 @@ import { words } from './words';
 export function HealthBar() {
   const reason = useStore(readiness);
   const { freshMs, message } = useStore(health);
-  if (reason === 'ok') return null;
+  const version = useStore(outdatedVersion);
+  if (reason === 'ok' && !version) return null;
   return (
     <div class="health-bar" role="alert">
-      <b class="warn">{wordFor(readinessWords, reason)}</b>{' '}
-      {!canWrite(reason) && (reason === 'offline' ? words.worksOffline : words.worksNotReady)}{' '}
-      {freshMs && words.asOf(dayTime(freshMs))}
-      <Original text={message} />
+      {reason !== 'ok' && (
+        <div>
+          <b class="warn">{wordFor(readinessWords, reason)}</b>{' '}
+          {!canWrite(reason) && (reason === 'offline' ? words.worksOffline : words.worksNotReady)}{' '}
+          {freshMs && words.asOf(dayTime(freshMs))}
+          <Original text={message} />
+        </div>
+      )}
+      {version && (
+        <p>
+          <b class="warn">{words.upgradeRequired(version, NEEDED_VERSION)}</b> {words.worksBeforeUpgrade}{' '}
+          <code>baolian gov upgrade</code>
+        </p>
+      )}
     </div>
   );
 }

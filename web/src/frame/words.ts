@@ -32,6 +32,14 @@ export const words = defineWords({
     '列表仍可查看；暂不能提交，也不能打开账单等需要记录调阅的内容。',
     'Lists still work. Nothing can be written, and bills cannot be opened, because the access cannot be recorded.',
   ],
+  upgradeRequired: (present: number, needed: number) => [
+    `本网络的协议版本为 ${present}，须升级到版本 ${needed} 才能办理业务。`,
+    `This network has protocol version ${present}, and this release needs version ${needed} for business.`,
+  ],
+  worksBeforeUpgrade: [
+    '查询、审计、备份和表决不受影响，各项时限照常计算。请安全管理员运行：',
+    'Lists, audits, backups and votes still work, and deadlines keep running. A security administrator continues with:',
+  ],
   asOf: (time: string) => [`数据截至 ${time}。`, `Data as of ${time}.`],
   signIn: ['登录', 'Sign in'],
   signingIn: ['正在登录…', 'Signing in…'],

@@ -256,6 +256,7 @@ const OF_NODE: [codes: RegExp, text: string][] = [
   [/^(internal|io_failed|inconsistent_state|\w+_corrupt)$/, '节点出现故障。请将以下信息告知系统管理员。'],
   [/^pruned$/, '该时段的数据已归档。请缩短查询期间，或请系统管理员调取归档。'],
   [/^(unsupported|unknown_version|\w+_reserved)$/, '当前版本不支持此项业务。请联系系统管理员。'],
+  [/^upgrade_required$/, '本网络的协议版本尚未升级，本次未办理。请安全管理员运行 baolian gov upgrade。'],
   [/^wrong_chain$/, '该数据属于另一条链。请核对文件。'],
   [/^(request_conflict|decision_number_wrong|stale_\w+)$/, '与当前记录不一致，原因见下方。'],
   [/^(cosignature|transaction)_expired$/, '签字已过期。请重新签字。'],

@@ -130,3 +130,18 @@ story('without a quorum lists work and write buttons are off', async () => {
   await page.getByRole('heading', { name: 'Products', exact: true }).waitFor();
   await page.locator('[data-row]').first().waitFor();
 });
+
+story('a banner stands above every page until the network is upgraded', async () => {
+  const page = await newPage();
+  const present = await (await fetch(`${net.url('bureau')}/console/config.json`)).json();
+  let version = 3;
+  await page.route('**/console/config.json', (route) =>
+    route.fulfill({ json: { ...present, demo: undefined, protocol_version: version } }),
+  );
+  await signIn('bureau-officer', '#/counter', page);
+  const banner = page.getByRole('alert').filter({ hasText: /has protocol version 3.*baolian gov upgrade/ });
+  await banner.waitFor();
+  await check(page, 'upgrade-mode');
+  version = 4;
+  await banner.waitFor({ state: 'detached' });
+});

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { api, countsChanged, hasRole, inLanguage, useFeed, useLoad, wordFor } from '../../core';
+import { api, countsChanged, hasRole, inLanguage, outdatedVersion, useFeed, useLoad, wordFor } from '../../core';
 import { claimStateWords, Id, Loaded, NodeText, Notice, Panel } from '../../ui';
 import { ClaimFlags } from '../flags/claim_flags';
 import { Correction, OtherActions, Papers, WaitingActions } from './actions';
@@ -200,7 +200,8 @@ export function ClaimPage({ id, next }: { id: string; next?: string }) {
       api.get('/v1/claims/{id}', { path }),
       api.get('/v1/claims/{id}/timeline', { path }),
     ]);
-    const mayAsk = isSettled(claim) && maySend();
+    // No letter is sent in upgrade mode, but the claim is still shown.
+    const mayAsk = isSettled(claim) && maySend() && !outdatedVersion.value;
     const letters = mayAsk ? (await api.get('/v1/mailings', { query: { claim: id } })).letters : [];
     return { claim, timeline, letterWaits: letters.some((one) => one.about === 'decision' && !one.printed_ms) };
   }, [round]);
@@ -211,16 +212,15 @@ export function ClaimPage({ id, next }: { id: string; next?: string }) {
     isAdjuster && facts.data?.timeline.steps.opened_ms ? () => api.post('/v1/claims/{id}/options', { path }) : null,
     [round],
   );
+  const onlyReads = isAdjuster ? look.error?.code === 'upgrade_required' : hasRole('compliance', 'auditor');
   const reopen = () => setRound(round + 1);
   const withoutBill = (known: Facts) => (
     <>
       <Heading {...known} />
       <Loaded of={look}>{() => null}</Loaded>
       {!look.loading && hasRole('claims_adjuster', 'compliance') && <PayoutCases claim={id} />}
-      {!isAdjuster && hasRole('compliance', 'auditor') && <Explanations id={id} />}
-      {!isAdjuster && hasRole('compliance', 'auditor') && known.claim.bill_version > 1 && (
-        <Versions id={id} newest={known.claim.bill_version} />
-      )}
+      {onlyReads && <Explanations id={id} />}
+      {onlyReads && known.claim.bill_version > 1 && <Versions id={id} newest={known.claim.bill_version} />}
       {!look.loading && <WaitingActions claim={known.claim} reopen={reopen} />}
       {!look.loading && <OtherActions claim={known.claim} />}
     </>
