@@ -7,7 +7,7 @@ command -v pngquant >/dev/null || { echo "install pngquant first" >&2; exit 1; }
 
 node "$root/web/build.mjs" "$build"
 rm -rf "$build/console-pictures"
-BAOLIAN_STORIES=audit,counter,desk,live,v3_publishing,v3_settlement \
+BAOLIAN_STORIES=audit,counter,desk,live,publishing,settlement \
   BAOLIAN_STORY='who accessed|registers a phone|with a doubt|a newcomer|two designs|imports an employer|with three insurers' \
   python3 "$root/tests/e2e/interfaces/console_stories.py" \
   --node "$build/bin/baoliand" --cli "$build/bin/baolian" --load "$build/bin/baolian-load"

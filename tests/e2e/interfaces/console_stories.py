@@ -18,6 +18,15 @@ from support import network
 from support import shifted_clock
 
 WEB = pathlib.Path(__file__).resolve().parents[3] / "web"
+# A story waits for nodes much of its time, and some stop nodes. So each row has its own network, on which its files play in
+# this order. pseudonyms counts enrolments at insurer A; settlement and erasure move the clock, so they are last.
+NETWORKS = [
+    ["administration", "counter", "live", "shell_harness", "shell_login", "verify", "with_portal"],
+    ["audit", "desk", "products", "shell_headers", "shell_safeguards", "welcome"],
+    ["access_logs", "pseudonyms", "publishing", "recoding", "settlement"],
+    ["corrections", "emergency", "flags", "laboratory", "erasure"],
+]
+PLAYED_ELSEWHERE = {"regions_counter"}  # by demo_regions.py
 
 
 def get(net, profile, target):
@@ -88,11 +97,11 @@ def console_of(net, name):
     return "http://" + re.search(r'^console_listen = "(.*)"', config, re.MULTILINE)[1]
 
 
-def play(net, setting, part):
+def play(net, setting, files):
     start_stopped(net)
-    setting = setting | {"root": str(net.root), "directory": str(net.directory), "protocol": net.protocol_version,
+    setting = setting | {"root": str(net.root), "directory": str(net.directory),
                          "consoles": {name: console_of(net, name) for name in network.NODES}}
-    return run_stories(setting, part, lambda name, arguments: perform(net, name, arguments))
+    return run_stories(setting, files, lambda name, arguments: perform(net, name, arguments))
 
 
 def find_chromium():
@@ -100,10 +109,10 @@ def find_chromium():
     return shutil.which(os.environ.get("BAOLIAN_CHROMIUM", "chromium-headless-shell")) or shutil.which("chromium")
 
 
-def run_stories(setting, part, answer):
+def run_stories(setting, files, answer):
     ours, theirs = socket.socketpair()
     setting = setting | {"socket": theirs.fileno()}
-    with subprocess.Popen(["node", WEB / "tests" / "run.mjs", "stories", part], pass_fds=[theirs.fileno()],
+    with subprocess.Popen(["node", WEB / "tests" / "run.mjs", "stories", *files], pass_fds=[theirs.fileno()],
                           env=os.environ | {"BAOLIAN_SETTING": json.dumps(setting)}) as stories, ours, ours.makefile("rb") as calls:
         theirs.close()
         for line in calls:
@@ -118,22 +127,22 @@ def test(make, options):
         print("not run: Chromium is not installed")
         return network.SKIPPED
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)  # on a terminal, `member login-file` would ask for a passphrase
-    # A story waits for nodes much of its time. Some stop nodes, so each part has its own network.
-    parts = 1 if {"BAOLIAN_STORIES", "BAOLIAN_STORY"} & os.environ.keys() else 2
-    areas = os.environ.get("BAOLIAN_STORIES", "").split(",")
-    groups = [f"0/1/{group}" for group in ("v3", "v4") if parts > 1 or any(area.startswith(group) for area in areas)]
-    if not all(area.startswith(("v3", "v4")) for area in areas):
-        groups += [*(f"{n}/{parts}/usual" for n in range(parts)), "0/1/old"]
-    setting = {"chromium": chromium, "build": str(build)}
-    made = {part: make(options=["--console-demo", *(network.old_chain(2) if part.endswith("old") else ())]) for part in groups}
-    for part in made.keys() & {"0/1/v3", "0/1/v4"}:
-        give_clock(made[part])
-    for net in made.values():
+    listed = {name for files in NETWORKS for name in files} | PLAYED_ELSEWHERE
+    unlisted = {path.stem for path in (WEB / "tests" / "stories").iterdir()} - listed
+    network.check(not unlisted, f"NETWORKS lacks these files of stories: {sorted(unlisted)}")
+    areas = tuple(os.environ.get("BAOLIAN_STORIES", "").split(","))
+    selected = [[name for name in files if name.startswith(areas)] for files in NETWORKS]
+    network.check(any(selected), f"no file of stories begins with {' or '.join(areas)}")
+    made = [(make(options=["--console-demo"]), files) for files in selected if files]
+    for net, files in made:
+        if {"settlement", "erasure"} & set(files):
+            give_clock(net)
         net.configure("hospital-a", backup_folder=f'"{net.root}/backups"')
-    if newest := made.get("0/1/v4"):
-        newest.configure("bureau", lab_folder=f'"{newest.root}"')
+        if "laboratory" in files:
+            net.configure("bureau", lab_folder=f'"{net.root}"')
+    setting = {"chromium": chromium, "build": str(build)}
     with concurrent.futures.ThreadPoolExecutor() as pool:
-        played = [pool.submit(play, net, setting, part) for part, net in made.items()]
+        played = [pool.submit(play, net, setting, files) for net, files in made]
     return int(any(one.result() for one in played))
 
 

@@ -22,9 +22,9 @@ def play_in_browser(place, binaries, output):
     later = network.bundles.stay(2, two_regions.NEXT_PATIENT, [("进口耗材", 1000, "C")])
     (place / "later-stay.json").write_text(json.dumps(later), encoding="utf-8")
     calls = {"interfaces.console_stories.start_stopped": lambda: None, "stop_home": lambda: scenario.stop_recorded(place / "ningbo")}
-    setting = {"chromium": chromium, "build": str(binaries.parent), "root": str(place), "protocol": 4,
+    setting = {"chromium": chromium, "build": str(binaries.parent), "root": str(place),
                "consoles": dict(re.findall(r"(?m)^  (\S+) +(http://\S+)$", output))}
-    return console_stories.run_stories(setting, "0/1/regions", lambda name, _arguments: {"result": calls[name]()})
+    return console_stories.run_stories(setting, ["regions_counter"], lambda name, _arguments: {"result": calls[name]()})
 
 
 def test(_make, options):

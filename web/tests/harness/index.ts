@@ -3,14 +3,9 @@ export * from './browser';
 export * from './check';
 export * from './network';
 
-export const stories: { name: string; play: () => Promise<void>; isOfVersion2?: boolean }[] = [];
+export const stories: { name: string; play: () => Promise<void> }[] = [];
 
 /** Stories run one after the other on one network. Afterwards their pages are closed and stopped nodes are started. */
 export function story(name: string, play: () => Promise<void>) {
   stories.push({ name, play });
-}
-
-/** A story about what only chains of protocol version 2 do, such as void claims. */
-export function oldStory(name: string, play: () => Promise<void>) {
-  stories.push({ name, play, isOfVersion2: true });
 }

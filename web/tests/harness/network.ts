@@ -14,7 +14,6 @@ type Setting = {
   directory: string;
   consoles: Record<string, string>;
   socket: number;
-  protocol: number;
 };
 /** Name, amount in yuan, class in the catalogue, code. */
 type Item = [string, number, string | null, string?];

@@ -1,7 +1,6 @@
 // Plays the stories that were imported before this file.
 
 import { browser, findings, net, stories, takePicture } from '.';
-import { setting } from './network';
 
 async function describeFailure(name: string, error: unknown) {
   findings.add(error instanceof Error ? (error.stack ?? error.message) : String(error));
@@ -17,9 +16,7 @@ async function describeFailure(name: string, error: unknown) {
 }
 
 const wanted = new RegExp(process.env.BAOLIAN_STORY ?? '');
-const selected = stories.filter(
-  ({ name, isOfVersion2 = false }) => wanted.test(name) && isOfVersion2 === (setting.protocol === 2),
-);
+const selected = stories.filter(({ name }) => wanted.test(name));
 let failures = 0;
 for (const { name, play } of selected) {
   await net.startStopped();
@@ -33,6 +30,6 @@ for (const { name, play } of selected) {
 }
 await browser.close();
 console.log(`${selected.length} stories, ${failures} failed`);
-// A selection by the environment may leave one of the networks without a story.
-const isSelection = 'BAOLIAN_STORY' in process.env || 'BAOLIAN_STORIES' in process.env;
+// A selection by name may leave one of the networks without a story.
+const isSelection = 'BAOLIAN_STORY' in process.env;
 process.exit(failures || (selected.length === 0 && !isSelection) ? 1 : 0);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { check, expectError, net, newPage, oldStory, type Page, PHONE, press, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, net, newPage, type Page, PHONE, press, see, signIn, story, waitFor } from '../harness';
 
 const CLERK = 'hospital-a-registrar';
 
@@ -121,7 +121,7 @@ story('a person registers a phone, sees an access, revokes the consent, and the 
   await counter.getByLabel('ID number').waitFor();
 });
 
-/** A declined review settles nothing more. Neither screen may call that a payment. */
+/** A declined review leaves the payout as it is, and its letter waits for the person. */
 async function declineReview(claim: string, stays: Page, phone: Page) {
   // An open claim would take its letter at once, which closes it.
   await phone.getByRole('link', { name: 'My claims' }).click();
@@ -129,15 +129,18 @@ async function declineReview(claim: string, stays: Page, phone: Page) {
   const { content_hash } = await net.cli('insurer-a-adjuster', ...review, '--verdict', 'decline', '--reason', '维持原决定');
   await net.cli('insurer-a-reviewer', ...review, '--proposal', content_hash);
   await see(phone, 'Settled');
+  await phone.getByRole('link', { name: 'Reminders' }).click();
+  await phone.getByRole('link', { name: 'Show' }).first().waitFor();
+  await check(phone, 'phone-reminders');
+  await phone.goBack();
   await enter(stays, 'Stay, person', claim);
   await stays.getByRole('row', { name: /06311.*Settled/ }).waitFor();
   await phone.getByRole('link', { name: /Settled/ }).click();
-  await phone.getByRole('listitem').filter({ hasText: 'Settled' }).nth(1).waitFor();
-  await press(phone, 'Letter 1');
-  await phone.getByText('This decision pays 18,800.00').waitFor({ state: 'attached' });
+  await see(phone, 'Settled with the hospital');
+  await phone.locator('dl', { hasText: /Payout18,800.00/ }).waitFor();
 }
 
-oldStory('a clerk checks, reports and corrects a discharge, and the patient reads the result', async () => {
+story('a clerk checks, reports and corrects a discharge, and the patient reads the result', async () => {
   const person = net.newPerson();
   await net.enrol([person]);
   const page = await signIn(CLERK, '#/discharge');
@@ -169,17 +172,17 @@ oldStory('a clerk checks, reports and corrects a discharge, and the patient read
   await check(page, 'counter-check');
   // The line breaks after the node has taken the file.
   await page.route('**/v1/discharges', (route) => route.fetch().then(() => route.abort()), { times: 1 });
-  await press(page, 'Report the discharge');
+  await press(page, 'Only report');
   await see(page, 'No second claim is filed');
-  await see(page, 'Waits for a document');
+  await see(page, 'Needs a document');
   await page.keyboard.press('/');
   await selectStay(person, 3000);
   await see(page, 'This is a correction');
-  await press(page, 'Report the discharge');
-  await see(page, 'earlier claims are void');
+  await press(page, /^Correct the bill|^Settle anyway/);
+  await see(page, 'version 2');
   await page.getByLabel('Item 3').selectOption({ label: 'Class C, outside the catalogue' });
   await press(page, 'Send to the insurer');
-  await see(page, 'Paid to the patient');
+  await page.getByRole('row', { name: /18,800.00/ }).waitFor();
   await check(page, 'counter');
   await press(page, 'Letters and consents');
   await onSignedForm(page, 'Hand over the letter');
@@ -191,10 +194,6 @@ oldStory('a clerk checks, reports and corrects a discharge, and the patient read
   await phone.goto(`${net.url(CLERK)}/?as=registrar#/my?claim=${claims[0].claim}`);
   for (const sum of ['− 44,000.00', '− 12,000.00', '− 21,200.00', '18,800.00']) await see(phone, sum);
   await check(phone, 'phone-claim');
-  await phone.getByRole('link', { name: 'Reminders' }).click();
-  await phone.getByRole('link', { name: 'Show' }).first().waitFor();
-  await check(phone, 'phone-reminders');
-  await phone.goBack();
   await press(phone, 'Ask two adjusters');
   await press(phone, 'Yes, ask');
   await see(phone, 'Adjusters are reviewing');
@@ -250,7 +249,7 @@ story("the bureau's counter takes in a document, withdraws the claim, revokes th
   await page.getByTitle(key).waitFor({ state: 'detached' });
 });
 
-oldStory('a stay that is corrected to another person is not summed twice, and not found under the first', async () => {
+story('a stay that is corrected to another person is not summed twice, and not found under the first', async () => {
   const [first, second] = [net.newPerson(), net.newPerson()];
   await net.enrol([first, second]);
   // These bills also lack their payment split.
@@ -263,18 +262,18 @@ oldStory('a stay that is corrected to another person is not summed twice, and no
     );
     return { name: 'stay.json', mimeType: '', buffer: Buffer.from(text) };
   };
-  const page = await signIn(CLERK, '#/discharge');
+  const page = await signIn('hospital-a-doctor', '#/discharge');
   await page.locator('input[type=file]').setInputFiles([await fileOf(first), await fileOf(second)]);
   await see(page, 'occurs more than once');
   await see(page, 'does not say what they paid');
   assert.doesNotMatch(await page.locator('main').innerText(), /1[68],000/);
   await press(page, 'Report 2 stays');
-  await see(page, 'earlier claims are void');
+  await see(page, 'The bill was corrected');
   await page.getByRole('link', { name: 'Stays' }).click();
   await enter(page, 'Stay, person', first);
   await see(page, 'has reported no such stay');
   await enter(page, 'Stay, person', second);
-  await page.getByRole('row', { name: /06312/ }).click();
+  await page.getByRole('row', { name: /06312.*filed/ }).click();
   await see(page, 'The amount is unknown');
   await press(page, 'Next person');
   await page.getByRole('searchbox').waitFor();

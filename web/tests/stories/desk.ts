@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, expectError, type Json, net, oldStory, type Page, saveBy, search, see, signIn, story, waitFor } from '../harness';
+import { check, expectError, type Json, net, type Page, saveBy, search, see, signIn, story, waitFor } from '../harness';
 
 const ADJUSTER = 'insurer-a-adjuster';
 const REVIEWER = 'insurer-a-reviewer';
@@ -17,8 +17,8 @@ const menu = (page: Page, name: string) => page.getByRole('navigation').getByRol
 const found = (page: Page) => page.locator('.panel', { has: page.getByRole('heading', { name: 'Found' }) });
 const openCase = (page: Page, claim: string, work: string) =>
   page.getByRole('link', { name: new RegExp(`${work}.*${claim.slice(0, 8)}`) }).click();
-const reaches = (claim: string, state: string) =>
-  waitFor(`the claim is ${state}`, async () => (await net.cli(ADJUSTER, 'claim', 'show', claim)).state === state);
+const stateOf = async (claim: string): Promise<string> => (await net.get(ADJUSTER, `/v1/claims/${claim}`)).state;
+const reaches = (claim: string, state: string) => waitFor(`the claim is ${state}`, async () => (await stateOf(claim)) === state);
 
 async function newClaim(items: Json[], state: string, basic = 0) {
   const person = net.newPerson();
@@ -27,10 +27,9 @@ async function newClaim(items: Json[], state: string, basic = 0) {
     'insurer-a',
     await net.product('insurer-a', { person_above: '50000.00', name: { zh: '天一甬宁保', en: 'Tianyi Yongning' } }),
   );
-  const stay = ++lastStay;
-  const { claim } = (await net.call('support.desk_stays.report', stay, person, items, basic)).claims[0];
+  const { claim } = (await net.call('support.desk_stays.report', ++lastStay, person, items, basic)).claims[0];
   await reaches(claim, state);
-  return { claim: claim as string, person, stay };
+  return { claim: claim as string, person };
 }
 
 const saved = async (page: Page, name: string) => readFileSync(await saveBy(page, name), 'utf8');
@@ -137,8 +136,7 @@ async function closeMonth(page: Page, claim: string) {
   const later = net.newPerson();
   await net.enrol([later]);
   const paidLater = (await net.reportStay(later, [['手术费', 42000, 'A']])).claims[0].claim;
-  while (!['paid', 'closed'].includes((await net.cli(ADJUSTER, 'claim', 'show', paidLater)).state))
-    await page.waitForTimeout(200);
+  await waitFor('a later payment', async () => /paid|closed/.test(await stateOf(paidLater)));
   await button(page, 'Compare with the chain').click();
   await see(page, /The list agrees with the chain.*Both as of block \d/);
   await check(page, 'payments');
@@ -161,10 +159,8 @@ async function closeMonth(page: Page, claim: string) {
   await see(page, claim.slice(0, 8));
 }
 
-/** The review's settlement of 0 is not the payout. */
+/** The second decision repeats the amount, and orders no payment. */
 async function upholdReview(page: Page, claim: string) {
-  const timeline = () => net.get(ADJUSTER, `/v1/claims/${claim}/timeline`);
-  const { steps } = await timeline();
   const { proposals } = await net.get(REVIEWER, '/v1/proposals');
   await net.cli(
     REVIEWER,
@@ -174,15 +170,15 @@ async function upholdReview(page: Page, claim: string) {
     '--proposal',
     proposals.find((one: Json) => one.claim === claim).content_hash,
   );
-  await waitFor('the settlement of 0', async () => (await timeline()).steps.paid_ms > steps.paid_ms);
   await page.getByRole('heading', { name: 'a letter is due' }).waitFor();
-  const seconds = (steps.paid_ms - steps.reported_ms) / 1000;
-  // After a minute the page shows the time of day instead.
-  if (seconds < 60) await see(page, `Payout+${seconds.toFixed(2)} s`);
+  await page.locator('dl', { hasText: /Difference0.00/ }).waitFor();
+  assert.equal((await net.get(ADJUSTER, `/v1/payments?claim=${claim}&amounts=0`)).payments.length, 1);
+  await button(page, 'Compute again').click();
+  await see(page, 'The bill gives the same payout');
 }
 
-oldStory("a claims officer's month takes no command", async () => {
-  const { claim, person, stay } = await newClaim(
+story("a claims officer's month takes no command", async () => {
+  const { claim, person } = await newClaim(
     [
       ['进口耗材', 30000, null],
       ['整形', 8000, 'C'],
@@ -191,23 +187,6 @@ oldStory("a claims officer's month takes no command", async () => {
   );
   const page = await signIn(ADJUSTER, '#/claims');
   await paperAndRefusedItem(page, claim);
-
-  await net.call('support.desk_stays.report', stay, person, [['进口耗材', 29000, 'C']]);
-  await menu(page, 'To do');
-  await see(page, 'A decided bill was corrected');
-  await menu(page, 'Letters');
-  await page
-    .getByRole('row', { name: claim.slice(0, 8) })
-    .getByText('Held')
-    .click();
-  await page.getByLabel('What the hospital said').fill('与医院核对');
-  await see(page, /^Decision 1$/);
-  await see(page, /^Settled; a letter is due$/);
-  await check(page, 'claim-corrected');
-  await button(page, 'Close: same person').click();
-  await see(page, 'letters are given out');
-  await button(page, 'Compute again').click();
-  await see(page, 'The bill gives the same payout');
   await postLetters(page, claim, person);
   await closeMonth(page, claim);
   await exportClaims(page, claim, person);

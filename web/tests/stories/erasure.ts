@@ -1,5 +1,3 @@
-// This file moves the clock of its network, so its name must stay the last of `v4_`.
-
 import assert from 'node:assert/strict';
 import { check, net, press, saveBy, see, signIn, story } from '../harness';
 
