@@ -163,7 +163,6 @@ export const CAUSES: Phrase[] = [
     'This code was scanned for another person. Ask the person to press "Not me" on the phone, then scan its new code.',
   ],
   ['let the phone start again', '此登记码已使用过。请被保险人在手机上点“重新设置”，再扫描新的登记码。'],
-  ['this phone has no key for that insurer', '这部手机登记时该保险公司尚未加入。请到窗口办理，或重新登记手机。'],
   ['may send 60 requests a minute', '操作过于频繁。请稍后再试。'],
   ['so no letter was given', '保险公司的系统暂无应答，通知书未能调出。请稍后重试。'],
   ['this stay was corrected to another person', '这次住院已更正到另一人名下，通知书不能领取。'],

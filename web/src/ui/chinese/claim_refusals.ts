@@ -34,10 +34,6 @@ export const CLAIM_REFUSALS: Phrase[] = [
     '本次未办理。按此登记，被记错的参保人累计实付为 $1，高于其应交金额。领款应填负数；确为交款的，请勾选确认。',
   ],
   [
-    'the cover ends on {} in any case, so the death',
-    '保障本已于 $1 到期，未登记身故。此类登记需要协议版本 4。请指定继承人为领款人，并请医保局转告其他保险公司。',
-  ],
-  [
     'the person revoked a consent to this institution on {}, and its form',
     '本次未办理。本人已于 $1 撤回对该机构的授权，请核对本授权书是否在撤回之后签署。',
   ],
@@ -164,7 +160,6 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ['this node has no such proposal for the claim', '该理赔已核定，或须由初审人重新审核。请重新打开查看。'],
   ['was sent and cannot be taken back', '该理赔的决定已提交，不能撤回。请等待结果。'],
   ['try again after its next decision', '该理赔正在等待核定，请在核定后重试。'],
-  ['an older claim of the policy is decided again first', '须先重新核定该保单较早的理赔，请稍后重试。'],
   ['only one that is opened or waits for a paper', '只有已受理或待补材料的理赔才能转人工审核。'],
   ['the claim does not wait for a paper', '该理赔不在待补材料状态，材料未保存。'],
   ['the grant of the bill has ended', '该账单的调阅权限已终止。'],
@@ -203,7 +198,6 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ],
   ['this booking was cancelled', '该笔登记已冲正。如原登记无误，请在流水号后加序号，补登被冲正的部分，如 BANK-71/2。'],
   ['this decision booked no repayment', '该决定不是退款登记，不能冲正。'],
-  ['cancelling a repayment needs protocol version 4', '冲正退款需要协议版本 4。'],
   ['must say why the booking was wrong', '请填写冲正原因，不超过 42 个汉字。'],
   ['cancelled by decision', '已冲正'],
   [
@@ -212,12 +206,10 @@ export const CLAIM_REFUSALS: Phrase[] = [
   ],
   ['lowered by decision', '已部分冲正'],
   ['the right amount must be below what is booked', '实际到账金额须低于已登记金额。少登记的，请在流水号后加序号补登。'],
-  ['another amount was booked for this claim', '该流水号已登记过另一金额。请核对。'],
   [
     'the amount must be above 0 and at most',
     '金额须大于 0，且不超过多付金额。如多付款已从后续赔款中抵扣或已向医院扣回，请将多收部分退还被保险人。',
   ],
-  ['so the person owes nothing', '该理赔没有多付款项，被保险人无需退款。'],
   ['a payment of this claim is still open', '该理赔还有未完成的付款。请待其完成后登记，或调减暂缓的付款。'],
   [
     'no order of this claim is held after',

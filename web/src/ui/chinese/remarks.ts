@@ -78,7 +78,6 @@ export const REMARKS: Phrase[] = [
     '部分记录此前已按其他患者上传。如原患者有误，请运行 baolian access send --replace。',
   ],
   ['another request has replaced this bill meanwhile…the right one', '该账单刚被另一次上报替换，请核对页面上的账单是否正确。'],
-  ['the earlier report of this stay and its claims are void', '原上报及其理赔已作废。'],
   ['the earlier bill of this stay is reversed', '原账单已冲红。'],
   [
     '{} was removed from the network or suspended, so no claim…ask that insurer',
@@ -103,7 +102,7 @@ export const REMARKS: Phrase[] = [
   ['its use is not claim', '不是正式结算。'],
   ['its type has no coding institutional', '类型不是住院账单。'],
   ['no item.encounter leads to an Encounter of the file', '费用明细未关联到文件中的就诊。'],
-  ['only a pharmacy reports sales, and only since protocol version 3', '购药记录只能由药店上报，且需协议版本 3。'],
+  ['only a pharmacy reports sales', '购药记录只能由药店上报。'],
   ['its status is neither issued nor balanced', '票据不是已开具或已结清状态。'],
   ['neither the context of its ChargeItems nor its account leads to an inpatient stay', '票据未关联到住院记录。'],
   ['the stay has Claims, which are read', '已改按 Claim 读取。'],
