@@ -1,10 +1,9 @@
 #!/usr/bin/env python3
-"""Writes a network of protocol version 4 that later programs must open completely (tests/e2e/consortium/release_version4.py).
+"""Writes a network of protocol version 4 that later programs must open completely (tests/e2e/consortium/release.py).
 
-    python3 tests/golden/make_release.py --programs build/release/bin --consensus pbft --out tests/golden/release-version4
+    python3 tests/golden/make_release.py --programs build/release/bin --consensus pbft --out tests/golden/release-NAME
 
-The PBFT network begins with version 4; the Raft network begins with version 3, has claims, and changes by vote. A released network
-never changes: adapt this script for the next release."""
+A released network never changes: adapt this script for the next release."""
 
 import argparse
 import ctypes
@@ -72,10 +71,8 @@ def play(net, clock, consensus):
     shared = step(steps.shared_product)
     policies = step(steps.policies, shared) + step(steps.premiums, shared)
     step(steps.products_of_second_insurer)
-    ending = step(version4.before_the_change, full)
+    ending = step(version4.first_stays, full)
     earlier_bill = version4.bill_for_two_payers(60, 7000.0)  # made now, since a correction keeps the day of its stay
-    if net.protocol_version == 3:
-        step(version4.change_by_vote)
     step(version4.ask_for_erasure, version4.ERASED)
     keys = len(evaluators.key_states(net))
     step(evaluators.vote, "--new-pseudonym-keys")
@@ -168,10 +165,11 @@ def kinds_missing(net):
             + [name for name in TABLES if declared[name] not in stored])
 
 
-def pack(net, consensus, out, known, own_settings):
+def pack(net, consensus, out, known, own_settings, node="bureau"):
+    """`own_settings` are removed from the configuration of `node`."""
     folder = net.root / consensus
     net.directory.rename(folder)
-    config = folder / "nodes/bureau/node.toml"
+    config = folder / "nodes" / node / "node.toml"
     lines = config.read_text(encoding="utf-8").splitlines(keepends=True)
     config.write_text("".join(line for line in lines if not line.startswith(own_settings)), encoding="utf-8")
     # The zeros at the end of a log become a hole, so that xz finds the blocks that all nodes share.
@@ -217,7 +215,7 @@ def main():
     ports.free_range = lambda _count: next(ranges)
     bundles.today = lambda: FIRST_DAY
     with settlement_network.calendar(programs, FIRST_DAY) as days:
-        net = network.Network(programs, consensus=options.consensus, protocol_version=4 if options.consensus == "pbft" else 3)
+        net = network.Network(programs, consensus=options.consensus)
         try:
             write_network(net, days.clock, options)
         except network.Failed as failed:

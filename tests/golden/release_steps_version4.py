@@ -35,8 +35,8 @@ def bill_for_two_payers(number: int, amount: float) -> dict[str, Any]:
     return accounts.bill_of(number, TWO_PAYERS, amount, f"ZY-{number}")
 
 
-def before_the_change(net: Network, full: str) -> str:
-    """In the Raft network, version 4 later changes these stays, policies and records of version 3. Returns the policy that will end."""
+def first_stays(net: Network, full: str) -> str:
+    """Later steps change these stays, policies and records. Returns the policy that will end."""
     policy, *_ = steps.enrol(net, full, [DEAD, TWO_PAYERS, MARKED, STOPPED])
     steps.enrol(net, net.publish(bundles.product("full-indemnity") | {"payer_rank": 50}, "insurer-b"), [DEAD, TWO_PAYERS], "insurer-b")
     net.equal_roots()
@@ -47,12 +47,6 @@ def before_the_change(net: Network, full: str) -> str:
     evaluators.consent_to_hospital(net, ERASED)
     net.cli(DOCTOR, "record", "read", record, "--request")
     return policy
-
-
-def change_by_vote(net: Network) -> None:
-    evaluators.vote(net, "--protocol-version", 4)
-    for node in net.processes:
-        wait_for(f"{node} has version 4", 60, lambda: net.cli(f"{node}-security", "gov", "nodes")["protocol_version"] == 4)
 
 
 def erasure_rows(net: Network, of_person: str) -> list[dict[str, Any]]:

@@ -54,10 +54,6 @@ class Questions:
 # What happens --------------------------------------------------------------------------------------------------------
 
 
-def completeness(net):
-    return "Complete: yes, with two exceptions." if net.protocol_version < 3 else "accesses to bills without a claim, and staff of an authority"
-
-
 def bundle(net, number, person, stay=None, diagnosis=None):
     """A stay of today; `stay` changes the number of the stay and leaves that of the invoice."""
     made = bundles.stay(number, person, [("surgery", 4200.0, "A")], diagnosis=diagnosis)
@@ -203,7 +199,7 @@ def ask_about_bill(net, ask, bill):
         network.check(json.loads(pathlib.Path(one).read_bytes())["format"] == "baolian-evidence", "nor a new format for a single list")
     file = net.root / "left-out-reads_of_subject.json"
     shown = net.run(net.programs.cli, "verify", file, "--genesis", net.genesis, "--language", "en").stdout
-    network.check(completeness(net) in shown, f"and readers of the evidence: {shown}")
+    network.check("accesses to bills without a claim, and staff of an authority" in shown, f"and readers of the evidence: {shown}")
 
     corrected = net.cli("hospital-a-registrar", "discharge", bundle(net, 3, RIGHT))["discharges"][0]
     network.check(corrected["corrected"], f"the stay was reported under a wrong number: {corrected}")

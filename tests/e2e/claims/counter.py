@@ -1,5 +1,5 @@
 """A hospital's counter through the command line: cover, preview, settle, leave, correction, printout; faults of a bill, the bureau's
-confirmation, repeated requests, and an insurer that is away. On a chain of version 2: cover and preview."""
+confirmation, repeated requests, and an insurer that is away."""
 
 import datetime
 import json
@@ -291,10 +291,9 @@ def late_repeats(net):
     settle(net, reissued(of(3000, STRANGER)))
     network.wait_for("the insurer has undone its payout", 30, lambda: counter(net, "show", stay)["payers"][0]["state"] == "agreed", every=0.5)
     shown = counter(net, "show", stay)
-    check(shown["complete"] == (net.protocol_version < 4), f"version 4 waits for the owners of the money: {shown}")
-    if net.protocol_version >= 4:
-        check(shown["two_persons"] and shown["patient_gets_back_fen"] is None, f"either person may have got the earlier refund: {shown}")
-        shown = counter(net, "leave", stay, "--paid", f"{paid / 100:.2f}", "--wrong-person-paid", "0")
+    check(not shown["complete"], f"the split waits for the owners of the money: {shown}")
+    check(shown["two_persons"] and shown["patient_gets_back_fen"] is None, f"either person may have got the earlier refund: {shown}")
+    shown = counter(net, "leave", stay, "--paid", f"{paid / 100:.2f}", "--wrong-person-paid", "0")
     check(paid > 0 and shown["patient_gets_back_fen"] == shown["certain_fen"] == -shown["due_now_fen"] == paid, f"the wrong person: {shown}")
 
 
@@ -554,7 +553,8 @@ def insurer_away(net):
     check(time.monotonic() - began < 5 and left["paid_fen"] == left["patient_pays_fen"] and not left["at_counter"], f"{left}")
 
 
-def version_2(net):
+def narrow_consents(net):
+    """A consent for one stay, and one that lets no program read."""
     net.start()
     city, full = net.publish(CITY), net.publish(FULL | {"authorization": "per_claim"}, "insurer-b")
     net.enrol([WANG], product=city)
@@ -567,7 +567,6 @@ def version_2(net):
     file = bill(net, 1, WANG, [("implant", 8000, "C")])
     preview = counter(net, "preview", draft_of(file))
     check(payers(preview) == agreed(400, 7600) and preview["complete"] and preview["patient_pays_fen"] == 0, f"{preview}")
-    shows(json.dumps(settle(net, file, fine=(3,))), "needs protocol version 3")
 
     enrol_without_consent(net, "insurer-a", city, LI)
     consent(net, LI, "insurer-a", "--no-automatic")
@@ -576,10 +575,8 @@ def version_2(net):
     net.cli("insurer-a-registrar", "counter", "cover", "--person", WANG, fine=(3,))
 
 
-def test(make_network, options):
+def test(make_network, _options):
     net = make_network()
-    if options.old_chain:
-        return version_2(net)
     table = net.root / "settlements.csv"
     net.configure("bureau", settlement_program=json.dumps([sys.executable, str(bundles.EXAMPLES / "ports" / "settlement.py"), str(table)]))
     net.configure("insurer-a", service_telephone='"400-000-0001"')
@@ -600,7 +597,9 @@ def test(make_network, options):
     insurer_away(net)
     repeat_after_kill(net)
     looks_after_restart(net)
-    return settlement_of_one_stay(net)
+    settlement_of_one_stay(net)
+    net.stop()
+    narrow_consents(make_network())
 
 
 if __name__ == "__main__":

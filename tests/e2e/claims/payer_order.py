@@ -1,4 +1,4 @@
-"""Two policies with the same rank and first day: the products give the order on protocol version 4, and a vote changes no stay."""
+"""Two policies with the same rank and first day: the products give the order."""
 from __future__ import annotations
 
 import argparse
@@ -8,7 +8,6 @@ from datetime import date
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
-from claims.settlement_upgrade import vote
 from support import network
 from support.network import check
 from support.settlement_files import ROOT
@@ -24,15 +23,15 @@ def terms(deductible):
     return out | {"groups": [{"id": 1, "amount": deductible, "scope": "claim", "tiers": [{"above": deductible, "ratio": "0.7"}]}]}
 
 
-def insure(city):
+def insure(city, persons):
     """Returns each person's policies, in the order of the products. The first product also has the newest version."""
     products = {FIRST: city.net.publish(terms("2000.00"), FIRST), SECOND: city.net.publish(terms("9000.00"), SECOND)}
     file = city.net.root / "second-version.json"
     file.write_text(json.dumps(terms("2000.00") | {"total_limit": "300000.00"}), encoding="utf-8")
     newest = city.net.cli(f"{FIRST}-adjuster", "product", "publish", file, "--product", products[FIRST], "--version-number", 2)
     check(newest["version"] == 2, newest)
-    policies = {node: city.enrol(node, products[node], PERSONS, "2026-01-01", "2026-12-31") for node in (SECOND, FIRST)}
-    return dict(zip(PERSONS, map(list, zip(policies[FIRST], policies[SECOND]))))
+    policies = {node: city.enrol(node, products[node], persons, "2026-01-01", "2026-12-31") for node in (SECOND, FIRST)}
+    return dict(zip(persons, map(list, zip(policies[FIRST], policies[SECOND]))))
 
 
 def stay_of(person, month, amount="20000"):
@@ -48,47 +47,24 @@ def order(split):
     return [one["policy"] for one in split["payers"]]
 
 
-def before_vote(city, insured):
-    splits = {}
-    for person, policies in insured.items():
-        split = splits[person] = decided(city, city.settle("hospital-a", stay_of(person, 5))["stay"])
-        check(order(split) == sorted(policies) and split.get("equal_ranks"), split)
-    return splits
-
-
 def new_stays(city, insured):
-    """The first one can be in the first block of version 4."""
     for person, policies in insured.items():
         split = decided(city, city.settle("hospital-a", stay_of(person, 6))["stay"])
         check(order(split) == policies and split["patient_pays_fen"] == 740_000 and "equal_ranks" not in split, split)
         check(order(city.ask(CLERK, "/v1/counter/preview", stay_of(person, 4))) == policies, "a preview has the same order")
 
 
-def old_stays(city, splits):
-    for person, split in splits.items():
-        now = decided(city, split["stay"])
-        check((order(now), now["patient_pays_fen"]) == (order(split), split["patient_pays_fen"]), f"the vote has changed {split}")
-        preview = city.ask(CLERK, "/v1/counter/preview", stay_of(person, 5, "19000"))
-        check(order(preview) == order(split), f"a correction keeps the order: {preview}")
-    text = city.net.run(city.net.programs.cli, "--profile", city.net.profile(CLERK), "counter", "show", split["stay"]).stdout
-    check("equal ranks" in text, text)
-    answer = city.ask(CLERK, "/v1/discharges?anyway=1", stay_of(person, 5, "19000"))
-    check("equal ranks" in answer["discharges"][0]["message"], answer)
-
-
 def test(_network: object, options: argparse.Namespace) -> None:
     with calendar(options, date(2025, 12, 31)) as days:
-        city = City(options, 2, {"hospital-a": "hospital", "hospital-b": "hospital"}, options=network.old_chain(3))
+        city = City(options, 2, {"hospital-a": "hospital", "hospital-b": "hospital"})
         try:
             city.start()
-            insured = insure(city)
+            insured = insure(city, PERSONS)
             days.go_to(date(2026, 6, 10))
-            splits = before_vote(city, insured)
-            vote(city)
             new_stays(city, insured)
-            old_stays(city, splits)
         finally:
             city.close(options.keep)
 
 
-network.main(test)
+if __name__ == "__main__":
+    network.main(test)

@@ -1,21 +1,29 @@
-"""Years that protocol version 3 has paid wrongly are right after the vote for version 4 and `policy recompute`."""
+"""Years that protocol version 3 has paid wrongly are right after the vote for version 4, and the work that was open goes on.
+The network is tests/golden/open-work."""
 from __future__ import annotations
 
 import argparse
+import contextlib
+import itertools
 import json
 import sys
 import tempfile
+import time
 from dataclasses import replace
 from datetime import date, timedelta
 from pathlib import Path
+from typing import Any, Iterator
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
-from support import network
+from claims import open_work
+from consortium import release
+from support import network, stored_networks
 from support.network import check
 from support.settlement_files import ROOT, Case, Json, calculated, complete_step, differences, text, write_products
-from support.settlement_histories import LAST_QUIET_S, Person, Rounds, granted, network_for
-from support.settlement_network import City
+from support.settlement_histories import HOSPITALS, LAST_QUIET_S, Person, Rounds, day_before_cover, granted, place_nodes
+from support.settlement_network import City, calendar
 from support.settlement_properties import money_faults
+from support.settlement_site import Site, Stay
 
 
 def bill(action: str, number: int, yuan: int, **more: str) -> Json:
@@ -35,21 +43,32 @@ def wrong_years(folder: Path) -> list[Case]:
             year("one payer", ["town"], bill("report", 1, 20000), bill("report", 2, 20000), bill("amend", 1, 0))]
 
 
-def vote(city: City) -> None:
-    net = city.net
-    net.cli("hospital-a-security", "gov", "propose", "--protocol-version", 4)
-    for voter in ("hospital-b", "bureau"):
-        for one in net.cli(f"{voter}-security", "gov", "list")["proposals"]:
-            if one["outcome"] == "open":
-                net.cli(f"{voter}-security", "gov", "approve", one["proposal"])
-    for asker in ("bureau-compliance", "insurer-0-adjuster"):
-        city.wait("version 4 begins", lambda: net.cli(asker, "gov", "nodes")["protocol_version"] == 4)
-    net.protocol_version = 4
+@contextlib.contextmanager
+def network_of_years(programs: argparse.Namespace, keep: bool = False, **options: Any) -> Iterator[Rounds]:
+    """The nodes do not run yet."""
+    with tempfile.TemporaryDirectory() as folder:
+        cases = wrong_years(Path(folder))
+        insurers, _, _, places = place_nodes(cases)
+        with calendar(programs, day_before_cover(cases)) as days:
+            city = City(programs, insurers, dict.fromkeys([*HOSPITALS, open_work.AWAY], "hospital"), **options)
+            site = Site(city, {name: name for name in HOSPITALS})
+            try:
+                yield Rounds(site, days, [Person(site, case, nodes) for case, nodes in zip(cases, places)])
+            finally:
+                city.close(keep)
 
 
-def recompute(person: Person) -> None:
-    for name, policy in person.policies.items():
-        person.city.net.cli(f"{person.node(name)}-adjuster", "policy", "recompute", policy)
+def return_to_years(rounds: Rounds) -> Json:
+    """The stored network has played both histories. Returns what its release has written down."""
+    known = stored_networks.unpack_network(rounds.city.net, stored_networks.GOLDEN / "open-work")
+    rounds.days.go_to(open_work.DAY)
+    rounds.days.pass_seconds(int(known["ended_ms"] / 1000 - time.time()) - rounds.days.clock.shift_s + 60)
+    rounds.site.numbers = itertools.count(known["next_number"])
+    for person, was in zip(rounds.persons, known["years"]):
+        person.policies, person.decisions = was["policies"], dict(was["decisions"])
+        person.stays = {name: Stay(**stay) for name, stay in was["stays"].items()}
+        person.done, person.today = len(person.case.steps), open_work.DAY
+    return known
 
 
 def adjuster(person: Person, *arguments: object, policy: str = "town", fine: tuple[int, ...] | None = (0,)) -> Json:
@@ -185,34 +204,26 @@ def stay_after_death(rounds: Rounds, person: Person) -> None:
     check(report["outcome"] == "rejected" and "possible_death" in [one["code"] for one in report["faults"]], f"the clerk must confirm: {report}")
 
 
-def publish_with_run_off(city: City, fine: tuple[int, ...]) -> Json:
+def publish_with_run_off(city: City) -> None:
     terms = json.loads((ROOT / "examples/products/counter-city.json").read_text("utf-8")) | {"run_off_days": 30}
     terms["provenance"].append({"path": "run_off_days", "kind": "assumed", "source": "for the test"})
-    file = city.net.root / "run-off.json"
-    file.write_text(json.dumps(terms), "utf-8")
-    return city.net.cli("insurer-0-adjuster", "product", "publish", file, fine=fine)
+    city.net.publish(terms, "insurer-0")
 
 
 def upgrade(rounds: Rounds) -> None:
-    persons = rounds.persons
-    rounds.city.start()
-    rounds.play()
-    for person in persons:
-        check(not person.played.error, person.played.error)
-        found = {f"{policy} {stay}": granted(payer) for policy, stay, payer in person.claims()}
-        check(found["town s2"] != person.case.totals["granted"]["town s2"], f"version 3 pays another amount than the terms give: {found}")
-    check(any(payer["kept_fen"] for _, _, payer in persons[0].claims()), "a part is kept")
-    decisions = [dict(person.decisions) for person in persons]
-    settled = case_of(persons[1], "year_differs")
-    adjuster(persons[1], "claim", "close-case", settled["claim"], "--case", "year_differs", "--reason", "collected")
-    check("needs protocol version 4" in publish_with_run_off(rounds.city, (1, 2))["message"], "version 3 knows no run_off_days")
-    vote(rounds.city)
-    publish_with_run_off(rounds.city, (0,))
+    """The first year is recomputed without a command. The second one is held, because an adjuster has closed its case."""
+    city, persons, known = rounds.city, rounds.persons, return_to_years(rounds)
+    open_work.connect_bank(city)
+    release.open_completely(city.net, known, city.nodes)
+    open_work.wait_for_the_vote(city, known)
+    stored_networks.upgrade(city.net, [*HOSPITALS, "bureau"])
+    publish_with_run_off(city)
+    open_work.finish(city, known)
+    persons[0].wait()
     rounds.quiet(LAST_QUIET_S)
-    rounds.each(persons, Person.record)
-    check(decisions == [person.decisions for person in persons], "the vote decides nothing")
-    recompute(persons[0])
-    book_collected(persons[1], settled["paid_fen"] - settled["by_terms_fen"])
+    persons[1].record()
+    check(persons[1].decisions == known["years"][1]["decisions"], "the vote decides nothing in a held year")
+    book_collected(persons[1], known["collected_fen"])
     rounds.finish()
     for person in persons:
         case, played = person.case, person.played
@@ -221,8 +232,7 @@ def upgrade(rounds: Rounds) -> None:
 
 
 def test(_network: object, options: argparse.Namespace) -> None:
-    with tempfile.TemporaryDirectory() as folder, network_for(wrong_years(Path(folder)), options, options.keep,
-                                                              options=network.old_chain(3)) as rounds:
+    with network_of_years(options, options.keep) as rounds:
         upgrade(rounds)
         end_on_its_own_day(rounds, rounds.persons[0])
         death_at_first_payer(rounds.persons[0])

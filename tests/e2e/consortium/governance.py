@@ -234,24 +234,16 @@ def suspend_and_reinstate(net):
 
 
 def flood_of_proposals(net):
-    """The others' answer stays small, and has their own proposals."""
     before = net.cli("hospital-a-security", "gov", "list")["proposals"]
     of_bureau = [one for one in before if one["by"] == net.institution("bureau")]
 
     def flood(number, fine=(0,)):
         return net.cli("bureau-security", "gov", "propose", "--reason", "flood", "--parameter", f"insurer_pay_ms={86400000 + number}", fine=fine)
 
-    if net.protocol_version >= 3:
-        for number in range(8 - len(of_bureau)):
-            flood(number)
-        further = [flood(8 + number, fine=(0, 3)) for number in range(len(of_bureau) + 1)]  # its earlier ones may have ended
-        network.check("too_many_proposals" in further[-1].get("message", ""), "the chain takes eight open ones of one institution")
-        return
-    for number in range(55):
+    for number in range(8 - len(of_bureau)):
         flood(number)
-    after = net.cli("hospital-a-security", "gov", "list")
-    network.check(after["proposals_left_out"] == 5 + len(of_bureau) and len(after["proposals"]) == len(before) - len(of_bureau) + 50,
-                  f"50 of one institution: {len(before)}, {len(after['proposals'])}, {after['proposals_left_out']}")
+    further = [flood(8 + number, fine=(0, 3)) for number in range(len(of_bureau) + 1)]  # its earlier ones may have ended
+    network.check("too_many_proposals" in further[-1].get("message", ""), "the chain takes eight open ones of one institution")
 
 
 def replace_validator_once(net):

@@ -1,5 +1,5 @@
-"""A hospital joins a running network: it makes its own keys, the others vote on its card, its node gets all blocks, votes,
-and minutes later a claim of it is paid."""
+"""A hospital joins a network that began with protocol version 2: it makes its own keys, the others vote on its card and pass it the
+old pseudonym keys, its node gets all blocks, votes, and minutes later a claim of it is paid."""
 
 import json
 import pathlib
@@ -12,6 +12,7 @@ from support import first_staff
 from support import insured_stays
 from support import network
 from support import ports
+from support import stored_networks
 
 NEW = "hospital-c"
 PERSON = "999999198806150011"
@@ -30,7 +31,7 @@ def make_keys(net):
 
 def admit(net, card):
     net.cli("hospital-a-security", "gov", "propose", "--add", card, "--reason", "joins")
-    proposal = net.cli("hospital-a-security", "gov", "list")["proposals"][0]["proposal"]
+    proposal = next(one["proposal"] for one in net.cli("hospital-a-security", "gov", "list")["proposals"] if one["outcome"] == "open")
     shown = net.run(net.programs.cli, "--profile", net.profile("hospital-b-security"), "gov", "show", proposal).stdout
     network.check("Third Hospital joins (hospital)" in shown and "4 now, 5 afterwards" in shown, f"in words: {shown}")
     for name in ("hospital-b", "insurer-a"):
@@ -49,7 +50,9 @@ def start(net, home):
 
 def test(make, _):
     net = make()
-    net.start()
+    stored_networks.return_to(net, stored_networks.GOLDEN / "release-91201db", "raft")
+    stored_networks.start(net)
+    stored_networks.upgrade(net)
     product = insured_stays.publish(net, "full-indemnity")
     home, card = make_keys(net)
     early = net.cli("hospital-a-security", "keys", "pass", "all", "--to", card, "--config",
@@ -70,7 +73,7 @@ def test(make, _):
 
     first_staff.enrol(net, NEW, "registrar")
     insured_stays.insure(net, PERSON, product)
-    report = insured_stays.report(net, 1, PERSON, [("surgery", 4200.0, "A")], hospital=NEW)
+    report = insured_stays.report(net, 101, PERSON, [("surgery", 4200.0, "A")], hospital=NEW)
     claim = report["claims"][0]["claim"]
     network.wait_for("its claim is paid", 60,
                      lambda: net.cli("insurer-a-adjuster", "claim", "show", claim)["state"] in ("paid", "closed"))

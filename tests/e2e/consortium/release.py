@@ -1,277 +1,236 @@
-"""What released commits left behind works on: their networks open completely, every block of them is executed again to the
-same header, and new claims are paid under old policies. Programs of 90ad32a run one chain together with today's."""
+"""A network that a release left behind opens completely: every block is executed again to the same header, all reads as it was
+written down, and both verifiers accept its evidence. An old one refuses business, and reaches protocol version 4 by `gov upgrade`.
+Then its open claims end, nothing is paid twice, and a new claim is paid.
+
+--release NAME names a folder of tests/golden, or with --shared 1 of the shared test data. --kills 1 kills nodes at each step."""
 
 import datetime
-import functools
 import json
 import pathlib
 import shutil
-import subprocess
 import sys
-import tarfile
-import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
-from support import evaluators
-from support import insured_stays
-from support import network
-from support import shifted_clock
+from consortium import stored_work
+from support import evaluators, insured_stays, network, stored_networks
+from support.network import bundles, check, wait_for
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "tools" / "demo"))
-import bundles  # noqa: E402  the demonstration's own made-up stays
-
-GOLDEN = pathlib.Path(__file__).resolve().parents[2] / "golden"
-PERSONS = ["999999198504040046", "999999198806150011"]
-ACROSS, ADJUSTER = "99999919910404004X", "insurer-b-adjuster"
-YEAR = ["--from", bundles.today().isoformat(), "--to", (bundles.today() + datetime.timedelta(days=364)).isoformat()]
+CLERK, AUDITOR = "hospital-a-registrar", "bureau-auditor"
+INSURERS = ("insurer-a", "insurer-b")
+NEWCOMER = "999999199107070017"
+ENDED = ("paid", "closed", "withdrawn", "void")
 
 
-def unpack(net, archive):
-    done = subprocess.run(["tar", "--zstd", "-xf", str(archive), "-C", str(net.root)], capture_output=True, text=True)
-    network.check(done.returncode == 0, f"{archive.name}: {done.stderr}")
-
-
-def start_stored(net, *names):
-    """Their ports stand in the genesis, and another program may hold one for a moment."""
-    for _ in range(10):
-        try:
-            return net.start(*names)
-        except network.Failed as failed:
-            time.sleep(3)
-            names = [name for name in names if net.processes[name].poll() is not None]
-            network.check(names, str(failed))
-    raise network.Failed(f"the stored node does not start: {net.tail(names[0])}")
-
-
-def unpack_network(net, commit, consensus):
-    with tarfile.open(GOLDEN / f"release-{commit}" / f"{consensus}.tar.xz") as archive:
-        archive.extractall(net.root / commit)
-    return net.root / commit / consensus
-
-
-def written_down(commit, consensus):
-    return json.loads((GOLDEN / f"release-{commit}" / f"{consensus}.claims.json").read_text(encoding="utf-8"))
-
-
-def open_network(net, name, known):
-    """Checks the unpacked network in net.directory, and leaves its nodes running."""
-    for node in network.NODES:
-        config = net.directory / "nodes" / node / "node.toml"
-        done = net.run(net.programs.node, "--config", config, "--reindex")
-        network.check("the index is whole" in done.stdout + done.stderr, f"{name} {node}: {done.stdout}{done.stderr}")
-        net.run(net.programs.cli, "audit", "verify-node", "--config", config)
-    start_stored(net, "bureau")  # alone, so that no new block changes a claim
-    expected = known["claims"]
-    found = network.wait_for(f"{name}: the stored node answers", 60, lambda: answer(net, "bureau-auditor", "claim", "list"))["claims"]
-    by_id = {claim["claim"]: claim for claim in found}
-    for claim in expected:
-        kept = {key: by_id.get(claim["claim"], {}).get(key) for key in claim}
-        network.check(kept == claim, f"{name}: claim {claim['claim'][:12]} is {kept}, it was {claim}")
-    network.check(len(found) == len(expected), f"{name}: {len(found)} claims, there were {len(expected)}")
-    start_stored(net, *(node for node in network.NODES if node != "bureau"))
-    recompute_payouts(net, name)
+def as_far_as_known(found, known):
+    """Without the fields that later programs have added."""
+    if isinstance(found, dict) and isinstance(known, dict):
+        return {name: as_far_as_known(value, known[name]) for name, value in found.items() if name in known}
+    if isinstance(found, list) and isinstance(known, list) and len(found) == len(known):
+        return [as_far_as_known(*pair) for pair in zip(found, known)]
+    return found
 
 
 def answer(net, profile, *arguments):
-    """None while the node cannot give it."""
-    done = net.run(net.programs.cli, "--profile", net.profile(profile), "--json", *arguments, fine=None)
-    return json.loads(done.stdout) if done.returncode == 0 else None
+    """Waits until the node can give it."""
+    def ask():
+        done = net.run(net.programs.cli, "--profile", net.profile(profile), "--json", *arguments, fine=None)
+        check("upgrade_required" not in done.stdout, f"{arguments} works on every version: {done.stdout}")
+        return done.returncode == 0 and json.loads(done.stdout)
+
+    return wait_for(f"{profile} gets an answer to {arguments}", 60, ask)
 
 
-def stop_cleanly(net):
-    codes = net.stop()
-    network.check(set(codes.values()) == {0}, f"the nodes of {net.directory} end with {codes}")
+def open_completely(net, known, nodes=network.NODES):
+    """Leaves the nodes running."""
+    for node in nodes:
+        config = net.directory / "nodes" / node / "node.toml"
+        done = net.run(net.programs.node, "--config", config, "--reindex")
+        check("the index is whole" in done.stdout + done.stderr, f"{node}: {done.stdout}{done.stderr}")
+        net.run(net.programs.cli, "audit", "verify-node", "--config", config)
+    stored_networks.start(net, "bureau")  # alone, so that no new block changes a claim
+    found, listed = ({one["claim"]: one for one in source["claims"]} for source in (answer(net, AUDITOR, "claim", "list"), known))
+    check(found.keys() == listed.keys(), f"{len(found)} claims, there were {len(listed)}")
+    for claim, was in listed.items():
+        check(as_far_as_known(found[claim], was) == was, f"a claim is {found[claim]}, it was {was}")
+    stored_networks.start(net, *(node for node in nodes if node != "bureau"))
 
 
-def restore_old_backup(net, programs):
-    """The local store is lost after the upgrade, and the only backup is that of the old program."""
-    adjuster = "insurer-a-adjuster"
-    net.directory = unpack_network(net, "91201db", "pbft")
-    home = net.directory / "nodes" / "insurer-a"
-    unpack(net, programs)
-    net.run(net.root / "baolian", "backup", "--config", home / "node.toml", "--to", net.root / "backups")
-    net.start("insurer-a")
-    held = net.cli(adjuster, "policy", "manual-review")["policies"]
-    net.stop()
-    shutil.rmtree(home / "data" / "local")
-    net.start("insurer-a")
-    network.check(held and not net.cli(adjuster, "policy", "manual-review")["policies"], "a mark for manual review is lost")
-    net.stop()
-    net.run(net.programs.cli, "restore", next((net.root / "backups").glob("insurer-a-*")), "--missing", "--config", home / "node.toml")
-    net.start("insurer-a")
-    network.check(net.cli(adjuster, "policy", "manual-review")["policies"] == held, "the mark is back")
-    network.check(not [text for text in net.status("insurer-a")["warnings"] if "made anew" in text], "and the warning is over")
-    net.stop()
+def own_claims(net, insurer, *options):
+    return [one for one in answer(net, f"{insurer}-adjuster", "claim", "list", *options)["claims"] if one["insurer"] == net.institution(insurer)]
 
 
-def go_back_to(net, ended_ms):
-    """Sets the clocks to the minute after a stored network ended."""
-    day = datetime.datetime.fromtimestamp(ended_ms / 1000, bundles.ZONE).date()
-    bundles.today = lambda: day
-    clock = shifted_clock.install(net.programs, net.root)
-    clock.move(int(ended_ms / 1000 - time.time()) + 60)
-    return clock
+def recompute_payouts(net):
+    """Today's engines recompute what the old program decided; each look at a bill is recorded, which takes the whole network."""
+    decided = [(insurer, one["claim"]) for insurer in INSURERS for one in own_claims(net, insurer) if one["state"] in ("decided", "paid", "closed")]
+    check(decided, "no claim was decided")
+    for insurer, claim in decided:
+        result = answer(net, f"{insurer}-compliance", "audit", "payout", claim, "--open")
+        check(result["holds"] and result["decisions"], f"claim {claim}: {result}")
 
 
-def return_to_network(net, commit, consensus, known):
-    net.directory = unpack_network(net, commit, consensus)  # the one before has blocks of today
-    net.genesis = net.directory / "genesis.json"
-    return go_back_to(net, known["ended_ms"])
+def same_answers(net, answers):
+    for one in answers:
+        found = as_far_as_known(net.cli(one["profile"], *one["command"]), one["answer"])
+        check(found == one["answer"], f"{one['command']} answers {found}, it was {one['answer']}")
 
 
-def continue_network(net, known):
-    """A stay under an old policy is paid, an old letter is handed over, and a person uses a code of that time."""
-    net.start()
-    report = insured_stays.report(net, 50, known["insured"], [("surgery", 300.0, "A")])
-    claim = report["claims"][0]["claim"]
-    network.wait_for("a new claim under an old policy is paid", 60,
-                     lambda: net.cli("insurer-a-adjuster", "claim", "show", claim)["state"] == "closed")
-    use_letter_and_code(net, known)
+def same_amounts(net, file):
+    known, found = json.loads(file.read_text(encoding="utf-8"))["claims"], own_claims(net, "insurer-a", "--amounts")
+    check(as_far_as_known(found, known) == known, f"the amounts are {found}, they were {known}")
 
 
-def use_letter_and_code(net, known):
-    waiting = net.cli("insurer-a-adjuster", "letter", "list")["letters"]
-    network.check(waiting, "letters of that time wait")
-    net.cli("insurer-a-adjuster", "letter", "deliver", waiting[0]["claim"])
-    codes = net.root / "codes.txt"
-    codes.write_text(f"{known['unused_code']['person']} {known['unused_code']['code']}\n", encoding="utf-8")
-    product = net.cli("insurer-a-adjuster", "product", "register", *bundles.cover())["product"]
-    enrolled = net.cli("insurer-a-adjuster", "policy", "enrol", "--product", product, *bundles.cover(), "--person",
-                       known["unused_code"]["person"], "--codes", codes)
-    network.check(enrolled["attested"], f"the code of that time counts: {enrolled}")
+def prove(net, claim, name):
+    for kind, of in (("claim", claim["claim"]), ("payouts_of_insurer", claim["insurer"])):
+        file = net.root / f"{kind}-{name}.json"
+        net.cli("bureau-compliance", "audit", "log", "--kind", kind, "--id", of, "--prove", file)
+        net.verify(file)
+        if shutil.which("node"):
+            net.run("node", insured_stays.ROOT / "tests/verifier/verify.mjs", file, net.genesis)
+        else:
+            print("not run without Node.js: the second verifier")
+
+
+def orders(net, insurers=INSURERS):
+    """Of each insurer's node, by claim and decision."""
+    listed = [one for insurer in insurers for one in answer(net, f"{insurer}-adjuster", "payment", "list")["payments"]]
+    found = {(one["claim"], one["decision"]): one for one in listed}
+    check(len(found) == len(listed), f"one order for a decision: {listed}")
+    return found
+
+
+def refuse_discharge(net, bundle):
+    """The caller sends the bundle again after the upgrade, when it must be new to the node."""
+    wait_for("the node says that it needs the upgrade", 60, lambda: net.status("hospital-a").get("reason") == "upgrade_required")
+
+    def held():
+        return net.cli(AUDITOR, "claim", "list")["claims"], net.questions.ask(net.profile(CLERK), "/v1/rejected-stays")
+
+    before, file = held(), net.root / "refused.json"
+    file.write_text(json.dumps(bundle), encoding="utf-8")
+    message = net.cli(CLERK, "discharge", file, fine=(3,))["message"]
+    check("upgrade_required" in message and "baolian gov upgrade" in message, f"the command names the way: {message}")
+    status, body = net.post(CLERK, "/v1/discharges", bundle)
+    check((status, body["code"]) == (503, "upgrade_required"), f"the API refuses: {status} {body}")
+    check(held() == before, "the refusal changes nothing")
+
+
+def upgrade(net, version, kills):
+    def kill(node, signed):
+        """The signer's node after the first signature of a step, and after the deciding one."""
+        if kills and (signed["step"], signed["state"]) not in killed:
+            killed.add((signed["step"], signed["state"]))
+            net.kill(node)
+            stored_networks.start(net, node)
+
+    killed = set()
+    steps = stored_networks.upgrade(net, after_signing=kill)
+    versions = [step for step in steps if step.startswith("version")]
+    check(versions == [f"version_{one}" for one in range(version + 1, 5)] and (version >= 3 or "evaluators" in steps), f"the steps: {steps}")
+    print("signed:", *steps, flush=True)
+    if version < 3:
+        for insurer in INSURERS:
+            net.cli(f"{insurer}-adjuster", "policy", "confirm")
+
+
+def rule_on(net, insurer, claim):
+    """Adjusters accept the claim, two of them if it needs two."""
+    review = ["claim", "review", claim]
+    signed = net.cli(f"{insurer}-adjuster", *review, "--reason", "已核对病历", "--anyway", "--pay-nothing")
+    if signed["outcome"] == "another_person_must_sign":
+        file = net.root / "first-signature.json"
+        file.write_text(json.dumps(signed), encoding="utf-8")
+        net.cli(f"{insurer}-reviewer", *review, "--proposal", file, "--anyway", "--pay-nothing")
+
+
+def end_open_claims(net):
+    for insurer in INSURERS:
+        for claim in (one["claim"] for one in own_claims(net, insurer) if one["state"] not in ENDED):
+            def is_in(*states, insurer=insurer, claim=claim):
+                return net.cli(f"{insurer}-adjuster", "claim", "show", claim)["state"] in states
+
+            wait_for(f"claim {claim} moves on", 90, lambda: is_in("in_review", *ENDED))
+            if is_in("in_review"):
+                rule_on(net, insurer, claim)
+            wait_for(f"claim {claim} ends", 90, lambda: is_in(*ENDED))
+
+
+def pay_no_order_twice(net, before, known):
+    now, ended = orders(net), {one["claim"] for one in known["claims"] if one["state"] in ENDED}
+    check(before, "the stored network has orders")
+    for decision, was in before.items():
+        check(now.get(decision) == was, f"an order is {now.get(decision)}, it was {was}")
+    again = [one for decision, one in now.items() if decision not in before and one["claim"] in ended]
+    check(not again, f"claims that had ended have new orders: {again}")
+
+
+def refuse_paid_invoice(net):
+    """Each stored network has paid the invoice of stay 1. Here it comes with another person and stay."""
+    file = net.root / "copy.json"
+    for serial, spelling in enumerate(("90000001", " 90000001  ", "0090000001", "９０００００01")):
+        bundle = bundles.stay(810 + serial, NEWCOMER, [("surgery", 300.0 + serial, "A")])
+        bundles.resources(bundle, "Claim")[0]["identifier"][1]["value"] = spelling
+        file.write_text(json.dumps(bundle), encoding="utf-8")
+        report, = net.cli(CLERK, "discharge", file, "--anyway", fine=(3,))["discharges"]
+        check(report["code"] == "invoice_already_reported", f"invoice '{spelling}' is paid already: {report}")
+
+
+def pay_refused_stay(net, bundle):
+    def ask(profile, *arguments):
+        return net.cli(profile.replace("registrar", "adjuster"), *arguments)  # the insurers of 90ad32a have no registrar
+
+    bundles.enrol(ask, net.root, "insurer-a", net.institution("insurer-a"), insured_stays.publish(net, "full-indemnity"), [NEWCOMER])
     net.equal_roots()
+    report, = net.post(CLERK, "/v1/discharges", bundle)[1]["discharges"]
+    check(not report["repeated"], f"the node has kept nothing of a refused file: {report}")
+    evaluators.wait_until_paid(net, report)
+    refuse_paid_invoice(net)
 
 
-def claims_across_the_change(net):
-    """Returns a claim that is paid and one that waits for an adjuster, of a person with a limit of 10,000.00."""
-    net.enrol([ACROSS], "insurer-b", net.publish(bundles.product("full-indemnity") | {"payer_rank": 30}, "insurer-b"))
-    out = []
-    for number, diagnosis, state in ((60, None, "closed"), (61, ("O80.000", "顺产"), "in_review")):
-        out.append(insured_stays.report(net, number, ACROSS, [("surgery", 6000.0, "A")], diagnosis)["claims"][0]["claim"])
-        network.wait_for(f"the claim is {state}", 60, lambda state=state: net.cli(ADJUSTER, "claim", "show", out[-1])["state"] == state)
-    return out
-
-
-def correct_after_the_change(net, paid, undecided):
-    for number, fine in ((60, (3,)), (61, (0,))):
-        file = net.root / f"stay-{number}.json"
-        stay = json.loads(file.read_text(encoding="utf-8").replace("6000.0", "5000.0").replace("O80.000", "K35.800"))
-        file.write_text(json.dumps(stay), encoding="utf-8")
-        net.cli("hospital-a-registrar", "discharge", file, fine=fine)
-    network.wait_for("the paid claim keeps its rules", 60, lambda: (paid, "bill_corrected") in [
-        (one["claim"], one["case"]) for one in net.cli(ADJUSTER, "claim", "cases")["cases"]])
-    network.wait_for("the other one is decided", 60, lambda: net.cli(ADJUSTER, "claim", "show", undecided)["state"] in ("paid", "closed"))
-    decided = net.cli(ADJUSTER, "claim", "explain", undecided)["decisions"][-1]
-    network.check((decided["bill_version"], decided["payable_fen"]) == (2, 400000), f"the old payout counts in the year: {decided}")
-    for claim in (paid, undecided):
-        network.check(net.cli(ADJUSTER, "audit", "payout", claim, "--open")["holds"], "engines 3 and 4 recompute")
-
-
-def change_to_version3(net, clock, known):
-    """The old blocks stay, an old bill is known, and an old policy pays a stay under the new keys."""
-    across = claims_across_the_change(net)
-    checkpoint = net.root / "checkpoint.json"
-    checkpoint.write_text(json.dumps(net.cli("bureau-compliance", "audit", "checkpoint")))
-    evaluators.change_to_version3(net)
+def pay_on_next_day(net, clock):
+    """Then the keys of new evaluators are in use."""
+    evaluators.wait_for_keys(net, 1)
     evaluators.go_to(clock, bundles.today() + datetime.timedelta(days=1))
-    again = net.cli("hospital-a-registrar", "discharge", net.root / "stay-50.json")["discharges"][0]
-    network.check(again.get("repeated"), f"a bill from before the change: {again}")
-    correct_after_the_change(net, *across)
-    evaluators.pay(net, 51, known["insured"])
-    network.check(net.cli("bureau-compliance", "audit", "checkpoint", checkpoint)["checkpoint"] == "same", "the old blocks stay")
-
-
-def recompute_payouts(net, name):
-    """Today's engine recomputes what the old one decided; each look at a bill is recorded, which takes the whole network."""
-    recomputed = 0
-    for insurer in ("insurer-a", "insurer-b"):
-        ask = functools.partial(answer, net, f"{insurer}-compliance")
-        for claim in network.wait_for(f"{name}: {insurer} answers", 60, functools.partial(ask, "claim", "list"))["claims"]:
-            if claim["insurer"] != net.institution(insurer) or claim["state"] not in ("decided", "paid", "closed"):
-                continue
-            result = network.wait_for("the payout is recomputed", 60, functools.partial(ask, "audit", "payout", claim["claim"], "--open"))
-            network.check(result["holds"] and result["decisions"], f"{name}: claim {claim['claim']}: {result}")
-            recomputed += 1
-    network.check(recomputed > 0, f"{name}: no claim was decided")
-    print(f"{name}: {recomputed} claims recompute", flush=True)
-
-
-def newest_header(net, node):
-    return net.cli(f"{node}-compliance", "audit", "checkpoint")["header"]
-
-
-def recognize_old_reports(net):
-    old = insured_stays.OldReport(net, "hospital-b", 40, PERSONS[0])
-    net.kill("hospital-b")
-    del net.own_programs["hospital-b"]
-    net.start("hospital-b")
-    old.check_recognized()
-
-
-def mixed_chain(make, data):
-    """Two validators run the old program, two the new one. A header names its parent and the root of the state, so equal
-    headers at one height are equal roots at every height below it."""
-    net = make(options=network.old_chain(1))
-    net.seal_for_old_programs(*network.NODES)
-    unpack(net, data / "programs.tar.zst")
-    old = next(net.root.rglob("baoliand"))
-    for node in ("hospital-b", "insurer-b"):
-        net.own_programs[node] = str(old)
-    net.start()
-    for insurer in ("insurer-a", "insurer-b"):
-        product = net.cli(f"{insurer}-adjuster", "product", "register", *YEAR)["product"]
-        net.cli(f"{insurer}-adjuster", "policy", "enrol", "--no-attest", "--product", product, *YEAR,
-                *[part for person in PERSONS for part in ("--person", person)])
-        for person in PERSONS:
-            net.cli("bureau-officer", "consent", "give", "--person", person, "--grantee", net.institution(insurer),
-                    "--purpose", "HPAYMT", "--class", "bill", "--form", "counter")
-    for number, (hospital, person) in enumerate((hospital, person) for hospital in ("hospital-a", "hospital-b")
-                                                for person in PERSONS):
-        file = net.root / f"stay-{number}.json"
-        stay = bundles.as_of_today(bundles.stay(number + 1, person, [("surgery", 4200.0, "A")]))
-        file.write_text(json.dumps(stay), encoding="utf-8")
-        report = net.cli(f"{hospital}-registrar", "discharge", file)["discharges"][0]
-        network.check(len(report["claims"]) == 2, f"{hospital} files with both insurers: {report}")
-
-    def all_opened():
-        claims = net.cli("bureau-auditor", "claim", "list")["claims"]
-        return len(claims) == 8 and all(claim["state"] != "filed" for claim in claims)
-
-    network.wait_for("every insurer has its bills", 90, all_opened)
-    net.equal_roots()
-
-    recognize_old_reports(net)
-
-    def one_header():
-        headers = {node: newest_header(net, node) for node in network.NODES}
-        same = len({json.dumps(header, sort_keys=True) for header in headers.values()}) == 1
-        return headers if same else None
-
-    network.wait_for("all nodes have one header", 60, one_header)
+    refuse_paid_invoice(net)
+    evaluators.pay(net, 801, NEWCOMER)
 
 
 def test(make, options):
-    data = pathlib.Path(options.data) / "release-90ad32a"
-    if not data.is_dir():
-        print(f"not run without the old programs in {data}: a chain of old and new nodes")
-    elif network.old_programs_run(data / "programs.tar.zst"):
-        mixed_chain(make, data)
-    newer = pathlib.Path(options.data) / "release-91201db" / "programs.tar.zst"
-    if network.old_programs_run(newer):
-        restore_old_backup(make(), newer)
-    for commit in ("90ad32a", "91201db"):
-        for consensus in ("pbft", "raft"):
-            net, known = make(), written_down(commit, consensus)
-            net.directory = unpack_network(net, commit, consensus)
-            open_network(net, f"{commit} {consensus}", known)
-            stop_cleanly(net)
-            if "ended_ms" in known and consensus == "pbft":
-                net = make()
-                clock = return_to_network(net, commit, consensus, known)
-                continue_network(net, known)
-                change_to_version3(net, clock, known)
+    folder = (pathlib.Path(options.data) if options.shared else stored_networks.GOLDEN) / f"release-{options.release}"
+    if options.shared and not folder.is_dir():
+        print(f"not run: {folder} is missing")
+        return network.SKIPPED
+    net = make()
+    known, clock = stored_networks.return_to(net, folder, options.consensus)
+    name = f"{'shared' if options.shared else 'golden'} {options.release} {options.consensus}"
+    if name in stored_work.BEFORE_THE_START:
+        stored_work.BEFORE_THE_START[name](net, known)
+    open_completely(net, known)
+    recompute_payouts(net)
+    answers = known.get("answers", [])
+    same_answers(net, [one for one in answers if one["command"][0] != "counter"])
+    if (amounts := folder / f"{options.consensus}.amounts.json").exists():
+        same_amounts(net, amounts)
+    prove(net, known["claims"][0], "stored")
+    checkpoint = net.root / "checkpoint.json"
+    checkpoint.write_text(json.dumps(net.cli("bureau-compliance", "audit", "checkpoint")))
+    before, bundle = orders(net), bundles.stay(800, NEWCOMER, [("surgery", 900.0, "A")])
+
+    if (version := stored_networks.protocol_version(net)) < 4:
+        refuse_discharge(net, bundle)
+    upgrade(net, version, options.kills)
+    same_answers(net, [one for one in answers if one["command"][0] == "counter"])  # a split needs version 4
+    end_open_claims(net)
+    pay_no_order_twice(net, before, known)
+    pay_refused_stay(net, bundle)
+    for step in stored_work.ON_VERSION_4.get(name, ()):
+        step(net, known | {"clock": clock})
+    pay_on_next_day(net, clock)
+    prove(net, known["claims"][0], "continued")
+    check(net.cli("bureau-compliance", "audit", "checkpoint", checkpoint)["checkpoint"] == "same", "the old blocks stay")
+    net.equal_roots()
+    stored_networks.stop_cleanly(net)
     return 0
 
 
 if __name__ == "__main__":
-    network.main(test)
+    network.main(test, release="", shared=0, kills=0)

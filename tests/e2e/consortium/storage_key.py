@@ -9,7 +9,8 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import network
-from consortium import release
+from consortium import stored_work
+from support import stored_networks
 from consortium.backup import backup, restore
 from support.network import check
 from consortium.verify_node import Verifier
@@ -139,12 +140,11 @@ def finish_all(net):
 
 def replace_before_upgrade(net, data):
     """The first start of today's program has the new key already. The released program no longer starts."""
-    net.run("tar", "--zstd", "-xf", data / "pbft.tar.zst", "-C", net.root, "--one-top-level=released")
-    net.directory = net.root / "released/net"
+    stored_networks.unpack_network(net, data)
     for name in network.NODES:
         replace(net, name)
     if network.old_programs_run(data / "programs.tar.zst"):
-        release.unpack(net, data / "programs.tar.zst")
+        stored_networks.unpack(net, data / "programs.tar.zst")
         refused = net.run(net.root / "baoliand", "--config", home(net) / "node.toml", fine=None, timeout=20)
         check(refused.returncode and "kek/1" in refused.stdout + refused.stderr, f"the old program refuses: {refused}")
     finish_all(net)
@@ -152,15 +152,36 @@ def replace_before_upgrade(net, data):
     net.stop()
 
 
+def restore_old_backup(net, programs):
+    """The local store is lost after the upgrade, and the only backup is that of the old program."""
+    adjuster = "insurer-a-adjuster"
+    stored_networks.unpack_network(net, stored_networks.GOLDEN / "release-91201db")
+    stored_networks.unpack(net, programs)
+    net.run(net.root / "baolian", "backup", "--config", home(net) / "node.toml", "--to", net.root / "backups")
+    net.start(INSURER)
+    held = net.cli(adjuster, "policy", "manual-review")["policies"]
+    net.stop()
+    shutil.rmtree(home(net) / "data" / "local")
+    net.start(INSURER)
+    check(held and not net.cli(adjuster, "policy", "manual-review")["policies"], "a mark for manual review is lost")
+    net.stop()
+    net.run(net.programs.cli, "restore", next((net.root / "backups").glob("insurer-a-*")), "--missing", "--config", home(net) / "node.toml")
+    net.start(INSURER)
+    check(net.cli(adjuster, "policy", "manual-review")["policies"] == held, "the mark is back")
+    check(not [text for text in net.status(INSURER)["warnings"] if "made anew" in text], "and the warning is over")
+    net.stop()
+
+
 def test(make, options):
     data = pathlib.Path(options.data) / "release-91201db"
     if data.is_dir():
         replace_before_upgrade(make(), data)
+        if network.old_programs_run(data / "programs.tar.zst"):
+            restore_old_backup(make(), data / "programs.tar.zst")
     else:
-        print(f"not run without {data}: a replacement before the first start of this program")
+        print(f"not run without {data}: a replacement before the first start of this program, and an old backup")
     net = make()
-    known = json.loads((release.GOLDEN / "release-91201db/pbft.claims.json").read_text(encoding="utf-8"))
-    release.return_to_network(net, "91201db", "pbft", known)
+    known, _ = stored_networks.return_to(net, stored_networks.GOLDEN / "release-91201db")
     stolen = backup(net, INSURER, "--with-passphrase")
     net.start(INSURER)
     older = backup(net, INSURER)
@@ -173,7 +194,10 @@ def test(make, options):
     replace_again(net)
     restore_older(net, older, added[INSURER]["old_passphrase_file"])
     remove_old_backups(net)
-    release.continue_network(net, known)
+    stored_networks.start(net)
+    stored_networks.upgrade(net)
+    stored_work.pay_under_old_policy(net, known)
+    stored_work.use_letter_and_code(net, known)
     return 0
 
 

@@ -4,7 +4,7 @@ does other work.
 Persons are enrolled at both insurers, and the bureau's attestor confirms those on its own list; hospital, insurers and bureau are the four
 validators. Then RAM and disk of each node, the time of a restart until the node answers (the others being
 idle), and the disk after compaction. With --join there are four other validators and the bureau observes, and
-a node with an empty disk then joins by a snapshot. --keys 2: in protocol version 3, under two years' keys.
+a node with an empty disk then joins by a snapshot. --keys 2: under two years' keys.
 --from-file 1: all persons are in one CSV file, which `policy import` takes to one insurer.
 
     python3 tests/e2e/insurance/enrolment.py --node … --cli … --load … --persons 3000000 --join

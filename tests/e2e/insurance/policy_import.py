@@ -1,4 +1,4 @@
-"""Lists of persons: checked without a node, imported, interrupted, uploaded. With --old-chain 2: as far as such a chain can."""
+"""Lists of persons: checked without a node, imported, interrupted, uploaded."""
 
 import base64
 import datetime
@@ -38,10 +38,8 @@ def letters(answer):
     return "".join("-" if line["result"] == "row" else line["result"][0] for line in answer["lines"])
 
 
-def product_of(year, has_classes):
+def product_of(year):
     product = json.loads((ROOT / "examples/products/full-indemnity.json").read_text(encoding="utf-8")) | {"from": f"{year}-01-01", "to": f"{year}-12-31"}
-    if not has_classes:
-        return product | {"premium_sources": ["cash", "own_account"]}
     return product | {"classes": CLASSES, "premium_sources": ["cash", "own_account", "lineal_account", "policyholder"],
                       "provenance": [*product["provenance"], {"path": "classes", "kind": "assumed", "source": "for this test"}]}
 
@@ -103,8 +101,7 @@ def check_samples(options, folder, samples):
 class Office:
     def __init__(self, net):
         self.net = net
-        self.is_new = net.protocol_version >= 3
-        self.product = net.publish(product_of(2027, self.is_new))
+        self.product = net.publish(product_of(2027))
         self.said = ""  # by all commands
 
     def write(self, name, lines, encoding="utf-8"):
@@ -144,8 +141,8 @@ def import_school(office):
     strict = net.cli(OFFICE, "policy", "enrol", "--product", office.product, "--person-file", file, *YEAR, fine=(2,))
     check("line 6" in strict["message"] and not office.listed(), f"policy enrol sends nothing: {strict}")
     answer = office.take(file, "--holder", SCHOOL)
-    check(letters(answer) == ("--iigr" if office.is_new else "--gggr"), f"the school's list: {answer}")
-    check(answer["counts"]["without_consent"] == (2 if office.is_new else 3), f"only the guardian who agreed consents: {answer}")
+    check(letters(answer) == "--iigr", f"the school's list: {answer}")
+    check(answer["counts"]["without_consent"] == 2, f"only the guardian who agreed consents: {answer}")
 
     refused = pathlib.Path(f"{file}.refused.xlsx")
     check(refused.stat().st_mode & 0o777 == 0o600, "only its owner reads the file of refused lines")
@@ -153,15 +150,15 @@ def import_school(office):
     with zipfile.ZipFile(refused) as old, zipfile.ZipFile(corrected, "w") as new:
         for name in old.namelist():
             new.writestr(name, old.read(name).replace(pupils[3][:-1].encode(), pupils[3].encode()))
-    check(letters(office.take(corrected, "--holder", SCHOOL)) == ("-i" if office.is_new else "-g"), "the corrected line is taken")
+    check(letters(office.take(corrected, "--holder", SCHOOL)) == "-i", "the corrected line is taken")
     again = office.take(file)["counts"]
     check((again["already"], again["without_consent"]) == (3, answer["counts"]["without_consent"]), f"a second import counts them: {again}")
 
     policies = office.listed("--holder", SCHOOL)
     check(len(policies) == 4 and not office.listed("--holder", "别的学校"), f"the school's policies: {policies}")
-    check({(one["class_name"]["en"], one["premium_source"]) for one in policies} == {("minor", "policyholder" if office.is_new else "cash")}, policies)
+    check({(one["class_name"]["en"], one["premium_source"]) for one in policies} == {("minor", "policyholder")}, policies)
     check(sorted((one["county"], one["by_guardian"]) for one in policies)
-          == [("东区", office.is_new), ("东区", office.is_new), ("西区", False), ("西区", office.is_new)], policies)
+          == [("东区", True), ("东区", True), ("西区", False), ("西区", True)], policies)
     target = f"/v1/policies?limit=3&holder={urllib.parse.quote(SCHOOL)}"
     page = net.questions.ask(net.profile(OFFICE), target)[0]
     paged = page["policies"] + net.questions.ask(net.profile(OFFICE), f"{target}&after={page['next']}")[0]["policies"]
@@ -206,7 +203,7 @@ def end_early(office, file, policies):
 
 def renew(office, file, clock):
     clock.go_to(datetime.date(2027, 1, 5))
-    next_year = office.write("2028.json", [json.dumps(product_of(2028, office.is_new) | {"from": "2027-12-01"})])
+    next_year = office.write("2028.json", [json.dumps(product_of(2028) | {"from": "2027-12-01"})])
     office.net.cli("insurer-a-adjuster", "product", "publish", next_year, "--product", office.product, "--version-number", 2)
     early = office.take(file, "--again", days=["--from", "2027-12-15", "--to", "2028-12-14"])
     check([line["code"] for line in early["lines"][2:5]] == ["overlaps"] * 3, f"no day is covered twice: {early}")
@@ -238,12 +235,12 @@ def upload(office):
     lines = ["姓名;证件号码;缴费方式;缴费人证件号", f"司马甲;{payer};个人账户;", f"司马乙;{number(19720202, 2)};微信;", "司马丙;不详;;"]
     body = {"file_base64": base64.b64encode("\n".join(lines).encode()).decode(), "product": office.product, "from": YEAR[1], "to": YEAR[3]}
     before = len(office.listed())
-    for is_check, wanted, written in ((True, "-iir", 0), (False, "-pir", 2)) if office.is_new else ((True, "-rir", 0), (False, "-rir", 1)):
+    for is_check, wanted, written in ((True, "-iir", 0), (False, "-pir", 2)):
         _, answer = office.net.post(OFFICE, "/v1/policies/import", body | {"check": is_check})
         check(letters(answer) == wanted and len(office.listed()) == before + written, f"an upload: {answer}")
         check(answer["lines"][3]["cells"][0] == "司马丙" and base64.b64decode(answer["refused_base64"])[:2] == b"PK", f"its cells: {answer}")
     waiting = office.listed("--state", "pending")
-    check([one["waits_since_ms"] > 0 for one in waiting] == [True] * office.is_new, f"one waits for its premium: {waiting}")
+    check([one["waits_since_ms"] > 0 for one in waiting] == [True], f"one waits for its premium: {waiting}")
     _, answer = office.net.post(OFFICE, "/v1/policies/import", body | {"check": True, "rows": "C=微信"})
     check(letters(answer) == "--i-" and answer["left_out"] == ["lines 2, 4 (by column C)"], f"chosen rows: {answer}")
     _, answer = office.net.post(OFFICE, "/v1/policies/import", body | {"file_base64": base64.b64encode((lines[0] + "\n" * 10_002).encode()).decode()})
@@ -262,7 +259,7 @@ def upload(office):
 
 
 def interrupt(office, persons):
-    net, product = office.net, office.net.publish(product_of(2027, office.is_new) | {"payer_rank": 20})
+    net, product = office.net, office.net.publish(product_of(2027) | {"payer_rank": 20})
     first = datetime.date(1950, 1, 1)
     file = office.write("city.csv", ["姓名,身份证号", *(f"诸葛{i},{number(f'{first + datetime.timedelta(i // 900):%Y%m%d}', 100 + i % 900)}" for i in range(persons))])
     office.agree(file)
@@ -304,10 +301,9 @@ def check_privacy(office):
 
 def test(make, options):
     samples = pathlib.Path(options.data) / "enrolment"
-    has_samples = not options.old_chain and samples.is_dir()
+    has_samples = samples.is_dir()
     with calendar(options, datetime.date(2026, 12, 22)) as clock, tempfile.TemporaryDirectory() as folder:
-        if not options.old_chain:
-            check_workbooks(options, pathlib.Path(folder))
+        check_workbooks(options, pathlib.Path(folder))
         if has_samples:
             check_samples(options, pathlib.Path(folder), samples)
         net = make()
@@ -319,8 +315,7 @@ def test(make, options):
         if has_samples:
             import_samples(office, samples)
         interrupt(office, options.persons)
-        if office.is_new:
-            end_early(office, file, policies)
+        end_early(office, file, policies)
         renew(office, file, clock)
         net.stop()
         check_privacy(office)

@@ -149,7 +149,7 @@ def archives(ask, net):
     file = sorted(directory.glob("*.blk"))[0]
     ask("", "archive", "list", directory)
     ask("", "archive", "verify", file, "--genesis", net.genesis)
-    ask("", "archive", "show", file, "--height", "3")
+    network.check(any(ask("", "archive", "show", file, "--height", height)["operations"] for height in range(1, 21)), "no block has an operation")
 
 
 def newer_desk(ask, net):
@@ -312,6 +312,7 @@ def collect(net, cli):
     archives(ask, net)
     net.processes["bureau"].terminate()
     network.check(net.processes.pop("bureau").wait(timeout=30) == 0, "the bureau's node stops")
+    network.wait_for("a warning", 30, lambda: ask("hospital-a-compliance", "node", "status")["warnings"])
     ask("", "audit", "verify-node", "--config", net.directory / "nodes" / "bureau" / "node.toml", "--checkpoint",
         net.root / "checkpoint.json")
     return ask.found
@@ -354,24 +355,21 @@ def routes(net):
     return sorted(f"{one['method']} {one['path']}" for one in json.loads(json.loads(asked.stdout)["body"])["routes"])
 
 
-# By release: the protocol version whose networks it makes, and what collects the fields of its answers.
-RELEASES = {"90ad32a": (1, collect), "91201db": (2, collect_newer), "b37aa018": (3, collect_version3), "version4": (4, collect_version4)}
+# By release: what collects the fields of its answers.
+RELEASES = {"90ad32a": collect, "91201db": collect_newer, "b37aa018": collect_version3, "version4": collect_version4}
 
 
 def record(make, commit, programs):
     """Writes what released programs answer."""
-    version, collected = RELEASES[commit]
-    net = make(options=network.old_chain(version))
+    net = make()
     for node in network.NODES:
         net.own_programs[node] = programs / "baoliand"
-    if commit == "90ad32a":
-        net.seal_for_old_programs(*network.NODES, *[file.stem for file in (net.directory / "profiles").glob("*.keystore")])
     file = RECORDS / f"{commit}.json"
     known = json.loads(file.read_text(encoding="utf-8")) if file.exists() else {"commands": {}}
     known["commands"] |= command_options.commands(programs / "baolian") | command_options.commands(programs / "baoliand")
     if (programs / "baolian-bench").exists():
         known["commands"] |= command_options.commands(programs / "baolian-bench")
-    known["fields"] = collected(net, programs / "baolian")
+    known["fields"] = RELEASES[commit](net, programs / "baolian")
     known["routes"] = routes(net)
     file.write_text(json.dumps(known, indent=1, sort_keys=True) + "\n", encoding="utf-8")
 
@@ -382,9 +380,9 @@ def test(make, options):
         return record(make, commit, pathlib.Path(programs))
     lost = command_options.lost_in([options.cli, options.node, pathlib.Path(options.cli).parent / "baolian-bench"])
     network.check(not lost, f"programs that use released commands break without: {lost}")
-    for commit, (version, collected) in RELEASES.items():
+    for commit, collected in RELEASES.items():
         then = json.loads((RECORDS / f"{commit}.json").read_text(encoding="utf-8"))
-        net = make(options=network.old_chain(version))
+        net = make()
         check_configuration(net)
         check_removed_names(net)
         lost = list(missing_fields(then["fields"], collected(net, options.cli)))

@@ -52,7 +52,7 @@ def registration(net):
 def counter(net, claim):
     bills = [net.post(REGISTRAR, "/v1/discharges/check", bundles.stay(number, PERSON, items))[1]["bills"][0]
              for number, items in ((1, ITEMS), (1, ITEMS[:1]), (9, ITEMS[:1]))]
-    check([one["report"] for one in bills] == ["repeated", "correction" if net.protocol_version >= 3 else "too_late", "new"], f"checked: {bills}")
+    check([one["report"] for one in bills] == ["repeated", "correction", "new"], f"checked: {bills}")
     unsplit = bundles.stay(9, PERSON, ITEMS)
     bundles.resources(unsplit, "Claim")[0].pop("extension")
     check(bills[0]["has_payment_split"] and not net.post(REGISTRAR, "/v1/discharges/check", unsplit)[1]["bills"][0]["has_payment_split"],
@@ -93,32 +93,8 @@ def own_data_only(phone, other, claim, payable):
     check(phone.rows("claims")[0]["state"] == "in_review", "the person asked for a review")
 
 
-def corrections(net, phone, other, paid):
-    unclear = [("drug", 500.0, None)]
-    waiting = claim_in(net, ("opened", "waiting_paper"), 3, unclear)
-    check(len(phone.rows("claims")) == 2, "both claims before the corrections")
-    check(report(net, 3, OTHER, unclear)["corrected"], "corrected in time")
-    check(report(net, 1, OTHER, ITEMS)["code"] == "payable_already_decided", "corrected too late")
-    check(phone.rows("claims") == phone.rows("accesses") == phone.rows("reminders") == [], "the hospital knows whose they are")
-    check("corrected_stays" in str(phone.ask("accesses")["left_out"]), "the list says that it leaves accesses out")
-    (moved,) = other.rows("claims")
-    other.write(other.ask(f"claims/{moved['claim']}/withdraw", {})["to_sign"])
-    check(net.cli(REGISTRAR, "stay", "list", "--number", "ZY-DEMO-00003")["stays"][0]["withdrawn_from"], "the stay shows the withdrawal")
-    for claim in (paid, waiting):
-        refused(phone.send(f"/v1/my/claims/{claim}/letter", {}), 404)
-        refused(other.send(f"/v1/my/claims/{claim}/letter", {}), 404)
-    second = Phone(net, OFFICER).admit(PERSON).register()
-    (doubt,) = second.rows("claims")
-    check(doubt["in_doubt"] and "reporter_name" not in doubt and second.rows("accesses") == [], f"the bureau does not: {doubt}")
-    net.follow("insurer-a")
-    refused(second.send(f"/v1/my/claims/{paid}/letter", {}), 403)
-    net.follow("hospital-a")
-    refused(phone.send("/v1/my/status"), 401)
-    return second
-
-
-def reversals(net, _phone, other, paid):
-    """Since protocol version 3 the wrong person keeps a reversed claim, and the right one gets another."""
+def reversals(net, other, paid):
+    """The wrong person keeps a reversed claim, and the right one gets another."""
     unclear = [("drug", 500.0, None)]
     wrong = claim_in(net, ("opened", "waiting_paper"), 3, unclear)
     check(report(net, 3, OTHER, unclear)["corrected"], "the stay is given to the right person")
@@ -169,9 +145,7 @@ def new_consent(net, policy):
     check(own["policy"] == policy and own["has_consent"] and own["liabilities"] and "offer" not in own, f"the own policy: {own}")
     check(stranger.rows("policies") == [], "no policy of another person")
     give = f"policies/{policy}/consent"
-    refused(phone.send(f"/v1/my/{give}", {}), 409 if net.protocol_version >= 3 else 403)
-    if net.protocol_version < 3:
-        return
+    refused(phone.send(f"/v1/my/{give}", {}), 409)
     revoke_all(phone)
     check(not phone.rows("policies")[0]["has_consent"] and not report(net, 4, REVOKER, ITEMS)["claims"], "the stay waits")
     refused(stranger.send(f"/v1/my/{give}", {}), 404)
@@ -212,11 +186,10 @@ def test(make, _options):
     phone, other = registration(net), Phone(net, REGISTRAR).admit(OTHER).register()
     claim = claim_in(net, ("paid", "closed"), 1, ITEMS)
     own_data_only(phone, other, claim, counter(net, claim))
-    removal(net, (reversals if net.protocol_version >= 3 else corrections)(net, phone, other, claim), other)
+    removal(net, reversals(net, other, claim), other)
     key_in_a_file(net)
     new_consent(net, policies[2])
-    if net.protocol_version >= 3:
-        city_portal.test(net)
+    city_portal.test(net)
     cut_off(net)
 
 

@@ -129,14 +129,10 @@ def hospital_tries(desk):
         network.check("consent" not in given, f"{purpose}: {given}")
     key = new_key(net, "hospital")
     register = ["consent", "register-key", "--person", stranger, "--form", "made-up", *key]
-    if net.protocol_version == 1:  # hospitals have no attestor there: the bureau's is asked
-        refused = net.cli("hospital-b-registrar", *register, fine=(3,))
-        network.check("no evidence" in refused["message"], f"a key of its own making: {refused}")
-    else:
-        net.cli("hospital-b-registrar", *register)
-        given = net.cli("hospital-b-doctor", "consent", "give", "--person", stranger, "--grantee", desk.hospital,
-                        "--purpose", "TREAT", "--class", "document", *key, fine=(3,))
-        network.check("attestor_is_grantee" in given["code"] + given["message"], f"a key of its own making: {given}")
+    net.cli("hospital-b-registrar", *register)
+    given = net.cli("hospital-b-doctor", "consent", "give", "--person", stranger, "--grantee", desk.hospital,
+                    "--purpose", "TREAT", "--class", "document", *key, fine=(3,))
+    network.check("attestor_is_grantee" in given["code"] + given["message"], f"a key of its own making: {given}")
     network.check(desk.effective(stranger) == [], f"effective: {desk.effective(stranger)}")
     read = net.cli("hospital-b-doctor", "record", "read", record, "--request", fine=(0, 3))
     network.check(read["outcome"] == "denied", f"the record was read: {read}")
@@ -235,8 +231,6 @@ def codes_work(desk):
     more = desk.file(desk.code(other, "--level", "2"), "code.txt")
     beyond = net.cli("insurer-a-adjuster", *give[:-1], more, fine=(3,))
     network.check("agreed to less" in beyond["message"], f"more than agreed: {beyond}")
-    if net.protocol_version == 1:
-        return  # hospitals have no attestor there
     # A hospital's counter gives out codes as well, for others than itself.
     number = person(12)
     code = desk.code(number, profile="hospital-b-registrar")
@@ -306,9 +300,6 @@ def keys_work(desk):
     desk.filed(number, "the person's own key")
     network.check(net.cli("bureau-officer", "consent", "keys")["keys"] == [], "every key has evidence")
     listed = net.cli("bureau-officer", "consent", "keys", "--all")["keys"]
-    if net.protocol_version == 1:
-        network.check(listed == [], f"only the bureau vouches for keys: {listed}")
-        return
     network.check(len(listed) == 1, f"the hospital vouched for one: {listed}")
     net.cli("bureau-officer", "consent", "remove-key", listed[0]["key"], "--form", "纸质-0071")
     network.check(net.cli("bureau-officer", "consent", "keys", "--all")["keys"] == [], "it was removed")
@@ -341,19 +332,13 @@ def past_cover_needs_an_officer(desk):
     network.check(number not in file.read_text(), "the number stands in the file")
     net.cli("insurer-a-adjuster", "policy", "send", file, fine=(2,))
     net.cli("insurer-a-adjuster", "policy", "approve", file, fine=(3,))
-    if desk.net.protocol_version == 1:  # there the signature gives effect to the consent too
-        refused = net.cli("bureau-officer", "policy", "approve", file, fine=(3,))
-        network.check("no evidence" in refused["message"], f"approved without evidence: {refused}")
-        net.cli("bureau-officer", "consent", "agreed", desk.file(number, "agreed.txt"), "--grantee", desk.insurer,
-                "--to", CONSENT_TO)
     twice = net.root / "past-again.json"  # by a colleague, before the first one is sent
     net.cli("insurer-a-adjuster", "policy", "enrol-past", *cover, "--output", twice)
     net.cli("bureau-officer", "policy", "approve", twice)
     approved = net.cli("bureau-officer", "policy", "approve", file)
     network.check([line["person"] for line in approved["lines"]] == [number], f"whom he signs for: {approved}")
     sent = net.cli("insurer-a-adjuster", "policy", "send", file)
-    expected = ["confirmed"] if desk.net.protocol_version == 1 else ["no_evidence"]
-    network.check(len(sent["policies"]) == 1 and desk.states(sent) == expected, f"sent: {sent}")
+    network.check(len(sent["policies"]) == 1 and desk.states(sent) == ["no_evidence"], f"sent: {sent}")
     refused = net.cli("insurer-a-adjuster", "policy", "send", twice, fine=(1, 2, 3))
     network.check("Nobody was enrolled" in refused["message"], f"each stay would be paid twice: {refused}")
 

@@ -59,13 +59,12 @@ def test(make, options):
 
     # The person signs at hospital A's counter, which is not the one that will read.
     net.cli("hospital-a-registrar", "consent", "register-key", "--person", PERSON, "--form", "counter-1", *own)
-    signer = "person_key" if net.protocol_version < 3 else "attestor"  # on the evidence of the key
     given = net.cli("hospital-b-doctor", *give, *own)
-    network.check(given["attestation"] == signer, f"attestation: {given}")
+    network.check(given["attestation"] == "attestor", f"attested on the evidence of the key: {given}")
     network.check(read(net, record)["outcome"] == "granted", "the person consented himself")
 
     log = net.cli("bureau-compliance", "consent", "list", "--person", PERSON)
-    network.check([c["attestation"] for c in log["consents"]] == [signer], f"listed: {log}")
+    network.check([c["attestation"] for c in log["consents"]] == ["attestor"], f"listed: {log}")
     refused = net.cli("hospital-b-doctor", "consent", "revoke", given["consent"], *stranger, fine=(3,))
     network.check("person_key" in refused["message"] + refused["code"], f"another's key revoked: {refused}")
     net.cli("hospital-b-doctor", "consent", "revoke", given["consent"], *own)
@@ -73,8 +72,7 @@ def test(make, options):
     staff = net.cli("hospital-b-compliance", "audit", "staff")["entries"]
     refused = [one["action"] for one in staff if one["evidence"].startswith("REFUSED")]
     network.check(refused == ["consent give", "consent revoke"], f"the staff log says what was refused: {staff}")
-    if net.protocol_version >= 3:
-        check_wrong_key_stays_off_the_chain(net)
+    check_wrong_key_stays_off_the_chain(net)
     net.equal_roots()
 
 

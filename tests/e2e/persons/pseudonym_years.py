@@ -1,5 +1,5 @@
-"""A network of protocol version 2 gets version 3 and evaluators under load. Then the clock goes through the life of the keys: their
-first day, a new year, the replacement of an evaluator, the end of the old keys, and destruction."""
+"""A stored network of protocol version 2 gets evaluators, and works under its old keys for the rest of that day. Then the clock goes
+through the life of the keys: their first day, a new year, the replacement of an evaluator, the end of the old keys, and destruction."""
 
 import datetime
 import json
@@ -11,25 +11,12 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 from support import evaluators as steps
 from support import insured_stays
 from support import network
-from support import shifted_clock
+from support import stored_networks
 from support.network import bundles, check, wait_for
 
 LI, WANG, ZHAO = "999999198001010018", "999999198504040044", "999999197003030038"
 STRANGER, SUN = "999999197003030011", "999999197203090035"
 DAY = datetime.timedelta(days=1)
-
-
-def change_under_load(net):
-    load = net.load("--clients", 2, "--seconds", 600)
-    try:
-        wait_for("readings before the change", 60, lambda: net.count() >= 20)
-        steps.change_to_version3(net)
-        before = net.count()
-        wait_for("readings after the change", 60, lambda: net.count() >= before + 20)
-    finally:
-        load.terminate()
-        load.wait()
-    net.check_receipts()
 
 
 def check_duplicates(net, stay, other):
@@ -61,7 +48,7 @@ def check_consents(net, old_record):
     stranger = steps.put_record(net, ZHAO)["record"]
     check(steps.request(net, old_record) == "denied", "no consent yet")
     consent = steps.consent_to_hospital(net, LI)
-    check(steps.request(net, old_record) == "granted", "a consent of today opens a record from before the change")
+    check(steps.request(net, old_record) == "granted", "a consent of today opens a record under the old keys")
     check(steps.request(net, stranger) == "denied", "and none of another person")
     forced = json.loads(net.run(net.programs.load, "--request", net.profile("hospital-b-doctor"), stranger, consent).stdout)
     check(forced["status"] == "applied", f"validators cannot tell: {forced}")
@@ -87,8 +74,8 @@ def check_revocation_ahead(net, product, new_year):
 
 
 def check_new_year(net, product, consent):
-    steps.pay(net, 4, WANG, "hospital-b")
-    check_duplicates(net, 2, 11)
+    steps.pay(net, 104, WANG, "hospital-b")
+    check_duplicates(net, 102, 111)
     twice = enrol(net, product, WANG, fine=None)
     check("have a policy of this product" in twice.get("message", ""), f"a policy under last year's keys is found: {twice}")
     renewed = enrol(net, net.cli("insurer-a-adjuster", "product", "register", *bundles.cover())["product"], ZHAO)
@@ -121,7 +108,7 @@ def replace_evaluator(net, clock):
     steps.go_to(clock, bundles.today() + DAY)
     check(steps.key_states(net) == ["earlier", "earlier", "in_use"], f"new keys at once: {steps.key_states(net)}")
     steps.stop(net, "hospital-a")
-    steps.pay(net, 5, LI, "hospital-b")
+    steps.pay(net, 105, LI, "hospital-b")
     check(len(steps.accessed_records(net, WANG)) == 2, "the new evaluator has the parts of earlier years")
     net.start("hospital-a")
     net.equal_roots()
@@ -163,37 +150,36 @@ def end_keys(net, clock):
     check(forget_old(net, "hospital-b") == {"removed": 5}, "then they go")
     check("keeps the old keys" in forget_old(net, "bureau")["message"], "but not at the bureau")
     net.start("hospital-b")
-    check(insured_stays.report(net, 1, WANG, steps.BILL, hospital="hospital-b")["outcome"] == "unfiled", "the hospital works without them")
-    check_invoice_is_taken(net, 1, 12)  # although hospital B has just reported it under the new key
+    check(insured_stays.report(net, 101, WANG, steps.BILL, hospital="hospital-b")["outcome"] == "unfiled", "the hospital works without them")
+    check_invoice_is_taken(net, 101, 112)  # although hospital B has just reported it under the new key
     wait_for("keys are destroyed", 60, lambda: steps.key_states(net, "hospital-b")[:2] == ["destroyed"] * 2)
-    left_out = {one["what"] for one in net.cli("hospital-b-registrar", "audit", "person", "--number", LI)["left_out"]}
+    left_out = {one["what"] for one in net.cli("hospital-b-registrar", "audit", "person", "--number", WANG)["left_out"]}
     check({"visits_under_old_keys", "visits_under_destroyed_keys"} <= left_out, f"a list says what it lacks: {left_out}")
 
 
 def test(make, _options):
+    net = make()
+    _, clock = stored_networks.return_to(net, stored_networks.GOLDEN / "release-91201db")
     year = bundles.today().year + 1
-    first = make()
-    clock = shifted_clock.install(first.programs, first.root)
     steps.go_to(clock, datetime.date(year, 12, 20))
-    net = make(options=network.old_chain(2))
-    net.start()
+    stored_networks.start(net)
+    stored_networks.upgrade(net)
     product = insured_stays.publish(net, "full-indemnity")
     net.enrol([LI], product=product)
-    steps.pay(net, 1, LI)
+    steps.pay(net, 101, LI)
     old_record = steps.put_record(net, LI)["record"]
     report_without_code(net, 20, STRANGER, "hospital-b")
-    change_under_load(net)
     steps.wait_for_keys(net, 2)
     steps.vote(net, "--parameter", "pseudonym_key_years=4")
 
     steps.go_to(clock, bundles.today() + DAY)
-    check_duplicates(net, 1, 10)
+    check_duplicates(net, 101, 110)
     codes = [report_without_code(net, stay, STRANGER) for stay in (21, 22)]
     check(codes == ["", "invoice_already_reported"], f"another hospital's equal number blocks nothing, and hides nothing: {codes}")
-    steps.pay(net, 2, LI)
+    steps.pay(net, 102, LI)
     revoked = net.enrol([WANG, ZHAO], product=product)[1]
     net.cli("bureau-officer", "consent", "revoke", revoked, "--form", "form-2")
-    steps.pay(net, 3, WANG)
+    steps.pay(net, 103, WANG)
     check_revocation_ahead(net, product, datetime.date(year + 1, 1, 1))
     consent = check_consents(net, old_record)
 

@@ -546,20 +546,6 @@ def one_entry_for_a_decision(world):
     world.net.start("hospital-a")
 
 
-def version_1(make):
-    """A chain of 90ad32a's rules: a refused reading is a rejection."""
-    net = make(options=network.old_chain(1))
-    net.start("hospital-a", "hospital-b", "insurer-a", "insurer-b")
-    file = net.root / "document.txt"
-    file.write_text("出院小结\n第二行\n", encoding="utf-8")
-    record = net.cli(DOCTOR, "record", "put", file, "--person", PERSON)["record"]
-    network.check(net.cli(DOCTOR, "record", "read", record)["outcome"] == "read", "a doctor reads his own hospital's record")
-    status, answer = net.post(DOCTOR, f"/v1/records/{record}/read", {"purpose": "HPAYMT"})
-    network.check((status, answer["code"]) == (409, "originator_role"), f"version 1: {status} {answer}")
-    status, answer = net.post("hospital-a-system", f"/v1/records/{record}/read", {"purpose": "TREAT"})
-    network.check((status, answer["code"]) == (403, "not_authorized"), f"version 1: {status} {answer}")
-
-
 def further_consent(net):
     """An older consent to less does not stand in the way of one that covers the record."""
     person = "999999199005050058"
@@ -598,7 +584,6 @@ def test(make, _):
     every_route(world)
     person_instead_of_program(world)
     one_entry_for_a_decision(world)
-    version_1(make)
 
 
 network.main(test)

@@ -1,6 +1,6 @@
 """A validator whose data directory was removed, or restored from a backup, may have forgotten votes: its peers ignore its
-votes. It says so in its log and in `node status`, the peers name it, and it serves its institution as an observer. Peers that
-run the program of commit 90ad32a refuse the connection. A node with another genesis is told to compare the files."""
+votes. It says so in its log and in `node status`, the peers name it, and it serves its institution as an observer.
+A node with another genesis is told to compare the files."""
 
 import json
 import pathlib
@@ -49,17 +49,6 @@ def is_not_counted(net):
     net.start("insurer-b")
 
 
-def join_in_vain(net):
-    """Peers that run 90ad32a refuse the connection, so the node never gets a block."""
-    net.start(LOST)
-
-    def refused():
-        status = net.status(LOST, quiet=True) or NONE  # it opens its store again, as one that does not vote
-        return any("refused by" in text for text in status["warnings"]) and status
-
-    network.check(network.wait_for("it says that it is refused", 60, refused, every=0.5)["certified_height"] == 0, "it has no blocks")
-
-
 def serves_without_vote(net, how):
     """Its institution goes on: it has all blocks, and its staff can write."""
     network.wait_for(f"{how}: it does not vote", 60,
@@ -96,19 +85,6 @@ def run_other_genesis(net):
     config.write_text(good, encoding="utf-8")
 
 
-def refused_by_old_programs(make, archive):
-    net = make(options=network.old_chain(1))
-    net.seal_for_old_programs(*network.NODES)
-    net.run("tar", "--zstd", "-xf", archive, "-C", net.root)
-    for node in network.NODES:
-        if node != LOST:
-            net.own_programs[node] = str(net.root / "baoliand")
-    net.start()
-    net.kill(LOST)
-    shutil.rmtree(net.data(LOST))
-    join_in_vain(net)
-
-
 def others_keep_votes(make):
     """Two of four lose their disks: the other two must not give up their votes. So the chain works when the disks are back."""
     net = make()
@@ -134,7 +110,7 @@ def others_keep_votes(make):
     net.stop()
 
 
-def test(make, options):
+def test(make, _options):
     net = make()
     net.start()
     net.wait_confirmed()
@@ -174,10 +150,6 @@ def test(make, options):
     run_other_genesis(net)
     net.stop()
     others_keep_votes(make)
-
-    archive = pathlib.Path(options.data) / "release-90ad32a" / "programs.tar.zst"
-    if network.old_programs_run(archive):
-        refused_by_old_programs(make, archive)
 
 
 network.main(test)

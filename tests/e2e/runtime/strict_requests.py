@@ -1,6 +1,5 @@
 """Requests that say something else than the node understands are refused, and the error names the field; a request id
-stands for one request. Whatever the command line of commit 90ad32a sends is accepted. Texts of other systems cannot
-write to a terminal."""
+stands for one request. Texts of other systems cannot write to a terminal."""
 
 import base64
 import http.client
@@ -159,52 +158,6 @@ def bind_signed_requests(net):
     network.check("request_conflict" in refused["message"], f"another grantee: {refused}")
 
 
-def accept_old_programs(net, data, record):
-    """Every command of the released command line that asks a node."""
-    done = subprocess.run(["tar", "--zstd", "-xf", str(data / "programs.tar.zst"), "-C", str(net.root)], check=False)
-    network.check(done.returncode == 0, "the released programs cannot be unpacked")
-    old = next(path for path in net.root.rglob("baolian") if path.is_file())
-    text = net.root / "old.txt"
-    text.write_text("document", encoding="utf-8")
-    stay = net.root / "old-stay.json"
-    stay.write_text(json.dumps(bundles.as_of_today(bundles.stay(7, PATIENT, [("surgery", 901.0, "A")]))), encoding="utf-8")
-
-    net.seal_for_old_programs(OFFICER, DOCTOR, "hospital-b-doctor", "hospital-a-registrar", COMPLIANCE,
-                              "insurer-a-compliance", "insurer-a-adjuster")
-
-    def run(profile, *arguments, fine=(0,)):
-        done = net.run(old, "--profile", net.profile(profile), "--json", *arguments, fine=fine)
-        return json.loads(done.stdout)
-
-    grantee, insurer = net.institution("hospital-b"), net.institution("insurer-a")
-    cover = bundles.cover()
-    product = run("insurer-a-adjuster", "product", "register", *cover)["product"]
-    run("insurer-a-adjuster", "policy", "enrol", "--product", product, "--person", PATIENT, *cover)
-    consent = run(OFFICER, "consent", "give", "--person", PERSON, "--grantee", grantee, "--purpose", "TREAT", "--class",
-                  "document", "--level", "3", "--form", "2")["consent"]
-    run(OFFICER, "consent", "list", "--person", PERSON)
-    run(OFFICER, "consent", "form", consent)
-    run(OFFICER, "consent", "revoke", consent, "--form", "3")
-    own = run(DOCTOR, "record", "put", "--person", PERSON, text)["record"]
-    run(DOCTOR, "record", "read", own)
-    run("hospital-b-doctor", "record", "read", record, "--request", fine=(0, 3))
-    run(DOCTOR, "record", "list")
-    run(COMPLIANCE, "record", "log", own, "--prove", net.root / "old-evidence.json")
-    run("hospital-a-registrar", "discharge", stay)
-    claims = run(COMPLIANCE, "claim", "list")["claims"]
-    run(COMPLIANCE, "claim", "list", "--state", "filed")
-    for claim in claims[:1]:
-        run(COMPLIANCE, "claim", "show", claim["claim"])
-        run(COMPLIANCE, "claim", "timeline", claim["claim"])
-        run("insurer-a-compliance", "claim", "explain", claim["claim"])
-        run("insurer-a-compliance", "audit", "payout", claim["claim"], "--open", fine=(0, 1))
-    run(COMPLIANCE, "audit", "log", "--id", insurer, "--kind", "claims_of_insurer", "--from", "2026-01-01")
-    run(COMPLIANCE, "audit", "checkpoint", "--min-height", "1")
-    run("insurer-a-adjuster", "payment", "list")
-    run(COMPLIANCE, "node", "status")
-    run(COMPLIANCE, "node", "contradictions")
-
-
 def keep_terminals_clean(net):
     """The number of a stay comes from the hospital's system. On a terminal it stays on its line; a file gets every byte."""
     stay = bundles.as_of_today(bundles.stay(8, PATIENT, [("surgery", 900.0, "A")]))
@@ -241,7 +194,7 @@ def keep_terminals_clean(net):
     network.check(out.read_bytes() == content, "a file gets other bytes")
 
 
-def test(make, options):
+def test(make, _options):
     net = make()
     net.start()
     document = {"person": {"value": PERSON}, "content_base64": base64.b64encode(b"text").decode()}
@@ -253,9 +206,6 @@ def test(make, options):
     bind_request_ids(net)
     bind_signed_requests(net)
     keep_terminals_clean(net)
-    data = pathlib.Path(options.data) / "release-90ad32a"
-    if network.old_programs_run(data / "programs.tar.zst"):
-        accept_old_programs(net, data, put["record"])
     net.equal_roots()
 
 

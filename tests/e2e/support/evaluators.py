@@ -1,4 +1,4 @@
-"""Steps that the tests of protocol version 3 share."""
+"""Steps that the tests of pseudonyms and their evaluators share."""
 
 import datetime
 import json
@@ -40,17 +40,6 @@ def wait_for_keys(net, count):
     for node in net.processes:
         network.wait_for(f"{node} knows {count} complete keys", 60,
                          lambda node=node: sum(state != "incomplete" for state in key_states(net, node)) >= count)
-
-
-def change_to_version3(net):
-    network.wait_for("all programs say that they know version 3", 30,
-                     lambda: all((one["protocol_version_max"] or 0) >= 3 for one in net.cli("hospital-a-security", "gov", "nodes")["nodes"]))
-    vote(net, "--protocol-version", 3)
-    for node in net.processes:
-        network.wait_for(f"{node} has version 3", 60,
-                         lambda node=node: net.cli(f"{node}-security", "gov", "nodes")["protocol_version"] == 3)
-    vote(net, "--evaluators", ",".join(net.institution(name) for name in ("bureau", "hospital-a", "hospital-b")))
-    wait_for_keys(net, 1)
 
 
 def go_to(clock, day):

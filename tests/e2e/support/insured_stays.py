@@ -3,7 +3,6 @@
 import json
 import pathlib
 
-from support import network
 from support.network import bundles
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
@@ -48,40 +47,3 @@ def many_stays(persons, first_number=0):
                               .replace('"90000000"', f'"{91000000 + number}"')
                               .replace(json.dumps(bundles.period_of(0)), json.dumps(bundles.period_of(number))))
     return first | {"entry": entries}
-
-
-class OldReport:
-    """A stay that a program of version 0.1.0 reported with the numbers as an export program had padded them. Today's
-    programs report neither the stay nor its invoice a second time, whatever the spelling."""
-
-    def __init__(self, net, hospital, number, person):
-        self.net, self.hospital = net, hospital
-        self.stay = bundles.stay(number, person, [("surgery", 900.0, "A")])
-        padded = self.copy(lambda text: text.ljust(20), lambda text: text + " ")
-        first = self.report("padded", padded, (0,))
-        network.check(first["outcome"] in ("filed", "unfiled"), f"the old program reports the padded numbers: {first}")
-
-    def copy(self, of_stay, of_invoice):
-        out = json.loads(json.dumps(self.stay))
-        for identifier, change in ((bundles.resources(out, "Encounter")[0]["identifier"][0], of_stay),
-                                   (bundles.resources(out, "Claim")[0]["identifier"][1], of_invoice)):
-            identifier["value"] = change(identifier["value"])
-        return out
-
-    def report(self, name, bundle, fine):
-        file = self.net.root / f"{name}.json"
-        file.write_text(json.dumps(bundle, ensure_ascii=False), encoding="utf-8")
-        return self.net.cli(f"{self.hospital}-registrar", "discharge", file, fine=fine)["discharges"][0]
-
-    def check_recognized(self):
-        def same(text):
-            return text
-
-        for name, of_stay, of_invoice, code in (
-                ("plain", same, same, "encounter_already_reported"),
-                ("small", str.lower, same, "encounter_already_reported"),
-                ("wide", lambda text: " " + text.replace("ZY", "ＺＹ"), same, "encounter_already_reported"),
-                ("other-stay", lambda _: "ZY-OTHER-1", same, "invoice_already_reported"),
-                ("other-stay-again", lambda _: "ZY-OTHER-2", lambda text: f"  {text}", "invoice_already_reported")):
-            again = self.report(name, self.copy(of_stay, of_invoice), (3,))
-            network.check(again["code"] == code, f"{name}: the stay was reported already: {again}")

@@ -68,8 +68,6 @@ int main(int argc, char** argv) {
   app.add_flag("--questions", is_asked, "answer the questions on stdin instead");
   std::uint32_t timeout_ms = 5000;
   app.add_option("--timeout-ms", timeout_ms, "with --questions: for each answer");
-  std::vector<std::string> keystores;
-  app.add_option("--seal", keystores, "let programs of 90ad32a open these keystores instead");
   app.add_option("--method", method, "GET instead of POST");
   app.add_option("--target", target, "path of the API");
   app.add_option("--profile", profile, "who posts");
@@ -85,7 +83,6 @@ int main(int argc, char** argv) {
       e2e::answer_questions(timeout_ms);
       return 0;
     }
-    if (!keystores.empty()) return print(e2e::seal_again(keystores));
     if (options.network.empty()) {
       std::fputs("baolian-load: --network is needed\n", stderr);
       return 2;

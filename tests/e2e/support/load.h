@@ -71,9 +71,6 @@ Result<nlohmann::json> send_file(const std::string& profile, const std::string& 
 /// the target of a GET request. Each answer is one line of stdout: {"answer": JSON} or
 /// {"error": text}. A test that asks often needs no new process for each question.
 void answer_questions(std::uint32_t timeout_ms);
-/// Seals keystores of automated tests again, so that programs of 90ad32a can open them: they do not
-/// know the cost `test`. The passphrases are in the files beside them.
-Result<nlohmann::json> seal_again(const std::vector<std::string>& keystores);
 /// Sends all calls of a JSON file, a list of "method", "target" and "body", over one connection.
 Result<nlohmann::json> send_calls(const std::string& profile_path, const std::string& path);
 

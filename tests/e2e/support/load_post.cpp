@@ -1,10 +1,8 @@
 #include <fmt/format.h>
 
-#include <filesystem>
 #include <iostream>
 #include <map>
 
-#include "core/file.h"
 #include "crypto/keystore.h"
 #include "load.h"
 #include "node/runtime/api/api_auth.h"
@@ -102,18 +100,6 @@ void answer_questions(std::uint32_t timeout_ms) {
     fmt::print("{}\n", out.dump());
     std::fflush(stdout);
   }
-}
-
-Result<nlohmann::json> seal_again(const std::vector<std::string>& keystores) {
-  for (const std::string& path : keystores) {
-    std::filesystem::path beside = std::filesystem::path(path).replace_extension(".passphrase");
-    if (!std::filesystem::exists(beside)) beside.replace_filename("passphrase");
-    TRY(const crypto::Secret passphrase, cli::read_passphrase_file(beside.string()));
-    TRY(const crypto::Keystore keystore, crypto::Keystore::load(path, passphrase));
-    TRY(files::remove_file(path));
-    TRY(keystore.save_new(path, passphrase, crypto::Keystore::Cost::interactive));
-  }
-  return nlohmann::json{{"sealed", keystores.size()}};
 }
 
 Result<nlohmann::json> send_file(const std::string& profile_path, const std::string& method,

@@ -49,11 +49,6 @@ def wait_for(what, seconds, probe, every=None):
         time.sleep(min(0.1 + (time.monotonic() - begin) / 10, 0.5) if every is None else every)
 
 
-def old_chain(version):
-    """Options of a network that is founded on an older protocol version, for tests of stored releases and of the upgrade."""
-    return ["--protocol-version", version]
-
-
 class Network:
     def __init__(self, programs, currency="CNY", consensus=None, institutions=(), parameters=(), options=()):
         """`institutions`: as --institution takes them; their short names must then stand in NODES. `parameters`: of the
@@ -74,7 +69,6 @@ class Network:
                  *[part for institution in institutions for part in ("--institution", institution)],
                  *[part for parameter in parameters for part in ("--parameter", parameter)])
         self.genesis = self.directory / "genesis.json"
-        self.protocol_version = json.loads(self.genesis.read_text(encoding="utf-8"))["epoch"]["protocol_version"]
 
     # Processes -------------------------------------------------------------------------------
 
@@ -144,9 +138,9 @@ class Network:
 
     # Programs --------------------------------------------------------------------------------
 
-    def run(self, *command, fine=(0,), timeout=180):
+    def run(self, *command, fine=(0,), timeout=180, cwd=None):
         done = subprocess.run([str(part) for part in command], capture_output=True, text=True,
-                              timeout=timeout)
+                              timeout=timeout, cwd=cwd)
         self.check_exit(done, command, fine)
         return done
 
@@ -158,12 +152,6 @@ class Network:
 
     def profile(self, name):
         return self.directory / "profiles" / f"{name}.json"
-
-    def seal_for_old_programs(self, *names):
-        """Lets programs of 90ad32a open the keystores of these nodes and profiles."""
-        self.run(self.programs.load, "--seal", *[
-            self.directory / "nodes" / name / "node.keystore" if name in NODES else self.profile(name).with_suffix(".keystore")
-            for name in names])
 
     def institution(self, node):
         return json.loads(self.profile(f"{node}-compliance").read_text())["institution"]
@@ -356,17 +344,16 @@ def check_answers(misfits, collected):
     return not found
 
 
-def main(test, **numbers):
-    """Runs test(network factory, options) with the programs of the command line. `numbers`: more options, with their defaults."""
+def main(test, **more):
+    """Runs test(network factory, options) with the programs of the command line. `more`: further options, with their defaults."""
     parser = argparse.ArgumentParser()
-    for name, default in numbers.items():
-        parser.add_argument(f"--{name}", type=int, default=default)
+    for name, default in more.items():
+        parser.add_argument(f"--{name}", type=type(default), default=default)
     parser.add_argument("--node", required=True, help="baoliand")
     parser.add_argument("--cli", required=True, help="baolian")
     parser.add_argument("--load", required=True, help="baolian-load")
     parser.add_argument("--data", default="", help="folder of the shared test data")
     parser.add_argument("--consensus", choices=["pbft", "raft"], default="pbft")
-    parser.add_argument("--old-chain", type=int, metavar="VERSION", help="for tests of what only older protocol versions do")
     parser.add_argument("--keep", action="store_true", help="keep the network's directory")
     options = parser.parse_args()
     networks = []
@@ -375,8 +362,6 @@ def main(test, **numbers):
     os.environ["BAOLIAN_MISFITS"] = misfits.name
 
     def network(**arguments):
-        if options.old_chain:
-            arguments["options"] = [*old_chain(options.old_chain), *arguments.get("options", ())]
         networks.append(Network(options, **arguments))
         return networks[-1]
 

@@ -206,20 +206,22 @@ class Person:
             check(doubts <= {"probable_duplicate", "stays_overlap"}, f"{policy} asks an adjuster: {sorted(doubts)}")
             self.city.net.cli(adjuster, "claim", "review", claim, "--reason", "both stays are real", "--pay-nothing", *anyway, fine=None)
 
-    def unfinished(self) -> list[str]:
-        """What the nodes visibly still owe. On a busy machine, a quiet chain alone does not show that they are done."""
-        claims, away = self.claims(), self.city.paused & set(self.nodes.values())
+    def undecided(self) -> list[str]:
         out = []
-        for policy, stay, payer in claims:
+        for policy, stay, payer in self.claims():
             state = payer["state"]
-            if not away & {self.node(policy), self.stays[stay].reporter} and state != "agreed":
+            if not self.city.paused & {self.node(policy), self.stays[stay].reporter} and state != "agreed":
                 if state == "person_decides":
                     self.accept_overlap(policy, payer["claim"])
                 if state != "waits_for_earlier":
                     out.append(f"{policy} {stay} is {state}")
-        if out or away or self.city.net.protocol_version < 4:
+        return out
+
+    def unfinished(self) -> list[str]:
+        """What the nodes visibly still owe. On a busy machine, a quiet chain alone does not show that they are done."""
+        if (out := self.undecided()) or self.city.paused & set(self.nodes.values()):
             return out
-        right, found = self.case.grants(self.done), {f"{policy} {stay}": granted(payer) for policy, stay, payer in claims}
+        right, found = self.case.grants(self.done), {f"{policy} {stay}": granted(payer) for policy, stay, payer in self.claims()}
         return [f"granted {key} {text(found.get(key, 0))}, right: {text(right.get(key, 0))}" for key in right | found
                 if right.get(key, 0) != found.get(key, 0)] + [f"the split of {name} is not final" for name, one in self.splits.items() if not is_at_rest(one)]
 

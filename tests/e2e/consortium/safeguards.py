@@ -1,5 +1,5 @@
-"""A network changes to protocol version 3 by vote. Then no hospital can block the invoices of another one, employees sign what they
-do for a person, and votes name the evaluators."""
+"""No hospital can block the invoices of another one, employees sign what they do for a person, a silent system raises an alarm, and
+votes name the evaluators."""
 
 import json
 import pathlib
@@ -46,13 +46,13 @@ def proved(net, *question):
 
 
 def double_invoices(net):
-    """The invoice of stay 1 was paid before the change. Returns paid claims of hospital A."""
+    """The invoice of stay 1 is paid. Returns paid claims of hospital A."""
     again = network.bundles.stay(1, STRANGER, ITEMS)
     network.bundles.resources(again, "Encounter")[0]["identifier"][0]["value"] = "ZY-OTHER-1"
     file = net.root / "again.json"
     file.write_text(json.dumps(again))
     refused = net.cli(CLERK, "discharge", file, fine=(3,))["discharges"][0]
-    network.check(refused["code"] == "invoice_already_reported", f"an own invoice of version 2 stays a duplicate: {refused}")
+    network.check(refused["code"] == "invoice_already_reported", f"an own invoice is a duplicate: {refused}")
 
     for number in (2, 3, 4):
         insured_stays.report(net, number, STRANGER, ITEMS, hospital="hospital-b")
@@ -80,9 +80,8 @@ def double_invoices(net):
 
 
 def employees(net, claims):
-    member = json.loads(net.profile(CLERK).read_text())["member"]
-
-    def label_of(done):
+    def label_of(done, employee=CLERK):
+        member = json.loads(net.profile(employee).read_text())["member"]
         facts = proved(net, "operation", "--height", done["height"], "--leaf", done["leaf"])["facts"][0]["facts"]
         return next(one["label"] for one in facts if (one["name"], one["value"]) == ("employee", member))
 
@@ -104,17 +103,17 @@ def employees(net, claims):
     net.cli("hospital-b-registrar", "claim", "withdraw", waiting, "--reference", "R-4")
     listed = net.cli("hospital-a-doctor", "consent", "list", "--person", PERSON)
     network.check(listed["access_height"] > 0, f"a clinician's question is on the chain: {listed}")
-    revoked = net.cli(CLERK, "consent", "revoke", listed["consents"][0]["consent"], "--form", "R-5")
-    network.check(label_of(revoked) == "enforced", "the employee signs a revocation")
+    consent = net.cli("bureau-officer", "consent", "list", "--person", PERSON)["consents"][0]["consent"]
+    revoked = net.cli("bureau-officer", "consent", "revoke", consent, "--form", "R-5")
+    network.check(label_of(revoked, "bureau-officer") == "enforced", "the employee signs a revocation")
 
 
 def evaluators(net):
     a, b, x, bureau = (net.institution(name) for name in ("hospital-a", "hospital-b", "insurer-a", "bureau"))
-    network.check("the evaluators of pseudonyms are" in decide(net, "--evaluators", f"{bureau},{a},{x}"), "voters read what changes")
-    decide(net, "--evaluators", f"hospital-b,{x},bureau")
+    network.check("the evaluators of pseudonyms are" in decide(net, "--evaluators", f"hospital-b,{x},bureau"), "voters read what changes")
     places = [one["institution"] for one in net.cli(AUDITOR, "gov", "nodes")["evaluators"]]
-    network.check(places == [bureau, b, x], f"those who stay keep their places: {places}")
-    refused = net.cli("hospital-a-security", "gov", "propose", "--evaluators", f"{bureau},{b},{a}", fine=(1, 3))
+    network.check(places == [bureau, x, b], f"those who stay keep their places: {places}")
+    refused = net.cli("hospital-a-security", "gov", "propose", "--evaluators", f"{bureau},{x},{a}", fine=(1, 3))
     network.check("evaluators_invalid" in json.dumps(refused), f"hospital A would get the third part: {refused}")
     network.check("new pseudonym keys" in decide(net, "--new-pseudonym-keys"), "a vote asks for new keys")
 
@@ -138,17 +137,11 @@ def silent_system(net, clock):
 
 
 def test(make, _options):
-    net = make(options=network.old_chain(2))
+    net = make()
     clock = shifted_clock.install(net.programs, net.root)
     net.start()
     insured_stays.insure(net, PERSON, insured_stays.publish(net, "full-indemnity"))
     wait(net, claim_of(net, 1), "paid", "closed")
-    early = net.cli("hospital-a-security", "gov", "propose", "--new-pseudonym-keys", fine=(2,))
-    network.check("--protocol-version 3" in early["message"], f"it names the first step: {early}")
-    too_new = net.cli(ADJUSTER, "product", "publish", insured_stays.ROOT / "examples/products/counter-city.json", fine=(1,))
-    network.check("need protocol version 3" in too_new["message"], f"a product of format 3 must wait: {too_new}")
-    network.check("no vote leads back" in decide(net, "--protocol-version", 3), "voters are warned")
-    network.wait_for("version 3 has begun", 60, lambda: net.cli(AUDITOR, "gov", "nodes")["protocol_version"] == 3)
     net.equal_roots()
     employees(net, double_invoices(net))
     silent_system(net, clock)
