@@ -211,7 +211,8 @@ void add_votes(CLI::App& group, Context& context) {
     auto* command = group.add_subcommand(name, what);
     command->add_option("proposal", *id, "its id or the first digits of it")->required();
     if (how == Vote::approve) {
-      command->add_flag("--confirm", *confirm, "also if the network would stand still");
+      command->add_flag("--confirm", *confirm,
+                        "also if the network would stand still, or a node may not follow");
     }
     command->footer(fmt::format(
         "Example:\n  baolian --profile profiles/hospital-a-security.json gov {} 3f2a91", name));
@@ -264,12 +265,13 @@ void add_governance_commands(CLI::App& app, Context& context) {
   auto* command = group->add_subcommand(
       "propose", "Propose changes, as security administrator; this is also your vote for them");
   auto options = add_proposal_options(*command);
-  const auto confirm = add_switch(*command, "--confirm", "also if the network would stand still");
+  const auto confirm = add_switch(
+      *command, "--confirm", "also if the network would stand still, or a node may not follow");
   on_run(*command, context,
          [&context, options, confirm] { return propose(context, *options, *confirm); });
   add_votes(*group, context);
   add_node_renewal(*group, context);
-  add_version_switch(*group, context);
+  add_upgrade_command(*group, context);
   add_network_card(app, context);
 }
 

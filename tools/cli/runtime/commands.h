@@ -57,8 +57,8 @@ void add_genesis_commands(CLI::App& app, Context& context);
 void add_governance_commands(CLI::App& app, Context& context);
 /// `gov renew-node`: a new consensus and TLS key, which the other institutions must accept.
 void add_node_renewal(CLI::App& governance_group, Context& context);
-/// `gov upgrade`: raises the protocol version of a chain of version 1, which has no votes yet.
-void add_version_switch(CLI::App& governance_group, Context& context);
+/// `gov upgrade`: the votes that lead from an old protocol version to version 4.
+void add_upgrade_command(CLI::App& governance_group, Context& context);
 /// `member`: persons and programs of the own institution.
 void add_member_commands(CLI::App& app, Context& context);
 /// `member renew-programs`: new keys of gateway, agent, vault and attestor.

@@ -89,31 +89,29 @@ Result<void> check_harmless(const InstitutionId& voter, const contracts::Governa
   return check_with_own_votes(voter, changes, view);
 }
 
-/// Releases up to 0.3 go on with their own rules, and sign other results. The voter may confirm,
-/// because a single node must not be able to prevent the change.
-std::optional<Objection> objection_to_version(const contracts::GovernanceChanges& changes,
-                                              const GovernanceView& view) {
-  std::string names;
-  for (const json& row : view.answer.value("nodes", json::array())) {
-    if (row.value("protocol_version_max", 0) < changes.protocol_version)
-      names += (names.empty() ? "" : ", ") + text_at(row, "institution_name");
-  }
-  // Released scripts vote on earlier versions without a confirmation.
-  if (names.empty() || changes.protocol_version < 4) return std::nullopt;
-  return Objection{
-      words("these nodes have not reported a program with this protocol version: {}. "
-            "An older program computes other results: its node must then be rebuilt, "
-            "and several such validators stop the chain. Upgrade and connect them first",
-            "以下机构的节点尚未报告支持该协议版本：{}。旧程序会算出不同结果，"
-            "届时须重建节点；多个验证节点如此将导致全网停止。请先升级并连通这些节点",
-            names),
-      /*may_confirm=*/true};
-}
-
 }  // namespace
 
 Result<contracts::GovernanceChanges> changes_of(const json& proposal) {
   return ledger::from_json_form<contracts::GovernanceChanges>(proposal.at("changes"));
+}
+
+/// Releases up to 0.3 go on with their own rules, and sign other results. The voter may confirm,
+/// because a single node must not be able to prevent the change.
+std::optional<Objection> objection_to_version(std::uint16_t version, const GovernanceView& view) {
+  std::string names;
+  for (const json& row : view.answer.value("nodes", json::array())) {
+    if (row.value("protocol_version_max", 0) < version)
+      names += (names.empty() ? "" : ", ") + text_at(row, "institution_name");
+  }
+  if (names.empty()) return std::nullopt;
+  return Objection{
+      words("these nodes are away, or have not reported a program with protocol version {}: {}. "
+            "An older program computes other results: its node must then be rebuilt, "
+            "and several such validators stop the chain. Upgrade and connect them first",
+            "以下机构的节点未连接，或尚未报告支持第 {} 版协议：{}。旧程序会算出不同结果，"
+            "届时须重建节点；多个验证节点如此将导致全网停止。请先升级并连通这些节点",
+            version, names),
+      /*may_confirm=*/true};
 }
 
 std::optional<Objection> objection_to_vote(const InstitutionId& voter,
@@ -126,7 +124,7 @@ std::optional<Objection> objection_to_vote(const InstitutionId& voter,
     return Objection{{"after this change no institution could vote any more, also not to undo it",
                       "变更后将没有任何机构能够表决，也无法撤销此变更"}};
   }
-  if (auto objection = objection_to_version(changes, view)) return objection;
+  if (auto objection = objection_to_version(changes.protocol_version, view)) return objection;
   const Strength strength = strength_of(changes, view);
   if (!strength.loses_quorum()) return std::nullopt;
   return Objection{words("after this change {} of {} validators would be connected: the network "

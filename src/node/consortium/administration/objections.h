@@ -10,6 +10,9 @@ namespace baolian::node {
 /// `proposal`: a row of GET /v1/governance.
 Result<contracts::GovernanceChanges> changes_of(const nlohmann::json& proposal);
 
+/// Names the nodes that are away, or whose program lacks this protocol version.
+std::optional<Objection> objection_to_version(std::uint16_t version, const GovernanceView& view);
+
 /// Against harmful changes, and those after which the connected validators could not go on.
 std::optional<Objection> objection_to_vote(const InstitutionId& voter,
                                            const contracts::GovernanceChanges& changes,

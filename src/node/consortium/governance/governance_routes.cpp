@@ -217,6 +217,8 @@ Result<std::string> overview(const Services& services, const Connected& connecte
               {"institutions", institutions_json(services)},
               {"parameters", parameters_json(epoch)},
               {"evaluators", evaluators_json(services.state())},
+              {"attestor_kinds",
+               api::enum_list(contracts::attestor_kinds(services.genesis, services.state()))},
               {"proposals", json::array()},
               {"voters", json::array()},
               {"approvals_needed", 0}};
@@ -293,7 +295,8 @@ std::vector<ApiRoute> governance_routes(const Services& services, Connected conn
            "parameters:[Parameter={id:int name value:int default:int}] proposals:[{proposal by "
            "by_name reason outcome expired_because proposed_ms:int expires_ms:int approvals:[text] "
            "rejections:[text] changes:object pseudonyms:{evaluators:[text] new_keys:bool}}] "
-           "evaluators:[{institution name}] proposals_left_out:int voters:[text] "
+           "evaluators:[{institution name}] attestor_kinds:[text] proposals_left_out:int "
+           "voters:[text] "
            "approvals_needed:int next_epoch_height?:int next_parameters?:[Parameter]",
        .handler = [&services, connected](const ApiCall&) { return overview(services, connected); }},
       {.method = "GET",
