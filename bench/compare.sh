@@ -12,7 +12,7 @@ Usage: bench/compare.sh [SECONDS] [OPTIONS]
   SECONDS               of each of the six loads (default: 60)
   --programs DIR        folder of baoliand and baolian-bench (default: builds them in build/release)
   --putter FILE         baolian_etcd_put (default: builds it there)
-  --protocol-version N  default: 4
+  --protocol-version N  only 4
 TEXT
   exit "$1"
 }
@@ -32,7 +32,7 @@ while [ $# -gt 0 ]; do
     --protocol-version) version=${2:-}; shift || true ;;
     *) seconds=$1 ;;
   esac
-  [[ $seconds =~ ^[1-9][0-9]*$ && $version =~ ^[2-4]$ ]] || usage 2 >&2
+  [[ $seconds =~ ^[1-9][0-9]*$ && $version == 4 ]] || usage 2 >&2
   shift
 done
 
@@ -98,7 +98,7 @@ rm -rf "$work"/n?
 
 measure() {
   echo "measuring $1 with $2 clients" >&2
-  "$programs/baolian-bench" --protocol-version "$version" --validators 4 --consensus pbft --duration "$seconds" --json \
+  "$programs/baolian-bench" --validators 4 --consensus pbft --duration "$seconds" --json \
     --workload "$1" --clients "$2" "${@:3}" > "$work/$1-$2.json"
 }
 for clients in 48 192; do measure readings "$clients" --ops-per-tx 100; done

@@ -48,8 +48,9 @@ void add_workload_options(CLI::App& app, bench::Settings& settings, std::string&
   app.add_option("--consensus", consensus, "pbft or raft")
       ->check(CLI::IsMember({"pbft", "raft"}))
       ->capture_default_str();
-  app.add_option("--protocol-version", settings.protocol_version, "of the network")
-      ->check(CLI::Range(std::uint16_t{2}, crypto::kProtocolVersionMax));
+  app.add_option("--protocol-version", "of the network; only 4")
+      ->type_name("UINT")
+      ->check(CLI::IsMember({crypto::kProtocolVersionReleased}));
   add_setting(app, "--ops-per-tx", settings.ops_per_tx, "operations a signature");
   add_setting(app, "--tx-per-call", settings.tx_per_call, "transactions an HTTPS request");
   add_setting(app, "--persons-per-call", settings.persons_per_call, "enrolment: persons a request");

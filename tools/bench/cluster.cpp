@@ -39,7 +39,6 @@ node::NetworkPlan plan_of(const Settings& settings, const std::string& directory
   node::NetworkPlan plan;
   plan.directory = directory;
   plan.chain_name = "baolian bench";
-  plan.protocol_version = settings.protocol_version;
   plan.consensus = settings.consensus;
   plan.keystore_cost = crypto::Keystore::Cost::test;
   const std::size_t latecomers = settings.jrt0193 ? 1 : 0;

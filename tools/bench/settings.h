@@ -32,7 +32,6 @@ struct Settings {
   bool keep = false;         ///< leave the directory and say where it is
   std::size_t validators = 4;
   std::size_t observers = 0;
-  std::uint16_t protocol_version = crypto::kProtocolVersionReleased;
   crypto::ConsensusKind consensus = crypto::ConsensusKind::pbft;
 
   // The state before the measured time.

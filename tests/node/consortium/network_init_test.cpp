@@ -31,7 +31,6 @@ std::string text_of(const std::string& path) {
 
 NetworkPlan small_plan(const std::string& directory) {
   NetworkPlan plan = demo_plan(directory);
-  plan.protocol_version = 2;  // its keystores have pseudonym keys
   plan.keystore_cost = crypto::Keystore::Cost::test;
   plan.institutions = {{"hospital-a", "Hospital", {InstitutionKind::hospital}, "330200", true},
                        {"insurer-a", "Insurer", {InstitutionKind::insurer}, "330200", true},
@@ -114,10 +113,10 @@ TEST_CASE("a new network's genesis is valid and complete", "[network-init]") {
   REQUIRE(ledger::check_genesis(genesis).has_value());
   CHECK(ledger::chain_id_of(genesis).hex() == network().files.chain_id_hex);
   CHECK(genesis.epoch.validators.size() == 2);
-  CHECK(genesis.epoch.protocol_version == 2);
-  CHECK(genesis.epoch.parameters == contracts::default_parameters(2));
+  CHECK(genesis.epoch.protocol_version == 4);
+  CHECK(genesis.epoch.parameters == contracts::default_parameters(4));
   REQUIRE(genesis.institutions.size() == 3);
-  CHECK(genesis.subject_key_checks.size() == 2);  // care, one insurer
+  CHECK(genesis.evaluators.size() == 3);
   CHECK(std::is_sorted(genesis.institutions[kBureau].kinds.begin(),
                        genesis.institutions[kBureau].kinds.end()));
   CHECK_FALSE(genesis.institutions[kBureau].nodes[0].votes);
@@ -152,10 +151,7 @@ TEST_CASE("every node of a new network starts from its files", "[network-init]")
     CHECK(keys->storage().number() == 1);
     const auto subjects = vault::SubjectKeys::load(keystore, network().genesis);
     REQUIRE(subjects.has_value());
-    const auto all = network().genesis.subject_key_checks.size();
-    CHECK(subjects->audiences().size() == (i == kInsurer ? 1 : all));
-    CHECK(subjects->can_tag() == (i != kInsurer));
-    CHECK(subjects->can_derive(InstitutionId{}) == (i != kInsurer));
+    CHECK(subjects->audiences().empty());
   }
   CHECK(addresses.size() == 6);
 }
@@ -284,24 +280,14 @@ TEST_CASE("a plan that cannot be carried out is refused before anything is writt
   CHECK(refused([](auto& p) { p.institutions[0].kinds.clear(); }) == Errc::genesis_invalid);
 }
 
-TEST_CASE("an institution of several kinds has each profile once, and an insurer no key of others",
-          "[network-init]") {
+TEST_CASE("an institution of several kinds has each profile once", "[network-init]") {
   const TemporaryDirectory directory;
   NetworkPlan plan = small_plan(directory.path() + "/network");
   plan.institutions[0].kinds = {InstitutionKind::hospital, InstitutionKind::insurer};
   plan.institutions[1].kinds = {InstitutionKind::insurer, InstitutionKind::pharmacy};
   const auto made = init_network(plan);
   REQUIRE(made.has_value());
-  const auto genesis = ledger::genesis_from_json(text_of(made->genesis_file)).value();
-  const Config config = load_config(made->nodes[1].config_file).value();
-  const crypto::Keystore keystore =
-      Network::open_keystore(config.keystore_file, config.passphrase_file);
-  for (const ledger::KeyCheck& one : genesis.subject_key_checks) {
-    const bool is_allowed = one.audience.is_zero() || one.audience == config.institution;
-    const std::string entry = std::string(key_name::kSubjectPrefix) + one.audience.hex();
-    CHECK((keystore.find(entry) != nullptr) == is_allowed);
-  }
-  CHECK(keystore.find(key_name::kInvoiceTag) != nullptr);
+  CHECK(std::set(made->profiles.begin(), made->profiles.end()).size() == made->profiles.size());
 }
 
 TEST_CASE("a directory that holds anything is left alone", "[network-init]") {

@@ -1,5 +1,6 @@
 #include "cli/consortium/founding_text.h"
 
+#include <CLI/CLI.hpp>
 #include <cctype>
 #include <charconv>
 #include <filesystem>
@@ -86,6 +87,12 @@ Result<crypto::ConsensusKind> parse_consensus(const std::string& text) {
   if (kind) return *kind;
   return fail(Errc::bad_argument, "unknown consensus " + text +
                                       ": pbft tolerates dishonest validators, raft only crashes");
+}
+
+void add_version_option(CLI::App& command) {
+  command.add_option("--protocol-version", "version of the contracts' rules; only 4")
+      ->type_name("UINT")
+      ->check(CLI::IsMember({crypto::kProtocolVersionReleased}));
 }
 
 }  // namespace baolian::cli

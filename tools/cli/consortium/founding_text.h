@@ -9,6 +9,10 @@
 #include "ledger/genesis.h"
 #include "node/runtime/founding/institution_card.h"
 
+namespace CLI {
+class App;
+}
+
 namespace baolian::cli {
 
 /// Returns: the errors of reading a card, with the file's name.
@@ -24,6 +28,9 @@ std::string kinds_text(const ledger::Institution& institution);
 Result<crypto::Parameter> parse_parameter(const std::string& text);
 /// "pbft" or "raft". Returns: Errc::bad_argument.
 Result<crypto::ConsensusKind> parse_consensus(const std::string& text);
+
+/// `--protocol-version`, which accepts only the version of a new network.
+void add_version_option(CLI::App& command);
 
 inline constexpr const char* kEvaluatorsHelp =
     "A,B,C: short names of the institutions that hold the pseudonym keys; "

@@ -26,7 +26,6 @@ struct BuildOptions {
   std::string output = "genesis.json";
   node::GenesisTerms terms;
   std::string consensus = "pbft";
-  std::uint16_t protocol_version = 0;  ///< 0: as the cards need it
   std::vector<std::string> parameters;
 };
 
@@ -122,17 +121,6 @@ void print_genesis(const json& shown) {
 Result<json> build(const BuildOptions& options) {
   TRY(std::vector<node::InstitutionCard> cards, load_cards(options.cards));
   node::GenesisTerms terms = options.terms;
-  // Only versions 1 and 2 have shared keys. Who made them goes on with `keys pass`.
-  const bool has_shared_keys =
-      std::ranges::any_of(cards, [](const auto& card) { return card.day_tag_check.has_value(); });
-  if (options.protocol_version != 0) {
-    terms.protocol_version = options.protocol_version;
-  } else if (has_shared_keys && terms.evaluators.empty()) {
-    terms.protocol_version = 2;
-    fmt::print(stderr,
-               "note: a card was made with --creates-shared-keys, so the network gets protocol "
-               "version 2. --protocol-version 4 leaves these keys unused\n");
-  }
   TRY(terms.consensus, parse_consensus(options.consensus));
   for (const std::string& text : options.parameters) {
     TRY(terms.parameters.emplace_back(), parse_parameter(text));
@@ -170,11 +158,7 @@ void add_build_command(CLI::App& group, Context& context) {
                       "name=value: a duration or limit of the contracts, other than the default");
   command->add_option("--person-id-system", options->terms.person_id_systems,
                       "FHIR system of further persons' numbers, for example of passports");
-  command
-      ->add_option("--protocol-version", options->protocol_version,
-                   "version of the contracts' rules; default: 4, but 2 if a card was made with "
-                   "--creates-shared-keys")
-      ->check(CLI::Range(std::uint16_t{1}, crypto::kProtocolVersionMax));
+  add_version_option(*command);
   command->callback([options, &context] {
     show(context, build(*options), [](const json& built) {
       print_genesis(built);

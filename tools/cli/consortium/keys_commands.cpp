@@ -131,9 +131,6 @@ void add_new_options(CLI::App& command, KeysNewOptions& options) {
                      "IP address of this machine, if the hosts are names or another machine "
                      "forwards to it");
   command.add_flag("--observer", options.observes, "the node does not vote");
-  command.add_flag("--creates-shared-keys", wanted.creates_shared_keys,
-                   "for a network of protocol version 2: create its care, invoice and day keys. "
-                   "Exactly one hospital or medical_insurance bureau does");
   command.add_option("--joins", options.joins,
                      "genesis file of a running network that the institution joins by a vote");
   command
@@ -488,8 +485,8 @@ void add_own_node_options(CLI::App& command, KeysPassOptions& options) {
 }
 
 void add_pass_command(CLI::App& group, Context& context) {
-  auto* command =
-      group.add_subcommand("pass", "Pass pseudonym keys on, in protocol versions 1 and 2");
+  auto* command = group.add_subcommand(
+      "pass", "Pass on the pseudonym keys of a network founded on version 1 or 2");
   command->footer(
       "Keys: care, invoice, day, own (this insurer's), the name of an insurer, or all: every key\n"
       "that this node has and the receiver may have. Only the receiver can open the file. An\n"

@@ -18,7 +18,6 @@ struct InitOptions {
   std::string chain_name;
   std::string consensus = "pbft";
   std::uint16_t base_port = 0;
-  std::uint16_t protocol_version = crypto::kProtocolVersionReleased;
   std::size_t departments = 0;
   std::vector<std::string> institutions;
   std::vector<std::string> evaluators;
@@ -86,7 +85,6 @@ Result<nlohmann::json> init(const InitOptions& options) {
   plan.console_port = options.console_port;
   plan.evaluators = options.evaluators;
   plan.base_port = options.base_port;
-  plan.protocol_version = options.protocol_version;
   TRY(plan.consensus, parse_consensus(options.consensus));
   if (!options.chain_name.empty()) plan.chain_name = options.chain_name;
   plan.keystore_cost = options.test_cost          ? crypto::Keystore::Cost::test
@@ -126,8 +124,7 @@ void print_network(const nlohmann::json& files) {
   for (const auto& node : files["nodes"]) {
     if (node.contains("console")) print_filled(node, "console of {slug}: {console}\n");
   }
-  if (!files["evaluators"].empty())
-    fmt::print("evaluators of pseudonyms: {}\n", listed(files["evaluators"]));
+  fmt::print("evaluators of pseudonyms: {}\n", listed(files["evaluators"]));
   for (const auto& text : files["warnings"]) fmt::print("warning: {}\n", text.get<std::string>());
 }
 
@@ -160,11 +157,7 @@ void add_network_commands(CLI::App& app, Context& context) {
   command->add_option("--utc-offset", options->utc_offset_minutes, kUtcOffsetHelp);
   command->add_option("--name", options->chain_name, "name of the chain");
   command->add_option("--consensus", options->consensus, "pbft (default) or raft");
-  command
-      ->add_option("--protocol-version", options->protocol_version,
-                   "version of the contracts' rules; default: 4. Releases 0.1, 0.2 and 0.3 can "
-                   "take part up to version 1, 2 and 3")
-      ->check(CLI::Range(std::uint16_t{1}, crypto::kProtocolVersionMax));
+  add_version_option(*command);
   command->add_option("--evaluators", options->evaluators, kEvaluatorsHelp)->delimiter(',');
   command->add_option("--base-port", options->base_port, "first of the ports; default: free ones");
   command->add_option("--institution", options->institutions, "slug:name:kinds:vote|observe");
@@ -180,8 +173,7 @@ void add_network_commands(CLI::App& app, Context& context) {
   command->add_flag("--fast-keystores", options->interactive_cost,
                     "cheaper passphrase derivation, for trials of many nodes on one machine");
   command->add_flag("--test-keystores", options->test_cost,
-                    "passphrases that protect nothing, for automated tests; release 0.1 "
-                    "cannot open them");
+                    "passphrases that protect nothing, for automated tests");
   command->add_flag("--console", options->console,
                     "a loopback address for each node's console, and login files in logins/");
   command->add_option("--console-port", options->console_port,

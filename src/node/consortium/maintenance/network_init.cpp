@@ -10,31 +10,19 @@
 #include <optional>
 #include <set>
 
-#include "contracts/rules.h"
 #include "core/clock.h"
 #include "core/file.h"
 #include "crypto/random.h"
-#include "crypto/signing.h"
 #include "ledger/genesis_json.h"
 #include "ledger/members.h"
-#include "node/runtime/base/node_keys.h"
 #include "node/runtime/founding/institution_card.h"
-#include "node/runtime/founding/institution_directory.h"
 #include "node/runtime/founding/key_files.h"
 #include "node/runtime/founding/login_file.h"
-#include "node/runtime/founding/pseudonym_keys.h"
-#include "vault/subject_keys.h"
 
 namespace baolian::node {
 namespace {
 
 using ledger::InstitutionKind;
-
-struct SharedKeys {
-  std::vector<std::pair<InstitutionId, crypto::Secret>> subject_keys;  // zeros = care
-  crypto::Secret invoice_tag;
-  crypto::Secret day_tag;
-};
 
 /// The first port that the system uses for outgoing connections. A restarted node could find such a
 /// port in use. 0: unknown.
@@ -92,62 +80,14 @@ class Ports {
   std::vector<files::Descriptor> bound_;
 };
 
-SharedKeys make_shared_keys(const std::vector<InstitutionKeys>& institutions) {
-  SharedKeys keys;
-  keys.subject_keys.emplace_back(InstitutionId{}, crypto::new_seed());
-  for (const auto& one : institutions) {
-    if (has_kind(one.institution, InstitutionKind::insurer)) {
-      keys.subject_keys.emplace_back(one.institution.id, crypto::new_seed());
-    }
-  }
-  keys.invoice_tag = crypto::new_seed();
-  keys.day_tag = crypto::new_seed();
-  return keys;
-}
-
-Result<void> hand_out_keys(InstitutionKeys& to, const SharedKeys& keys) {
-  const auto hand_out = [&](std::string entry, const InstitutionId& insurer,
-                            const crypto::Secret& key) -> Result<void> {
-    if (!may_hold(to.institution, {entry, {}, insurer, {}})) return ok();
-    return to.keystore.add(std::move(entry), key.clone());
-  };
-  for (const auto& [audience, key] : keys.subject_keys) {
-    TRY(hand_out(std::string(key_name::kSubjectPrefix) + audience.hex(), audience, key));
-  }
-  TRY(hand_out(std::string(key_name::kInvoiceTag), {}, keys.invoice_tag));
-  return hand_out(std::string(key_name::kDayTag), {}, keys.day_tag);
-}
-
-/// An insurer that joins later needs the card of each institution to which it passes its key.
-Result<void> write_card(const std::string& directory, const InstitutionKeys& keys,
-                        const SharedKeys& shared) {
-  TRY(make_directories(directory));
-  InstitutionCard card;
-  for (const auto& [audience, key] : shared.subject_keys) {
-    if (audience != keys.institution.id) continue;
-    card.subject_key_checks.push_back({audience, vault::key_check(audience.view(), key)});
-  }
-  TRY(card, sign_card(keys, std::move(card)));
-  return write_new_file(directory + "/" + keys.slug + ".card.json", card_to_json(card), 0644);
-}
-
 Result<ledger::Genesis> make_genesis_of(const NetworkPlan& plan,
-                                        const std::vector<InstitutionKeys>& institutions,
-                                        const SharedKeys& keys) {
-  PseudonymChecks checks;
-  for (const auto& [audience, key] : keys.subject_keys) {
-    checks.subject_keys.push_back({audience, vault::key_check(audience.view(), key)});
-  }
+                                        const std::vector<InstitutionKeys>& institutions) {
   std::vector<NamedInstitution> named;
   for (const auto& one : institutions) named.emplace_back(one.slug, &one.institution);
-  TRY(checks.evaluators, choose_evaluators(plan, named));
-  if (checks.evaluators.empty()) {
-    checks.invoice_tag = vault::key_check(as_bytes("invoice"), keys.invoice_tag);
-    checks.day_tag = vault::key_check(as_bytes("day"), keys.day_tag);
-  }
+  TRY(std::vector<InstitutionId> evaluators, choose_evaluators(plan, named));
   std::vector<ledger::Institution> members;
   for (const auto& one : institutions) members.push_back(one.institution);
-  return make_genesis(plan, wall_clock(), std::move(members), std::move(checks));
+  return make_genesis(plan, wall_clock(), std::move(members), std::move(evaluators));
 }
 
 Result<void> check_plan(const NetworkPlan& plan) {
@@ -180,7 +120,7 @@ Result<InstitutionKeys> make_keys(const InstitutionPlan& institution, const Netw
   const std::string mesh = plan.host + ":" + std::to_string(mesh_port);
   const std::string api = plan.host + ":" + std::to_string(api_port);
   return make_institution_keys(institution, {mesh, api, mesh, api, plan.host},
-                               plan.protocol_version, FirstPersons::with_example_staff);
+                               FirstPersons::with_example_staff);
 }
 
 Result<void> add_consoles(const NetworkPlan& plan, Ports& ports, NetworkFiles& network) {
@@ -231,12 +171,7 @@ Result<NetworkFiles> init_network(const NetworkPlan& plan) {
     TRY(InstitutionKeys keys, make_keys(institution, plan, ports));
     institutions.push_back(std::move(keys));
   }
-  SharedKeys keys;
-  if (!contracts::Rules{plan.protocol_version}.has_evaluators) {
-    keys = make_shared_keys(institutions);
-    for (auto& institution : institutions) TRY(hand_out_keys(institution, keys));
-  }
-  TRY(const ledger::Genesis genesis, make_genesis_of(plan, institutions, keys));
+  TRY(const ledger::Genesis genesis, make_genesis_of(plan, institutions));
 
   NetworkFiles out;
   out.chain_id_hex = ledger::chain_id_of(genesis).hex();
@@ -252,7 +187,6 @@ Result<NetworkFiles> init_network(const NetworkPlan& plan) {
   TRY(write_new_file(out.genesis_file, ledger::genesis_to_json(genesis), 0644));
   for (std::size_t i = 0; i < institutions.size(); ++i) {
     const InstitutionKeys& one = institutions[i];
-    if (genesis.evaluators.empty()) TRY(write_card(plan.directory + "/cards", one, keys));
     TRY(std::string config, write_node_files(plan.directory, one, plan.keystore_cost));
     out.nodes.push_back({one.slug, one.institution.name, std::move(config), one.addresses.api,
                          plan.institutions[i].votes});

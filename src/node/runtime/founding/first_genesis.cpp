@@ -5,7 +5,6 @@
 
 #include "contracts/membership/pseudonym_state.h"
 #include "contracts/parameters.h"
-#include "contracts/rules.h"
 #include "crypto/hash.h"
 #include "formats/fhir/fhir.h"
 #include "ledger/members.h"
@@ -36,28 +35,6 @@ Result<void> set_votes(std::vector<InstitutionCard>& cards,
   return ok();
 }
 
-Result<PseudonymChecks> join_checks(const std::vector<InstitutionCard>& cards) {
-  PseudonymChecks out;
-  std::string creator;
-  for (const InstitutionCard& card : cards) {
-    out.subject_keys.insert(out.subject_keys.end(), card.subject_key_checks.begin(),
-                            card.subject_key_checks.end());
-    if (!card.invoice_tag_check) continue;
-    if (!creator.empty()) {
-      return fail(Errc::bad_argument, creator + " and " + card.institution.name +
-                                          " both created the shared keys; one of them must make "
-                                          "its keys again without --creates-shared-keys");
-    }
-    creator = card.institution.name;
-    out.invoice_tag = *card.invoice_tag_check;
-    out.day_tag = *card.day_tag_check;
-  }
-  if (!creator.empty()) return out;
-  return fail(Errc::bad_argument,
-              "no card has check values of the shared keys (care, invoice, day); one hospital or "
-              "medical_insurance bureau must make its keys with --creates-shared-keys");
-}
-
 bool has_institution_of(const ledger::Members& members, InstitutionKind kind) {
   const auto& all = members.institutions();
   return std::any_of(all.begin(), all.end(), [&](const auto& one) { return has_kind(one, kind); });
@@ -66,16 +43,14 @@ bool has_institution_of(const ledger::Members& members, InstitutionKind kind) {
 }  // namespace
 
 Result<void> check_parameters(const GenesisTerms& terms) {
-  const auto known = contracts::default_parameters(terms.protocol_version);
+  const auto known = contracts::default_parameters(crypto::kProtocolVersionReleased);
   for (const crypto::Parameter& own : terms.parameters) {
     if (std::ranges::find(known, own.id, &crypto::Parameter::id) == known.end()) {
-      return fail(Errc::bad_argument, "parameter " + std::to_string(own.id) +
-                                          " is unknown in protocol version " +
-                                          std::to_string(terms.protocol_version));
+      return fail(Errc::bad_argument, "parameter " + std::to_string(own.id) + " is unknown");
     }
   }
   crypto::EpochRecord first;
-  first.protocol_version = terms.protocol_version;
+  first.protocol_version = crypto::kProtocolVersionReleased;
   if (!contracts::set_parameters(first, terms.parameters)) {
     return fail(Errc::bad_argument, std::string(contracts::kParameterRules));
   }
@@ -85,10 +60,6 @@ Result<void> check_parameters(const GenesisTerms& terms) {
 Result<std::vector<InstitutionId>> choose_evaluators(const GenesisTerms& terms,
                                                      std::vector<NamedInstitution> all) {
   std::vector<InstitutionId> out;
-  if (!contracts::Rules{terms.protocol_version}.has_evaluators) {
-    if (terms.evaluators.empty()) return out;
-    return fail(Errc::bad_argument, "--evaluators needs protocol version 3 or later");
-  }
   for (const std::string& name : terms.evaluators) {
     if (std::ranges::count(all, name, &NamedInstitution::first) != 1) {
       return fail(Errc::bad_argument,
@@ -113,7 +84,7 @@ Result<std::vector<InstitutionId>> choose_evaluators(const GenesisTerms& terms,
 
 Result<ledger::Genesis> make_genesis(const GenesisTerms& terms, TimeMs created,
                                      std::vector<ledger::Institution> institutions,
-                                     PseudonymChecks checks) {
+                                     std::vector<InstitutionId> evaluators) {
   ledger::Genesis genesis;
   genesis.name = terms.chain_name;
   genesis.created = created;
@@ -122,8 +93,8 @@ Result<ledger::Genesis> make_genesis(const GenesisTerms& terms, TimeMs created,
   genesis.minor_digits = terms.minor_digits;
   genesis.epoch.first_height = Height{1};
   genesis.epoch.consensus_kind = terms.consensus;
-  genesis.epoch.protocol_version = terms.protocol_version;
-  genesis.epoch.parameters = contracts::default_parameters(terms.protocol_version);
+  genesis.epoch.protocol_version = crypto::kProtocolVersionReleased;
+  genesis.epoch.parameters = contracts::default_parameters(crypto::kProtocolVersionReleased);
   for (const crypto::Parameter& own : terms.parameters) {
     for (crypto::Parameter& one : genesis.epoch.parameters) {
       if (one.id == own.id) one.value = own.value;
@@ -136,17 +107,10 @@ Result<ledger::Genesis> make_genesis(const GenesisTerms& terms, TimeMs created,
   }
   std::sort(genesis.epoch.validators.begin(), genesis.epoch.validators.end());
   genesis.institutions = std::move(institutions);
-  genesis.subject_key_checks = std::move(checks.subject_keys);
-  std::sort(genesis.subject_key_checks.begin(), genesis.subject_key_checks.end());
-  genesis.invoice_tag_check = checks.invoice_tag;
-  genesis.day_tag_check = checks.day_tag;
-  genesis.subject_id_scheme = checks.evaluators.empty() ? 0 : 1;
-  genesis.evaluators = std::move(checks.evaluators);
+  genesis.subject_id_scheme = 1;
+  genesis.evaluators = std::move(evaluators);
   genesis.person_id_systems = fhir::chain_person_id_systems(terms.person_id_systems);
   genesis.attestor_kinds = {InstitutionKind::hospital, InstitutionKind::medical_insurance};
-  // An operator sees no persons. But the same cards must give the same genesis of a released
-  // version with every program.
-  if (terms.protocol_version < 3) genesis.attestor_kinds.push_back(InstitutionKind::operator_);
   genesis.second_generator = std::string(crypto::domain::kPedersenH);
   TRY(ledger::check_genesis(genesis));
   return genesis;
@@ -163,13 +127,8 @@ Result<ledger::Genesis> build_genesis(std::vector<InstitutionCard> cards,
   TRY(set_votes(cards, terms.voters));
   std::vector<NamedInstitution> named;
   for (const InstitutionCard& card : cards) named.emplace_back(card.short_name, &card.institution);
-  PseudonymChecks checks;
-  TRY(checks.evaluators, choose_evaluators(terms, named));
-  if (checks.evaluators.empty()) {
-    TRY(checks, join_checks(cards));
-  }
-  // Insurers under protocol version 1 ask the first attestor in the genesis, which must be the
-  // bureau's.
+  TRY(std::vector<InstitutionId> evaluators, choose_evaluators(terms, named));
+  // Every release must make the same genesis from the same cards, so this order is fixed.
   std::sort(cards.begin(), cards.end(), [](const InstitutionCard& a, const InstitutionCard& b) {
     const bool a_is_bureau = has_kind(a.institution, InstitutionKind::medical_insurance);
     const bool b_is_bureau = has_kind(b.institution, InstitutionKind::medical_insurance);
@@ -181,7 +140,7 @@ Result<ledger::Genesis> build_genesis(std::vector<InstitutionCard> cards,
     created = std::max(created, card.created);
     institutions.push_back(std::move(card.institution));
   }
-  return make_genesis(terms, created, std::move(institutions), std::move(checks));
+  return make_genesis(terms, created, std::move(institutions), std::move(evaluators));
 }
 
 std::vector<std::string> trial_warnings(const ledger::Genesis& genesis) {

@@ -21,37 +21,28 @@ struct GenesisTerms {
   std::uint8_t minor_digits = 2;
   std::int16_t utc_offset_minutes = 480;
   crypto::ConsensusKind consensus = crypto::ConsensusKind::pbft;
-  std::uint16_t protocol_version = crypto::kProtocolVersionReleased;
   /// Parameters of the first epoch that differ from the defaults (contracts/parameters.h).
   std::vector<crypto::Parameter> parameters;
   /// FHIR systems of persons' numbers besides the resident identity number.
   std::vector<std::string> person_id_systems;
   /// Short names of the institutions whose nodes vote. Empty: as the cards say.
   std::vector<std::string> voters;
-  /// Short names, from protocol version 3 on. Empty: authorities first, insurers last.
+  /// Short names. Empty: authorities first, insurers last.
   std::vector<std::string> evaluators;
 };
 
-/// Returns: Errc::bad_argument for a parameter that the protocol version does not have.
+/// Returns: Errc::bad_argument for a parameter that is unknown or out of range.
 Result<void> check_parameters(const GenesisTerms& terms);
 
-/// The institution in each place; none before protocol version 3. Returns: Errc::bad_argument.
+/// The institution in each place. Returns: Errc::bad_argument.
 using NamedInstitution = std::pair<std::string, const ledger::Institution*>;
 Result<std::vector<InstitutionId>> choose_evaluators(const GenesisTerms& terms,
                                                      std::vector<NamedInstitution> all);
 
-/// Check values of the pseudonym keys of a network, or its evaluators.
-struct PseudonymChecks {
-  std::vector<ledger::KeyCheck> subject_keys;
-  Hash invoice_tag;
-  Hash day_tag;
-  std::vector<InstitutionId> evaluators;
-};
-
 /// Keeps the order of the institutions. Returns: Errc::genesis_invalid.
 Result<ledger::Genesis> make_genesis(const GenesisTerms& terms, TimeMs created,
                                      std::vector<ledger::Institution> institutions,
-                                     PseudonymChecks checks);
+                                     std::vector<InstitutionId> evaluators);
 
 /// Sorts the institutions, takes the time of the newest card, and gives each institution its vote.
 /// Returns: Errc::bad_argument, which names the cards that do not fit together.

@@ -36,7 +36,7 @@ struct InstitutionCard {
   ledger::Institution institution;  ///< as in the genesis: members, roles, public keys, nodes
   std::string api_address;          ///< host:port
   /// Check values of the pseudonym keys that this institution created: its own one, if it is an
-  /// insurer; care (zeros), invoice and day, if it creates the keys that others share.
+  /// insurer; care (zeros), invoice and day, if it founded a network of version 1 or 2.
   std::vector<ledger::KeyCheck> subject_key_checks;
   std::optional<Hash> invoice_tag_check;
   std::optional<Hash> day_tag_check;

@@ -36,36 +36,14 @@ std::string with_port(const std::string& host, std::uint16_t port) {
   return (is_ipv6 ? "[" + host + "]" : host) + ":" + std::to_string(port);
 }
 
-Result<void> add_subject_key(InstitutionKeys& keys, InstitutionCard& card, std::string_view prefix,
-                             const InstitutionId& audience) {
-  crypto::Secret key = crypto::new_seed();
-  card.subject_key_checks.push_back({audience, vault::key_check(audience.view(), key)});
-  return keys.keystore.add(std::string(prefix) + audience.hex(), std::move(key));
-}
-
-Result<Hash> add_tag_key(InstitutionKeys& keys, std::string_view name, std::string_view entry) {
-  crypto::Secret key = crypto::new_seed();
-  const Hash check = vault::key_check(as_bytes(name), key);
-  TRY(keys.keystore.add(std::string(entry), std::move(key)));
-  return check;
-}
-
-/// Adds the pseudonym keys that this institution creates, to its keystore and, as check values, to
-/// its card.
-Result<void> add_pseudonym_keys(InstitutionKeys& keys, InstitutionCard& card,
-                                const NewInstitution& wanted) {
-  const bool joins = !wanted.genesis_json.empty();
-  if (joins && wanted.creates_shared_keys) {
-    return fail(Errc::bad_argument, "the running network has its shared keys already");
-  }
-  if (wanted.creates_shared_keys) {
-    TRY(add_subject_key(keys, card, key_name::kSubjectPrefix, InstitutionId{}));
-    TRY(card.invoice_tag_check, add_tag_key(keys, "invoice", key_name::kInvoiceTag));
-    TRY(card.day_tag_check, add_tag_key(keys, "day", key_name::kDayTag));
-  }
+/// An insurer's own pseudonym key goes into its keystore, and its check value into its card.
+Result<void> add_subject_key(InstitutionKeys& keys, InstitutionCard& card, bool joins) {
   if (!has_kind(keys.institution, ledger::InstitutionKind::insurer)) return ok();
-  return add_subject_key(keys, card, joins ? kJoinedPrefix : key_name::kSubjectPrefix,
-                         keys.institution.id);
+  const InstitutionId& id = keys.institution.id;
+  crypto::Secret key = crypto::new_seed();
+  card.subject_key_checks.push_back({id, vault::key_check(id.view(), key)});
+  const std::string_view prefix = joins ? kJoinedPrefix : key_name::kSubjectPrefix;
+  return keys.keystore.add(std::string(prefix) + id.hex(), std::move(key));
 }
 
 /// The card that `keys new` wrote into this directory.
@@ -195,10 +173,9 @@ Result<InstitutionFiles> create_institution(const NewInstitution& wanted) {
     joined = ledger::chain_id_of(genesis);
   }
   TRY(InstitutionKeys keys,
-      make_institution_keys(wanted.plan, addresses, crypto::kProtocolVersionReleased,
-                            FirstPersons::administrators));
+      make_institution_keys(wanted.plan, addresses, FirstPersons::administrators));
   InstitutionFiles out;
-  TRY(add_pseudonym_keys(keys, out.card, wanted));
+  TRY(add_subject_key(keys, out.card, joined.has_value()));
   TRY(out.card, sign_card(keys, std::move(out.card)));
   // Before the first file, so that a typing error leaves nothing behind.
   std::vector<std::optional<OwnPassphrase>> chosen(keys.holders.size());

@@ -32,8 +32,7 @@ struct NewInstitution {
   std::string directory;  ///< must not exist or be empty
   InstitutionPlan plan;
   AddressPlan addresses;
-  bool creates_shared_keys = false;  ///< care, invoice and day, for the whole network
-  std::string genesis_json;          ///< of the running network that it joins; empty: a new one
+  std::string genesis_json;  ///< of the running network that it joins; empty: a new one
   crypto::Keystore::Cost keystore_cost = crypto::Keystore::Cost::moderate;
   /// Gets the passphrase of "security", "system" or "compliance". Empty, or nullopt: a trial.
   std::function<Result<std::optional<OwnPassphrase>>(const std::string&)> passphrase_of;

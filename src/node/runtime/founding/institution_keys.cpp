@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "contracts/rules.h"
 #include "core/clock.h"
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
@@ -84,7 +83,7 @@ void add_persons(InstitutionKeys& keys, FirstPersons persons) {
   if (is(InstitutionKind::regulator)) add("auditor", {Role::auditor, Role::escrow_reader});
 }
 
-Result<void> add_systems(InstitutionKeys& keys, std::uint16_t protocol_version) {
+Result<void> add_systems(InstitutionKeys& keys) {
   struct SystemPlan {
     std::string_view entry;
     std::vector<Role> roles;
@@ -92,11 +91,9 @@ Result<void> add_systems(InstitutionKeys& keys, std::uint16_t protocol_version) 
   std::vector<SystemPlan> systems = {{key_name::kGateway, {Role::gateway}},
                                      {key_name::kAgent, {Role::agent}},
                                      {key_name::kVault, {Role::vault}}};
-  // These institutions attest what persons sign at their counters. Insurers under protocol version
-  // 1 ask the first attestor in the genesis, which must be the bureau's.
-  const bool hospitals_attest = contracts::Rules{protocol_version}.hospitals_attest;
+  // These institutions attest what persons sign at their counters.
   if (has_kind(keys.institution, InstitutionKind::medical_insurance) ||
-      (hospitals_attest && has_kind(keys.institution, InstitutionKind::hospital))) {
+      has_kind(keys.institution, InstitutionKind::hospital)) {
     systems.push_back({key_name::kAttestor, {Role::attestor}});
   }
   // The regulator's node opens escrows, because it countersigns when a hospital does not respond.
@@ -140,7 +137,6 @@ Result<void> add_node(InstitutionKeys& keys, bool votes) {
 
 Result<InstitutionKeys> make_institution_keys(const InstitutionPlan& plan,
                                               const NodeAddresses& addresses,
-                                              std::uint16_t protocol_version,
                                               FirstPersons persons) {
   InstitutionKeys keys;
   keys.slug = plan.slug;
@@ -152,7 +148,7 @@ Result<InstitutionKeys> make_institution_keys(const InstitutionPlan& plan,
   std::sort(keys.institution.kinds.begin(), keys.institution.kinds.end());
   keys.institution.region = plan.region;
   add_persons(keys, persons);
-  TRY(add_systems(keys, protocol_version));
+  TRY(add_systems(keys));
   for (std::size_t i = 1; i <= plan.departments; ++i) {
     add_holder(keys, ledger::MemberKind::system, "department-" + std::to_string(i),
                {Role::gateway});

@@ -58,7 +58,6 @@ enum class FirstPersons : std::uint8_t { administrators, with_example_staff };
 
 /// Returns: Errc::bad_argument for a host that a certificate cannot name.
 Result<InstitutionKeys> make_institution_keys(const InstitutionPlan& plan,
-                                              const NodeAddresses& addresses,
-                                              std::uint16_t protocol_version, FirstPersons persons);
+                                              const NodeAddresses& addresses, FirstPersons persons);
 
 }  // namespace baolian::node

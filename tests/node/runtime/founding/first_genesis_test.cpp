@@ -48,12 +48,10 @@ TEST_CASE("a genesis has the validators that the cards or the terms name", "[fou
   check_refused(founders().cards(), terms, "hospital-c");
 }
 
-TEST_CASE("operators attest only in a genesis of version 1 or 2", "[founding]") {
+TEST_CASE("operators do not attest in a new network", "[founding]") {
   using Kind = ledger::InstitutionKind;
   CHECK(build_genesis(founders().cards(), {}).value().attestor_kinds ==
         std::vector{Kind::hospital, Kind::medical_insurance});
-  CHECK(build_genesis(founders().cards(), with_shared_keys()).value().attestor_kinds ==
-        std::vector{Kind::hospital, Kind::medical_insurance, Kind::operator_});
 }
 
 TEST_CASE("cards that do not fit together are refused", "[founding]") {
@@ -76,19 +74,6 @@ TEST_CASE("cards that do not fit together are refused", "[founding]") {
                              }).value();
   check_refused(same_address, {}, "both have the address");
 
-  auto without_creator = all;
-  without_creator.erase(without_creator.begin() + kHospitalA);
-  CHECK(build_genesis(without_creator, {}).value().evaluators.size() == 3);
-  check_refused(without_creator, with_shared_keys(), "--creates-shared-keys");
-
-  const ledger::test::TemporaryDirectory directory;
-  NewInstitution creator =
-      wanted(directory.path() + "/other", "other", {InstitutionKind::medical_insurance});
-  creator.creates_shared_keys = true;
-  auto two_creators = all;
-  two_creators.push_back(create_institution(creator).value().card);
-  check_refused(two_creators, with_shared_keys(), "both created the shared keys");
-
   auto changed = all;
   changed[kBureau].institution.name = "Other";
   CHECK(build_genesis(changed, {}).error().code == Errc::bad_signature);
@@ -107,7 +92,7 @@ TEST_CASE("what a network lacks is said", "[founding]") {
   std::vector<InstitutionCard> cards = founders().cards();
   CHECK(genesis_warnings(build_genesis(cards, {}).value()).empty());
   cards.pop_back();  // the bureau
-  GenesisTerms terms = with_shared_keys();
+  GenesisTerms terms;
   terms.voters = {"hospital-a", "hospital-b", "insurer-a"};
   const auto warnings = genesis_warnings(build_genesis(cards, terms).value());
   REQUIRE(warnings.size() == 3);
@@ -116,13 +101,14 @@ TEST_CASE("what a network lacks is said", "[founding]") {
   CHECK_THAT(warnings[2], Catch::Contains("3 validators"));
 }
 
-TEST_CASE("under protocol version 1 the first attestor is the bureau's", "[founding]") {
-  GenesisTerms terms;
-  terms.protocol_version = 1;
-  const auto genesis = build_genesis(founders().cards(), terms).value();
-  CHECK(ledger::first_members(genesis).institutions().begin()->id ==
-        founders().cards()[kBureau].institution.id);
-  CHECK(ledger::first_members(genesis).epoch().protocol_version == 1);
+TEST_CASE("a card with the shared keys of an earlier release founds version 4", "[founding]") {
+  std::vector<InstitutionCard> cards = founders().cards();
+  cards[kHospitalA] = signed_again(cards[kHospitalA], name_shared_keys).value();
+  const auto genesis = build_genesis(cards, {}).value();
+  CHECK(genesis.epoch.protocol_version == 4);
+  CHECK(genesis.evaluators.size() == 3);
+  CHECK(genesis.subject_key_checks.empty());
+  CHECK(genesis.institutions.front().id == cards[kBureau].institution.id);
 }
 
 }  // namespace

@@ -51,7 +51,6 @@ struct Founders {
       if (slug == "bureau") one.plan.kinds.push_back(InstitutionKind::regulator);
       one.addresses.host = "192.0.2." + std::to_string(11 + files.size());
       one.plan.votes = slug != "bureau";
-      one.creates_shared_keys = slug == "hospital-a";
       auto made = create_institution(one);
       INFO(slug);
       REQUIRE(made.has_value());
@@ -67,23 +66,22 @@ struct Founders {
   crypto::Keystore keystore(std::size_t index) const { return keystore_of(files[index]); }
 };
 
-inline constexpr std::size_t kHospitalA = 0;  ///< created the shared keys
+inline constexpr std::size_t kHospitalA = 0;
 inline constexpr std::size_t kHospitalB = 1;
 inline constexpr std::size_t kInsurerA = 2;
 inline constexpr std::size_t kInsurerB = 3;
 inline constexpr std::size_t kBureau = 4;
 
-/// The newest protocol version whose pseudonym keys lie in keystores.
-inline GenesisTerms with_shared_keys() {
-  GenesisTerms terms;
-  terms.protocol_version = 2;
-  return terms;
-}
-
 /// For tests that only read.
 inline const Founders& founders() {
   static const Founders made;
   return made;
+}
+
+/// As in the card of an institution that founded a network of protocol version 1 or 2.
+inline void name_shared_keys(InstitutionCard& card) {
+  card.subject_key_checks.insert(card.subject_key_checks.begin(), {InstitutionId{}, Hash{}});
+  card.invoice_tag_check = card.day_tag_check = Hash{};
 }
 
 /// A card with a change of its content, signed again by a new node and administrator.

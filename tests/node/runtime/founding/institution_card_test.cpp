@@ -73,11 +73,11 @@ TEST_CASE("a card names the check values of the keys that it may create", "[foun
   const auto other = founders().cards()[kInsurerB].institution.id;
   CHECK_FALSE(changed(kInsurerA, [](auto& c) { c.subject_key_checks.clear(); }));
   CHECK_FALSE(changed(kInsurerA, [&](auto& c) { c.subject_key_checks.front().audience = other; }));
-  CHECK_FALSE(changed(kInsurerA, [](auto& c) {
-    c.subject_key_checks.insert(c.subject_key_checks.begin(), {InstitutionId{}, Hash{}});
-    c.invoice_tag_check = c.day_tag_check = Hash{};
+  CHECK_FALSE(changed(kInsurerA, name_shared_keys));
+  CHECK_FALSE(changed(kHospitalA, [](auto& c) {
+    name_shared_keys(c);
+    c.day_tag_check.reset();
   }));
-  CHECK_FALSE(changed(kHospitalA, [](auto& c) { c.day_tag_check.reset(); }));
   CHECK_FALSE(changed(kHospitalB, [&](auto& c) { c.subject_key_checks = {{other, Hash{}}}; }));
 }
 

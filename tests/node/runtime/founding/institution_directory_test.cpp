@@ -70,9 +70,6 @@ TEST_CASE("an unusable plan leaves no file", "[founding]") {
   const ledger::test::TemporaryDirectory directory;
   const std::string root = directory.path() + "/new";
   NewInstitution one = wanted(root, "insurer-c", {InstitutionKind::insurer});
-  one.creates_shared_keys = true;
-  CHECK(create_institution(one).error().code == Errc::bad_argument);
-  one.creates_shared_keys = false;
   one.plan.slug = "Insurer C";
   CHECK(create_institution(one).error().code == Errc::bad_argument);
   CHECK_FALSE(std::filesystem::exists(root));
@@ -129,10 +126,6 @@ TEST_CASE("an institution that joins a running network has its genesis at once",
   REQUIRE(made.has_value());
   CHECK(text_in(one.directory + "/genesis.json") == one.genesis_json);
   CHECK(profile_of(made->profiles.front())["chain_id"] == ledger::chain_id_of(genesis).hex());
-  one.directory = directory.path() + "/d";
-  one.creates_shared_keys = true;
-  CHECK(create_institution(one).error().code == Errc::bad_argument);
-  CHECK_FALSE(std::filesystem::exists(one.directory));
 }
 
 TEST_CASE("a renewed passphrase opens the same keys, and the old one no longer", "[founding]") {

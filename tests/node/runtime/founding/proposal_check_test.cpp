@@ -15,8 +15,7 @@ const PublicKey& node_of(std::size_t index) {
 }
 
 Result<void> check(const GovernanceChanges& changes) {
-  static const ledger::Genesis genesis =
-      build_genesis(founders().cards(), with_shared_keys()).value();
+  static const ledger::Genesis genesis = build_genesis(founders().cards(), {}).value();
   return check_proposal(changes, genesis.epoch);
 }
 
@@ -54,7 +53,7 @@ TEST_CASE("a proposal asks for no rules that this program lacks", "[governance]"
 
 TEST_CASE("two proposals must do no harm together", "[governance]") {
   const auto fit = [](const GovernanceChanges& a, const GovernanceChanges& b) {
-    crypto::EpochRecord epoch = build_genesis(founders().cards(), with_shared_keys()).value().epoch;
+    crypto::EpochRecord epoch = build_genesis(founders().cards(), {}).value().epoch;
     REQUIRE(check(a).has_value());
     return check_together(a, b, epoch).has_value();
   };
