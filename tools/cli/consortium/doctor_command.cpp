@@ -105,9 +105,7 @@ std::vector<Finding> examine(const Context& context) {
   const auto backups = client->request_json("GET", "/v1/backups?limit=1");
   if (backups) {
     out.push_back(examine_backup(*backups));
-  } else if (const Errc code = backups.error().code;
-             code != Errc::not_authorized && code != Errc::not_found) {
-    // Only administrators get this list, and earlier programs have none.
+  } else if (backups.error().code != Errc::not_authorized) {  // only administrators get this list
     out.push_back({"backup", backups.error().context, "correct that, and run the doctor again"});
   }
   return out;

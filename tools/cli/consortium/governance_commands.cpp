@@ -64,10 +64,8 @@ Result<void> show_proposal(Context& context, const std::string& text) {
     return ok();
   }
   TRY(const auto changes, node::changes_of(proposal));
-  contracts::PseudonymChange pseudonyms;
-  if (proposal.contains("pseudonyms")) {
-    TRY(pseudonyms, ledger::from_json_form<contracts::PseudonymChange>(proposal["pseudonyms"]));
-  }
+  TRY(const auto pseudonyms,
+      ledger::from_json_form<contracts::PseudonymChange>(proposal.at("pseudonyms")));
   fmt::print("proposal    {}\n", id.hex());
   print_filled(proposal, "by          {by_name}, {proposed_ms:time}\n");
   print_filled(proposal, "reason      {reason}\n");

@@ -126,11 +126,9 @@ void print_status(const nlohmann::json& status) {
   }
   print_filled(status, "consensus   {trust}\n");
   fmt::print("{}\n", agreement_line(status));
-  if (status.contains("validators_voting")) {  // nodes of release 0.2 do not count them
-    print_filled(status,
-                 "votes       {validators_voting:d} of {validators:d} validators vote, {quorum:d} "
-                 "are needed: {reserve:d} more may fail\n");
-  }
+  print_filled(status,
+               "votes       {validators_voting:d} of {validators:d} validators vote, {quorum:d} "
+               "are needed: {reserve:d} more may fail\n");
   print_filled(status, "state root  {state_root}\n\n");
   print_peers(status);
   print_controllers(status);

@@ -189,9 +189,9 @@ Result<contracts::PseudonymChange> change_pseudonyms(const ProposalOptions& opti
   contracts::PseudonymChange out{{}, options.new_pseudonym_keys};
   if (options.evaluators.empty() && !out.new_keys) return out;
   if (!contracts::Rules{view.epoch().protocol_version}.has_evaluators) {
-    return fail(Errc::bad_argument,
-                "evaluators need protocol version 3, which a vote of its own brings: baolian gov "
-                "propose --protocol-version 3");
+    return fail(
+        Errc::bad_argument,
+        "evaluators need protocol version 3, which a vote of its own brings: baolian gov upgrade");
   }
   if (options.evaluators.empty() && !view.evaluators().empty()) return out;
   if (options.evaluators.size() != contracts::kEvaluators) {

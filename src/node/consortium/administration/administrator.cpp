@@ -54,7 +54,7 @@ struct NamedMember {
                       FIELD(name, at_most(kMemberNameBytesMax), "as stored")};
 };
 
-/// The rules read answers of the API, because the command line applies them to older nodes too.
+/// The rules read answers of the API, because the command line applies them too.
 Result<json> own_answer(const std::vector<ApiRoute>& routes, std::string_view path,
                         const ApiCall& call) {
   const auto route = std::ranges::find(routes, path, &ApiRoute::path);

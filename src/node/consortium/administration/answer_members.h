@@ -1,4 +1,4 @@
-/// Members of an answer of the API. They may be missing, because the node may be an older program.
+/// Members of an answer of the API. A missing one counts as empty.
 #pragma once
 
 #include <cstdint>

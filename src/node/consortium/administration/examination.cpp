@@ -125,8 +125,7 @@ Finding examine_peers(const json& status) {
     const std::string why = exact_text_at(
         peer, answers || exact_text_at(peer, "problem").empty() ? "no_vote_because" : "problem");
     if (answers && why.empty()) continue;
-    // An older node does not say whom it needs.
-    if (peer.contains("needed_as") && peer["needed_as"].is_null()) {
+    if (exact_text_at(peer, "needed_as").empty()) {
       ++not_needed;
       continue;
     }
@@ -179,12 +178,6 @@ Finding examine_peers(const json& status) {
 }
 
 Finding examine_quorum(const json& status) {
-  if (!status.contains("validators_voting")) {
-    return {"quorum",
-            Words{"the node's program is older and does not count who votes",
-                  "节点程序较旧，不提供此项信息"},
-            {}};
-  }
   const std::uint64_t voting = number_at(status, "validators_voting");
   const std::uint64_t needed = number_at(status, "quorum");
   const std::uint64_t reserve = number_at(status, "reserve");
@@ -364,12 +357,6 @@ void add_warnings(const json& status, std::vector<Finding>& out) {
 
 /// The node's own verdict, so that the doctor never passes a node that /readyz refuses.
 Finding examine_readiness(const json& status) {
-  if (!status.contains("ready")) {
-    return {"claims",
-            Words{"the node's program is older and does not say whether it is ready",
-                  "节点程序较旧，不提供此项信息"},
-            {}};
-  }
   if (!status.value("ready", false)) return not_ready("claims", status);
   return {"claims", Words{"a claim can be filed here now", "可以正常报案"}, {}};
 }

@@ -320,7 +320,7 @@ Result<void> try_bill(const ApiCall& call, const input::ProductFile& upload, Byt
                                             .currency = product.currency,
                                             .minor_digits = product.minor_digits,
                                             .utc_offset_minutes = genesis.utc_offset_minutes,
-                                            .has_settlement = services.rules().has_settlement}));
+                                            .has_settlement = true}));
   const std::size_t count = file.discharges.size() + file.skipped.size();
   if (count == 0 || count > kTrialStaysMax) {
     return api::bad_body("a sample has 1 to 100 finished stays, this one " + std::to_string(count));
@@ -338,7 +338,7 @@ Result<void> try_bill(const ApiCall& call, const input::ProductFile& upload, Byt
                                    .supplements = {},
                                    .invoices = {},
                                    .ruling = {},
-                                   .engine = contracts::engine_for(services.rules())};
+                                   .engine = contracts::kEngineVersionMax};
     facts.settlement.is_confirmed = !payload.details.settlement_number.empty();
     facts.settlement.terms.premium_class = product.classes().front().id;
     facts.settlement.terms.lists = lists;

@@ -37,7 +37,7 @@ void GovernanceAgent::on_event(const ledger::Event& event) {
 }
 
 Next GovernanceAgent::reconcile() {
-  if (!services_.rules().has_governance) return Next::done();
+  if (!contracts::Rules{services_.epoch().protocol_version}.has_governance) return Next::done();
   if (services_.directory.is_outdated()) members_.wake();
   if (!is_waiting_) report_synced();
   if (!is_waiting_) apply_waiting();

@@ -1,5 +1,5 @@
 /// Messages by which a node gets blocks that are older than the snapshot with which its chain began
-/// (block_backfill.h). Nodes of release 0.1 ignore them.
+/// (block_backfill.h).
 #pragma once
 
 #include <vector>
