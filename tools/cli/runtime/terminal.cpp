@@ -80,6 +80,7 @@ bool can_ask_user() { return ::isatty(STDIN_FILENO) != 0 && ::isatty(STDERR_FILE
 
 bool user_agrees(std::string_view question) {
   fmt::print(stderr, "{} [y/N] ", question);
+  std::fflush(stderr);  // guard_terminal() buffers it by lines
   std::string typed;
   std::getline(std::cin, typed);
   return typed == "y" || typed == "Y" || typed == "yes" || typed == "是";
