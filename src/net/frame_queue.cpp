@@ -13,7 +13,7 @@ namespace {
 constexpr std::size_t kControlFramesMax = 16;
 /// Content of one TLS record; one gather() fills it.
 constexpr std::size_t kGatherBytes = 16 * 1024;
-/// Up to this size copying costs less than a separate TLS record.
+/// A frame up to this size is sent whole, and a smaller piece of a larger one is not worth it.
 constexpr std::size_t kSmallFrameBytes = 4 * 1024;
 
 bool drops_oldest(MessageClass message_class) {
@@ -99,24 +99,23 @@ void FrameQueue::push_control(FrameKind kind, Bytes content) {
   control_.push_back({kind, std::move(content)});
 }
 
-bool FrameQueue::gather(WriteBatch& out) {
-  out.small.clear();
-  out.large.reset();
+bool FrameQueue::gather(Bytes& out) {
+  out.clear();
   const std::lock_guard lock(mutex_);
   while (!control_.empty()) {
     const Control& next = control_.front();
-    append_frame_header(out.small, {static_cast<std::uint32_t>(next.content.size()), next.kind});
-    append(out.small, next.content);
+    append_frame_header(out, {static_cast<std::uint32_t>(next.content.size()), next.kind});
+    append(out, next.content);
     control_.pop_front();
   }
   is_turn_of_bulk_ = !is_turn_of_bulk_;
   const std::array last = {is_turn_of_bulk_ ? MessageClass::bulk : MessageClass::transactions,
                            is_turn_of_bulk_ ? MessageClass::transactions : MessageClass::bulk};
-  const bool has_room = gather(MessageClass::votes, out) &&
-                        gather(MessageClass::view_change, out) &&
-                        gather(MessageClass::proposal, out) && gather(MessageClass::sync, out) &&
-                        gather(last[0], out) && gather(last[1], out);
-  return !has_room || !out.small.empty();
+  for (const MessageClass one : {MessageClass::votes, MessageClass::view_change,
+                                 MessageClass::proposal, MessageClass::sync, last[0], last[1]}) {
+    if (!gather(one, out)) break;
+  }
+  return !out.empty();
 }
 
 Frame FrameQueue::take_front(Class& queue) {
@@ -128,55 +127,43 @@ Frame FrameQueue::take_front(Class& queue) {
   return frame;
 }
 
-/// Returns false if `out` is full or ends with a large frame or a piece of one.
-bool FrameQueue::gather(MessageClass message_class, WriteBatch& out) {
+/// Returns false if `out` is full or ends with a piece.
+bool FrameQueue::gather(MessageClass message_class, Bytes& out) {
   Class& queue = classes_[class_index(message_class)];
   while (queue.begun != nullptr || !queue.frames.empty()) {
     const bool is_small =
         queue.begun == nullptr && queue.frames.front()->size() <= kSmallFrameBytes;
-    const std::size_t copied = is_small ? queue.frames.front()->size()
-                               : sends_pieces_
-                                   ? kSmallFrameBytes  // a smaller piece is not worth it
-                                   : 0;
-    const bool has_room = out.small.size() + kFrameHeaderBytes + copied <= kGatherBytes;
-    if (!out.small.empty() && !has_room) return false;
-    if (!is_small && sends_pieces_) {
+    const std::size_t copied = is_small ? queue.frames.front()->size() : kSmallFrameBytes;
+    const bool has_room = out.size() + kFrameHeaderBytes + copied <= kGatherBytes;
+    if (!out.empty() && !has_room) return false;
+    if (!is_small) {
       add_piece(message_class, out);
       return false;
     }
-    Frame frame = take_front(queue);
-    append_frame_header(out.small,
+    const Frame frame = take_front(queue);
+    append_frame_header(out,
                         {static_cast<std::uint32_t>(frame->size()), frame_kind(message_class)});
-    if (!is_small) {
-      out.large = std::move(frame);
-      return false;
-    }
-    append(out.small, *frame);
+    append(out, *frame);
   }
   return true;
 }
 
 /// Adds the next piece of the class's first frame, as large as `out` has room for.
-void FrameQueue::add_piece(MessageClass message_class, WriteBatch& out) {
+void FrameQueue::add_piece(MessageClass message_class, Bytes& out) {
   Class& queue = classes_[class_index(message_class)];
   if (queue.begun == nullptr) {
     queue.begun = take_front(queue);
     queue.sent_bytes = 0;
   }
   const std::size_t rest = queue.begun->size() - queue.sent_bytes;
-  const std::size_t room = kGatherBytes - out.small.size() - kFrameHeaderBytes - 1;
+  const std::size_t room = kGatherBytes - out.size() - kFrameHeaderBytes - 1;
   const std::size_t size = std::min(rest, room);
   const auto value = static_cast<std::uint8_t>(message_class);
-  append_frame_header(out.small, {static_cast<std::uint32_t>(size + 1), FrameKind::piece});
-  out.small.push_back(size == rest ? value | kLastPiece : value);
-  append(out.small, BytesView(*queue.begun).subspan(queue.sent_bytes, size));
+  append_frame_header(out, {static_cast<std::uint32_t>(size + 1), FrameKind::piece});
+  out.push_back(size == rest ? value | kLastPiece : value);
+  append(out, BytesView(*queue.begun).subspan(queue.sent_bytes, size));
   queue.sent_bytes += size;
   if (size == rest) queue.begun.reset();
-}
-
-void FrameQueue::send_pieces() {
-  const std::lock_guard lock(mutex_);
-  sends_pieces_ = true;
 }
 
 void FrameQueue::close() {

@@ -6,7 +6,7 @@
 /// | 4 | 1 | kind, a value of FrameKind | |
 /// | 5 | n | content; empty for welcome and ping | 1,024 until both HELLOs are verified |
 ///
-/// In "baolian/2" a large frame is sent in pieces, so that smaller ones can go between them.
+/// A large frame is sent in pieces, so that smaller ones can go between them.
 #pragma once
 
 #include <array>
@@ -115,12 +115,6 @@ struct ClassCounters {
 };
 using Counters = std::array<ClassCounters, kMessageClassCount>;
 
-/// One write to TLS: many small frames copied together, then at most one large one by reference.
-struct WriteBatch {
-  Bytes small;
-  Frame large;
-};
-
 /// The queues of one connection.
 ///
 /// Bounds:   QueueCaps per class; 16 frames of the mesh itself.
@@ -138,10 +132,8 @@ class FrameQueue {
   SendOutcome push(MessageClass message_class, Frame frame);
   /// Queues a frame of the mesh itself, ahead of all others. Drops it if 16 already wait.
   void push_control(FrameKind kind, Bytes content);
-  /// Moves the next frames into `out`. Returns false if no frame waits.
-  bool gather(WriteBatch& out);
-  /// From now on large frames are sent in pieces. The peer must know FrameKind::piece.
-  void send_pieces();
+  /// Fills `out` for one write to TLS. Returns false if no frame waits.
+  bool gather(Bytes& out);
   /// Closes the queue: waiting frames count as dropped, and push() returns not_connected.
   void close();
   void count_received(MessageClass message_class, std::size_t content_bytes);
@@ -162,13 +154,12 @@ class FrameQueue {
   };
 
   Frame take_front(Class& queue);
-  bool gather(MessageClass message_class, WriteBatch& out);
-  void add_piece(MessageClass message_class, WriteBatch& out);
+  bool gather(MessageClass message_class, Bytes& out);
+  void add_piece(MessageClass message_class, Bytes& out);
 
   const QueueCaps caps_;
   mutable std::mutex mutex_;
   bool is_closed_ = false;
-  bool sends_pieces_ = false;
   bool is_turn_of_bulk_ = false;
   std::deque<Control> control_;
   std::array<Class, kMessageClassCount> classes_;

@@ -162,11 +162,9 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
     if (failed) {
       return close(fail(Errc::tls_failed, "the TLS handshake failed: " + failed.message()));
     }
-    const std::string_view protocol = mesh_protocol(stream_.native_handle());
-    if (protocol.empty()) {
-      return close(fail(Errc::tls_failed, "the peer does not speak baolian/1"));
+    if (!speaks_mesh_protocol(stream_.native_handle())) {
+      return close(fail(Errc::tls_failed, "the peer does not speak " + std::string(kMeshProtocol)));
     }
-    if (protocol == kMeshProtocol2) queue_.send_pieces();
     is_secured_ = true;
     const auto handler = handler_;
     handler->on_secured();
@@ -238,9 +236,7 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
     if (is_closed_ || !is_secured_ || is_writing_ || !queue_.gather(batch_)) return;
     is_writing_ = true;
     written_at_ = Clock::now();
-    std::array<asio::const_buffer, 2> buffers{asio::buffer(batch_.small)};
-    if (batch_.large != nullptr) buffers[1] = asio::buffer(*batch_.large);
-    asio::async_write(stream_, buffers,
+    asio::async_write(stream_, asio::buffer(batch_),
                       [self = shared_from_this()](const error_code& failed, std::size_t) {
                         self->on_written(failed);
                       });
@@ -296,7 +292,7 @@ class TlsLink final : public Link, public std::enable_shared_from_this<TlsLink> 
   bool is_secured_ = false;
   bool is_open_ = false;
   bool is_writing_ = false;
-  WriteBatch batch_;
+  Bytes batch_;
   std::array<std::uint8_t, kReadBytes> read_buffer_{};
   std::array<std::uint8_t, kFrameHeaderBytes> header_bytes_{};
   std::size_t header_size_ = 0;

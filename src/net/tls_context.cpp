@@ -58,9 +58,7 @@ int select_protocol(std::string_view wanted, bool mandatory, const unsigned char
 
 int select_mesh_protocol(SSL*, const unsigned char** out, unsigned char* out_size,
                          const unsigned char* offered, unsigned int offered_size, void*) {
-  const int newest = select_protocol(kMeshProtocol2, true, out, out_size, offered, offered_size);
-  if (newest == SSL_TLSEXT_ERR_OK) return newest;
-  return select_protocol(kMeshProtocol1, true, out, out_size, offered, offered_size);
+  return select_protocol(kMeshProtocol, true, out, out_size, offered, offered_size);
 }
 
 int select_http_protocol(SSL*, const unsigned char** out, unsigned char* out_size,
@@ -113,11 +111,8 @@ Result<void> use_identity(SSL_CTX* context, const TlsIdentity& identity) {
 Result<SslContextHandle> mesh_tls_context(const TlsIdentity& identity) {
   TRY(SslContextHandle context, plain_context());
   TRY(use_identity(context.get(), identity));
-  Bytes offer;
-  for (const std::string_view protocol : {kMeshProtocol2, kMeshProtocol1}) {
-    offer.push_back(static_cast<std::uint8_t>(protocol.size()));
-    append(offer, as_bytes(protocol));
-  }
+  Bytes offer{static_cast<std::uint8_t>(kMeshProtocol.size())};
+  append(offer, as_bytes(kMeshProtocol));
   if (SSL_CTX_set1_sigalgs_list(context.get(), "ed25519") != 1 ||
       SSL_CTX_set1_groups_list(context.get(), "X25519") != 1 ||
       SSL_CTX_set_alpn_protos(context.get(), offer.data(),
@@ -156,14 +151,11 @@ Result<void> set_certificate_judge(ssl_st* connection, const CertificateJudge* j
   return ok();
 }
 
-std::string_view mesh_protocol(const ssl_st* connection) {
+bool speaks_mesh_protocol(const ssl_st* connection) {
   const unsigned char* chosen = nullptr;
   unsigned int size = 0;
   SSL_get0_alpn_selected(connection, &chosen, &size);
-  for (const std::string_view protocol : {kMeshProtocol1, kMeshProtocol2}) {
-    if (chosen != nullptr && as_text({chosen, size}) == protocol) return protocol;
-  }
-  return {};
+  return chosen != nullptr && as_text({chosen, size}) == kMeshProtocol;
 }
 
 }  // namespace baolian::net

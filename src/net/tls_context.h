@@ -14,19 +14,16 @@ namespace baolian::net {
 /// Beast reads only 512 bytes at a time into a buffer that has no spare room.
 inline constexpr std::size_t kTlsRecordBytes = 16'384;
 
-// ALPN. Version 2 sends large frames in pieces (net/frame_queue.h). Nodes of release 0.1 know
-// only version 1.
-inline constexpr std::string_view kMeshProtocol1 = "baolian/1";
-inline constexpr std::string_view kMeshProtocol2 = "baolian/2";
+/// For ALPN.
+inline constexpr std::string_view kMeshProtocol = "baolian/2";
 
 /// Decides whether a peer's certificate is acceptable. Called during the handshake, after OpenSSL
 /// has parsed the certificate and before any application data. The rest of the handshake proves
 /// that the peer has the private key.
 using CertificateJudge = std::function<bool(BytesView certificate_der)>;
 
-/// A context for both directions of the mesh: mutual authentication, Ed25519 and X25519 only, the
-/// newest mesh protocol that both sides know. Every connection needs a judge, see
-/// set_certificate_judge.
+/// A context for both directions of the mesh: mutual authentication, Ed25519 and X25519 only.
+/// Every connection needs a judge, see set_certificate_judge.
 /// Returns: Errc::tls_failed for an identity that cannot be used.
 Result<SslContextHandle> mesh_tls_context(const TlsIdentity& identity);
 
@@ -41,7 +38,7 @@ Result<SslContextHandle> https_client_tls_context();
 /// live until the handshake is complete. Returns: Errc::tls_failed.
 Result<void> set_certificate_judge(ssl_st* connection, const CertificateJudge* judge);
 
-/// The mesh protocol on which both sides agreed; empty if there is none.
-std::string_view mesh_protocol(const ssl_st* connection);
+/// Whether both sides agreed on kMeshProtocol.
+bool speaks_mesh_protocol(const ssl_st* connection);
 
 }  // namespace baolian::net

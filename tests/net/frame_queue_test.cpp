@@ -16,18 +16,21 @@ Frame sized(std::size_t size_bytes, std::uint8_t fill = 0) {
 /// All that waits, as (kind, content), through as many gathers as it takes.
 std::vector<std::pair<FrameKind, Bytes>> drain(FrameQueue& queue) {
   Bytes all;
-  WriteBatch batch;
-  while (queue.gather(batch)) {
-    append(all, batch.small);
-    if (batch.large != nullptr) append(all, *batch.large);
-  }
+  Bytes batch;
+  while (queue.gather(batch)) append(all, batch);
+  FramePieces pieces;
   std::vector<std::pair<FrameKind, Bytes>> out;
   BytesView rest = all;
   while (!rest.empty()) {
     const auto header = parse_frame_header(rest, kFrameBytesMax);
     REQUIRE(header.has_value());
     rest = rest.subspan(kFrameHeaderBytes);
-    out.emplace_back(header->kind, to_bytes(rest.first(header->content_bytes)));
+    const BytesView content = rest.first(header->content_bytes);
+    if (header->kind != FrameKind::piece) {
+      out.emplace_back(header->kind, to_bytes(content));
+    } else if (auto whole = pieces.add(content).value()) {
+      out.emplace_back(whole->kind, std::move(whole->content));
+    }
     rest = rest.subspan(header->content_bytes);
   }
   return out;
@@ -80,30 +83,17 @@ TEST_CASE("consensus M3: classes leave by priority, in order within one", "[net]
   CHECK(got[6].second == to_bytes("t1"));
 }
 
-TEST_CASE("frame queue: a vote overtakes all but the write under way", "[net][frame]") {
-  FrameQueue queue({});
-  for (int i = 0; i < 10; ++i) queue.push(MessageClass::sync, sized(50'000));
-  WriteBatch batch;
-  REQUIRE(queue.gather(batch));
-  CHECK(batch.large->size() == 50'000);
-  queue.push(MessageClass::votes, frame_of("vote"));
-  REQUIRE(queue.gather(batch));
-  CHECK(as_text(batch.small).substr(kFrameHeaderBytes, 4) == "vote");
-}
-
 TEST_CASE("frame queue: small frames go between the pieces of a large one", "[net][frame]") {
   FrameQueue queue({});
-  queue.send_pieces();
   Bytes record(1'000'000);
   for (std::size_t i = 0; i < record.size(); ++i) record[i] = static_cast<std::uint8_t>(i % 251);
   queue.push(MessageClass::bulk, std::make_shared<const Bytes>(record));
   FramePieces pieces;
   std::vector<FramePieces::Whole> got;
-  WriteBatch batch;
+  Bytes batch;
   for (int writes = 1; queue.gather(batch); ++writes) {
-    REQUIRE(batch.large == nullptr);
-    REQUIRE(batch.small.size() <= 16 * 1024);
-    BytesView rest = batch.small;
+    REQUIRE(batch.size() <= 16 * 1024);
+    BytesView rest = batch;
     while (!rest.empty()) {
       const FrameHeader header = parse_frame_header(rest, kFrameBytesMax).value();
       const BytesView content = rest.subspan(kFrameHeaderBytes, header.content_bytes);
@@ -141,11 +131,10 @@ TEST_CASE("frame queue: the pieces of a frame are limited as the frame is", "[ne
 TEST_CASE("frame queue: many small frames make one write of at most a TLS record", "[net][frame]") {
   FrameQueue queue({});
   for (int i = 0; i < 1000; ++i) queue.push(MessageClass::votes, sized(200));
-  WriteBatch batch;
+  Bytes batch;
   REQUIRE(queue.gather(batch));
-  CHECK(batch.small.size() <= 16 * 1024);
-  CHECK(batch.small.size() > 15 * 1024);
-  CHECK(batch.large == nullptr);
+  CHECK(batch.size() <= 16 * 1024);
+  CHECK(batch.size() > 15 * 1024);
 }
 
 TEST_CASE("frame queue: full classes drop their oldest or refuse the newest", "[net][frame]") {
@@ -200,6 +189,6 @@ TEST_CASE("frame queue: after the end nothing is taken and the rest counts as dr
   queue.close();
   CHECK(queue.push(MessageClass::votes, sized(10)) == SendOutcome::not_connected);
   CHECK(queue.counters()[0].dropped_frames == 1);
-  WriteBatch batch;
+  Bytes batch;
   CHECK_FALSE(queue.gather(batch));
 }

@@ -30,7 +30,7 @@ struct Attack {
     honest.mesh().start();
   }
   std::uint16_t port() { return honest.mesh().bound_port(); }
-  RawTlsOptions as_peer() const { return {.identity = &peer_keys.identity, .alpn = "baolian/1"}; }
+  RawTlsOptions as_peer() const { return {.identity = &peer_keys.identity, .alpn = "baolian/2"}; }
   bool has_problem(Errc code) {
     return honest.wait([&](const Seen& seen) { return seen.has_problem(code); });
   }
@@ -70,6 +70,7 @@ TEST_CASE("mesh attack: strangers and old TLS are closed before anything is pars
   SECTION("no certificate") { options.identity = nullptr; }
   SECTION("tls 1.2") { options.is_tls12 = true; }
   SECTION("another protocol") { options.alpn = "h2"; }
+  SECTION("the protocol of release 0.1") { options.alpn = "baolian/1"; }
   SECTION("no protocol") { options.alpn.clear(); }
   RawTls raw(attack.port(), options);
   // With TLS 1.3 the client may believe in its handshake; a frame of it must still reach nobody.

@@ -71,11 +71,9 @@ constexpr std::uint64_t kHundredMegabit = 12'500;
 /// A hospital and an insurer whose nodes have a turn every half second.
 struct SenderAndReceiver {
   SlowLine line;
-  bool has_old_receiver = false;  ///< collects parts and never asks
   bool is_there = true;
   std::uint64_t now_ms = 1'000;
   std::map<GrantId, Bytes> arrived;
-  std::map<GrantId, std::map<std::uint16_t, Bytes>> old_parts;
   OutgoingDeliveries sender{{[this](const InstitutionId&, Bytes message) {
                                if (is_there) line.send(std::move(message));
                              },
@@ -98,17 +96,7 @@ struct SenderAndReceiver {
   }
   void receive(DeliveryPart part) {
     const GrantId of = part.grant;
-    std::optional<Bytes> whole;
-    if (has_old_receiver) {
-      auto& parts = old_parts[of];
-      const std::size_t count = part.count;
-      parts[part.index] = std::move(part.bytes);
-      if (parts.size() < count) return;
-      whole.emplace();
-      for (const auto& [index, bytes] : parts) append(*whole, bytes);
-    } else {
-      whole = receiver->add(kSender, std::move(part), now_ms);
-    }
+    std::optional<Bytes> whole = receiver->add(kSender, std::move(part), now_ms);
     if (!whole) return;
     arrived[of] = *std::move(whole);
     sender.remove(of);  // the chain has the receipt
@@ -164,7 +152,6 @@ TEST_CASE("records that a receiver does not take are read again rarely", "[deliv
                 [](const DeliveryPart& part) { return encode(part); }},
                1'000);
   }
-  sender.on_wanted(kReceiver, {}, 1'000);
   for (std::uint64_t now = 1'500; now <= 61'000; now += 500) sender.work(now);
   CHECK(loads > kGrants);
   CHECK(loads <= kGrants + 13);
@@ -190,21 +177,7 @@ TEST_CASE("a receiver that was away gets the record as soon as it is back", "[de
   CHECK(took_ms <= 1'000);
 }
 
-TEST_CASE("a program that does not ask for parts gets them all", "[delivery]") {
-  SenderAndReceiver fast(kHundredMegabit);
-  fast.has_old_receiver = true;
-  fast.send(1, 14'000'000);
-  const std::uint64_t took_ms = fast.run_until_arrived(1, 60'000);
-  CHECK(took_ms > 0);
-  CHECK(took_ms < 10'000);
-  SenderAndReceiver slow(kTwoMegabit);
-  slow.has_old_receiver = true;
-  slow.send(1, 14'000'000);
-  CHECK(slow.run_until_arrived(1, 10 * 60'000) > 0);
-  CHECK(slow.arrived.at(grant_of(1)) == content_of(14'000'000));
-}
-
-TEST_CASE("the parts of an older program arrive, in whatever order", "[delivery]") {
+TEST_CASE("parts arrive in whatever order", "[delivery]") {
   IncomingDeliveries receiver([](const InstitutionId&, const PartsWanted&) {});
   const Bytes whole = content_of(3'500'000);
   std::optional<Bytes> got;

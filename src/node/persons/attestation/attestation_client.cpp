@@ -108,11 +108,8 @@ Result<ledger::Cosignature> AttestationClient::ask(const ledger::Operation& oper
     if (giver && giver->institution != services_.self) attestor = giver;
   }
   if (!attestor) return no_attestor();
-  KeptForms kept;  // the form that every version of an attestor reads
-  for (const ShownForm& form : forms.forms) kept.forms.push_back(form.kept);
   TRY(const Bytes plain, encode_for_attestor(services_, forms, audience_in(operation)));
-  const bool needs_more = has_code || services_.rules().has_evaluators;
-  TRY(Bytes sealed, crypto::seal(attestor->encryption_key, needs_more ? plain : encode(kept)));
+  TRY(Bytes sealed, crypto::seal(attestor->encryption_key, plain));
   return ask_at(attestor->institution, operation, std::move(sealed), timeout_ms);
 }
 

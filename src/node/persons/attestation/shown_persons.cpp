@@ -44,9 +44,7 @@ Result<Bytes> encode_for_attestor(const Services& services, const ShownForms& fo
 
 Result<ShownForms> decode_for_attestor(const Services& services, BytesView bytes) {
   EvaluatedForms out;
-  if (const auto kept = decode<KeptForms>(bytes)) {
-    out.forms = shown(*kept);
-  } else if (auto plain = decode<ShownForms>(bytes)) {
+  if (auto plain = decode<ShownForms>(bytes)) {
     out.forms = *std::move(plain);
   } else if (auto evaluated = decode<EvaluatedForms>(bytes)) {
     out = *std::move(evaluated);

@@ -36,8 +36,7 @@ class LetterCounter {
   /// LetterOutbox.
   Result<LetterAnswer> hand_over(const LetterVisit& visit);
 
-  /// The amounts of a letter that another institution wrote. Returns: as hand_over(); an insurer's
-  /// node of release 0.1 refuses.
+  /// The amounts of a letter that another institution wrote. Returns: as hand_over().
   Result<LetterFigures> figures(const InstitutionId& insurer, const LetterQuestion& letter);
 
  private:

@@ -20,11 +20,6 @@ constexpr std::uint64_t kAgainMinMs = 500;
 constexpr std::uint64_t kAgainMaxMs = 30'000;
 /// A large record that was sent before is read again for a receiver this often.
 constexpr std::uint64_t kLoadAgainMs = 5'000;
-/// A receiver that has not asked by then has an older program.
-constexpr std::uint64_t kAsksWithinMs = 3'000;
-/// For receivers that do not ask: parts in each call of work() during the first attempt.
-constexpr std::uint16_t kPushedAtOnce = 4;
-constexpr unsigned kSlowestAttempt = 5;
 
 std::size_t part_count(std::size_t size) {
   const std::size_t rest = size - std::min(size, kFirstPartBytes);
@@ -192,13 +187,11 @@ void OutgoingDeliveries::send_first(const GrantId& grant, Sending& sending, std:
   sending.again_at_ms = now_ms + sending.pause_ms;
   const auto delivery = load(grant, sending);
   if (delivery == nullptr) return;
-  if (sending.next_push_ms == 0) sending.next_push_ms = now_ms + kAsksWithinMs;
   send_part(grant, sending, *delivery, 0);
 }
 
 void OutgoingDeliveries::on_wanted(const InstitutionId& from, const PartsWanted& wanted,
                                    std::uint64_t now_ms) {
-  asking_.insert(from);
   const auto at = sending_.find(wanted.grant);
   if (at == sending_.end() || at->second.what.to != from) return;
   Sending& sending = at->second;
@@ -222,36 +215,18 @@ void OutgoingDeliveries::send_wanted(const GrantId& grant, Sending& sending, std
   sending.again_at_ms = now_ms + kAgainMaxMs;
 }
 
-/// Sends the next parts to a receiver that does not ask, in each attempt more slowly, until the
-/// line carries them.
-void OutgoingDeliveries::push(const GrantId& grant, Sending& sending, std::uint64_t now_ms) {
-  const auto delivery = load(grant, sending);
-  if (delivery == nullptr) return;
-  const std::uint16_t at_once = sending.attempt == 0 ? kPushedAtOnce : 1;
-  for (std::uint16_t i = 0; i < at_once && sending.next_part < sending.count; ++i) {
-    send_part(grant, sending, *delivery, sending.next_part++);
-  }
-  sending.next_push_ms = now_ms + (250ULL << sending.attempt);
-  if (sending.next_part < sending.count) return;
-  sending.next_part = 0;
-  sending.attempt = std::min(sending.attempt + 1, kSlowestAttempt);
-  sending.next_push_ms = now_ms + (1'000ULL << sending.attempt);
-}
-
 void OutgoingDeliveries::work(std::uint64_t now_ms) {
   std::set<InstitutionId> served;  // one large delivery for each receiver
   for (auto& [grant, sending] : sending_) {
     const InstitutionId& to = sending.what.to;
     if (!ports_.is_there(to)) {
-      sending.pause_ms = sending.again_at_ms = sending.next_push_ms = 0;
+      sending.pause_ms = sending.again_at_ms = 0;
       continue;
     }
     if (!sending.wanted.empty()) {
       if (served.insert(to).second) send_wanted(grant, sending, now_ms);
-    } else if (sending.again_at_ms <= now_ms) {
-      if (may_load(grant, sending, now_ms)) send_first(grant, sending, now_ms);
-    } else if (sending.count > 1 && !asking_.contains(to) && sending.next_push_ms <= now_ms) {
-      if (served.insert(to).second) push(grant, sending, now_ms);
+    } else if (sending.again_at_ms <= now_ms && may_load(grant, sending, now_ms)) {
+      send_first(grant, sending, now_ms);
     }
   }
 }

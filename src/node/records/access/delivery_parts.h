@@ -2,8 +2,7 @@
 ///
 /// The sender sends the first, small part. The receiver then asks for the others, a few at a time
 /// (PartsWanted), and asks again for those that do not arrive. So nothing is sent twice, and the
-/// amount under way follows the line. Programs of release 0.1 do not ask: they get all parts,
-/// in each attempt more slowly.
+/// amount under way follows the line.
 #pragma once
 
 #include <functional>
@@ -107,9 +106,6 @@ class OutgoingDeliveries {
     std::set<std::uint16_t> wanted;
     std::uint64_t again_at_ms = 0;  ///< when the first part is sent again
     std::uint64_t pause_ms = 0;
-    std::uint64_t next_push_ms = 0;  ///< of a receiver that does not ask
-    std::uint16_t next_part = 0;
-    unsigned attempt = 0;
   };
   struct Loaded {
     GrantId grant;
@@ -121,13 +117,11 @@ class OutgoingDeliveries {
                  std::uint16_t index) const;
   void send_first(const GrantId& grant, Sending& sending, std::uint64_t now_ms);
   void send_wanted(const GrantId& grant, Sending& sending, std::uint64_t now_ms);
-  void push(const GrantId& grant, Sending& sending, std::uint64_t now_ms);
 
   const Ports ports_;
   std::map<GrantId, Sending> sending_;
   std::map<InstitutionId, Loaded> loaded_;  ///< the last large delivery to each receiver
   std::map<InstitutionId, std::uint64_t> loaded_again_ms_;
-  std::set<InstitutionId> asking_;  ///< institutions that have asked for parts
 };
 
 }  // namespace baolian::node

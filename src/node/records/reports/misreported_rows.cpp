@@ -4,7 +4,6 @@
 
 #include "crypto/hash.h"
 #include "formats/access_log/log_time.h"
-#include "node/runtime/submit/readiness.h"
 
 namespace baolian::node {
 namespace {
@@ -56,10 +55,6 @@ MisreportedRows find_misreported(const Services& services, const std::vector<Fou
   MisreportedRows out;
   out.utc_offset_minutes = services.genesis.utc_offset_minutes;
   for (const FoundRow& one : rows) out.silent.insert(one.place.reporter);
-  // Release 0.3 keeps no marks, and would let the call time out.
-  std::erase_if(out.silent, [&](const InstitutionId& id) {
-    return services.readiness.protocol_version_max(id) == 3;
-  });
   auto replies = services.peers.call_each(kMisreportedCall, out.silent, {.from = from, .to = to});
   while (const auto reply = replies.next()) {
     const std::vector<LogMark>& marks = reply->second.rows;

@@ -58,7 +58,7 @@ struct DeliveryPart {
 };
 
 /// A piece of a message that is larger than a frame. The pieces follow each other on one
-/// connection. Older programs ignore them.
+/// connection.
 struct LongMessagePart {
   static constexpr std::uint32_t kPartBytesMax = 1024 * 1024;
   static constexpr std::uint16_t kPartsMax = 8;
@@ -78,7 +78,7 @@ struct LongMessagePart {
   };
 };
 
-/// Asks for parts of a delivery. Older programs ignore the message.
+/// Asks for parts of a delivery.
 struct PartsWanted {
   Version<kPartsWanted> version;
   GrantId grant;
@@ -120,7 +120,7 @@ struct AttestReply {
   };
 };
 
-/// Tells a validator why this node ignores its votes. Older programs ignore the message.
+/// Tells a validator why this node ignores its votes.
 struct VotesIgnored {
   Version<kVotesIgnored> version;
   std::string reason;

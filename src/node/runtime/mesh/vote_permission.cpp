@@ -1,7 +1,6 @@
 #include "node/runtime/mesh/vote_permission.h"
 
 #include "consensus/engine.h"
-#include "contracts/rules.h"
 #include "crypto/signing.h"
 #include "node/runtime/mesh/received_votes.h"
 
@@ -38,7 +37,7 @@ void VotePermission::update(const std::set<ReplicaId>& validators, const ledger:
   }
   if (is_refused_) return;
   const std::size_t quorum = crypto::Quorum{epoch.validators.size()}.quorum(epoch.consensus_kind);
-  is_given_ = !contracts::Rules{epoch.protocol_version}.peers_report_votes || count + 1 >= quorum;
+  is_given_ = count + 1 >= quorum;
 }
 
 }  // namespace baolian::node
