@@ -34,7 +34,6 @@
 #include "node/persons/pseudonyms/key_parts.h"
 #include "node/records/access/consent_matcher.h"
 #include "node/records/reports/misreported_rows.h"
-#include "node/records/reports/report_messages.h"
 #include "node/runtime/mesh/institution_messages.h"
 #include "node/runtime/submit/transaction_messages.h"
 #include "replica/log/wal.h"
@@ -68,11 +67,10 @@ using NodeMessages = TypeTable<
     node::LetterQuestion, node::LetterAnswer, node::EscrowRequest, node::EscrowReply,
     node::OpeningsRequest, node::OpeningsReply, node::EvaluateRequest, node::EvaluateReply,
     node::KeyPartRequest, node::KeyPartReply, node::SamePersonRequest, node::SamePersonReply,
-    node::ReportedAccessesRequest, node::ReportedAccessesReply, node::EvaluatedForms,
-    node::SignedByPerson, node::AccountRequest, node::AccountReply, node::AccountDetails,
-    node::PreviewRequest, node::PreviewReply, node::PreviewQuestion, node::PreviewAnswer,
-    node::ReasonsRequest, node::ReasonsReply, node::ReasonsQuestion, node::ReasonsAnswer,
-    node::SettlementRequest, node::SettlementReply, node::SettlementQuestion,
+    node::EvaluatedForms, node::SignedByPerson, node::AccountRequest, node::AccountReply,
+    node::AccountDetails, node::PreviewRequest, node::PreviewReply, node::PreviewQuestion,
+    node::PreviewAnswer, node::ReasonsRequest, node::ReasonsReply, node::ReasonsQuestion,
+    node::ReasonsAnswer, node::SettlementRequest, node::SettlementReply, node::SettlementQuestion,
     node::SettlementAnswer, node::PreExistingRequest, node::PreExistingReply, node::HistoryAnswer,
     node::PersonListRequest, node::PersonListReply, node::PersonAnswerRequest,
     node::PersonAnswerReply, node::NameOfBill, node::NamedPatient, node::DeathWarningRequest,

@@ -31,7 +31,7 @@ baolian_test(baolian_node_counter_test LABEL unit
   SOURCES claims/counter_test.cpp claims/reference_numbers_test.cpp runtime/typed_route_test.cpp
   LINK baolian::node nlohmann_json::nlohmann_json)
 baolian_test(baolian_node_attestation_test LABEL unit
-  SOURCES persons/attestation_test.cpp records/reported_lists_test.cpp regions/office_test.cpp
+  SOURCES persons/attestation_test.cpp regions/office_test.cpp
     regions/amount_checks_test.cpp ../ledger/fixture.cpp
   ALONE persons/evaluation_test.cpp
   LINK baolian::node nlohmann_json::nlohmann_json)

@@ -114,7 +114,13 @@ Result<contracts::Purpose> purpose_of_person_question(const Services& services,
               "hospital's data officer for a person at the counter");
 }
 
-bool can_record(const Services& services) { return services.rules().records_questions; }
+bool can_record(const Services& services) {
+  return contracts::Rules{services.epoch().protocol_version}.records_questions;
+}
+
+bool can_record_for_gateway(const Services& services) {
+  return contracts::Rules{services.epoch().protocol_version}.records_staff_questions;
+}
 
 Result<RecordedQuestion> record_question(const Services& services, const ApiCall& call,
                                          const json& body, AuditQuestion question,
@@ -125,7 +131,7 @@ Result<RecordedQuestion> record_question(const Services& services, const ApiCall
                   "about a person without showing about whom; the question was not answered");
   }
   if (call.member.member.kind == ledger::MemberKind::system &&
-      !(services.rules().records_staff_questions && call.member.has(Role::gateway))) {
+      !(can_record_for_gateway(services) && call.member.has(Role::gateway))) {
     return fail(Errc::not_authorized,
                 "this question is recorded in the name of a person, so a program cannot ask it; "
                 "use the profile of a person");

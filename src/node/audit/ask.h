@@ -56,6 +56,8 @@ json recorded_json(const RecordedQuestion& recorded);
 
 /// Whether this chain's protocol version can record questions.
 bool can_record(const Services& services);
+/// Whether it can also record those of a gateway, which is a program.
+bool can_record_for_gateway(const Services& services);
 
 /// The log about a record, claim or institution.
 ledger::LogId log_of(ledger::LogKind kind, const auto& id) {

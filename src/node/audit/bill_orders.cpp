@@ -26,12 +26,6 @@ using contracts::RecordsRequest;
 constexpr std::uint64_t kArrivalTimeoutMs = 30'000;
 constexpr std::size_t kRequestsMax = 65;  ///< the bill and its supplementary records
 
-Result<void> require_orders(const Services& services) {
-  if (audit::can_record(services)) return ok();
-  return refuse(Errc::rejected, contracts::Code::basis_reserved,
-                "this chain has version 1 of the rules, which know no request by law");
-}
-
 /// The bill and its supplementary records; after a correction also those of earlier decisions.
 std::vector<contracts::RecordRef> records_of_claim(const Services& services, const ClaimId& id,
                                                    const contracts::ClaimState& claim) {
@@ -137,7 +131,6 @@ Result<void> require_regulator(const Services& services) {
 /// chain gets a salted commitment.
 Result<std::string> prepare_order(const ApiCall& call) {
   const Services& services = call.services;
-  TRY(require_orders(services));
   TRY(require_regulator(services));
   TRY(const std::string reference, api::text(call.body, "order"));
   if (reference.empty() || reference.size() > KeptOrder::kReferenceBytesMax) {
@@ -180,7 +173,6 @@ Result<std::string> prepare_order(const ApiCall& call) {
 
 Result<std::string> approve_order(DeliveryReceiver& reading, const ApiCall& call) {
   const Services& services = call.services;
-  TRY(require_orders(services));
   const Stopwatch watch;
   TRY(const RequestId id, api::request_id(call, call.body));
   const json& list = api::list_member(call.body, "requests");

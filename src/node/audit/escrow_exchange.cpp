@@ -55,15 +55,13 @@ Bytes told_statements(const Services& services, const ClaimId& id) {
 }
 
 Bytes answer_escrow_reader(const Services& services, const Commitment& id) {
-  if (services.rules().replays_years) {
-    const auto stay =
-        contracts::find_encounter(services.state(), contracts::id_cast<EncounterId>(id));
-    if (stay && stay->reporter == services.self) return wrong_person_marks(services, *stay);
-    if (Bytes told = told_statements(services, contracts::id_cast<ClaimId>(id)); !told.empty())
-      return told;
-    if (auto sums = seal_policy_sums(services, contracts::id_cast<PolicyId>(id)))
-      return *std::move(sums);
-  }
+  const auto stay =
+      contracts::find_encounter(services.state(), contracts::id_cast<EncounterId>(id));
+  if (stay && stay->reporter == services.self) return wrong_person_marks(services, *stay);
+  if (Bytes told = told_statements(services, contracts::id_cast<ClaimId>(id)); !told.empty())
+    return told;
+  if (auto sums = seal_policy_sums(services, contracts::id_cast<PolicyId>(id)))
+    return *std::move(sums);
   auto kept = services.openings.find(id);
   return kept ? std::move(kept->escrow) : Bytes{};
 }

@@ -15,7 +15,7 @@ namespace baolian::node {
 struct EscrowRequest {
   Version<kEscrowRequest> version;
   RequestId request;
-  /// As on the chain. Since protocol version 4 also the id of a policy, stay or claim: see
+  /// As on the chain. Also the id of a policy, stay or claim: see
   /// EscrowExchange. An added field would change the first byte, which is the message's number.
   Commitment decision;
 

@@ -61,7 +61,7 @@ Result<void> ListRights::admit(const ApiCall& call, const ledger::LogId& log) {
   }
   // Protocol version 1 cannot record questions. Authorities could always see these lists there, so
   // the node keeps who asked.
-  if (!audit::can_record(services_) && is_authority(services_)) {
+  if (!audit::can_record(services_)) {
     TRY(services_.access.record_question(call.member, "audit log", log.id.hex()));
   } else {
     const std::string about = std::string(enum_name(log.kind)) + " " + log.id.hex();

@@ -42,7 +42,7 @@ contracts::RecordsRead reading_under(const Services& services, const contracts::
     content.basis.kind = contracts::BasisKind::care;
     content.mode = contracts::ReadMode::automatic;
     content.originator.member = agent->member.id;
-    if (services.rules().reads_name_asker) content.asked_by = member.member.id;
+    content.asked_by = member.member.id;
   }
   return content;
 }
@@ -112,7 +112,7 @@ Result<void> compare_with_chain(const Services& services, CaseFile& file) {
   TRY(const bool is_insured, services.pseudonyms.is_of(file.payload.person.value, report.insured));
   if (is_insured) report.insured_derived = report.insured;
   report.invoices = file.reported;
-  if (services.rules().has_settlement) report.kind = file.encounter.kind;
+  report.kind = file.encounter.kind;
   report.settlement = file.encounter.settlement.confirmed;
   file.differences = contracts::compare_report(report, file.payload);
   return ok();

@@ -159,7 +159,7 @@ Result<ReportedLists::List> reported_ever(const ApiCall& call, const std::string
   if (call.body.value("from_ms", std::uint64_t{0}) == 0 &&
       call.body.value("to_ms", UINT64_MAX) >= question.block_time.value)
     return ReportedLists::List();
-  return call.node.reported->find(number, {}, question.block_time, &question);
+  return call.node.reported->find(number, {}, question.block_time);
 }
 
 /// For a person of whom the question has found nothing.
@@ -201,15 +201,9 @@ Result<void> check_reported(const ApiCall& call, const std::string& number,
                     institution_name(call.services.state(), id) +
                     " has late or corrected lines of a log to report; ask again later");
   }
-  if (is_authority(call.services)) {
-    return fail(Errc::not_found,
-                "the chain connects no policy, consent, record or access with this number, and no "
-                "active institution has a bill for it; check it");
-  }
   return fail(Errc::not_found,
-              "the chain connects no policy, consent, record or access with this number; check it. "
-              "Bills that led to no claim are known only to the hospital that reported them: ask "
-              "there");
+              "the chain connects no policy, consent, record or access with this number, and no "
+              "active institution has a bill for it; check it");
 }
 
 /// Records the question, then checks that the person is known. The response covers the time until
@@ -244,7 +238,7 @@ Result<PersonQuestion> ask_about_person(ListRights& rights, const ApiCall& call,
   Result<Inquiry> inquiry = Inquiry();
   in_parallel(is_authority(services) ? 3 : 2, [&, from = out.window.from](std::size_t search) {
     if (search == 0) found = find_person(services, number, out);
-    if (search == 1) reported = call.node.reported->find(number, from, to, &recorded.outcome);
+    if (search == 1) reported = call.node.reported->find(number, from, to);
     if (search == 2)
       inquiry = ask_all_institutions(services, number, &recorded.outcome, {from, to});
   });

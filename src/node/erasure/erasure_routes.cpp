@@ -25,13 +25,6 @@ using v1::EraseRecords;
 using v1::ErasureGap;
 using v1::ErasureStep;
 
-Result<void> require_erasure(const Services& services) {
-  if (services.rules().has_erasure) return ok();
-  return refuse(Errc::rejected, contracts::Code::kind_reserved,
-                "erasure needs protocol version 4; the institutions vote on it with 'baolian gov "
-                "propose --protocol-version 4'");
-}
-
 /// Records the question, and finds the person's records that this institution may list.
 Result<std::set<RecordId>> ask_for_records(const ApiCall& call, const char* command,
                                            const std::string& number) {
@@ -185,7 +178,6 @@ Result<EraseRecords::Out> take_erasure_request(ErasureTasks& tasks,
                                                const RecordDestroyer& destroyer,
                                                const ApiCall& call, const EraseRecords::In& in) {
   const Services& services = call.services;
-  TRY(require_erasure(services));
   TRY(require_human_asker(call));
   if (in.check && in.cancel) return api::bad_body("'check' and 'cancel' exclude each other");
   if (in.records && in.records->empty()) return api::bad_body("'records' names no record");
@@ -225,7 +217,6 @@ Result<EraseRecords::Out> take_erasure_request(ErasureTasks& tasks,
 Result<v1::AuditErasure::Out> audit_erasures(const ErasureTasks& tasks, const ApiCall& call,
                                              const v1::AuditErasure::In& in) {
   const Services& services = call.services;
-  TRY(require_erasure(services));
   if (!in.person) {
     v1::AuditErasure::Out late;
     if (!in.only_held) {

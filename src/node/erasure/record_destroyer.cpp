@@ -163,7 +163,6 @@ RecordDestroyer::RecordDestroyer(const Services& services, const Parts& parts)
 Result<Next> RecordDestroyer::clear_reports() const {
   constexpr std::uint64_t kClearEveryMs = 600'000;
   constexpr std::uint64_t kUntilReadyMs = 5'000;
-  if (!services_.rules().has_erasure) return Next::within(kClearEveryMs);
   if (!parts_.monitor.has_caught_up() || !is_clock_confirmed(parts_.monitor.facts()))
     return Next::within(kUntilReadyMs);
   TRY(destroy_expired_reports(services_, parts_.stays));
@@ -171,7 +170,6 @@ Result<Next> RecordDestroyer::clear_reports() const {
 }
 
 void RecordDestroyer::on_event(const ledger::Event& event) const {
-  if (!services_.rules().has_erasure) return;
   const auto look_at = [this](const RecordId& id) {
     if (services_.store.has(kErasedRecords, id)) records_.enqueue(id);
   };

@@ -144,7 +144,7 @@ struct ListLabQuestions {
         FIELD(left_out, "questions beyond 20 open and 20 ended ones of an institution"),
         FIELD(bureaus, kAnyLength, "with their budgets"),
         FIELD(allowed, "the choices of a question"),
-        FIELD(may_ask, "by the caller's roles, the institution and the protocol version"),
+        FIELD(may_ask, "by the caller's roles and the institution"),
     };
   };
 };

@@ -32,11 +32,6 @@ bool is_asked_officer(const ApiCall& call, const Question& question) {
 
 Result<void> check_may_ask(const Services& services) {
   using Kind = ledger::InstitutionKind;
-  if (!services.rules().has_public_files) {
-    return refuse(Errc::rejected, contracts::Code::kind_reserved,
-                  "the laboratory needs protocol version 4; the institutions vote on it with "
-                  "'baolian gov propose --protocol-version 4'");
-  }
   for (const Kind kind :
        {Kind::insurer, Kind::operator_, Kind::regulator, Kind::medical_insurance}) {
     if (api::is_own_kind(services, kind)) return ok();

@@ -117,9 +117,7 @@ void EmergencyReviews::on_event(const ledger::Event& event) {
 Result<Next> EmergencyReviews::reconcile(LogKind log) {
   // Also without an emergency, so that the cursor stays ahead of the pruning of blocks.
   constexpr std::uint64_t kEveryMs = 60'000;
-  if (!services_.rules().has_emergency_access || !treats_patients(services_)) {
-    return Next::within(kEveryMs);
-  }
+  if (!treats_patients(services_)) return Next::within(kEveryMs);
   TRY(const auto stored, services_.store.get(kEmergencyCursors, log));
   EmergencyCursor cursor = stored.value_or(EmergencyCursor());
   const std::uint64_t first = cursor.next;

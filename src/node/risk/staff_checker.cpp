@@ -258,7 +258,6 @@ StaffChecker::StaffChecker(const Services& services, const KeptLogs& logs)
 
 Result<KeyPage<std::uint32_t>> StaffChecker::recent_days() {
   KeyPage<std::uint32_t> out;
-  if (!services_.rules().has_access_reports) return out;
   TRY(const PublishedRules::Pointer current, services_.risk_rules.current());
   const std::uint32_t today =
       contracts::civil_day(services_.clock(), services_.genesis.utc_offset_minutes);

@@ -6,27 +6,18 @@
 #include "node/risk/staff_checker.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
-#include "node/runtime/base/refusal.h"
 
 namespace baolian::node {
 namespace {
 
-Result<void> check_staff_rules_run(const Services& services) {
-  if (services.rules().has_access_reports) return ok();
-  return refuse(Errc::rejected, contracts::Code::kind_reserved,
-                "the rules on staff need protocol version 3");
-}
-
-Result<v1::RunRiskRules::Out> run_staff_rules(StaffChecker& checker, const ApiCall& call,
+Result<v1::RunRiskRules::Out> run_staff_rules(StaffChecker& checker, const ApiCall&,
                                               const v1::RunRiskRules::In&) {
-  TRY(check_staff_rules_run(call.services));
   return checker.run_now();
 }
 
 Result<v1::TakeVisits::Out> take_visits(Visits& visits, const ApiCall& call,
                                         const v1::TakeVisits::In& in) {
   const Services& services = call.services;
-  TRY(check_staff_rules_run(services));
   if (!api::is_own_kind(services, ledger::InstitutionKind::hospital) &&
       !api::is_own_kind(services, ledger::InstitutionKind::pharmacy)) {
     return fail(Errc::not_authorized, "only hospitals and pharmacies have visits");

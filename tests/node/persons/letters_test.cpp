@@ -50,9 +50,9 @@ class Members {
     add(2, "保险", InstitutionKind::insurer, attestors);
     add(3, "医保局", InstitutionKind::medical_insurance, attestors);
   }
-  ServiceCounters at(std::uint16_t version, std::uint64_t now = 50) const {
+  ServiceCounters at(std::uint64_t now = 50) const {
     return service_counters({ledger::first_members(genesis_).institutions(),
-                             genesis_.attestor_kinds, state_, version, TimeMs{now}},
+                             genesis_.attestor_kinds, state_, TimeMs{now}},
                             numbered<InstitutionId>(1), numbered<InstitutionId>(2));
   }
 
@@ -90,16 +90,15 @@ class Members {
 };
 
 TEST_CASE("counters: persons are sent to those that have a valid attestor", "[letter]") {
-  const ServiceCounters both = Members({"医院", "保险", "医保局"}).at(2);
+  const ServiceCounters both = Members({"医院", "保险", "医保局"}).at();
   CHECK(both.requests.text(Language::zh) == "就医医院的服务窗口或医保局的服务窗口");
   CHECK(both.letters.text(Language::zh) == "保险的服务网点、就医医院的服务窗口或医保局的服务窗口");
   CHECK(both.papers.text(Language::zh) == both.letters.text(Language::zh));
 
   const Members bureau_only({"医保局"});
-  CHECK(bureau_only.at(1).requests.text(Language::zh) == "医保局的服务窗口");
-  CHECK(bureau_only.at(1).letters.text(Language::zh) == "保险的服务网点");
-  CHECK(bureau_only.at(1).papers.text(Language::zh) == "就医医院的服务窗口或医保局的服务窗口");
-  CHECK(bureau_only.at(2, 100).requests.empty());  // its membership is over
+  CHECK(bureau_only.at().requests.text(Language::zh) == "医保局的服务窗口");
+  CHECK(bureau_only.at().letters.text(Language::zh) == both.letters.text(Language::zh));
+  CHECK(bureau_only.at(100).requests.empty());  // its membership is over
 }
 
 struct Book {

@@ -116,7 +116,7 @@ void add_cancel_money_back(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("cancel-money-back", "Cancel a wrongly booked repayment");
   command->footer(
       "For a wrong amount or claim. A new decision counts the excess as paid again, and the\n"
-      "person gets a letter. No money moves. Needs protocol version 4.\n\nExample:\n"
+      "person gets a letter. No money moves.\n\nExample:\n"
       "  baolian claim cancel-money-back 41d0… --decision 3 --right-amount 400.00 --reason typo");
   const auto id = add_required(*command, "claim", "claim id");
   const auto in = std::make_shared<v1::CancelMoneyBack::In>();

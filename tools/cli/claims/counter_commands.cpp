@@ -49,7 +49,6 @@ struct CounterOptions {
 std::string gap_words(std::string what) {
   if (what == "no_answer") return "bills and questions of an institution that did not answer";
   if (what == "other_hospitals") return "records of other hospitals";
-  if (what == "reported_elsewhere") return "accesses in other hospitals' own systems";
   std::ranges::replace(what, '_', ' ');
   return what;
 }

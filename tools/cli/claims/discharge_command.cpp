@@ -187,7 +187,7 @@ void add_payment_options(CLI::App& command, DischargeOptions& options) {
   command.add_flag("--above-bill", options.above_bill, "confirm a receipt above the bill");
 }
 
-/// Names only the options that are given, because a node refuses those that it does not know.
+/// Names only the options that are given.
 std::string discharges_target(const DischargeOptions& options) {
   std::string query;
   if (options.base_cost_item) query += "&base_cost_item=1";
@@ -340,9 +340,7 @@ void add_discharge_command(CLI::App& app, Context& context) {
       "A stay that cannot be read is listed with the reason, the others are reported, and the\n"
       "exit code is 1. Files: Bundles in JSON or XML, or one resource a line (NDJSON), also in\n"
       "several files; or the calls of the national insurance interface\n"
-      "(docs/integrate/national-interface.md); in UTF-8, UTF-16 or GB18030.\n\n"
-      "Chains of protocol versions 1 and 2 take only finished inpatient stays, and no correction\n"
-      "after a decision (docs/spec/old-versions.md).\n\nExamples:\n"
+      "(docs/integrate/national-interface.md); in UTF-8, UTF-16 or GB18030.\n\nExamples:\n"
       "  baolian discharge examples/discharges/published_case.json\n"
       "  baolian discharge Patient.ndjson Encounter.ndjson Claim.ndjson Condition.ndjson\n"
       "  baolian --json discharge bundle.json --dry-run --currency USD --base-cost-item");

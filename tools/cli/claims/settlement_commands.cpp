@@ -269,8 +269,7 @@ Result<json> read_split(Context& context, const std::string& stay, StayUse use) 
   TRY(json out, context.call<v1::ShowStay>(id, {}));
   if (out.contains("payers")) return out;
   return fail(Errc::not_authorized,
-              "a split needs the role data_officer and protocol version 3; 'baolian stay payers' "
-              "shows the claims");
+              "a split needs the role data_officer; 'baolian stay payers' shows the claims");
 }
 
 Result<json> ask_splits(Context& context, const SettleOptions& options) {

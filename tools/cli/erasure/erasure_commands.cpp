@@ -251,7 +251,7 @@ void add_erasure_commands(CLI::App& app, Context& context) {
   erase->footer(
       "A bureau erases at all custodians, any other institution its own records. The node sends\n"
       "the erasure on the third day after its notice was delivered. Then it is final.\n"
-      "Needs protocol version 4.\n\nExamples:\n"
+      "\nExamples:\n"
       "  baolian record erase --person-file - --check\n"
       "  baolian record erase --person-file - --form SC-0042");
   const auto request = add_erasure_person(*erase);

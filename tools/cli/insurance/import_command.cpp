@@ -463,7 +463,7 @@ void add_import_command(CLI::App& policy_group, Context& context) {
                     "only check the list, not the persons' policies, deaths or consents");
   command->add_flag("--again", options->again, "also insure persons whose policy ended early");
   command->add_flag("--new-policy-year", options->new_policy_year,
-                    "protocol version 3: the same, with new sums, if that year has expenses");
+                    "the same, but refuse a policy that would continue the ended one's year");
   on_run(*command, context, [&context, options] { return import_list(context, *options); });
 }
 

@@ -97,8 +97,7 @@ void EnrolOptions::add_to(CLI::App& command) {
                    "without it such a list is refused, since it would pay twice");
   command.add_flag("--again", again, "also insure a person whose death was recorded by mistake");
   command.add_flag("--new-policy-year", new_policy_year,
-                   "also insure a person whose policy ended early in a year with expenses;\n"
-                   "deductibles and limits then begin anew (protocol version 3 only)");
+                   "refuse a policy that would continue the year of one that ended early");
 }
 
 Result<void> EnrolOptions::read(const Context& context) {

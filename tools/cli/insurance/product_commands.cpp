@@ -75,9 +75,6 @@ Result<json> check(const std::string& path) {
 void print_checked(const json& answer) {
   fmt::print("{}\n{}\ncontent hash {}\n", text_at(answer["name"], "zh"),
              text_at(answer["name"], "en"), text_at(answer, "content_hash"));
-  if (answer["needs_protocol_version_3"].get<bool>()) {
-    fmt::print("only a chain of protocol version 3 or later takes it\n");
-  }
   for (const auto& one : answer["lists"]) {
     fmt::print("list {}: {} ({}), {} {}\n", text_at(one, "catalog"), text_at(one["name"], "zh"),
                text_at(one["name"], "en"), number_at(one, "entries"), text_at(one, "kind"));

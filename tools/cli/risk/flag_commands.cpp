@@ -29,11 +29,6 @@ void print_rules_summary(const json& rules) {
   print_filled(rules, number_at(rules, "rules_version") == 0
                           ? "Default rules. Prices and other indications need the city's lists.\n"
                           : "Rules of version {rules_version:d}: {name_en} ({rule_count:d})\n");
-  if (!rules.value("runs", true)) {
-    fmt::print("No rule runs on this chain: rules need protocol version 3.\n");
-  } else if (!rules.value("may_stop", true)) {
-    fmt::print("Before protocol version 4 the default rules only mark.\n");
-  }
 }
 
 struct RulesToSave {

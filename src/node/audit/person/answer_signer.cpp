@@ -69,7 +69,6 @@ AnswerLine answer_words(const std::string& code) {
        {"refusals under protocol version 1", "协议版本 1 期间的拒绝记录"}},
       {"visits_under_old_keys", {"visits under the old keys", "使用旧密钥的就诊"}},
       {"visits_under_destroyed_keys", {"visits under destroyed keys", "密钥已销毁的就诊"}},
-      {"reported_elsewhere", {"reports of other institutions", "其他机构上报的记录"}},
       {"reported_in_older_blocks", {"reports in older blocks", "较早区块中的上报记录"}},
       {"missing", {"entries before the node's snapshot", "节点起始快照之前的记录"}},
       {"unreadable", {"entries in archived blocks", "已归档区块中的记录"}},

@@ -136,13 +136,8 @@ Result<std::string> find_next(const Services& services, const std::string& after
   return last->hex();
 }
 
-/// How long an officer's signature is valid: the file must travel to the other institution and
-/// back. Protocol version 1 allows only an hour, because there the signature gives effect to
-/// consents and a revocation in the meantime would be ignored.
-std::uint64_t officer_signature_ms(const Services& services) {
-  constexpr std::uint64_t kHourMs = 3600ULL * 1000;
-  return services.rules().confirms_each_consent ? 7 * 24 * kHourMs : kHourMs;
-}
+/// How long an officer's signature is valid: the file must travel to the bureau and back.
+constexpr std::uint64_t kOfficerSignatureMs = 7ULL * 24 * 3600 * 1000;
 
 Result<v1::ConfirmPolicies::Out> confirm_policies(AttestationClient& client, const ApiCall& call,
                                                   const v1::ConfirmPolicies::In& in) {
@@ -195,7 +190,7 @@ Result<v1::CheckPastCover::Out> check_past_cover(AttestationClient& client, cons
   }
   TRY(api::log_looks(services, call.member, "policy approve", persons));
   return v1::CheckPastCover::Out{institution_name(services.state(), insurer), cover.content.product,
-                                 officer_signature_ms(services), std::move(lines)};
+                                 kOfficerSignatureMs, std::move(lines)};
 }
 
 Result<v1::SendPastCover::Out> send_past_cover(AttestationClient& client, const ApiCall& call,
@@ -263,8 +258,7 @@ Result<v1::PreparePastCover::Out> prepare_past_cover(AttestationClient& client, 
       .institution = services.self,
       .institution_name = institution_name(services.state(), services.self),
       .persons = enrolment.content.lines.size(),
-      .content_base64 =
-          crypto::base64_encode(encode(in_order_of_pseudonyms(services, enrolment.content))),
+      .content_base64 = crypto::base64_encode(encode(in_order_of_pseudonyms(enrolment.content))),
       .forms_base64 = crypto::base64_encode(sealed)};
 }
 

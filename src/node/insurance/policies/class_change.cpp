@@ -158,9 +158,6 @@ Result<void> confirm_successor(const ApiCall& call, const ChosenPolicy& policy,
 Result<v1::ChangeClass::Out> change_class(const ApiCall& call, const v1::ChangeClass::In& in) {
   const Services& services = call.services;
   TRY(require_policy_life(services));
-  if (!services.rules().replays_years) {
-    return fail(Errc::not_authorized, "a change of class needs protocol version 4");
-  }
   TRY(const PolicyId id, api::id_from<PolicyId>(in.policy, "'policy'"));
   TRY(const std::uint32_t from_day, v1::day_of(in.from, "from"));
   TRY(const std::string code,
@@ -196,7 +193,7 @@ Result<v1::ChangeClass::Out> change_class(const ApiCall& call, const v1::ChangeC
 Result<std::optional<v1::EnrolmentInput>> enrolment_after(const ApiCall& call,
                                                           const contracts::PoliciesEnd& end) {
   std::optional<v1::EnrolmentInput> out;
-  if (!call.services.rules().replays_years || end.lines.size() != 1) return out;
+  if (end.lines.size() != 1) return out;
   const contracts::EndLine& line = end.lines.front();
   TRY(const KeptForm kept, call.services.forms.find(line.evidence));
   const std::string& reference = kept.form.reference;

@@ -128,28 +128,21 @@ Result<bool> judge_death(const Services& services, std::uint32_t day, const Poli
                          const contracts::PolicyState& policy) {
   if (is_shortened(policy, day)) return true;
   if (const auto known = recorded_death(services.state(), id); known > 0U) return known != day;
-  const bool is_on_chain = services.rules().records_deaths;
   TRY(const auto all, policies_of_same_person(services, id));
   TRY(check_day_of_earlier_death(services, day, all));
   for (const auto& [other_id, other] : all) {
     const bool is_newer = std::tie(other.to_day, other_id) > std::tie(policy.to_day, id);
-    if (is_shortened(other, day) || recorded_death(services.state(), other_id) > 0U ||
-        (is_on_chain ? is_newer : other.life.ended_at != TimeMs{}))
+    if (is_shortened(other, day) || recorded_death(services.state(), other_id) > 0U || is_newer)
       return false;
   }
-  if (is_on_chain) return true;
-  return api::bad_body(
-      "the cover ends on " + contracts::civil_date_text(policy.to_day) +
-      " in any case, so the death is not recorded. That needs protocol version 4. "
-      "Name the heir with 'baolian policy payee', and ask the bureau to tell other insurers");
+  return true;
 }
 
 Result<bool> judge_end(const Services& services, const EndRequest& end, const PolicyId& id,
                        const contracts::PolicyState& policy) {
   if (end.reason == EndReason::death)
     return judge_death(services, end.last_day.value_or(0), id, policy);
-  if (end.reason == EndReason::alive)
-    return services.rules().records_deaths && suggests_death_before(services, id, UINT32_MAX);
+  if (end.reason == EndReason::alive) return suggests_death_before(services, id, UINT32_MAX);
   // The chain takes no end behind a death, and the correction of that death would restore the days.
   if (const std::uint32_t covered = policy.last_covered_day();
       !is_shortened(policy, end.last_day.value_or(0))) {
@@ -250,9 +243,7 @@ Result<std::uint64_t> note_deaths_of_ended(const ApiCall& call, const PolicyChoi
   const Services& services = call.services;
   std::uint64_t out = 0;
   for (const ChosenPolicy& one : choice.done) {
-    if (services.rules().records_deaths ? recorded_death(services.state(), one.id).value_or(0) == 0
-                                        : one.state.life.ended_at == TimeMs{})
-      continue;
+    if (recorded_death(services.state(), one.id).value_or(0) == 0) continue;
     TRY(const auto row, services.store.get(kEnrolledPolicies, one.id));
     if (!row) {
       return fail(Errc::not_found, "the death is not recorded: the person of policy " +
@@ -311,7 +302,7 @@ Result<v1::EndPolicies::Out> write_end(const ApiCall& call, const RequestId& id,
     content.lines.push_back({one.id, last_day, commitment_of(forms.forms.back())});
   }
   if (end.is_about_death()) {
-    if (call.services.rules().records_deaths) content.died_on = end.last_day.value_or(0);
+    content.died_on = end.last_day.value_or(0);
     TRY(stamp_deaths(call.services, content));
   }
   call.services.forms.keep(forms);

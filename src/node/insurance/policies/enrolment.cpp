@@ -32,8 +32,6 @@ using contracts::PremiumSource;
 using input::LineCode;
 using input::LineNote;
 
-/// A bill may arrive up to two years after the last day of cover.
-
 void add_refusal(EnrolmentRequest& request, std::size_t place, const LineNote& note) {
   request.refused.push_back({place, std::string(input::code_name(note.code)), note.reason()});
 }
@@ -106,10 +104,6 @@ class EnrolLineReader {
     TRY(const auto guardian,
         read_guardian(services_, v1::object_with("guardian", item.guardian), out.own.row.person));
     if (!guardian) return ok();
-    if (!services_.rules().manages_policies) {
-      if (is_list_) return ok();  // the attestor answers needs_guardian
-      return bad_body("a guardian's consent in an enrolment needs protocol version 3");
-    }
     out.own.row.guardian = *guardian;
     out.reference = guardian_reference(*guardian, out.reference);
     if (out.reference.size() <= ConsentForm::kReferenceBytesMax) return ok();
@@ -126,9 +120,7 @@ class EnrolLineReader {
                                  const std::string& person) const {
     const bool is_own = source == PremiumSource::own_account;
     if (!item.payer) {
-      if (source != PremiumSource::lineal_account || !terms_.debits_accounts) {
-        return is_own ? person : std::string();
-      }
+      if (source != PremiumSource::lineal_account) return is_own ? person : std::string();
       return bad_body("a relative's account needs that person's number in 'payer'");
     }
     auto payer = read_person_number(*item.payer, services_.genesis.person_id_systems);
@@ -152,11 +144,8 @@ class EnrolLineReader {
     if (note) return note;
     note = terms_.check_days(line.from_day, line.to_day);
     if (note) return note;
-    if (services_.rules().has_evaluators && line.from_day > today_ + PersonScope::kDaysUntilCover) {
-      return {LineCode::outside_product};
-    }
-    const bool is_short =
-        services_.rules().checks_cover && line.to_day - line.from_day + 1 < days_min_;
+    if (line.from_day > today_ + PersonScope::kDaysUntilCover) return {LineCode::outside_product};
+    const bool is_short = line.to_day - line.from_day + 1 < days_min_;
     return {is_short ? LineCode::wrong_cover : LineCode::none};
   }
 
@@ -190,8 +179,7 @@ struct EarlierPolicies {
   bool overlaps = false;
   bool has_ended = false;
   bool has_died = false;
-  std::vector<PolicyId> ended_in_year{};  ///< of this product, and begun less than a year before
-  std::size_t running = 0;                ///< of all products, under the line's pseudonym
+  std::size_t running = 0;  ///< of all products, under the line's pseudonym
 };
 
 /// Whether the line is for the year of a policy that ended early, and could have its terms.
@@ -231,9 +219,7 @@ EarlierPolicies earlier_policies(const Services& services, const EnrolmentReques
         renewed_from = policy->from_day;
         out.renewed = id;
       }
-      if (may_be_of_ended_year(*policy, line.from_day)) out.ended_in_year.push_back(id);
-      if (services.rules().replays_years && policy->holds_its_days() &&
-          policy->to_day < line.from_day) {
+      if (policy->holds_its_days() && policy->to_day < line.from_day) {
         const std::uint32_t agreed = claims::cover_period(state, id, *policy).agreed_last_day;
         if (line.from_day <= agreed) out.year_ends = std::max(out.year_ends, agreed);
       }
@@ -245,21 +231,6 @@ EarlierPolicies earlier_policies(const Services& services, const EnrolmentReques
   return out;
 }
 
-/// Whether one of the policies has payouts or opening balances, or a claim that can get a payout.
-Result<bool> has_expenses(const Services& services, const std::vector<PolicyId>& policies) {
-  if (policies.empty()) return false;
-  const ledger::StateReader& state = services.state();
-  const auto has_total = [&](const PolicyId& id) {
-    return state.read(contracts::keys::policy_total(id)).has_value();
-  };
-  if (std::ranges::any_of(policies, has_total)) return true;
-  TRY(const auto filed, services.store.keys_of(kClaimsOfPolicies, policies));
-  return std::ranges::any_of(filed, [&](const auto& row) {
-    const auto claim = contracts::find_claim(state, row.second);
-    return claim && !contracts::is_over(claim->phase);
-  });
-}
-
 /// A mark that the node made itself is about the sums of one year, and stays with that year.
 Result<std::optional<StaffNote>> mark_of_renewed(const Services& services,
                                                  const EarlierPolicies& earlier) {
@@ -267,14 +238,6 @@ Result<std::optional<StaffNote>> mark_of_renewed(const Services& services,
   TRY(std::optional<StaffNote> note, services.store.get(kHeldPolicies, *earlier.renewed));
   if (note && note->by == services.vault_member && earlier.year_ends == 0) note.reset();
   return note;
-}
-
-Error second_policy_refusal(std::size_t place) {
-  return bad_body("person " + std::to_string(place) +
-                  " had a policy of this product that ended early, and its year has expenses. A "
-                  "second policy would begin with new deductibles and limits. Nobody was enrolled. "
-                  "To enrol anyway, use --new-policy-year ('new_policy_year' in a request); "
-                  "'baolian policy set-balances' can then carry the sums over");
 }
 
 /// Why a line cannot continue the policy year in which it begins.
@@ -313,17 +276,7 @@ void set_guardians(EnrolmentRequest& request) {
   }
 }
 
-/// True if the bureau's attestor must sign the whole enrolment: before protocol version 3 the chain
-/// takes a premium from a relative's account only with the bureau's signature.
-bool needs_bureau(const Services& services, const contracts::PoliciesEnrol& content) {
-  return !services.rules().manages_policies &&
-         std::ranges::any_of(content.lines, [](const auto& line) {
-           return line.premium_source == PremiumSource::lineal_account;
-         });
-}
-
-Result<Written<contracts::PoliciesEnrol>> write_enrolment(const ApiCall& call, bool attest,
-                                                          const RequestId& id,
+Result<Written<contracts::PoliciesEnrol>> write_enrolment(const ApiCall& call, const RequestId& id,
                                                           EnrolmentRequest& request) {
   if (has_past_cover(call.services, request.content)) {
     return bad_body(
@@ -331,15 +284,8 @@ Result<Written<contracts::PoliciesEnrol>> write_enrolment(const ApiCall& call, b
         "signs: baolian policy enrol-past");
   }
   keep_enrolment(call, request);
-  ledger::Operation operation =
-      contracts::make_operation(in_order_of_pseudonyms(call.services, request.content), id);
-  if (attest && needs_bureau(call.services, request.content)) {
-    TRY(const ledger::Cosignature cosignature,
-        call.node.attestation.ask(
-            operation, shown_enrolment(request.content, request.forms, request.codes())));
-    operation.cosignatures.push_back(cosignature);
-  }
-  TRY(OperationOutcome outcome, send(call.services, std::move(operation)));
+  TRY(OperationOutcome outcome,
+      send(call.services, contracts::make_operation(in_order_of_pseudonyms(request.content), id)));
   return Written<contracts::PoliciesEnrol>{std::move(outcome), request.content, /*repeated=*/false};
 }
 
@@ -360,8 +306,7 @@ v1::Enrol::Out confirm_enrolled(const ApiCall& call,
                      .ids = enrolled_ids(content)};
   if (written.repeated) out.written->repeated = true;
   for (const contracts::EnrolLine& line : content.lines) {
-    if (call.services.rules().manages_policies && contracts::is_account(line.premium_source))
-      ++out.pending;
+    if (contracts::is_account(line.premium_source)) ++out.pending;
   }
   if (forms != nullptr) {
     const v1::Attestations states =
@@ -417,7 +362,7 @@ Result<v1::Enrol::Out> enrol_persons(const ApiCall& call, const v1::Enrol::In& a
     skipped = request.skipped.size();
     codes = request.codes();
     if (!request.lines.empty()) {
-      TRY(written, write_enrolment(call, attest, id, request));
+      TRY(written, write_enrolment(call, id, request));
     }
   }
   v1::Enrol::Out out = nobody_enrolled(call.services);
@@ -469,17 +414,14 @@ Result<EnrolledProduct> read_enrolled_product(const ApiCall& call, const v1::Enr
     return fail(Errc::not_found, "this institution has no such product, or not in this version");
   }
   input::EnrolmentTerms terms;
-  terms.debits_accounts = services.rules().manages_policies;
   if (!registered->content.is_zero()) {
     const auto content = call.node.contents.product(registered->content);
-    if (!content && terms.debits_accounts) {  // it may have classes
+    if (!content) {  // it may have classes
       return fail(Errc::not_found, "this node lacks the terms of the product; try again shortly");
     }
-    if (content) {
-      terms.classes = content->classes();
-      terms.minor_digits = content->minor_digits;
-      out.has_classes = !content->policies.classes.empty();
-    }
+    terms.classes = content->classes();
+    terms.minor_digits = content->minor_digits;
+    out.has_classes = !content->policies.classes.empty();
   }
   terms.sources = registered->premium_sources;
   terms.from_day = registered->from_day;
@@ -599,20 +541,12 @@ Result<void> leave_out_enrolled(const Services& services, const v1::EnrolmentInp
                       "--reason alive' takes the record back");
     }
     LineCode code = earlier.overlaps ? LineCode::already : LineCode::none;
-    const bool is_new_year = request.is_new_policy_year;
-    if (is_list) code = code_for_list(earlier, is_new_year || again);
+    if (is_list) code = code_for_list(earlier, request.is_new_policy_year || again);
     if (const LineNote note = check_continued_year(earlier, request, i);
         note && code == LineCode::none) {
       if (!is_list) return bad_body("person " + std::to_string(line.place) + ": " + note.reason());
       add_refusal(request, line.place, note);
       continue;
-    }
-    // Where sums belong to a policy, a second one would grant the year's limits again.
-    if (!services.rules().replays_years && !is_new_year &&
-        (code == LineCode::none || code == LineCode::ended)) {
-      TRY(const bool is_used, has_expenses(services, earlier.ended_in_year));
-      if (is_used && !is_list) return second_policy_refusal(line.place);
-      if (is_used) code = LineCode::year_has_expenses;
     }
     if (code != LineCode::none && code != LineCode::already) {
       add_refusal(request, line.place, {code});
@@ -688,7 +622,7 @@ Result<v1::Enrol::Out> enrol_list_part(const ApiCall& call, const v1::EnrolmentI
     if (!id) return fail(Errc::busy, "these lines are being enrolled; ask again shortly");
     TRY(leave_out_enrolled(services, in, /*is_list=*/true, request));
     if (!request.lines.empty()) {
-      TRY(written, write_enrolment(call, attest, *id, request));
+      TRY(written, write_enrolment(call, *id, request));
     }
   }
   v1::Enrol::Out out = written ? confirm_enrolled(call, *written, attest ? &request.forms : nullptr,

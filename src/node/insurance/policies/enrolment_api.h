@@ -49,9 +49,8 @@ struct EnrolmentChoices {
       INPUT(holder, "the employer or school that takes out the policies"),
       INPUT(again,
             "in a list, insures after an early end; otherwise after a wrongly recorded death"),
-      INPUT(
-          new_policy_year,
-          "protocol version 3: insures after an early end in a year with expenses, with new sums"),
+      INPUT(new_policy_year,
+            "refuses to continue the year of an ended policy; in a list, implies `again`"),
   };
 };
 

@@ -273,7 +273,7 @@ struct ChangeClass {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/policies/change-class",
-      /// Needs protocol version 4. Repeating it completes an interrupted change. No money moves.
+      /// Repeating it completes an interrupted change. No money moves.
       .summary = "Ends a policy, and continues its year in another class.",
       .roles = {Role::data_officer},
       .retry = Retry::by_operation,

@@ -134,8 +134,7 @@ Result<void> require_policy_life(const Services& services) {
   if (!api::is_own_kind(services, ledger::InstitutionKind::insurer)) {
     return fail(Errc::not_authorized, "only an insurer has policies");
   }
-  if (services.rules().manages_policies) return ok();
-  return fail(Errc::not_authorized, "a change of a policy needs protocol version 3");
+  return ok();
 }
 
 void PolicyChoice::refuse(std::size_t index, const Error& why) {
@@ -265,7 +264,6 @@ Result<v1::PreparedChange> for_officer(const ApiCall& call, const ledger::Operat
 }
 
 Result<void> check_year_is_unused(const Services& services, const PolicyId& id) {
-  if (!services.rules().replays_years) return ok();
   const ledger::StateReader& state = services.state();
   const auto own = contracts::find_policy(state, id);
   if (!own) return fail(Errc::not_found, "this insurer has no such policy");

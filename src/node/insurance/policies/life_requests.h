@@ -14,7 +14,7 @@
 
 namespace baolian::node {
 
-/// Returns: Errc::not_authorized unless this is an insurer on a chain of protocol version 3.
+/// Returns: Errc::not_authorized unless this is an insurer.
 Result<void> require_policy_life(const Services& services);
 
 struct PolicySelection {

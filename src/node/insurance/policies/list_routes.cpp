@@ -139,10 +139,7 @@ Result<v1::ListPolicies::Out> list_policies(const ApiCall& call, const v1::ListP
 /// Decided claims of a policy year, from which its totals are computed.
 Result<std::vector<ClaimId>> decided_claims(const ApiCall& call, const PolicyId& policy) {
   TRY(call.node.index.wait());
-  std::vector<PolicyId> policies = {policy};
-  if (call.services.rules().replays_years) {
-    TRY(policies, policies_of_year(call.services, policy));
-  }
+  TRY(const std::vector<PolicyId> policies, policies_of_year(call.services, policy));
   std::vector<ClaimId> out;
   for (const PolicyId& one : policies) {
     TRY(const auto rows, call.services.store.scan_of(kClaimsOfPolicies, one, LocalStore::kAllRows));
@@ -191,13 +188,6 @@ Result<v1::ShowPolicy::Out> show_policy(const ApiCall& call, const v1::ShowPolic
   const auto total = ledger::read_as<contracts::PolicyTotal>(call.services.state(),
                                                              contracts::keys::policy_total(id));
   const auto paid = call.services.openings.sum(total ? total->total : GroupElement{});
-  std::vector<v1::PolicySum> values;
-  const Bytes prefix = contracts::keys::accumulators(id);
-  for (const auto& row : call.services.state().scan(prefix, prefix, 256)) {
-    const auto state = decode<contracts::AccumulatorState>(row.value);
-    const auto opening = state ? call.services.openings.accumulator(state->amount) : std::nullopt;
-    if (opening) values.push_back({opening->id, opening->amount});
-  }
   // The totals are computed from the bills of these claims. Before the first decision there are
   // none.
   TRY(const std::vector<ClaimId> claims, decided_claims(call, id));
@@ -212,11 +202,7 @@ Result<v1::ShowPolicy::Out> show_policy(const ApiCall& call, const v1::ShowPolic
     }
   }
   if (paid) out.paid_fen = paid->amount;
-  if (call.services.rules().replays_years) {
-    TRY(add_replayed_year(call, id, out));
-  } else {
-    out.accumulators = std::move(values);
-  }
+  TRY(add_replayed_year(call, id, out));
   return out;
 }
 

@@ -200,7 +200,7 @@ struct ShowPolicy {
         INLINE_FIELDS(denial),
         OMITTED_FIELD(paid_fen, "the total of its payouts"),
         OMITTED_FIELD(accumulators, "what it has used up"),
-        OMITTED_FIELD(year, "since protocol version 4; absent if this node lacks a decision"),
+        OMITTED_FIELD(year, "absent if this node lacks a decision"),
     };
   };
 };

@@ -80,7 +80,7 @@ void PremiumCollector::on_event(const ledger::Event& event, const ledger::Operat
   const auto ended = contracts::event_as<contracts::PoliciesEnded>(event);
   const bool is_own = (enrolled && enrolled->insurer == services_.self) ||
                       (ended && ended->insurer == services_.self);
-  if (!is_own || !services_.rules().manages_policies) return;
+  if (!is_own) return;
   const auto operation = decode<ledger::Operation>(leaf.operation);
   if (!operation) return;
   BureauErrand errand{{}, ended.has_value(), changed_policies(*operation)};
@@ -111,10 +111,7 @@ void PremiumCollector::request_debits(const BureauErrand& errand) {
 }
 
 Result<Next> PremiumCollector::find_pending() {
-  if (!services_.rules().manages_policies ||
-      !api::is_own_kind(services_, ledger::InstitutionKind::insurer)) {
-    return Next::done();
-  }
+  if (!api::is_own_kind(services_, ledger::InstitutionKind::insurer)) return Next::done();
   if (!in_errands_) {
     TRY(const auto rows, services_.store.scan(kBureauErrands, std::nullopt, LocalStore::kAllRows));
     in_errands_.emplace();
@@ -148,8 +145,7 @@ Result<KeyPage<ErrandKey>> PremiumCollector::scan() const {
 }
 
 Result<Next> PremiumCollector::reconcile(const ErrandKey& place) {
-  if (place.first > services_.chain.height() || !services_.rules().manages_policies)
-    return Next::within(kBureauPollMs);
+  if (place.first > services_.chain.height()) return Next::within(kBureauPollMs);
   {
     // Before the state is read, or a consent could come unnoticed.
     const MutexLock lock(mutex_);

@@ -232,10 +232,7 @@ void PremiumService::on_event(const ledger::Event& event, const ledger::Operatio
 }
 
 Next PremiumService::find_refunds() {
-  if (!services_.rules().manages_policies ||
-      !api::is_own_kind(services_, ledger::InstitutionKind::medical_insurance)) {
-    return Next::done();
-  }
+  if (!api::is_own_kind(services_, ledger::InstitutionKind::medical_insurance)) return Next::done();
   std::vector<PolicyId> due;
   const bool has_more = round_.advance(
       services_.state(), [&](const PolicyId& id, const contracts::PolicyState& policy) {
@@ -260,7 +257,6 @@ void PremiumService::open_refunds(const std::vector<PolicyId>& policies) {
 
 /// By pages and not by policy: a page takes one run of the program and one operation.
 Result<Next> PremiumService::settle_open() {
-  if (!services_.rules().manages_policies) return Next::done();
   for (std::optional<PolicyId> after; !services_.reconciler.stopping();) {
     TRY(const auto page, services_.store.keys(kOpenDebits, after, contracts::kPolicyLinesMax));
     if (page.empty()) break;

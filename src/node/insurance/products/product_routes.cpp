@@ -271,10 +271,6 @@ Result<void> check_publisher(const ApiCall& call, const contracts::CatalogPublis
 /// Without a version, a list gets the next one, or the newest one if that has the same content.
 Result<contracts::CatalogPublish> list_to_publish(const ApiCall& call,
                                                   const contracts::CodeList& list) {
-  if (!call.services.rules().manages_policies) {
-    return fail(Errc::bad_argument,
-                "lists need protocol version 3, and this chain has an earlier one");
-  }
   TRY(contracts::check_list(list));
   contracts::CatalogPublish out;
   out.kind = list.kind;

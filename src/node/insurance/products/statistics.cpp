@@ -263,11 +263,6 @@ void add_payouts(const Services& services, const std::vector<contracts::ProductS
 
 Result<ProductStatistics> show_statistics(const ApiCall& call) {
   const Services& services = call.services;
-  if (!services.rules().manages_policies) {
-    return api::bad_body(
-        "the chain counts persons and payouts from protocol version 3 on; until then an insurer "
-        "has `baolian product enrolment`");
-  }
   ProductStatistics out;
   TRY(out.product, api::id_from<ProductId>(call.path[2], "the product"));
   std::vector<contracts::ProductState> versions;

@@ -132,7 +132,6 @@ std::optional<StatisticsAgent::Days> StatisticsAgent::read_days() const {
 }
 
 Next StatisticsAgent::watch_day() {
-  if (!services_.rules().manages_policies) return Next::done();
   if (const auto days = read_days()) {
     const std::pair now(days->of_noted, days->today);
     if (std::exchange(scanned_, now) != now) reports_.rescan();
@@ -141,7 +140,6 @@ Next StatisticsAgent::watch_day() {
 }
 
 Next StatisticsAgent::reconcile(const ProductId& product) {
-  if (!services_.rules().manages_policies) return Next::done();
   const auto days = read_days();
   if (!days) return Next::within(kStatisticsPauseMs);
   Attempt attempt;

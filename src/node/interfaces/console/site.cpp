@@ -132,7 +132,7 @@ std::string ConsoleSite::config_json(bool is_demonstration) const {
                    {"currency", genesis.currency},
                    {"minor_digits", genesis.minor_digits},
                    {"version", version_number()},
-                   {"protocol_version", services_.rules().version},
+                   {"protocol_version", services_.epoch().protocol_version},
                    {"lock_minutes", services_.config.console_lock_minutes}};
   const std::string& portal = services_.config.phone_portal_address;
   if (!portal.empty() && own && own->is(ledger::InstitutionKind::medical_insurance)) {

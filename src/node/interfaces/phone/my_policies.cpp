@@ -46,18 +46,13 @@ bool has_standing_consent(const Services& services, const OwnCover& cover, const
       std::max(services.clock(), services.chain.header(services.chain.height())->timestamp);
   return std::ranges::any_of(cover.consents, [&](const contracts::ConsentState& one) {
     return !one.terms.encounter && covers_bills(one, InstitutionId{}, now) &&
-           (!services.rules().binds_consents_to_policies ||
-            contracts::serves_policy(services.state(), one, id, cover.policies.at(id)));
+           contracts::serves_policy(services.state(), one, id, cover.policies.at(id));
   });
 }
 
 Result<void> check_consent_is_missing(const Services& services, const OwnCover& cover,
                                       const PolicyId& id) {
   const contracts::PolicyState& policy = cover.policies.at(id);
-  if (!services.rules().has_evaluators) {
-    return fail(Errc::not_authorized,
-                "a consent on the phone needs protocol version 3; give it at a counter");
-  }
   if (needs_consent_per_stay(services, policy)) {
     return api::bad_body(
         "this product needs a consent for each stay; give it at the hospital's counter");

@@ -196,7 +196,7 @@ Result<std::string> my_accesses(Phones& phones, const ApiCall& call, const Phone
     row.erase("member_name");
   }
   call.node.reported->add_to(out, reported, /*with_listed=*/false);
-  if (out.contains("reported")) trim_reported_rows(out["reported"]);
+  trim_reported_rows(out["reported"]);
   return out.dump();
 }
 

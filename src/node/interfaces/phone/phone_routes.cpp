@@ -180,14 +180,9 @@ Result<std::string> prepare_request(const ApiCall& call, const PhoneOwner& owner
   Content content{{}, about, commitment_of(forms.forms.front())};
   TRY(auto subject,
       subject_of_request(call.services, owner, contracts::make_operation(content, RequestId{})));
-  const bool has_key = key_of_subject(call.services, subject).has_value();
-  if (!has_key && call.services.rules().has_evaluators) {
+  if (!key_of_subject(call.services, subject)) {
     content.employee = program_for_person(call.services);
     subject = owner.care;
-  } else if (!has_key) {
-    return fail(
-        Errc::not_authorized,
-        "this phone has no key for that insurer; ask at a counter, or register the phone again");
   }
   call.services.forms.keep(forms);
   const auto operation = contracts::make_operation(content, RequestId{});

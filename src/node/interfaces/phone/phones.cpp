@@ -122,7 +122,7 @@ Result<Phones::Look> Phones::look_of(const PhoneOwner& owner, bool needs_newest_
     }
   }
   TRY(log_use(owner, "my lists", owner.number));
-  if (services_.rules().records_staff_questions) {
+  if (audit::can_record_for_gateway(services_)) {
     TRY(out.entry, record_own_question(services_, owner));
   }
   const std::lock_guard lock(mutex_);
@@ -138,7 +138,7 @@ Result<Inquiry> Phones::ask_all(const PhoneOwner& owner, audit::Window window, b
   // Phones must leave threads, and room in the queues of other nodes, for auditors.
   constexpr std::size_t kInquiriesMax = 8;
   // Institutions answer only a recorded question, and older protocol versions record no look.
-  if (!serves_all_claims(services_) || !services_.rules().records_staff_questions) return Inquiry();
+  if (!serves_all_claims(services_) || !audit::can_record_for_gateway(services_)) return Inquiry();
   const auto leave = [](std::atomic<std::size_t>* count) { --*count; };
   const bool has_room = ++inquiries_ <= kInquiriesMax;
   const std::unique_ptr<std::atomic<std::size_t>, decltype(leave)> counted(&inquiries_, leave);
@@ -152,16 +152,15 @@ Result<Inquiry> Phones::ask_all(const PhoneOwner& owner, audit::Window window, b
 
 Result<ReportedLists::List> Phones::reported(ReportedLists& lists, const PhoneOwner& owner,
                                              TimeMs from, TimeMs to) {
-  if (serves_all_claims(services_)) return lists.find(owner.number, from, to, nullptr);
+  if (serves_all_claims(services_)) return lists.find(owner.number, from, to);
   TRY(Look look, look_of(owner, /*needs_newest_reports=*/true));
   if (!look.reported) {
-    TRY(look.reported,
-        lists.find(owner.number, {}, TimeMs{UINT64_MAX}, look.entry ? &*look.entry : nullptr));
+    TRY(look.reported, lists.find(owner.number, {}, TimeMs{UINT64_MAX}));
     const std::lock_guard lock(mutex_);
     looks_[owner.key] = look;
   }
   FoundRows& found = look.reported->found;
-  if (found.more_from && from > TimeMs{}) return lists.find(owner.number, from, to, nullptr);
+  if (found.more_from && from > TimeMs{}) return lists.find(owner.number, from, to);
   std::erase_if(found.rows, [&](const FoundRow& one) {
     return one.time >= to || one.end(services_.genesis.utc_offset_minutes) <= from;
   });

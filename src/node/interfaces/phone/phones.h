@@ -71,7 +71,7 @@ class Phones {
   /// At a hospital's counter, each question about a person is recorded. So is a look with a key
   /// that a hospital registered; one entry serves for kLookMs. Waits for a block.
   Result<void> record_look(const PhoneOwner& owner);
-  /// Records the look. The bureau answers that entry with the rows of other hospitals.
+  /// Records the look, and finds the reported accesses.
   Result<ReportedLists::List> reported(ReportedLists& lists, const PhoneOwner& owner, TimeMs from,
                                        TimeMs to);
   /// At the bureau: records the look, and asks all institutions.
@@ -84,7 +84,7 @@ class Phones {
     std::uint64_t at_ms = 0;    ///< by the steady clock
     std::uint64_t reports = 0;  ///< on the chain before it
     std::optional<OperationOutcome> entry{};
-    /// The bureau's answer for all times. Each answer uses up some of this hospital's share.
+    /// For all times. Each search may use up some of this hospital's share at the evaluators.
     std::optional<ReportedLists::List> reported{};
   };
   Result<Look> look_of(const PhoneOwner& owner, bool needs_newest_reports);

@@ -113,7 +113,7 @@ bool may_send(const Services& services, const Attestor& attestor,
   // The other operations state what only the node knows: its bills, policies and bank orders.
   const bool is_of_members = kind < Kind::product_register || kind == Kind::claims_supplement ||
                              kind == Kind::claims_withdraw || kind == Kind::claims_request_review;
-  if (!is_of_members && services.rules().replays_years) return false;
+  if (!is_of_members) return false;
   if (kind == Kind::consent_register_key) {
     const auto change = contracts::content_of<contracts::ConsentRegisterKey>(operation);
     return sender.has(ledger::Role::data_officer) || (change && !change->key);

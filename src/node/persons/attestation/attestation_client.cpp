@@ -137,7 +137,6 @@ Result<void> AttestationClient::attest_signature(ledger::Operation& operation, s
   if (signature == operation.cosignatures.end()) return ok();
   TRY(attestor_.check_not_stopped(signature->key));
   TRY(check_person_signature(services_.state(), operation));
-  if (!services_.rules().has_evaluators) return ok();
   // Blocks also have rejected operations. In one of these, a key of another pseudonym would link
   // the two.
   if (contracts::content_of<contracts::ConsentRegisterKey>(operation)) {

@@ -36,7 +36,7 @@ struct Attestor::Line {
   Giver giver{Giver::self};
   AgreedScope scope;
   Commitment evidence;                        ///< to the form
-  ConsentId form_consent;                     ///< named by the form; zeros in an enrolment
+  ConsentId form_consent;                     ///< named by the form
   Hash used_for;                              ///< the act for which a code is used up
   std::optional<std::uint32_t> cover_from{};  ///< of an enrolment
 };
@@ -173,16 +173,6 @@ AttestReply Attestor::answer_request(const InstitutionId& from, const AttestRequ
       return ok();
     }
     TRY(const ShownForms forms, open_forms(request.evidence));
-    if (const auto enrol = contracts::content_of<contracts::PoliciesEnrol>(operation)) {
-      const std::uint32_t today =
-          contracts::civil_day(services_.clock(), services_.genesis.utc_offset_minutes);
-      if (std::ranges::any_of(enrol->lines,
-                              [&](const auto& one) { return one.from_day < today; })) {
-        return fail(Errc::not_authorized,
-                    "cover that starts in the past needs an officer's own signature: baolian "
-                    "policy enrol-past");
-      }
-    }
     return check_operation(from, operation, forms);
   }();
   if (!checked) return {{}, request.request, std::nullopt, reason_text(checked.error())};
@@ -208,54 +198,41 @@ InstitutionId beneficiary_of_key(const contracts::SubjectId& subject, const Inst
 Result<void> Attestor::check_operation(const InstitutionId& from,
                                        const ledger::Operation& operation,
                                        const ShownForms& forms) const {
-  std::vector<Line> lines;
-  if (const auto enrol = contracts::content_of<contracts::PoliciesEnrol>(operation)) {
-    for (const auto& line : in_order_of_forms(forms, *enrol).lines) {
-      lines.push_back({AttestedAct::consent,
-                       line.subject,
-                       Giver::self,
-                       {line.subject.audience, enrol->purposes, enrol->classes,
-                        enrol->level_ceiling, line.consent_to},
-                       line.evidence,
-                       ConsentId{},
-                       contracts::id_cast<Hash>(policy_id(line)),
-                       line.from_day});
-    }
-  } else if (const auto give = contracts::content_of<contracts::ConsentGive>(operation)) {
+  Line line;
+  const auto own = contracts::content_of<contracts::ConsentRegisterKey>(operation);
+  if (const auto give = contracts::content_of<contracts::ConsentGive>(operation)) {
     const auto& terms = give->terms;
-    lines.push_back({AttestedAct::consent, terms.subject, terms.giver, scope_of(terms),
-                     terms.evidence, terms.id, contracts::id_cast<Hash>(terms.id)});
-  } else if (const auto own = contracts::content_of<contracts::ConsentRegisterKey>(operation)) {
+    line = {AttestedAct::consent,
+            terms.subject,
+            terms.giver,
+            scope_of(terms),
+            terms.evidence,
+            terms.id,
+            contracts::id_cast<Hash>(terms.id)};
+  } else if (own) {
     AgreedScope scope;
     scope.grantee = beneficiary_of_key(own->subject, from, services_.self);
     const Bytes key = own->key ? to_bytes(own->key->view()) : Bytes{};
-    lines.push_back({AttestedAct::register_key, own->subject, Giver::self, scope, own->evidence,
-                     ConsentId{}, crypto::sha256(key)});
+    line = {AttestedAct::register_key, own->subject, Giver::self, scope, own->evidence, ConsentId{},
+            crypto::sha256(key)};
   } else {
     TRY(const PersonRequest request, request_in(operation, services_.state()));
     return check_request(from, request, forms);
   }
-  if (lines.empty() || lines.size() != forms.forms.size()) {
+  if (forms.forms.size() != 1) {
     return fail(Errc::bad_argument, "there is another number of forms than of persons");
   }
-  std::vector<std::pair<CodeText, Hash>> codes;
-  MemberId issuer;
-  for (std::size_t i = 0; i < lines.size(); ++i) {
-    Judgement found = judge(from, lines[i], forms.forms[i]);
-    if (found.state != AttestationState::confirmed) return line_error(i, found.state);
-    if (found.code) codes.emplace_back(*std::move(found.code), lines[i].used_for);
-    issuer = found.issuer;
-  }
-  const auto own = contracts::content_of<contracts::ConsentRegisterKey>(operation);
+  const Judgement found = judge(from, line, forms.forms.front());
+  if (found.state != AttestationState::confirmed) return line_error(0, found.state);
   if (own && own->key) TRY(check_may_replace_key(services_, own->subject));
-  for (const auto& [code, used_for] : codes) TRY(codes_->use(code, used_for));
+  if (found.code) TRY(codes_->use(*found.code, line.used_for));
   if (!own || !own->key) return ok();
   const bool is_new = !services_.state().read(contracts::keys::person_key_used(*own->key));
-  if (is_new && !codes.empty()) services_.store.put(kKeyCodeIssuers, *own->key, issuer);
+  if (is_new && found.code) services_.store.put(kKeyCodeIssuers, *own->key, found.issuer);
   if (from == services_.self && is_new)
     services_.store.put(kSubjectsOfKeys, *own->key, own->subject);
   TRY(key_evidence_->keep(from, *own->key, own->evidence, cosignature_end(services_)));
-  // Another institution tells the person itself, also if it runs an older program.
+  // Another institution tells the person itself.
   if (from == services_.self && is_new)
     key_notices_->expect(*own, forms.forms.front().kept.form.person, cosignature_end(services_));
   return ok();
@@ -318,8 +295,6 @@ Result<Attestor::PastCover> Attestor::check_past_cover(const InstitutionId& insu
       return line_error(i, AttestationState::no_person_number);
     }
   }
-  if (services_.rules().confirms_each_consent) return out;
-  TRY(check_operation(insurer, contracts::make_operation(out.content, RequestId{}), out.forms));
   return out;
 }
 
@@ -501,10 +476,7 @@ Attestor::Judgement Attestor::judge_person(const InstitutionId& from, const Line
   if (line.act == AttestedAct::consent && own_keys > person.today) {
     // Without a future policy, the revocation of this consent would not mark its keys.
     const std::uint32_t start = contracts::latest_cover_start(services_.state(), line.subject);
-    const bool is_being_enrolled =
-        start == 0 && line.form_consent.is_zero() && !line.used_for.is_zero() && audience == from &&
-        !contracts::find_consent(services_.state(), contracts::id_cast<ConsentId>(line.used_for));
-    if (start < *own_keys && !is_being_enrolled) return {AttestationState::form_differs};
+    if (start < *own_keys) return {AttestationState::form_differs};
   }
   const auto keys = person.calendar->around(own_keys, person.today);
   for (const std::uint32_t first_day : keys) {
@@ -549,9 +521,8 @@ Attestor::Judgement Attestor::judge_code(const InstitutionId& from, const Line& 
     return named.audience == line.subject.audience &&
            services_.pseudonyms.is_noted_for(shown.kept.form.person, named);
   };
-  AuthorizationCodes::Shown asked{*code, line.subject, line.scope.grantee, from, line.used_for};
-  if (services_.rules().has_evaluators) asked.is_person = is_person;
-  const auto found = find_code(asked);
+  const auto found =
+      find_code({*code, line.subject, line.scope.grantee, from, line.used_for, is_person});
   if (found.state != AttestationState::confirmed) return {found.state};
   const Authorization& given = found.authorization;
   // Who got the code could otherwise register a key of its own.

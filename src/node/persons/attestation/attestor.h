@@ -75,8 +75,7 @@ class Attestor {
   TimeMs newest_block() const;
 
   /// An enrolment whose cover starts in the past, to be checked before an officer signs it. The
-  /// forms must belong to its lines. On a chain of protocol version 1 the officer's signature gives
-  /// effect to every consent. There each consent needs evidence, and codes are used up.
+  /// forms must belong to its lines.
   struct PastCover {
     contracts::PoliciesEnrol content;
     ShownForms forms;
@@ -101,7 +100,7 @@ class Attestor {
   bool write_confirmation(Confirmation& confirmation);
 
   Result<ShownForms> open_forms(BytesView sealed) const;
-  /// Checks that every line of an operation has evidence, and marks the codes as used.
+  /// Checks that an operation has evidence, and marks its code as used.
   Result<void> check_operation(const InstitutionId& from, const ledger::Operation& operation,
                                const ShownForms& forms) const;
   Result<void> check_request(const InstitutionId& from, const PersonRequest& request,

@@ -44,9 +44,7 @@ contracts::PoliciesEnrol reordered(contracts::PoliciesEnrol content,
 
 }  // namespace
 
-contracts::PoliciesEnrol in_order_of_pseudonyms(const Services& services,
-                                                contracts::PoliciesEnrol content) {
-  if (!services.rules().has_evaluators) return content;
+contracts::PoliciesEnrol in_order_of_pseudonyms(contracts::PoliciesEnrol content) {
   std::vector<std::size_t> order(content.lines.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::ranges::sort(order, {}, [&](std::size_t i) { return content.lines[i].subject; });

@@ -13,8 +13,7 @@ Result<void> set_subjects(const Services& services, const KeptForms& forms,
 
 /// The order for the chain. In that of the insurer's list, a line's place would link its pseudonym
 /// with the one of next year, or at another insurer that has the same list.
-contracts::PoliciesEnrol in_order_of_pseudonyms(const Services& services,
-                                                contracts::PoliciesEnrol content);
+contracts::PoliciesEnrol in_order_of_pseudonyms(contracts::PoliciesEnrol content);
 /// Restores the order of the insurer's list. Lines without a form come last.
 contracts::PoliciesEnrol in_order_of_forms(const ShownForms& forms,
                                            contracts::PoliciesEnrol content);

@@ -59,8 +59,7 @@ Result<void> Attestor::check_signed(const InstitutionId& from, const ledger::Ope
                                "here; ask at the counter that registered it");
   const ledger::Cosignature& signature = shown.cosignature;
   const bool is_valid =
-      services_.rules().has_evaluators && signature.capacity == ledger::Capacity::person &&
-      services_.clock() <= signature.not_after &&
+      signature.capacity == ledger::Capacity::person && services_.clock() <= signature.not_after &&
       services_.state().read(contracts::keys::person_key_used(signature.key)) &&
       ledger::check_cosignature(operation, signature, from, services_.chain.chain_id(),
                                 crypto::ed25519_verifier());
@@ -126,9 +125,7 @@ Result<void> Attestor::check_request(const InstitutionId& from, const PersonRequ
       if (number) is_same = services_.pseudonyms.is_of(*number, request.subject);
       return !is_same || *is_same;  // a code is not wrong because evaluators are away
     };
-    AuthorizationCodes::Shown asked{code, request.subject, request.affected, from, use};
-    if (services_.rules().has_evaluators) asked.is_person = is_person;
-    const auto found = find_code(asked);
+    const auto found = find_code({code, request.subject, request.affected, from, use, is_person});
     if (!is_same) return is_same.error();
     if (found.state != AttestationState::confirmed) return refused(found.state);
     if (found.authorization.act != request.act) return refused(AttestationState::code_wrong);

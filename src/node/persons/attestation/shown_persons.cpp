@@ -77,7 +77,7 @@ Result<contracts::SubjectId> subject_of_key(const Services& services, const Pers
 
 std::optional<contracts::Originator> program_for_person(const Services& services) {
   const auto agent = member_of_key(services.state(), services.agent_key().public_key());
-  if (!agent || !services.rules().employees_sign) return std::nullopt;
+  if (!agent) return std::nullopt;
   return contracts::Originator{services.self, agent->member.id, contracts::SignedBy::institution};
 }
 

@@ -53,7 +53,6 @@ Result<contracts::SubjectId> subject_of_key(const Services& services, const Pers
                                             const InstitutionId& audience);
 /// The chain wants a member's name for a request on which an attestor signs in the person's place.
 /// No employee passes on a request from a phone, so that is the node's program.
-/// nullopt before protocol version 3.
 std::optional<contracts::Originator> program_for_person(const Services& services);
 /// The consent or request in an operation. Returns: as request_in().
 Result<PersonRequest> act_in(const Services& services, const ledger::Operation& operation);

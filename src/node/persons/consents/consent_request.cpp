@@ -149,12 +149,10 @@ Result<RequestEvidence> take_evidence(const StaffAction& action, const v1::Evide
   RequestEvidence out;
   TRY(std::string reference, form_reference(v1::object_with("form", in.form)));
   out.person_signs = in.person_signs;
-  if (call.services.rules().employees_sign) {
-    using contracts::SignedBy;
-    out.employee = {
-        call.services.self, call.member.member.id,
-        in.employee_signs && !out.person_signs ? SignedBy::member : SignedBy::institution};
-  }
+  using contracts::SignedBy;
+  out.employee = {
+      call.services.self, call.member.member.id,
+      in.employee_signs && !out.person_signs ? SignedBy::member : SignedBy::institution};
   TRY(std::string code, read_one_time_code(v1::object_with("code", in.code)));
   out.kept = taken_form(contracts::id_cast<ConsentId>(about), "", std::move(reference),
                         call.member.member.signing_key);

@@ -75,7 +75,7 @@ struct RequestEvidence {
   KeptForms kept;    ///< exactly one
   ShownForms forms;  ///< the same with the code
   bool person_signs = false;
-  std::optional<contracts::Originator> employee;  ///< since protocol version 3
+  contracts::Originator employee;
 };
 /// Stores the form and who acted. Returns: Errc::bad_argument if there is no evidence.
 Result<RequestEvidence> take_evidence(const StaffAction& action, const v1::EvidenceInput& in,

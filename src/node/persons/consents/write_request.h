@@ -40,7 +40,7 @@ Result<v1::WrittenOrToSign> write_request(const ApiCall& call, const v1::Evidenc
           action.step(call.node.attestation.attest(operation, evidence.forms)));
       operation.cosignatures.push_back(cosignature);
     }
-    if (content.employee && content.employee->signed_by == contracts::SignedBy::member) {
+    if (evidence.employee.signed_by == contracts::SignedBy::member) {
       const json prepared = for_employee(call, operation);
       out.to_sign = prepared.at("to_sign");
       out.nonce = text_or(prepared, "nonce", "");

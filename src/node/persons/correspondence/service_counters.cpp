@@ -46,31 +46,27 @@ ServiceCounters service_counters(const Services& services, const InstitutionId& 
                                  const InstitutionId& insurer) {
   return service_counters({services.members().institutions(),
                            contracts::attestor_kinds(services.genesis, services.state()),
-                           services.state(), services.rules().version, services.clock()},
+                           services.state(), services.clock()},
                           reporter, insurer);
 }
 
 ServiceCounters service_counters(const MembersNow& members, const InstitutionId& reporter,
                                  const InstitutionId& insurer) {
-  const contracts::Rules rules{members.protocol_version};
   ServiceCounters out;
   for (const ledger::Institution& one : members.institutions) {
     const bool speaks = speaks_for_persons(members, one);
     if (one.id == reporter) {
       out.requests.hospital = speaks;
       out.papers.hospital = true;
-      out.letters.hospital = rules.counters_give_letters;
     }
     if (std::ranges::count(one.kinds, InstitutionKind::medical_insurance) == 0) continue;
     const std::string name = institution_name(members.state, one.id);
     if (speaks && out.requests.bureau.empty()) out.requests.bureau = name;
     if (!out.papers.bureau.empty()) continue;
     out.papers.bureau = name;
-    if (rules.counters_give_letters) out.letters.bureau = name;
   }
-  if (insurer.is_zero()) return out;
-  out.letters.insurer = institution_name(members.state, insurer);
-  if (rules.insurers_register_records) out.papers.insurer = out.letters.insurer;
+  if (!insurer.is_zero()) out.papers.insurer = institution_name(members.state, insurer);
+  out.letters = out.papers;
   return out;
 }
 

@@ -1,4 +1,4 @@
-/// Finds the counters that serve a person, from the chain's current members and rules. Texts must
+/// Finds the counters that serve a person, from the chain's current members. Texts must
 /// not send a person to a counter that cannot help.
 #pragma once
 
@@ -32,13 +32,9 @@ struct MembersNow {
   ledger::InstitutionList institutions;
   std::vector<ledger::InstitutionKind> attestor_kinds;  ///< whose attestors count
   const ledger::StateReader& state;
-  std::uint16_t protocol_version = 1;
   TimeMs now;
 };
 /// Counters for a stay reported by `reporter` and a claim at `insurer`; zeros: no insurer.
-///
-/// Under protocol version 1 other institutions' nodes may not support letters, so only the
-/// insurer's own counter hands them over. Papers are accepted only from hospitals and bureaus.
 ServiceCounters service_counters(const MembersNow& members, const InstitutionId& reporter,
                                  const InstitutionId& insurer);
 ServiceCounters service_counters(const Services& services, const InstitutionId& reporter,

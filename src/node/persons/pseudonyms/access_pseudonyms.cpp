@@ -45,8 +45,7 @@ Result<std::vector<Pseudonym>> access_pseudonyms(const Services& services,
 }
 
 Result<std::vector<std::vector<Pseudonym>>> access_pseudonyms_of(
-    const Services& services, const InstitutionId& cause, std::string_view person,
-    std::span<const ReportedDays> wanted) {
+    const Services& services, std::string_view person, std::span<const ReportedDays> wanted) {
   TRY(const auto calendar, services.pseudonyms.ready_calendar());
   std::set<KeyName> keys;
   for (const ReportedDays& days : wanted) {
@@ -56,7 +55,7 @@ Result<std::vector<std::vector<Pseudonym>>> access_pseudonyms_of(
   }
   const std::string number = vault::normalize_person_id(person);
   TRY(const auto secrets,
-      services.pseudonyms.secrets_for(cause, number, {keys.begin(), keys.end()}));
+      services.pseudonyms.secrets_for(services.self, number, {keys.begin(), keys.end()}));
   std::vector<std::vector<Pseudonym>> out;
   for (const ReportedDays& days : wanted) {
     auto& list = out.emplace_back();

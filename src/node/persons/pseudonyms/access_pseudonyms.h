@@ -24,7 +24,6 @@ struct ReportedDays {
 /// A person's pseudonyms: a list for each of `wanted`, with one for each day. Only a bureau or a
 /// regulator gets those of other institutions. Returns: as above.
 Result<std::vector<std::vector<Pseudonym>>> access_pseudonyms_of(
-    const Services& services, const InstitutionId& cause, std::string_view person,
-    std::span<const ReportedDays> wanted);
+    const Services& services, std::string_view person, std::span<const ReportedDays> wanted);
 
 }  // namespace baolian::node

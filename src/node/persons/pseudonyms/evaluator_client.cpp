@@ -96,7 +96,6 @@ Result<std::vector<NumberSecret>> EvaluatorClient::ask(Evaluation& asked) {
 }
 
 bool EvaluatorClient::touches_reserve(const BlindQuestion& question) const {
-  if (!services_.rules().has_emergency_access) return false;
   const auto own = contracts::find_institution(services_.state(), services_.self);
   return own && own->is(ledger::InstitutionKind::hospital) &&
          is_about_patients(question, services_.self);

@@ -77,7 +77,6 @@ Served<EvaluateReply> PseudonymAgent::answer(const InstitutionId& from,
 }
 
 Next PseudonymAgent::reconcile() {
-  if (!services_.rules().has_evaluators) return Next::done();
   const std::size_t before = std::exchange(lacking_parts_, parts_.work());
   if (before > 0 && lacking_parts_ == 0) spdlog::info("this evaluator has all its key parts");
   const bool is_open =

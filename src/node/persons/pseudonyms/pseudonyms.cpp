@@ -276,8 +276,7 @@ Subjects Pseudonyms::all_local(const InstitutionId& audience, std::string_view n
 }
 
 void Pseudonyms::remember(const SubjectId& subject, std::string_view number, bool is_synced) const {
-  const bool is_needed = calendar()->has_evaluators() || services_.rules().has_emergency_access;
-  if (!is_needed || remembered(subject)) return;
+  if (remembered(subject)) return;
   Changes changes;
   changes.put(kPersonsOfPseudonyms, services_.keys.keyed_hash("pseudonym", encode(subject)),
               vault::normalize_person_id(number));

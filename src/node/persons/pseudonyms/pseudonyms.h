@@ -1,4 +1,4 @@
-/// How all parts of a node get from a person's number to pseudonyms, under each protocol version.
+/// How all parts of a node get from a person's number to pseudonyms, with or without evaluators.
 ///
 ///   TRY(const Person person, services.pseudonyms.find(number, {.audience = kCare}));
 ///   TRY(const SubjectId subject, person.visit(day));

@@ -41,7 +41,6 @@ ConsentMatcher::ConsentMatcher(const Services& services)
 }
 
 Subjects ConsentMatcher::linked(const contracts::RecordState& record) const {
-  if (!services_.rules().has_evaluators) return {*record.subject};
   const auto row =
       or_throw(services_.store.get(kConsentsOfVisits, name_of_visit(services_, record)));
   return row ? row->subjects : Subjects{*record.subject};

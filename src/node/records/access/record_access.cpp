@@ -41,9 +41,21 @@ bool has_auditing_role(const contracts::MemberState& member) {
           member.has(Role::lawful_access));
 }
 
+/// Those of the next block. Audit and the opening of records work on every protocol version.
+contracts::Rules rules_of_next_block(const ledger::Chain& chain) {
+  return {chain.epoch_at(chain.height().next()).protocol_version};
+}
+
+/// Leaves out who asked, if the chain cannot record that.
+ledger::Operation read_operation(const ledger::Chain& chain, contracts::RecordsRead content,
+                                 const RequestId& id) {
+  if (!rules_of_next_block(chain).reads_name_asker) content.asked_by.reset();
+  return contracts::make_operation(content, id);
+}
+
 /// Whether the contract records questions of this member (contracts/records/list.cpp).
 bool may_ask_on_chain(const ledger::Chain& chain, const contracts::MemberState& member) {
-  const contracts::Rules rules{chain.epoch_at(chain.height().next()).protocol_version};
+  const contracts::Rules rules = rules_of_next_block(chain);
   if (has_auditing_role(member)) return rules.records_questions;
   const bool is_staff = member.member.kind == ledger::MemberKind::person &&
                         (member.has(Role::clinician) || member.has(Role::claims_adjuster));
@@ -208,9 +220,7 @@ Result<RecordAccess::Outcomes> RecordAccess::record_readings(
     TRY(const MemberId agent, program());
     reading.originator = {parts_.self, agent, contracts::SignedBy::member};
     reading.mode = contracts::ReadMode::automatic;
-    const contracts::Rules rules{
-        parts_.chain.epoch_at(parts_.chain.height().next()).protocol_version};
-    if (person != nullptr && rules.reads_name_asker) reading.asked_by = person->member.id;
+    if (person != nullptr) reading.asked_by = person->member.id;
     reading.trigger = person == nullptr ? contracts::Trigger::claim_filed
                       : is_named        ? contracts::Trigger::audit
                                         : contracts::Trigger::person_action;
@@ -226,7 +236,7 @@ Result<RecordAccess::Outcomes> RecordAccess::record_readings(
     reading.record = one.record;
     reading.basis = {contracts::BasisKind::claim, contracts::id_cast<Hash>(one.claim)};
     operations.push_back(
-        contracts::make_operation(reading, ledger::reading_request_id(first, ++number)));
+        read_operation(parts_.chain, reading, ledger::reading_request_id(first, ++number)));
   }
   return record(by_program ? key_name::kAgent : key_name::kGateway, std::move(operations));
 }
@@ -262,16 +272,21 @@ Result<crypto::Secret> RecordAccess::decrypt(const RecordRef& record,
                              {access, parts_.self, trust_root(chain)});
 }
 
+bool RecordAccess::records_denials() const {
+  return rules_of_next_block(parts_.chain).records_denials;
+}
+
 Result<RecordReading> RecordAccess::read(const contracts::RecordsRead& content,
                                          const RequestId& id) const {
-  return reading_of(id, parts_.submitter.submit_and_wait(parts_.keys.member(key_name::kGateway),
-                                                         {contracts::make_operation(content, id)}));
+  return reading_of(id,
+                    parts_.submitter.submit_and_wait(parts_.keys.member(key_name::kGateway),
+                                                     {read_operation(parts_.chain, content, id)}));
 }
 
 void RecordAccess::read(const contracts::RecordsRead& content, const RequestId& id,
                         std::function<void(Result<RecordReading>)> done) const {
   parts_.submitter.submit(parts_.keys.member(key_name::kGateway),
-                          {contracts::make_operation(content, id)},
+                          {read_operation(parts_.chain, content, id)},
                           [id, done = std::move(done)](Result<std::vector<OperationOutcome>> sent) {
                             done(reading_of(id, std::move(sent)));
                           });

@@ -132,10 +132,7 @@ class RecordAccess {
   StaffLog& staff_log() const { return parts_.staff_log; }
 
   /// Whether this chain records refused accesses.
-  bool records_denials() const {
-    return contracts::Rules{parts_.chain.epoch_at(parts_.chain.height().next()).protocol_version}
-        .records_denials;
-  }
+  bool records_denials() const;
 
  private:
   using Accesses = std::map<contracts::RecordRef, vault::CertifiedOperation>;

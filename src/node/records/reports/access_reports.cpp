@@ -56,7 +56,6 @@ AccessReports::AccessReports(const Services& services, Monitor& monitor)
 AccessReports::~AccessReports() { end_waiting(); }
 
 std::optional<Next> AccessReports::too_early() {
-  if (!services_.rules().has_access_reports) return Next::done();
   // An older state would not show which reports the chain has.
   if (!has_caught_up_ && !monitor_.has_caught_up()) return Next::within(500);
   has_caught_up_ = true;

@@ -91,10 +91,6 @@ Result<void> KeptLogs::load() {
 }
 
 Result<void> KeptLogs::check_reporter() const {
-  if (!services_.rules().has_access_reports) {
-    return refuse(Errc::rejected, contracts::Code::kind_reserved,
-                  "reports of accesses need protocol version 3; nothing was stored");
-  }
   if (api::is_own_kind(services_, ledger::InstitutionKind::hospital) ||
       api::is_own_kind(services_, ledger::InstitutionKind::pharmacy)) {
     return ok();

@@ -76,8 +76,7 @@ class KeptLogs {
   /// Call it first. Returns: errors of the local store.
   Result<void> load();
 
-  /// All six are durable when they return. Returns: Errc::rejected before protocol version 3;
-  /// Errc::bad_argument; errors of the local store.
+  /// All six are durable when they return. Returns: Errc::bad_argument; errors of the local store.
   Result<TakenLog> take(const std::string& system, const access_log::Log& log,
                         const std::string& sender);
   /// Messages that arrived together, by system; those of no system under the empty name. No report

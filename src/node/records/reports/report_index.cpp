@@ -181,8 +181,7 @@ Result<void> ReportIndex::add_rows(const InstitutionId& reporter, std::uint32_t 
   return ok();
 }
 
-Result<FoundRows> ReportIndex::find(const InstitutionId& cause, const std::string& person,
-                                    TimeMs from, TimeMs to) {
+Result<FoundRows> ReportIndex::find(const std::string& person, TimeMs from, TimeMs to) {
   const std::int16_t zone = services_.genesis.utc_offset_minutes;
   to = std::min(to, services_.clock() + access_log::kDayMs);
   from = std::min(from, to);
@@ -201,7 +200,7 @@ Result<FoundRows> ReportIndex::find(const InstitutionId& cause, const std::strin
   if (wanted.empty()) return out;
   TRY(const bool has_all, follow());
   if (!has_all) return fail(Errc::busy, "the node still indexes reported accesses; ask again");
-  TRY(const auto pseudonyms, access_pseudonyms_of(services_, cause, person, wanted));
+  TRY(const auto pseudonyms, access_pseudonyms_of(services_, person, wanted));
   const MutexLock lock(mutex_);
   out.lacks_blocks = position_.first_lacking != Height{};
   for (std::size_t i = 0; i < wanted.size(); ++i) {

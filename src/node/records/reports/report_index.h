@@ -31,30 +31,19 @@ struct ReportPlace {
 };
 
 struct FoundRow {
-  TimeMs time;
+  TimeMs time;  ///< minute of the first access
   contracts::ReportedAccess row;
   ReportPlace place;
 
   /// Its accesses were before this time.
   TimeMs end(std::int16_t utc_offset_minutes) const;
-  FIELDS(FoundRow){
-      FIELD(time, "minute of the first access, ms"),
-      FIELD(row, "as on the chain"),
-      FIELD(place, "of its report"),
-  };
 };
 
 struct FoundRows {
   static constexpr std::uint32_t kRowsMax = 20'000;
-  std::vector<FoundRow> rows;
-  std::optional<TimeMs> more_from;
-  bool lacks_blocks = false;
-
-  FIELDS(FoundRows){
-      FIELD(rows, at_most(kRowsMax), "in the order of time"),
-      FIELD(more_from, "where a longer list goes on, ms"),
-      FIELD(lacks_blocks, "reports are in blocks that the node does not have"),
-  };
+  std::vector<FoundRow> rows;       ///< in the order of time
+  std::optional<TimeMs> more_from;  ///< where a longer list goes on
+  bool lacks_blocks = false;        ///< reports are in blocks that the node does not have
 };
 
 class ReportIndex {
@@ -64,11 +53,9 @@ class ReportIndex {
   bool has_all_reporters() const;
   /// Reads certified blocks for up to a second. Returns whether it has them all.
   Result<bool> follow();
-  /// Rows that may have an access with from <= time < to. May ask the evaluators, within the
-  /// share of the asking institution `cause`.
+  /// Rows that may have an access with from <= time < to. May ask the evaluators.
   /// Returns: Errc::busy while the index is built; errors of the evaluators and of the disk.
-  Result<FoundRows> find(const InstitutionId& cause, const std::string& person, TimeMs from,
-                         TimeMs to);
+  Result<FoundRows> find(const std::string& person, TimeMs from, TimeMs to);
 
  private:
   struct Position {
