@@ -294,8 +294,7 @@ struct PersonOptions {
 
 /// Whether the bureau's statement goes into one of the evidence files.
 bool has_statement(const json& answer) {
-  const json only = json::array({answer.value("statement", json::object())});  // of an older node
-  for (const json& statement : answer.value("statements", only)) {
+  for (const json& statement : answer.value("statements", json::array())) {
     for (const json& list : answer["lists"]) {
       if (list.contains("id") && statement.value("id", json()) == list["id"]) return true;
     }

@@ -4,7 +4,6 @@
 
 #include <CLI/CLI.hpp>
 #include <filesystem>
-#include <functional>
 #include <iostream>
 
 #include "cli/persons/person_file.h"
@@ -55,17 +54,9 @@ std::string evidence_name(const std::string& file, const json& lists, std::size_
       .string();
 }
 
-/// Asks for the version that the user named. Otherwise it asks for the newest one, and then for
-/// those that nodes of earlier releases know.
-Result<std::string> in_known_version(const ApiClient& client,
-                                     const std::function<Result<std::string>(int)>& ask) {
-  if (client.evidence_version() != 0) return ask(client.evidence_version());
-  for (int version = ledger::kEvidenceVersionMax;; --version) {
-    auto answer = ask(version);
-    // The node's own code stands at the beginning of the text.
-    const bool is_unknown = !answer && answer.error().context.starts_with(R"("bad_argument")");
-    if (!is_unknown || version == 2) return answer;
-  }
+/// The one that the user named, otherwise the newest.
+std::uint16_t wanted_evidence_version(const ApiClient& client) {
+  return client.evidence_version() != 0 ? client.evidence_version() : ledger::kEvidenceVersionMax;
 }
 
 /// Whether the text has this member at its top level, in the layout of evidence files.
@@ -94,20 +85,15 @@ Result<std::string> evidence_of_list(ApiClient& client, const json& answer, cons
     return fetch_evidence(client, fmt::format("height={}&leaf={}", number_at(list, "height"),
                                               number_at(list, "leaf")));
   }
-  const json only = json::array({answer.value("statement", json::object())});  // of an older node
-  for (const json& statement : answer.value("statements", only)) {
+  for (const json& statement : answer.value("statements", json::array())) {
     if (statement.value("id", "") != text_at(list, "id")) continue;
     json body = {{"kind", text_at(list, "kind")},
                  {"id", text_at(list, "id")},
                  {"from_ms", number_at(answer, "from_ms")},
                  {"statement", text_at(statement, "canonical")}};
     if (answer.contains("to_ms") && answer["to_ms"].is_number()) body["to_ms"] = answer["to_ms"];
-    return in_known_version(client, [&](int version) {
-      body["version"] = version;
-      // The first nodes with this route know no member "version", and answer in version 2.
-      if (version == 2) body.erase("version");
-      return client.request_text("POST", "/v1/audit/evidence", body.dump());
-    });
+    body["version"] = wanted_evidence_version(client);
+    return client.request_text("POST", "/v1/audit/evidence", body.dump());
   }
   // A consent that ended in the period was given before it.
   const bool is_of_consents = text_at(list, "kind") == "consents_of_subject";
@@ -194,10 +180,8 @@ std::string counted(std::size_t count, const char* one, const char* many) {
 }
 
 Result<std::string> fetch_evidence(ApiClient& client, const std::string& what) {
-  return in_known_version(client, [&](int version) {
-    return client.request_text("GET",
-                               fmt::format("/v1/audit/evidence?version={}&{}", version, what));
-  });
+  return client.request_text("GET", fmt::format("/v1/audit/evidence?version={}&{}",
+                                                wanted_evidence_version(client), what));
 }
 
 Result<void> write_evidence_file(const std::string& path, std::string_view text, Readers readers) {

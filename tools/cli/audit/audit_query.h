@@ -53,8 +53,7 @@ std::string period_text(const nlohmann::json& answer);
 /// "1 access", "2 accesses".
 std::string counted(std::size_t count, const char* one, const char* many);
 
-/// The evidence file of an operation or a list, which `what` names as a query. Nodes of earlier
-/// releases answer in an older version.
+/// The evidence file of an operation or a list, which `what` names as a query.
 Result<std::string> fetch_evidence(ApiClient& client, const std::string& what);
 /// Writes evidence. Returns: Errc::bad_argument if that would replace a file that is no evidence.
 Result<void> write_evidence_file(const std::string& path, std::string_view text, Readers readers);

@@ -298,13 +298,8 @@ void add_payment_commands(CLI::App& app, Context& context) {
     if (!state->empty()) target += "&state=" + *state;
     if (!period->from.empty()) target += fmt::format("&from_ms={}", times->from_ms);
     if (!period->to.empty()) target += fmt::format("&to_ms={}", times->to_ms);
-    const std::string newest = with_amounts ? fmt::format("&limit={}", *limit) : "";
-    auto answer = client->request_json("GET", target + newest);
-    // A node that does not know `limit` can still list all payments.
-    if (!answer && answer.error().context.find("unknown parameter 'limit'") != std::string::npos) {
-      answer = client->request_json("GET", target);
-    }
-    show(context, answer, print_payments);
+    if (with_amounts) target += fmt::format("&limit={}", *limit);
+    show(context, client->request_json("GET", target), print_payments);
   });
   add_payment_outcome(*group, context);
 }

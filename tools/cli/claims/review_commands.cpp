@@ -119,8 +119,7 @@ Result<void> check_pays(const ReviewOptions& options, const json& proposal) {
 
 /// Whether the signed lines, benefit and kept part add up to the payout that is shown.
 Result<bool> opens_to_payout(const json& proposal, const contracts::ClaimsDecide& content) {
-  if (!proposal.contains("payouts")) return true;  // older nodes do not open the lines
-  const json& payouts = proposal["payouts"];
+  const json payouts = proposal.value("payouts", json::array());
   if (payouts.size() != content.lines.size()) return false;
   contracts::BalanceOpening opening{number_at(proposal, "kept_fen"), {}};
   contracts::BalanceOpening benefit{number_at(proposal, "benefit_fen"), {}};

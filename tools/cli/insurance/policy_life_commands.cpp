@@ -292,29 +292,18 @@ Result<void> check_new_output(const std::string& path) {
   return fail(Errc::already_exists, path + " exists; name another --output");
 }
 
-/// An older node cannot compare the list's period with the policies, so the user does.
 template <typename Route, typename Line>
 Result<json> send_with_period(Context& context, const LifeListOptions& options,
                               NamedList<Line>& list) {
   v1::ListPeriod period;
   node::api::read_json(input::period_of_policies(list.notes), period);
-  if (period != v1::ListPeriod()) {
-    auto out = send_named<Route>(context, {.period = period, .product = options.product}, list,
-                                 options.output);
-    if (out || !input::has_any(out.error().context, {"unknown member"})) return out;
-    for (const input::NamedPeriod& one : list.notes.list().periods) list.notes.ask_about(one);
-    TRY(list.notes.check());
-  }
-  return send_named<Route>(context, {.product = options.product}, list, options.output);
+  return send_named<Route>(context, {.period = period, .product = options.product}, list,
+                           options.output);
 }
 
 Result<json> receive_list(Context& context, const LifeListOptions& options) {
   TRY(Payers named, read_payers(context, options));
-  auto out = send_with_period<v1::ReceivePremiums>(context, options, named);
-  if (out || !input::has_any(out.error().context, {"unknown member"})) return out;
-  fmt::print(stderr, "warning: this older node does not compare the amounts with the premiums\n");
-  for (auto& line : named.by_last_day[""].lines) line.paid_fen.reset();
-  return send_named<v1::ReceivePremiums>(context, {.product = options.product}, named, "");
+  return send_with_period<v1::ReceivePremiums>(context, options, named);
 }
 
 Result<json> end_overdue(Context& context, v1::EndPolicies::In in) {
@@ -387,7 +376,7 @@ Result<json> end_named(Context& context, const EndOptions& options) {
   Leavers named;
   named.by_last_day[""] = {.lines = {v1::NamedPolicy{.policy = options.policy}}, .places = {1}};
   TRY(json out, send_named<v1::EndPolicies>(context, in, named, options.output));
-  // Only version 4 asks the officer, and only the officer restores cover.
+  // Only the officer restores cover, and no file results for a death that only the node noted.
   if (options.reason == "alive" && out["refused"].empty() && !out.contains("file")) {
     fmt::print(stderr,
                "note: cover that a death has ended stays ended. Enrol the missing days with "
@@ -636,7 +625,7 @@ void print_class_change(const json& answer) {
 void add_class_command(CLI::App& group, Context& context) {
   auto* command = group.add_subcommand("change-class", "Continue a policy's year in another class");
   command->footer(
-      "Needs protocol version 4. Ends the policy and enrols the person for its remaining days.\n"
+      "Ends the policy and enrols the person for its remaining days.\n"
       "The end needs --code-file, or --form and --output, unless the product's only premium\n"
       "source is policyholder. No premium is debited or refunded. Repeating is safe.\n\n"
       "Example:\n  baolian policy change-class 7c1e --premium-class 2 --from 2027-07-01 \\\n"

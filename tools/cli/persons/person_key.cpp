@@ -102,11 +102,6 @@ Result<json> send_cosigned(ApiClient& client, const Profile& profile, const json
 Result<json> send_as_employee(Context& context, const std::string& target, json body,
                               const json& asked) {
   TRY(ApiClient client, context.connect());
-  TRY(const json network, client.request_json("GET", "/v1/governance"));
-  // Nodes of earlier releases would refuse the field.
-  if (!contracts::Rules{network.value("protocol_version", std::uint16_t{1})}.employees_sign) {
-    return client.request_json("POST", target, body);
-  }
   TRY(const Profile profile, context.profile());
   TRY(const auto signer, context.signer());
   body["employee_signs"] = true;

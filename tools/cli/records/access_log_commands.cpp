@@ -45,7 +45,7 @@ struct LogOptions {
   AuditQuery period;
 
   std::string target(const char* end) const { return "/v1/accesses/" + system + end; }
-  /// Has only what is given, because older nodes refuse the other parameters.
+  /// Has only what is given.
   std::string query() const {
     std::vector<std::string> all = columns;
     if (!table.columns.empty()) all.push_back(table.columns);
@@ -162,22 +162,12 @@ Result<json> send_patients(Context& context, const LogOptions& options) {
   TRY(const auto list,
       fhir::with_place(options.file, access_log::read_patients(bytes, systems, options.table)));
   TRY(save_rejected(options, list.rejected));
-  // The mark tells the encoding, and normalized ids have no tab. Older nodes know no issuers, but
-  // these headings.
-  const std::string heading = "\xEF\xBB\xBFpatient\t住院号\t门诊号\tnumber\n";
+  // The mark tells the encoding, and normalized ids have no tab.
+  const std::string heading = "\xEF\xBB\xBFpatient\tnumber\n";
   std::vector<std::string> parts = {heading};
   for (const auto& [patient, number] : list.numbers) {
     if (parts.back().size() > kLogPartBytes) parts.push_back(heading);
-    std::array<std::string_view, 3> cells = {patient};
-    const std::string_view id = access_log::first_id(patient);
-    for (std::size_t i = 0; i < access_log::kIdRanges.size(); ++i) {
-      if (id.find_first_not_of("0123456789") != std::string_view::npos ||
-          patient != fmt::format("{}^^^{}", id, access_log::kIdRanges[i]))
-        continue;
-      cells[0] = {};
-      cells[i + 1] = id;
-    }
-    parts.back() += fmt::format("{}\t{}\n", fmt::join(cells, "\t"), number);
+    parts.back() += fmt::format("{}\t{}\n", patient, number);
   }
   TRY(json out,
       post_parts(context,

@@ -121,7 +121,6 @@ Result<std::string> whole_id(const Context& context, const std::string& kinds, b
   const auto digits = node::id_digits(text);
   if (!digits || digits->size() == kWholeIdDigits) return text;
   const auto answer = context.get(ids_target(kinds, *digits));
-  if (!answer && answer.error().code == Errc::not_found) return text;  // an earlier program
   if (!answer) return answer.error();
   const json& ids = answer->at("ids");
   const std::string kind = kinds.substr(0, kinds.find(','));
