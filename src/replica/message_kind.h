@@ -60,8 +60,7 @@ enum NodeMessageKind : std::uint8_t {
   kKeyPartReply = 0xF4,
   kSamePersonRequest = 0xF5,
   kSamePersonReply = 0xF6,
-  kReportedAccessesRequest = 0xF7,
-  kReportedAccessesReply = 0xF8,
+  // 0xF7 and 0xF8 served only protocol version 3.
   kKnownRules = 0xF9,
   kPreviewRequest = 0xFA,
   kPreviewReply = 0xFB,

@@ -90,11 +90,6 @@ constexpr std::array<LineWords, kLineCodes> kLineWords{{
      "a policy of this person was ended because of death; if that was wrong, use baolian policy "
      "enrol --again",
      "该人员已登记死亡；如登记有误，请用 baolian policy enrol --again 单独投保"},
-    {"year_has_expenses",
-     "the person's policy of this product ended early, and its year has expenses; with "
-     "--new-policy-year a second policy begins with new deductibles and limits",
-     "该人员本保单年度已有理赔，且保单已提前终止；再次投保将重新计算免赔额和限额，确需如此请选择另"
-     "起保单年度"},
     {"unknown_change",
      "the column of changes says neither that the person joins nor leaves; write 增员, or leave "
      "the column out with --columns change=-",

@@ -52,7 +52,6 @@ enum class LineCode : std::uint8_t {
   overlaps,
   too_many_policies,
   died,
-  year_has_expenses,
   unknown_change,
   other_last_day,
   year_continues,
