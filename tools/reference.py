@@ -188,6 +188,8 @@ def route_section(name: str, operation: Json, declared: dict[str, tuple[str, str
     out = f"### {name}\n\n" + f"{operation['summary']}\n{note}".strip() + f"\n\n- Roles: {callers_of(operation)}.\n"
     if {"token": []} in operation["security"]:
         out += "- A token can replace the signature.\n"
+    if "x-in-upgrade-mode" in operation:
+        out += "- Works in upgrade mode.\n"
     if "description" in operation:
         out += f"- {operation['description']}\n"
     if body:
@@ -293,7 +295,7 @@ The node and the command line return these codes for errors that do not come fro
 
 {own_table}## Codes of the API
 
-The node rejects a bill or a request from the counter with these codes. The HTTP status is 409.
+The node itself refuses requests with these codes. The HTTP status is 409; for `upgrade_required` it is 503.
 
 {api_table}## Receipt codes
 

@@ -64,6 +64,7 @@ Error api_error(unsigned status, const std::string& body) {
   const bool has_expired = name == "timed_out";
   const Errc code = has_expired                      ? Errc::http_status
                     : name == "disk_full"            ? Errc::disk_full
+                    : name == "upgrade_required"     ? Errc::rejected
                     : status == 401 || status == 403 ? Errc::not_authorized
                     : status == 404                  ? Errc::not_found
                     : status == 409                  ? Errc::rejected

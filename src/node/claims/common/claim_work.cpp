@@ -168,6 +168,7 @@ bool ClaimWork::is_due(const ClaimId& claim, const Step& step, TimeMs now) {
 }
 
 std::vector<Step> ClaimWork::plan(const ClaimId& claim, const std::vector<Step>& steps) {
+  if (claims_.is_paused()) return {};  // the scan finds the claim
   const MutexLock lock(mutex_);
   const TimeMs now = reconciler_.now();
   forget_others(claim, steps);

@@ -43,6 +43,8 @@ constexpr ChineseReason kChineseReasons[] = {
     {"clock", "本机时钟偏差过大，请求被拒绝", "请校准时钟（NTP）"},
     {"suspended", "本机构已被暂停", "须由其他机构表决恢复"},
     {"replaced_keys", "本节点程序的密钥已更换", "请重启节点"},
+    {"upgrade_required", "本网络的协议版本较旧，升级后才能办理业务",
+     "请安全管理员执行 baolian gov upgrade"},
     {"no_keys", "本院尚无去标识化密钥，不能上报出院", "请向医保局或其他医院索取"},
     {"no_evaluators", "可用的去标识化计算方不足，暂不能上报出院", "请联系缺席的去标识化计算方"},
     {"disk_full", "磁盘已满，不再受理新业务", "请清理磁盘"},

@@ -166,6 +166,7 @@ void add_openapi_callers(const ApiRoute& route, json& operation) {
   operation["security"].push_back({{route.roles.is_person() ? "person" : "member", json::array()}});
   const auto roles = route.roles.names();
   if (!roles.empty() && roles != kAnyMember.names()) operation["x-roles"] = roles;
+  if (route.in_upgrade_mode) operation["x-in-upgrade-mode"] = true;
   if (route.records_access) operation["description"] = "The access is recorded.";
 }
 

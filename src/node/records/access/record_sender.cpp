@@ -102,6 +102,7 @@ bool RecordSender::is_withheld(const contracts::GrantState& grant) const {
 
 void RecordSender::on_granted(const contracts::Granted& event) {
   if (event.custodian != services_.self) return;
+  if (releases_.is_paused()) return releases_.enqueue(event.grant);
   // A reader waits, so the first attempt does not queue behind the other controllers.
   const Next next = release(event.grant);
   if (!next.is_owed) return;

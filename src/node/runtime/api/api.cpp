@@ -11,6 +11,7 @@
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/api/served_member.h"
+#include "node/runtime/base/upgrade_mode.h"
 #include "node/runtime/base/version.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/store/local_store.h"
@@ -246,6 +247,7 @@ std::vector<ApiRoute> with_list_of_routes(const std::vector<ApiRoute>& routes) {
       .summary = "All routes that need a signature.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
+      .in_upgrade_mode = true,
       .answer = "routes:[{method path summary records_access:bool allows_token:bool roles:[Role]}]",
       .handler = {}};
   std::vector<ApiRoute> out = joined({{list}, routes});
@@ -334,6 +336,11 @@ void Api::take_transactions(Job& job) {
   }
   if (!message) {
     job.responder.respond(error_response(message.error()));
+    return;
+  }
+  if (const auto allowed = allow_business();
+      !allowed && std::ranges::any_of(message->transactions, is_business)) {
+    job.responder.respond(error_response(allowed.error()));
     return;
   }
   auto accepted = parts_.monitor.accept_work();
@@ -441,6 +448,18 @@ Result<void> Api::reach_recovered() {
                               "; ask again shortly");
 }
 
+/// A node that lacks blocks cannot tell which protocol version the network has.
+Result<void> Api::allow_business() const {
+  auto allowed = check_business_allowed(services_.epoch().protocol_version);
+  if (allowed) return allowed;
+  if (services_.chain.certified_height() < recovered_at_) {
+    return fail(Errc::busy, "this node has just started; ask again shortly");
+  }
+  const Health health = judge(parts_.monitor.facts());
+  if (health.reason != "behind" && health.reason != "joining") return allowed;
+  return fail(Errc::busy, health.message + ". Nothing was done");
+}
+
 /// Waits for the height in `min_height`. A client whose write was acknowledged at a height on any
 /// node can thereby see it on this node too (RULES.md X5).
 Result<void> Api::reach_min_height(const net::HttpRequest& request) {
@@ -486,6 +505,7 @@ net::HttpResponse Api::answer_stranger(const net::HttpRequest& request) {
   if (!gateway || chain.certified_height() < recovered_at_) {
     return error_response(fail(Errc::busy, "this node has just started"));
   }
+  if (const auto allowed = allow_business(); !allowed) return error_response(allowed.error());
   const json body = json::object();
   ApiCall call{services_, parts_, request, body, *gateway, segments(request.path)};
   call.begin_change = [](std::uint32_t) { return ok(); };
@@ -550,6 +570,10 @@ net::HttpResponse Api::answer_signed(Job& job) {
       route != nullptr && route->roles.is_person() ? admit_person(*key) : admit(*key);
   if (!member) return error_response(member.error());
   if (route == nullptr) return no_route(path);
+  if (!route->in_upgrade_mode) {
+    // Not passed to on_refusal_, which would put the stays of the file on a clerk's list.
+    if (const auto allowed = allow_business(); !allowed) return error_response(allowed.error());
+  }
   net::HttpResponse out = answer_member(*route, *member, token ? PublicKey{} : *key, job);
   if (out.status >= 400) on_refusal_(*route, request, *member, out.status);
   return out;

@@ -86,6 +86,7 @@ class Api {
   /// wait.
   Result<void> reach_certified(Height height, std::chrono::milliseconds patience);
   Result<void> reach_recovered();
+  Result<void> allow_business() const;
   Result<void> reach_min_height(const net::HttpRequest& request);
   void take_transactions(Job& job);
   /// Returns nullptr if no route matches.

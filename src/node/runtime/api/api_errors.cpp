@@ -42,6 +42,7 @@ std::string_view advice_for(const Error& error, bool has_request_id) {
   }
   if (is_refusal(error, NodeReason::other_patients_record))
     return "correct the patient's number, or choose another record";
+  if (is_refusal(error, ApiCode::upgrade_required)) return "send the request again after the vote";
   return errc_entry(error.code).api_advice;
 }
 
@@ -54,6 +55,11 @@ net::HttpResponse error_response(const Error& error, const std::optional<Request
   out.status = kind.http_status;
   if (error.code == Errc::busy) out.headers.emplace_back("Retry-After", "1");  // seconds
   if (error.code == Errc::disk_full) out.headers.emplace_back("Retry-After", "60");
+  // The request is right, so a system must keep it and send it again after the vote.
+  if (is_refusal(error, ApiCode::upgrade_required)) {
+    out.status = 503;
+    out.headers.emplace_back("Retry-After", "60");
+  }
   ShownError shown{
       std::string(kind.name), error.context,
       std::string(what_to_do.empty() ? advice_for(error, request_id.has_value()) : what_to_do)};

@@ -12,6 +12,7 @@
 #include "core/fair_queue.h"
 #include "crypto/random.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/base/upgrade_mode.h"
 #include "node/runtime/scheduling/controller.h"
 #include "node/runtime/scheduling/progress.h"
 #include "node/runtime/submit/readiness.h"
@@ -221,6 +222,7 @@ std::set<InstitutionId> Peers::wait_connected(
 
 Result<void> Peers::check_reachable(const CallRules& rules, const InstitutionId& to) const {
   const Services& services = state_->services;
+  if (!rules.in_upgrade_mode) TRY(check_business_allowed(services.epoch().protocol_version));
   const bool is_reachable =
       to == services.self ||
       (connected().contains(to) && (rules.needs_only_connection || services.readiness.since(to)));
@@ -288,7 +290,9 @@ void Peers::on_message(const InstitutionId& from, Bytes message) {
   const auto found = state_->servers.find(message.front());
   if (found == state_->servers.end()) return state_->take_reply(from, message);
   State::Server& server = found->second;
-  if (!server.rules.callers(state_->services, from)) return;
+  const Services& services = state_->services;
+  if (!server.rules.in_upgrade_mode && is_upgrade_mode(services.epoch().protocol_version)) return;
+  if (!server.rules.callers(services, from)) return;
   const MutexLock lock(state_->mutex);
   if (server.rules.concurrency == kEventLoop) {
     const std::size_t size = message.size();

@@ -86,7 +86,8 @@ class Peers {
   ~Peers();
 
   /// Waits for the reply, so not on the event loop. `timeout_ms` replaces the declared limit.
-  /// Returns: Errc::timed_out, also at once if the other node is away or its connection ends.
+  /// Returns: Errc::timed_out, also at once if the other node is away or its connection ends;
+  /// ApiCode::upgrade_required.
   template <typename Request, typename Reply>
   Result<Reply> call(const Call<Request, Reply>& declared, const InstitutionId& to,
                      std::type_identity_t<Request> request,
@@ -141,12 +142,15 @@ class Peers {
   }
 
   /// For messages without a reply. `handler` takes (from, message). The event loop limits only
-  /// the bytes that wait.
+  /// the bytes that wait. In upgrade mode a message is dropped, unless its type declares
+  /// `static constexpr bool kInUpgradeMode = true`.
   template <typename Message, typename Handler>
   void listen(Callers senders, Handler handler, std::size_t concurrency = kEventLoop,
               std::size_t queued_max = 256) {
+    CallRules rules{senders, 0, concurrency, queued_max};
+    rules.in_upgrade_mode = requires { requires Message::kInUpgradeMode; };
     add_server(
-        kind_of<Message>(), {senders, 0, concurrency, queued_max},
+        kind_of<Message>(), rules,
         [handler](const InstitutionId& from, BytesView bytes, bool) -> std::optional<Height> {
           if (auto message = decode<Message>(bytes)) handler(from, *std::move(message));
           return std::nullopt;

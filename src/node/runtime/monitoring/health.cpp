@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "node/runtime/base/upgrade_mode.h"
+
 namespace baolian::node {
 namespace {
 
@@ -117,6 +119,38 @@ bool needs_old_releases(const NodeFacts& facts) {
     return peer.votes && peer.has_old_release && no_vote_because(facts, peer).empty();
   });
   return static_cast<std::size_t>(old) > reserve(facts);
+}
+
+/// For a node that follows a chain on which blocks can be made.
+Health judge_business(const NodeFacts& facts) {
+  if (facts.is_suspended) {
+    return {
+        false, "suspended", "this institution is suspended, so the chain refuses what it signs",
+        "`baolian gov list` has the proposal; the others end it with `gov propose --reinstate`"};
+  }
+  if (facts.have_programs_ended) {
+    return {false, "replaced_keys", "the keys of this node's programs were replaced",
+            "restart the node; if that does not help, run `baolian member renew-programs`"};
+  }
+  if (is_upgrade_mode(facts.protocol_version)) {
+    return {false, "upgrade_required",
+            fmt::format("this network has protocol version {}, and this release needs version {} "
+                        "for claims and other business",
+                        facts.protocol_version, crypto::kProtocolVersionReleased),
+            "a security administrator continues with `baolian gov upgrade`"};
+  }
+  if (facts.lacks_keys) {
+    return {false, "no_keys",
+            "this hospital has no pseudonym keys yet and cannot report discharges",
+            "another hospital or the bureau passes them on: docs/spec/releases.md, Pass on the "
+            "pseudonym keys"};
+  }
+  if (facts.disk.level == DiskGuard::Level::full) {
+    return {false, "disk_full", "the disk is too full for new work",
+            "make room; `baolian node doctor` names the folder"};
+  }
+  if (!facts.evaluators.suffice()) return without_pseudonyms(facts.evaluators);
+  return {true, "ok", "this node follows the chain and enough validators vote", ""};
 }
 
 }  // namespace
@@ -252,27 +286,7 @@ Health judge(const NodeFacts& facts) {
     return {false, "clock", wrong_clock("this machine", clock) + ", so requests are refused",
             "set the clock (NTP)"};
   }
-  if (facts.is_suspended) {
-    return {
-        false, "suspended", "this institution is suspended, so the chain refuses what it signs",
-        "`baolian gov list` has the proposal; the others end it with `gov propose --reinstate`"};
-  }
-  if (facts.have_programs_ended) {
-    return {false, "replaced_keys", "the keys of this node's programs were replaced",
-            "restart the node; if that does not help, run `baolian member renew-programs`"};
-  }
-  if (facts.lacks_keys) {
-    return {false, "no_keys",
-            "this hospital has no pseudonym keys yet and cannot report discharges",
-            "another hospital or the bureau passes them on: docs/spec/releases.md, Pass on the "
-            "pseudonym keys"};
-  }
-  if (facts.disk.level == DiskGuard::Level::full) {
-    return {false, "disk_full", "the disk is too full for new work",
-            "make room; `baolian node doctor` names the folder"};
-  }
-  if (!facts.evaluators.suffice()) return without_pseudonyms(facts.evaluators);
-  return {true, "ok", "this node follows the chain and enough validators vote", ""};
+  return judge_business(facts);
 }
 
 std::vector<std::string> obstacles(const NodeFacts& facts) {

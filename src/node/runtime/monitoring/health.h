@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "core/ids.h"
+#include "crypto/validator_set.h"
 #include "net/pem_identity.h"
 #include "node/runtime/monitoring/disk_guard.h"
 
@@ -65,6 +66,7 @@ struct EvaluatorFacts {
 struct NodeFacts {
   std::string leader{};  ///< institution whose node leads; empty: not known
   std::vector<PeerFacts> peers{};
+  std::uint16_t protocol_version = crypto::kProtocolVersionReleased;  ///< of the next block
   std::size_t validators = 0;
   std::size_t quorum = 0;
   std::size_t lying_max = 0;  ///< validators whose statements may be false
@@ -124,14 +126,15 @@ struct Health {
   std::string_view what_to_do;
 };
 /// A node is ready if a claim can be filed here now: it follows the chain, enough validators vote,
-/// they have a leader, and the evaluators give pseudonyms.
+/// they have a leader, the chain has the newest protocol version, and evaluators give pseudonyms.
 Health judge(const NodeFacts& facts);
 
 /// Whether the node has all blocks that the network makes, as far as it can tell.
 inline bool follows_chain(const Health& health) {
   return health.is_ready || health.reason == "disk_full" || health.reason == "replaced_keys" ||
          health.reason == "clock" || health.reason == "no_keys" || health.reason == "suspended" ||
-         health.reason == "no_evaluators" || health.reason == "old_releases";
+         health.reason == "no_evaluators" || health.reason == "old_releases" ||
+         health.reason == "upgrade_required";
 }
 
 /// Notices when a node has caught up. On a busy chain a node is nearly always a block behind, so

@@ -205,6 +205,7 @@ NodeFacts Monitor::facts() const {
       out.leader = institution_name(chain.state(), one.institution);
     }
   }
+  out.protocol_version = epoch.protocol_version;
   out.validators = epoch.validators.size();
   out.quorum = quorum.quorum(epoch.consensus_kind);
   out.lying_max = quorum.lying_max(epoch.consensus_kind);

@@ -48,6 +48,8 @@ class Controller {
     reconciler_.enqueue(queue_, std::move(name), time, [this, key] { return reconcile_(key); });
   }
   void rescan() const { reconciler_.rescan(queue_); }
+  /// In upgrade mode. For the handler of an event that makes the first attempt itself.
+  bool is_paused() const { return reconciler_.is_paused(queue_); }
 
  private:
   template <typename Part>

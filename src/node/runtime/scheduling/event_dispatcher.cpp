@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/file.h"
+#include "node/runtime/base/upgrade_mode.h"
 #include "node/runtime/mesh/peers.h"
 #include "node/runtime/store/skipped_blocks.h"
 
@@ -30,7 +31,10 @@ EventDispatcher::EventDispatcher(const Services& services, Height known_certifie
                   {.name = "events", .concurrency = kEventLoop, .from = StartPhase::started},
                   [this] { return run_once(); }),
       skipped_blocks_(services.reconciler, {.name = "skipped_events", .concurrency = kEventLoop},
-                      [this] { return read_skipped(); }) {}
+                      [this] { return read_skipped(); }) {
+  protocol_version_ = services.epoch().protocol_version;
+  services.reconciler.set_upgrade_mode(is_upgrade_mode(protocol_version_));
+}
 
 void EventDispatcher::on_certified(Height height) {
   for (Height before = certified_; before < height;)
@@ -41,7 +45,6 @@ void EventDispatcher::on_certified(Height height) {
 
 void EventDispatcher::begin() {
   has_begun_ = true;
-  protocol_version_ = services_.epoch().protocol_version;
   services_.reconciler.enter(StartPhase::recovered);
   std::ifstream in(services_.config.data_directory + "/agents.cursor");
   std::uint64_t cursor = 0;
@@ -50,10 +53,18 @@ void EventDispatcher::begin() {
   handlers_.on_start(queued_.done);
 }
 
+void EventDispatcher::follow_protocol_version() {
+  const std::uint16_t version = services_.epoch().protocol_version;
+  if (std::exchange(protocol_version_, version) == version) return;
+  services_.reconciler.rescan_all();
+  services_.reconciler.set_upgrade_mode(is_upgrade_mode(version));
+}
+
 Next EventDispatcher::run_once() {
   const Height target = certified_;
   if (target < known_certified_) return Next::retry("the node executes its last blocks again");
   if (!has_begun_) begin();
+  follow_protocol_version();
   read_events(urgent_, target, Steady::now() + kEventTurn,
               [this](const std::vector<ChainEvent>& events) {
                 for (const ChainEvent& one : events) handlers_.on_urgent(one);
@@ -70,8 +81,6 @@ Next EventDispatcher::run_once() {
   report_progress();
   // A node that lost its blocks would act on a state that is older than its own rows.
   if (services_.chain.height() >= queued_.done) services_.reconciler.enter(StartPhase::current);
-  const std::uint16_t version = services_.epoch().protocol_version;
-  if (std::exchange(protocol_version_, version) != version) services_.reconciler.rescan_all();
   if (events_.empty() && queued_.done >= target) return Next::done();
   return Next::retry("the events of newer blocks wait", TimeMs{});
 }

@@ -62,6 +62,7 @@ class EventDispatcher {
   /// Returns false to get the operation's events again later.
   using Act = std::function<bool(std::vector<ChainEvent> events)>;
   void begin();
+  void follow_protocol_version();
   Next run_once();
   void read_events(Position& at, Height target, Steady::time_point end, const Act& act);
   void note_skipped(Height cursor);

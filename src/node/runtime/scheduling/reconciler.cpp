@@ -79,6 +79,7 @@ struct Reconciler::State {
   ConditionVariable thread_left;
   std::list<Queue> queues GUARDED_BY(mutex);
   StartPhase phase GUARDED_BY(mutex) = StartPhase::started;
+  bool is_upgrade_mode GUARDED_BY(mutex) = false;
   bool is_started GUARDED_BY(mutex) = false;
   bool loop_runs GUARDED_BY(mutex) = false;
   std::uint64_t arrivals GUARDED_BY(mutex) = 0;
@@ -111,8 +112,13 @@ struct Reconciler::State {
     queue.by_due.emplace(std::pair(at, key.arrival), place);
   }
 
+  bool is_paused(const Queue& queue) const REQUIRES(mutex) {
+    return is_upgrade_mode && !queue.options.in_upgrade_mode;
+  }
+
   TimeMs next_due(const Queue& queue) const REQUIRES(mutex) {
-    const bool may_run = !stopping && !queue.is_removed && queue.options.from <= phase;
+    const bool may_run =
+        !stopping && !queue.is_removed && queue.options.from <= phase && !is_paused(queue);
     return may_run && !queue.by_due.empty() ? queue.by_due.begin()->first.first : kNotDue;
   }
 
@@ -268,6 +274,17 @@ void Reconciler::enter(StartPhase phase) {
   state_->dispatch_all();
 }
 
+void Reconciler::set_upgrade_mode(bool is_set) {
+  const MutexLock lock(state_->mutex);
+  state_->is_upgrade_mode = is_set;
+  state_->dispatch_all();
+}
+
+bool Reconciler::is_paused(const Queue& queue) const {
+  const MutexLock lock(state_->mutex);
+  return state_->is_paused(queue);
+}
+
 void Reconciler::request_stop() {
   const MutexLock lock(state_->mutex);
   state_->stopping = true;
@@ -345,6 +362,11 @@ std::vector<ControllerStatus> Reconciler::status() const {
   const TimeMs time = state_->clock();
   for (const Queue& queue : state_->queues) {
     ControllerStatus& one = out.emplace_back(queue.errors);
+    // Without its scan, a controller does not know how much work is owed.
+    if (state_->is_paused(queue)) {
+      one.waits_for = "a newer protocol version";
+      continue;
+    }
     std::pair best(true, kNotDue);
     for (const auto& [name, key] : queue.keys) {
       // A timer's ordinary round is no work that waits.

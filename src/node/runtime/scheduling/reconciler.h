@@ -97,6 +97,8 @@ class Reconciler {
   void start();
   /// Lets the controllers of this phase and of the earlier ones begin.
   void enter(StartPhase phase);
+  /// While it is set, controllers without `in_upgrade_mode` only collect their keys.
+  void set_upgrade_mode(bool is_set);
   /// No further attempt begins, and stopping() becomes true.
   void request_stop();
   /// Also waits for the attempts and jobs that run.
@@ -117,6 +119,7 @@ class Reconciler {
   void remove(Queue& queue);
   void enqueue(Queue& queue, Bytes key, TimeMs at, Attempt attempt);
   void rescan(Queue& queue);
+  bool is_paused(const Queue& queue) const;
   /// Runs a job on a thread of the pool. The caller limits the number of its jobs.
   void post(std::function<void()> job);
   TimeMs now() const;

@@ -57,6 +57,7 @@ ClaimAgent::ClaimAgent(const Services& services, const Parts& parts)
   const auto reconcile = [this](const ClaimId& id) {
     if (const auto snapshot = update(id)) advance(*snapshot);
   };
+  round_ = keys::claims();  // the index is also built in upgrade mode, in which scan() waits
   parts.work.set_handlers({[this] { scan(); }, reconcile});
 }
 
