@@ -263,20 +263,25 @@ struct InstitutionParts::State : Base, InstitutionStores {
   EventDispatcher dispatcher{services, known_certified, event_handlers()};
   bool has_swept = false;
   Task old_files{reconciler,
-                 {.name = "old_files", .backoff = {60'000, kLapseDayMs}, .has_low_priority = true},
+                 {.name = "old_files",
+                  .backoff = {60'000, kLapseDayMs},
+                  .has_low_priority = true,
+                  .in_upgrade_mode = true},
                  [this] { return remove_old_files(); }};
-  Task missing_records{reconciler,
-                       {.name = "missing_records", .from = StartPhase::started},
-                       [this] { return warn_of_missing_records(); }};
-  Task overdue_flags{reconciler, {.name = "overdue_flags", .from = StartPhase::started}, [this] {
-                       return warn_of_overdue_flags();
-                     }};
-  Task failures{reconciler, {.name = "failure_warnings", .from = StartPhase::started}, [this] {
-                  return warn_of_failures();
-                }};
-  Task warnings{reconciler, {.name = "warnings", .from = StartPhase::started}, [this] {
-                  return update_warnings();
-                }};
+  Task missing_records{
+      reconciler,
+      {.name = "missing_records", .from = StartPhase::started, .in_upgrade_mode = true},
+      [this] { return warn_of_missing_records(); }};
+  Task overdue_flags{
+      reconciler,
+      {.name = "overdue_flags", .from = StartPhase::started, .in_upgrade_mode = true},
+      [this] { return warn_of_overdue_flags(); }};
+  Task failures{reconciler,
+                {.name = "failure_warnings", .from = StartPhase::started, .in_upgrade_mode = true},
+                [this] { return warn_of_failures(); }};
+  Task warnings{reconciler,
+                {.name = "warnings", .from = StartPhase::started, .in_upgrade_mode = true},
+                [this] { return update_warnings(); }};
 
   Result<void> open_discharges();
   Result<void> open_claims();

@@ -261,6 +261,7 @@ std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, Escr
        .retry = Retry::runs_again,
        .members = {{"reason"}, {"openings", Field::flag}},
        .records_access = true,
+       .in_upgrade_mode = true,
        .answer = "...AuditedClaim recorded:Recorded|null decisions:[{number:int ...Deciders "
                  "...OpenedEscrow? sealed_base64? content?}]",
        .handler = std::bind_front(show_escrows, std::ref(escrows))},
@@ -271,6 +272,7 @@ std::vector<ApiRoute> claim_question_routes(const PublicContents& contents, Escr
        .retry = Retry::runs_again,
        .members = {{"opened", Field::object}, {"openings", Field::flag}},
        .records_access = true,
+       .in_upgrade_mode = true,
        .answer = "...AuditedClaim bill:Bill bill_base64 earlier_bills:[{bill_version:int "
                  "bill_base64}] holds:bool decisions:[{number:int "
                  "...Deciders ...OpenedEscrow recomputed_fen:int explanation_zh explanation_en}]",

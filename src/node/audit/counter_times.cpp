@@ -154,6 +154,7 @@ std::vector<ApiRoute> counter_time_routes() {
        .roles = kAuditRoles,
        .retry = Retry::runs_again,
        .parameters = {{"month"}},
+       .in_upgrade_mode = true,
        .answer = "month complete:bool insurers:[{insurer insurer_name settlements:int "
                  "at_counter:int to_person:int undecided:int median_ms:int|null}]",
        .handler = list_counter_times},

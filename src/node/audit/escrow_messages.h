@@ -37,7 +37,9 @@ struct EscrowReply {
 };
 
 bool active_escrow_reader(const Services& services, const InstitutionId& id);
-inline constexpr Call<EscrowRequest, EscrowReply> kEscrowCall{
-    {.callers = active_escrow_reader, .timeout_ms = 10'000, .needs_only_connection = true}};
+inline constexpr Call<EscrowRequest, EscrowReply> kEscrowCall{{.callers = active_escrow_reader,
+                                                               .timeout_ms = 10'000,
+                                                               .needs_only_connection = true,
+                                                               .in_upgrade_mode = true}};
 
 }  // namespace baolian::node

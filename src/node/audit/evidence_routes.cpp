@@ -187,6 +187,7 @@ std::vector<ApiRoute> evidence_routes() {
        .retry = Retry::runs_again,
        .parameters = api::window_fields() +
                      Fields{{"kind"}, {"id"}, {"limit", Field::count}, {"after", Field::number}},
+       .in_upgrade_mode = true,
        .answer = "...LogPage",
        .handler = audit_log},
       {.method = "GET",
@@ -199,6 +200,7 @@ std::vector<ApiRoute> evidence_routes() {
                                                    {"height", Field::number},
                                                    {"leaf", Field::number},
                                                    {"version", Field::number}},
+       .in_upgrade_mode = true,
        .answer = "*:any",
        .handler = audit_evidence},
       {.method = "POST",
@@ -210,6 +212,7 @@ std::vector<ApiRoute> evidence_routes() {
                                                 required({"id"}),
                                                 required({"statement"}),
                                                 {"version", Field::number}},
+       .in_upgrade_mode = true,
        .answer = "*:any",
        .handler = person_evidence},
   };

@@ -224,6 +224,7 @@ std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
                       {"unreadable_file", Field::flag}},
        .takes_file = true,
        .is_known_by_content = true,
+       .in_upgrade_mode = true,
        .answer =
            std::string("compared:int not_reported:int only_at_node:int unreadable:int sent:int "
                        "notes:[text] left_out:[text] "
@@ -240,6 +241,7 @@ std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
        .retry = Retry::runs_again,
        .members = api::window_fields() + Fields{api::person_field(), {"unassigned", Field::flag}},
        .records_access = true,
+       .in_upgrade_mode = true,
        .answer = "lines:[{time_ms:int patient ids login code name department kind:AccessKind "
                  "heading text "
                  "received_ms:int corrected:bool sender}] more:bool",
@@ -253,6 +255,7 @@ std::vector<ApiRoute> kept_line_routes(KeptLogs& logs) {
        .retry = Retry::runs_again,
        .members = {required({"report", Field::count})},
        .records_access = true,
+       .in_upgrade_mode = true,
        .answer = "first_report:int last_report:int salt log lines:[text]",
        .handler = std::bind_front(open_report, std::cref(logs))},
   };

@@ -407,6 +407,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .roles = kAuditRoles,
        .retry = Retry::runs_again,
        .parameters = api::window_fields(),
+       .in_upgrade_mode = true,
        .answer = kRecordAccessMembers,
        .handler = with_staff(std::bind_front(list_record_accesses, std::ref(rights)))},
       {.method = "GET",
@@ -416,6 +417,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .roles = kAuditRoles,
        .retry = Retry::runs_again,
        .parameters = api::window_fields() + Fields{{"institution"}, {"record"}},
+       .in_upgrade_mode = true,
        .answer = "...Coverage accesses:[Access] record? not_in_evidence?:int",
        .handler = std::bind_front(list_denials, std::ref(rights))},
       {.method = "GET",
@@ -424,6 +426,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .roles = kAuditRoles | Role::claims_adjuster,
        .retry = Retry::runs_again,
        .parameters = api::window_fields() + Fields{{"after", Field::number}},
+       .in_upgrade_mode = true,
        .answer =
            "...Period lists:[ChainList] unreadable:int missing:int next:int|null "
            "deadlines:[{index:int claim deadline due_ms:int debtor:text|null debtor_name "
@@ -439,6 +442,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .retry = Retry::runs_again,
        .parameters = api::window_fields() + Fields{{"insurer"}, {"after", Field::number}},
        .records_access = true,
+       .in_upgrade_mode = true,
        .answer = kPayoutsAnswer,
        .handler = std::bind_front(list_payouts, std::ref(rights))},
       {.method = "GET",
@@ -448,6 +452,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .retry = Retry::runs_again,
        .parameters =
            api::window_fields() + Fields{{"institution"}, {"limit", Field::count}, {"after"}},
+       .in_upgrade_mode = true,
        .answer = "...Period created_ms:int institutions:[{institution name kinds:[text] region "
                  "standing next:text|null members:[{member kind roles:[Role] valid_from_ms:int "
                  "valid_to_ms:int software? responsible?}]}]",
@@ -458,6 +463,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .roles = kAnyMember,
        .retry = Retry::runs_again,
        .parameters = {{"height", Field::number}},
+       .in_upgrade_mode = true,
        .answer = "header:object certificate:object trail:[object] then:object|null history:[text]",
        .handler = prove_checkpoint},
       {.method = "GET",
@@ -465,6 +471,7 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
        .summary = "The genesis file, with which evidence is verified.",
        .roles = kAnyMember,
        .retry = Retry::runs_again,
+       .in_upgrade_mode = true,
        .answer = "*:any",
        .handler = show_genesis},
   };

@@ -444,6 +444,7 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .roles = kAuditRoles,
        .retry = Retry::runs_again,
        .members = about_person + Fields{{"all", Field::flag}},
+       .in_upgrade_mode = true,
        .answer = "...PersonQuestion accesses:[Access] erasures:[ErasureEntry] "
                  "keys:[KeyChange] consents_left_out?:int "
                  "bases:[LegalBasis={basis_id kind:'consent'|'claim' institution institution_name "
@@ -457,6 +458,7 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .roles = kAuditRoles,
        .retry = Retry::runs_again,
        .members = about_person,
+       .in_upgrade_mode = true,
        .answer =
            "...PersonQuestion revocations:[EndedConsent={consent grantee grantee_name given_ms:int "
            "revoked_ms?:int ended_ms?:int accesses:[{...Access asked_before:bool "
@@ -470,6 +472,7 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .roles = kAuditRoles,
        .retry = Retry::runs_again,
        .members = {{"code"}, required({"number"}), {"reason"}, {"after", Field::number}},
+       .in_upgrade_mode = true,
        .answer = "...InvoiceReport others:[InvoiceReport={reported_ms:int reporter reporter_name "
                  "claims:int}] refused:[InvoiceAttempt={time_ms:int height:int leaf:int reporter "
                  "reporter_name code}] refused_before:[InvoiceAttempt] taken_back:[InvoiceAttempt] "
@@ -483,6 +486,7 @@ std::vector<ApiRoute> person_question_routes(ListRights& rights) {
        .summary = "What a recorded question was about.",
        .roles = {Role::audit_admin, Role::data_officer},
        .retry = Retry::runs_again,
+       .in_upgrade_mode = true,
        .answer =
            "time_ms:int member purpose:Purpose question about reason salt canonical commitment",
        .handler = show_question},

@@ -126,6 +126,7 @@ std::vector<ApiRoute> pseudonym_routes() {
        .roles = kAuditRoles,
        .retry = Retry::runs_again,
        .parameters = {{"month"}},
+       .in_upgrade_mode = true,
        .answer = "month is_evaluator:bool evaluators:[{institution institution_name}] "
                  "keys:[{from:text|null "
                  "state:'incomplete'|'ready'|'in_use'|'earlier'|'retired'|'destroyed'}] "

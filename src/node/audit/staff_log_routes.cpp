@@ -273,6 +273,7 @@ std::vector<ApiRoute> staff_log_routes() {
                                                    {"about"},
                                                    {"refused", Field::flag}},
        .records_access = true,
+       .in_upgrade_mode = true,
        .answer =
            "...Period entries:[StaffEntry={time_ms:int member member_name? action about evidence "
            "commitment?}] next:int|null access_height:int left_out:[LeftOut]",

@@ -170,7 +170,8 @@ struct AuditErasure {
       .path = "/v1/audit/erasure",
       .summary = "Lists the erasures of a person, or else those that are stopped or overdue.",
       .roles = kAuditRoles,
-      .retry = Retry::runs_again};
+      .retry = Retry::runs_again,
+      .in_upgrade_mode = true};
   struct In {
     std::optional<PersonInput> person = {};
     std::optional<RecordId> after = {};

@@ -72,6 +72,7 @@ struct EmployeeAccesses {
       .roles = kAuditRoles,
       .retry = Retry::runs_again,
       .records_access = true,
+      .in_upgrade_mode = true,
   };
   using In = EmployeeInput;
   struct Out {
@@ -149,6 +150,7 @@ struct AttestedByEmployee {
       .roles = kAuditRoles,
       .retry = Retry::runs_again,
       .records_access = true,
+      .in_upgrade_mode = true,
   };
   using In = EmployeeInput;
   struct Out {
@@ -166,6 +168,7 @@ struct WhoActed {
       .summary = "Who attested or revoked a consent, or withdrew a claim.",
       .roles = kAuditRoles,
       .retry = Retry::runs_again,
+      .in_upgrade_mode = true,
   };
   struct In {
     std::string id = {};

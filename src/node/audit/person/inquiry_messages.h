@@ -162,8 +162,14 @@ struct PersonAnswerReply {
 
 bool is_active_authority(const Services& services, const InstitutionId& id);
 inline constexpr Call<PersonListRequest, PersonListReply> kPersonListCall{
-    {.callers = is_active_authority, .timeout_ms = 5'000, .needs_only_connection = true}};
+    {.callers = is_active_authority,
+     .timeout_ms = 5'000,
+     .needs_only_connection = true,
+     .in_upgrade_mode = true}};
 inline constexpr Call<PersonAnswerRequest, PersonAnswerReply> kPersonAnswerCall{
-    {.callers = is_active_authority, .timeout_ms = 8'000, .needs_only_connection = true}};
+    {.callers = is_active_authority,
+     .timeout_ms = 8'000,
+     .needs_only_connection = true,
+     .in_upgrade_mode = true}};
 
 }  // namespace baolian::node

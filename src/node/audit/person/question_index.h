@@ -38,7 +38,9 @@ class QuestionIndex {
 
   const Services& services_;
   std::mutex mutex_;  // guards the row of kQuestionCursor
-  Task task_{services_.reconciler, {.name = "question_index"}, [this] { return follow(); }};
+  Task task_{services_.reconciler, {.name = "question_index", .in_upgrade_mode = true}, [this] {
+               return follow();
+             }};
 };
 
 }  // namespace baolian::node

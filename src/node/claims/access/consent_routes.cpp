@@ -454,6 +454,7 @@ std::vector<ApiRoute> consent_routes() {
        .roles = {Role::clinician, Role::claims_adjuster, Role::compliance, Role::data_officer},
        .retry = Retry::runs_again,
        .members = {required(api::person_field()), {"grantee"}},
+       .in_upgrade_mode = true,
        .answer =
            "consents:[Consent={consent grantee grantee_name purposes:[Purpose] "
            "classes:[RecordClass] level_max:int giver revoked_ms?:int from_ms:int to_ms:int "
@@ -470,6 +471,7 @@ std::vector<ApiRoute> consent_routes() {
        .roles = {Role::compliance, Role::data_officer},
        .retry = Retry::runs_again,
        .records_access = true,
+       .in_upgrade_mode = true,
        .answer =
            "consent person? form? salt? canonical? commitment? taken_by? taken_by_key? taker_salt? "
            "person_signatures?:[text] access_height?:int agreed_lists?:[{agreed_ms:int "

@@ -605,6 +605,7 @@ std::vector<ApiRoute> record_routes() {
        .retry = Retry::runs_again,
        .parameters = {{"limit", Field::count}, {"after"}},
        .allows_token = true,
+       .in_upgrade_mode = true,
        .answer = "records:[{record version:int class:RecordClass level:int custodian "
                  "custodian_name held_as:'own'|'received'}] next:text|null",
        .handler = list_records},
@@ -622,6 +623,7 @@ std::vector<ApiRoute> record_routes() {
        .records_access = true,
        .is_frequent = true,
        .allows_token = true,
+       .in_upgrade_mode = true,
        .answer = "...Written record version:int outcome:'read'|'denied' advice? papers?:[{record "
                  "version:int}] content_base64?" +
                  treatment,

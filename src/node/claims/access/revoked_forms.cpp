@@ -13,8 +13,10 @@
 namespace baolian::node {
 namespace {
 
-constexpr Call<FormQuestion, FormAnswer> kFormCall{
-    {.callers = active_institution, .timeout_ms = 3'000, .needs_only_connection = true}};
+constexpr Call<FormQuestion, FormAnswer> kFormCall{{.callers = active_institution,
+                                                    .timeout_ms = 3'000,
+                                                    .needs_only_connection = true,
+                                                    .in_upgrade_mode = true}};
 
 std::optional<contracts::ConsentRevoke> revocation_of(const Services& services,
                                                       const contracts::ConsentState& consent) {

@@ -298,6 +298,7 @@ std::vector<ApiRoute> account_routes(AccountAgent& accounts) {
        .retry = Retry::runs_again,
        .parameters = {{"month"}},
        .allows_token = true,
+       .in_upgrade_mode = true,
        .answer = "currency accounts:[Account={institution institution_name month "
                  "side:'insurer'|'hospital' sum_fen:int|null entries:int we_receive:bool "
                  "state:'open'|'due'|'overdue'|'settled' due_ms:int settled_ms:int|null "
@@ -311,6 +312,7 @@ std::vector<ApiRoute> account_routes(AccountAgent& accounts) {
        .parameters = {{"side"}, {"after"}, {"limit", Field::count}},
        .records_access = true,
        .allows_token = true,
+       .in_upgrade_mode = true,
        .answer = "...Account currency refused:int next:text|null payouts:[AccountPayout={claim "
                  "decision:int decided_ms:int stay_number:text|null bill_version:int "
                  "payout_fen:int|null difference_fen:int|null}]",

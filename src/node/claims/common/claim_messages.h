@@ -181,6 +181,7 @@ inline constexpr Call<OpeningsRequest, OpeningsReply> kOpeningsCall{
 
 /// Asks for a public content (a product, code map or list) by its hash on the chain.
 struct ContentRequest {
+  static constexpr bool kInUpgradeMode = true;
   Version<kContentRequest> version;
   Hash content;
 
@@ -188,6 +189,7 @@ struct ContentRequest {
 };
 
 struct ContentReply {
+  static constexpr bool kInUpgradeMode = true;
   Version<kContentReply> version;
   Bytes bytes;
 

@@ -142,6 +142,7 @@ std::vector<ApiRoute> id_routes() {
            .roles = kAnyMember,
            .retry = Retry::runs_again,
            .parameters = {{"kinds"}, {"digits"}},
+           .in_upgrade_mode = true,
            .answer = api::members_of<FoundIds>(),
            .handler = api::answer(complete_ids)}};
 }

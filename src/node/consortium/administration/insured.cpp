@@ -146,6 +146,7 @@ std::vector<ApiRoute> insured_routes() {
        .roles = kOfficers,
        .retry = Retry::runs_again,
        .parameters = {{"from"}, {"to"}, {"limit", Field::count}, {"after"}},
+       .in_upgrade_mode = true,
        .answer = api::members_of<EnrolmentCounts>(),
        .handler = api::answer(count_enrolment)},
       v1::route<v1::FindPolicies>(query_policies),

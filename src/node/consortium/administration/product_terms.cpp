@@ -404,6 +404,7 @@ std::vector<ApiRoute> product_terms_routes() {
        .roles = kAnyMember,
        .retry = Retry::runs_again,
        .parameters = {{"limit", Field::count}, {"after"}},
+       .in_upgrade_mode = true,
        .answer = api::members_of<PublishedProducts>(),
        .handler = api::answer(list_products)},
       {.method = "POST",
@@ -424,6 +425,7 @@ std::vector<ApiRoute> product_terms_routes() {
        .roles = kAnyMember,
        .retry = Retry::runs_again,
        .parameters = {{"version", Field::count}},
+       .in_upgrade_mode = true,
        .answer = api::members_of<ShownProduct>(),
        .handler = api::answer(show_product)},
   };

@@ -32,7 +32,8 @@ struct CheckNewProposal {
       .path = "/v1/governance/check",
       .summary = "A proposal in words, with warnings, before it is signed.",
       .roles = {ledger::Role::security_admin},
-      .retry = Retry::runs_again};
+      .retry = Retry::runs_again,
+      .in_upgrade_mode = true};
   struct In {
     std::string content = {};
     std::optional<std::string> card = {};

@@ -272,6 +272,7 @@ std::vector<ApiRoute> status_routes() {
        .retry = Retry::runs_again,
        .names_its_height = true,
        .allows_token = true,
+       .in_upgrade_mode = true,
        .answer =
            "name institution institution_name chain_id height:int certified_height:int "
            "durable_height:int stable_height:int first_block:int active:bool "
@@ -298,6 +299,7 @@ std::vector<ApiRoute> status_routes() {
        .roles = kAnyMember,
        .retry = Retry::runs_again,
        .names_its_height = true,
+       .in_upgrade_mode = true,
        .answer = api::members_of<HeaderAnswer>(),
        .handler = api::answer(show_header)},
       {.method = "GET",
@@ -307,6 +309,7 @@ std::vector<ApiRoute> status_routes() {
        .retry = Retry::runs_again,
        .names_its_height = true,
        .allows_token = true,
+       .in_upgrade_mode = true,
        .answer = "header:object certificate:object",
        .handler = show_checkpoint},
       {.method = "GET",
@@ -314,6 +317,7 @@ std::vector<ApiRoute> status_routes() {
        .summary = "Validators that signed conflicting messages.",
        .roles = kAnyMember,
        .retry = Retry::runs_again,
+       .in_upgrade_mode = true,
        .answer = "contradictions:[{validator:int key signed_as epoch:int first:{body signature} "
                  "second:{body signature}}]",
        .handler = list_contradictions},

@@ -20,10 +20,16 @@ constexpr std::uint64_t kEveryMs = 1'000;
 GovernanceAgent::GovernanceAgent(const Services& services)
     : services_(services),
       members_(services.reconciler,
-               {.name = "members", .concurrency = kEventLoop, .from = StartPhase::recovered},
+               {.name = "members",
+                .concurrency = kEventLoop,
+                .from = StartPhase::recovered,
+                .in_upgrade_mode = true},
                [this] { return refresh_members(); }),
       duties_(services.reconciler,
-              {.name = "governance", .concurrency = kEventLoop, .from = StartPhase::recovered},
+              {.name = "governance",
+               .concurrency = kEventLoop,
+               .from = StartPhase::recovered,
+               .in_upgrade_mode = true},
               [this] { return reconcile(); }) {}
 
 void GovernanceAgent::on_event(const ledger::Event& event) {

@@ -287,6 +287,7 @@ std::vector<ApiRoute> governance_routes(const Services& services, Connected conn
        .summary = "Proposals, votes and the nodes of the network.",
        .roles = kAnyMember,
        .retry = Retry::runs_again,
+       .in_upgrade_mode = true,
        .answer =
            "protocol_version:int epoch:int first_height:int consensus validators:int nodes:[{node "
            "institution institution_name address duty replaces connected:bool "
@@ -307,6 +308,7 @@ std::vector<ApiRoute> governance_routes(const Services& services, Connected conn
        .roles = {Role::system_admin, Role::security_admin, Role::audit_admin, Role::compliance,
                  Role::auditor},
        .retry = Retry::runs_again,
+       .in_upgrade_mode = true,
        .answer = "members:[Member={member kind key roles:[Role] software name valid_from_ms:int "
                  "valid_to_ms:int valid:bool program}]",
        .handler = [](const ApiCall& call) { return own_members(call.services); }},
@@ -315,6 +317,7 @@ std::vector<ApiRoute> governance_routes(const Services& services, Connected conn
        .summary = "The present nodes with proofs, for a node that joins.",
        .roles = kAnyMember,
        .retry = Retry::runs_again,
+       .in_upgrade_mode = true,
        .answer = "*:any",
        .handler = show_network_card},
   };

@@ -29,7 +29,8 @@ struct ShowBackupRun {
       .path = "/v1/backups/run",
       .summary = "The state of the backup that was started last.",
       .roles = {Role::system_admin, Role::security_admin, Role::audit_admin},
-      .retry = Retry::runs_again};
+      .retry = Retry::runs_again,
+      .in_upgrade_mode = true};
   struct In {
     FIELDS(In){};
   };
@@ -42,7 +43,8 @@ struct StartBackup {
       .path = "/v1/backups/run",
       .summary = "Starts a backup to the node's backup_folder, unless one runs.",
       .roles = {Role::system_admin, Role::security_admin},
-      .retry = Retry::kept_answer};
+      .retry = Retry::kept_answer,
+      .in_upgrade_mode = true};
   struct In {
     FIELDS(In){};
   };

@@ -32,7 +32,8 @@ Result<std::string> back_up_own_node(const Services& services, const std::string
 BackupRunner::BackupRunner(const Services& services)
     : services_(services),
       state_{.folder = services.config.backup_folder},
-      task_(services.reconciler, {.name = "backup", .from = StartPhase::started},
+      task_(services.reconciler,
+            {.name = "backup", .from = StartPhase::started, .in_upgrade_mode = true},
             [this] { return run_if_wanted(); }) {}
 
 v1::BackupState BackupRunner::state() {

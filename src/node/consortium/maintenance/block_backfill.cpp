@@ -33,7 +33,10 @@ BlockBackfill::BlockBackfill(const Config& config, Ports ports)
       not_before_(Steady::now() + milliseconds(kBackfillPollMs)),
       answer_ms_(config.answer_ms),
       task_(ports_.reconciler,
-            {.name = "block_backfill", .from = StartPhase::recovered, .has_low_priority = true},
+            {.name = "block_backfill",
+             .from = StartPhase::recovered,
+             .has_low_priority = true,
+             .in_upgrade_mode = true},
             [this] { return reconcile(); }) {
   is_complete_ = ports_.chain.base().value == 0;
   const auto on_query = [this](const InstitutionId& from, const HistoryQuery& query) {

@@ -12,6 +12,7 @@ namespace baolian::node {
 
 /// Asks for a block from an offset on, and for the blocks above it as far as they fit.
 struct HistoryQuery {
+  static constexpr bool kInUpgradeMode = true;
   Version<kHistoryQuery> version;
   Height height;
   Height last;  ///< highest block that is wanted
@@ -25,6 +26,7 @@ struct HistoryQuery {
 };
 
 struct HistoryPart {
+  static constexpr bool kInUpgradeMode = true;
   static constexpr std::uint32_t kBytesMax = 1024 * 1024;
   Version<kHistoryPart> version;
   Height height;

@@ -51,6 +51,7 @@ struct FindPolicies {
       .summary = "The policies of a person. The question is recorded.",
       .roles = {Role::claims_adjuster, Role::compliance, Role::data_officer},
       .retry = Retry::runs_again,
+      .in_upgrade_mode = true,
   };
   struct In {
     PersonInput person = {};
@@ -120,6 +121,7 @@ struct ListPolicies {
       .roles = kAnyMember,
       .retry = Retry::runs_again,
       .allows_token = true,
+      .in_upgrade_mode = true,
   };
   struct In {
     std::string holder = {};
@@ -174,6 +176,7 @@ struct ShowPolicy {
       .retry = Retry::runs_again,
       .records_access = true,
       .allows_token = true,
+      .in_upgrade_mode = true,
   };
   struct In {
     PolicyId policy = {};

@@ -187,6 +187,7 @@ std::vector<ApiRoute> code_map_routes() {
            .roles = kAnyMember,
            .retry = Retry::kept_answer,
            .members = {{"code"}, {"system"}},
+           .in_upgrade_mode = true,
            .answer = "maps:[{" + summary +
                      "content publisher_name published_ms:int has_code:bool has_more:bool}]",
            .handler = look_up_code},

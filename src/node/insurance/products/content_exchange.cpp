@@ -20,14 +20,18 @@ ContentExchange::ContentExchange(const Services& services, PublicContents& conte
           {.name = "contents",
            .concurrency = kEventLoop,
            .turn_ms = 2,
-           .from = StartPhase::recovered},
+           .from = StartPhase::recovered,
+           .in_upgrade_mode = true},
           [this](const auto&) {
             want_all();
             return KeyPage<Hash>{};
           },
           std::bind_front(&ContentExchange::ask, this)),
       missing_(services.reconciler,
-               {.name = "lost_contents", .concurrency = kEventLoop, .from = StartPhase::recovered},
+               {.name = "lost_contents",
+                .concurrency = kEventLoop,
+                .from = StartPhase::recovered,
+                .in_upgrade_mode = true},
                [this] { return report_missing(); }) {
   services.peers.listen<ContentRequest>(
       active_institution,

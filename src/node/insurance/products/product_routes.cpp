@@ -421,6 +421,7 @@ std::vector<ApiRoute> product_routes() {
        .summary = "The versions of a list or a code map.",
        .roles = kAnyMember,
        .retry = Retry::runs_again,
+       .in_upgrade_mode = true,
        .answer = "catalog kind publisher publisher_name versions:[{version:int content "
                  "published_ms:int}]",
        .handler = show_catalog},

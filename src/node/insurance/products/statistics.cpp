@@ -304,6 +304,7 @@ std::vector<ApiRoute> statistics_routes() {
        .retry = Retry::runs_again,
        .parameters = {{"version", Field::count}},
        .allows_token = true,
+       .in_upgrade_mode = true,
        .answer = api::members_of<ProductStatistics>(),
        .handler = api::answer(show_statistics)},
   };

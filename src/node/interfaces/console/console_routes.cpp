@@ -140,6 +140,7 @@ std::vector<ApiRoute> console_routes(const Services& services, Feed& feed) {
        .roles = kAnyMember,
        .retry = Retry::runs_again,
        .allows_token = true,
+       .in_upgrade_mode = true,
        .answer = "member kind roles:[Role] valid_to_ms:int institution_kinds:[text]",
        .handler = show_caller},
       {.method = "GET",
@@ -150,6 +151,7 @@ std::vector<ApiRoute> console_routes(const Services& services, Feed& feed) {
        .parameters =
            {{"after"}, {"kinds"}, {"limit", Field::count}, number_up_to("wait_ms", kFeedWaitMaxMs)},
        .allows_token = true,
+       .in_upgrade_mode = true,
        .answer =
            "events:[FeedEvent={id type time_ms:int claim? stay? record? consent? proposal? "
            "product? policies?:int "
@@ -166,6 +168,7 @@ std::vector<ApiRoute> console_routes(const Services& services, Feed& feed) {
        .retry = Retry::runs_again,
        .parameters = {{"from_ms", Field::number}},
        .allows_token = true,
+       .in_upgrade_mode = true,
        .answer = "from_ms:int complete:bool knows_stays:bool "
                  "stays:StepCount={count:int median_ms:int|null} "
                  "filed:StepCount received:StepCount decided:StepCount paid:StepCount accesses:int "

@@ -37,7 +37,8 @@ void admit_waiting(std::vector<Feed::Waiting>& waiting, Feed::Waiting request) {
 
 Feed::Feed(const Services& services)
     : services_(services),
-      task_(services.reconciler, {.name = "feed", .from = StartPhase::started},
+      task_(services.reconciler,
+            {.name = "feed", .from = StartPhase::started, .in_upgrade_mode = true},
             [this] { return reconcile(); }) {}
 
 Result<Feed::Page> Feed::read(const Query& query) const {

@@ -64,7 +64,8 @@ struct Dashboard {
       .summary = "Insured persons, stays, claims and payouts by month, hospital and insurer.",
       .roles = kAnyMember,
       .retry = Retry::runs_again,
-      .allows_token = true};
+      .allows_token = true,
+      .in_upgrade_mode = true};
   struct In {
     std::optional<std::string> from = {};
     std::optional<std::string> to = {};

@@ -124,9 +124,11 @@ Result<void> scan_stays(const Services& services, Position& at, Tally& tally) {
 
 Totals::Totals(const Services& services)
     : services_(services),
-      policies_(services.reconciler, {.name = "dashboard_policies", .has_low_priority = true},
+      policies_(services.reconciler,
+                {.name = "dashboard_policies", .has_low_priority = true, .in_upgrade_mode = true},
                 [this] { return count_policies(); }),
-      stays_(services.reconciler, {.name = "dashboard_stays", .has_low_priority = true},
+      stays_(services.reconciler,
+             {.name = "dashboard_stays", .has_low_priority = true, .in_upgrade_mode = true},
              [this] { return count_stays(); }) {}
 
 void Totals::wait_for(Height height) const {

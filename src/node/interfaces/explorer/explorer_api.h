@@ -48,7 +48,8 @@ struct ListChainBlocks {
                                 .path = "/v1/chain/blocks",
                                 .summary = "Certified blocks, the newest first.",
                                 .roles = kAuditRoles,
-                                .retry = Retry::runs_again};
+                                .retry = Retry::runs_again,
+                                .in_upgrade_mode = true};
   struct In {
     std::optional<std::uint64_t> from = {};
     FIELDS(In){INPUT(from, "the highest block to list")};
@@ -65,7 +66,8 @@ struct ShowChainBlock {
                                 .path = "/v1/chain/block",
                                 .summary = "A block with its signers and operations.",
                                 .roles = kAuditRoles,
-                                .retry = Retry::runs_again};
+                                .retry = Retry::runs_again,
+                                .in_upgrade_mode = true};
   struct In {
     std::optional<std::uint64_t> height = {};
     std::uint64_t from = 0;
@@ -98,7 +100,8 @@ struct ShowChainOperation {
                                 .path = "/v1/chain/operation",
                                 .summary = "An operation in words.",
                                 .roles = kAuditRoles,
-                                .retry = Retry::runs_again};
+                                .retry = Retry::runs_again,
+                                .in_upgrade_mode = true};
   struct In {
     std::uint64_t height = 0;
     std::uint64_t leaf = 0;
@@ -130,7 +133,8 @@ struct SearchChain {
       .path = "/v1/chain/search",
       .summary = "Finds a block or operations by a height, a hash or an id.",
       .roles = kAuditRoles,
-      .retry = Retry::runs_again};
+      .retry = Retry::runs_again,
+      .in_upgrade_mode = true};
   struct In {
     std::string text = {};
     std::optional<std::uint64_t> from = {};

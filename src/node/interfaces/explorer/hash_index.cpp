@@ -83,7 +83,8 @@ IndexAnswer ask_index(const Services& services, Height height, BytesView id) {
 
 HashIndex::HashIndex(const Services& services)
     : services_(services),
-      task_(services.reconciler, {.name = "explorer_index", .has_low_priority = true},
+      task_(services.reconciler,
+            {.name = "explorer_index", .has_low_priority = true, .in_upgrade_mode = true},
             [this] { return extend(); }) {}
 
 void HashIndex::begin() {

@@ -123,7 +123,8 @@ struct MyNotices {
       .path = "/v1/my/notices",
       .summary = "The own notices that wait at this node, except those about phones and keys.",
       .roles = kPerson,
-      .retry = Retry::runs_again};
+      .retry = Retry::runs_again,
+      .in_upgrade_mode = true};
   struct In {
     FIELDS(In){};
   };
@@ -136,7 +137,8 @@ struct ConfirmMyNotices {
       .path = "/v1/my/notices/confirm",
       .summary = "Records that the phone has shown own notices. They then count as delivered.",
       .roles = kPerson,
-      .retry = Retry::runs_again};
+      .retry = Retry::runs_again,
+      .in_upgrade_mode = true};
   struct In {
     std::vector<Hash> notices = {};
     FIELDS(In){INPUT(notices, "those that were shown")};

@@ -87,6 +87,7 @@ struct MyPolicies {
       .summary = "The own policies at all insurers.",
       .roles = kPerson,
       .retry = Retry::runs_again,
+      .in_upgrade_mode = true,
   };
   struct In {
     FIELDS(In){};

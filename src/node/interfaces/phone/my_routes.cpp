@@ -378,6 +378,7 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .summary = "Whose key this is, and whether the lists have changed.",
        .roles = kPerson,
        .retry = Retry::runs_again,
+       .in_upgrade_mode = true,
        .answer = "person registered:bool insurers:[text] revision:int",
        .handler = for_owner(phones, my_status, PhoneStage::admitted)},
       {.method = "GET",
@@ -389,6 +390,7 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .retry = Retry::runs_again,
        .parameters = api::window_fields(),
        .records_access = true,
+       .in_upgrade_mode = true,
        .answer =
            "accesses:[{time_ms:int height:int|null leaf:int outcome reader_name roles:[text] "
            "read_by:'person'|'program' purpose basis class code? letter_for_name? repeated:int}] "
@@ -403,6 +405,7 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .roles = kPerson,
        .retry = Retry::runs_again,
        .records_access = true,
+       .in_upgrade_mode = true,
        .answer = "consents:[Consent] not_confirmed_left_out?:int consents_left_out?:int "
                  "only_own_part?:bool",
        .handler = for_recorded_look(phones, my_consents)},
@@ -415,6 +418,7 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .retry = Retry::runs_again,
        .parameters = {{"amounts", Field::flag}},
        .records_access = true,
+       .in_upgrade_mode = true,
        .answer = kMyClaimsShape,
        .handler = for_recorded_look(
            phones, std::bind_front(my_claims, std::cref(phones), std::ref(letters)))},
@@ -437,6 +441,7 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .roles = kPerson,
        .retry = Retry::runs_again,
        .records_access = true,
+       .in_upgrade_mode = true,
        .answer = "reminders:[{what:'paper_due'|'letter_waits'|'paid'|'consent_ends'|'cover_ends' "
                  "institution_name due_ms:int claim? consent?}]",
        .handler = for_recorded_look(phones, my_reminders)},

@@ -331,6 +331,7 @@ std::vector<ApiRoute> fhir_audit_routes(std::vector<ApiRoute> questions) {
            .parameters = {{"from_ms", Field::number}},
            .members = api::window_fields() +
                       Fields{api::person_field(), {"record"}, {"institution"}, {"reason"}},
+           .in_upgrade_mode = true,
            .content_type = r4::kContentType,
            .answer = r4::kBundleMembers,
            .handler = std::bind_front(r4::search_audit_events, std::move(questions))}};

@@ -154,6 +154,7 @@ std::vector<ApiRoute> token_routes(Tokens& tokens, const std::vector<ApiRoute>& 
        .retry = Retry::runs_again,  // the answer is a secret
        .members = {required({"member"}), required({"name"}), required({"routes", Field::texts}),
                    required({"to"}), required({"networks", Field::texts})},
+       .in_upgrade_mode = true,
        .answer = "id token",
        .handler = std::bind_front(make_token, std::ref(tokens), choices)},
       {.method = "GET",
@@ -164,6 +165,7 @@ std::vector<ApiRoute> token_routes(Tokens& tokens, const std::vector<ApiRoute>& 
        .roles = {Role::security_admin, Role::audit_admin},
        .retry = Retry::runs_again,
        .parameters = {{"limit", Field::count}, {"after"}},
+       .in_upgrade_mode = true,
        .answer = "tokens:[Token={id name member routes:[text] networks:[text] to "
                  "state:'valid'|'expired'|'ended' created_ms:int last_used_ms:int refused:int}] "
                  "next:text|null",
@@ -173,6 +175,7 @@ std::vector<ApiRoute> token_routes(Tokens& tokens, const std::vector<ApiRoute>& 
        .summary = "Ends a token.",
        .roles = {Role::security_admin},
        .retry = Retry::kept_answer,
+       .in_upgrade_mode = true,
        .answer = "id",
        .handler = std::bind_front(end_token, std::ref(tokens))},
   };

@@ -16,11 +16,11 @@
 namespace baolian::node {
 
 /// Any institution may ask, so that the evaluator can count and explain its refusal.
-inline constexpr Call<EvaluateRequest, EvaluateReply> kEvaluateCall{
-    {.callers = any_institution,
-     .timeout_ms = 5'000,
-     .concurrency = 4,
-     .needs_only_connection = true}};
+inline constexpr Call<EvaluateRequest, EvaluateReply> kEvaluateCall{{.callers = any_institution,
+                                                                     .timeout_ms = 5'000,
+                                                                     .concurrency = 4,
+                                                                     .needs_only_connection = true,
+                                                                     .in_upgrade_mode = true}};
 
 /// The evidence against an evaluator. It has no number of a person.
 struct WrongAnswer {

@@ -27,6 +27,7 @@ struct KeyPart {
 };
 
 struct KeyPartRequest {
+  static constexpr bool kInUpgradeMode = true;
   Version<kKeyPartRequest> version;
   std::uint32_t round = 0;
   std::uint32_t first_day = 0;
@@ -40,6 +41,7 @@ struct KeyPartRequest {
 };
 
 struct KeyPartReply {
+  static constexpr bool kInUpgradeMode = true;
   Version<kKeyPartReply> version;
   KeyPartRequest name;
   Bytes sealed;

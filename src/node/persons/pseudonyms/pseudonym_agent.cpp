@@ -57,7 +57,8 @@ PseudonymAgent::PseudonymAgent(const Services& services, Reconciler& reconciler,
       client_(services, evaluator_),
       pseudonyms_(services, std::bind_front(&EvaluatorClient::ask, &client_)),
       parts_(services),
-      keys_(reconciler, {.name = "pseudonym_keys", .from = StartPhase::recovered},
+      keys_(reconciler,
+            {.name = "pseudonym_keys", .from = StartPhase::recovered, .in_upgrade_mode = true},
             [this] { return reconcile(); }) {
   peers.serve(kEvaluateCall, std::bind_front(&PseudonymAgent::answer, this));
   peers.listen<KeyPartRequest>(any_institution, std::bind_front(&KeyParts::on_request, &parts_),

@@ -157,7 +157,8 @@ struct CountEmergencies {
       .path = "/v1/audit/emergencies",
       .summary = "The emergency accesses of a month, by hospital and doctor.",
       .roles = kAuditRoles,
-      .retry = Retry::runs_again};
+      .retry = Retry::runs_again,
+      .in_upgrade_mode = true};
   struct In {
     std::optional<std::string> month = {};
     FIELDS(In){INPUT(month, "such as 2027-03; by default the present one")};

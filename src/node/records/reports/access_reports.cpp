@@ -43,7 +43,8 @@ AccessReports::AccessReports(const Services& services, Monitor& monitor)
       logs_(services, [this] { sending_.wake_at(services_.clock() + kGatherLinesMs); }),
       sender_(services, logs_, [this] { sending_.wake(); }),
       sending_(services.reconciler, {.name = "access_reports"}, [this] { return send_reports(); }),
-      indexing_(services.reconciler, {.name = "report_index"}, [this] { return maintain(); }),
+      indexing_(services.reconciler, {.name = "report_index", .in_upgrade_mode = true},
+                [this] { return maintain(); }),
       programs_(
           services.reconciler,
           {.name = "log_programs",

@@ -9,7 +9,10 @@ namespace baolian::node {
 namespace {
 
 constexpr Call<MisreportedRequest, MisreportedReply> kMisreportedCall{
-    {.callers = active_institution, .timeout_ms = 3'000, .needs_only_connection = true}};
+    {.callers = active_institution,
+     .timeout_ms = 3'000,
+     .needs_only_connection = true,
+     .in_upgrade_mode = true}};
 
 }  // namespace
 

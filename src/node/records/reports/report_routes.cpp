@@ -350,6 +350,7 @@ std::vector<ApiRoute> access_report_routes(AccessReports& reports) {
        .roles = kAuditRoles,
        .retry = Retry::runs_again,
        .parameters = {{"evidence", Field::flag}},
+       .in_upgrade_mode = true,
        .answer = "systems:[ReportingSystem={institution institution_name system "
                  "state:'reporting'|'overdue'|'ended' reports:int complete_from_ms:int "
                  "complete_until_ms:int due_ms:int|null "

@@ -82,11 +82,14 @@ struct Peers::State {
   bool is_stopped GUARDED_BY(mutex) = false;
   bool has_timer GUARDED_BY(mutex) = false;
   Task messages{reconciler,
-                {.name = "messages", .concurrency = kEventLoop, .from = StartPhase::recovered},
+                {.name = "messages",
+                 .concurrency = kEventLoop,
+                 .from = StartPhase::recovered,
+                 .in_upgrade_mode = true},
                 [this] { return handle_message(); }};
-  Task timer{reconciler, {.name = "call_timeouts", .from = StartPhase::started}, [this] {
-               return expire();
-             }};
+  Task timer{reconciler,
+             {.name = "call_timeouts", .from = StartPhase::started, .in_upgrade_mode = true},
+             [this] { return expire(); }};
 
   Next handle_message() {
     std::optional<std::pair<InstitutionId, Bytes>> next;

@@ -8,7 +8,10 @@ namespace baolian::node {
 Presence::Presence(const Services& services)
     : services_(services),
       update_(services.reconciler,
-              {.name = "peer_presence", .concurrency = kEventLoop, .from = StartPhase::recovered},
+              {.name = "peer_presence",
+               .concurrency = kEventLoop,
+               .from = StartPhase::recovered,
+               .in_upgrade_mode = true},
               [&services] {
                 services.readiness.work(services.clock());
                 return Next::within(500);

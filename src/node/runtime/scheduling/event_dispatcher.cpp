@@ -28,10 +28,15 @@ EventDispatcher::EventDispatcher(const Services& services, Height known_certifie
       known_certified_(known_certified),
       handlers_(std::move(handlers)),
       new_blocks_(services.reconciler,
-                  {.name = "events", .concurrency = kEventLoop, .from = StartPhase::started},
+                  {.name = "events",
+                   .concurrency = kEventLoop,
+                   .from = StartPhase::started,
+                   .in_upgrade_mode = true},
                   [this] { return run_once(); }),
-      skipped_blocks_(services.reconciler, {.name = "skipped_events", .concurrency = kEventLoop},
-                      [this] { return read_skipped(); }) {
+      skipped_blocks_(
+          services.reconciler,
+          {.name = "skipped_events", .concurrency = kEventLoop, .in_upgrade_mode = true},
+          [this] { return read_skipped(); }) {
   protocol_version_ = services.epoch().protocol_version;
   services.reconciler.set_upgrade_mode(is_upgrade_mode(protocol_version_));
 }

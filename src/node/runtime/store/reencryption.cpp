@@ -57,7 +57,10 @@ Reencryption::Reencryption(Reconciler& reconciler, vault::StorageKeys keys, cons
       awaits_removal_(keys_.has_old()),
       stopping_(reconciler.stopping()),
       task_(reconciler,
-            {.name = "reencryption", .backoff = kReencryptPauses, .from = StartPhase::started},
+            {.name = "reencryption",
+             .backoff = kReencryptPauses,
+             .from = StartPhase::started,
+             .in_upgrade_mode = true},
             [this] { return reconcile(); }) {
   if (keys_.number() == 1 && is_done_) return;
   const auto noted = ReencryptionState{keys_.id(), is_done_}.write(data_);

@@ -23,7 +23,8 @@ StoreCopier::StoreCopier(Reconciler& reconciler, const LocalStore& store,
                          std::string data_directory)
     : store_(store),
       data_(std::move(data_directory)),
-      task_(reconciler, {.name = "store_copy", .from = StartPhase::started},
+      task_(reconciler,
+            {.name = "store_copy", .from = StartPhase::started, .in_upgrade_mode = true},
             [this] { return copy_if_wanted(); }) {}
 
 Next StoreCopier::copy_if_wanted() const {

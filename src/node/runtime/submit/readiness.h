@@ -26,12 +26,14 @@
 namespace baolian::node {
 
 struct ReadinessQuestion {
+  static constexpr bool kInUpgradeMode = true;
   Version<kReadinessQuestion> version;
 
   FIELDS(ReadinessQuestion){};
 };
 
 struct ReadinessAnswer {
+  static constexpr bool kInUpgradeMode = true;
   Version<kReadinessAnswer> version;
   Height height;  ///< certified height up to which the node's agents have acted
 
@@ -40,6 +42,7 @@ struct ReadinessAnswer {
 
 /// Sent with each answer.
 struct KnownRules {
+  static constexpr bool kInUpgradeMode = true;
   Version<kKnownRules> version;
   std::uint16_t protocol_version = 0;
 

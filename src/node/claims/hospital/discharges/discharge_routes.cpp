@@ -225,6 +225,7 @@ std::vector<ApiRoute> discharge_routes() {
        .roles = {Role::clinician, Role::data_officer},
        .retry = Retry::runs_again,
        .allows_token = true,
+       .in_upgrade_mode = true,
        .answer = "stays:[{id number code arrived_ms:int}]",
        .handler = list_rejected_stays},
       {.method = "POST",

@@ -555,6 +555,7 @@ std::vector<ApiRoute> case_routes(const Services& services, const PublicContents
        .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
        .retry = Retry::runs_again,
        .parameters = {{"limit", Field::count}, {"after"}},
+       .in_upgrade_mode = true,
        .answer = "policies:[{policy reason listed_by since_ms:int}] next:text|null",
        .handler = std::bind_front(list_policies, staff)},
       {.method = "POST",

@@ -38,7 +38,8 @@ bool waits_for_money(const Services& services, const claims::ClaimRows& rows) {
 ClaimAgent::ClaimAgent(const Services& services, const Parts& parts)
     : services_(services),
       parts_(parts),
-      pages_(services.reconciler, {.name = "claim_index", .concurrency = kEventLoop},
+      pages_(services.reconciler,
+             {.name = "claim_index", .concurrency = kEventLoop, .in_upgrade_mode = true},
              [this] { return scan_next_page(); }),
       payments_(services.reconciler, {.name = "payments", .concurrency = kEventLoop},
                 [this] { return send_payments(); }),

@@ -83,6 +83,7 @@ struct ListClaims {
       .retry = Retry::runs_again,
       .records_access = true,
       .allows_token = true,
+      .in_upgrade_mode = true,
   };
   struct In {
     std::optional<std::string> state = {};
@@ -159,6 +160,7 @@ struct SearchClaims {
       .retry = Retry::runs_again,
       .records_access = true,
       .allows_token = true,
+      .in_upgrade_mode = true,
   };
   struct In {
     SearchInput terms = {};
@@ -194,6 +196,7 @@ struct ShowClaim {
       .roles = kAnyMember,
       .retry = Retry::runs_again,
       .allows_token = true,
+      .in_upgrade_mode = true,
   };
   using In = OneClaim;
   using Out = Claim;
@@ -208,6 +211,7 @@ struct ShowTimeline {
       .roles = kAnyMember,
       .retry = Retry::runs_again,
       .allows_token = true,
+      .in_upgrade_mode = true,
   };
   using In = OneClaim;
   struct Out {
@@ -234,6 +238,7 @@ struct ExplainClaim {
       .retry = Retry::runs_again,
       .records_access = true,
       .allows_token = true,
+      .in_upgrade_mode = true,
   };
   using In = OneClaim;
   using Out = ExplainedClaim;
@@ -312,6 +317,7 @@ struct RecomputePayout {
       .roles = kAnyMember,
       .retry = Retry::runs_again,
       .records_access = true,
+      .in_upgrade_mode = true,
   };
   using In = OneClaim;
   struct Out {
@@ -383,6 +389,7 @@ struct CompareVersions {
       .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
       .retry = Retry::runs_again,
       .records_access = true,
+      .in_upgrade_mode = true,
   };
   struct In {
     ClaimId claim = {};

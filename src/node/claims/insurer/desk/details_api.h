@@ -36,7 +36,8 @@ struct ShowClaimDetails {
       .summary = "Person, outcome, payout and reasons of an insurer's claims.",
       .roles = {Role::claims_adjuster, Role::compliance, Role::auditor},
       .retry = Retry::runs_again,
-      .records_access = true};
+      .records_access = true,
+      .in_upgrade_mode = true};
   struct In {
     std::vector<ClaimId> claims = {};
     FIELDS(In){INPUT(claims, "at most 200", .is_required = true)};

@@ -276,6 +276,7 @@ std::vector<ApiRoute> payment_routes() {
                                                    {"claim"}},
        .records_access = true,
        .allows_token = true,
+       .in_upgrade_mode = true,
        .answer =
            "payments:[Payment] older_to_ms:int|null next:int|null height?:int access_height?:int",
        .handler = list_payments},

@@ -66,6 +66,7 @@ struct GetRiskRules {
       .summary = "The risk rules with their lists.",
       .roles = {Role::compliance, Role::claims_adjuster},
       .retry = Retry::runs_again,
+      .in_upgrade_mode = true,
   };
   struct In {
     bool only_public = false;
@@ -140,6 +141,7 @@ struct ListFlags {
       .summary = "The flags; for an adjuster only those on bills.",
       .roles = {Role::claims_adjuster, Role::compliance},
       .retry = Retry::runs_again,
+      .in_upgrade_mode = true,
   };
   struct In {
     FlagChoice state = FlagChoice::waiting;
@@ -211,6 +213,7 @@ struct ShowFlag {
       .roles = {Role::claims_adjuster, Role::compliance},
       .retry = Retry::runs_again,
       .records_access = true,
+      .in_upgrade_mode = true,
   };
   struct In {
     std::string flag = {};
@@ -343,6 +346,7 @@ struct GetRiskReport {
       .summary = "The flags of a month and their results.",
       .roles = {Role::compliance},
       .retry = Retry::runs_again,
+      .in_upgrade_mode = true,
   };
   struct In {
     std::optional<std::string> month = {};
