@@ -66,15 +66,12 @@ TEST_CASE("a node that was away is ready since its return", "[node][readiness]")
   CHECK(insurer.readiness.since(kHospital) == TimeMs{4'100});
 }
 
-TEST_CASE("a node of an earlier version is ready a minute after it connected",
-          "[node][readiness]") {
+TEST_CASE("a connected node that does not answer is not ready", "[node][readiness]") {
   Insurer insurer;
   insurer.connected = {kHospital};
   insurer.readiness.work(TimeMs{1'000});
-  insurer.readiness.work(TimeMs{60'000});
+  insurer.readiness.work(TimeMs{600'000});
   CHECK_FALSE(insurer.readiness.since(kHospital).has_value());
-  insurer.readiness.work(TimeMs{61'000});
-  CHECK(insurer.readiness.since(kHospital) == TimeMs{61'000});
 }
 
 TEST_CASE("a node whose link is broken is ready while it writes on the chain",

@@ -119,9 +119,7 @@ bool is_authority(const Services& services, const InstitutionId& id) {
 
 bool is_authority(const Services& services) { return is_authority(services, services.self); }
 
-bool hides_other_hospitals(const Services& services) {
-  return services.rules().replays_years && !is_authority(services);
-}
+bool hides_other_hospitals(const Services& services) { return !is_authority(services); }
 
 Result<void> check_insurer_stays(const ledger::StateReader& state, const InstitutionId& insurer) {
   if (contracts::standing_of(state, insurer) != contracts::Standing::removed) return ok();

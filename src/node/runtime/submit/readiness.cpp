@@ -1,14 +1,11 @@
 #include "node/runtime/submit/readiness.h"
 
-#include <algorithm>
-
 #include "crypto/validator_set.h"
 
 namespace baolian::node {
 namespace {
 
 constexpr std::uint64_t kAskEveryMs = 1'000;
-constexpr std::uint64_t kWithoutAnswerMs = 60'000;
 /// A lost connection is normally restored within seconds. If an institution keeps writing to the
 /// chain for this long without a connection, the link is broken.
 constexpr std::uint64_t kBrokenLinkMs = 5 * 60'000;
@@ -33,9 +30,7 @@ std::uint16_t Readiness::protocol_version_max(const InstitutionId& institution) 
   if (institution == self_) return crypto::kProtocolVersionMax;
   const std::lock_guard lock(mutex_);
   const auto found = peers_.find(institution);
-  if (found == peers_.end()) return 1;
-  return std::max<std::uint16_t>(found->second.protocol_version,
-                                 found->second.has_answered ? 2 : 1);
+  return found == peers_.end() ? std::uint16_t{1} : found->second.protocol_version;
 }
 
 /// Requires: the lock is held.
@@ -78,9 +73,7 @@ std::vector<InstitutionId> Readiness::look_at_peers(TimeMs now) {
     peer.away_since.reset();
     if (!peer.connected_at) peer.connected_at = now;
     if (peer.ready_at) continue;
-    if (!peer.has_answered && has_passed(*peer.connected_at, kWithoutAnswerMs, now)) {
-      set_ready(id, now);
-    } else if (!peer.asked_at || has_passed(*peer.asked_at, kAskEveryMs, now)) {
+    if (!peer.asked_at || has_passed(*peer.asked_at, kAskEveryMs, now)) {
       peer.asked_at = now;
       out.push_back(id);
     }
@@ -107,7 +100,6 @@ void Readiness::on_answer(const InstitutionId& from, BytesView message, TimeMs n
   const std::lock_guard lock(mutex_);
   const auto found = peers_.find(from);
   if (found == peers_.end() || !found->second.connected_at || found->second.ready_at) return;
-  found->second.has_answered = true;
   if (answer->height.value + kReadyBehindMax >= here.value) set_ready(from, now);
 }
 

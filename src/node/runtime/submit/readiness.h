@@ -5,8 +5,7 @@
 /// steps that need it run as soon as it is back.
 ///
 /// A connected node can still be hours behind the chain. It counts as ready when it reports a
-/// height close to the own one (ReadinessQuestion), or when it has not answered that question for a
-/// minute: nodes of earlier releases do not know it.
+/// height close to the own one (ReadinessQuestion).
 ///
 /// An institution without a connection also counts as ready while its operations appear in new
 /// blocks. Then only the link is broken, and requests reach it through the chain.
@@ -65,8 +64,7 @@ class Readiness {
   /// The time since which a node of the institution can answer; nullopt: none can now. For the own
   /// institution always zero.
   std::optional<TimeMs> since(const InstitutionId& institution) const;
-  /// The newest protocol version of a connected node of the institution; 1 if there is none.
-  /// Programs of version 1 do not answer, and those of version 2 send no KnownRules.
+  /// The newest protocol version that a connected node of the institution has told; otherwise 1.
   std::uint16_t protocol_version_max(const InstitutionId& institution) const;
 
   /// Reports that a block of this time has an operation of the institution.
@@ -83,7 +81,6 @@ class Readiness {
     TimeMs written_at;                 ///< time of the last block with an operation of it
     std::optional<TimeMs> ready_at{};
     std::optional<TimeMs> asked_at{};
-    bool has_answered = false;  ///< since it connected
     std::uint16_t protocol_version = 1;
   };
   std::vector<InstitutionId> look_at_peers(TimeMs now);
