@@ -397,10 +397,32 @@ Result<std::string> show_genesis(const ApiCall& call) {
   return ledger::genesis_to_json(call.services.genesis);
 }
 
+std::vector<ApiRoute> proof_routes() {
+  return {
+      {.method = "GET",
+       .path = "/v1/audit/checkpoint",
+       .summary = "The newest certified header, and proof of an older one.",
+       .roles = kAnyMember,
+       .retry = Retry::runs_again,
+       .parameters = {{"height", Field::number}},
+       .in_upgrade_mode = true,
+       .answer = "header:object certificate:object trail:[object] then:object|null history:[text]",
+       .handler = prove_checkpoint},
+      {.method = "GET",
+       .path = "/v1/audit/genesis",
+       .summary = "The genesis file, with which evidence is verified.",
+       .roles = kAnyMember,
+       .retry = Retry::runs_again,
+       .in_upgrade_mode = true,
+       .answer = "*:any",
+       .handler = show_genesis},
+  };
+}
+
 }  // namespace
 
 std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& history) {
-  return {
+  const std::vector<ApiRoute> lists = {
       {.method = "GET",
        .path = "/v1/audit/records/*",
        .summary = "The accesses to a record.",
@@ -457,24 +479,8 @@ std::vector<ApiRoute> list_question_routes(ListRights& rights, MemberHistory& hi
                  "standing next:text|null members:[{member kind roles:[Role] valid_from_ms:int "
                  "valid_to_ms:int software? responsible?}]}]",
        .handler = std::bind_front(list_members, std::ref(history))},
-      {.method = "GET",
-       .path = "/v1/audit/checkpoint",
-       .summary = "The newest certified header, and proof of an older one.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .parameters = {{"height", Field::number}},
-       .in_upgrade_mode = true,
-       .answer = "header:object certificate:object trail:[object] then:object|null history:[text]",
-       .handler = prove_checkpoint},
-      {.method = "GET",
-       .path = "/v1/audit/genesis",
-       .summary = "The genesis file, with which evidence is verified.",
-       .roles = kAnyMember,
-       .retry = Retry::runs_again,
-       .in_upgrade_mode = true,
-       .answer = "*:any",
-       .handler = show_genesis},
   };
+  return joined({lists, proof_routes()});
 }
 
 }  // namespace baolian::node

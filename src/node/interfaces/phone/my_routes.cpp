@@ -368,9 +368,7 @@ constexpr const char* kMyLetterShape =
     "granted_fen?:int set_off_fen?:int kept_fen?:int "
     "lines:[{what:'paid_by_others'|'not_covered'|'own_share'|'not_paid' amount_fen:int}]";
 
-}  // namespace
-
-std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
+std::vector<ApiRoute> my_list_routes(Phones& phones) {
   return {
       {.method = "GET",
        .path = "/v1/my/status",
@@ -409,6 +407,13 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
        .answer = "consents:[Consent] not_confirmed_left_out?:int consents_left_out?:int "
                  "only_own_part?:bool",
        .handler = for_recorded_look(phones, my_consents)},
+  };
+}
+
+}  // namespace
+
+std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
+  const std::vector<ApiRoute> about_claims = {
       {.method = "GET",
        .path = "/v1/my/claims",
        /// `all_hospitals` is false at a hospital.
@@ -446,6 +451,7 @@ std::vector<ApiRoute> my_routes(Phones& phones, LetterCounter& letters) {
                  "institution_name due_ms:int claim? consent?}]",
        .handler = for_recorded_look(phones, my_reminders)},
   };
+  return joined({my_list_routes(phones), about_claims});
 }
 
 }  // namespace baolian::node
