@@ -36,6 +36,26 @@ SUBFOLDERS = {
     "node": ["runtime", "persons", "records", "risk", "claims", "insurance", "lab", "audit", "erasure", "regions", "interfaces", "consortium", ""],
 }
 
+# Folders of src/node/claims -> those that it may include, besides itself. Hospital and insurer share only messages.
+CLAIMS_LAYERS = {
+    "common": [],
+    "years": ["common"],
+    "hospital": ["common", "years"],
+    "insurer": ["common", "years"],
+    "accounts": ["common", "years", "hospital", "insurer"],
+    "access": ["common", "years", "hospital", "insurer"],
+}
+
+# The node does business only on the newest protocol version, so its functions never ask which one the chain has now.
+# They may ask for the version at a past height: epoch_at(height).
+PRESENT_VERSION = re.compile(
+    r"(\.|->)rules\(\)|\b(is_upgrade_mode|check_business_allowed)\("
+    r"|(?<!genesis\)\.)\b(epoch\(\)|epoch|members|facts(\(\))?)\s*\.protocol_version\b"
+    r"|\bheight\(\)(\s*\.next\(\))?\)\s*\.protocol_version\b")
+# What must work on every version: votes, the checks of upgrade mode, connections, founding, and recorded accesses.
+VERSION_READERS = tuple("src/node/" + name for name in (
+    "consortium/", "runtime/base/upgrade_mode.", "runtime/api/api.cpp", "runtime/scheduling/", "runtime/monitoring/", "runtime/mesh/",
+    "runtime/founding/", "records/access/record_access.", "audit/ask.cpp", "interfaces/console/site.cpp"))
 
 # Outside library -> folders that may include it.
 LIBRARIES = {
@@ -117,6 +137,10 @@ def check_includes(path, folder, number, line):
             own, other = subfolder(path.relative_to(ROOT / "src")), subfolder(pathlib.PurePath(name))
             if own not in order or other not in order or order.index(other) > order.index(own):
                 finding(path, number, f"layer: {target}/{own} may not include {name}")
+        if name.startswith("node/claims/") and path.is_relative_to(ROOT / "src/node/claims"):
+            own, other = path.relative_to(ROOT / "src/node/claims").parts[0], name.split("/")[2]
+            if own not in CLAIMS_LAYERS or other not in (own, *CLAIMS_LAYERS[own]):
+                finding(path, number, f"layer: node/claims/{own} may not include {name}")
         return
     for library, allowed in LIBRARIES.items():
         if name.startswith(library) and folder not in allowed and path.parts[len(ROOT.parts)] != "tests":
@@ -127,6 +151,12 @@ def check_threads(path, number, code):
     for match in RUNTIME_ONLY.finditer(code):
         if "sleep" not in match[0] or path.relative_to(ROOT).as_posix() not in MAY_SLEEP:
             finding(path, number, f"threads: {match[0]} belongs in src/node/runtime; use a Controller, a Call or Progress")
+
+
+def check_present_version(path, lines):
+    code = "\n".join(map(strip_comment, lines))
+    for match in PRESENT_VERSION.finditer(code):
+        finding(path, code.count("\n", 0, match.start()) + 1, "version: only stored data may choose a rule, not the chain's present version")
 
 
 def check_file(path):
@@ -167,6 +197,8 @@ def check_file(path):
             finding(path, number, "members of the network come from ledger/members.h")
         if re.search(r"/(work|root|home)/\w", line):
             finding(path, number, "a path of some machine")
+    if folder == "node" and not relative.as_posix().startswith(VERSION_READERS):
+        check_present_version(path, lines)
     if path.suffix == ".cpp" and top in ("src", "tools"):
         check_function_lengths(path, lines)
 
