@@ -4,6 +4,7 @@
 
 #include "core/fair_queue.h"
 #include "node/hospital_node.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/scheduling/progress.h"
 
 namespace baolian::node {
@@ -113,6 +114,44 @@ TEST_CASE("a stranger's request and one whose answer throws are dropped", "[requ
   CHECK(echo.has_replied(1));
   echo.node.services().reconciler.stop();
   CHECK(echo.replies == 1);
+}
+
+struct BusinessNote {
+  Version<0x72> version{};
+
+  FIELDS(BusinessNote){};
+};
+struct PresenceNote {
+  static constexpr bool kInUpgradeMode = true;
+  Version<0x73> version{};
+
+  FIELDS(PresenceNote){};
+};
+
+TEST_CASE("in upgrade mode only marked calls and messages pass", "[requests]") {
+  constexpr Call<Echo<0x74>, Echo<0x75>> kAuditCall{
+      {.callers = any_institution, .timeout_ms = 60'000, .in_upgrade_mode = true}};
+  std::string heard;
+  test::HospitalNode node(test::NetworkOfTest::founded_on<3>());
+  Peers& peers = node.services().peers;
+  peers.serve(kEchoCall, [](const auto&, const auto&) { return EchoReply{}; });
+  peers.serve(kAuditCall, [](const auto&, const auto&) { return Echo<0x75>{}; });
+  peers.listen<BusinessNote>(any_institution, [&](const auto&, const auto&) { heard += 'b'; });
+  peers.listen<PresenceNote>(any_institution, [&](const auto&, const auto&) { heard += 'p'; });
+  const auto receive_both = [&] {
+    peers.on_message(asker(1), encode(BusinessNote{}));
+    peers.on_message(asker(1), encode(PresenceNote{}));
+    node.services().reconciler.run_due();
+    return std::exchange(heard, {});
+  };
+  CHECK(receive_both() == "p");
+  CHECK(peers.call(kAuditCall, node.self(), {}).has_value());
+  const auto refused = peers.call(kEchoCall, node.self(), {});
+  REQUIRE_FALSE(refused.has_value());
+  CHECK(is_refusal(refused.error(), ApiCode::upgrade_required));
+  node.upgrade();
+  CHECK(receive_both() == "bp");
+  CHECK(peers.call(kEchoCall, node.self(), {}).has_value());
 }
 
 TEST_CASE("a request for a later height waits without a thread", "[requests]") {

@@ -52,6 +52,25 @@ TEST_CASE("a controller finds its work without an event", "[reconciler]") {
   CHECK(work.after(0) == Attempted{9, 8, 7});
 }
 
+TEST_CASE("in upgrade mode only marked controllers run, and no key is lost", "[reconciler]") {
+  OwedWork work;
+  int rounds = 0;
+  const Task marked(work.reconciler, {.name = "votes", .in_upgrade_mode = true}, [&] {
+    ++rounds;
+    return Next::done();
+  });
+  work.reconciler.set_upgrade_mode(true);
+  work.controller.enqueue(7);
+  CHECK(work.after(100'000).empty());
+  CHECK(rounds == 1);
+  CHECK(work.controller.is_paused());
+  CHECK(work.status().waiting == 0);
+  CHECK(work.status().waits_for == "a newer protocol version");
+  work.reconciler.set_upgrade_mode(false);
+  CHECK_FALSE(work.controller.is_paused());
+  CHECK(work.after(0) == Attempted{7, 1});
+}
+
 TEST_CASE("failed work pauses longer each time, and the status shows it", "[reconciler]") {
   OwedWork work;
   const TimeMs first = work.now;

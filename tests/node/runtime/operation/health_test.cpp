@@ -112,6 +112,15 @@ TEST_CASE("health: a quorum that needs an old release is not ready", "[operation
   CHECK(judge(facts).reason == "old_releases");
 }
 
+TEST_CASE("health: an older chain needs an upgrade, unless this node is behind", "[operation]") {
+  NodeFacts facts = healthy();
+  facts.protocol_version = 3;
+  CHECK(judge(facts).reason == "upgrade_required");
+  CHECK(follows_chain(judge(facts)));
+  facts.highest_seen = Height{facts.certified.value + kHeightsBehindMax + 1};
+  CHECK(judge(facts).reason == "behind");
+}
+
 TEST_CASE("health: without a leader the node is not ready after some seconds", "[operation]") {
   NodeFacts facts = healthy();
   facts.leader.clear();
