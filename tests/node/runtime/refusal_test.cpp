@@ -1,5 +1,8 @@
 #include "node/runtime/base/refusal.h"
 
+#include "contracts/operations.h"
+#include "node/runtime/api/api_errors.h"
+#include "node/runtime/base/upgrade_mode.h"
 #include "support/catch.h"
 
 namespace baolian::node {
@@ -10,6 +13,27 @@ std::optional<contracts::Code> code_in(std::string text) {
 }
 
 }  // namespace
+
+TEST_CASE("refusals: a system is told to send its business again after the upgrade", "[node]") {
+  CHECK(check_business_allowed(crypto::kProtocolVersionReleased).has_value());
+  const net::HttpResponse answer = api::error_response(check_business_allowed(3).error());
+  CHECK(answer.status == 503);
+  CHECK(net::find_header(answer.headers, "Retry-After") == "60");
+  CHECK(answer.body.starts_with(R"({"code":"upgrade_required","message":"This network has )"));
+}
+
+TEST_CASE("refusals: one operation makes a transaction business", "[node]") {
+  using enum contracts::OperationKind;
+  ledger::Transaction transaction;
+  const auto is_business_with = [&](contracts::OperationKind kind) {
+    transaction.body.operations.emplace_back().kind = static_cast<std::uint16_t>(kind);
+    return is_business(encode(transaction));
+  };
+  CHECK_FALSE(is_business_with(membership_propose));
+  CHECK_FALSE(is_business_with(membership_pseudonym_keys));
+  CHECK_FALSE(is_business_with(records_read));
+  CHECK(is_business_with(records_request));
+}
 
 TEST_CASE("refusals: the code is found behind words of this node", "[node]") {
   const Error own = refuse(Errc::bad_argument, contracts::Code::stale_balance, "it has changed");
