@@ -85,7 +85,7 @@ std::uint64_t claimable_by(const StayMoney& money, const ClaimId& claim) {
   const StayPayout& standing = *money.standing(claim);
   const std::uint64_t out = money.is_open(standing) ? standing.payout : standing.kept;
   const bool is_undone = money.versions.back().is_of_other_person && !money.is_at_counter;
-  return is_undone ? std::min(out, money.terms_of(claim).available) : out;
+  return is_undone ? std::min(out, money.undoing_terms(claim).available) : out;
 }
 
 /// What the hospital holds for the wrongly named person, once the other insurers have undone their
@@ -116,7 +116,8 @@ std::uint64_t charged_without_repayment(const PatientAccount& account, const Cla
   for (const StayPayout& one : money.payouts) {
     if (one.payee == PayeeKind::institution && has_undone(one.claim)) held += one.difference;
   }
-  return std::min(static_cast<std::uint64_t>(positive_part(-held)), money.terms_of(claim).restored);
+  return std::min(static_cast<std::uint64_t>(positive_part(-held)),
+                  money.undoing_terms(claim).restored);
 }
 
 /// The first decision after the reversal undoes the payments between insurer and hospital. A later
@@ -124,7 +125,7 @@ std::uint64_t charged_without_repayment(const PatientAccount& account, const Cla
 PayoutTerms wrong_person_terms(const PatientAccount& account, const ClaimId& claim) {
   const StayMoney& money = account.money;
   const std::uint32_t version = reversing_version(money);
-  PayoutTerms out = money.terms_of(claim);
+  PayoutTerms out = money.undoing_terms(claim);
   const StayPayout* const standing = money.standing(claim);
   if (standing == nullptr || standing->version < version) return out;
   const auto is_cancellation = [&](const StayPayout& one) {
@@ -232,7 +233,7 @@ ReceiptMark PatientAccount::mark_for(std::int64_t new_paid) const {
 
 bool PatientAccount::needs_next_version() const {
   const BillVersion& bill = money.versions.back();
-  if (!money.replays_years || !receipt) return false;
+  if (!receipt) return false;
   const NetCredits credits = net_credits(*this);
   if (bill.is_of_other_person ? money.is_at_counter : receipt->version != bill.number) return false;
   return std::ranges::any_of(credits.by_claim, [&](const auto& one) {
@@ -250,16 +251,15 @@ bool is_debt_final(const PatientAccount& account, const ClaimId& claim) {
          charged_without_repayment(account, claim) == 0;
 }
 
-PayoutTerms grant_terms(const PatientAccount& account, const ClaimId& claim) {
-  const StayMoney& money = account.money;
+PayoutTerms PatientAccount::terms_of(const ClaimId& claim) const {
   if (money.is_at_counter || money.versions.back().is_of_other_person) {
     PayoutTerms out =
-        money.is_at_counter ? money.terms_of(claim) : wrong_person_terms(account, claim);
+        money.is_at_counter ? PayoutTerms{.is_at_counter = true} : wrong_person_terms(*this, claim);
     out.rise_goes_to_hospital = true;
     out.is_wrong_person = money.versions.back().is_of_other_person;
     return out;
   }
-  const NetCredits credits = net_credits(account);
+  const NetCredits credits = net_credits(*this);
   PayoutTerms out{.rise_goes_to_hospital = rise_goes_to_hospital(money, credits, claim)};
   const StayPayout* const standing = money.standing(claim);
   if (standing != nullptr && standing->version < money.versions.back().number) {
@@ -267,7 +267,7 @@ PayoutTerms grant_terms(const PatientAccount& account, const ClaimId& claim) {
         std::min(credits.lack, positive_part(-credits.by_claim.at(claim))));
   }
   if (out.restored > 0) return out;
-  out.available = static_cast<std::uint64_t>(available_money(account, credits));
+  out.available = static_cast<std::uint64_t>(available_money(*this, credits));
   return out;
 }
 
@@ -284,7 +284,6 @@ std::int64_t due_under_grants(const PatientAccount& account) {
 }
 
 std::optional<std::uint64_t> highest_share(const StayMoney& money) {
-  if (!money.replays_years) return std::nullopt;
   std::uint64_t out = money.versions.back().open;
   for (const StayPayout& one : money.payouts) {
     if (&one == money.standing(one.claim) && !money.is_open(one)) out -= std::min(out, one.payout);
@@ -292,20 +291,19 @@ std::optional<std::uint64_t> highest_share(const StayMoney& money) {
   return out > money.patients_share() ? std::optional(out) : std::nullopt;
 }
 
-Result<void> check_grant(const PatientAccount& account, const StayPayout& proposed) {
+Result<void> PatientAccount::check(const StayPayout& proposed) const {
   const bool names_cause = proposed.cause == CauseKind::year || proposed.cause == CauseKind::cover;
-  if (account.money.needs_cause(proposed) && !names_cause &&
-      !seeded_bug(Bug::grant_falls_without_cause)) {
+  if (money.needs_cause(proposed) && !names_cause && !seeded_bug(Bug::grant_falls_without_cause)) {
     return fail(Errc::bad_amount, "the grant falls without a cause");
   }
   if (proposed.kept > proposed.payout - std::min(proposed.payout, proposed.grant()) &&
       !seeded_bug(Bug::grant_overpayment_unbounded)) {
     return fail(Errc::bad_amount, "the overpayment is above what was paid too much");
   }
-  if (proposed.cancels_repayment) return check_cancellation(account.money, proposed);
-  const StayPayout* const standing = account.money.standing(proposed.claim);
+  if (proposed.cancels_repayment) return check_cancellation(money, proposed);
+  const StayPayout* const standing = money.standing(proposed.claim);
   const std::uint64_t before = standing != nullptr ? standing->payout : 0;
-  const PayoutTerms terms = grant_terms(account, proposed.claim);
+  const PayoutTerms terms = terms_of(proposed.claim);
   // Only the first decision on a version restores, so one that missed the terms must not stand.
   const bool is_first = standing != nullptr && standing->version < proposed.version;
   if (is_first && terms.restored > 0 && proposed.payout < before + terms.restored) {

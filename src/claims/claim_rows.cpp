@@ -25,13 +25,9 @@ bool is_undecided(const StateReader& state, const ClaimOfStay& one) {
          !contracts::has_final_payout(state, one.id, one.claim);
 }
 
-bool pays_before(const StateReader& state, const ClaimOfStay& other, const ClaimRows& rows,
-                 const PayerPlace& own) {
+bool pays_before(const StateReader& state, const ClaimOfStay& other, const PayerPlace& own) {
   const auto place = is_undecided(state, other) ? place_of(state, other.claim) : std::nullopt;
-  if (!place) return false;
-  const bool is_ordered =
-      rows.rules.has_settlement || other.claim.insurer() == rows.claim.insurer();
-  return is_ordered ? *place < own : place->rank < own.rank;
+  return place && *place < own;
 }
 
 void add_stay(const StateReader& state, ClaimRows& rows) {
@@ -39,16 +35,14 @@ void add_stay(const StateReader& state, ClaimRows& rows) {
   const bool takes_decision = contracts::takes_decision(state, rows.id, claim);
   const auto own = takes_decision ? place_of(state, claim) : std::nullopt;
   rows.has_product = own.has_value();
-  // Before protocol version 3, adjusters do not wait.
-  const bool waits = own && is_undecided(state, {rows.id, claim}) &&
-                     (rows.rules.has_settlement || claim.phase == ClaimPhase::opened);
+  const bool waits = own && is_undecided(state, {rows.id, claim});
   for (const ClaimOfStay& one : claims_of_stay(state, claim.encounter)) {
     rows.is_corrected_too_late |= one.claim.has_flag(contracts::FlagRule::corrected_too_late);
     if (one.id == rows.id) continue;
     rows.other_claims.push_back(one.id);
     if (contracts::is_decidable(one.claim.phase))
       rows.deciding_insurers.insert(one.claim.insurer());
-    if (waits && pays_before(state, one, rows, *own)) {
+    if (waits && pays_before(state, one, *own)) {
       rows.earlier_payer_until = claim.opened_at + kEarlierPayerMs;
     }
   }
@@ -107,11 +101,7 @@ std::optional<GroupElement> balance_before(const StateReader& state, const Claim
                                            const InvoiceTag& tag) {
   const auto invoice = contracts::find_invoice(state, tag, claim.claim.reporter);
   if (!invoice) return std::nullopt;
-  std::vector<ClaimOfStay> returned;
-  const auto chain = read_as<contracts::ChainRules>(state, keys::rules());
-  if (chain && contracts::Rules{chain->contracts_version}.reopens_later_payers) {
-    returned = later_payers(state, claim);
-  }
+  std::vector<ClaimOfStay> returned = later_payers(state, claim);
   returned.push_back(claim);
   return *crypto::add(invoice->balance, contracts::current_lines(state, returned)[tag]);
 }
@@ -164,9 +154,8 @@ std::optional<ClaimRows> read_claim(const StateReader& state, const crypto::Epoc
   ClaimRows out;
   out.id = id;
   out.claim = *std::move(claim);
-  out.rules = {epoch.protocol_version};
   out.receive_ms = contracts::parameter(epoch, contracts::ParameterId::release_end_ms);
-  if (out.rules.has_settlement) out.payout = contracts::find_payout(state, id);
+  out.payout = contracts::find_payout(state, id);
   add_stay(state, out);
   add_decisions(state, out);
   if (contracts::is_readable(out.claim)) add_records(state, out);

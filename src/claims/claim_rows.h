@@ -7,7 +7,6 @@
 
 #include "contracts/claims/decision_operations.h"
 #include "contracts/claims/payers.h"
-#include "contracts/rules.h"
 #include "crypto/validator_set.h"
 #include "ledger/storage/state_view.h"
 #include "ledger/transaction.h"
@@ -32,7 +31,6 @@ struct DecisionRow {
 struct ClaimRows {
   ClaimId id;
   contracts::ClaimState claim;
-  contracts::Rules rules;
   std::uint64_t receive_ms = 0;        ///< from the release of a record to the end of its grant
   std::vector<RecordRow> records;      ///< the bill, then the supplements; while they may be read
   std::vector<DecisionRow> decisions;  ///< ascending
@@ -44,7 +42,7 @@ struct ClaimRows {
   bool has_product = false;      ///< a claim under a product without content is never decided
   bool may_program_read = true;  ///< the bill, by the person's consent
   /// The claim waits until this time for those before it in payers_of(); 0: all of them are
-  /// decided. Before protocol version 3, insurers with equal ranks do not wait for each other.
+  /// decided.
   TimeMs earlier_payer_until;
 
   // Of all claims of the stay.
@@ -63,7 +61,7 @@ using contracts::payers_of;
 std::vector<ClaimOfStay> earlier_payers(const ledger::StateReader& state, const ClaimOfStay& own);
 
 /// The balance and the total on which the claim's next decision builds: without its own payout.
-/// Under Rules::reopens_later_payers the balance is also without those of later_payers().
+/// The balance is also without those of later_payers().
 /// nullopt if the reporter has no such invoice.
 std::optional<GroupElement> balance_before(const ledger::StateReader& state,
                                            const ClaimOfStay& claim, const InvoiceTag& tag);

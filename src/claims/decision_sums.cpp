@@ -1,7 +1,6 @@
 #include "claims/decision_sums.h"
 
 #include "contracts/claims/amounts.h"
-#include "crypto/commitment.h"
 #include "crypto/pedersen.h"
 
 namespace baolian::claims {
@@ -73,13 +72,11 @@ bool repeats_lines(const contracts::Decision& standing, const contracts::Decisio
 }
 
 Result<SumsAfter> commit_sums(const contracts::Decision& decision, const SumsBefore& before,
-                              const Randomness& random, contracts::ClaimsDecide& content) {
-  const std::uint32_t sums_max =
-      decision.engine < 4 ? contracts::kAccumulatorsMax : contracts::kSettledAccumulatorsMax;
-  const bool has_grant = decision.engine >= 5;
-  if (decision.after.values.size() > sums_max) {
+                              const NewBlinding& new_blinding, contracts::ClaimsDecide& content) {
+  if (decision.after.values.size() > contracts::kSettledAccumulatorsMax) {
     return fail(Errc::limit_exceeded,
-                "the decision moves more than " + std::to_string(sums_max) +
+                "the decision moves more than " +
+                    std::to_string(contracts::kSettledAccumulatorsMax) +
                     " sums of the policy year; enter expenses for fewer liabilities");
   }
   SumsAfter out;
@@ -96,8 +93,7 @@ Result<SumsAfter> commit_sums(const contracts::Decision& decision, const SumsBef
     const bool is_repeated = line < before.repeated.size() &&
                              before.repeated[line].amount == decision.invoice_payouts[i];
     const contracts::BalanceOpening payout{
-        decision.invoice_payouts[i],
-        is_repeated ? before.repeated[line].blinding : random.blinding()};
+        decision.invoice_payouts[i], is_repeated ? before.repeated[line].blinding : new_blinding()};
     TRY(const GroupElement committed, crypto::pedersen_commit(payout.amount, payout.blinding));
     content.lines.push_back({tag, committed, balance.sum});
     out.payouts.push_back(payout);
@@ -106,27 +102,17 @@ Result<SumsAfter> commit_sums(const contracts::Decision& decision, const SumsBef
   }
   content.settlement = before.settlement;
   // Also if nothing is kept, to hide that.
-  if (content.settlement && (has_grant || decision.replacement)) {
-    out.kept = {has_grant ? decision.payable - decision.granted() : decision.kept(),
-                random.blinding()};
+  if (content.settlement) {
+    out.kept = {decision.payable - decision.granted(), new_blinding()};
     TRY(content.settlement->kept, signed_sum_of(out.kept));
     out.total = plus(out.total, out.kept);
   }
   if (content.settlement &&
       before.has_benefit) {  // also an amount of 0, or it would name a disease
-    out.benefit = {decision.benefit(), random.blinding()};
+    out.benefit = {decision.benefit(), new_blinding()};
     TRY(content.settlement->benefit,
         crypto::pedersen_commit(out.benefit.amount, out.benefit.blinding));
     out.total = plus(out.total, out.benefit);
-  }
-  if (has_grant) return out;
-  for (const auto& value : decision.after.values) {
-    const auto stood = before.accumulators.find(value.id);
-    const contracts::AccumulatorAmount after{{}, before.policy, value.id, value.amount};
-    const Salt& salt = out.accumulator_salts.emplace_back(random.salt());
-    content.accumulators.push_back(
-        {value.id, stood != before.accumulators.end() ? stood->second : Commitment{},
-         crypto::commit(crypto::domain::kAccumulator, salt, encode(after))});
   }
   return out;
 }

@@ -3,7 +3,6 @@
 #pragma once
 
 #include <functional>
-#include <map>
 #include <vector>
 
 #include "contracts/adjudication/decision.h"
@@ -39,15 +38,12 @@ bool leaves(const contracts::PayoutLine& line, const GroupElement& balance);
 
 /// What a decision builds on. If one of these commitments changes, the chain refuses the decision.
 struct SumsBefore {
-  PolicyId policy;
   std::vector<std::pair<InvoiceTag, OpenedSum>> invoices;  ///< in the order of the bill
   OpenedSum total;
-  std::map<std::uint16_t, Commitment> accumulators;  ///< those that the chain has
-  /// Since protocol version 3; without `kept` and `benefit`. The sums above are then those without
-  /// the claim's own payout.
+  /// Without `kept` and `benefit`. None beside a final payout, which the sums above then include.
   std::optional<contracts::Settlement> settlement{};
   bool has_benefit = false;  ///< the product has a fixed benefit
-  /// Engine 5: the standing lines' openings, if the decision repeats them; by ascending tag.
+  /// The standing lines' openings, if the decision repeats them; by ascending tag.
   std::vector<contracts::BalanceOpening> repeated{};
 };
 
@@ -59,19 +55,15 @@ struct SumsAfter {
   std::vector<contracts::BalanceOpening> payouts;   ///< for each of ClaimsDecide::lines
   std::vector<contracts::BalanceOpening> balances;  ///< the same
   contracts::BalanceOpening total;
-  std::vector<Salt> accumulator_salts;  ///< for each of Decision::after; none since engine 5
   contracts::BalanceOpening kept{};
   contracts::BalanceOpening benefit{};
 };
 
-struct Randomness {
-  std::function<crypto::Scalar()> blinding;
-  std::function<Salt()> salt;
-};
+using NewBlinding = std::function<crypto::Scalar()>;
 
-/// Fills `withheld`, `lines`, `total_before`, `accumulators` and `settlement` of the operation.
+/// Fills `withheld`, `lines`, `total_before` and `settlement` of the operation.
 /// Requires: the engine computed the decision from these openings. Returns: Errc::limit_exceeded.
 Result<SumsAfter> commit_sums(const contracts::Decision& decision, const SumsBefore& before,
-                              const Randomness& random, contracts::ClaimsDecide& content);
+                              const NewBlinding& new_blinding, contracts::ClaimsDecide& content);
 
 }  // namespace baolian::claims

@@ -32,7 +32,6 @@ void request_records(const ClaimRows& c, const LocalFacts& f, Steps& out) {
 void report_missing(const ClaimRows& c, const LocalFacts& f, Steps& out) {
   const bool is_released = f.bill_grant && f.bill_grant->phase == contracts::GrantPhase::released;
   if (c.claim.phase != ClaimPhase::filed || !is_released || c.is_reported_missing) return;
-  if (!c.rules.tracks_deliveries) return;
   const TimeMs released{f.bill_grant->ends_at.value - c.receive_ms};
   out.push_back(
       {.kind = StepKind::report_missing, .from = released + std::min(kHourMs, c.receive_ms / 2)});
@@ -133,7 +132,7 @@ void follow_decision(const ClaimRows& c, const DecisionRow& d, const LocalFacts&
     return;
   }
   // A bill that contradicts its report may name another person, so nobody gets a letter about it.
-  const bool is_disputed = c.rules.has_settlement && !d.payable && !f.has_person;
+  const bool is_disputed = !d.payable && !f.has_person;
   const auto letter = is_disputed ? std::nullopt : letter_step(c, d, f, now);
   for (const auto& kind : {letter, payment_step(d, known)}) {
     if (kind) out.push_back({.kind = *kind, .number = d.number});
@@ -144,7 +143,7 @@ void follow_decision(const ClaimRows& c, const DecisionRow& d, const LocalFacts&
 /// A decision that a regulator signed cannot be challenged, so the insurer need not send the
 /// openings. Without them the reporter could settle nothing for the stay.
 void fetch_as_reporter(const ClaimRows& c, const DecisionRow& d, const LocalFacts& f, Steps& out) {
-  if (c.claim.reporter != f.self || c.claim.insurer() == f.self || !c.rules.has_settlement) return;
+  if (c.claim.reporter != f.self || c.claim.insurer() == f.self) return;
   if (!d.payable || d.payable->countersigning != Countersigning::countersigned) return;
   if (f.regulator.is_zero() || f.decisions.at(d.number).payout) return;
   out.push_back({.kind = StepKind::fetch_openings, .number = d.number, .when_back = f.regulator});
@@ -173,7 +172,7 @@ void challenge(const ClaimRows& c, const DecisionRow& d, const LocalFacts& f, St
 }  // namespace
 
 bool goes_on_unread(const ClaimRows& rows) {
-  return rows.rules.replays_years && !rows.may_program_read && rows.payout &&
+  return !rows.may_program_read && rows.payout &&
          rows.payout->payload_version == rows.claim.payload.version;
 }
 

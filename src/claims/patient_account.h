@@ -10,7 +10,6 @@
 
 namespace baolian::claims {
 
-/// The functions are those of StayMoney.
 struct PatientAccount {
   const StayMoney& money;
   std::int64_t paid = 0;         ///< by the patient in all; negative: the hospital paid out more
@@ -33,15 +32,18 @@ struct PatientAccount {
   std::int64_t counted() const;
   /// Whether a receipt of this amount may be a typing error.
   bool is_above_bill(std::int64_t amount) const;
-  /// What the hospital owes the patient as the payouts stand.
-  std::uint64_t held() const;
 
+  /// What the hospital tells this insurer before it decides.
   PayoutTerms terms_of(const ClaimId& claim) const;
-  /// Whether an insurer's first payout went to the hospital after the patient had left, and the
+  /// Whether a payout went to the hospital after the patient had left, and the
   /// patient may not have got it.
   bool has_uncollected_payout() const;
-  /// The hospital pays out nothing that an insurer may take back with its decision on this bill.
+  /// What the patient still pays; negative: gets. The hospital pays out nothing that an insurer may
+  /// take back with its decision on this bill.
   std::int64_t due_now() const;
+  /// The hospital's check of a decision on the newest bill; `difference` is not read. The causes
+  /// `year` and `cover` pass, because only the chain can confirm them. Returns: Errc::bad_amount;
+  /// Errc::bad_argument for the wrong payee.
   Result<void> check(const StayPayout& proposed) const;
 };
 

@@ -79,7 +79,7 @@ struct PayoutTerms {
   bool is_at_counter = false;
   std::uint64_t available = 0;
   std::uint64_t restored = 0;
-  /// Since protocol version 4; encoded as an added field of the reply.
+  /// Encoded as an added field of the reply.
   bool rise_goes_to_hospital = false;
   bool is_wrong_person = false;  ///< the same
 
@@ -105,10 +105,7 @@ struct StayMoney {
   std::vector<StayPayout> payouts;    ///< in the order of the chain
   bool is_at_counter = false;
   std::optional<Departure> departure{};
-  bool is_departure_lost = false;  ///< the patient waited, and may have paid and left since
-  /// As in Rules. PatientAccount then reads the two members below. Do not use gets_back(),
-  /// certain(), terms(), due_now() and check() of this struct then.
-  bool replays_years = false;
+  bool is_departure_lost = false;   ///< the patient waited, and may have paid and left since
   std::vector<ClaimId> payers{};    ///< all claims, in the order of payers
   std::vector<ClaimId> reopened{};  ///< an earlier payer's decision has taken their lines back
 
@@ -119,28 +116,14 @@ struct StayMoney {
   /// The claim's last decision; null if it has none.
   const StayPayout* standing(const ClaimId& claim) const;
 
-  /// What the patient gets back because of corrections: the refunds and what insurers now pay more,
-  /// less what insurers got back. Negative if the patient pays more.
-  std::int64_t gets_back() const;
-  /// The part of it that no insurer can claim any more.
-  std::uint64_t certain() const;
-  /// What all insurers may take together.
-  PayoutTerms terms() const;
   /// After a stay of a wrong person, each insurer and the hospital undo what moved between them.
   /// What stays of the payout is then the person's bank payment.
-  PayoutTerms terms_of(const ClaimId& claim) const;
+  PayoutTerms undoing_terms(const ClaimId& claim) const;
 
   /// The open amount less all payouts; 0 if kept payouts or fixed benefits exceed it.
   std::uint64_t patients_share() const;
   /// What the hospital takes from the patient in all. Payouts by bank do not reduce it.
   std::int64_t due_to_hospital() const;
-  /// What a patient who has paid this much still pays; negative: gets. The hospital pays out only
-  /// what is certain.
-  std::int64_t due_now(std::int64_t paid) const;
-
-  /// The hospital's check of a decision on the newest bill; `difference` is not read. Returns:
-  /// Errc::bad_amount for a payout that falls too far; Errc::bad_argument for the wrong payee.
-  Result<void> check(const StayPayout& proposed) const;
 };
 
 }  // namespace baolian::claims

@@ -53,8 +53,7 @@ inline std::optional<std::int64_t> paid_by_wrong_person(const PatientAccount& ac
 /// what the insurer has charged beyond its credits.
 inline bool is_of_two_persons(const PatientAccount& account) {
   const StayMoney& money = account.money;
-  if (!money.replays_years || !money.versions.back().is_of_other_person || money.is_at_counter)
-    return false;
+  if (!money.versions.back().is_of_other_person || money.is_at_counter) return false;
   std::map<ClaimId, std::int64_t> by_bank;
   for (const StayPayout& one : money.payouts) {
     if (one.payee == PayeeKind::person) by_bank[one.claim] += one.difference;

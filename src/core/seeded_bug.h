@@ -99,7 +99,6 @@ enum class Bug : std::uint8_t {
   contract_vote_needs_node,   ///< a vote relies on the row of each validator's node
   contract_weight_unchecked,  ///< a vote can make transactions too small for a proposal
   // settlements (docs/spec/payouts.md)
-  settlement_refund_ignored,      ///< the fall of the open amount is available, whatever is stated
   settlement_fall_unbounded,      ///< the hospital signs a payout that falls too far
   settlement_account_adds_whole,  ///< an account gets the whole payout, not the difference
   grant_falls_without_cause,      ///< the hospital signs any lower grant
@@ -198,7 +197,6 @@ constexpr std::array<std::string_view, static_cast<std::size_t>(Bug::kCount)> kB
     "contract_small_counters",
     "contract_vote_needs_node",
     "contract_weight_unchecked",
-    "settlement_refund_ignored",
     "settlement_fall_unbounded",
     "settlement_account_adds_whole",
     "grant_falls_without_cause",

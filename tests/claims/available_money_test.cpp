@@ -16,7 +16,6 @@ ClaimId payer(std::uint8_t place) {
 /// A stay with two payers whose patient has paid the bill and left.
 struct PaidStay {
   explicit PaidStay(std::uint64_t open) {
-    money.replays_years = true;
     money.payers = {payer(1), payer(2)};
     report(open);
     record(static_cast<std::int64_t>(open));

@@ -28,7 +28,6 @@ struct Claim {
   LocalFacts facts;
 
   explicit Claim(ClaimPhase phase) {
-    rows.rules = {2};
     rows.receive_ms = 24 * kHourMs;
     rows.claim.subject.audience = facts.self = kInsurer;
     rows.claim.reporter = kHospital;
@@ -87,8 +86,7 @@ TEST_CASE("a released bill is reported missing after an hour, once", "[claims]")
   grant.phase = contracts::GrantPhase::released;
   CHECK(claim.steps() == "request_record report_missing");
   CHECK(claim.last().from == kNow + kHourMs);
-  SECTION("it was reported") { claim.rows.is_reported_missing = true; }
-  SECTION("protocol version 1") { claim.rows.rules = {1}; }
+  claim.rows.is_reported_missing = true;
   CHECK(claim.steps() == "request_record");
 }
 
@@ -270,7 +268,6 @@ TEST_CASE("only a decision whose openings were checked is countersigned late", "
 TEST_CASE("a reporter asks the regulator for the amounts that it signed", "[claims]") {
   Claim claim(ClaimPhase::decided);
   claim.decide_alone();
-  claim.rows.rules.has_settlement = true;
   claim.rows.decisions[0].unopened.reset();
   claim.facts.self = claim.rows.claim.reporter;
   claim.facts.regulator = kOther;
@@ -294,10 +291,9 @@ TEST_CASE("staff looks at a corrected bill until the case is closed", "[claims]"
   CHECK(claim.last().due == kNow);
 }
 
-/// A claim of protocol version 3 whose first decision is paid and stands.
+/// A claim whose first decision is paid and stands.
 Claim with_payout() {
   Claim out(ClaimPhase::decided);
-  out.rows.rules = {3};
   out.rows.payout.emplace().number = 1;
   out.pay();
   return out;
@@ -347,8 +343,6 @@ TEST_CASE("an unchanged bill that no program may read does not wait unseen", "[c
   claim.rows.may_program_read = false;
   claim.rows.payout->payload_version = claim.rows.claim.payload.version;
   REQUIRE(claim.steps() == "decide");
-  CHECK(claim.last().from == kNever);
-  claim.rows.rules = {4};
   CHECK(claim.last().from == TimeMs{});
   ++claim.rows.claim.payload.version;
   CHECK(claim.last().from == kNever);
@@ -365,7 +359,6 @@ TEST_CASE("kept money is a case for the staff", "[claims]") {
 
 TEST_CASE("nobody gets a letter about a bill that contradicts its report", "[claims]") {
   Claim claim(ClaimPhase::waiting_paper);
-  claim.rows.rules = {3};
   CHECK(claim.steps() == "write_letter");
   claim.facts.has_person = false;
   CHECK(claim.steps().empty());

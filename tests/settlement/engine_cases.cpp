@@ -57,6 +57,31 @@ struct Claim {
   bool is_current() const { return input && &input->payload == &stay.bills.back(); }
 };
 
+/// How far a payout could fall under protocol version 3; none at the counter. The sum begins anew
+/// when the patient leaves, and once all insurers have answered a correction.
+std::optional<std::uint64_t> available_money(const claims::StayMoney& money) {
+  if (money.is_at_counter) return std::nullopt;
+  std::int64_t out = 0;
+  std::map<ClaimId, std::uint32_t> decided_on;
+  std::uint32_t next = 0;
+  std::uint64_t open = money.versions.front().open;
+  for (const claims::BillVersion& bill : money.versions) {
+    const auto is_outdated = [&](const auto& one) { return one.second + 1 < bill.number; };
+    if (std::ranges::none_of(decided_on, is_outdated)) out = 0;
+    out += static_cast<std::int64_t>(bill.refund.value_or(open - bill.open));
+    open = bill.open;
+    for (;; ++next) {
+      if (money.departure == claims::Departure{bill.number, next}) out = 0;
+      if (next == money.payouts.size() || money.payouts[next].version > bill.number) break;
+      const claims::StayPayout& one = money.payouts[next];
+      if (one.payee == PayeeKind::institution) out += one.difference;
+      decided_on[one.claim] = one.version;
+    }
+  }
+  return static_cast<std::uint64_t>(std::max<std::int64_t>(out, 0));
+}
+
+/// Tests engine 4, with which audits recompute the decisions of protocol version 3.
 class Case {
  public:
   explicit Case(const json& policies) {
@@ -163,15 +188,13 @@ class Case {
     out.accumulators = without(policy.year, claim.decision);
     out.settlement.standing = claim.decision;
     out.settlement.is_corrected = !claim.is_current();
-    const claims::PayoutTerms terms = claim.stay.money.terms();
-    if (!terms.is_at_counter) out.settlement.available = terms.available;
+    out.settlement.available = available_money(claim.stay.money);
     if (claim.input->ruling && !bill.invoices.empty()) {
       out.ruling = claim.is_current() ? claim.input->ruling : carried_ruling(*claim.input, out);
     }
     return out;
   }
 
-  /// The hospital must be willing to countersign.
   json post(Claim& claim, const DecisionInput& input, const Decision& decision) {
     claims::StayMoney& money = claim.stay.money;
     const std::uint32_t version = money.versions.back().number;
@@ -183,7 +206,6 @@ class Case {
                                 : claims::payee_of(money.is_at_counter, change);
     const claims::StayPayout payout{claim.id,         version,         payee,
                                     decision.payable, decision.kept(), difference};
-    need(money.check(payout));
     money.payouts.push_back(payout);
     Policy& policy = claim.policy;
     policy.year.total_paid = decision.after.total_paid;
@@ -211,9 +233,8 @@ class Case {
     const Decision now = need(pay_expenses(claim.policy.product, standing.engine,
                                            without(claim.policy.year, standing),
                                            claim.input->invoices, expense_lines(standing)));
-    const claims::PayoutTerms terms = claim.stay.money.terms();
     return (std::exchange(claim.may_pay_more, false) && now.payable > standing.payable) ||
-           (standing.kept() > 0 && (terms.is_at_counter || terms.available > 0));
+           (standing.kept() > 0 && available_money(claim.stay.money).value_or(1) > 0);
   }
 
   void add_neighbours(const Claim& claim, std::set<Claim*>& waiting) {

@@ -181,7 +181,6 @@ class History {
     claims::BillVersion version = version_of(stay.bill, money.versions.size() + 1);
     if (money.versions.empty()) {
       stay.hospital = step.at("by");
-      money.replays_years = true;
       money.is_at_counter = step.value("at_counter", false);
       if (!money.is_at_counter) stay.paid = signed_fen(version.open);
     } else if (step.contains("refund") && !money.is_at_counter &&

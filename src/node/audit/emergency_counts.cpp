@@ -7,7 +7,6 @@
 #include "contracts/calendar.h"
 #include "node/audit/ask.h"
 #include "node/audit/audit_routes.h"
-#include "node/claims/access/emergency_access.h"
 #include "node/claims/accounts/account_routes.h"
 #include "node/records/emergency/emergency_api.h"
 #include "node/records/emergency/emergency_log.h"
@@ -45,7 +44,6 @@ Result<v1::CountEmergencies::Out> count_emergencies(const ApiCall& call,
                 "only a bureau or a regulator compares the hospitals. A hospital finds its own "
                 "emergency accesses with `baolian risk list`");
   }
-  TRY(require_emergency_access(services));
   const std::int16_t zone = services.genesis.utc_offset_minutes;
   auto month = static_cast<std::uint16_t>(
       contracts::civil_month(contracts::civil_day(services.clock(), zone)));

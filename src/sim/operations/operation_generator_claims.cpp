@@ -211,7 +211,12 @@ void OperationGenerator::fill_settlement(contracts::ClaimsDecide& content,
   if (stay) settlement.sequence = stay->settlement.decisions;
   content.total_before = claims::total_before(state, own);
   for (contracts::PayoutLine& line : content.lines) {
-    line.balance_before = *claims::balance_before(state, own, *line.invoice);
+    // Before version 4, later payers keep their lines.
+    line.balance_before =
+        is_version_4()
+            ? *claims::balance_before(state, own, *line.invoice)
+            : *crypto::add(contracts::find_invoice(state, *line.invoice, claim.reporter)->balance,
+                           contracts::current_lines(state, {own})[*line.invoice]);
   }
 }
 

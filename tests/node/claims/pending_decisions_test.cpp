@@ -92,18 +92,6 @@ TEST_CASE("proposals that nobody signs make room, signed ones stay", "[node][rev
   CHECK(desk.pending->find(signed_one).has_value());
 }
 
-TEST_CASE("a reporter's time runs on over a restart", "[node][review]") {
-  Desk desk;
-  const auto claim = numbered<ClaimId>(3);
-  CHECK_FALSE(desk.pending->asked(claim, 1).has_value());
-  desk.pending->keep_question(claim, 1, TimeMs{5'000});
-  desk.restart();
-  CHECK(desk.pending->asked(claim, 1) == TimeMs{5'000});
-  CHECK_FALSE(desk.pending->asked(claim, 2).has_value());
-  desk.pending->forget_question(claim, 1);
-  CHECK_FALSE(desk.pending->asked(claim, 1).has_value());
-}
-
 TEST_CASE("the verdicts that persons signed for one decision are found", "[node][review]") {
   Desk desk;
   contracts::ClaimsDecide decision;

@@ -16,6 +16,7 @@
 #include "node/persons/attestation/authorization_codes.h"
 #include "node/persons/correspondence/letter_store.h"
 #include "node/persons/correspondence/notification_outbox.h"
+#include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/audit_questions.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/consent_forms.h"
@@ -228,7 +229,7 @@ void check_imported(const LocalStore& store) {
   CHECK(openings.sum(id_of<GroupElement>(2))->amount == 8);
   const auto pending = PendingDecisions::open(store).value();
   CHECK(pending->find(kProposal).has_value());
-  CHECK(pending->asked(id_of<ClaimId>(1), 12) == TimeMs{5'000});
+  CHECK(store.get(kAskedReporters, decision_id(id_of<ClaimId>(1), 12)).value() == TimeMs{5'000});
   for (const KeptForm& one : kept_forms().forms) {
     CHECK(ConsentForms(store).find(commitment_of(one))->form.person == one.form.person);
   }

@@ -37,7 +37,6 @@ Result<void> check_emergency_reason(const std::string& reason) {
 }
 
 Result<void> check_emergency(const Services& services, const std::string& reason) {
-  TRY(require_emergency_access(services));
   if (services.config.region_office) {
     return fail(Errc::not_authorized,
                 "the office of a region treats nobody, so it has no emergency access");
@@ -275,13 +274,6 @@ Result<v1::FindRecords::Out> find_patient_records(const ApiCall& call,
 }
 
 }  // namespace
-
-Result<void> require_emergency_access(const Services& services) {
-  if (services.rules().has_emergency_access) return ok();
-  return refuse(Errc::rejected, contracts::Code::basis_reserved,
-                "emergency access needs protocol version 4. The institutions vote on "
-                "it with `baolian gov propose --protocol-version 4`");
-}
 
 Result<std::optional<Emergency>> read_emergency(const ApiCall& call) {
   if (call.body.contains("emergency") != call.body.contains("person")) {

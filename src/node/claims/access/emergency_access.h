@@ -15,8 +15,6 @@ struct Emergency {
   std::string reason;
 };
 
-/// Returns: Errc::rejected on a chain before protocol version 4.
-Result<void> require_emergency_access(const Services& services);
 /// From `emergency` and `person` of a read or request; nullopt if it has neither.
 Result<std::optional<Emergency>> read_emergency(const ApiCall& call);
 /// Checks that the record is the patient's, and stores number and reason. The basis of an own

@@ -496,9 +496,6 @@ Error still_arrives(const ApiCall& call, const contracts::Granted& granted) {
 Result<std::string> request_record(const std::shared_ptr<ArrivingRequests>& arriving,
                                    const ApiCall& call) {
   const Stopwatch watch;
-  if (!call.services.access.records_denials()) {
-    TRY(Roles({Role::clinician, Role::claims_adjuster}).require(call.member));
-  }
   TRY(const auto emergency, read_emergency(call));
   contracts::RecordsRequest content;
   TRY(content.purpose, read_purpose(call.body));

@@ -36,7 +36,7 @@ std::optional<contracts::ConsentRevoke> revocation_of(const Services& services,
 
 FormAnswer compare_form(const Services& services, const FormQuestion& question) {
   const auto consent = contracts::find_consent(services.state(), question.consent);
-  if (!consent || consent->revoked_at == TimeMs{} || !services.rules().replays_years) return {};
+  if (!consent || consent->revoked_at == TimeMs{}) return {};
   const auto revocation = question.of_revocation ? revocation_of(services, *consent) : std::nullopt;
   if (question.of_revocation && !revocation) return {};
   const auto kept =
@@ -101,7 +101,7 @@ void serve_form_questions(const Services& services) {
 Result<void> check_form_is_new(const Services& services, const std::string& person,
                                const InstitutionId& grantee, const std::string& paper,
                                bool is_confirmed) {
-  if (paper.empty() || !services.rules().replays_years) return ok();
+  if (paper.empty()) return ok();
   TRY(const auto revoked, revoked_consents(services, person, grantee));
   for (const contracts::ConsentState& one : revoked) {
     FormQuestion question{

@@ -1,6 +1,5 @@
 /// A form that comes again must not undo the person's revocation (docs/spec/counter.md, Repeated
 /// requests). Only the node that took a form down knows its number, so other nodes ask that one.
-/// Since protocol version 4.
 #pragma once
 
 #include <string>

@@ -38,7 +38,6 @@ AccountAgent::Months AccountAgent::months() const {
 }
 
 Next AccountAgent::watch_months() {
-  if (!services_.rules().has_settlement) return Next::done();
   const Months now = months();
   if (std::exchange(months_, now) != now) accounts_.rescan();
   return Next::within(kMonthCheckMs);

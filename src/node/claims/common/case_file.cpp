@@ -56,7 +56,7 @@ Result<void> check_against_chain(const Services& services, CaseFile& file) {
   TRY(const bool is_insured, services.pseudonyms.is_of(number, report.insured));
   if (is_insured) report.insured_derived = report.insured;
   report.invoices = file.reported;
-  if (services.rules().has_settlement) report.kind = file.encounter.kind;
+  report.kind = file.encounter.kind;
   report.settlement = file.encounter.settlement.confirmed;
   file.differences = contracts::compare_report(report, file.payload);
   return ok();
@@ -162,7 +162,7 @@ contracts::DecisionInput CaseFile::input(std::vector<contracts::InvoiceBalance> 
                                          contracts::Accumulators accumulators,
                                          std::optional<contracts::Ruling> ruling,
                                          std::optional<std::uint16_t> of_engine) const {
-  const std::uint16_t used = of_engine.value_or(engine);
+  const std::uint16_t used = of_engine.value_or(contracts::kEngineVersionMax);
   contracts::SettlementFacts facts = settlement;
   if (ruling && ruling->is_pre_existing) facts.terms.is_pre_existing = ruling->is_pre_existing;
   return {product,
@@ -279,7 +279,6 @@ Result<CaseFile> case_without_bill(const Services& services, const PublicContent
   file.id = id;
   file.has_bill = false;
   file.height = services.chain.height();
-  file.engine = contracts::engine_for(services.rules());
   TRY(file.claim, require(contracts::find_claim(state, id), "the claim"));
   const contracts::ClaimState& claim = file.claim;
   TRY(file.encounter, require(contracts::find_encounter(state, claim.encounter), "the encounter"));
@@ -293,9 +292,6 @@ Result<CaseFile> case_without_bill(const Services& services, const PublicContent
     return fail(Errc::not_authorized, "the product has no content: its claims are not decided");
   }
   TRY(file.product, contents.product(product.content));
-  if (file.product.needs_version_3() && file.engine < 4) {
-    return fail(Errc::unknown_version, "the product needs protocol version 3");
-  }
   file.settlement.is_confirmed = file.encounter.settlement.confirmed.has_value();
   for (const InvoiceTag& tag : file.encounter.invoices) {
     TRY(const auto invoice,

@@ -31,8 +31,7 @@ struct CaseFile {
   std::vector<contracts::BillSupplement> facts_of_all;  ///< as engines 1 and 2 used them
   std::vector<contracts::InvoiceLine> reported;         ///< invoices with their first balances
   std::vector<contracts::ReportDifference> differences;
-  Height height;                                     ///< height of the state that was read
-  std::uint16_t engine = contracts::kEngineVersion;  ///< for a new decision on this chain
+  Height height;  ///< height of the state that was read
   contracts::SettlementFacts settlement;
   TimeMs enrolled_at{};                        ///< the time of `policy.enrolled_day`
   std::optional<claims::PayoutTerms> terms{};  ///< if the hospital was asked and has answered

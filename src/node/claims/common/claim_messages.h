@@ -115,8 +115,7 @@ struct GrantTerms {
   };
 };
 
-/// What the hospital seals in a BalanceReply on a chain of protocol version 3. A regulator, and a
-/// hospital before that version, seals the SumOpenings alone.
+/// What the hospital seals in a BalanceReply. A regulator seals the SumOpenings alone.
 struct StayOpenings {
   Version<2> version;
   SumOpenings sums;

@@ -129,21 +129,6 @@ std::uint16_t owner_of(const Compared& compared, const BillItem& one) {
   return 0;
 }
 
-/// What discounts exceed the items of their own liabilities by. It is for the items of another one.
-std::uint64_t unused_discounts(const Compared& compared, const AssembledBill& bill) {
-  std::map<std::uint16_t, std::pair<std::uint64_t, std::uint64_t>> credits_and_charges;
-  for (const BillItem& one : bill.items) {
-    auto& [credits, charges] = credits_and_charges[owner_of(compared, one)];
-    std::uint64_t& sum = one.is_credit ? credits : charges;
-    sum = contracts::add_limited(sum, one.item->amount.value_or(0));
-  }
-  std::uint64_t out = 0;
-  for (const auto& [liability, sums] : credits_and_charges) {
-    if (liability != 0) out += sums.first - std::min(sums.first, sums.second);
-  }
-  return out;
-}
-
 /// Each liability's items, and what other payers left of them.
 std::vector<contracts::Expense> expense_by_liability(const DecisionInput& input,
                                                      const AssembledBill& bill) {
@@ -181,8 +166,6 @@ void count_expenses(DecisionInput input, std::size_t first, contracts::Ruling& r
   std::uint64_t items = 0;
   for (const contracts::Expense& one : net) items += one.eligible;
   std::uint64_t discount = items - std::min(items, contracts::billed_total(input.payload));
-  // Engine 4 has already deducted a discount from the other items of its invoice.
-  if (input.engine < 4) discount = std::max(discount, unused_discounts(compared, moved));
   for (std::size_t i = first; i < entered.size(); ++i) {
     const Liability& liability = *compared.product.find_liability(entered[i].liability);
     if (liability.terms.benefit) {
@@ -206,7 +189,7 @@ std::vector<contracts::DecisionReason> all_doubts(const DecisionInput& input) {
   contracts::check_codes(compared.input, compared.bill, found);
   contracts::check_enrolment(compared.input, found);
   contracts::check_returns(compared.input, compared.bill, found);
-  if (input.engine >= 4) contracts::check_policy_terms(compared.input, compared.bill, found);
+  contracts::check_policy_terms(compared.input, compared.bill, found);
   found.papers.insert(found.papers.end(), found.persons.begin(), found.persons.end());
   return found.papers;
 }

@@ -37,23 +37,6 @@ inline Result<void> check_named_lists(const Services& services, const contracts:
 
 /// Returns: Errc::bad_argument.
 inline Result<void> check_fits_chain(const Services& services, const contracts::Product& product) {
-  if (product.additions != contracts::ProductAdditions{} && !services.rules().has_second_formats) {
-    return fail(Errc::bad_argument,
-                "the rules of this chain (protocol version 1) know no product with person_above; "
-                "publish it without");
-  }
-  if (product.run_off_days && !services.rules().replays_years) {
-    return fail(Errc::bad_argument,
-                "run_off_days needs protocol version 4; publish the product without it, or when "
-                "the chain has that version");
-  }
-  if (product.needs_version_3() && !services.rules().has_settlement) {
-    return fail(
-        Errc::bad_argument,
-        "the product has members that need protocol version 3, such as classes, reports or a "
-        "benefit (docs/spec/products.md); publish it without them, or when the chain has that "
-        "version");
-  }
   if (product.currency != services.genesis.currency ||
       product.minor_digits != services.genesis.minor_digits) {
     return fail(Errc::bad_argument, "the product is in another currency than the chain");

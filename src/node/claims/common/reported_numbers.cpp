@@ -238,7 +238,6 @@ std::vector<InvoiceTag> reported_invoices(const Services& services, std::string_
   std::vector<InvoiceTag> out;
   for (const InvoiceTag& tag : all) {
     if (is_invoice_reported(services, tag) && std::ranges::count(out, tag) == 0) out.push_back(tag);
-    if (!out.empty() && !services.rules().keeps_invoices_by_reporter) break;
   }
   return out;
 }

@@ -69,7 +69,7 @@ std::optional<TimeMs> time_of_cause(const Services& services, const contracts::C
 
 bool must_state_grant(const Services& services, const contracts::ClaimsDecide& content,
                       const contracts::DecisionState& decided) {
-  if (!content.settlement || !services.rules().replays_years) return false;
+  if (!content.settlement) return false;
   const ledger::Chain& chain = services.chain;
   if (contracts::Rules{chain.epoch_at(Height{1}).protocol_version}.replays_years) return true;
   const Height before = newest_block_until(chain, TimeMs{decided.decided_at.value - 1});

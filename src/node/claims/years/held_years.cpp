@@ -19,7 +19,7 @@
 namespace baolian::node {
 namespace {
 
-/// Every cause that payout_checks.cpp can have given a case of this bill under version 3.
+/// Every cause that a case of this bill can have had under protocol version 3.
 std::vector<Hash> possible_causes(const ledger::StateReader& state,
                                   const claims::CoverPeriods& periods,
                                   const contracts::YearBill& bill, const StandingDecision& own) {
@@ -205,7 +205,6 @@ Result<std::vector<YearHold>> holds_of_year(const Services& services, const Open
 }
 
 Result<bool> has_unbooked_payment(const Services& services, const PolicyId& policy) {
-  if (!services.rules().replays_years) return false;
   TRY(const auto policies, policies_of_year(services, policy));
   return std::ranges::any_of(policies, [&](const PolicyId& one) {
     return services.store.has(kClosedPayoutCases, cause_of(HoldKind::paid_outside, one));
@@ -296,7 +295,7 @@ Result<std::optional<TimeMs>> newest_sign_of_death(const Services& services, con
                                                    std::uint32_t day) {
   std::optional<TimeMs> out;
   const auto own = contracts::find_claim(services.state(), claim);
-  if (!own || !services.rules().replays_years) return out;
+  if (!own) return out;
   TRY(const auto warning, services.store.get(kDeathWarnings, claim));
   // At the limit this node refuses further warnings, so it can never rule a death out again.
   if (warning && (warning->ended.backdated > 0 || warning->changes >= kWarningChangesMax))
@@ -322,7 +321,7 @@ Result<bool> may_have_died_before(const Services& services, const ClaimId& claim
 
 Result<TimeMs> death_corrected_at(const Services& services, const ClaimId& claim) {
   const auto own = contracts::find_claim(services.state(), claim);
-  if (!own || !services.rules().records_deaths) return TimeMs{};
+  if (!own) return TimeMs{};
   TRY(const auto warning, services.store.get(kDeathWarnings, claim));
   TimeMs out = warning ? warning->withdrawn_at.value_or(TimeMs{}) : TimeMs{};
   TRY(const std::set<PolicyId> others, policies_at_other_insurers(services, *own));
@@ -351,7 +350,7 @@ bool warns_of_death(const contracts::ClaimPayload& bill) {
 
 Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
                                   const contracts::ClaimPayload& bill) {
-  if (services.rules().replays_years && warns_of_death(bill)) {
+  if (warns_of_death(bill)) {
     // The bill keeps its problem, but the hospital warns again of any death that still stands.
     TRY(const TimeMs corrected, death_corrected_at(services, claim));
     const auto own = contracts::find_claim(services.state(), claim);

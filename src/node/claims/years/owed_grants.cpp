@@ -210,7 +210,7 @@ Result<bool> OwedGrants::is_held(const PolicyId& policy) const {
 
 bool OwedGrants::awaits_correction(const claims::ClaimRows& rows) const {
   constexpr std::uint64_t kWaitMs = 10'000;
-  if (!rows.rules.replays_years || rows.payout) return false;
+  if (rows.payout) return false;
   const TimeMs now = services_.clock();
   const TimeMs connected = services_.readiness.since(rows.claim.reporter).value_or(TimeMs{});
   if (now > std::max(rows.claim.opened_at, connected) + kWaitMs) return false;

@@ -67,11 +67,11 @@ bool has_true_balances(const CaseFile& file, const DecisionFile& decided) {
   return std::ranges::is_permutation(posted, decided.standings);
 }
 
-/// Validators take any number of an engine. Without the block, today's rules are the upper bound.
+/// Validators take any number of an engine. Without the block, the newest one is the upper bound.
 bool is_engine_allowed(const Services& services, const ClaimsDecide& content,
                        std::uint16_t sealed) {
   const std::uint16_t highest = std::max(content.engine, sealed);
-  bool out = highest <= contracts::engine_for(services.rules());
+  bool out = highest <= contracts::kEngineVersionMax;
   const auto look = [&](const ledger::LogEntry& entry, const ledger::Operation& operation) {
     const auto posted = contracts::content_of<ClaimsDecide>(operation);
     if (!posted || posted->number != content.number) return false;

@@ -132,7 +132,7 @@ YearChecks check_policy_year(const Services& services, const PublicContents& con
                              const AuditSources& sources, const CaseFile& file,
                              const std::vector<PostedDecision>& decided) {
   YearChecks out;
-  if (decided.empty() || !services.rules().replays_years) return out;
+  if (decided.empty()) return out;
   // By the rules of its block, because validators take any number of an engine.
   const auto add = [&](const ledger::LogEntry& entry, const ledger::Operation& operation) {
     const auto content = contracts::content_of<contracts::ClaimsDecide>(operation);

@@ -132,7 +132,7 @@ class CaseList {
     TRY(const std::vector<PayoutCase> open, open_payout_cases(services_, id));
     for (const PayoutCase& one : open) {
       json& row = add_row(*rows, enum_name(one.kind));
-      if (services_.rules().replays_years && ends_by_recomputing(one.kind)) {
+      if (ends_by_recomputing(one.kind)) {
         row["recompute"] = true;
         add_holds(claim.policy, row);
       }

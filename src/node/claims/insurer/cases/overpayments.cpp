@@ -20,7 +20,6 @@ bool stands_with_grant(const Services& services, const ClaimId& claim) {
 }  // namespace
 
 Result<bool> is_year_replayed(const Services& services, const PolicyId& policy) {
-  if (!services.rules().replays_years) return false;
   TRY(const std::vector<PolicyId> policies, policies_of_year(services, policy));
   for (const PolicyId& one : policies) {
     TRY(const auto indexed, services.store.keys_of(kClaimsOfPolicies, {one}));
@@ -41,8 +40,7 @@ std::uint64_t kept_case_amount(const Services& services, const claims::ClaimRows
 Result<std::uint64_t> kept_not_owed(const Services& services, const PublicContents& contents,
                                     const ClaimId& id) {
   const auto claim = contracts::find_claim(services.state(), id);
-  if (!claim || !services.rules().replays_years)
-    return kept_money_taken_over(services, contents, id);
+  if (!claim) return fail(Errc::not_found, "the claim is not on the chain");
   TRY(const OpenedYear opened, open_policy_year(services, contents, claim->policy));
   const contracts::YearBill* bill = opened.find(id);
   const std::uint64_t kept = bill != nullptr ? bill->decision.kept() : 0;

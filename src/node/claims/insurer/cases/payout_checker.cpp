@@ -123,14 +123,8 @@ void PayoutChecker::enqueue_stay_of(const ClaimId& claim) {
   if (!named) return;
   if (named->insurer() == services_.self) {
     enqueue(named->policy);
-    // Its expenses concern a policy that follows in the same year.
-    const auto policy = contracts::find_policy(services_.state(), named->policy);
-    // Its corrected bill may be the original of a copy under another policy.
-    const bool is_ended = policy && policy->life.ended_at != TimeMs{};
-    // A replayed year can have its case under an earlier policy.
-    if (is_ended || named->payload.version > 1 || services_.rules().replays_years) {
-      enqueue_person_of(named->policy);
-    }
+    // Another policy can have the case of its year, or a copy of its bill.
+    enqueue_person_of(named->policy);
   }
   for (const auto& one : claims::claims_of_stay(services_.state(), named->encounter)) {
     if (one.claim.insurer() == services_.self) enqueue(one.claim.policy);
@@ -183,7 +177,7 @@ KeyPage<PolicyId> PayoutChecker::scan(const std::optional<PolicyId>& after) {
   return {.next = PolicyId{}};
 }
 
-Result<Next> PayoutChecker::update_cases(const PolicyId& policy) {
+Result<void> PayoutChecker::update_cases(const PolicyId& policy) {
   const LocalStore& store = services_.store;
   TRY(PolicyCases found, check_policy(services_, contents_, policy));
   for (const PolicyId& other : found.linked) linked_.emplace(other, policy);
@@ -203,17 +197,15 @@ Result<Next> PayoutChecker::update_cases(const PolicyId& policy) {
     store.commit_later(std::move(changes));
     work_.enqueue(claim);  // for its key in the index of cases
   }
-  if (!found.is_provisional) return Next::done();
-  // No event says that the program has found a payout unchanged.
-  return Next::retry("a claim may be decided again", services_.clock() + kCheckAgainMs);
+  return ok();
 }
 
 Next PayoutChecker::check(const PolicyId& policy) {
   constexpr std::uint64_t kPausePerFailureMs = 10;
-  const Result<Next> done = update_cases(policy);
+  const Result<void> done = update_cases(policy);
   if (done) {
     failed_.erase(policy);
-    return *done;
+    return Next::done();
   }
   if (done.error().code == Errc::busy) {
     return Next::retry(done.error().context, services_.clock() + kCheckAfterMs);

@@ -43,7 +43,7 @@ class PayoutChecker {
   KeyPage<PolicyId> scan(const std::optional<PolicyId>& after);
   Next reconcile(const PolicyId& policy);
   Next check(const PolicyId& policy);
-  Result<Next> update_cases(const PolicyId& policy);
+  Result<void> update_cases(const PolicyId& policy);
 
   const Services& services_;
   const PublicContents& contents_;

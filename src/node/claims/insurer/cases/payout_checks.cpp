@@ -1,18 +1,15 @@
 #include "node/claims/insurer/cases/payout_checks.h"
 
 #include <algorithm>
-#include <numeric>
 #include <set>
 
 #include "claims/claim_rows.h"
-#include "claims/year_replay.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/calendar.h"
 #include "crypto/hash.h"
 #include "node/claims/common/judged_days.h"
 #include "node/claims/common/term_facts.h"
 #include "node/claims/insurer/cases/overpayments.h"
-#include "node/claims/insurer/decisions/claim_adjudicator.h"
 #include "node/claims/insurer/duplicates/duplicate_check.h"
 #include "node/claims/insurer/payments/payee.h"
 #include "node/claims/years/held_years.h"
@@ -33,37 +30,20 @@ using claims::ClaimOfStay;
 using contracts::CoverBasis;
 using contracts::ReasonCode;
 
-std::uint64_t sum_of(const std::vector<std::uint64_t>& amounts) {
-  return std::accumulate(amounts.begin(), amounts.end(), std::uint64_t{0});
-}
-
-/// A claim with a payout, and the payers of its stay that decided out of order.
+/// A claim with a payout.
 struct PaidClaim {
   ClaimOfStay own;
   contracts::PayoutState payout;
-  TimeMs first_decided_at{};
-  TimeMs last_decided_at{};
   bool is_provisional = false;
-  /// Places among the stay's decisions, with the claims: of earlier payers that came after this
-  /// claim, and of later payers that came before it.
-  std::map<std::uint32_t, ClaimId> late_earlier{};
-  std::map<std::uint32_t, ClaimId> early_later{};
   // After open_decision().
   contracts::Decision decision{};
-  std::vector<contracts::InvoiceBalance> invoices{};
   std::vector<PolicyId> earlier_policies{};
-  bool has_no_cover = false;
 
   /// A corrected or reopened claim gets a new decision anyway.
   bool is_current() const { return payout.is_current(own.claim); }
   /// The program decides such a claim again when cover or earlier payers change.
   bool corrects_itself() const { return decision.engine >= 5; }
   std::uint64_t paid() const { return decision.granted(); }
-  /// As if no later payer had taken anything. An expense is without what came before already.
-  std::vector<contracts::InvoiceBalance> uncut_invoices() const {
-    std::vector<contracts::InvoiceBalance> out(invoices.size(), {contracts::kExpenseMax});
-    return out;
-  }
   bool has(ReasonCode code) const {
     return std::ranges::count(decision.reasons, code, &contracts::DecisionReason::code) > 0;
   }
@@ -75,164 +55,15 @@ struct PolicyYear {
   PolicyId id;
   contracts::PolicyState policy;
   std::uint32_t revision = 0;
-  std::int64_t settled_outside = 0;
-  Policies of_product{};          ///< of the same person, with this one
-  std::vector<PaidClaim> paid{};  ///< in the order of their first payouts
+  Policies of_product{};  ///< of the same person, with this one
+  std::vector<PaidClaim> paid{};
   contracts::Product product{};
 };
-
-// The order of payers -----------------------------------------------------------------------------
-
-struct PlacedDecision {
-  std::uint16_t number = 0;
-  std::uint32_t place = 0;
-};
-
-/// The claim's decisions on the newest bill that may have raised its payout. One that replaces a
-/// replacement and goes to the hospital lowers a kept part, which belongs to no invoice.
-std::vector<PlacedDecision> possible_rises(const ledger::StateReader& state,
-                                           const ClaimOfStay& one) {
-  std::vector<PlacedDecision> out;
-  bool may_have_kept = false;
-  for (std::uint16_t number = 1; number < one.claim.next_decision; ++number) {
-    const auto decision = contracts::find_decision(state, one.id, number);
-    if (!decision || !decision->settled) continue;
-    if (decision->payload_version != one.claim.payload.version) continue;
-    if (!may_have_kept || decision->settled->payee == contracts::PayeeKind::person) {
-      out.push_back({number, decision->settled->sequence});
-    }
-    may_have_kept = decision->settled->replaces != 0;
-  }
-  return out;
-}
-
-/// A later payer's first decision counts, because an unchanged bill never pays less afterwards.
-void add_order_of_payers(const ledger::StateReader& state, PaidClaim& claim) {
-  const std::vector<ClaimOfStay> payers = claims::payers_of(state, claim.own.claim.encounter);
-  if (payers.size() < 2) return;
-  const std::vector<PlacedDecision> own = possible_rises(state, claim.own);
-  bool is_earlier = true;
-  for (const ClaimOfStay& other : payers) {
-    is_earlier = is_earlier && other.id != claim.own.id;
-    if (other.id == claim.own.id) continue;
-    const std::vector<PlacedDecision> theirs = possible_rises(state, other);
-    if (own.empty() || theirs.empty()) continue;
-    if (is_earlier && theirs.back().place > own.front().place) {
-      claim.late_earlier.emplace(theirs.back().place, other.id);
-    } else if (!is_earlier && own.back().place > theirs.front().place) {
-      claim.early_later.emplace(theirs.front().place, other.id);
-    }
-  }
-}
-
-/// Fixed benefits take nothing from an invoice, so their place in the order does not matter.
-void drop_benefit_payers(const PolicyYear& year, std::map<std::uint32_t, ClaimId>& payers) {
-  std::erase_if(payers, [&](const auto& payer) {
-    const ledger::StateReader& state = year.services.state();
-    const contracts::ClaimState claim = *contracts::find_claim(state, payer.second);
-    const auto row = contracts::find_product(state, claim.product, claim.product_version);
-    const auto product = year.contents.product(row ? row->content : Hash{});
-    return product && std::ranges::all_of(product->liabilities, [](const auto& liability) {
-             return liability.terms.benefit.has_value();
-           });
-  });
-}
 
 Result<contracts::Decision> posted_decision_of(const Services& services, const ClaimId& claim,
                                                std::uint16_t number) {
   TRY(const KeptDecision kept, find_posted(services.store, services.state(), claim, number));
   return decode<contracts::Decision>(kept.file.decision);
-}
-
-/// What the claim paid of the invoices when the stay's decision of this place was made.
-Result<std::uint64_t> paid_before(const Services& services, const ClaimOfStay& claim,
-                                  std::uint32_t place) {
-  std::uint16_t number = 0;
-  for (const PlacedDecision& one : possible_rises(services.state(), claim)) {
-    if (one.place < place) number = one.number;
-  }
-  if (number == 0) return std::uint64_t{0};
-  TRY(const auto decision, posted_decision_of(services, claim.id, number));
-  return sum_of(decision.invoice_payouts);
-}
-
-Result<void> check_order(const PolicyYear& year, PaidClaim& claim, std::vector<PayoutCase>& out) {
-  drop_benefit_payers(year, claim.late_earlier);
-  drop_benefit_payers(year, claim.early_later);
-  const contracts::Decision& decision = claim.decision;
-  // The earlier payer's due is its own secret.
-  if (!claim.late_earlier.empty() && sum_of(decision.invoice_payouts) > 0) {
-    constexpr auto kKind = PayoutCaseKind::earlier_payer_late;
-    out.push_back(
-        {kKind, cause_of(kKind, claim.own.id, claim.late_earlier.rbegin()->first), claim.paid()});
-  }
-  // Money that came back changes nothing in what the claim takes of the invoices.
-  std::vector<PlacedDecision> own = possible_rises(year.services.state(), claim.own);
-  contracts::Decision decided;
-  for (; !claim.early_later.empty() && !own.empty(); own.pop_back()) {
-    TRY(decided, posted_decision_of(year.services, claim.own.id, own.back().number));
-    if (!decided.replacement || decided.replacement->returned == 0) break;
-  }
-  if (claim.early_later.empty() || own.empty()) return ok();
-  const std::uint32_t first_later = claim.early_later.begin()->first;
-  if (own.back().place < first_later) return ok();
-  TRY(const contracts::Decision due,
-      contracts::pay_expenses(year.product, decided.engine, decided.before, claim.uncut_invoices(),
-                              contracts::expense_lines(decided)));
-  TRY(const std::uint64_t deducted, paid_before(year.services, claim.own, first_later));
-  if (sum_of(due.invoice_payouts) <= deducted) return ok();
-  constexpr auto kKind = PayoutCaseKind::decided_late;
-  out.push_back({kKind, cause_of(kKind, claim.own.id, own.back().place), claim.paid(),
-                 std::max(due.payable, claim.paid())});
-  return ok();
-}
-
-/// The policies of the payers before this claim that pay for expenses.
-std::set<PolicyId> earlier_policies_of(const PolicyYear& year, const ClaimOfStay& claim) {
-  const ledger::StateReader& state = year.services.state();
-  std::map<std::uint32_t, ClaimId> earlier;
-  for (const ClaimOfStay& one : claims::payers_of(state, claim.claim.encounter)) {
-    if (one.id == claim.id) break;
-    earlier.emplace(static_cast<std::uint32_t>(earlier.size()), one.id);
-  }
-  drop_benefit_payers(year, earlier);
-  std::set<PolicyId> out;
-  for (const auto& one : earlier) out.insert(contracts::find_claim(state, one.second)->policy);
-  return out;
-}
-
-Result<bool> has_ever_kept(const Services& services, const PaidClaim& claim) {
-  if (claim.decision.kept() > 0) return true;
-  for (const PlacedDecision& one : possible_rises(services.state(), claim.own)) {
-    TRY(const auto decision, posted_decision_of(services, claim.own.id, one.number));
-    if (decision.kept() > 0) return true;
-  }
-  return false;
-}
-
-/// If our payout could not fall, that of an earlier payer may have been kept too. That payer then
-/// takes less of the person's next invoices, and we pay its share. Its amounts are its own secret.
-Result<void> check_kept_of_earlier_payers(const PolicyYear& year, PolicyCases& out) {
-  for (const PaidClaim& corrected : year.paid) {
-    if (corrected.corrects_itself()) continue;
-    const std::set<PolicyId> keeping = earlier_policies_of(year, corrected.own);
-    if (keeping.empty()) continue;
-    TRY(const bool has_kept, has_ever_kept(year.services, corrected));
-    if (!has_kept) continue;
-    const auto is_keeping = [&](const PolicyId& one) { return keeping.contains(one); };
-    for (const PaidClaim& one : year.paid) {
-      std::vector<PayoutCase>& cases = out.of_claims[one.own.id];
-      constexpr auto kKind = PayoutCaseKind::earlier_payer_kept;
-      if (one.last_decided_at < corrected.first_decided_at || one.own.id == corrected.own.id ||
-          one.corrects_itself() || sum_of(one.decision.invoice_payouts) == 0 ||
-          std::ranges::count(cases, kKind, &PayoutCase::kind) > 0 ||
-          std::ranges::none_of(earlier_policies_of(year, one.own), is_keeping)) {
-        continue;
-      }
-      cases.push_back({kKind, cause_of(kKind, one.own.id, one.payout.number), one.paid()});
-    }
-  }
-  return ok();
 }
 
 // Cover -------------------------------------------------------------------------------------------
@@ -250,7 +81,7 @@ std::uint64_t unbroken_from_today(const PolicyYear& year, const PaidClaim& claim
   return terms.unbroken_from_day > 0 ? terms.unbroken_from_day : year.policy.from_day;
 }
 
-void check_cover(const PolicyYear& year, PaidClaim& claim, std::vector<PayoutCase>& out) {
+void check_cover(const PolicyYear& year, const PaidClaim& claim, std::vector<PayoutCase>& out) {
   const std::optional<JudgedDays> days =
       judged_days(claim.decision, year.product.cover_basis, year.policy.from_day);
   if (!days) return;
@@ -265,10 +96,11 @@ void check_cover(const PolicyYear& year, PaidClaim& claim, std::vector<PayoutCas
   const bool has_begun = year.policy.holds_its_days() && days->admitted <= cover_to;
   const bool is_shortened = cover_to < days->cover_to && (cover_to < days->last || !has_begun);
   const bool has_new_gap = unbroken_from > days->unbroken_from && waiting_ends > days->first;
-  claim.has_no_cover = (is_shortened && !has_begun) || (has_new_gap && waiting_ends > days->last);
+  const bool has_no_cover =
+      (is_shortened && !has_begun) || (has_new_gap && waiting_ends > days->last);
   if ((is_shortened || has_new_gap) && claim.paid() > 0 && !claim.corrects_itself()) {
     add(PayoutCaseKind::paid_without_cover,
-        claim.has_no_cover ? std::optional<std::uint64_t>(0) : std::nullopt);
+        has_no_cover ? std::optional<std::uint64_t>(0) : std::nullopt);
   }
   if (ends_in_stay(year.services.state(), year.product, year.policy, year.of_product,
                    claim.decision)) {
@@ -281,130 +113,20 @@ void check_cover(const PolicyYear& year, PaidClaim& claim, std::vector<PayoutCas
   }
 }
 
-// The policy year ---------------------------------------------------------------------------------
-
-/// A claim with a kept part does not count: its program asks the hospital again and again.
-bool is_being_decided_again(const PolicyYear& year) {
-  return std::ranges::any_of(year.paid, [&](const PaidClaim& one) {
-    const Services& services = year.services;
-    const auto rows = claims::read_claim(services.state(), services.epoch(), one.own.id);
-    return rows && one.decision.kept() == 0 && may_pay_otherwise(services, *rows);
-  });
-}
-
-/// The share of a late decision follows from the year's bills at that time. `unpaid`: what the
-/// terms grant for today's bills, less the payouts.
-void limit_late_shares(const PolicyYear& year, std::uint64_t unpaid, PolicyCases& out) {
-  for (const PaidClaim& claim : year.paid) {
-    std::vector<PayoutCase>& cases = out.of_claims[claim.own.id];
-    const auto late = std::ranges::find(cases, PayoutCaseKind::decided_late, &PayoutCase::kind);
-    if (late == cases.end()) continue;
-    const std::uint64_t lacking = std::min(*late->due - late->paid, unpaid);
-    unpaid -= lacking;
-    late->due = late->paid + lacking;
-    if (*late->due == 0) cases.erase(late);
-  }
-}
-
-/// Kept parts, and what later payers took of an invoice, have cases of their own. So a year pays
-/// too much or too little only if it does so whichever way these two are counted.
-Result<void> check_year(const PolicyYear& year, PolicyCases& out) {
-  // open_year_sums() would then read all claims of the insurer, at each attempt.
-  if (!year.services.openings.sum(claims::total_of(year.services.state(), year.id))) {
-    return fail(Errc::not_found, "local/ lacks the opening of what the policy has paid");
-  }
-  TRY(contracts::Accumulators opening, open_year_sums(year.services, year.id, year.product));
-  std::vector<const PaidClaim*> covered;
-  std::vector<claims::YearBill> whole;
-  std::vector<claims::YearBill> as_left;
-  std::uint64_t paid = 0;
-  std::uint64_t kept = 0;
-  for (const PaidClaim& one : year.paid) {
-    opening = contracts::without(std::move(opening), one.decision);
-    if (one.has_no_cover) continue;
-    covered.push_back(&one);
-    whole.push_back({one.uncut_invoices(), contracts::expense_lines(one.decision)});
-    as_left.push_back({one.invoices, whole.back().expenses});
-    paid += one.paid();
-    kept += one.decision.kept();
-  }
-  paid = static_cast<std::uint64_t>(
-      std::max<std::int64_t>(static_cast<std::int64_t>(paid) + year.settled_outside, 0));
-  const std::uint16_t engine = year.paid.front().decision.engine;
-  TRY(auto grants, claims::replay_year(year.product, engine, opening, whole));
-  const bool is_overpaid = paid > sum_of(grants);
-  limit_late_shares(year, is_overpaid ? 0 : sum_of(grants) - paid, out);
-  if (!is_overpaid) {
-    TRY(grants, claims::replay_year(year.product, engine, opening, as_left));
-    if (paid + kept >= sum_of(grants)) return ok();
-    out.is_provisional = is_being_decided_again(year);
-    if (out.is_provisional) return ok();
-  }
-  // The case belongs to the claim that differs most.
-  std::map<std::int64_t, ClaimId> by_excess;
-  for (std::size_t i = 0; i < covered.size(); ++i) {
-    by_excess.emplace(
-        static_cast<std::int64_t>(covered[i]->paid()) - static_cast<std::int64_t>(grants[i]),
-        covered[i]->own.id);
-  }
-  const ClaimId claim = is_overpaid ? by_excess.rbegin()->second : by_excess.begin()->second;
-  constexpr auto kKind = PayoutCaseKind::year_differs;
-  const Hash cause = cause_of(kKind, year.id, year.revision, year.settled_outside, paid,
-                              static_cast<std::uint64_t>(year.paid.size() - covered.size()));
-  out.of_claims[claim].push_back({kKind, cause, is_overpaid ? paid : paid + kept, sum_of(grants)});
-  return ok();
-}
-
-/// The enrolment is refused if the ended policy has expenses then, but its bills can come later.
-Result<void> check_second_policy(const PolicyYear& year, PolicyCases& out) {
-  const Services& services = year.services;
-  const auto shares_year = [&](const auto& one) {
-    return one.second.from_day < year.policy.from_day &&
-           may_be_of_ended_year(one.second, year.policy.from_day) &&
-           services.state().read(contracts::keys::policy_total(one.first)).has_value();
-  };
-  const auto first = std::ranges::find_if(year.paid, [](const PaidClaim& one) {
-    return !one.has_no_cover && !one.decision.lines.empty();
-  });
-  if (first == year.paid.end() || std::ranges::none_of(year.of_product, shares_year) ||
-      services.store.has(kNewPolicyYears, year.id)) {
-    return ok();
-  }
-  // Opening balances carry the sums over.
-  TRY(const auto balances, services.store.keys_of(kOpeningTotals, {year.id}));
-  if (!balances.empty()) return ok();
-  std::uint64_t paid = 0;
-  for (const PaidClaim& one : year.paid) paid += one.paid();
-  constexpr auto kKind = PayoutCaseKind::second_policy;
-  const Hash cause = cause_of(kKind, year.id, static_cast<std::uint64_t>(year.paid.size()));
-  out.of_claims[first->own.id].push_back({kKind, cause, paid});
-  return ok();
-}
-
 // Reading -----------------------------------------------------------------------------------------
 
 std::optional<PaidClaim> read_paid_claim(const ledger::StateReader& state, ClaimOfStay own) {
   auto payout = contracts::find_payout(state, own.id);
   if (!payout) return std::nullopt;
-  PaidClaim out{std::move(own), *std::move(payout)};
-  for (std::uint16_t number = out.payout.number; number > 0; --number) {
-    const auto decision = contracts::find_decision(state, out.own.id, number);
-    if (!decision) continue;
-    out.first_decided_at = decision->decided_at;
-    if (number == out.payout.number) {
-      out.last_decided_at = decision->decided_at;
-      out.is_provisional = decision->withheld == contracts::Withheld::provisional;
-    }
-  }
-  add_order_of_payers(state, out);
-  return out;
+  const auto decision = contracts::find_decision(state, own.id, payout->number);
+  return PaidClaim{std::move(own), *std::move(payout),
+                   decision && decision->withheld == contracts::Withheld::provisional};
 }
 
 Result<void> open_decision(const Services& services, PaidClaim& claim) {
-  TRY(KeptDecision kept,
+  TRY(const KeptDecision kept,
       find_posted(services.store, services.state(), claim.own.id, claim.payout.number));
   TRY(claim.decision, decode<contracts::Decision>(kept.file.decision));
-  claim.invoices = std::move(kept.file.standings);
   if (kept.file.settlement) {
     claim.earlier_policies = kept.file.settlement->facts.terms.earlier_policies;
   }
@@ -414,11 +136,8 @@ Result<void> open_decision(const Services& services, PaidClaim& claim) {
 /// Most years show on the chain that nothing can be wrong, and their decisions stay unread.
 bool is_plain(const PolicyYear& year) {
   const auto has_ended = [](const auto& one) { return one.second.life.ended_at != TimeMs{}; };
-  const auto is_special = [](const PaidClaim& one) {
-    return one.is_provisional || !one.late_earlier.empty() || !one.early_later.empty();
-  };
   return year.revision == 0 && std::ranges::none_of(year.of_product, has_ended) &&
-         std::ranges::none_of(year.paid, is_special);
+         std::ranges::none_of(year.paid, &PaidClaim::is_provisional);
 }
 
 /// A payout may always fall, so the program pays a copy that a lowering correction has made. And
@@ -464,6 +183,23 @@ Result<void> check_overpayment(const PolicyYear& year, PolicyCases& out) {
   if (found && out.of_claims.contains(found->first)) {
     out.of_claims[found->first].push_back(found->second);
   }
+  return ok();
+}
+
+/// A year that had ended at the vote for protocol version 4 waits for an adjuster, who sees here
+/// what its replay would change. Kept parts and holds have cases of their own.
+Result<void> check_waiting_year(const PolicyYear& year, PolicyCases& out) {
+  TRY(const OpenedYear opened, open_policy_year(year.services, year.contents, year.id));
+  TRY(const auto holds, holds_of_year(year.services, opened));
+  if (!holds.empty() || opened.year.bills.empty()) return ok();
+  std::uint64_t kept = 0;
+  for (const contracts::YearBill& one : opened.year.bills) kept += one.decision.kept();
+  const std::uint64_t due = opened.replayed.granted;
+  const std::uint64_t paid = std::clamp(due, opened.replayed.paid - kept, opened.replayed.paid);
+  const auto last = out.of_claims.find(opened.year.bills.back().claim);
+  if (paid == due || last == out.of_claims.end()) return ok();
+  constexpr auto kKind = PayoutCaseKind::year_differs;
+  last->second.push_back({kKind, cause_of(kKind, year.id, paid, due), paid, due});
   return ok();
 }
 
@@ -645,26 +381,18 @@ Result<void> check_payouts(PolicyYear& year, PolicyCases& out) {
   for (const PaidClaim& one : year.paid) {
     TRY(check_duplicate(year, one, out.of_claims[one.own.id]));
   }
-  if (services.rules().replays_years) TRY(check_death(year, out));
+  TRY(check_death(year, out));
   if (is_plain(year)) return ok();
   const auto row =
       contracts::find_product(services.state(), year.policy.product, year.policy.product_version);
   TRY(const contracts::Product product, year.contents.product(row ? row->content : Hash{}));
   year.product = product.for_class(year.policy.premium_class);
-  std::ranges::stable_sort(year.paid, {}, &PaidClaim::first_decided_at);
   for (PaidClaim& one : year.paid) {
     TRY(open_decision(services, one));
-    if (!one.is_current()) continue;
-    check_cover(year, one, out.of_claims[one.own.id]);
-    if (!one.corrects_itself()) TRY(check_order(year, one, out.of_claims[one.own.id]));
+    if (one.is_current()) check_cover(year, one, out.of_claims[one.own.id]);
   }
-  TRY(check_kept_of_earlier_payers(year, out));
   TRY(const bool is_replayed, is_year_replayed(services, year.id));
-  if (is_replayed) return check_overpayment(year, out);
-  TRY(check_second_policy(year, out));
-  const bool has_changed =
-      year.revision > 0 || std::ranges::any_of(year.paid, &PaidClaim::has_no_cover);
-  return has_changed ? check_year(year, out) : ok();
+  return is_replayed ? check_overpayment(year, out) : check_waiting_year(year, out);
 }
 
 }  // namespace
@@ -682,8 +410,7 @@ Result<PolicyCases> check_policy(const Services& services, const PublicContents&
   const auto policy = indexed.empty() ? std::nullopt : contracts::find_policy(state, id);
   if (!policy || policy->insurer() != services.self) return out;
   const contracts::PolicyTotal total = total_row(state, id);
-  TRY(const auto outside, services.store.get(kSettledOutside, id));
-  PolicyYear year{services, contents, id, *policy, total.revision, outside.value_or(0)};
+  PolicyYear year{services, contents, id, *policy, total.revision};
   for (const auto& row : indexed) {
     std::vector<PayoutCase>& cases = out.of_claims[row.second];
     const auto claim = contracts::find_claim(state, row.second);
@@ -709,14 +436,13 @@ Result<PolicyCases> check_policy(const Services& services, const PublicContents&
     }
   }
   if (!year.paid.empty()) TRY(check_payouts(year, out));
-  if (services.rules().replays_years) TRY(check_holds(year, out));
+  TRY(check_holds(year, out));
   if (total_row(state, id).total == total.total) return out;
   return fail(Errc::busy, "the policy has just got a decision");
 }
 
 Result<bool> has_death_case(const Services& services, const ClaimId& id,
                             const contracts::ClaimState& claim) {
-  if (!services.rules().replays_years) return false;
   TRY(const auto others, policies_at_other_insurers(services, claim));
   TRY(const auto found, find_death_case(services, {id, claim}, others));
   return found.has_value();

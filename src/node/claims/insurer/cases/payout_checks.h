@@ -1,4 +1,4 @@
-/// Compares the standing payouts of a policy with today's bills, cover and order of payers. A
+/// Compares the standing payouts of a policy with today's bills and cover. A
 /// difference that no decision corrects becomes a case for an adjuster.
 ///
 /// The checks read the chain's state and this insurer's decisions. They open no bill.
@@ -22,8 +22,6 @@ bool may_be_of_ended_year(const contracts::PolicyState& ended, std::uint32_t fro
 struct PolicyCases {
   /// For each claim of the policy, also those without a case. Closed cases are included.
   std::map<ClaimId, std::vector<PayoutCase>> of_claims{};
-  /// The year pays too little, and the program is still deciding its claims again.
-  bool is_provisional = false;
   /// The person's policies at other insurers. Their end can open a case.
   std::set<PolicyId> linked{};
 };

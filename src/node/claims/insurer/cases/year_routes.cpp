@@ -168,9 +168,6 @@ Result<v1::RecomputePolicy::Out> ask_to_recompute(PayoutChecker& payouts, const 
   if (!policy || policy->insurer() != services.self) {
     return fail(Errc::not_found, "no such policy here");
   }
-  if (!services.rules().replays_years) {
-    return fail(Errc::bad_argument, "recomputing a policy year needs protocol version 4");
-  }
   TRY(call.node.index.wait());
   TRY(const OpenedYear year, open_policy_year(services, call.node.contents, in.policy));
   TRY(const auto holds, holds_of_year(services, year));

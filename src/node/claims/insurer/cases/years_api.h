@@ -73,7 +73,7 @@ struct RecomputePolicy {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/policies/*/recompute",
-      /// Needs protocol version 4. The decisions follow after the answer.
+      /// The decisions follow after the answer.
       .summary = "Has the claims of a policy year decided again.",
       .roles = {Role::claims_adjuster},
       .retry = Retry::kept_answer,

@@ -13,7 +13,6 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/claims/common/claim_index.h"
-#include "node/claims/common/standing_decisions.h"
 #include "node/claims/common/term_facts.h"
 #include "node/claims/insurer/desk/missing_contents.h"
 #include "node/claims/insurer/desk/missing_facts.h"
@@ -34,15 +33,10 @@ using contracts::ClaimPhase;
 using contracts::ClaimsDecide;
 using contracts::Countersigning;
 using contracts::Outcome;
-namespace keys = contracts::keys;
 
 constexpr int kStaleAttemptsMax = 8;
 /// Decisions that one hospital may have to sign at a time. Its other claims wait.
 constexpr std::size_t kUnsignedMax = 16;
-
-constexpr const char* kNotOpened =
-    "rows of local/ are missing that open what this policy paid so far; see the warnings of "
-    "'baolian node status'";
 
 /// The engine compares days. On the day of the enrolment, the bill could already be known. The
 /// state has the time of the last correction only, so the hospital's log is asked as well.
@@ -137,7 +131,7 @@ bool is_stay_held(const Services& services, const ClaimId& id, const contracts::
 /// False for a corrected bill, because a patient may wait for it at the counter.
 bool is_bill_decided_already(const Services& services, const ClaimId& id,
                              const contracts::ClaimState& claim) {
-  if (claim.next_decision <= 1 || !services.rules().replays_years) return false;
+  if (claim.next_decision <= 1) return false;
   const auto payout = contracts::find_payout(services.state(), id);
   const auto decided =
       payout ? contracts::find_decision(services.state(), id, payout->number) : std::nullopt;
@@ -145,14 +139,14 @@ bool is_bill_decided_already(const Services& services, const ClaimId& id,
 }
 
 bool is_without_cover(const CaseFile& file, const contracts::Decision& decision) {
-  return file.engine >= 5 && decision.outcome == Outcome::payable && decision.granted() == 0 &&
+  return decision.outcome == Outcome::payable && decision.granted() == 0 &&
          std::max(file.payload.admitted_day, file.policy.from_day) >
              std::min(file.payload.discharged_day, file.policy.to_day);
 }
 
-/// Engine 5: a stay without a covered day, or an unchanged bill whose grant does not rise.
+/// A stay without a covered day, or an unchanged bill whose grant does not rise.
 bool needs_no_adjuster(const CaseFile& file, const contracts::Decision& decision) {
-  if (file.engine < 5 || decision.outcome != Outcome::payable) return false;
+  if (decision.outcome != Outcome::payable) return false;
   const auto& standing = file.settlement.standing;
   if (standing && !file.settlement.is_corrected) return decision.granted() <= standing->granted();
   return is_without_cover(file, decision);
@@ -172,8 +166,7 @@ void keep_from_program(const Services& services, const CaseFile& file,
   }
   if (file.payload.invoices.empty()) return;  // a reversed bill pays nothing in any case
   // First, because an adjuster who signs for another reason would pay the invoice twice unawares.
-  if (services.rules().keeps_invoices_by_reporter &&
-      std::ranges::any_of(file.encounter.invoices, is_doubled)) {
+  if (std::ranges::any_of(file.encounter.invoices, is_doubled)) {
     return leave_to_person(decision, ReasonCode::invoice_doubled);
   }
   if (needs_no_adjuster(file, decision)) return;
@@ -185,10 +178,10 @@ void keep_from_program(const Services& services, const CaseFile& file,
   }
   if (has_ruling) {
     const auto& standing = file.settlement.standing;
-    const bool rises = decision.replacement && standing &&
-                       amount_to_approve(decision) > amount_to_approve(*standing);
+    const bool rises =
+        decision.replacement && standing && decision.granted() > amount_to_approve(*standing);
     const auto& above = file.product.additions.person_above;
-    if (rises && above && amount_to_approve(decision) > *above)
+    if (rises && above && decision.granted() > *above)
       leave_to_person(decision, ReasonCode::payout_large);
     return;
   }
@@ -201,8 +194,7 @@ void keep_from_program(const Services& services, const CaseFile& file,
   }
   if (is_stay_held(services, file.id, claim)) return leave_to_person(decision);
   // The program asks for papers only once. A person reviews the answer.
-  const bool asks_again = services.rules().adjusters_handle_papers &&
-                          decision.outcome == Outcome::needs_paper &&
+  const bool asks_again = decision.outcome == Outcome::needs_paper &&
                           (!claim.supplements.empty() || contracts::is_decided(claim.phase));
   if (asks_again) leave_to_person(decision);
 }
@@ -211,46 +203,10 @@ void keep_from_program(const Services& services, const CaseFile& file,
 contracts::Decision dispute(const CaseFile& file) {
   contracts::Decision out;
   const bool may_ask = file.claim.supplements.empty() && file.claim.reviews == 0;
-  out.engine = std::max(out.engine, file.engine);
+  out.engine = contracts::kEngineVersionMax;
   out.outcome = may_ask ? Outcome::needs_paper : Outcome::needs_person;
   for (const contracts::ReportDifference one : file.differences) {
     out.reasons.push_back({contracts::ReasonCode::report_differs, static_cast<std::uint32_t>(one)});
-  }
-  return out;
-}
-
-/// Opens the total and the accumulators of a policy, and notes their commitments.
-Result<contracts::Accumulators> open_policy(const Services& services, const PolicyId& policy,
-                                            const contracts::Product& product,
-                                            claims::SumsBefore& before) {
-  contracts::Accumulators out;
-  before.policy = policy;
-  before.total.sum = claims::total_of(services.state(), policy);
-  auto paid = services.openings.sum(before.total.sum);
-  if (!paid) {
-    paid = open_policy_total(services, policy, before.total.sum);
-    if (!paid) return fail(Errc::vault_corrupt, kNotOpened);
-    leave_to_staff(services, policy);
-  }
-  before.total.opening = *paid;
-  out.total_paid = paid->amount;
-  std::vector<std::uint16_t> ids;
-  for (const auto& group : product.groups) {
-    ids.push_back(contracts::group_accumulator(group.id));
-    ids.push_back(contracts::pre_existing_accumulator(group.id));
-    ids.push_back(contracts::granted_accumulator(group.id));
-  }
-  for (const auto& liability : product.liabilities) {
-    ids.push_back(contracts::liability_accumulator(liability.id));
-  }
-  for (const std::uint16_t id : ids) {
-    const auto stands = ledger::read_as<contracts::AccumulatorState>(services.state(),
-                                                                     keys::accumulator(policy, id));
-    if (!stands) continue;
-    before.accumulators.emplace(id, stands->amount);
-    const auto opening = services.openings.accumulator(stands->amount);
-    if (!opening) return fail(Errc::vault_corrupt, kNotOpened);
-    out.set(id, opening->amount);
   }
   return out;
 }
@@ -276,7 +232,7 @@ ClaimAdjudicator::ClaimAdjudicator(const Services& services, const Stores& store
       work_(stores.work),
       index_(stores.index),
       ask_history_(stores.ask_history),
-      signatures_(services, stores.pending),
+      signatures_(services),
       free_threads_(threads),
       share_(std::max<std::size_t>(1, threads - threads / 4)),
       decisions_(
@@ -364,7 +320,7 @@ Next ClaimAdjudicator::reconcile(const ClaimId& id) {
 void ClaimAdjudicator::conclude(const ClaimId& id, int attempt, const Result<Stage>& stage) {
   const StepId step{id, claims::StepKind::decide};
   if (stage && *stage == Stage::waits) return;
-  if (stage && *stage == Stage::settled && services_.rules().replays_years) {
+  if (stage && *stage == Stage::settled) {
     leave_line(id);
     return work_.end(step, ok(), services_.clock());
   }
@@ -400,37 +356,19 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::adjudicate(const ClaimId& id, 
   // The claim may have waited long for a thread.
   const auto rows = claims::read_claim(services_.state(), services_.epoch(), id);
   if (!rows || services_.clock() < rows->earlier_payer_until) return Stage::done;
-  if (rows->rules.replays_years && contracts::is_decided(rows->claim.phase)) {
-    return decide_again(*rows, attempt);
-  }
-  const bool is_again = may_pay_otherwise(services_, *rows);
-  if (rows->claim.phase != ClaimPhase::opened && !is_again) return Stage::done;
+  if (contracts::is_decided(rows->claim.phase)) return decide_again(*rows, attempt);
+  if (rows->claim.phase != ClaimPhase::opened) return Stage::done;
   if (are_payouts_paused(services_.store))
     return refuse(Errc::busy, NodeReason::payouts_paused, kPayoutsPaused);
-  if (rows->rules.replays_years && !index_.is_complete()) TRY(index_.wait());
+  if (!index_.is_complete()) TRY(index_.wait());
   if (grants_.awaits_correction(*rows))
     return fail(Errc::busy, "a corrected bill of this policy year is decided first");
   TRY(const PolicyId key, lock_key(rows->claim.policy));
   auto locked = policies_.try_lock(key, [this, id] { consider(id); });
   if (!locked) return Stage::waits;
   if (claims::goes_on_unread(*rows)) return pass_unread(id);
-  const Hash grounds = is_again ? grounds_of_payout(services_, *rows) : Hash{};
-  if (is_again) {
-    TRY(const bool is_needed, needs_replacement(*rows));
-    if (!is_needed) {
-      keep_checked(id, grounds);
-      return Stage::done;
-    }
-  }
   TRY(Draft drafted, draft(id, std::nullopt));
   if (drafted.content.claim.is_zero()) TRY(check_reported(drafted.file));
-  const auto& change = drafted.decision.replacement;
-  if (drafted.file.engine < 5 && change && !change->is_corrected &&
-      drafted.decision.payable == change->paid_before) {
-    forget_unposted(services_, drafted.content);
-    keep_checked(id, grounds);
-    return Stage::done;
-  }
   return send(std::move(drafted), *std::move(locked), attempt);
 }
 
@@ -500,7 +438,7 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::post_answered(Unsigned& decisi
     }
     return receipt_error(outcome.receipt);
   }
-  pending_.forget_question(drafted.file.id, drafted.content.number);
+  signatures_.forget_question(drafted.file.id, drafted.content.number);
   return Stage::settled;
 }
 
@@ -513,29 +451,11 @@ Result<void> ClaimAdjudicator::open_balances(Draft& draft) {
     if (invoice->frozen && invoice->frozen->claim != file.id) {
       return fail(Errc::busy, "an invoice is held by an uncountersigned decision");
     }
-    if (file.engine >= 5) {
-      TRY(const auto left, open_left_balance(file, tags[i], file.payload.openings.balances[i]));
-      draft.before.invoices.emplace_back(tags[i], left);
-      draft.kept.file.standings.push_back({left.opening.amount});
-      continue;
-    }
-    auto opening = invoice->balance == invoice->reported ? file.payload.openings.balances[i]
-                                                         : services_.openings.sum(invoice->balance);
-    if (!opening) {
-      TRY(signatures_.ask_balances(file.id, file.claim, file.height));
-      opening = services_.openings.sum(invoice->balance);
-    }
-    if (!opening) return fail(Errc::busy, "the reporter opened balances that are not current");
-    const claims::ClaimOfStay own{file.id, file.claim};
-    const auto balance = claims::balance_before(services_.state(), own, tags[i]);
-    opening = without_own_payout(services_, own, tags[i], *opening);
-    if (!balance || !opening || !claims::opens(*balance, *opening)) {
-      return refuse(Errc::busy, contracts::Code::stale_balance, "the balance has just changed");
-    }
-    draft.before.invoices.push_back({tags[i], {*balance, *opening}});
-    draft.kept.file.standings.push_back({opening->amount});
+    TRY(const auto left, open_left_balance(file, tags[i], file.payload.openings.balances[i]));
+    draft.before.invoices.emplace_back(tags[i], left);
+    draft.kept.file.standings.push_back({left.opening.amount});
   }
-  if (file.engine >= 4) add_earlier_payers(draft, tags);
+  add_earlier_payers(draft, tags);
   return ok();
 }
 
@@ -554,33 +474,11 @@ void ClaimAdjudicator::on_voided(const contracts::DecisionVoided& event) {
   }
 }
 
-Result<contracts::Accumulators> open_year_sums(const Services& services, const PolicyId& policy,
-                                               const contracts::Product& product) {
-  claims::SumsBefore unused;
-  return open_policy(services, policy, product, unused);
-}
-
-/// Without what the payout that is replaced has added to them.
-Result<contracts::Accumulators> ClaimAdjudicator::open_accumulators(Draft& draft) const {
-  const CaseFile& file = draft.file;
-  TRY(contracts::Accumulators out,
-      open_policy(services_, file.claim.policy, file.product, draft.before));
-  if (!draft.standing) return out;
-  const SettlementFile& own = *draft.kept.file.settlement;
-  claims::OpenedSum& total = draft.before.total;
-  total = {claims::total_before(services_.state(), {file.id, file.claim}),
-           claims::minus(total.opening, claims::plus(own.replaced_lines, own.replaced_kept))};
-  if (!claims::opens(total.sum, total.opening)) {
-    return refuse(Errc::busy, contracts::Code::stale_total, "the total has just changed");
-  }
-  return contracts::without(std::move(out), *file.settlement.standing);
-}
-
 /// Opens all that the decision builds on. Returns the sums of the year.
 Result<contracts::Accumulators> ClaimAdjudicator::open_all(Draft& draft) {
-  if (draft.file.engine >= 4) TRY(open_settlement(draft));
+  TRY(open_settlement(draft));
   TRY(open_balances(draft));
-  return draft.file.engine >= 5 ? open_year(draft) : open_accumulators(draft);
+  return open_year(draft);
 }
 
 Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
@@ -591,9 +489,8 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
   TRY(out.file, open_case(services_, contents_, id, person, look));
   choose_map(services_, contents_, out.file);
   if (!out.file.differences.empty()) {
-    // Only the next version of the bill can settle it, and earlier chains have none.
-    if (ruling || !services_.rules().has_settlement || contracts::is_decided(out.file.claim.phase))
-      return out;
+    // Only the next version of the bill can settle it.
+    if (ruling || contracts::is_decided(out.file.claim.phase)) return out;
     out.decision = dispute(out.file);
     TRY(complete(out));
     return out;
@@ -708,8 +605,7 @@ void ClaimAdjudicator::commit_decision(Draft& draft) {
 
 Result<void> ClaimAdjudicator::add_sums(Draft& draft) {
   TRY(claims::SumsAfter after,
-      claims::commit_sums(draft.decision, draft.before, {crypto::new_blinding, crypto::new_salt},
-                          draft.content));
+      claims::commit_sums(draft.decision, draft.before, crypto::new_blinding, draft.content));
   DecisionFile& file = draft.kept.file;
   file.payouts = std::move(after.payouts);
   file.balances = std::move(after.balances);
@@ -717,10 +613,6 @@ Result<void> ClaimAdjudicator::add_sums(Draft& draft) {
   if (file.settlement) {
     file.settlement->kept = after.kept;
     file.settlement->benefit = after.benefit;
-  }
-  for (const Salt& salt : after.accumulator_salts) {
-    const auto& value = draft.decision.after.values[file.accumulators.size()];
-    file.accumulators.push_back({value.id, value.amount, salt});
   }
   return ok();
 }
@@ -755,14 +647,7 @@ Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
   if (!claim || claim->insurer() != services_.self) {
     return fail(Errc::not_found, "this insurer has no such claim");
   }
-  const bool is_waiting = claim->phase == ClaimPhase::waiting_paper;
-  if (is_waiting && !services_.rules().adjusters_handle_papers) {
-    return fail(
-        Errc::bad_argument,
-        "the rules of this chain (protocol version 1) let a claim that waits for a paper go "
-        "on only when something is brought: use 'claim supplement'");
-  }
-  if (!is_waiting && claim->phase != ClaimPhase::opened) {
+  if (claim->phase != ClaimPhase::waiting_paper && claim->phase != ClaimPhase::opened) {
     return fail(Errc::bad_argument, "the claim is " + std::string(enum_name(claim->phase)) +
                                         "; only one that is opened or waits for a paper can go to "
                                         "a person");

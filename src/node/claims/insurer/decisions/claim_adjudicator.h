@@ -1,10 +1,10 @@
 /// Decides the opened claims of an insurer. Opens the case, decides by the rules of the product,
 /// has the decision countersigned (countersignatures.h) and posts it. If another decision changed a
-/// balance, total or accumulator in the meantime, the claim is decided again.
+/// balance or a total in the meantime, the claim is decided again.
 ///
 /// Claims in review are decided by persons: propose() and approve(), in review_decisions.cpp. A
 /// signed decision is posted when the hospital answers, which may take days and outlast a restart.
-/// It returns to the persons only if a balance, total or accumulator changed.
+/// It returns to the persons only if what it builds on has changed.
 ///
 /// Threads:    a controller decides claims, one of a policy year at a time. It gets the claims of
 ///             the hospitals in turn, and some threads are kept from any one hospital. So no
@@ -91,22 +91,9 @@ contracts::PayeeKind payee_of_decision(const CaseFile& file, const contracts::De
 /// Whether the claim and its sums are as when this decision was computed.
 bool is_current(const Services& services, const contracts::ClaimState& claim,
                 const contracts::ClaimsDecide& content);
-/// Whether a decided claim's payout may differ now: another decision of its policy was replaced, or
-/// it has a kept part, for which money may have become available.
-bool may_pay_otherwise(const Services& services, const claims::ClaimRows& rows);
 
 /// What is kept of the claim's payout; 0 after an adjuster has closed that case.
 std::uint64_t open_kept_money(const Services& services, const claims::ClaimRows& rows);
-
-/// How much of the kept part other decided claims of the policy would pay if the person returned
-/// it. The person does not owe that much. Fails if an opening or the product is missing.
-Result<std::uint64_t> kept_money_taken_over(const Services& services,
-                                            const PublicContents& contents, const ClaimId& id);
-
-/// The sums of a policy year; under Rules::replays_years see OpenedYear::replayed instead.
-/// Returns: Errc::vault_corrupt if this node lacks an opening.
-Result<contracts::Accumulators> open_year_sums(const Services& services, const PolicyId& policy,
-                                               const contracts::Product& product);
 
 /// An adjuster who enrolled a person may know that person, or may have been paid for it.
 Result<void> check_decider(const Services& services, const contracts::ClaimState& claim,
@@ -194,11 +181,11 @@ class ClaimAdjudicator {
 
   /// Has all decided claims of the policy's year computed again from their bills, and returns these
   /// claims. Durable when it returns; the decisions follow by themselves. A claim of engine 5 gets
-  /// a new decision only if something changes. Returns: Errc::bad_argument before protocol version
-  /// 4; Errc::not_found for another insurer's policy; the errors of open_policy_year().
+  /// a new decision only if something changes. Returns: Errc::not_found for another insurer's
+  /// policy; the errors of open_policy_year().
   Result<std::vector<ClaimId>> recompute_year(const PolicyId& policy);
 
-  /// LocalFacts::may_pay_otherwise, under any protocol version.
+  /// LocalFacts::may_pay_otherwise.
   bool may_decide_again(const claims::ClaimRows& rows) const;
   const OwedGrants& grants() const { return grants_; }
   const BillScreening& screening() const { return screening_; }
@@ -260,7 +247,6 @@ class ClaimAdjudicator {
   std::optional<EarlierRuling> earlier_ruling(const Draft& draft,
                                               const contracts::MemberState& adjuster) const;
   Result<void> open_balances(Draft& draft);
-  Result<contracts::Accumulators> open_accumulators(Draft& draft) const;
   static Result<void> add_sums(Draft& draft);
   static void commit_decision(Draft& draft);
   Result<void> seal_escrow(Draft& draft) const;
@@ -276,7 +262,7 @@ class ClaimAdjudicator {
                                 std::vector<ledger::Cosignature> cosignatures);
   void end_attempt(const StepId& step, const Result<void>& result);
 
-  // years/grant_decisions.cpp
+  // grant_decisions.cpp
   Result<PolicyId> lock_key(const PolicyId& policy) const;
   Result<std::shared_ptr<const YearView>> whole_year(const PolicyId& policy) const;
   bool gives_way(const ClaimId& id, const YearView& year);
@@ -297,7 +283,6 @@ class ClaimAdjudicator {
   // settlement_decisions.cpp
   Result<void> open_standing(Draft& draft) const;
   void add_terms(Draft& draft);
-  Result<std::uint64_t> returnable(const claims::ClaimRows& rows) const;
   Result<void> open_settlement(Draft& draft);
   void add_earlier_payers(Draft& draft, const std::vector<InvoiceTag>& tags) const;
   Result<void> add_history(Draft& draft) const;
@@ -310,11 +295,7 @@ class ClaimAdjudicator {
                                         const std::string& reference,
                                         const contracts::MemberState& adjuster,
                                         std::uint16_t cancelled = 0);
-  Result<bool> pays_more(const claims::ClaimOfStay& claim) const;
-  Result<bool> needs_replacement(const claims::ClaimRows& rows);
-  static Hash grounds_of_payout(const Services& services, const claims::ClaimRows& rows);
   void keep_checked(const ClaimId& id, const Hash& grounds) const;
-  friend bool may_pay_otherwise(const Services&, const claims::ClaimRows&);
 
   // review_decisions.cpp
   Result<Comparison> compare_bill(const CaseFile& file, bool for_program);

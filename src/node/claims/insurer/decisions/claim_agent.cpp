@@ -81,8 +81,7 @@ std::optional<ClaimAgent::ClaimSnapshot> ClaimAgent::update(const ClaimId& id) c
   ClaimSnapshot out{*std::move(rows), {}, {}};
   out.facts = facts_of(out.rows);
   out.steps = claims::next_steps(out.rows, out.facts, services_.clock());
-  const bool knows_year = parts_.index.is_complete() || !out.rows.rules.replays_years;
-  if (knows_year && waits_for_money(services_, out.rows)) {
+  if (parts_.index.is_complete() && waits_for_money(services_, out.rows)) {
     out.steps.push_back({.kind = claims::StepKind::ask_reporter, .number = claims::kAskForTerms});
   }
   parts_.index.update(out.rows, out.steps);
@@ -97,9 +96,7 @@ void ClaimAgent::advance(const ClaimSnapshot& snapshot) {
 }
 
 void ClaimAgent::on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf) {
-  if (services_.rules().replays_years) {
-    for (const PolicyId& one : changed_policies(services_.self, event, leaf)) covers_.enqueue(one);
-  }
+  for (const PolicyId& one : changed_policies(services_.self, event, leaf)) covers_.enqueue(one);
   if (const auto voided = contracts::event_as<contracts::DecisionVoided>(event)) {
     parts_.adjudication.on_voided(*voided);
   }
@@ -114,14 +111,9 @@ void ClaimAgent::on_event(const ledger::Event& event, const ledger::OperationLea
     if (claim.insurer() == services_.self) parts_.adjudication.screening().on_claim(claim);
     advance(*snapshot);
     for (const ClaimId& other : snapshot->rows.other_claims) parts_.work.enqueue(other);
-    const auto decided = contracts::event_as<contracts::ClaimDecided>(event);
-    if (snapshot->rows.rules.replays_years) {
-      const bool changes_year = decided || contracts::event_as<contracts::DecisionVoided>(event);
-      if (changes_year && claim.insurer() == services_.self) advance_year(claim.policy);
-    } else if (decided && decided->insurer == services_.self && decided->settled &&
-               decided->settled->replaces != 0) {
-      enqueue_claims_of(claim.policy);
-    }
+    const bool changes_year = contracts::event_as<contracts::ClaimDecided>(event) ||
+                              contracts::event_as<contracts::DecisionVoided>(event);
+    if (changes_year && claim.insurer() == services_.self) advance_year(claim.policy);
   }
 }
 
@@ -145,7 +137,6 @@ Next ClaimAgent::follow_cover(const PolicyId& policy) {
   return Next::done();
 }
 
-/// A payout that was replaced may have released a part of a limit for the policy's other claims.
 void ClaimAgent::enqueue_claims_of(const PolicyId& policy) {
   const auto rows = services_.store.scan_of(kClaimsOfPolicies, policy);
   if (!rows) return spdlog::error("local/ {}: {}", kClaimsOfPolicies.name, rows.error().context);
@@ -172,13 +163,12 @@ Next ClaimAgent::scan_next_page() {
   }
   if (page.size() < kRoundPage) {
     // No policy year is read before the index is complete.
-    if (!parts_.index.is_complete() && services_.rules().replays_years) {
+    if (!parts_.index.is_complete()) {
       parts_.index.complete();
       round_ = keys::claims();
       return Next::within(0);
     }
     round_.reset();
-    parts_.index.complete();
     return Next::done();
   }
   round_ = page.back().key;

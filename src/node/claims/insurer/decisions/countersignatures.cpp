@@ -43,21 +43,11 @@ TimeMs Countersignatures::now() const {
   return std::max(services_.clock(), newest ? newest->timestamp : TimeMs{});
 }
 
-/// When the hospital was asked about the next decision; nullopt if it was not asked.
-std::optional<TimeMs> Countersignatures::asked_at(const ClaimId& id,
-                                                  const ClaimState& claim) const {
-  if (!services_.rules().asks_on_chain) return pending_.asked(id, claim.next_decision);
-  return claims::question_time(services_.state(), id, claim.next_decision);
-}
-
-Countersignatures::Silence Countersignatures::silence_from(TimeMs asked,
-                                                           const ClaimState& claim) const {
+Countersignatures::Silence Countersignatures::silence_from(TimeMs asked) const {
   const auto span = [&](ParameterId id) {
     return contracts::parameter(services_.members().epoch(), id);
   };
   const std::uint64_t first = span(ParameterId::countersign_silence_ms) + kBlockTimeMarginMs;
-  if (!services_.rules().asks_on_chain)
-    return {std::nullopt, std::max(asked, claim.opened_at) + first};
   return {asked + first, asked + first + span(ParameterId::regulator_silence_ms)};
 }
 
@@ -65,22 +55,25 @@ Countersignatures::Silence Countersignatures::silence_from(TimeMs asked,
 /// question; nullopt if there was none.
 std::optional<TimeMs> Countersignatures::ask_on_chain(const ClaimId& id, const ClaimState& claim,
                                                       const Commitment& decision) {
-  if (const auto asked = asked_at(id, claim)) return asked;
-  if (services_.rules().asks_on_chain) {
-    // The step ask_reporter posts it.
-    services_.store.put(kUnanswered, decision_id(id, claim.next_decision), decision);
-  } else {
-    pending_.keep_question(id, claim.next_decision, services_.clock());
-  }
+  if (const auto asked = claims::question_time(services_.state(), id, claim.next_decision))
+    return asked;
+  // The step ask_reporter posts it.
+  services_.store.put(kUnanswered, decision_id(id, claim.next_decision), decision);
   return std::nullopt;
+}
+
+void Countersignatures::forget_question(const ClaimId& id, std::uint16_t number) const {
+  const Hash decision = decision_id(id, number);
+  if (services_.store.has(kUnanswered, decision)) services_.store.erase(kUnanswered, decision);
 }
 
 std::optional<TimeMs> Countersignatures::next_step_at(const ClaimId& id) const {
   const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim) return std::nullopt;
   // A question that was just sent is not in the state yet; count from now.
-  const Silence silence = silence_from(asked_at(id, *claim).value_or(now()), *claim);
-  if (silence.regulator_from && now() < *silence.regulator_from) return silence.regulator_from;
+  const auto asked = claims::question_time(services_.state(), id, claim->next_decision);
+  const Silence silence = silence_from(asked.value_or(now()));
+  if (now() < silence.regulator_from) return silence.regulator_from;
   return now() < silence.alone_from ? std::optional(silence.alone_from) : std::nullopt;
 }
 
@@ -91,7 +84,6 @@ Result<CountersignRequest> Countersignatures::message_to(const InstitutionId& wh
     return fail(Errc::timed_out, "it cannot countersign its own decision");
   if (!services_.readiness.since(whom)) return fail(Errc::timed_out, "its node is away");
   CountersignBody body{{}, decision.file.content, decision.file.payouts, decision.escrow};
-  // Programs that know only earlier protocol versions cannot read these.
   const auto& own = decision.file.settlement;
   if (own && (own->kept != BalanceOpening{} || own->benefit != BalanceOpening{})) {
     body.others = {own->kept, own->benefit};
@@ -210,10 +202,10 @@ Result<std::optional<ledger::Cosignature>> Countersignatures::conclude(
                  "; this goes on by itself");
   const std::optional<TimeMs> asked = ask_on_chain(id, *claim, content.decision);
   if (!asked) return waits;
-  const Silence silence = silence_from(*asked, *claim);
+  const Silence silence = silence_from(*asked);
   const bool pays_person =
       !content.settlement || content.settlement->payee == contracts::PayeeKind::person;
-  if (pays_person && silence.regulator_from && *silence.regulator_from <= now()) {
+  if (pays_person && silence.regulator_from <= now()) {
     if (const auto regulator = escrow_institution_of(services_.members())) {
       const auto replaced = usable(*regulator, decision, ask_one(*regulator, decision, height));
       if (replaced) return std::optional(*replaced);
@@ -228,9 +220,8 @@ Result<std::optional<ledger::Cosignature>> Countersignatures::conclude(
 }
 
 bool Countersignatures::is_silence_over(const ClaimId& id, const ClaimState& claim) const {
-  const auto asked = asked_at(id, claim);
-  const auto end = asked ? silence_from(*asked, claim).regulator_from : std::nullopt;
-  return end && *end <= now();
+  const auto asked = claims::question_time(services_.state(), id, claim.next_decision);
+  return asked && silence_from(*asked).regulator_from <= now();
 }
 
 Result<claims::PayoutTerms> Countersignatures::ask_terms(const ClaimId& id, const ClaimState& claim,
@@ -243,8 +234,7 @@ Result<claims::PayoutTerms> Countersignatures::ask_terms(const ClaimId& id, cons
 Result<std::optional<claims::PayoutTerms>> Countersignatures::ask_balances_of(
     const InstitutionId& whom, const ClaimId& id, Height height) {
   // The caller may hold the lock of a policy year, for which other hospitals' bills wait.
-  if (services_.rules().replays_years && !services_.readiness.since(whom))
-    return fail(Errc::timed_out, "its node is away");
+  if (!services_.readiness.since(whom)) return fail(Errc::timed_out, "its node is away");
   const auto reply = services_.peers.call(kBalanceCall, whom, {{}, {}, height, id});
   if (!reply) return reply.error();
   if (reply->sealed.empty()) return refusal_from_text(Errc::not_authorized, reply->reason);
@@ -276,9 +266,7 @@ bool Countersignatures::has_balances(const ClaimId& id, const ClaimState& claim)
   const auto is_opened = [&](const InvoiceTag& tag) {
     const auto invoice = contracts::find_invoice(state, tag, claim.reporter);
     if (!invoice) return false;
-    const auto balance = services_.rules().reopens_later_payers
-                             ? claims::balance_before(state, {id, claim}, tag)
-                             : invoice->balance;
+    const auto balance = claims::balance_before(state, {id, claim}, tag);
     return balance && (balance == invoice->reported || services_.openings.sum(*balance));
   };
   const auto is_known = [&](const claims::ClaimOfStay& payer) {
@@ -296,9 +284,7 @@ Result<void> Countersignatures::ask_balances(const ClaimId& id, const ClaimState
   if (answer && has_balances(id, claim)) return ok();
   if (answer) answer = fail(Errc::busy, "what it opened is not current");
   // A regulator's node has them from its own countersignature, or from the escrow.
-  const auto regulator = services_.rules().regulator_countersigns
-                             ? escrow_institution_of(services_.members())
-                             : std::nullopt;
+  const auto regulator = escrow_institution_of(services_.members());
   if (regulator && ask_balances_of(*regulator, id, height)) return ok();
   return rewrap(answer.error(), answer.error().code,
                 "the reporter has not opened its balances: " + answer.error().context);
@@ -310,8 +296,7 @@ Result<void> Countersignatures::send_openings(const ClaimId& id, std::uint16_t n
   if (!claim || !decision) return ok();
   TRY(const KeptDecision kept, services_.openings.find(decision->decision));
   const Height height = services_.chain.certified_height();
-  const bool is_open = decision->countersigning == Countersigning::uncountersigned;
-  if (is_open && services_.rules().regulator_countersigns) {
+  if (decision->countersigning == Countersigning::uncountersigned) {
     // Ask the regulator first: its late signature lets other insurers continue.
     if (const auto regulator = escrow_institution_of(services_.members())) {
       (void)ask_one(*regulator, kept, height);

@@ -3,14 +3,12 @@
 /// may decide alone (docs/spec/contracts.md, claims.decide and claims.ask). Also requests balances
 /// that other insurers' decisions changed, and sends openings to those who sign later.
 ///
-/// The time for an answer begins with the question. Under protocol version 1 the chain does not
-/// record questions, so this node stores their time (pending_decisions.h).
+/// The time for an answer begins with the question on the chain.
 #pragma once
 
 #include <optional>
 
 #include "node/claims/common/claim_messages.h"
-#include "node/claims/insurer/decisions/pending_decisions.h"
 #include "node/runtime/base/services.h"
 
 namespace baolian::node {
@@ -20,9 +18,8 @@ inline constexpr Errc kNotSignedYet = Errc::connect_failed;
 
 class Countersignatures {
  public:
-  /// All arguments outlive this object.
-  Countersignatures(const Services& services, PendingDecisions& pending)
-      : services_(services), pending_(pending) {}
+  /// `services` outlives this object.
+  explicit Countersignatures(const Services& services) : services_(services) {}
 
   /// Requests a signature for a decision that is to be countersigned. Blocks for some seconds;
   /// sends nothing to a node that cannot answer. Requires: the openings of the decision are stored.
@@ -56,6 +53,9 @@ class Countersignatures {
     return usable(reporter, decision, ask_one(reporter, decision, height));
   }
 
+  /// Call once the decision is on the chain.
+  void forget_question(const ClaimId& id, std::uint16_t number) const;
+
   /// Whether the hospital was asked about the next decision, and its time has passed.
   bool is_silence_over(const ClaimId& id, const contracts::ClaimState& claim) const;
 
@@ -73,16 +73,15 @@ class Countersignatures {
                                      const Result<ledger::Cosignature>& answer) const;
   /// Times from which on the hospital's signature can be replaced.
   struct Silence {
-    std::optional<TimeMs> regulator_from;  ///< a regulator may sign; nullopt: never
+    TimeMs regulator_from;  ///< a regulator may sign
     TimeMs alone_from;
   };
-  std::optional<TimeMs> asked_at(const ClaimId& id, const contracts::ClaimState& claim) const;
-  Silence silence_from(TimeMs asked, const contracts::ClaimState& claim) const;
+  Silence silence_from(TimeMs asked) const;
   std::optional<TimeMs> ask_on_chain(const ClaimId& id, const contracts::ClaimState& claim,
                                      const Commitment& decision);
   Result<ledger::Cosignature> ask_one(const InstitutionId& whom, const KeptDecision& decision,
                                       Height height);
-  /// Only a hospital on a chain of protocol version 3 sends terms.
+  /// A regulator sends no terms.
   Result<std::optional<claims::PayoutTerms>> ask_balances_of(const InstitutionId& whom,
                                                              const ClaimId& id, Height height);
   Result<CountersignRequest> message_to(const InstitutionId& whom, const KeptDecision& decision,
@@ -90,7 +89,6 @@ class Countersignatures {
   TimeMs now() const;
 
   const Services& services_;
-  PendingDecisions& pending_;
 };
 
 }  // namespace baolian::node

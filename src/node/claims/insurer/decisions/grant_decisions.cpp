@@ -1,5 +1,5 @@
-/// ClaimAdjudicator under Rules::replays_years: what engine 5 needs of the policy year, and the
-/// decisions that follow when the year changes (docs/spec/payouts.md).
+/// ClaimAdjudicator: what the engine needs of the policy year, and the decisions that follow when
+/// the year changes (docs/spec/payouts.md).
 #include <algorithm>
 #include <tuple>
 
@@ -69,7 +69,6 @@ bool changes_nothing(const DecisionFile& standing, const CaseFile& file,
 
 /// The person's first policy of the product. It stays the same when years are joined.
 Result<PolicyId> ClaimAdjudicator::lock_key(const PolicyId& policy) const {
-  if (!services_.rules().replays_years) return policy;
   TRY(const claims::CoverPeriods periods, cover_periods_of(services_, policy));
   return periods.front().id;
 }
@@ -80,18 +79,12 @@ Result<std::shared_ptr<const YearView>> ClaimAdjudicator::whole_year(const Polic
 }
 
 bool ClaimAdjudicator::may_decide_again(const claims::ClaimRows& rows) const {
-  if (!rows.rules.replays_years) return may_pay_otherwise(services_, rows);
   if (!index_.is_complete()) return false;  // ClaimAgent then looks at all claims again
   const auto owed = grants_.owed(rows);
   return !owed || owed->cause.has_value();  // the attempt reports the error
 }
 
 Result<std::vector<ClaimId>> ClaimAdjudicator::recompute_year(const PolicyId& policy) {
-  if (!services_.rules().replays_years) {
-    return fail(Errc::bad_argument,
-                "a policy year can be computed again from protocol version 4 on; this chain has an "
-                "earlier one");
-  }
   const auto state = contracts::find_policy(services_.state(), policy);
   if (!state || state->insurer() != services_.self)
     return fail(Errc::not_found, "this insurer has no such policy");
@@ -184,7 +177,7 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::decide_again(const claims::Cla
 Result<ClaimAdjudicator::Stage> ClaimAdjudicator::pass_unread(const ClaimId& id) {
   Draft drafted;
   TRY(drafted.file, case_without_bill(services_, contents_, id));
-  drafted.decision.engine = drafted.file.engine;
+  drafted.decision.engine = contracts::kEngineVersionMax;
   TRY(complete(drafted));
   TRY(post_applied(drafted.content, {}));
   return Stage::settled;
@@ -239,7 +232,7 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft_money(const ClaimId& id)
   };
   if (std::ranges::any_of(out.before.invoices, is_doubled)) {
     // Validators take a decision on such an invoice only from a person.
-    out.decision.engine = out.file.engine;
+    out.decision.engine = contracts::kEngineVersionMax;
     out.decision.reasons = {{contracts::ReasonCode::invoice_doubled, 0}};
   } else {
     out.decision = contracts::decide_money(out.file.settlement);
@@ -311,7 +304,6 @@ Result<Accumulators> ClaimAdjudicator::open_year(Draft& draft) const {
   if (draft.standing && std::ranges::any_of(holds, &YearHold::awaits_booking) &&
       !(file.terms && file.terms->is_wrong_person))
     file.settlement.available = 0;
-  draft.before.policy = id;
   draft.before.total = {draft.standing ? before : total, *paid};
   const auto& policy = std::ranges::find(year->periods, id, &claims::CoverPeriod::id)->policy;
   file.enrolled_at = claims::first_enrolment(year->periods, policy,
@@ -350,7 +342,6 @@ Result<Accumulators> ClaimAdjudicator::open_year(Draft& draft) const {
 /// Returns: Errc::request_conflict if the year is not the one that the decision was computed on.
 Result<void> ClaimAdjudicator::check_year(const PolicyId& policy, const KeptDecision& decision,
                                           Height computed) const {
-  if (!services_.rules().replays_years) return ok();
   TRY(const auto year, whole_year(policy));
   const auto& own = decision.file.settlement;
   if (own && !has_year_changed(services_, *year, policy, *own, computed)) return ok();

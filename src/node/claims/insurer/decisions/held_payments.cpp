@@ -99,7 +99,7 @@ Result<bool> is_year_overpaid(const Services& services, const claims::ClaimRows&
                               const PaymentOrder& order) {
   const ledger::StateReader& state = services.state();
   const auto ordered = contracts::find_decision(state, rows.id, order.number);
-  if (!rows.rules.replays_years || !ordered) return false;
+  if (!ordered) return false;
   TRY(const auto policies, policies_of_year(services, rows.claim.policy));
   for (const PolicyId& policy : policies) {
     TRY(const auto indexed, services.store.keys_of(kClaimsOfPolicies, {policy}));
@@ -134,7 +134,6 @@ Result<OrderCheck> check_payee(const Services& services, const claims::ClaimRows
 OrderCheck check_order(const Services& services, const PaymentOrder& order) {
   if (!is_open_order(order)) return {};
   if (are_payouts_paused(services.store)) return {Hold::paused};
-  if (!services.rules().has_settlement) return {};
   const auto rows = claims::read_claim(services.state(), services.epoch(), order.claim);
   if (!rows) return {};
   if (const Hold hold = hold_for_bill(services, *rows, order); hold != Hold::none) return {hold};

@@ -104,8 +104,6 @@ Result<void> fetch_as_reporter(const Services& services, const claims::ClaimOfSt
                                std::uint16_t number) {
   TRY(const auto answer, ask_for_openings(services, claim.id, number));
   TRY(DecisionFile sent, decode_decision_file(answer.second.view()));
-  // The insurer wrote the file, and must not choose the rules by which it counts.
-  if (sent.settlement && !services.rules().replays_years) sent.settlement->facts.grant.reset();
   const Hash escrow = escrow_hash(answer.first.escrow);
   TRY(const contracts::ClaimsDecide content,
       confirmed_content(services, claim.id, number, sent, escrow));

@@ -2,7 +2,6 @@
 
 #include "core/clock.h"
 #include "crypto/hash.h"
-#include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -112,20 +111,6 @@ void PendingDecisions::forget(const Hash& name) {
   changes.erase(kFirstSignatures, name);
   store_.commit(std::move(changes));
   if (const auto entry = proposals_.extract(name)) signed_.erase({entry.mapped().claim, name});
-}
-
-void PendingDecisions::keep_question(const ClaimId& claim, std::uint16_t number, TimeMs asked_at) {
-  store_.put(kAskedReporters, decision_id(claim, number), asked_at);
-}
-
-std::optional<TimeMs> PendingDecisions::asked(const ClaimId& claim, std::uint16_t number) const {
-  return or_throw(store_.get(kAskedReporters, decision_id(claim, number)));
-}
-
-void PendingDecisions::forget_question(const ClaimId& claim, std::uint16_t number) {
-  const Hash decision = decision_id(claim, number);
-  if (store_.has(kAskedReporters, decision)) store_.erase(kAskedReporters, decision);
-  if (store_.has(kUnanswered, decision)) store_.erase(kUnanswered, decision);
 }
 
 }  // namespace baolian::node

@@ -1,6 +1,5 @@
-/// Decisions of an insurer that are not on the chain yet: those signed by its staff, and the times
-/// at which hospitals were asked to countersign. If they were lost in a restart, persons would have
-/// to sign again, and hospitals would get more time to answer.
+/// Decisions that the staff of an insurer has signed, and that are not on the chain yet. If they
+/// were lost in a restart, persons would have to sign again.
 ///
 /// Threads: safe for concurrent use.
 #pragma once
@@ -65,11 +64,6 @@ class PendingDecisions {
   /// The claim's proposals that have at least one signature, by name.
   std::map<Hash, SignedProposal> signed_for(const ClaimId& claim) const;
   void forget(const Hash& name);
-
-  /// Stores when the hospital was asked about a decision. Durable when this returns.
-  void keep_question(const ClaimId& claim, std::uint16_t number, TimeMs asked_at);
-  std::optional<TimeMs> asked(const ClaimId& claim, std::uint16_t number) const;
-  void forget_question(const ClaimId& claim, std::uint16_t number);
 
  private:
   struct Entry {

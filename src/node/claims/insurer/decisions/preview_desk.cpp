@@ -8,10 +8,8 @@
 #include "contracts/parameters.h"
 #include "contracts/policies/policies.h"
 #include "node/claims/hospital/discharges/claim_filer.h"
-#include "node/claims/insurer/decisions/claim_adjudicator.h"
 #include "node/claims/years/held_years.h"
 #include "node/runtime/base/attested_consents.h"
-#include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -50,23 +48,6 @@ bool allows_preview(const Services& services, const PolicyId& id,
   return out;
 }
 
-/// The decision that the previewed bill would replace. Before protocol version 3 there is none.
-Result<std::optional<contracts::Decision>> replaced_decision(const Services& services,
-                                                             const InstitutionId& hospital,
-                                                             const PreviewQuestion& question) {
-  const ledger::StateReader& state = services.state();
-  for (const auto& [id, claim] : claims::claims_of_stay(state, question.corrects)) {
-    const auto payout = contracts::find_payout(state, id);
-    if (claim.policy != question.policy || claim.reporter != hospital || !payout) continue;
-    const auto decided = contracts::find_decision(state, id, payout->number);
-    if (!decided) continue;
-    TRY(const KeptDecision kept, services.openings.find(decided->decision));
-    TRY(contracts::Decision decision, decode<contracts::Decision>(kept.file.decision));
-    return std::optional(std::move(decision));
-  }
-  return std::optional<contracts::Decision>();
-}
-
 /// Puts the bill into the replay of its year. A new bill counts as the last one of its day.
 Result<PreviewAnswer> preview_grant(const Services& services, const PublicContents& contents,
                                     const contracts::Product& terms, const InstitutionId& hospital,
@@ -88,7 +69,7 @@ Result<PreviewAnswer> preview_grant(const Services& services, const PublicConten
   bill.stay_expenses = question.stay_expenses;
   contracts::PolicyYear& year = opened->year;
   TRY(const auto sums, contracts::sums_before_bill(year, bill.claim, bill.order));
-  TRY(bill.decision, contracts::pay_expenses(terms, contracts::engine_for(services.rules()), sums,
+  TRY(bill.decision, contracts::pay_expenses(terms, contracts::kEngineVersionMax, sums,
                                              bill.invoices, question.expenses, bill.stay_expenses));
   const auto& above = terms.additions.person_above;
   if (above && bill.decision.granted() > std::max(*above, before.granted()))
@@ -150,23 +131,8 @@ Result<PreviewAnswer> PreviewDesk::answer(const InstitutionId& hospital,
   if (std::ranges::any_of(question.invoices, is_huge)) {
     return fail(Errc::bad_argument, "an invoice is beyond what the program computes");
   }
-  if (services_.rules().replays_years) {
-    return preview_grant(services_, contents_, product.for_class(policy->premium_class), hospital,
-                         question);
-  }
-  auto sums = open_year_sums(services_, question.policy, product);
-  const auto replaced = replaced_decision(services_, hospital, question);
-  if (!sums || !replaced) return fail(Errc::busy, "the sums of the policy year cannot be read");
-  if (*replaced) *sums = contracts::without(*sums, **replaced);
-  TRY(const contracts::Decision paid,
-      contracts::pay_expenses(product.for_class(policy->premium_class),
-                              contracts::engine_for(services_.rules()), *sums, question.invoices,
-                              question.expenses));
-  const auto& above = product.additions.person_above;
-  if (above && paid.payable > *above && (!*replaced || paid.payable > (*replaced)->payable)) {
-    return PreviewAnswer{{}, true, {}};
-  }
-  return PreviewAnswer{{}, false, paid.invoice_payouts, paid.benefit()};
+  return preview_grant(services_, contents_, product.for_class(policy->premium_class), hospital,
+                       question);
 }
 
 }  // namespace baolian::node

@@ -35,20 +35,11 @@ using contracts::Outcome;
 constexpr std::string_view kChanged =
     " has changed since the decision was signed; review the claim again";
 
-/// Refuses rulings that protocol version 1 cannot represent, before the bill is opened.
-Result<void> check_expressible(const Services& services, const contracts::ClaimState& claim,
-                               const contracts::Ruling& ruling) {
-  const bool asks_paper = ruling.verdict == contracts::ReviewDecision::ask_paper;
-  if (asks_paper && claim.reviews > 0) {
-    return fail(Errc::bad_argument,
-                "a review that the person requested ends with accept or decline; ask for the paper "
-                "by letter or telephone");
-  }
-  const bool is_new = asks_paper || ruling.entries != contracts::RulingEntries{};
-  if (!is_new || services.rules().has_second_formats) return ok();
+Result<void> check_may_ask_paper(const contracts::ClaimState& claim) {
+  if (claim.reviews == 0) return ok();
   return fail(Errc::bad_argument,
-              "the rules of this chain (protocol version 1) know only accept and decline, without "
-              "classes, expenses, refused items or a question for a paper");
+              "a review that the person requested ends with accept or decline; ask for the paper "
+              "by letter or telephone");
 }
 
 /// A proposal as its adjusters see it.
@@ -124,7 +115,7 @@ Result<void> check_undecided(const Services& services, const ClaimId& id,
   return ok();
 }
 
-/// Checks that claim, cover, balances, total and accumulators are those of the decision.
+/// Checks that claim, cover, balances and total are those of the decision.
 Result<void> check_current(const Services& services, const contracts::ClaimState& claim,
                            const ClaimsDecide& content) {
   if (claim.phase != ClaimPhase::in_review || claim.next_decision != content.number) {
@@ -136,16 +127,11 @@ Result<void> check_current(const Services& services, const contracts::ClaimState
     return fail(Errc::request_conflict, std::move(what) + std::string(kChanged));
   };
   if (claim.payload.version != content.payload_version) return changed("the bill");
-  if (services.rules().replays_years && content.engine < 5) return changed("the protocol version");
+  if (content.engine < 5) return changed("the protocol version");
   if (has_lost_days(services, claim, content)) return changed("the last day of cover");
   if (!claims::builds_on_stay(state, claim, content)) return changed("what remains of an invoice");
   if (claims::total_before(state, {content.claim, claim}) != content.total_before) {
     return changed("the total of the policy");
-  }
-  for (const auto& line : content.accumulators) {
-    if (!claims::is_unchanged(state, claim.policy, line)) {
-      return changed("a sum of the policy year");
-    }
   }
   return ok();
 }
@@ -154,7 +140,7 @@ Result<void> check_current(const Services& services, const contracts::ClaimState
 /// adjusters must have seen them all.
 Result<void> check_no_new_death(const Services& services, const ClaimId& id, Height proposed) {
   // The node may have lost a hospital's warning. It has them again when the pause ends.
-  if (services.rules().replays_years && are_payouts_paused(services.store))
+  if (are_payouts_paused(services.store))
     return refuse(Errc::busy, NodeReason::payouts_paused, kPayoutsPaused);
   TRY(const auto sign, newest_sign_of_death(services, id, UINT32_MAX));
   TRY(const TimeMs corrected, death_corrected_at(services, id));
@@ -256,7 +242,7 @@ Result<bool> ClaimAdjudicator::has_bill_doubt(const Draft& draft,
     // No adjuster has seen a bill that had no cover or no expense then.
     const contracts::Decision& then = *draft.file.settlement.standing;
     const bool has_counted = then.granted() > 0 || then.before != then.after;
-    if (draft.file.engine < 5 || has_counted || draft.standing->ruling) return false;
+    if (has_counted || draft.standing->ruling) return false;
   }
   TRY(const Comparison comparison, compare_bill(draft.file, /*for_program=*/true));
   const contracts::Decision& decision = draft.decision;
@@ -309,9 +295,7 @@ Result<CaseLook> ClaimAdjudicator::look_at(const ClaimId& id,
   }
   out.comparison = *std::move(comparison);
   if (check_undecided(services_, id, claim)) out.verdicts.push_back(ReviewDecision::accept);
-  if (check_expressible(services_, claim, {ReviewDecision::ask_paper, ""})) {
-    out.verdicts.push_back(ReviewDecision::ask_paper);
-  }
+  if (check_may_ask_paper(claim)) out.verdicts.push_back(ReviewDecision::ask_paper);
   if (check_declinable(out.file)) out.verdicts.push_back(ReviewDecision::decline);
   return out;
 }
@@ -347,7 +331,7 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
                 "it over with 'baolian claim to-person'");
   }
   TRY(check_decider(services_, *claim, adjuster.member.signing_key));
-  TRY(check_expressible(services_, *claim, ruling));
+  if (ruling.verdict == contracts::ReviewDecision::ask_paper) TRY(check_may_ask_paper(*claim));
   if (ruling.verdict == contracts::ReviewDecision::accept) {
     TRY(check_undecided(services_, id, *claim));
   }
@@ -535,7 +519,7 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
   TRY(const ClaimsDecide form,
       decode<ClaimsDecide>(signature ? proposal.content : proposal.content_alone));
   TRY(OperationOutcome outcome, post_applied(form, std::move(cosignatures)));
-  pending_.forget_question(content.claim, content.number);
+  signatures_.forget_question(content.claim, content.number);
   return outcome;
 }
 

@@ -1,10 +1,9 @@
-/// ClaimAdjudicator since protocol version 3: the order of payers, decisions that replace,
-/// and the payee (docs/spec/payouts.md).
+/// ClaimAdjudicator: the order of payers, decisions that replace, and the payee
+/// (docs/spec/payouts.md).
 #include <algorithm>
 #include <set>
 
 #include "claims/diagnosis_choice.h"
-#include "claims/kept_parts.h"
 #include "claims/stay_money.h"
 #include "contracts/adjudication/rules.h"
 #include "contracts/adjudication/terms.h"
@@ -83,12 +82,6 @@ std::uint64_t returned_by_hospital(const Services& services, const CaseFile& fil
   return static_cast<std::uint64_t>(std::max<std::int64_t>(out, 0));
 }
 
-std::uint32_t revision_of(const Services& services, const PolicyId& policy) {
-  const auto total = ledger::read_as<contracts::PolicyTotal>(services.state(),
-                                                             contracts::keys::policy_total(policy));
-  return total ? total->revision : 0;
-}
-
 /// Pharmacies spell a hospital's name in many ways, so only the number counts.
 Hash prescription_of(const contracts::ClaimPayload& bill) {
   const auto& filled = bill.details.prescription;
@@ -147,88 +140,6 @@ Result<std::optional<HistoryRuling>> find_history_ruling(const Services& service
   return std::optional<HistoryRuling>();
 }
 
-/// A claim's payout, with what is needed to compute it again from other sums of the year.
-struct StandingPayout {
-  contracts::Product product;  ///< for the policy's class
-  contracts::Decision decision;
-  std::vector<contracts::InvoiceBalance> invoices;
-
-  Result<contracts::Decision> with_sums(const contracts::Accumulators& sums) const {
-    return contracts::pay_expenses(product, decision.engine, contracts::without(sums, decision),
-                                   invoices, contracts::expense_lines(decision));
-  }
-};
-
-/// nullopt: the newest bill has no payout.
-Result<std::optional<StandingPayout>> standing_payout(const Services& services,
-                                                      const PublicContents& contents,
-                                                      const claims::ClaimOfStay& claim) {
-  const auto payout = claims::current_payout(services.state(), claim);
-  const auto state =
-      contracts::find_product(services.state(), claim.claim.product, claim.claim.product_version);
-  const auto policy = contracts::find_policy(services.state(), claim.claim.policy);
-  if (!payout || !state || !policy) return std::optional<StandingPayout>();
-  TRY(const DecisionFile file, standing_file(services, claim.id, *payout));
-  TRY(const auto decision, decode<contracts::Decision>(file.decision));
-  TRY(const contracts::Product product, contents.product(state->content));
-  return std::optional<StandingPayout>(
-      StandingPayout{product.for_class(policy->premium_class), decision, file.standings});
-}
-
-/// The sums of the year if the person returned this amount.
-contracts::Accumulators without_kept_amount(contracts::Accumulators sums,
-                                            const contracts::Product& product,
-                                            const contracts::KeptAmount& kept) {
-  const auto lower = [&](std::uint16_t id) {
-    if (sums.has(id)) sums.set(id, sums.value(id) - std::min(sums.value(id), kept.amount));
-  };
-  sums.total_paid -= std::min(sums.total_paid, kept.amount);
-  lower(contracts::liability_accumulator(kept.liability));
-  if (const contracts::Liability* const liability = product.find_liability(kept.liability)) {
-    lower(contracts::granted_accumulator(liability->group));
-  }
-  return sums;
-}
-
-/// How much more these claims would pay in all if the year had these sums.
-Result<std::uint64_t> rise_of_payouts(const std::vector<StandingPayout>& payouts,
-                                      contracts::Accumulators sums) {
-  std::uint64_t out = 0;
-  for (const StandingPayout& standing : payouts) {
-    TRY(const contracts::Decision now, standing.with_sums(sums));
-    if (now.payable <= standing.decision.payable) continue;
-    out += now.payable - standing.decision.payable;
-    sums.total_paid = now.after.total_paid;
-    for (const auto& value : now.after.values) sums.set(value.id, value.amount);
-  }
-  return out;
-}
-
-/// For each kept amount of the claim's decision, what other claims would pay if it were returned.
-Result<std::vector<contracts::KeptAmount>> amounts_taken_over(const Services& services,
-                                                              const PublicContents& contents,
-                                                              const claims::ClaimOfStay& own,
-                                                              const contracts::Product& product,
-                                                              const contracts::Decision& decision) {
-  std::vector<contracts::KeptAmount> out;
-  if (decision.kept() == 0) return out;
-  std::vector<StandingPayout> others;
-  for (const auto& other : other_claims_of_policy(services, own.id, own.claim.policy)) {
-    TRY(const auto standing, standing_payout(services, contents, other));
-    if (standing) others.push_back(*standing);
-  }
-  TRY(contracts::Accumulators sums, open_year_sums(services, own.claim.policy, product));
-  // A rise that is only waiting for its decision does not come from the kept part.
-  TRY(std::uint64_t counted, rise_of_payouts(others, sums));
-  for (const contracts::KeptAmount& one : decision.replacement->kept) {
-    sums = without_kept_amount(std::move(sums), product, one);
-    TRY(const std::uint64_t rise, rise_of_payouts(others, sums));
-    out.push_back({one.liability, std::min(one.amount, rise - std::min(rise, counted))});
-    counted += out.back().amount;
-  }
-  return out;
-}
-
 /// Without the payer's product and lists, its payout counts against all items.
 contracts::EarlierPayer payer_of(const Services& services, const PublicContents& contents,
                                  const contracts::ClaimState& claim, const CaseFile& file) {
@@ -250,25 +161,6 @@ contracts::EarlierPayer payer_of(const Services& services, const PublicContents&
 
 }  // namespace
 
-Hash ClaimAdjudicator::grounds_of_payout(const Services& services, const claims::ClaimRows& rows) {
-  const auto stay = contracts::find_encounter(services.state(), rows.claim.encounter);
-  return crypto::hash_in_domain(
-      "payout", {encode(revision_of(services, rows.claim.policy)),
-                 encode(stay && kept_of(services, rows) > 0 ? stay->settlement.decisions : 0U)});
-}
-
-bool may_pay_otherwise(const Services& services, const claims::ClaimRows& rows) {
-  if (!rows.rules.keeps_payouts || !rows.payout || !contracts::is_decided(rows.claim.phase) ||
-      !rows.may_program_read)
-    return false;
-  if (rows.payout->revision == revision_of(services, rows.claim.policy) &&
-      kept_of(services, rows) == 0) {
-    return false;
-  }
-  return or_throw(services.store.get(kCheckedPayouts, rows.id)) !=
-         ClaimAdjudicator::grounds_of_payout(services, rows);
-}
-
 std::uint64_t open_kept_money(const Services& services, const claims::ClaimRows& rows) {
   const std::uint64_t kept = kept_of(services, rows);
   return kept > 0 &&
@@ -277,66 +169,10 @@ std::uint64_t open_kept_money(const Services& services, const claims::ClaimRows&
              : 0;
 }
 
-Result<std::uint64_t> kept_money_taken_over(const Services& services,
-                                            const PublicContents& contents, const ClaimId& id) {
-  std::uint64_t out = 0;
-  const auto claim = contracts::find_claim(services.state(), id);
-  if (!claim || !services.rules().keeps_payouts) return out;
-  TRY(const auto own, standing_payout(services, contents, {id, *claim}));
-  if (!own) return out;
-  TRY(const auto amounts,
-      amounts_taken_over(services, contents, {id, *claim}, own->product, own->decision));
-  for (const contracts::KeptAmount& one : amounts) out += one.amount;
-  return out;
-}
-
 void ClaimAdjudicator::keep_checked(const ClaimId& id, const Hash& grounds) const {
   Changes changes;
   changes.put(kCheckedPayouts, id, grounds);
   services_.store.commit_later(std::move(changes));
-}
-
-/// From the expenses of the last decision, so that a bill is opened only if its payout may change.
-Result<bool> ClaimAdjudicator::pays_more(const claims::ClaimOfStay& claim) const {
-  TRY(const auto standing, standing_payout(services_, contents_, claim));
-  if (!standing) return false;
-  const contracts::Product& product = standing->product;
-  TRY(const contracts::Accumulators sums, open_year_sums(services_, claim.claim.policy, product));
-  // A benefit that adjusters decide has no line while it is used up, so only the bill can tell.
-  const auto is_released = [&](const contracts::Liability& one) {
-    const std::uint16_t id = contracts::liability_accumulator(one.id);
-    return one.terms.benefit && one.decider == contracts::Decider::person &&
-           sums.value(id) < standing->decision.before.value(id);
-  };
-  if (std::ranges::any_of(product.liabilities, is_released)) return true;
-  TRY(const contracts::Decision now, standing->with_sums(sums));
-  return now.payable > standing->decision.payable;
-}
-
-/// Returns: Errc::busy while an older claim of the policy comes first.
-Result<bool> ClaimAdjudicator::needs_replacement(const claims::ClaimRows& rows) {
-  bool is_more = false;
-  TRY(const auto checked, services_.store.get(kCheckedPayouts, rows.id));
-  if (checked != claims::with_open_terms(grounds_of_payout(services_, rows))) {
-    TRY(is_more, pays_more({rows.id, rows.claim}));
-  }
-  if (!is_more) {
-    if (kept_of(services_, rows) == 0) return false;
-    TRY(const claims::PayoutTerms terms,
-        signatures_.ask_terms(rows.id, rows.claim, services_.chain.height()));
-    return terms.is_at_counter || terms.available > 0;
-  }
-  for (const auto& other : other_claims_of_policy(services_, rows.id, rows.claim.policy)) {
-    if (std::tie(other.claim.filed_at, other.id) > std::tie(rows.claim.filed_at, rows.id)) continue;
-    const auto older = claims::read_claim(services_.state(), services_.epoch(), other.id);
-    // A silent hospital must not hold up the claims of others.
-    if (!older || !may_pay_otherwise(services_, *older) ||
-        signatures_.is_silence_over(other.id, other.claim))
-      continue;
-    TRY(const bool comes_first, pays_more(other));
-    if (comes_first) return fail(Errc::busy, "an older claim of the policy is decided again first");
-  }
-  return true;
 }
 
 /// Finds the payout that is to be replaced.
@@ -353,11 +189,9 @@ Result<void> ClaimAdjudicator::open_standing(Draft& draft) const {
   }
   if (const auto payout = contracts::find_payout(state, file.id)) {
     TRY(draft.standing, standing_file(services_, file.id, *payout));
-    if (file.engine >= 5 && draft.standing->ruling)
-      TRY(restore_ruling(file.id, payout->number, *draft.standing));
+    if (draft.standing->ruling) TRY(restore_ruling(file.id, payout->number, *draft.standing));
     TRY(file.settlement.standing, decode<contracts::Decision>(draft.standing->decision));
     file.settlement.is_corrected = payout->payload_version != file.claim.payload.version;
-    if (file.settlement.is_corrected && file.engine < 5) file.settlement.standing->trace.clear();
     own.replaced_lines = draft.standing->settlement->benefit;
     for (const BalanceOpening& line : draft.standing->payouts) {
       own.replaced_lines = claims::plus(own.replaced_lines, line);
@@ -379,7 +213,7 @@ void ClaimAdjudicator::add_terms(Draft& draft) {
   draft.is_at_counter = terms->is_at_counter;
   if (!draft.standing) return;
   file.settlement.available = terms->is_at_counter ? std::nullopt : std::optional(terms->available);
-  if (file.settlement.is_corrected && (file.engine >= 5 || file.payload.invoices.empty())) {
+  if (file.settlement.is_corrected) {
     file.settlement.restored = std::min(terms->restored, returned_by_hospital(services_, file));
   }
 }
@@ -389,14 +223,7 @@ Result<void> ClaimAdjudicator::open_settlement(Draft& draft) {
   CaseFile& file = draft.file;
   TRY(file.settlement.terms, terms_of_case(services_, contents_, file));
   TRY(open_standing(draft));
-  if (draft.standing && file.engine < 5) {
-    const auto taken_over = amounts_taken_over(services_, contents_, {file.id, file.claim},
-                                               file.product, *file.settlement.standing);
-    // A lost opening of another claim must not stop this one.
-    if (!taken_over && taken_over.error().code == Errc::busy) return taken_over.error();
-    if (taken_over) file.settlement.falls_last = *taken_over;
-  }
-  const bool may_others_claim = file.engine >= 5 && file.encounter.settlement.decisions > 0;
+  const bool may_others_claim = file.encounter.settlement.decisions > 0;
   if (draft.standing || file.payload.details.is_at_counter || file.claim.payload.version > 1 ||
       may_others_claim)
     add_terms(draft);
@@ -490,7 +317,7 @@ Result<void> ClaimAdjudicator::add_history(Draft& draft) const {
 /// Requires: a payout stands.
 bool ClaimAdjudicator::is_choice_outdated(const Draft& draft) {
   const auto& ruling = draft.standing->ruling;
-  return draft.file.engine >= 5 && claims::has_diagnosis_choice(ruling) &&
+  return claims::has_diagnosis_choice(ruling) &&
          ruling->verdict == contracts::ReviewDecision::accept &&
          draft.standing->standings != draft.kept.file.standings;
 }
@@ -498,7 +325,7 @@ bool ClaimAdjudicator::is_choice_outdated(const Draft& draft) {
 /// If the earlier bill cannot be opened, all its items count as changed.
 std::optional<EarlierRuling> ClaimAdjudicator::earlier_ruling(
     const Draft& draft, const contracts::MemberState& adjuster) const {
-  if (draft.file.engine < 5 || !draft.standing) return std::nullopt;
+  if (!draft.standing) return std::nullopt;
   DecisionFile ruled = *draft.standing;
   if (judges_no_item(ruled)) {
     const auto number = last_with_bill(services_, draft.file.id, ruled);
@@ -520,7 +347,7 @@ Result<bool> ClaimAdjudicator::carry_ruling(Draft& draft,
                                             const contracts::Accumulators& sums) const {
   const CaseFile& file = draft.file;
   if (!draft.standing || file.payload.invoices.empty()) return false;
-  if (file.engine >= 5 && judges_no_item(*draft.standing)) {
+  if (judges_no_item(*draft.standing)) {
     // Neither a reversal nor a time without cover lifts a ruling.
     DecisionFile ruled = *draft.standing;
     const auto number = last_with_bill(services_, file.id, ruled);
@@ -537,8 +364,6 @@ Result<bool> ClaimAdjudicator::carry_ruling(Draft& draft,
   }
   if (!file.settlement.is_corrected) {
     if (is_choice_outdated(draft)) return true;
-    draft.kept.file.ruling = draft.standing->ruling;
-    if (file.engine < 5) return false;
     TRY(const CaseFile then, case_as_decided(services_, contents_, file, *draft.standing));
     draft.kept.file.ruling = contracts::carried_ruling(
         then.input(draft.standing->standings, sums, draft.standing->ruling),
@@ -586,7 +411,7 @@ PayeeKind payee_of_decision(const CaseFile& file, const contracts::Decision& dec
   // Without the hospital, a first payout can still go to the person.
   if (facts.returned > 0 || facts.cancels_repayment() || (!facts.standing && is_hospital_silent))
     return PayeeKind::person;
-  if (file.engine >= 5 && file.terms && !is_hospital_silent) {
+  if (file.terms && !is_hospital_silent) {
     const bool rises = !facts.standing || decision.payable > facts.standing->payable;
     return rises && !file.terms->rise_goes_to_hospital ? PayeeKind::person : PayeeKind::institution;
   }
@@ -600,7 +425,7 @@ PayeeKind payee_of_decision(const CaseFile& file, const contracts::Decision& dec
 void ClaimAdjudicator::settle(Draft& draft) {
   draft.kept.file.settlement->facts = draft.file.settlement;
   const contracts::SettlementFacts& facts = draft.file.settlement;
-  if (facts.grant && draft.decision.outcome == Outcome::payable) {
+  if (draft.decision.outcome == Outcome::payable) {
     draft.kept.file.settlement->overpayment = draft.decision.kept();
     // Under engine 4, later payers may have decided before this one. New lines open their claims.
     const bool may_repeat =
@@ -620,11 +445,6 @@ Result<PolicyId> ClaimAdjudicator::policy_of_own_claim(const ClaimId& id) const 
   return fail(Errc::not_found, "this insurer has no such claim");
 }
 
-Result<std::uint64_t> ClaimAdjudicator::returnable(const claims::ClaimRows& rows) const {
-  if (rows.rules.replays_years) return overpayment_now(rows);
-  return kept_of(services_, rows);
-}
-
 Result<std::uint16_t> ClaimAdjudicator::post_money_back(const claims::ClaimRows& rows,
                                                         std::uint64_t amount,
                                                         const std::string& reference,
@@ -632,29 +452,24 @@ Result<std::uint16_t> ClaimAdjudicator::post_money_back(const claims::ClaimRows&
                                                         std::uint16_t cancelled) {
   const ClaimId& id = rows.id;
   Draft drafted;
-  contracts::Accumulators sums;
   TRY(const DecisionFile standing, standing_file(services_, id, *rows.payout));
   if (standing.settlement->facts.grant && keeps_grant(services_, rows.claim)) {
     TRY(drafted, open_without_bill(id));
   } else {
     TRY(drafted.file, open_case(services_, contents_, id, &adjuster));
-    TRY(sums, open_all(drafted));
+    TRY(open_all(drafted));
   }
   (cancelled > 0 ? drafted.file.settlement.restored : drafted.file.settlement.returned) = amount;
   drafted.kept.file.settlement->reference = reference;
   drafted.kept.file.ruling = drafted.standing->ruling;
-  if (auto& facts = drafted.file.settlement; facts.grant) {
-    if (!contracts::is_decided(drafted.file.claim.phase) ||
-        facts.grant->cause.kind == contracts::CauseKind::payer) {
-      return fail(Errc::busy, "the claim was just opened; try again after its next decision");
-    }
-    facts.grant->cause = {.kind = contracts::CauseKind::money, .number = cancelled};
-    facts.available = 0;  // a decision has one payee
-    drafted.decision = contracts::decide_money(facts);
-  } else {
-    drafted.decision = contracts::decide(
-        drafted.file.input(drafted.kept.file.standings, sums, drafted.standing->ruling));
+  contracts::SettlementFacts& facts = drafted.file.settlement;
+  if (!contracts::is_decided(drafted.file.claim.phase) ||
+      facts.grant->cause.kind == contracts::CauseKind::payer) {
+    return fail(Errc::busy, "the claim was just opened; try again after its next decision");
   }
+  facts.grant->cause = {.kind = contracts::CauseKind::money, .number = cancelled};
+  facts.available = 0;  // a decision has one payee
+  drafted.decision = contracts::decide_money(facts);
   TRY(complete(drafted));
   const auto signature =
       signatures_.ask_once(rows.claim.reporter, drafted.kept, drafted.file.height);

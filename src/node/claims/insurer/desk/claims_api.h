@@ -438,7 +438,7 @@ struct CancelMoneyBack {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/claims/*/cancel-money-back",
-      /// Needs protocol version 4. No money moves, and a repeat cancels nothing.
+      /// No money moves, and a repeat cancels nothing.
       .summary = "Cancels the part of a repayment that was booked by mistake.",
       .roles = {Role::claims_adjuster},
       .retry = Retry::kept_answer,

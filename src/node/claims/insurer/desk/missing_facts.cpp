@@ -55,7 +55,6 @@ struct CompletedClaim {
 std::vector<CompletedClaim> completed_claims(const Services& services,
                                              const contracts::ClaimOfStay& own) {
   std::vector<CompletedClaim> out;
-  if (!services.rules().replays_years) return out;  // a correction would not replace the payouts
   for (const auto& one : contracts::payers_of(services.state(), own.claim.encounter)) {
     if (one.id == own.id) continue;
     CompletedClaim other{supplements_in_force(services, one),
@@ -155,8 +154,7 @@ std::optional<BillDoubt> doubt_of_facts(const Services& services, const CaseFile
                                         contracts::DecisionInput input) {
   const auto ruling = std::exchange(input.ruling, std::nullopt);
   if (!ruling || ruling->verdict != contracts::ReviewDecision::accept) return std::nullopt;
-  if (auto doubt = overridden_class(input, *ruling); doubt && services.rules().replays_years)
-    return doubt;
+  if (auto doubt = overridden_class(input, *ruling)) return doubt;
   const bool may_differ = settles_facts(input, *ruling)
                               ? !completed_claims(services, {file.id, file.claim}).empty()
                               : may_facts_differ(services, file, input);

@@ -80,8 +80,7 @@ void add_letter_preview(const Services& services, const CaseFile& file,
       decisions_before(services.state(), file.id, file.claim.next_decision).size();
   facts.review_ms = contracts::parameter(services.epoch(), ParameterId::second_review_ms);
   facts.counters = service_counters(services, file.claim.reporter, services.self);
-  const bool is_replaceable = services.rules().has_settlement &&
-                              !contracts::has_final_payout(services.state(), file.id, file.claim);
+  const bool is_replaceable = !contracts::has_final_payout(services.state(), file.id, file.claim);
   if (is_replaceable && decision.outcome == contracts::Outcome::payable) {
     facts.money = way_of_money(decision, payee, file.settlement, file.claim.payload.version);
   }
@@ -129,16 +128,15 @@ struct Selection {
 };
 
 /// Keeps the answers to the questions that remain.
-Result<Selection> with_diagnoses(const Services& services, const CaseLook& look,
-                                 const Selection& before, std::vector<std::string> diagnoses) {
+Result<Selection> with_diagnoses(const CaseLook& look, const Selection& before,
+                                 std::vector<std::string> diagnoses) {
   Selection out{before.entered, std::move(diagnoses)};
   TRY(out.choice, claims::DiagnosisChoice::read(input_of(look), out.diagnoses));
   DecisionInput about = out.choice.narrowed(input_of(look));
   // A review may overrule the bureau.
   if (look.file.claim.reviews > 0) about.settlement.terms.is_pre_existing.reset();
-  out.questions = services.rules().has_second_formats && !out.choice.declines()
-                      ? desk::questions_about(about)
-                      : std::vector<desk::Question>(1);
+  out.questions =
+      out.choice.declines() ? std::vector<desk::Question>(1) : desk::questions_about(about);
   for (const desk::Question& one : out.questions) {
     const auto at = static_cast<std::size_t>(std::ranges::find(before.questions, one) -
                                              before.questions.begin());
@@ -176,7 +174,7 @@ json question_json(const CaseLook& look, Selection selection, std::size_t index)
 }
 
 /// An excluded candidate comes twice, since an adjuster confirms each exclusion.
-json candidates_json(const Services& services, const CaseLook& look, const Selection& selection,
+json candidates_json(const CaseLook& look, const Selection& selection,
                      const claims::AmbiguousDiagnosis& diagnosis) {
   std::vector<std::string> chosen = selection.diagnoses;
   std::erase_if(chosen, [&](std::string_view one) {
@@ -190,7 +188,7 @@ json candidates_json(const Services& services, const CaseLook& look, const Selec
     for (const std::string_view end : {std::string_view(), claims::kPaysExcluded}) {
       if (!end.empty() && !is_excluded) continue;
       chosen.back().assign(diagnosis.code).append("=").append(one.code).append(end);
-      const auto tried = with_diagnoses(services, look, selection, chosen);
+      const auto tried = with_diagnoses(look, selection, chosen);
       const auto payout = tried ? selection_json(look, *tried) : Result<json>(tried.error());
       out.push_back({{"choice", chosen.back()},
                      {"code", one.code},
@@ -226,14 +224,14 @@ Result<void> add_questions(const ApiCall& call, const v1::ShowOptions::In& in, c
   if (!may(ReviewDecision::accept)) return ok();
   const Selection entered{
       {ReviewDecision::accept, asked.reason, asked.entries, asked.is_pre_existing}, {}};
-  TRY(Selection selection, with_diagnoses(call.services, look, entered, in.ruling.diagnoses));
+  TRY(Selection selection, with_diagnoses(look, entered, in.ruling.diagnoses));
   TRY(selection.answers, read_answers(in.answers, selection.questions));
   for (std::size_t i = 0; i < selection.questions.size(); ++i) {
     out.questions.push_back(question_json(look, selection, i));
   }
   for (const claims::AmbiguousDiagnosis& one : claims::ambiguous_diagnoses(input_of(look))) {
     out.ambiguous_diagnoses.push_back(
-        {{"code", one.code}, {"candidates", candidates_json(call.services, look, selection, one)}});
+        {{"code", one.code}, {"candidates", candidates_json(look, selection, one)}});
   }
   if (asked.verdict != ReviewDecision::accept) return ok();
   const DecisionInput answered = input_of(look, selection.ruling(look));

@@ -219,7 +219,7 @@ std::vector<BillDoubt> ruling_doubts(const contracts::DecisionInput& input,
   using contracts::ReviewDecision;
   std::vector<BillDoubt> out;
   const contracts::SettlementFacts& facts = input.settlement;
-  if (input.engine < 5 || input.payload.invoices.empty()) return out;
+  if (input.payload.invoices.empty()) return out;
   const bool is_review = facts.grant && facts.grant->cause.kind == contracts::CauseKind::review;
   if (input.ruling->verdict == ReviewDecision::decline && !is_review && facts.standing &&
       facts.standing->granted() > 0) {
@@ -271,7 +271,7 @@ std::vector<BillDoubt> reading_doubts(const contracts::DecisionInput& input) {
 
 std::vector<BillDoubt> missing_entry_doubts(const contracts::DecisionInput& input) {
   std::vector<BillDoubt> out;
-  if (input.engine < 4 || input.ruling->verdict != contracts::ReviewDecision::accept) return out;
+  if (input.ruling->verdict != contracts::ReviewDecision::accept) return out;
   const contracts::Ruling with_returns = desk::with_answers(input, *input.ruling, {}, {});
   if (const auto other = other_result(input, with_returns)) {
     out.push_back(doubt_with_amount(
@@ -280,7 +280,6 @@ std::vector<BillDoubt> missing_entry_doubts(const contracts::DecisionInput& inpu
         input.product, *other));
     add_expenses(input.product, with_returns.entries.expenses, out.back());
   }
-  if (input.engine < 5) return out;
   const std::vector<contracts::DecisionReason> doubts = desk::all_doubts(input);
   if (auto doubt = missing_amount(input, doubts)) out.push_back(*std::move(doubt));
   desk::Question classes{desk::Topic::item_class};

@@ -48,8 +48,6 @@ Result<KeyLocks<std::string>::Locked> reserve_repayment(const Services& services
     const bool is_same_person =
         std::ranges::any_of(policies, [&](const auto& one) { return one.first == claim->policy; });
     const bool is_same_amount = left == repayment.amount;
-    // Release 0.3 lets the parts of one transfer share its reference, and takes equal instalments.
-    if (!services.rules().replays_years && !is_same_amount) continue;
     const std::string name = key.second.hex().substr(0, 12);
     if (same_normalized(booked.reference, reference)) {
       return fail(
@@ -58,9 +56,9 @@ Result<KeyLocks<std::string>::Locked> reserve_repayment(const Services& services
               ". For a further part of the same transfer, add the part's number, as in BANK-71/2");
     }
     // A reference can be mistyped, so it never proves that a transfer is new.
-    const bool is_similar = may_be_same_reference(booked.reference, reference) ||
-                            (services.rules().replays_years && is_same_amount &&
-                             (is_same_person || have_same_digits(booked.reference, reference)));
+    const bool is_similar =
+        may_be_same_reference(booked.reference, reference) ||
+        (is_same_amount && (is_same_person || have_same_digits(booked.reference, reference)));
     if (is_similar) similar.insert(booked.reference + " (" + name + ")");
   }
   if (similar.empty() || repayment.is_confirmed) return locked;

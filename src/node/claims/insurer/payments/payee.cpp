@@ -60,7 +60,6 @@ Result<std::string> named_payee(const Services& services, const PolicyId& policy
 
 Result<std::string> payee_of_claim(const Services& services, const contracts::ClaimState& claim,
                                    std::string insured) {
-  if (!services.rules().manages_policies) return insured;
   TRY(std::string named, named_payee(services, claim.policy));
   if (!named.empty()) return named;
   TRY(const bool is_of_adult, begins_for_adult(services, claim.policy));

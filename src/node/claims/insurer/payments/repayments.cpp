@@ -56,32 +56,22 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id,
                   "part and add a number to the reference, as in BANK-71/2");
     }
     if (left == 0) continue;
-    if (known->rules.replays_years) {
-      return fail(Errc::request_conflict,
-                  "another amount was booked under this reference. If that was too little, "
-                  "book the rest as in BANK-71/2. If it was too much, run 'baolian claim "
-                  "cancel-money-back' with --right-amount and --decision " +
-                      std::to_string(number));
-    }
     return fail(Errc::request_conflict,
-                "another amount was booked for this claim under this reference");
+                "another amount was booked under this reference. If that was too little, "
+                "book the rest as in BANK-71/2. If it was too much, run 'baolian claim "
+                "cancel-money-back' with --right-amount and --decision " +
+                    std::to_string(number));
   }
   // Before the amount: the advice about an excess is wrong for a transfer that is booked already.
   TRY(const auto reserved, reserve_repayment(services_, policy, repayment));
-  TRY(const std::uint64_t kept, returnable(*known));
-  if (known->rules.replays_years && (amount == 0 || amount > kept)) {
+  TRY(const std::uint64_t kept, overpayment_now(*known));
+  if (amount == 0 || amount > kept) {
     return fail(
         Errc::bad_argument,
         "the amount must be above 0 and at most the claim's overpayment; 'baolian claim "
         "explain' shows it. If a later bill or a charge to the hospital has recovered the money "
         "meanwhile, transfer the excess back. The person has paid twice, or owes that money to the "
         "hospital");
-  }
-  if (amount == 0 || amount > kept) {
-    return fail(Errc::bad_argument,
-                kept == 0 ? "nothing of this claim's payout is kept, so the person owes nothing"
-                          : "the amount must be above 0 and at most the kept part of the payout; "
-                            "'baolian claim explain' shows it");
   }
   TRY(const claims::ClaimRows rows, decided_claim(services_, id));
   if (rows.claim.unpaid > 0) {
@@ -96,9 +86,6 @@ Result<std::uint16_t> ClaimAdjudicator::cancel_money_back(const ClaimId& id, std
                                                           std::uint64_t right_amount,
                                                           const contracts::MemberState& adjuster) {
   TRY(const PolicyId policy, policy_of_own_claim(id));
-  if (!services_.rules().replays_years) {
-    return fail(Errc::bad_argument, "cancelling a repayment needs protocol version 4");
-  }
   TRY(const LockedPolicy locked, lock_policy(policy));
   TRY(const claims::ClaimRows rows, decided_claim(services_, id));
   // A decision that does not open may be the cancellation.
@@ -137,7 +124,7 @@ Result<std::uint16_t> ClaimAdjudicator::lower_payment(const ClaimId& id, Payment
     booked += booking.facts.returned;
     last = number;
   }
-  TRY(const std::uint64_t kept, returnable(rows));
+  TRY(const std::uint64_t kept, overpayment_now(rows));
   TRY(const std::uint64_t taken_off, lower_held_orders(services_, payments, rows, booked + kept));
   if (taken_off > booked) return post_money_back(rows, taken_off - booked, "", adjuster);
   const bool is_owed_again = kept > 0 && rows.claim.unpaid > 0 && rows.payout->number != last;

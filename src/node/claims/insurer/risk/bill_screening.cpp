@@ -356,9 +356,7 @@ bool weigh_flag(const Screening& run, Flag& flag) {
   // Of several claims and decisions, the flag shows the highest amount.
   const bool is_first = run.check && bill.claim == run.file.id && !has_others;
   bill.at_risk = is_first && run.is_for_program ? at_risk : std::max(bill.at_risk, at_risk);
-  // Before protocol version 4, a long stop shifts money between insurers for good.
-  const bool may_stop = !run.rules.is_default() || run.services.rules().reopens_later_payers;
-  if ((may_stop && risk::act_of(run.rules.rules, bill.finding, at_risk) == risk::Act::stop) ||
+  if (risk::act_of(run.rules.rules, bill.finding, at_risk) == risk::Act::stop ||
       (flag.is_stop && has_others && !run.file.settlement.standing)) {
     note_stopped_claim(run, flag);
     return true;
@@ -406,7 +404,6 @@ BillScreening::BillScreening(const Services& services, const ClaimIndex& index)
 
 Result<bool> BillScreening::stops(const CaseFile& file, const contracts::Decision& computed,
                                   bool has_doubt) const {
-  if (!services_.rules().has_settlement) return false;
   TRY(const auto rules, services_.risk_rules.current());
   Screening run{services_, file, computed, *rules};
   if (is_decided_version(file)) return update_bill_flags(run);
@@ -424,7 +421,6 @@ Result<bool> BillScreening::stops(const CaseFile& file, const contracts::Decisio
 
 Result<void> BillScreening::check_for_adjuster(const CaseFile& file,
                                                contracts::DecisionInput input) const {
-  if (!services_.rules().has_settlement) return ok();
   // A review that the person requested gets no new flag.
   if (is_decided_version(file) && file.claim.reviews > 0) return ok();
   TRY(const auto rules, services_.risk_rules.current());
@@ -441,8 +437,8 @@ Result<void> BillScreening::check_for_adjuster(const CaseFile& file,
 
 Result<void> BillScreening::sample(const CaseFile& file,
                                    const contracts::Decision& decision) const {
-  if (!services_.rules().has_settlement || is_decided_version(file) ||
-      decision.outcome != contracts::Outcome::payable || decision.granted() == 0) {
+  if (is_decided_version(file) || decision.outcome != contracts::Outcome::payable ||
+      decision.granted() == 0) {
     return ok();
   }
   TRY(const auto rules, services_.risk_rules.current());

@@ -144,7 +144,7 @@ Result<v1::ListFlags::Out> list_flags(const ApiCall& call, const v1::ListFlags::
   TRY(const auto rules, services.risk_rules.current());
   TRY(const FlagPlace after, place_of_cursor(in.after));
   const bool is_by_age = in.state != v1::FlagChoice::waiting && in.state != v1::FlagChoice::open;
-  v1::ListFlags::Out out{.rules = summary_of_rules(services, *rules)};
+  v1::ListFlags::Out out{.rules = summary_of_rules(*rules)};
   FlagPlace last = after;
   const auto add = [&](const Flag& flag) {
     const FlagPlace by_age(FlagQueue::marks, {flag.opened_at, flag.id});

@@ -13,8 +13,8 @@ struct RulesSummary {
   std::string name_en = {};
   std::uint64_t rule_count = 0;
   std::optional<TimeMs> published_ms = {};
-  bool runs = false;
-  bool may_stop = false;
+  bool runs = true;
+  bool may_stop = true;
 
   FIELDS(RulesSummary){
       FIELD(rules_version, "0: the default rules"),
@@ -22,8 +22,8 @@ struct RulesSummary {
       FIELD(name_en, kAnyLength, "the same in English"),
       FIELD(rule_count, "of this version"),
       FIELD(published_ms, "null for the default rules"),
-      FIELD(runs, "false before protocol version 3"),
-      FIELD(may_stop, "false: the default rules only mark before protocol version 4"),
+      FIELD(runs, "always true"),
+      FIELD(may_stop, "always true"),
   };
 };
 

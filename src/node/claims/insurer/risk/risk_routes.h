@@ -19,7 +19,7 @@ std::vector<ApiRoute> flag_routes(StaffChecker& checker);
 std::vector<ApiRoute> risk_rule_routes();
 ApiRoute risk_report_route();
 
-v1::RulesSummary summary_of_rules(const Services& services, const RulesVersion& version);
+v1::RulesSummary summary_of_rules(const RulesVersion& version);
 /// The name that an administrator gave the member, or else the first digits of the id.
 std::string member_name_or_digits(const Services& services, const MemberId& member);
 

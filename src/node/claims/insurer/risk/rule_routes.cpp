@@ -28,7 +28,7 @@ Result<v1::RulesSummary> publish_risk_rules(const ApiCall& call,
   TRY(services.access.record_question(call.member, "risk publish",
                                       crypto::sha256(encode(published.files)).hex()));
   TRY(const auto version, services.risk_rules.publish(published));
-  return summary_of_rules(services, *version);
+  return summary_of_rules(*version);
 }
 
 Result<v1::GetRiskRules::Out> get_risk_rules(const ApiCall& call, const v1::GetRiskRules::In& in) {
@@ -36,7 +36,7 @@ Result<v1::GetRiskRules::Out> get_risk_rules(const ApiCall& call, const v1::GetR
   TRY(const auto version, in.rules_version
                               ? all.version(static_cast<std::uint32_t>(*in.rules_version))
                               : all.current());
-  v1::GetRiskRules::Out out{summary_of_rules(call.services, *version), version->published.files};
+  v1::GetRiskRules::Out out{summary_of_rules(*version), version->published.files};
   if (in.only_public) {
     TRY(out.files, input::public_rule_files(version->published.files));
   }
@@ -45,14 +45,11 @@ Result<v1::GetRiskRules::Out> get_risk_rules(const ApiCall& call, const v1::GetR
 
 }  // namespace
 
-v1::RulesSummary summary_of_rules(const Services& services, const RulesVersion& version) {
-  const contracts::Rules chain = services.rules();
+v1::RulesSummary summary_of_rules(const RulesVersion& version) {
   v1::RulesSummary out{.rules_version = version.number,
                        .name_zh = version.rules.name.zh,
                        .name_en = version.rules.name.en,
-                       .rule_count = version.rules.rules.size(),
-                       .runs = chain.has_settlement};
-  out.may_stop = out.runs && (!version.is_default() || chain.reopens_later_payers);
+                       .rule_count = version.rules.rules.size()};
   if (!version.is_default()) out.published_ms = version.published.at;
   return out;
 }
