@@ -49,7 +49,29 @@ bool lacks_true_order(const YearView& year, const YearBill& bill) {
          });
 }
 
-/// The vote for protocol version 4 decides nothing: a year waits for its next cause.
+/// Whether the year's cover had not ended on the day of the vote for protocol version 4: the block
+/// that follows its last day has that version. False if this node lacks the blocks of that day.
+bool was_open_at_vote(const Services& services, const YearView& year) {
+  constexpr std::int64_t kMinuteMs = 60'000;
+  std::int64_t last_day = 0;
+  for (const claims::CoverPeriod& one : year.periods) {
+    if (std::ranges::count(year.policies, one.id) > 0)
+      last_day = std::max<std::int64_t>(last_day, one.policy.last_covered_day());
+  }
+  const std::int64_t minutes = (last_day + 1) * 24 * 60 - services.genesis.utc_offset_minutes;
+  const TimeMs end{static_cast<std::uint64_t>(minutes * kMinuteMs - 1)};
+  const Height height = newest_block_until(services.chain, end);
+  const auto header = services.chain.header(height);
+  return header && header->timestamp <= end &&
+         contracts::Rules{services.chain.epoch_at(height.next()).protocol_version}.replays_years;
+}
+
+/// The vote has the same effect on an open year as `policy recompute`.
+bool is_due_by_vote(const Services& services, const YearView& year, const YearBill& bill) {
+  return bill.decision.engine < 5 && was_open_at_vote(services, year);
+}
+
+/// A year that had ended at the vote waits for its next cause.
 bool has_cause_since_vote(const Services& services, const YearView& year) {
   const auto is_new = [](const YearBill& one) { return one.decision.engine >= 5; };
   if (std::ranges::any_of(year.year.bills, is_new)) return true;
@@ -168,8 +190,10 @@ Result<OwedDecision> OwedGrants::owed(const claims::ClaimRows& rows) const {
   const YearBill* const bill = year->find(rows.id);
   const auto stay = contracts::find_encounter(services_.state(), rows.claim.encounter);
   if (bill == nullptr || !stay) return out;
+  // A check that did not count the vote has other grounds.
+  const bool is_due = is_due_by_vote(services_, *year, *bill);
   out.grounds = crypto::hash_in_domain(
-      "grant", {year->fingerprint.view(), encode(stay->settlement.decisions)});
+      is_due ? "vote" : "grant", {year->fingerprint.view(), encode(stay->settlement.decisions)});
   const contracts::Decision& standing = bill->decision;
   if (year->standing.at(rows.id).has_limiting_ruling && !keeps_grant(services_, rows.claim)) {
     TRY(const bool is_withdrawn,
@@ -181,9 +205,11 @@ Result<OwedDecision> OwedGrants::owed(const claims::ClaimRows& rows) const {
   const bool is_final = keeps_grant(services_, rows.claim);
   if (is_final && standing.engine < 5)
     return out;  // even a decision about money would read the bill
-  if (!is_final && checked == recomputation_mark(rows.payout->number)) {
+  const bool is_unchecked = checked != claims::with_open_terms(out.grounds);
+  if (!is_final &&
+      ((is_due && is_unchecked) || checked == recomputation_mark(rows.payout->number))) {
     out.cause = year->grant_cause(rows.id).value_or(CauseKind::year);
-  } else if (checked != claims::with_open_terms(out.grounds)) {
+  } else if (is_unchecked) {
     if (!is_final) out.cause = year->grant_cause(rows.id);
     if (!out.cause && standing.payable != standing.granted()) {
       const contracts::Decision now = year->without_hospital(rows.id);
@@ -231,7 +257,8 @@ Result<std::vector<ClaimId>> OwedGrants::candidates(const PolicyId& policy) cons
   TRY(const auto year, year_of(policy));
   std::vector<ClaimId> out;
   for (const YearBill& one : year->year.bills) {
-    if (one.decision.payable != one.decision.granted() || year->grant_cause(one.claim))
+    if (one.decision.payable != one.decision.granted() || year->grant_cause(one.claim) ||
+        is_due_by_vote(services_, *year, one))
       out.push_back(one.claim);
   }
   return out;
