@@ -21,6 +21,7 @@
 #include "node/claims/hospital/counter/two_persons.h"
 #include "node/claims/hospital/counter/uncollected_payouts.h"
 #include "node/claims/hospital/counter/waiting_reasons.h"
+#include "node/claims/hospital/countersigning/death_warning_sender.h"
 #include "node/claims/hospital/countersigning/decision_countersigner.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 #include "node/claims/hospital/drafts/draft_bills.h"
@@ -224,6 +225,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   ClaimIndex index{services};
   PayoutChecker payouts{services, *contents, index, work};
   std::optional<DeathWarnings> death_warnings;
+  DeathWarningSender warning_sender{services, std::bind_front(&Monitor::has_caught_up, &monitor)};
   std::unique_ptr<ClaimAdjudicator> adjudication;
   std::unique_ptr<DecisionCountersigner> countersign;
   regions::DirectoryInForce region_directory{services, *contents};
@@ -317,6 +319,9 @@ Result<void> InstitutionParts::State::open_discharges() {
       services, payouts, index,
       DeathWarnings::NodeProgress{std::bind_front(&Monitor::has_caught_up, &monitor),
                                   [this] { return dispatcher.handled(); }});
+  serve_warning_questions(services,
+                          {std::bind_front(&DeathWarnings::answer, &*death_warnings),
+                           std::bind_front(&DeathWarningSender::answer, &warning_sender)});
   reported.emplace(services, *stays, claimants);
   TRY(UnsentDischarges waiting,
       UnsentDischarges::open(config.data_directory + "/unsent-discharges", keys));
@@ -393,7 +398,10 @@ Result<void> InstitutionParts::State::open_claims() {
   monitor.set_problem("local", loss_warning(*local));
   recovery = std::make_unique<OpeningsRecovery>(
       services, *contents, claimants, std::bind_front(&Monitor::set_problem, &monitor, "openings"),
-      fetch_escrow);
+      fetch_escrow, [this](const EncounterId& stay) {
+        watch_stay(services, stay);
+        return assume_lost_receipt(services, stay);
+      });
   claims = std::make_unique<ClaimAgent>(
       services, ClaimAgent::Parts{work, index, *adjudication, *pending_decisions, *payments,
                                   claimants, *letters, *recovery});
@@ -461,6 +469,7 @@ void InstitutionParts::State::on_event(const ChainEvent& one) {
   premiums->on_event(event, leaf);
   payouts.on_event(event, leaf);
   death_warnings->on_event(event, leaf);
+  warning_sender.on_event(event, leaf);
   governance.on_event(event);
   if (const auto product = contracts::event_as<contracts::ProductRegistered>(event)) {
     content_exchange->on_product(*product);
@@ -570,7 +579,7 @@ void InstitutionParts::on_certified(Height height) { state_->dispatcher.on_certi
 void InstitutionParts::on_connection(const InstitutionId& institution) {
   state_->peers.on_connection(institution);
   state_->presence.on_connection(institution);
-  state_->death_warnings->on_online(institution);
+  state_->warning_sender.on_online(institution);
 }
 
 bool InstitutionParts::watch() {

@@ -8,7 +8,6 @@
 #include "contracts/calendar.h"
 #include "contracts/parameters.h"
 #include "crypto/signing.h"
-#include "node/claims/insurer/desk/missing_contents.h"
 #include "node/persons/pseudonyms/policy_days.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/records/access/record_access.h"
@@ -367,6 +366,16 @@ Result<void> check_benefit(const Services& services, const PublicContents& conte
   }
   if (benefit <= highest) return ok();
   return fail(Errc::bad_amount, "the benefit is more than days and diagnoses of the bill allow");
+}
+
+Result<void> check_lists_arrived(const contracts::Product& product,
+                                 const contracts::TermFacts& terms) {
+  for (const CatalogId& id : product.lists()) {
+    if (std::ranges::count(terms.lists, id, &contracts::UsedList::catalog) > 0) continue;
+    return fail(Errc::not_found, "the list " + id.hex().substr(0, 12) +
+                                     " that the product names has not arrived from its publisher");
+  }
+  return ok();
 }
 
 }  // namespace baolian::node

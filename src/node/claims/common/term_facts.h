@@ -44,8 +44,15 @@ void add_unbroken_cover(const ledger::StateReader& state, const contracts::Produ
                         const contracts::PolicyState& policy, const Person& person,
                         contracts::TermFacts& terms);
 
+/// How long the program waits for a list or a code map.
+inline constexpr std::uint64_t kContentWaitMs = 3 * 24 * 3'600'000ULL;
+
+/// Returns: Errc::not_found, naming a list of the product that `terms` lacks.
+Result<void> check_lists_arrived(const contracts::Product& product,
+                                 const contracts::TermFacts& terms);
+
 /// Public terms and unbroken cover. A list whose due version is missing is left out, and so counts
-/// as empty: see missing_contents.h. Returns: as Pseudonyms::find().
+/// as empty. Returns: as Pseudonyms::find().
 Result<contracts::TermFacts> terms_of_case(const Services& services, const PublicContents& contents,
                                            const CaseFile& file);
 

@@ -258,19 +258,6 @@ Subjects subjects_of_stay(const Services& services, const UnfiledEncounter& stay
   return services.pseudonyms.known(stay.person).lasting();
 }
 
-bool covers_bills(const contracts::ConsentState& consent, const InstitutionId& hospital,
-                  TimeMs block_time) {
-  contracts::ConsentUse use;
-  use.custodian = hospital;
-  use.record_class = contracts::RecordClass::bill;
-  use.purpose = contracts::Purpose::hpaymt;
-  const auto& terms = consent.terms;
-  return is_effective(consent, block_time) && terms.grantee == terms.subject.audience &&
-         std::ranges::binary_search(terms.purposes, use.purpose) &&
-         std::ranges::binary_search(terms.classes, use.record_class) &&
-         terms.level_ceiling >= kPayloadLevel && !contracts::is_excepted(terms, use);
-}
-
 bool has_confirmed_consent(const Services& services, const PolicyId& id, bool for_all_stays) {
   const ledger::StateReader& state = services.state();
   const auto policy = contracts::find_policy(state, id);

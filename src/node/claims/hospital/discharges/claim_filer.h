@@ -12,6 +12,7 @@
 
 #include "contracts/events.h"
 #include "ledger/transaction.h"
+#include "node/claims/common/bill_consent.h"
 #include "node/claims/hospital/discharges/unfiled_encounters.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/notification_outbox.h"
@@ -22,9 +23,6 @@
 
 namespace baolian::node {
 
-/// Confidentiality level of a sealed bill.
-inline constexpr auto kPayloadLevel = contracts::Level::three;
-
 /// For the report of a stay with Fileable::own_policies.
 inline constexpr const char* kOwnPolicyNote =
     "this institution is also the person's insurer, and cannot countersign its own decision; no "
@@ -33,11 +31,6 @@ inline constexpr const char* kOwnPolicyNote =
 /// For UnfiledEncounters.
 std::vector<contracts::SubjectId> subjects_of_stay(const Services& services,
                                                    const UnfiledEncounter& stay);
-
-/// Whether the consent lets its insurer read the bills of this hospital, to pay them. It may still
-/// be for one stay only.
-bool covers_bills(const contracts::ConsentState& consent, const InstitutionId& hospital,
-                  TimeMs block_time);
 
 /// Whether a consent that serves the policy has effect and lets its insurer read bills. Only then
 /// may the premium be debited. `for_all_stays`: a consent for one stay does not count.

@@ -6,9 +6,9 @@
 
 #include "claims/claim_rows.h"
 #include "contracts/events.h"
-#include "contracts/operations.h"
 #include "contracts/policies/life.h"
 #include "contracts/policies/policies.h"
+#include "node/claims/common/changed_policies.h"
 #include "node/claims/common/claim_index.h"
 #include "node/claims/common/claim_work.h"
 #include "node/claims/insurer/cases/payout_checks.h"
@@ -26,12 +26,6 @@ constexpr std::uint64_t kPagePauseMs = 200;
 /// Short, because no patient waits for these checks.
 constexpr std::uint64_t kCheckTurnMs = 2;
 
-template <typename Event>
-bool is_event_of(const ledger::Event& event, const InstitutionId& insurer) {
-  const auto body = contracts::event_as<Event>(event);
-  return body && body->insurer == insurer;
-}
-
 bool may_change_cases(const ledger::Event& event) {
   using contracts::EventKind;
   const auto kind = static_cast<EventKind>(event.kind);
@@ -41,26 +35,6 @@ bool may_change_cases(const ledger::Event& event) {
 }
 
 }  // namespace
-
-std::vector<PolicyId> changed_policies(const InstitutionId& insurer, const ledger::Event& event,
-                                       const ledger::OperationLeaf& leaf) {
-  std::vector<PolicyId> out;
-  if (!is_event_of<contracts::Enrolled>(event, insurer) &&
-      !is_event_of<contracts::PoliciesEnded>(event, insurer) &&
-      !is_event_of<contracts::PremiumsAnswered>(event, insurer)) {
-    return out;
-  }
-  const auto operation = decode<ledger::Operation>(leaf.operation);
-  if (!operation) return out;
-  if (const auto enrolled = contracts::content_of<contracts::PoliciesEnrol>(*operation)) {
-    for (const auto& line : enrolled->lines) out.push_back(contracts::policy_id(line));
-  } else if (const auto ended = contracts::content_of<contracts::PoliciesEnd>(*operation)) {
-    for (const auto& line : ended->lines) out.push_back(line.policy);
-  } else if (const auto paid = contracts::content_of<contracts::PoliciesPremium>(*operation)) {
-    out = paid->policies;
-  }
-  return out;
-}
 
 PayoutChecker::PayoutChecker(const Services& services, const PublicContents& contents,
                              const ClaimIndex& index, ClaimWork& work)

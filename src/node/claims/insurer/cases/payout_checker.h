@@ -63,8 +63,4 @@ class PayoutChecker {
   Controller<PolicyId> persons_;
 };
 
-/// The policies of this insurer whose days of cover the operation has changed.
-std::vector<PolicyId> changed_policies(const InstitutionId& insurer, const ledger::Event& event,
-                                       const ledger::OperationLeaf& leaf);
-
 }  // namespace baolian::node

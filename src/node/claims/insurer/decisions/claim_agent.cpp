@@ -6,7 +6,7 @@
 
 #include "claims/kept_parts.h"
 #include "contracts/events.h"
-#include "node/claims/insurer/cases/payout_checker.h"
+#include "node/claims/common/changed_policies.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/readiness.h"

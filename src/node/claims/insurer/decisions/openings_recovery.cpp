@@ -11,7 +11,6 @@
 #include "contracts/policies/operations.h"
 #include "crypto/sealed_box.h"
 #include "formats/fhir/money.h"
-#include "node/claims/hospital/countersigning/stay_ledger.h"
 #include "node/claims/years/grant_checks.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/consent_forms.h"
@@ -100,13 +99,13 @@ SumOpenings balances_before(const contracts::ClaimsDecide& content, const Decisi
 }
 
 /// For a decision that the regulator signed in the reporter's place, or that the reporter lost.
-Result<void> fetch_as_reporter(const Services& services, const claims::ClaimOfStay& claim,
+Result<void> fetch_as_reporter(const Services& services, const ClaimId& claim,
                                std::uint16_t number) {
-  TRY(const auto answer, ask_for_openings(services, claim.id, number));
+  TRY(const auto answer, ask_for_openings(services, claim, number));
   TRY(DecisionFile sent, decode_decision_file(answer.second.view()));
   const Hash escrow = escrow_hash(answer.first.escrow);
   TRY(const contracts::ClaimsDecide content,
-      confirmed_content(services, claim.id, number, sent, escrow));
+      confirmed_content(services, claim, number, sent, escrow));
   const auto opens = [](const contracts::PayoutLine& line, const BalanceOpening& one) {
     return claims::opens(line.payout, one);
   };
@@ -120,7 +119,7 @@ Result<void> fetch_as_reporter(const Services& services, const claims::ClaimOfSt
                        claims::opens(content.settlement->benefit, sent.settlement->benefit)));
   if (!holds) return fail(Errc::bad_commitment, "what it sent does not open the decision");
   if (has_grant) TRY(granted_payout(content, sent));
-  const auto decided = contracts::find_decision(services.state(), claim.id, number);
+  const auto decided = contracts::find_decision(services.state(), claim, number);
   // A decision of engine 4 that was countersigned before the vote can reach the chain after it.
   if (!has_grant && decided && must_state_grant(services, content, *decided) &&
       (content.engine >= 5 ||
@@ -136,8 +135,7 @@ Result<void> fetch_as_reporter(const Services& services, const claims::ClaimOfSt
   put_posted(services.store, changes, kept);
   put_openings(changes, balances_before(content, sent));
   services.store.commit(std::move(changes));
-  watch_stay(services, claim.claim.encounter);
-  return assume_lost_receipt(services, claim.claim.encounter);
+  return ok();
 }
 
 /// The answer of a regulator's node to the insurer or the reporter of the decision's claim.
@@ -168,8 +166,12 @@ OpeningsReply answer_openings(const Services& services, const InstitutionId& fro
 
 OpeningsRecovery::OpeningsRecovery(const Services& services, const PublicContents& contents,
                                    const ClaimantIndex& claimants, Report report,
-                                   FetchEscrow fetch_escrow)
-    : services_(services), contents_(contents), claimants_(claimants), report_(std::move(report)) {
+                                   FetchEscrow fetch_escrow, OnOwnStay on_own_stay)
+    : services_(services),
+      contents_(contents),
+      claimants_(claimants),
+      report_(std::move(report)),
+      on_own_stay_(std::move(on_own_stay)) {
   services.peers.serve(kOpeningsCall,
                        [this, escrows = std::move(fetch_escrow)](const InstitutionId& from,
                                                                  const OpeningsRequest& request) {
@@ -204,7 +206,8 @@ Result<void> OpeningsRecovery::fetch(const ClaimId& id, std::uint16_t number) {
   const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
   if (claim->insurer() != services_.self) {
-    return fetch_as_reporter(services_, {id, *claim}, number);
+    TRY(fetch_as_reporter(services_, id, number));
+    return on_own_stay_(claim->encounter);
   }
   TRY(const contracts::ClaimsDecide content, posted_decision(services_, id, number));
   if (!find_posted(services_.store, services_.state(), id, number)) {

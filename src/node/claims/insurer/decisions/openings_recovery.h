@@ -23,10 +23,13 @@ class OpeningsRecovery {
  public:
   /// Gets a warning for the operator, or nothing once all openings are here.
   using Report = std::function<void(std::optional<std::string>)>;
+  /// Tells the hospital's counter that the amounts of a decision on this stay have arrived.
+  using OnOwnStay = std::function<Result<void>(const EncounterId&)>;
 
   /// The references outlive this object. A regulator's node answers with `fetch_escrow`.
   OpeningsRecovery(const Services& services, const PublicContents& contents,
-                   const ClaimantIndex& claimants, Report report, FetchEscrow fetch_escrow);
+                   const ClaimantIndex& claimants, Report report, FetchEscrow fetch_escrow,
+                   OnOwnStay on_own_stay);
 
   /// Fetches what the steps after this payable decision need: its openings, and the person until it
   /// is paid and explained. Waits for the regulator's node.
@@ -45,6 +48,7 @@ class OpeningsRecovery {
   const PublicContents& contents_;
   const ClaimantIndex& claimants_;
   const Report report_;
+  const OnOwnStay on_own_stay_;
 };
 
 }  // namespace baolian::node

@@ -7,7 +7,7 @@
 #include "contracts/events.h"
 #include "contracts/parameters.h"
 #include "contracts/policies/policies.h"
-#include "node/claims/hospital/discharges/claim_filer.h"
+#include "node/claims/common/bill_consent.h"
 #include "node/claims/years/held_years.h"
 #include "node/runtime/base/attested_consents.h"
 #include "node/runtime/store/tables.h"

@@ -1,7 +1,8 @@
 #include "node/claims/insurer/desk/missing_contents.h"
 
 #include <algorithm>
-#include <string>
+
+#include "node/claims/common/term_facts.h"
 
 namespace baolian::node {
 namespace {
@@ -13,16 +14,6 @@ Result<void> check_contents_arrived(const CaseFile& file) {
 }
 
 }  // namespace
-
-Result<void> check_lists_arrived(const contracts::Product& product,
-                                 const contracts::TermFacts& terms) {
-  for (const CatalogId& id : product.lists()) {
-    if (std::ranges::count(terms.lists, id, &contracts::UsedList::catalog) > 0) continue;
-    return fail(Errc::not_found, "the list " + id.hex().substr(0, 12) +
-                                     " that the product names has not arrived from its publisher");
-  }
-  return ok();
-}
 
 Result<void> await_contents(const CaseFile& file, TimeMs now) {
   const Result<void> arrived = check_contents_arrived(file);

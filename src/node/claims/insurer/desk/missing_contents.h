@@ -9,12 +9,6 @@
 
 namespace baolian::node {
 
-inline constexpr std::uint64_t kContentWaitMs = 3 * 24 * 3'600'000ULL;
-
-/// Returns: Errc::not_found, naming a list of the product that `terms` lacks.
-Result<void> check_lists_arrived(const contracts::Product& product,
-                                 const contracts::TermFacts& terms);
-
 // These require that choose_map() and terms_of_case() have filled the file.
 
 /// Returns: Errc::not_found while the program waits for a missing content.
