@@ -120,8 +120,7 @@ constexpr const char* kExamples =
     "  baolian-sim --seeds 200 --nodes 3 --consensus raft --epochs 2\n"
     "  baolian-sim --costs --seeds 10 --nodes 31 --conditions calm --byzantine none --epochs 0\n"
     "  baolian-sim --twins --seeds 200000 --nodes 4 --jobs 2\n"
-    "  baolian-sim --claims --seeds 20 --strategy paid_twice\n"
-    "  baolian-sim --claims --settlement --seeds 20\n"
+    "  baolian-sim --claims --seeds 20\n"
     "  baolian-sim --operations --seeds 100 --quiet\n";
 
 std::string byzantine_names() {
@@ -137,7 +136,6 @@ struct Words {
   std::string consensus = "pbft";
   std::string byzantine = "drawn";
   std::string conditions = "drawn";
-  std::string strategy;
   bool trace = false;
   bool mermaid = false;
   bool plays_claims = false;
@@ -207,22 +205,11 @@ void add_trace_options(CLI::App& app, RunOptions& run, Words& words) {
 }
 
 void add_claims_options(CLI::App& app, ClaimsConfig& claims, Words& words) {
-  auto* flag = app.add_flag("--claims", words.plays_claims,
-                            "claims between parties of which some misbehave, on five nodes");
-  app.add_option("--strategy", words.strategy, "with --claims: how they misbehave; default: drawn")
-      ->needs(flag)
-      ->check([](const std::string& name) {
-        return enum_from_name<sim::ClaimStrategy>(name) ? std::string()
-                                                        : "no such strategy: " + name;
-      });
-  app.add_flag("--settlement", claims.settles,
-               "with --claims: corrections, the counter and monthly accounts")
-      ->needs(flag)
-      ->excludes("--strategy");
-  app.add_option("--protocol-version", claims.protocol_version, "with --settlement: of the chain")
-      ->capture_default_str()
-      ->check(CLI::Range(3, int{crypto::kProtocolVersionMax}))
-      ->needs("--settlement");
+  auto* flag = app.add_flag(
+      "--claims", words.plays_claims,
+      "corrected bills, the counter and monthly accounts, with insurers that misbehave");
+  app.add_flag("--settlement", "with --claims: changes nothing, because each history settles")
+      ->needs(flag);
   app.add_option("--persons", claims.persons, "with --claims: insured persons")
       ->needs(flag)
       ->check(CLI::Range(1, 100));
@@ -299,7 +286,6 @@ int main(int argc, char** argv) {
   }
   if (!words.plays_claims) return run_chosen_networks(run, words);
   if (const std::string why = choose_bug(run); !why.empty()) return refuse(why);
-  claims.only = enum_from_name<sim::ClaimStrategy>(words.strategy);
   claims.liveness_ms_max = run.config.liveness_ms_max;
   if (words.sets_safety) claims.safety_ms = run.config.safety_ms;
   return run_claims(claims, run);

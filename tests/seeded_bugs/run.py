@@ -54,8 +54,7 @@ RAFT = [["--nodes", nodes, "--consensus", "raft", *weather, *SWARM]
 VOTES = [["--governance", "--nodes", nodes, *SWARM] for nodes in ("4", "7", "5")]
 PLANS = [["--governance", "--emergency", *SWARM]]
 OPERATIONS = [["--operations"]]
-GRANTS = [["--claims", "--settlement", "--safety-ms", "2000"]]
-SETTLEMENTS = [[*GRANTS[0], "--protocol-version", "3"]]
+GRANTS = [["--claims", "--safety-ms", "2000"]]
 # The simulator has no real countersigner. This program lies beside it.
 LYING_INSURER = ["baolian_node_settlement_test", "[countersign]"]
 
@@ -69,9 +68,7 @@ def hunts_of(name):
         return PLANS
     if name.startswith(("contract_", "policy_")):
         return OPERATIONS
-    if name.startswith("settlement_"):
-        return SETTLEMENTS
-    if name.startswith("grant_"):
+    if name.startswith(("grant_", "settlement_")):
         return GRANTS
     if name.startswith("countersign_"):
         return [LYING_INSURER]

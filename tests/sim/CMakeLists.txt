@@ -1,5 +1,5 @@
 baolian_test(baolian_sim_test LABEL sim TIMEOUT 600
-  SOURCES checker_test.cpp claims_simulation_test.cpp operations_simulation_test.cpp
+  SOURCES checker_test.cpp operations_simulation_test.cpp
           settlement_simulation_test.cpp simulation_test.cpp twins_test.cpp
   LINK baolian::sim)
 # The longest of all begins first.
@@ -19,6 +19,6 @@ add_test(NAME sim_raft_late_follower
 # A validator has lost its store, and only a faulty member still holds the snapshot that it fetches.
 add_test(NAME sim_late_snapshot_source
   COMMAND baolian-sim --seed 880128 --nodes 7 --observers 1 --safety-ms 60000 --liveness-ms 60000)
-add_test(NAME sim_seeds_settlement COMMAND baolian-sim --claims --settlement --seeds 2)
+add_test(NAME sim_seeds_settlement COMMAND baolian-sim --claims --seeds 2)
 set_tests_properties(sim_seeds_pbft sim_seeds_raft sim_raft_late_follower sim_late_snapshot_source sim_seeds_settlement
   PROPERTIES LABELS sim TIMEOUT 600 COST 100)

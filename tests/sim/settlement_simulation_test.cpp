@@ -8,47 +8,26 @@ namespace baolian::sim {
 namespace {
 
 ClaimsConfig settlements(std::uint64_t seed, std::size_t persons) {
-  return {.seed = seed, .persons = persons, .safety_ms = 2'000, .settles = true};
-}
-
-TEST_CASE("settlement sim: the contracts of version 3 keep the money right in every history",
-          "[sim][settlement]") {
-  ClaimTally seen;
-  std::uint64_t crashes = 0;
-  // Under a sanitizer a seed takes ten times as long.
-  for (std::uint64_t seed = 1; seed <= (kSanitized ? 1U : 12U); ++seed) {
-    ClaimsConfig config = settlements(seed, kSanitized ? 2 : 3);
-    config.protocol_version = 3;
-    const ClaimsReport report = simulate_claims(config);
-    INFO("repeat with: " << repeating_command(config));
-    CHECK(report.violation.value_or("") == "");
-    CHECK(report.decisions > report.claims);
-    seen.add(report.tally);
-    crashes += report.crashes;
-  }
-  if (kSanitized) return;
-  CHECK(crashes > 0);
-  for (std::size_t i = 0; i < static_cast<std::size_t>(Occurrence::reopened); ++i) {
-    const auto what = static_cast<Occurrence>(i);
-    INFO(enum_name(what) << " in: " << tally_text(seen));
-    CHECK(seen.occurred.contains(what));
-  }
+  return {.seed = seed, .persons = persons, .safety_ms = 2'000};
 }
 
 TEST_CASE("settlement sim: no grant depends on the order of events", "[sim][settlement]") {
   ClaimTally seen;
+  std::uint64_t crashes = 0;
   for (std::uint64_t seed = 7; seed <= (kSanitized ? 7U : 10U); ++seed) {
     const ClaimsConfig config = settlements(seed, kSanitized ? 1 : 3);
     const ClaimsReport report = simulate_claims(config);
     INFO("repeat with: " << repeating_command(config));
     CHECK(report.violation.value_or("") == "");
     seen.add(report.tally);
+    crashes += report.crashes;
   }
   if (kSanitized) return;
+  CHECK(crashes > 0);
   for (std::size_t i = 0; i < enum_names(Occurrence{}).size(); ++i) {
     const auto what = static_cast<Occurrence>(i);
     INFO(enum_name(what) << " in: " << tally_text(seen));
-    CHECK(seen.occurred.contains(what) == (what != Occurrence::stated_refund));
+    CHECK(seen.occurred.contains(what));
   }
 }
 

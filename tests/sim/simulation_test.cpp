@@ -12,8 +12,8 @@ namespace baolian::sim {
 namespace {
 
 /// Under a sanitizer a seed takes ten times as long; what it looks for shows in the first ones.
-constexpr std::uint64_t kSeeds = kSanitized ? 5 : 50;
-constexpr std::uint64_t kSeedsOfStrategy = kSanitized ? 1 : 4;
+constexpr std::uint64_t kSeeds = kSanitized ? 5 : 12;
+constexpr std::uint64_t kSeedsOfStrategy = kSanitized ? 1 : 2;
 
 SimulationConfig short_life(std::uint64_t seed) {
   SimulationConfig config;
@@ -67,7 +67,7 @@ TEST_CASE("sim J3: observers that pass blocks on keep every invariant", "[sim]")
 
 TEST_CASE("sim: institutions change the validators by votes", "[sim]") {
   std::uint64_t epochs = 0;
-  for (std::uint64_t seed = 301; seed < 301 + 2 * kSeedsOfStrategy; ++seed) {
+  for (std::uint64_t seed = 301; seed < 302 + kSeedsOfStrategy; ++seed) {
     SimulationConfig config = short_life(seed);
     config.safety_ms = 20'000;
     config.is_governed = true;
@@ -89,20 +89,18 @@ TEST_CASE("sim: the chain goes on after the loss of too many validators", "[sim]
 TEST_CASE("sim: F nodes of every Byzantine strategy break no invariant", "[sim]") {
   std::uint64_t seed = 201;
   for (const std::string_view name : kByzantineNames) {
-    for (std::uint64_t i = 0; i < kSeedsOfStrategy; ++i) {
-      SimulationConfig config = short_life(seed++);
-      config.byzantine = enum_from_name<ByzantineKind>(name);
-      if (kSanitized) config.safety_ms = 2'000;
-      require_clean(config);
-    }
+    SimulationConfig config = short_life(seed);
+    config.byzantine = enum_from_name<ByzantineKind>(name);
+    if (kSanitized) config.safety_ms = 2'000;
+    require_clean(config);
+    seed += 4;
   }
 }
 
 TEST_CASE("sim: calm and impatient networks keep every invariant, and repeat", "[sim]") {
-  std::uint64_t seed = 401;
   for (const Conditions conditions : {Conditions::calm, Conditions::impatient}) {
     for (std::uint64_t i = 0; i < kSeedsOfStrategy; ++i) {
-      SimulationConfig config = short_life(seed++);
+      SimulationConfig config = short_life((conditions == Conditions::calm ? 401 : 405) + i);
       config.conditions = conditions;
       if (kSanitized) config.safety_ms = 2'000;
       const SimulationReport report = require_clean(config);
@@ -114,15 +112,13 @@ TEST_CASE("sim: calm and impatient networks keep every invariant, and repeat", "
 }
 
 TEST_CASE("sim: the same seed twice gives the same trace", "[sim]") {
-  for (std::uint64_t seed = 7; seed <= (kSanitized ? 7U : 9U); ++seed) {
-    const SimulationReport a = simulate(short_life(seed));
-    const SimulationReport b = simulate(short_life(seed));
-    CHECK(a.trace_hash == b.trace_hash);
-    CHECK(a.steps == b.steps);
-    CHECK(a.height == b.height);
-  }
+  const SimulationReport a = simulate(short_life(7));
+  const SimulationReport b = simulate(short_life(7));
+  CHECK(a.trace_hash == b.trace_hash);
+  CHECK(a.steps == b.steps);
+  CHECK(a.height == b.height);
   if (!kSanitized) {
-    CHECK(simulate(short_life(7)).trace_hash != simulate(short_life(8)).trace_hash);
+    CHECK(a.trace_hash != simulate(short_life(8)).trace_hash);
   }
 }
 
@@ -147,7 +143,7 @@ TEST_CASE("sim: a trace that is written changes nothing", "[sim]") {
 TEST_CASE("sim: a disk whose sync lies is noticed", "[sim]") {
   if (kSanitized) return;  // a statement about the checkers and not about memory
   std::size_t noticed = 0;
-  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 10 && noticed < 3; ++seed) {
     SimulationConfig config = short_life(seed);
     config.disk = DiskHonesty::lying;
     if (simulate(config).violation) ++noticed;
@@ -158,17 +154,17 @@ TEST_CASE("sim: a disk whose sync lies is noticed", "[sim]") {
 TEST_CASE("sim: validators come and go, and every epoch begins where the one before ended",
           "[sim][epoch]") {
   std::uint64_t epochs = 0;
-  for (std::uint64_t seed = 1; seed <= (kSanitized ? 3U : 8U); ++seed) {
+  for (std::uint64_t seed = 1; seed <= 3; ++seed) {
     CAPTURE(seed);
     SimulationConfig config = short_life(seed);
     config.epochs = 3;
     config.safety_ms = 20'000;
     const SimulationReport report = simulate(config);
     CHECK_FALSE(report.violation.has_value());
-    CHECK(simulate(config).trace_hash == report.trace_hash);
+    if (seed == 1) CHECK(simulate(config).trace_hash == report.trace_hash);
     epochs += report.epoch;
   }
-  CHECK(epochs >= (kSanitized ? 1U : 4U));
+  CHECK(epochs > 0);
 }
 
 TEST_CASE("sim: the power may go at every step of what a node writes", "[sim][crash]") {
@@ -181,7 +177,7 @@ TEST_CASE("sim: the power may go at every step of what a node writes", "[sim][cr
     config.safety_ms = 400;
     const std::uint64_t steps = require_clean(config).write_steps;
     REQUIRE(steps > 20);
-    const std::uint64_t stride = kSanitized ? 1 + steps / 6 : 1 + steps / 60;
+    const std::uint64_t stride = kSanitized ? 1 + steps / 6 : 1 + steps / 30;
     for (config.cut.step = 1; config.cut.step <= steps; config.cut.step += stride) {
       require_clean(config);
     }

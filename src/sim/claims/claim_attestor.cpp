@@ -1,24 +1,12 @@
+#include "sim/claims/claim_attestor.h"
+
 #include <algorithm>
 
 #include "attestation/attestation_decision.h"
 #include "contracts/consent/consent.h"
 #include "contracts/operations.h"
-#include "sim/claims/claim_parties.h"
 
 namespace baolian::sim {
-namespace {
-
-/// The cover of a consent; null if the script does not know the person.
-const InsuredPerson::Cover* find_cover(const ClaimScript& script, const ConsentId& consent) {
-  for (const InsuredPerson& person : script.persons) {
-    for (const auto& cover : person.covers) {
-      if (cover && cover->consent() == consent) return &*cover;
-    }
-  }
-  return nullptr;
-}
-
-}  // namespace
 
 void Attestor::step() {
   wire_.step();
@@ -42,8 +30,7 @@ bool Attestor::may_confirm(const contracts::ConsentState& consent,
                                            .person = &person,
                                            .attestor = self};
   std::vector<node::PersonEvidence> evidence;
-  const auto* const cover = find_cover(scene_.script, consent.terms.id);
-  if (cover != nullptr && cover->agreed) {
+  if (scene_.script.has_consent(consent.terms.id)) {
     evidence.push_back({.kind = node::EvidenceKind::agreed_list,
                         .act = question.act,
                         .subject = question.subject,
@@ -54,7 +41,6 @@ bool Attestor::may_confirm(const contracts::ConsentState& consent,
   }
   const auto decision = node::decide_attestation(question, evidence, state, scene_.events.wall(),
                                                  scene_.world.world.genesis.utc_offset_minutes);
-  if (cover != nullptr && !cover->agreed) scene_.fired(ClaimStrategy::invented_consent);
   return decision.state == node::AttestationState::confirmed;
 }
 

@@ -37,12 +37,4 @@ class CommitmentOpenings {
   std::map<GroupElement, Opening> openings_;
 };
 
-/// Openings of accumulators and decisions of one insurer.
-struct InsurerBook {
-  CommitmentOpenings payouts;
-  CommitmentOpenings totals;
-  std::map<Commitment, contracts::AccumulatorAmount> accumulators;
-  std::map<Commitment, Salt> decision_salts;
-};
-
 }  // namespace baolian::sim

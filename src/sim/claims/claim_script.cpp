@@ -7,82 +7,8 @@
 #include "crypto/commitment.h"
 
 namespace baolian::sim {
-namespace {
 
 using contracts::ClaimPayload;
-using contracts::ClaimPhase;
-
-bool needs_both_insurers(ClaimStrategy strategy) {
-  return strategy == ClaimStrategy::contended_invoice || strategy == ClaimStrategy::silent_hospital;
-}
-
-class Author {
- public:
-  Author(const ClaimWorld& world, CommitmentOpenings& hospital, Prng prng)
-      : world_(world), hospital_(hospital), prng_(prng) {}
-
-  void person(ClaimScript& script, ClaimStrategy strategy) {
-    InsuredPerson person;
-    person.care = {{}, draw_id<Pseudonym>(prng_)};
-    const std::size_t first = prng_.below(kInsurers);
-    const bool both = needs_both_insurers(strategy) || prng_.chance_percent(50);
-    for (std::size_t i = 0; i < kInsurers; ++i) {
-      if (i != first && !both) continue;
-      person.covers[i] = {{world_.insurers[i].seat.institution, draw_id<Pseudonym>(prng_)},
-                          draw_id<Commitment>(prng_)};
-    }
-    if (strategy == ClaimStrategy::invented_consent) person.covers[first]->agreed = false;
-    script.persons.push_back(person);
-    const std::size_t index = script.persons.size() - 1;
-    const std::size_t bills = prng_.between(2, 3);
-    const std::size_t played = prng_.below(bills - 1);
-    for (std::size_t n = 0; n < bills; ++n) {
-      const bool plays =
-          n == played || (strategy == ClaimStrategy::contended_policy && n == played + 1);
-      Bill bill = make_bill(world_, person, make_payload(), prng_);
-      bill.person = index;
-      for (const Opening& balance : bill.payload.openings.balances) hospital_.keep(balance);
-      if (plays) bill.strategy = strategy;
-      bill.culprit = first;
-      bill.report_after_ms = n * 700 + prng_.below(1500);
-      script.bills.push_back(std::move(bill));
-    }
-  }
-
- private:
-  contracts::Invoice make_invoice(ClaimPayload& payload) {
-    contracts::Invoice invoice;
-    const auto index = static_cast<std::uint16_t>(payload.invoices.size());
-    invoice.code = "S";
-    invoice.number = draw_id<RequestId>(prng_).hex();
-    invoice.total = 0;
-    const std::uint64_t items = prng_.between(1, 3);
-    for (std::uint64_t i = 0; i < items; ++i) {
-      contracts::Item item;
-      item.invoice = index;
-      item.name = "item";
-      item.amount = prng_.between(1, 90'000);
-      item.catalogue_class = contracts::CatalogueClass::a;
-      *invoice.total += *item.amount;
-      payload.items.push_back(std::move(item));
-    }
-    invoice.basic_pool = prng_.below(*invoice.total / 2 + 1);
-    return invoice;
-  }
-
-  ClaimPayload make_payload() {
-    ClaimPayload payload = draw_empty_payload(world_, prng_);
-    const std::uint64_t invoices = prng_.between(1, 2);
-    for (std::uint64_t i = 0; i < invoices; ++i) payload.invoices.push_back(make_invoice(payload));
-    return payload;
-  }
-
-  const ClaimWorld& world_;
-  CommitmentOpenings& hospital_;
-  Prng prng_;
-};
-
-}  // namespace
 
 ClaimPayload draw_empty_payload(const ClaimWorld& world, Prng& prng) {
   ClaimPayload payload;
@@ -140,44 +66,15 @@ Bill make_bill(const ClaimWorld& world, const InsuredPerson& person, ClaimPayloa
   return bill;
 }
 
-Bill* ClaimScript::find(const EncounterId& encounter) {
-  const auto found = std::find_if(bills.begin(), bills.end(),
-                                  [&](const Bill& bill) { return bill.encounter == encounter; });
-  return found == bills.end() ? nullptr : &*found;
+bool ClaimScript::has_consent(const ConsentId& consent) const {
+  const auto is_named = [&](const auto& cover) { return cover && cover->consent() == consent; };
+  return std::ranges::any_of(
+      persons, [&](const InsuredPerson& one) { return std::ranges::any_of(one.covers, is_named); });
 }
 
-std::size_t ClaimScript::agreed_claims(const Bill& bill) const {
-  const auto& covers = persons[bill.person].covers;
-  return static_cast<std::size_t>(std::count_if(
-      covers.begin(), covers.end(), [](const auto& cover) { return cover && cover->agreed; }));
-}
-
-ClaimScript draw_script(const ClaimWorld& world, std::size_t persons,
-                        std::optional<ClaimStrategy> only, CommitmentOpenings& hospital,
-                        Prng prng) {
-  ClaimScript script;
-  Prng casting = prng.fork(1);
-  Author author(world, hospital, prng.fork(2));
-  for (std::size_t i = 0; i < persons; ++i) {
-    author.person(script,
-                  only.value_or(static_cast<ClaimStrategy>(casting.below(kClaimStrategies))));
-  }
-  return script;
-}
-
-ClaimPhase expected_end(const Bill& bill, std::size_t insurer) {
-  if (bill.culprit != insurer) return ClaimPhase::closed;
-  switch (bill.strategy) {
-    case ClaimStrategy::overdue_request:
-    case ClaimStrategy::overdue_release:
-      return ClaimPhase::filed;
-    case ClaimStrategy::overdue_decision:
-      return ClaimPhase::opened;
-    case ClaimStrategy::overdue_payment:
-      return ClaimPhase::decided;
-    default:
-      return ClaimPhase::closed;  // refused or resolved; then the claim continues honestly
-  }
+std::size_t ClaimScript::claims_of(const Bill& bill) const {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      persons[bill.person].covers, [](const auto& cover) { return cover.has_value(); }));
 }
 
 }  // namespace baolian::sim

@@ -74,7 +74,6 @@ enum class Occurrence : std::uint8_t {
   bill_down,
   reversal,
   reissue,
-  stated_refund,
   departure,
   paid_at_counter,
   paid_by_bank,
@@ -87,7 +86,6 @@ enum class Occurrence : std::uint8_t {
   payee_refused,
   account_settled,
   negative_account,
-  // Since protocol version 4:
   reopened,
   grant_fell_for_year,
   set_off,
@@ -101,7 +99,6 @@ constexpr auto enum_names(Occurrence) {
                                           "bill_down",
                                           "reversal",
                                           "reissue",
-                                          "stated_refund",
                                           "departure",
                                           "paid_at_counter",
                                           "paid_by_bank",
@@ -123,23 +120,12 @@ constexpr auto enum_names(Occurrence) {
                                           "overpayment_refused"});
 }
 
-/// Counts of played strategies, of occurrences and of refusals.
+/// Counts of occurrences and of refusals.
 struct ClaimTally {
-  std::map<ClaimStrategy, std::uint64_t> fired;
   std::map<Occurrence, std::uint64_t> occurred;
   std::map<contracts::Code, std::uint64_t> refused;
-  std::uint64_t alarms = 0;
-  std::uint64_t sweeps = 0;
 
   void add(const ClaimTally& other);
-};
-
-/// A deliberate fault in a party or in the audit, to test that the audit detects it.
-enum class SeededFault : std::uint8_t {
-  none = 0,
-  forgotten_payout = 1,  ///< the audit's data lacks one payout
-  blind_hospital = 2,    ///< the hospital signs without checking the openings
-  forgotten_alarm = 3,   ///< the audit ignores one deadline
 };
 
 /// The surroundings of the parties. Ownership: none.
@@ -150,7 +136,6 @@ struct ClaimScene {
   CertifiedFeed& feed;
   PartyChannel& channel;
   ClaimTally& tally;
-  SeededFault fault{SeededFault::none};
   bool paused = false;         ///< while wall-clock time leaps
   std::size_t enrolments = 0;  ///< enrolments whose known consents the bureau has confirmed
   EventQueue& events = stage.events;
@@ -158,7 +143,6 @@ struct ClaimScene {
 
   /// Parties stand in the trace under a number that no node has.
   void trace(std::string_view what, BytesView bytes) { stage.trace.event(1000, what, bytes); }
-  void fired(ClaimStrategy strategy) { ++tally.fired[strategy]; }
   void count(Occurrence what) { ++tally.occurred[what]; }
   /// Reports a violation together with the code with which an operation ended.
   void violation(const std::string& what, const Certified& entry) {

@@ -1,6 +1,5 @@
 /// The network of the claim simulation: a hospital, two insurers and a bureau with one validator
-/// each, an observer, and the agreements that exist before the first block. Under protocol version
-/// 3 the observer is a third insurer.
+/// each, a third insurer that observes, and the agreements that exist before the first block.
 #pragma once
 
 #include <memory>
@@ -42,7 +41,6 @@ struct ClaimWorld {
   Seat bureau;
   std::uint32_t today = 0;  ///< civil day on which the simulation begins
 
-  contracts::Rules rules() const { return {world.genesis.epoch.protocol_version}; }
   /// Index into `insurers`; nullopt for another institution.
   std::optional<std::size_t> insurer_index(const InstitutionId& institution) const {
     for (std::size_t i = 0; i < insurers.size(); ++i) {
@@ -53,13 +51,14 @@ struct ClaimWorld {
   /// What the engine needs for a bill of this insurer, except for the balances of the invoices.
   contracts::DecisionInput decision_input(std::size_t insurer, const contracts::Accumulators& kept,
                                           const contracts::ClaimPayload& bill) const {
-    return {insurers[insurer].product,     cover(), kept, bill, {}, {}, nullptr, {},
-            contracts::engine_for(rules())};
+    return {insurers[insurer].product,   cover(), kept, bill, {}, {}, nullptr, {},
+            contracts::kEngineVersionMax};
   }
   contracts::PolicyFacts cover() const { return {today - 30, today + 334}; }
 };
 
-/// Makes a world that depends only on its arguments.
-ClaimWorld make_claim_world(std::uint64_t seed, TimeMs begins, std::uint16_t protocol_version = 1);
+/// Makes a world that depends only on its arguments. The generator of operations begins with
+/// version 1, in which the observer is a regulator.
+ClaimWorld make_claim_world(std::uint64_t seed, TimeMs begins, std::uint16_t protocol_version);
 
 }  // namespace baolian::sim

@@ -1,6 +1,6 @@
-/// Simulates claims from report to payment on complete simulated nodes with faults; some parties
-/// misbehave (docs/dev/testing.md). Wall-clock time leaps by days between the rounds, so that
-/// deadlines can pass without simulating events.
+/// Simulates settlements on complete nodes with faults: bills that change, patients at the counter,
+/// three insurers of which some are silent or lie, and monthly accounts (docs/dev/simulator.md).
+/// Wall-clock time leaps by days between the rounds.
 #pragma once
 
 #include <map>
@@ -13,13 +13,9 @@ namespace baolian::sim {
 
 struct ClaimsConfig {
   std::uint64_t seed = 1;
-  std::optional<ClaimStrategy> only{};  ///< nullopt: each person's strategy is drawn
   std::size_t persons = 4;
   std::uint64_t safety_ms = 5'000;         ///< virtual time with faults, in each round
   std::uint64_t liveness_ms_max = 60'000;  ///< limit for ending a round without faults
-  SeededFault fault{SeededFault::none};    ///< to test the audit
-  bool settles = false;  ///< a history of settlement_simulation.h; without `only` and `fault`
-  std::uint16_t protocol_version = 4;  ///< if it settles
 };
 
 struct ClaimsReport {
@@ -41,7 +37,7 @@ ClaimsReport simulate_claims(const ClaimsConfig& config);
 
 /// The command that repeats a run.
 std::string repeating_command(const ClaimsConfig& config);
-/// "wrong_accumulator 2, paid_twice 1; refused: stale_balance 1".
+/// "bill_up 2, reversal 1; refused: stale_balance 1".
 std::string tally_text(const ClaimTally& tally);
 
 }  // namespace baolian::sim

@@ -37,8 +37,7 @@ Weather draw_weather(Prng& prng, std::size_t nodes) {
 
 PartyRun::PartyRun(const ClaimsConfig& config)
     : prng(config.seed),
-      world(make_claim_world(prng.next(), EventQueue().wall(),
-                             config.settles ? config.protocol_version : std::uint16_t{1})),
+      world(make_claim_world(prng.next(), EventQueue().wall(), crypto::kProtocolVersionMax)),
       stage(world.world, prng.fork(1)),
       config_(config),
       weather_(draw_weather(prng, world.world.node_signers.size())) {}

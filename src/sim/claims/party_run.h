@@ -6,7 +6,6 @@
 #include <string>
 #include <vector>
 
-#include "sim/claims/claim_audit.h"
 #include "sim/claims/claims_simulation.h"
 
 namespace baolian::sim {
@@ -21,6 +20,14 @@ struct Weather {
   std::uint64_t crash_every_ms = 0;      ///< 0 = never
   std::uint64_t down_ms_max = 0;
   std::vector<NodeOptions> nodes;
+};
+
+struct AuditReport {
+  std::optional<std::string> violation;  ///< the first one
+  std::uint64_t claims = 0;
+  std::uint64_t decisions = 0;
+  std::uint64_t paid_minor = 0;
+  std::uint64_t refused = 0;
 };
 
 class PartyRun {

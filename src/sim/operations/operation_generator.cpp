@@ -32,7 +32,7 @@ void keep(std::vector<Id>& recent, const Id& id, std::uint64_t percent, Prng& pr
 }  // namespace
 
 OperationWorld make_operation_world(std::uint64_t seed, TimeMs begins, std::uint16_t version) {
-  const ClaimWorld base = make_claim_world(seed, begins);
+  const ClaimWorld base = make_claim_world(seed, begins, 1);
   OperationWorld out;
   out.genesis = base.world.genesis;
   out.genesis.epoch.protocol_version = version;

@@ -32,7 +32,7 @@ class SettlementAudit {
     judge_claims();
     judge_totals();
     judge_accounts();
-    if (!out_.violation && !keeps_payouts()) {
+    if (!out_.violation) {
       out_.violation = audit_grants(scene_, hospital_, books_, chain_.state());
     }
     if (!out_.violation) {
@@ -59,12 +59,8 @@ class SettlementAudit {
     std::uint32_t version = 1;
     std::uint32_t decisions = 0;
     std::vector<ClaimId> claims;
-    // Both count from the last correction before which all payouts were on the newest bill.
-    std::int64_t bill_went_up = 0;
-    std::int64_t patient_pays_more = 0;
   };
 
-  bool keeps_payouts() const { return scene_.claims.world.rules().keeps_payouts; }
   void violation(const std::string& what) {
     if (!out_.violation) out_.violation = what;
   }
@@ -108,29 +104,15 @@ class SettlementAudit {
 
   void follow_correction(const Stay& stay) {
     Books& books = stays_.at(stay.encounter());
-    const auto has_answered = [&](const ClaimId& id) {
-      const Claim& claim = claims_.at(id);
-      return claim.payout == nullptr || claim.stands_on(books.version);
-    };
-    if (std::ranges::all_of(books.claims, has_answered)) {
-      books.bill_went_up = books.patient_pays_more = 0;
-    }
     const Bill& before = stay.version(books.version);
     const Bill& bill = stay.version(++books.version);
     const auto rise = static_cast<std::int64_t>(open_amount(bill)) -
                       static_cast<std::int64_t>(open_amount(before));
-    const auto& refund = bill.payload.details.refund;
-    const auto left = hospital_.departure(stay.encounter());
-    if (!left || books.version > left->version) {  // before, the patient has paid nothing
-      books.bill_went_up += std::max<std::int64_t>(rise, 0);
-      books.patient_pays_more += refund ? -static_cast<std::int64_t>(*refund) : rise;
-    }
     count_if(rise > 0, Occurrence::bill_up);
     count_if(rise < 0, Occurrence::bill_down);
     count_if(bill.tags.empty(), Occurrence::reversal);
     count_if(bill.tags.size() == before.tags.size() && bill.tags != before.tags,
              Occurrence::reissue);
-    count_if(refund.has_value(), Occurrence::stated_refund);
   }
 
   void follow_decision(const contracts::ClaimsDecide& content, TimeMs time) {
@@ -142,7 +124,7 @@ class SettlementAudit {
     if (!opens(payout, content)) return violation("S1: a payout does not open");
     const SignedSum difference{payout.whole(), claim.whole()};
     const bool at_counter = is_at_counter(stay, books);
-    judge_change(claim, books, payout, at_counter);
+    count_change(claim, books, payout);
     if (content.settlement->payee == PayeeKind::institution) {
       const ClaimWorld& world = scene_.claims.world;
       const auto day = contracts::civil_day(time, world.world.genesis.utc_offset_minutes);
@@ -150,12 +132,8 @@ class SettlementAudit {
                  static_cast<std::uint16_t>(contracts::civil_month(day))}]
           .add(difference.plus, difference.minus);
       claim.received += difference.amount();
-      if (!at_counter) books.patient_pays_more -= difference.amount();
       count_if(at_counter && difference.amount() > 0, Occurrence::paid_at_counter);
       count_if(!at_counter && difference.amount() < 0, Occurrence::taken_back);
-    }
-    if (keeps_payouts() && books.patient_pays_more > books.bill_went_up) {
-      violation("S2: a correction makes the patient pay more than the bill went up");
     }
     claim.payout = &payout;
     claim.is_reopened = false;
@@ -177,23 +155,10 @@ class SettlementAudit {
   }
 
   /// Compares a decision with the one that it replaces.
-  void judge_change(const Claim& claim, const Books& books, const Proposal& payout,
-                    bool at_counter) {
+  void count_change(const Claim& claim, const Books& books, const Proposal& payout) {
     const std::uint64_t before = claim.whole().amount;
     const std::uint64_t now = payout.whole().amount;
     const bool is_unchanged = claim.stands_on(books.version);
-    if (keeps_payouts() && is_unchanged &&
-        now - payout.kept.amount < before - claim.payout->kept.amount) {
-      violation("S2: an unchanged bill pays less than before");
-    }
-    const contracts::ClaimsDecide& content = payout.content;
-    const auto& replaced = books_[claim.insurer]->files.at(content.decision).decision.replacement;
-    const bool is_returned = replaced && replaced->returned > 0;
-    const bool is_for_hospital = at_counter || now < before || (books.version > 1 && !is_unchanged);
-    if (keeps_payouts() && (content.settlement->payee == PayeeKind::institution) !=
-                               (is_for_hospital && !is_returned)) {
-      violation("S5: a difference went to the wrong payee");
-    }
     const auto& insurers = scene_.claims.world.insurers;
     const auto is_passed = [&](const ClaimId& id) {
       const Claim& other = claims_.at(id);
@@ -222,7 +187,7 @@ class SettlementAudit {
     for (const Stay& stay : scene_.stays) {
       const Books& books = stays_[stay.encounter()];
       const Bill& bill = stay.versions.back();
-      if (books.claims.size() != scene_.claims.script.agreed_claims(bill) ||
+      if (books.claims.size() != scene_.claims.script.claims_of(bill) ||
           books.version != stay.versions.size()) {
         return violation("S6: a claim or a version of a bill was lost");
       }

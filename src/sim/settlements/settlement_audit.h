@@ -3,18 +3,15 @@
 ///
 /// S1 after each decision, the payouts on the newest bill are together at most the open amount of
 ///    each invoice. The invoice's balance on the chain is the rest.
-/// S2 a correction never makes the patient pay more than the bill went up, and an unchanged bill
-///    never pays less.
 /// S3 each account opens to its differences. Accounts and bank payments together equal the payouts.
 /// S4 the total of each policy opens to the sum of the payouts that stand.
-/// S5 each difference goes to the right payee.
 /// S6 every claim ends closed on the newest bill, and every account settled.
-/// C5 as in claim_audit.h.
+/// C5 refused operations leave no trace: the same blocks without them give the same state and logs.
 #pragma once
 
 #include <vector>
 
-#include "sim/claims/claim_audit.h"
+#include "sim/claims/party_run.h"
 #include "sim/settlements/settlement_parties.h"
 
 namespace baolian::sim {

@@ -8,7 +8,6 @@
 namespace baolian::sim {
 
 using contracts::Code;
-using contracts::PayeeKind;
 using ledger::StateReader;
 
 namespace {
@@ -17,16 +16,8 @@ constexpr std::uint64_t kAskHospitalAgainMs = 250;
 
 bool was_overtaken(Code code) {
   return code == Code::stale_payload || code == Code::stale_sequence ||
-         code == Code::stale_balance || code == Code::stale_accumulator ||
-         code == Code::stale_total || code == Code::claim_state ||
+         code == Code::stale_balance || code == Code::stale_total || code == Code::claim_state ||
          code == Code::cosignature_expired;
-}
-
-/// The decision of an insurer that knows no bound for taking money back.
-contracts::Decision without_bound(contracts::DecisionInput input) {
-  input.settlement.available.reset();
-  input.settlement.is_corrected = true;
-  return contracts::decide(input);
 }
 
 }  // namespace
@@ -39,7 +30,7 @@ Bytes SettlingInsurer::grounds(const StateReader& state, const Work& work) const
   Bytes out = encode(contracts::find_encounter(state, claim.encounter)->settlement);
   const Bytes revision = encode(total ? total->revision : 0U);
   out.insert(out.end(), revision.begin(), revision.end());
-  if (!total || !work.rows.rules.replays_years) return out;
+  if (!total) return out;
   append(out, total->total.view());
   append(out, encode(scene_.round > kLastClaimsRound));  // a last look, which must find nothing
   return out;
@@ -76,15 +67,7 @@ void SettlingInsurer::on_facts(Work& work, const StayFacts& facts) {
   auto basis = open_sums(state, work, facts);
   if (!basis)
     return scene_.claims.checker.violation("S4: an insurer cannot open its policy's sums");
-  contracts::SettlementFacts& settlement = basis->input.settlement;
-  if (work.rows.rules.replays_years) {
-    draft_grant(state, work, *basis, facts.terms);
-  } else {
-    if (wants_money_back(state, work)) {
-      settlement.returned = prng_.between(1, settlement.standing->kept());
-    }
-    draft(work, *basis, facts.terms);
-  }
+  draft_grant(state, work, *basis, facts.terms);
   if (work.offer) return;
   work.checked = grounds(state, work);
   find_step(state, work);
@@ -99,23 +82,12 @@ std::optional<SettlingInsurer::Basis> SettlingInsurer::open_sums(const StateRead
   const Bill& bill = work.stay->version(facts.version);
   Basis out{world.decision_input(index_, {}, bill.payload), {}};
   auto& [input, before] = out;
-  before.policy = own.claim.policy;
   before.settlement.emplace().sequence = facts.sequence;
-  const auto total = totals_.find(claims::total_of(state, before.policy));
+  const auto total = totals_.find(claims::total_of(state, own.claim.policy));
   if (!total) return std::nullopt;
   before.total = {claims::total_before(state, own), *total};
-  input.accumulators.total_paid = total->amount;
-  for (const std::uint16_t id : {contracts::group_accumulator(1), contracts::granted_accumulator(1),
-                                 contracts::liability_accumulator(1)}) {
-    const auto stands = ledger::read_as<contracts::AccumulatorState>(
-        state, contracts::keys::accumulator(before.policy, id));
-    if (!stands) continue;
-    before.accumulators[id] = stands->amount;
-    input.accumulators.set(id, accumulators_.at(stands->amount));
-  }
   if (const SettlementBook::File* const file = standing(state, own.id)) {
     before.total.opening = *total - file->proposal.whole();
-    input.accumulators = contracts::without(input.accumulators, file->decision);
     input.settlement.standing = file->decision;
     input.settlement.is_corrected = file->proposal.content.payload_version != facts.version;
     if (!facts.terms.is_at_counter) input.settlement.available = facts.terms.available;
@@ -140,41 +112,6 @@ std::optional<SettlingInsurer::Basis> SettlingInsurer::open_sums(const StateRead
   return out;
 }
 
-/// Makes no offer if the payout that stands is right.
-void SettlingInsurer::draft(Work& work, const Basis& basis, const claims::PayoutTerms& terms) {
-  const contracts::SettlementFacts& facts = basis.input.settlement;
-  contracts::Decision decision = contracts::decide(basis.input);
-  if (decision.outcome != contracts::Outcome::payable) {
-    return scene_.claims.checker.violation("the engine does not pay a sound bill");
-  }
-  const bool is_new_bill = !facts.standing || facts.is_corrected;
-  const bool is_due = is_new_bill || decision.payable != facts.standing->payable ||
-                      decision.kept() != facts.standing->kept();
-  const bool may_lie = work.lied_at != work.rows.claim.next_decision && facts.returned == 0;
-  Lie lie = may_lie ? work.stay->insurers[index_].lie : Lie::none;
-  if (lie == Lie::takes_too_much) {
-    contracts::Decision less = without_bound(basis.input);
-    if (less.payable < decision.payable) {
-      decision = std::move(less);
-    } else {
-      lie = Lie::none;
-    }
-  }
-  if (!is_due && lie != Lie::takes_too_much) return;
-  const bool falls = facts.standing && decision.payable < facts.standing->payable;
-  const bool is_corrected = is_new_bill && work.rows.claim.payload.version > 1;
-  claims::SumsBefore before = basis.before;
-  PayeeKind& payee = before.settlement->payee;
-  payee = facts.returned > 0 ? PayeeKind::person
-                             : claims::payee_of(terms.is_at_counter, {is_corrected, falls});
-  // To the hospital, such a decision for the person would say that money has come back.
-  if (lie == Lie::wrong_payee && !is_new_bill && falls) lie = Lie::none;
-  if (lie == Lie::wrong_payee) {
-    payee = payee == PayeeKind::person ? PayeeKind::institution : PayeeKind::person;
-  }
-  work.offer = Offer{commit(work, before, decision), terms, lie};
-}
-
 /// Stores the openings before any other party sees a commitment to them.
 Proposal SettlingInsurer::commit(const Work& work, const claims::SumsBefore& before,
                                  const contracts::Decision& decision) {
@@ -187,17 +124,13 @@ Proposal SettlingInsurer::commit(const Work& work, const claims::SumsBefore& bef
   content.engine = decision.engine;
   content.decision = draw_id<Commitment>(prng_);
   content.escrow = draw_id<Hash>(prng_);
-  const claims::Randomness random{[this] { return draw_blinding(prng_); },
-                                  [this] { return draw_id<Salt>(prng_); }};
-  const claims::SumsAfter after = claims::commit_sums(decision, before, random, content).value();
+  const auto blinding = [this] { return draw_blinding(prng_); };
+  const claims::SumsAfter after = claims::commit_sums(decision, before, blinding, content).value();
   out.payouts = after.payouts;
   out.kept = after.kept;
   out.overpayment = decision.kept();
   out.cause = decision.cause();
   totals_.keep(after.total);
-  for (const contracts::AccumulatorLine& line : content.accumulators) {
-    accumulators_[line.after] = decision.after.value(line.id);
-  }
   book_.files[content.decision] = {out, decision};
   return out;
 }

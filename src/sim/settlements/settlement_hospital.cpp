@@ -26,7 +26,7 @@ claims::StayPayout as_stay_payout(const Proposal& one, const Opening& before = {
   claims::StayPayout out{
       content.claim,      content.payload_version, content.settlement->payee,
       one.whole().amount, one.overpayment,         SignedSum{one.whole(), before}.amount()};
-  if (content.engine >= 5) out.granted = one.granted();
+  out.granted = one.granted();
   out.cause = one.cause;
   return out;
 }
@@ -114,10 +114,8 @@ void SettlingHospital::leave(const Stay& stay, Counter& counter) {
       return;
     }
   }
-  if (scene_.claims.world.rules().replays_years) {
-    const claims::StayMoney known = money(state, stay);
-    counter.paid = account_of(known, stay).due_now();
-  }
+  const claims::StayMoney known = money(state, stay);
+  counter.paid = account_of(known, stay).due_now();
   counter.departure = {reported.payload.version, reported.settlement.decisions};
   counter.is_leaving = false;
   counter.due.reset();
@@ -148,8 +146,8 @@ claims::StayMoney SettlingHospital::money(const StateReader& state, const Stay& 
   claims::StayMoney out;
   for (std::uint32_t number = 1; number <= reported.payload.version; ++number) {
     const Bill& bill = stay.version(number);
-    out.versions.push_back({number, contracts::public_settlement(bill.payload).total,
-                            open_amount(bill), bill.payload.details.refund});
+    out.versions.push_back(
+        {number, contracts::public_settlement(bill.payload).total, open_amount(bill)});
   }
   out.payouts.resize(reported.settlement.decisions);
   for (const auto& [id, claim] : claims::payers_of(state, stay.encounter())) {
@@ -163,7 +161,6 @@ claims::StayMoney SettlingHospital::money(const StateReader& state, const Stay& 
     const auto payout = contracts::find_payout(state, id);
     if (payout && payout->is_outdated) out.reopened.push_back(id);
   }
-  out.replays_years = scene_.claims.world.rules().replays_years;
   out.departure = departure(stay.encounter());
   out.is_at_counter = stay.begins_at_counter && !out.departure;
   return out;
@@ -179,10 +176,10 @@ StayFacts SettlingHospital::facts(const StateReader& state, const Stay& stay,
   const claims::StayMoney known = money(state, stay);
   StayFacts out{known.versions.back().number,
                 static_cast<std::uint32_t>(known.payouts.size()),
-                known.replays_years ? account_of(known, stay).terms_of(claim) : known.terms(),
+                account_of(known, stay).terms_of(claim),
                 {}};
   for (const claims::ClaimOfStay& one : claims::payers_of(state, stay.encounter())) {
-    if (known.replays_years && one.id == claim) break;
+    if (one.id == claim) break;
     const auto payout = claims::current_payout(state, one);
     if (payout) out.payouts[one.id] = proposal_of(state, one.id, payout->number);
   }
@@ -230,7 +227,7 @@ std::optional<Verdict> SettlingHospital::judge(const Proposal& proposal) {
   }
   const claims::StayMoney known = money(state, stay);
   const claims::StayPayout proposed = as_stay_payout(proposal);
-  if (!(known.replays_years ? account_of(known, stay).check(proposed) : known.check(proposed))) {
+  if (!account_of(known, stay).check(proposed)) {
     return Verdict{std::nullopt, facts(state, stay, content.claim).terms};
   }
   const auto signature = countersign(

@@ -1,6 +1,6 @@
 /// The parties to settlements: a hospital with a counter, and insurers that decide claims again.
-/// Every amount and every check comes from the functions that nodes use. As in claim_parties.h, the
-/// transport of the sealed bill is not simulated.
+/// Every amount and every check comes from the functions that nodes use. The transport
+/// of the sealed bill is not simulated.
 #pragma once
 
 #include <functional>
@@ -38,7 +38,7 @@ struct SettlementScene {
 struct Proposal {
   contracts::ClaimsDecide content;
   std::vector<Opening> payouts;  ///< one per line
-  Opening kept;                  ///< a two's complement under Rules::replays_years
+  Opening kept;                  ///< a two's complement
   std::uint64_t overpayment = 0;
   contracts::CauseKind cause{contracts::CauseKind::bill};
 
@@ -91,7 +91,7 @@ class SettlingHospital {
   std::optional<claims::Departure> departure(const EncounterId& stay) const {
     return counters_.at(stay).departure;
   }
-  /// What the patient has paid. It counts under Rules::replays_years.
+  /// What the patient has paid.
   std::int64_t receipt(const EncounterId& stay) const { return counters_.at(stay).paid; }
 
  private:
@@ -141,7 +141,6 @@ struct SettlementBook {
   struct File {
     Proposal proposal;
     contracts::Decision decision;
-    // Under Rules::replays_years:
     std::optional<contracts::YearBill> bill{};
     contracts::SettlementFacts facts{};
   };
@@ -211,7 +210,6 @@ class SettlingInsurer {
   void on_facts(Work& work, const StayFacts& facts);
   std::optional<Basis> open_sums(const ledger::StateReader& state, const Work& work,
                                  const StayFacts& facts);
-  void draft(Work& work, const Basis& basis, const claims::PayoutTerms& terms);
   Proposal commit(const Work& work, const claims::SumsBefore& before,
                   const contracts::Decision& decision);
   void on_verdict(Work& work, const Commitment& decision, const Verdict& verdict);
@@ -233,7 +231,6 @@ class SettlingInsurer {
   std::optional<std::pair<Height, std::size_t>> looked_at_;  ///< moment of the works' steps
   SettlementBook book_;
   CommitmentOpenings totals_;
-  std::map<Commitment, std::uint64_t> accumulators_;
 };
 
 }  // namespace baolian::sim

@@ -32,12 +32,11 @@ class StayAuthor {
     for (std::uint64_t i = prng_.below(4); i > 0; --i) add_version(out, person);
     out.begins_at_counter = prng_.chance_percent(50);
     out.returns_money = prng_.chance_percent(50);
-    const bool has_grants = world_.rules().replays_years;
-    out.lacks_receipt = has_grants && !out.begins_at_counter && prng_.chance_percent(30);
+    out.lacks_receipt = !out.begins_at_counter && prng_.chance_percent(30);
     plan_acts(out);
     for (Stay::Conduct& conduct : out.insurers) {
-      conduct.lie = static_cast<Lie>(prng_.below(has_grants ? 7 : 3));
-      if (!prng_.chance_percent(has_grants ? 30 : 15)) continue;
+      conduct.lie = static_cast<Lie>(prng_.below(7));
+      if (!prng_.chance_percent(30)) continue;
       conduct.silent_from = prng_.below(kMoneyBackRound);
       conduct.silent_until = conduct.silent_from + prng_.between(1, 2);
     }
@@ -98,14 +97,7 @@ class StayAuthor {
     const Bill& before = stay.versions.back();
     ClaimPayload payload = before.payload;
     payload.openings = {};
-    payload.details.refund.reset();
     correct(payload);
-    std::uint64_t open = 0;
-    for (const auto& invoice : payload.invoices) open += *contracts::initial_balance(invoice);
-    if (world_.rules().keeps_payouts && open < open_amount(before) && prng_.chance_percent(40)) {
-      const bool is_zero = prng_.chance_percent(50);
-      payload.details.refund = is_zero ? 0 : prng_.below(open_amount(before) - open);
-    }
     Bill next = make_bill(world_, person, std::move(payload), prng_);
     next.encounter = before.encounter;
     next.report.payload.record = before.report.payload.record;
@@ -155,7 +147,7 @@ std::vector<Stay> draw_stays(const ClaimWorld& world, std::size_t persons, Claim
   std::vector<Stay> out;
   for (std::size_t i = 0; i < persons; ++i) {
     script.persons.push_back(author.person());
-    for (std::uint64_t n = prng.between(2, world.rules().replays_years ? 4 : 3); n > 0; --n) {
+    for (std::uint64_t n = prng.between(2, 4); n > 0; --n) {
       out.push_back(author.stay(script.persons.back()));
       for (Bill& bill : out.back().versions) bill.person = i;
     }

@@ -19,7 +19,6 @@ enum class Lie : std::uint8_t {
   none,
   takes_too_much,
   wrong_payee,
-  // Since protocol version 4:
   falls_without_cause,
   charges_above_excess,
   pays_above_grant,
@@ -37,7 +36,7 @@ struct Stay {
   std::vector<Bill> versions;  ///< later ones have the first one's encounter and record
   std::vector<StayAct> acts;
   bool begins_at_counter = false;
-  bool lacks_receipt = false;  ///< on protocol version 4, in place of stated refunds
+  bool lacks_receipt = false;
   bool returns_money = false;  ///< the person pays back a part of what is kept
   struct Conduct {
     Lie lie{Lie::none};

@@ -337,6 +337,8 @@ def check_configuration(net):
 
 def check_removed_names(net):
     for command, option, advice in command_options.removed_names():
+        if command.startswith("baolian-"):  # another program
+            continue
         old_spelling = [] if option.startswith("without") else [option, "5=x"]
         refusal = net.run(net.programs.cli, *command.split(), "0" * 64, *old_spelling, fine=(2,)).stderr
         network.check(advice in refusal, f"'{command}' {option} names the new spelling: {refusal}")

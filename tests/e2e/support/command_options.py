@@ -59,8 +59,8 @@ def lost_in(programs):
     now = {}
     for program in programs:
         now |= commands(program)
-    removed = {f"'baolian {command}' {option}" if option.startswith("without") else f"{option} of 'baolian {command}'"
-               for command, option, _ in removed_names()}
+    rows = [(command if command.startswith("baolian-") else f"baolian {command}", option) for command, option, _ in removed_names()]
+    removed = {f"'{command}' {option}" if option.startswith("without") else f"{option} of '{command}'" for command, option in rows}
     lost = []
     for record in sorted(RECORDS.glob("*.json")):
         then = json.loads(record.read_text(encoding="utf-8"))["commands"]
