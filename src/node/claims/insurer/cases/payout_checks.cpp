@@ -203,6 +203,24 @@ Result<void> check_waiting_year(const PolicyYear& year, PolicyCases& out) {
   return ok();
 }
 
+/// Only the rules of protocol version 3 opened these cases. Each stays until an adjuster closes it
+/// or the year is replayed.
+Result<void> keep_stored_cases(const PolicyYear& year, PolicyCases& out) {
+  using enum PayoutCaseKind;
+  for (auto& [id, cases] : out.of_claims) {
+    TRY(const auto stored, open_payout_cases(year.services, id));
+    for (const PayoutCase& one : stored) {
+      if (one.kind != decided_late && one.kind != earlier_payer_late &&
+          one.kind != earlier_payer_kept && one.kind != second_policy) {
+        continue;
+      }
+      TRY(const bool is_replayed, is_year_replayed(year.services, year.id));
+      if (!is_replayed) cases.push_back(one);
+    }
+  }
+  return ok();
+}
+
 /// The task stands on the year's last bill, and on each claim that an adjuster is about to decide.
 /// Closing it confirms nothing, and it returns when the year changes.
 Result<void> check_holds(const PolicyYear& year, PolicyCases& out) {
@@ -382,6 +400,7 @@ Result<void> check_payouts(PolicyYear& year, PolicyCases& out) {
     TRY(check_duplicate(year, one, out.of_claims[one.own.id]));
   }
   TRY(check_death(year, out));
+  TRY(keep_stored_cases(year, out));
   if (is_plain(year)) return ok();
   const auto row =
       contracts::find_product(services.state(), year.policy.product, year.policy.product_version);
