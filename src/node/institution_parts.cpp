@@ -327,8 +327,8 @@ Result<void> InstitutionParts::State::open_discharges() {
       UnsentDischarges::open(config.data_directory + "/unsent-discharges", keys));
   unsent.emplace(std::move(waiting));
   discharges = std::make_unique<DischargeReporter>(
-      services, DischargeReporter::Stores{*contents, claimants, *stays, *reported, *unsent},
-      *filings, std::bind_front(&BureauClient::confirm, &bureaus),
+      services, DischargeReporter::Stores{claimants, *stays, *reported, *unsent}, *filings,
+      std::bind_front(&BureauClient::confirm, &bureaus),
       [this](const contracts::ClaimPayload& bill) {
         return bureaus.compare(bill).value_or(std::vector<BillFault>());
       });

@@ -1,4 +1,4 @@
-// What protocol version 3 adds: kinds of bills, interim bills, reversals and their details.
+// What bill format 3 adds: kinds of bills, interim bills, reversals and their details.
 #include <functional>
 #include <nlohmann/json.hpp>
 #include <set>
@@ -16,8 +16,6 @@ using contracts::ReportKind;
 using nlohmann::json;
 
 namespace {
-
-const FhirOptions kVersion3{.has_settlement = true};
 
 json example(const std::string& name) {
   return json::parse(*read_bundle_file(std::string(BAOLIAN_SOURCE_DIR) + "/examples/discharges/" +
@@ -41,28 +39,28 @@ json& add_copy(json& bundle, const std::string& type) {
   return bundle["entry"].back()["resource"];
 }
 
-DischargeFile read_all(const json& bundle, const FhirOptions& options = kVersion3) {
+DischargeFile read_all(const json& bundle, const FhirOptions& options = {}) {
   auto file = read_discharges(bundle.dump(), options);
   INFO((file.has_value() ? "" : file.error().context));
   REQUIRE(file.has_value());
   return *std::move(file);
 }
 
-Discharge read_one(const json& bundle, const FhirOptions& options = kVersion3) {
+Discharge read_one(const json& bundle, const FhirOptions& options = {}) {
   const DischargeFile file = read_all(bundle, options);
   REQUIRE(file.discharges.size() == 1);
   CHECK(file.skipped.empty());
   return file.discharges.front();
 }
 
-void refuses(const json& bundle, const std::string& part, const FhirOptions& options = kVersion3) {
+void refuses(const json& bundle, const std::string& part, const FhirOptions& options = {}) {
   const auto file = read_discharges(bundle.dump(), options);
   REQUIRE_FALSE(file.has_value());
   INFO(file.error().context);
   CHECK(file.error().context.find(part) != std::string::npos);
 }
 
-bool reverses(const json& bundle, const FhirOptions& options = kVersion3) {
+bool reverses(const json& bundle, const FhirOptions& options = {}) {
   const auto file = read_discharges(bundle.dump(), options);
   return file.has_value() && file->discharges.front().is_reversed;
 }
@@ -85,7 +83,6 @@ TEST_CASE("format 3: an outpatient visit counts only with its kind", "[fhir][for
   CHECK(bill.invoices.at(0).other_funds == 4000U);
   CHECK_FALSE(bill.invoices.at(0).aid);
   CHECK(*contracts::initial_balance(bill.invoices.at(0)) == 25000);
-  refuses(bundle, "of class AMB: no inpatient stay", {});
 
   json& extensions = resource(bundle, "Encounter")["extension"];
   extensions[0]["valueCode"] = "therapy-course";
@@ -104,18 +101,6 @@ TEST_CASE("format 3: the sessions of a therapy course are one stay", "[fhir][for
   session["partOf"] = {{"reference", "Encounter/stay"}};
   resource(bundle, "Claim")["item"][0]["encounter"][0]["reference"] = "Encounter/copy";
   CHECK(further_problems(read_one(bundle).payload).empty());
-}
-
-TEST_CASE("format 3: earlier versions add other funds to aid and have no details",
-          "[fhir][format3]") {
-  json bundle = example("counter_bill");
-  resource(bundle, "Claim")["extension"][0]["extension"][1]["url"] = "other-funds";
-  const ClaimPayload bill = read_one(bundle, {}).payload;
-  CHECK(bill.invoices.at(0).aid == 600'000U);
-  CHECK(contracts::encode_bill(bill).front() == 1);
-  CHECK(contracts::encode_bill(read_one(bundle).payload).front() == 3);
-  refuses(example("interim_bill"), "in-progress: not finished", {});
-  refuses(example("pharmacy_sale"), "only since protocol version 3", {});
 }
 
 TEST_CASE("format 3: an interim bill ends on the last invoiced day", "[fhir][format3]") {
@@ -151,7 +136,6 @@ TEST_CASE("format 3: cancelled bills reverse a stay of every kind", "[fhir][form
       CHECK(after.payload.encounter_number == before.encounter_number);
       CHECK(after.payload.admitted == before.admitted);
       CHECK(after.payload.discharged == before.discharged);
-      CHECK_FALSE(reverses(bundle, {}));
     }
   }
   CHECK(reverses(example("counter_reversed")));
@@ -212,7 +196,7 @@ TEST_CASE("format 3: Claims with one sale number are one sale", "[fhir][format3]
   CHECK(sale.payload.details.kind == ReportKind::pharmacy_sale);
   CHECK(sale.payload.encounter_number == "XS-2026-051203");
   CHECK(sale.identifiers.empty());
-  refuses(bundle, "only a pharmacy reports sales", {.has_settlement = true, .may_sell = false});
+  refuses(bundle, "only a pharmacy reports sales", {.may_sell = false});
 
   add_copy(bundle, "Claim")["billablePeriod"]["start"] = "2026-05-14";
   CHECK(read_one(bundle).payload.invoices.size() == 2);

@@ -25,7 +25,7 @@ json call(const std::string& infno, json data, const char* member = "data") {
 }
 
 Discharge stay_in(const std::string& text, bool is_draft = false) {
-  const auto file = read_discharges(text, {.has_settlement = true, .is_draft = is_draft});
+  const auto file = read_discharges(text, {.is_draft = is_draft});
   INFO((file ? "" : file.error().context));
   REQUIRE(file.has_value());
   REQUIRE(file->discharges.size() == 1);
@@ -34,7 +34,7 @@ Discharge stay_in(const std::string& text, bool is_draft = false) {
 }
 
 void check_refused(const json& file, const std::string& words) {
-  const auto read = read_discharges(file.dump(), {.has_settlement = true});
+  const auto read = read_discharges(file.dump());
   INFO(words << " in " << (read ? "" : read.error().context));
   REQUIRE_FALSE(read.has_value());
   CHECK(read.error().context.find(words) != std::string::npos);
@@ -46,8 +46,7 @@ TEST_CASE("national calls: those of another provider are skipped", "[national]")
   const bool is_in_answer = GENERATE(false, true);
   (is_in_answer ? file[3]["output"]["setlinfo"] : file[3])["fixmedins_code"] = "H99999900002";
   const auto is_read_by = [&](const std::string& code) {
-    return read_discharges(file.dump(), {.has_settlement = true, .provider_codes = {code}})
-        .has_value();
+    return read_discharges(file.dump(), {.provider_codes = {code}}).has_value();
   };
   CHECK(is_read_by("H99999900002"));
   CHECK_FALSE(is_read_by("H99999900001"));
@@ -239,7 +238,7 @@ TEST_CASE("national calls: fields that change nothing refuse nothing", "[nationa
   }
   json file = calls(4);
   file[3]["output"]["setlinfo"].erase("psn_cash_pay");
-  CHECK(read_discharges(file.dump(), {.has_settlement = true})->discharges[0].payload.problems ==
+  CHECK(read_discharges(file.dump())->discharges[0].payload.problems ==
         std::vector<Problem>{{ProblemCode::payment_parts_mismatch, 3'500'000}});
   file[3]["output"]["setlinfo"]["maf_pay"] = -1;
   check_refused(file, "maf_pay");
@@ -250,8 +249,7 @@ TEST_CASE("national calls: the person's number may be of any system of the chain
   const auto system = [&](const char* number) {
     file[3]["output"]["setlinfo"]["certno"] = number;
     const auto read = read_discharges(
-        file.dump(),
-        {.person_id_systems = {"urn:own", "urn:oid:2.16.156.10011.1.3"}, .has_settlement = true});
+        file.dump(), {.person_id_systems = {"urn:own", "urn:oid:2.16.156.10011.1.3"}});
     return read ? read->discharges[0].payload.person.system : "refused";
   };
   CHECK(system("810000196709120033") == "urn:oid:2.16.156.10011.1.3");
@@ -297,7 +295,7 @@ TEST_CASE("national calls: a diagnosis replaces only that of its stage and numbe
     CHECK(add("2403", {{"diag_srt_no", 1}, {"diag_code", code}}) ==
           "M16.900 E11.900 M25.400 O26.900 ");
   }
-  CHECK(read_discharges(file.dump(), {.has_settlement = true})->passed_over.size() == 4);
+  CHECK(read_discharges(file.dump())->passed_over.size() == 4);
   file.push_back(call("2405", {}));
   CHECK(add("2402", {{"diag_code", "A09.901"}}) == "A09.901 M25.400 O26.900 M16.900 ");
   file = calls(4);

@@ -1,7 +1,6 @@
 // Bills as hospital programs write them: other spellings, other layouts, other file formats.
 #include "contracts/calendar.h"
 #include "fhir/bundle_text.h"
-#include "formats/fhir/bill_version1.h"
 #include "formats/fhir/dates.h"
 #include "formats/fhir/fhir.h"
 #include "formats/fhir/json_tree.h"
@@ -344,29 +343,6 @@ TEST_CASE("real bills: a credit note on the wrong stay skips that of its bill",
   }
 }
 
-TEST_CASE("real bills: version 1 takes a return from the line of its class", "[gateway][bills]") {
-  ClaimPayload bill;
-  bill.items.resize(3);
-  for (Item& item : bill.items) {
-    item.code = "x";
-    item.amount = 500;
-    item.catalogue_class = contracts::CatalogueClass::c;
-  }
-  bill.items[0].catalogue_class = contracts::CatalogueClass::a;
-  bill.additions.credits = {2};
-  ClaimPayload by_day = bill;
-  by_day.items[2].catalogue_class = contracts::CatalogueClass::unknown;
-  by_day.items[1].day = by_day.items[2].day = 7;
-  ClaimPayload reordered = bill;
-  reordered.items[2].code = "y";
-  reordered.additions.item_codes = {{0, "", "y"}, {1, "", "y"}, {2, "", "x"}};
-  for (ClaimPayload* one : {&bill, &by_day, &reordered}) {
-    REQUIRE(fit_version1(*one, {}));
-    CHECK(one->items.at(0).amount == 500U);
-    CHECK(one->items.at(1).amount == 0U);
-  }
-}
-
 TEST_CASE("real bills: the bill of another person is refused", "[gateway][bills]") {
   const auto of = [](const std::string& patient) {
     return with(small_bundle(), R"("patient":{"reference":"urn:uuid:p"})",
@@ -561,25 +537,8 @@ TEST_CASE("real bills: returned and discounted lines are part of the bill", "[ga
   CHECK(contracts::decode_bill(contracts::encode_bill(bill)).value() == bill);
   CHECK(contracts::encode_bill(bill).front() == 2);
 
-  REQUIRE(fit_version1(bill, {}));
-  CHECK(bill.items.size() == 2);
-  CHECK(bill.items.at(1).amount == 6000U);
-  CHECK(contracts::encode_bill(bill).front() == 1);
   // No bill as a whole is negative.
   CHECK(refusal(with(small_bundle(), "100.50", "-100.50")).code == Errc::bad_amount);
-}
-
-TEST_CASE("real bills: a discount without a line of its own is taken off the largest",
-          "[gateway][bills]") {
-  std::string text = with(small_bundle(), R"("value":100.50)", R"("value":20.50)");
-  text = with(text, R"("net":{"value":70.50,"currency":"CNY"}})",
-              R"("net":{"value":70.50,"currency":"CNY"}},{"productOrService":{"text":"rounding"},)"
-              R"("net":{"value":-80.00,"currency":"CNY"}})");
-  ClaimPayload bill = only(read(text)).payload;
-  REQUIRE(fit_version1(bill, {}));
-  REQUIRE(bill.items.size() == 2);
-  CHECK(bill.items[0].amount == 2050U);
-  CHECK(bill.items[1].amount == 0U);
 }
 
 TEST_CASE("real bills: the order of codings has no meaning", "[gateway][bills]") {
@@ -589,13 +548,11 @@ TEST_CASE("real bills: the order of codings has no meaning", "[gateway][bills]")
   const auto bill = [&](const std::string& codings) {
     return only(read(with(small_bundle(), written, codings))).payload;
   };
-  const std::vector<contracts::CodeRange> named{{"urn:national", "XL01", "XL01"}};
-  for (ClaimPayload one : {bill(national + "," + local), bill(local + "," + national)}) {
+  for (const ClaimPayload& one : {bill(national + "," + local), bill(local + "," + national)}) {
     REQUIRE(one.additions.item_codes.size() == 1);
     CHECK(contracts::decode_bill(contracts::encode_bill(one)).value() == one);
-    REQUIRE(fit_version1(one, {.of_maps = {}, .of_products = named}));
-    CHECK(one.items.at(1).code == "XL01");
-    CHECK(one.additions == contracts::BillAdditions{});
+    CHECK(std::set{one.items.at(1).code, one.additions.item_codes[0].code} ==
+          std::set<std::string>{"0812", "XL01"});
   }
 }
 
@@ -634,8 +591,6 @@ TEST_CASE("real bills: a date may state no day", "[gateway][bills]") {
   ClaimPayload bill = only(read(text)).payload;
   CHECK_FALSE(bill.items.at(1).day.has_value());
   CHECK(further_problems(bill) == std::vector<Problem>{{ProblemCode::item_date_incomplete, 1}});
-  REQUIRE(fit_version1(bill, {}));
-  CHECK(further_problems(bill).empty());
   // A bare date as the end of the day of admission is some time of it.
   const auto day = with(small_bundle(), "2026-03-03T01:00:00Z", "2026-03-02");
   CHECK(further_problems(only(read(day)).payload) ==

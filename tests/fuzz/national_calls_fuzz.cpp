@@ -6,7 +6,7 @@
 // NOLINTNEXTLINE(readability-identifier-naming): libFuzzer fixes the name.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace baolian;
-  const fhir::FhirOptions options{.has_settlement = true, .is_draft = size % 2 == 0};
+  const fhir::FhirOptions options{.is_draft = size % 2 == 0};
   const auto file = fhir::read_discharges(as_text({data, size}), options);
   if (!file) return 0;
   for (const fhir::Discharge& one : file->discharges) {

@@ -16,7 +16,9 @@
 #include <utility>
 
 #include "contracts/execute.h"
+#include "contracts/state_keys.h"
 #include "core/clock.h"
+#include "crypto/hash.h"
 #include "ledger/fixture.h"
 #include "ledger/genesis_json.h"
 #include "node/consortium/maintenance/network_init.h"
@@ -43,11 +45,13 @@ struct NetworkOfTest {
   NetworkFiles files;
   ledger::Genesis genesis;
 
-  explicit NetworkOfTest(std::uint16_t protocol_version) {
+  /// Entries of the hospital's keystore, if the network began without evaluators.
+  std::vector<std::string> old_keys;
+
+  NetworkOfTest() {
     using ledger::InstitutionKind;
     NetworkPlan plan = demo_plan(directory.path() + "/network");
     plan.keystore_cost = crypto::Keystore::Cost::test;
-    plan.protocol_version = protocol_version;
     plan.institutions = {{"hospital-a", "Hospital", {InstitutionKind::hospital}, "330200", true},
                          {"insurer-a", "Insurer", {InstitutionKind::insurer}, "330200", true},
                          {"bureau",
@@ -62,21 +66,44 @@ struct NetworkOfTest {
     std::ifstream in(path, std::ios::binary);
     return {std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
   }
-  /// Version 2 is the last whose nodes hold the pseudonym keys, and so need no evaluators.
-  static const NetworkOfTest& with_shared_keys() {
-    static const NetworkOfTest one(2);
+  static const NetworkOfTest& current() {
+    static const NetworkOfTest one;
     return one;
   }
-  static const NetworkOfTest& of_first_release() {
-    static const NetworkOfTest one(1);
+  /// For data that an earlier release left. No command founds such a network, so this changes the
+  /// genesis.
+  template <std::uint16_t kVersion>
+  static const NetworkOfTest& founded_on() {
+    static const NetworkOfTest one(kVersion);
     return one;
+  }
+  static crypto::Secret old_key(const std::string& entry) {
+    return crypto::Secret::copy_of(crypto::sha256(as_bytes(entry)).view());
+  }
+
+ private:
+  explicit NetworkOfTest(std::uint16_t protocol_version) : NetworkOfTest() {
+    genesis.epoch.protocol_version = protocol_version;
+    if (contracts::Rules{protocol_version}.has_evaluators) return;
+    genesis.evaluators.clear();
+    genesis.subject_id_scheme = 0;
+    const auto add_key = [this](const std::string& entry, BytesView name) {
+      old_keys.push_back(entry);
+      return vault::key_check(name, old_key(entry));
+    };
+    genesis.invoice_tag_check = add_key("tag/invoice", as_bytes("invoice"));
+    genesis.day_tag_check = add_key("tag/day", as_bytes("day"));
+    for (const InstitutionId& audience : {kCare, genesis.institutions[1].id}) {
+      genesis.subject_key_checks.push_back(
+          {audience, add_key("subject/" + audience.hex(), audience.view())});
+    }
   }
 };
 
 class HospitalNode {
  public:
-  HospitalNode() : HospitalNode(NetworkOfTest::with_shared_keys()) { upgrade(); }
-  /// For tests of the upgrade: the chain has the rules of its genesis until upgrade().
+  HospitalNode() : HospitalNode(NetworkOfTest::current()) {}
+  /// The chain has the rules of its genesis until upgrade().
   explicit HospitalNode(const NetworkOfTest& network)
       : network_(network),
         config_(load_config(network_.files.nodes[0].config_file).value()),
@@ -84,7 +111,7 @@ class HospitalNode {
         keys_(NodeKeys::load(keystore_).value()),
         subjects_(vault::SubjectKeys::load(keystore_, network_.genesis).value()),
         chain_(ledger::Chain::open(ledger::make_memory_store(), network_.genesis,
-                                   contracts::genesis_writes(network_.genesis))
+                                   first_state(network_.genesis))
                    .value()),
         members_(*chain_),
         consents_(std::in_place, *chain_),
@@ -147,6 +174,15 @@ class HospitalNode {
   vault::StorageKeys kek() const { return keys_.storage(); }
   std::string path(const std::string& name) const { return directory_.path() + "/" + name; }
 
+  /// The person as a patient: the node keeps the secrets.
+  Person patient(const std::string& number) {
+    return pseudonyms_.find(number, {.is_own = true}).value();
+  }
+  /// The person's pseudonym in policies of insurer().
+  contracts::SubjectId insured(const std::string& number) {
+    return patient(number).lasting(insurer(), pseudonyms_.today()).value();
+  }
+
   TimeMs clock() const {
     const TimeMs now = wall_clock() + ahead_ms_;
     if (on_clock) std::exchange(on_clock, nullptr)();
@@ -167,25 +203,55 @@ class HospitalNode {
   /// Writes a row of the state, in a block without transactions.
   template <typename T>
   void write(Bytes key, const T& value) {
-    append([&](ledger::ExecutedBlock& block) { block.writes[std::move(key)] = encode(value); });
+    append([&](const auto&, auto& state, auto&) { state.write_as(std::move(key), value); });
   }
-  /// The chain gets the rules of this version, as after `baolian gov upgrade`.
-  void upgrade(std::uint16_t protocol_version = crypto::kProtocolVersionMax) {
-    append([&](ledger::ExecutedBlock& block) {
+  /// The chain gets the newest rules, as after `baolian gov upgrade`.
+  void upgrade() {
+    append([&](const auto&, auto&, ledger::ExecutedBlock& block) {
       crypto::EpochRecord next = chain_->epoch_at(block.height);
       next.epoch = next.epoch.next();
       next.first_height = block.height.next();
-      next.protocol_version = protocol_version;
+      next.protocol_version = crypto::kProtocolVersionMax;
       block.next_epoch = next;
     });
+    append([](const auto&, auto&, auto&) {});
   }
 
  private:
   crypto::Keystore open_keystore() const {
     std::string word = NetworkOfTest::read_text(config_.passphrase_file);
     word.pop_back();
-    return crypto::Keystore::load(config_.keystore_file, crypto::Secret::copy_of(as_bytes(word)))
-        .value();
+    auto out =
+        crypto::Keystore::load(config_.keystore_file, crypto::Secret::copy_of(as_bytes(word)))
+            .value();
+    for (const std::string& entry : network_.old_keys) {
+      REQUIRE(out.add(entry, NetworkOfTest::old_key(entry)).has_value());
+    }
+    return out;
+  }
+
+  /// The evaluators have made their first keys.
+  static ledger::StateOverlay::Writes first_state(const ledger::Genesis& genesis) {
+    auto out = contracts::genesis_writes(genesis);
+    if (genesis.evaluators.empty()) return out;
+    for (const std::uint32_t day : {contracts::kTagKeys, contracts::kFoundingKeys}) {
+      out[contracts::keys::pseudonym_keys(day)] = encode(contracts::PseudonymKeysState{
+          {}, day, genesis.evaluators, std::vector<GroupElement>(contracts::kEvaluators), 0b111});
+    }
+    return out;
+  }
+
+  /// Answers in place of the evaluators.
+  static Result<std::vector<NumberSecret>> evaluate(const Evaluation& asked) {
+    std::vector<NumberSecret> out;
+    for (const KeyName& key : asked.keys) {
+      for (const std::string& number : asked.numbers) {
+        const Hash secret =
+            crypto::hmac_sha256(crypto::sha256(encode(key)).view(), {as_bytes(number)});
+        out.push_back(NumberSecret::from(secret.view()));
+      }
+    }
+    return out;
   }
 
   template <typename Fill>
@@ -195,7 +261,13 @@ class HospitalNode {
     block.height = chain_->height().next();
     block.timestamp = std::max(clock(), chain_->header(chain_->height())->timestamp);
     block.batch_digest = ledger::test::numbered<Hash>(block.height.value);
-    fill(block);
+    const contracts::BlockContext context{chain_->genesis(),  chain_->epoch_at(block.height),
+                                          chain_->chain_id(), block.height,
+                                          block.timestamp,    crypto::ed25519_verifier()};
+    ledger::StateOverlay state(chain_->executing_state());
+    contracts::begin_block(context, state);
+    fill(context, state, block);
+    block.writes = state.take_writes();
     chain_->append(std::move(block));
     const Height height = chain_->height();
     chain_->put_certificate(ledger::test::certificate_of(*chain_->header(height)));
@@ -208,17 +280,11 @@ class HospitalNode {
     const auto transaction = decode<ledger::Transaction>(bytes).value();
     const TxId id = ledger::tx_id(transaction.body);
     if (chain_->find_transaction(id)) return ok();
-    append([&](ledger::ExecutedBlock& block) {
-      const contracts::BlockContext context{chain_->genesis(),  chain_->epoch_at(block.height),
-                                            chain_->chain_id(), block.height,
-                                            block.timestamp,    crypto::ed25519_verifier()};
-      ledger::StateOverlay state(chain_->executing_state());
-      contracts::begin_block(context, state);
+    append([&](const auto& context, auto& state, ledger::ExecutedBlock& block) {
       block.transactions = {bytes};
       block.ids = {id};
       contracts::execute_transaction(context, transaction, ledger::tx_hash(bytes), id, state,
                                      block);
-      block.writes = state.take_writes();
     });
     return ok();
   }
@@ -252,7 +318,7 @@ class HospitalNode {
       reconciler_,
       {[this](const InstitutionId& to, Bytes message) { services_.send(to, std::move(message)); },
        [this] { return connected; }}};
-  Pseudonyms pseudonyms_{services_, nullptr};  ///< these chains have no evaluators
+  Pseudonyms pseudonyms_{services_, evaluate};
   Flags flags_{*store_};
   PublishedRules risk_rules_{*store_, network_.genesis.minor_digits};
   Services services_;

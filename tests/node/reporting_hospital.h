@@ -92,7 +92,6 @@ inline std::string file_of(const std::vector<Bill>& bills) {
 struct Hospital : test::HospitalNode {
   using HospitalNode::HospitalNode;
 
-  std::unique_ptr<PublicContents> contents = PublicContents::open(path("contents")).value();
   ClaimantIndex claimants{services().store};
   Reconciler never_run{wall_clock};  ///< notices stay in the outbox
   std::unique_ptr<NotificationOutbox> notices =
@@ -102,7 +101,7 @@ struct Hospital : test::HospitalNode {
   ClaimFiler filings{services(), stays, claimants, *notices};
   ReportedStays reported{services(), stays, claimants};
   UnsentDischarges unsent = UnsentDischarges::open(path("unsent"), services().keys).value();
-  DischargeReporter reporter{services(), {*contents, claimants, stays, reported, unsent}, filings};
+  DischargeReporter reporter{services(), {claimants, stays, reported, unsent}, filings};
 
   DischargeOutcome report(const Bill& bill, const GateOptions& gate = {}) {
     auto done = reporter.report(bill.text(), fhir::BaseCostItem::leave_out, ok(),
@@ -115,15 +114,14 @@ struct Hospital : test::HospitalNode {
   /// A clerk looks at the bill's faults, and confirms it.
   std::string result_of(const Bill& bill) {
     DischargeOutcome out = report(bill);
-    if (out.code == "bill_has_faults" && services().rules().has_settlement)
-      out = report(bill, {.anyway = true});
+    if (out.code == "bill_has_faults") out = report(bill, {.anyway = true});
     return out.outcome + (out.code.empty() ? "" : " " + out.code) +
            (out.is_repeated ? " repeated" : "") + (out.is_corrected ? " corrected" : "");
   }
 
   /// Insures the person for the day of the bills, without a consent.
   contracts::SubjectId insure(const std::string& person) {
-    const auto subject = services().subjects.subject(insurer(), person).value();
+    const auto subject = insured(person);
     contracts::PolicyState policy;
     policy.subject = subject;
     policy.consent.purposes = {contracts::Purpose::hpaymt};

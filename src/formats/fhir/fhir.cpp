@@ -288,12 +288,8 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   discharge.patient_name = read_patient_name(*patient);
   TRY(payload.department, department_of(encounter));
 
-  StayContext context{bundle,
-                      stay.encounters,
-                      options.utc_offset_minutes,
-                      options.base_cost_item,
-                      MoneyReader(options.currency, options.minor_digits),
-                      options.has_settlement};
+  StayContext context{bundle, stay.encounters, options.utc_offset_minutes, options.base_cost_item,
+                      MoneyReader(options.currency, options.minor_digits)};
   for (const BundleEntry* claim : stay.claims) {
     TRY(check_patient(bundle, *claim, *patient));
     TRY(append_invoice(context, *claim, payload));
@@ -318,14 +314,12 @@ Result<Discharge> read_stay(const Bundle& bundle, const Stay& stay, const FhirOp
   // invoices.
   std::ranges::stable_sort(payload.problems, {}, &Problem::code);
 
-  if (options.has_settlement) {
-    TRY(StayDetails read, read_details(bundle, stay, options.utc_offset_minutes));
-    payload.details = std::move(read.details);
-    if (read.prescription != nullptr) sources.insert(read.prescription);
-    if (read.has_several_settlements) {
-      notes.push_back(encounter.place() +
-                      ": the stay has several settlement numbers, so no bureau confirms its bill");
-    }
+  TRY(StayDetails read, read_details(bundle, stay, options.utc_offset_minutes));
+  payload.details = std::move(read.details);
+  if (read.prescription != nullptr) sources.insert(read.prescription);
+  if (read.has_several_settlements) {
+    notes.push_back(encounter.place() +
+                    ": the stay has several settlement numbers, so no bureau confirms its bill");
   }
   sources.insert(stay.named_by.begin(), stay.named_by.end());
   sources.insert(stay.encounters.begin(), stay.encounters.end());
@@ -382,8 +376,7 @@ Result<void> check_count(const FoundStays& found, const FhirOptions& options) {
   if (!found.stays.empty()) return ok();
   std::string what =
       "the bundle has no Encounter of an inpatient class (IMP, ACUTE, NONAC, SS) with status "
-      "finished, so no patient was discharged";
-  if (options.has_settlement) what += ", and it has no special visit, sale or interim bill";
+      "finished, so no patient was discharged, and it has no special visit, sale or interim bill";
   if (!found.passed_over.empty()) what += " (" + found.passed_over.front() + ")";
   return fail(Errc::fhir_no_encounter, std::move(what));
 }

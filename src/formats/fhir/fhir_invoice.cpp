@@ -159,12 +159,7 @@ Result<void> read_payment(StayContext& stay, const BundleEntry& claim, Invoice& 
   TRY(invoice.basic_pool, part("basic-pool"));
   TRY(invoice.serious_illness, part("serious-illness"));
   TRY(invoice.aid, part("aid"));
-  TRY(const std::optional<std::uint64_t> other_funds, part("other-funds"));
-  if (stay.has_other_funds) {
-    invoice.other_funds = other_funds;
-  } else if (other_funds) {
-    TRY(invoice.aid, add_amounts(invoice.aid.value_or(0), *other_funds));
-  }
+  TRY(invoice.other_funds, part("other-funds"));
   TRY(invoice.account, part("account"));
   TRY(invoice.cash, part("cash"));
   TRY(invoice.rest, part("rest"));

@@ -49,7 +49,6 @@ struct StayContext {
   int utc_offset_minutes;
   BaseCostItem base_cost_item;
   MoneyReader money;
-  bool has_other_funds = false;  ///< whether the format of the bill has a field for them
   std::vector<std::size_t> numbered_by_id = {};           ///< see Discharge::numbered_by_id
   std::vector<std::set<std::string>> other_numbers = {};  ///< of each invoice, in other systems
 };

@@ -51,18 +51,16 @@ struct EncounterFacts {
   std::string class_code;
 };
 
-Result<EncounterFacts> facts_of(const BundleEntry& entry, bool has_settlement) {
+Result<EncounterFacts> facts_of(const BundleEntry& entry) {
   EncounterFacts out;
   TRY(out.status, text_member(*entry.resource, "status", 64, entry.place()));
   const std::string status = normalized(out.status);
   if (status == "FINISHED" || status == "COMPLETED") out.progress = Progress::finished;  // R4, R5
-  if (has_settlement && status == "IN-PROGRESS") out.progress = Progress::going_on;
-  if (has_settlement && (status == "CANCELLED" || status == "ENTERED-IN-ERROR")) {
-    out.progress = Progress::cancelled;
-  }
+  if (status == "IN-PROGRESS") out.progress = Progress::going_on;
+  if (status == "CANCELLED" || status == "ENTERED-IN-ERROR") out.progress = Progress::cancelled;
   TRY(out.class_code, class_of(entry));
   if (is_inpatient_class(out.class_code)) out.kind = ReportKind::inpatient_discharge;
-  if (has_settlement && out.class_code == "AMB") {
+  if (out.class_code == "AMB") {
     TRY(out.kind, stated_kind(entry));
   }
   return out;
@@ -145,7 +143,7 @@ class StayFinder {
     }
     for (const BundleEntry* move : moves_) add_move(*move);
     for (const BundleEntry& entry : bundle_.entries()) {
-      if (options_.has_settlement && options_.may_sell && is_sale(entry)) add_sale(entry);
+      if (options_.may_sell && is_sale(entry)) add_sale(entry);
     }
     for (const BundleEntry& entry : bundle_.entries()) add_named(entry);
     for (const BundleEntry& entry : bundle_.contained()) {
@@ -158,11 +156,11 @@ class StayFinder {
       no_bills_[one.reason].push_back(one.bill->place());
     }
     for (Stay& stay : found_.stays) check_charged_once(stay);
-    if (options_.has_settlement) find_reversed();
-    if (options_.has_settlement) refuse_partial_bills();
+    find_reversed();
+    refuse_partial_bills();
     for (const Stay& stay : found_.stays) {
       if (stay.progress == Progress::finished || is_reported(stay)) continue;
-      count_unfinished(*facts_of(*stay.encounter, true));
+      count_unfinished(*facts_of(*stay.encounter));
     }
     std::erase_if(found_.stays, [](const Stay& stay) { return !is_reported(stay); });
     say_what_is_none();
@@ -261,7 +259,7 @@ class StayFinder {
       if (const JsonNode* value = one.find("value"))
         by_number_.emplace(normalized(value->text), &entry);
     }
-    const Result<EncounterFacts> facts = facts_of(entry, options_.has_settlement);
+    const Result<EncounterFacts> facts = facts_of(entry);
     if (!facts.has_value()) return add_stay(entry, facts.error());
     if (whole_of(entry) != &entry) {
       moves_.push_back(&entry);
@@ -310,13 +308,13 @@ class StayFinder {
   /// newborn's Encounter is part of the mother's, but is a stay of its own.
   const BundleEntry* whole_of(const BundleEntry& entry) const {
     const BundleEntry* out = &entry;
-    const Result<EncounterFacts> own = facts_of(entry, options_.has_settlement);
+    const Result<EncounterFacts> own = facts_of(entry);
     if (!own.has_value() || own->kind == ReportKind::special_outpatient) return out;
     const ReportKind kind = own->kind.value_or(ReportKind::therapy_course);
     for (std::size_t i = 0; i < kPartsDeep; ++i) {
       const BundleEntry* above = bundle_.follow(*out, "partOf");
       if (above == nullptr || above->type != "Encounter" || above == &entry) return out;
-      const Result<EncounterFacts> facts = facts_of(*above, options_.has_settlement);
+      const Result<EncounterFacts> facts = facts_of(*above);
       if (!facts.has_value() || facts->kind != kind || !is_same_subject(entry, *above)) return out;
       out = above;
     }
@@ -390,8 +388,7 @@ class StayFinder {
       if (!is_credit_note(entry)) unlinked_.push_back(&entry);
     }
     if (!is_of_sale && is_sale(entry)) {
-      no_bills_["only a pharmacy reports sales, and only since protocol version 3"].push_back(
-          entry.place());
+      no_bills_["only a pharmacy reports sales"].push_back(entry.place());
     }
     if (entry.type == "Claim" && (!is_bill || named.empty())) {
       unread_.push_back({&entry, named, named.empty() && has_encounter(encounters)});

@@ -71,12 +71,10 @@ std::string number_defect(const ClaimPayload& payload) {
 std::string details_text(const fhir::Discharge& discharge) {
   const contracts::BillDetails& details = discharge.payload.details;
   std::string out;
-  const auto add_new = [&](std::string_view what) {
-    out += fmt::format("  {} (needs protocol version 3)\n", what);
-  };
-  if (details.kind != contracts::ReportKind::inpatient_discharge) add_new(enum_name(details.kind));
-  if (details.is_interim) add_new("interim bill: the stay goes on");
-  if (discharge.is_reversed) add_new("reversed: all invoices are cancelled");
+  const auto add_line = [&](std::string_view what) { out += fmt::format("  {} \n", what); };
+  if (details.kind != contracts::ReportKind::inpatient_discharge) add_line(enum_name(details.kind));
+  if (details.is_interim) add_line("interim bill: the stay goes on");
+  if (discharge.is_reversed) add_line("reversed: all invoices are cancelled");
   if (!details.settlement_number.empty()) {
     out += "  settlement number " + printable(details.settlement_number) + '\n';
   }

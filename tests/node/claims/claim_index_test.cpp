@@ -112,10 +112,10 @@ TEST_CASE("the index finds a person's records, and an own bill without a claim",
   Indexed node;
   const Services& services = node.services();
   const auto care = [&](const char* number) {
-    return services.subjects.subject({}, number).value();
+    return node.patient(number).visit(services.pseudonyms.today()).value();
   };
   const auto visits = [&](const std::string& number) {
-    return records_of_visits(services, services.pseudonyms.known(number)).value();
+    return records_of_visits(services, node.patient(number)).value();
   };
   const RecordId letter = numbered<RecordId>(1);
   const RecordId bill = numbered<RecordId>(2);

@@ -2,6 +2,7 @@
 #include <array>
 #include <future>
 
+#include "node/claims/common/tag_scope.h"
 #include "node/reporting_hospital.h"
 #include "node/runtime/store/rejected_stays.h"
 #include "node/runtime/store/store_history.h"
@@ -10,14 +11,8 @@
 namespace baolian::node {
 namespace {
 
-/// Before protocol version 3, the node decides alone which stay a bill belongs to. The rules that
-/// ship ask a clerk in these cases: tests/e2e/claims/bill_gate.py.
-struct HospitalOfVersion2 : Hospital {
-  HospitalOfVersion2() : Hospital(test::NetworkOfTest::with_shared_keys()) {}
-};
-
 TEST_CASE("a stay that was lost with the disk is reported again", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   const Bill bill;
   REQUIRE(hospital.result_of(bill) == "unfiled");
   CHECK(hospital.result_of(bill) == "unfiled repeated");
@@ -50,7 +45,7 @@ TEST_CASE("a file does not replace a lost bill unasked", "[node][discharges]") {
 
 TEST_CASE("an invoice with a code is reported once, with any number of leading zeros",
           "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(hospital.result_of({.invoice = "0000888001"}) == "unfiled");
   for (const char* number : {"888001", "00888001", "00000000000000888001"}) {
     const Bill copy{.stay = "ZY-9", .invoice = number, .amount = 120};
@@ -62,7 +57,7 @@ TEST_CASE("an invoice with a code is reported once, with any number of leading z
 
 TEST_CASE("a stay and an invoice of version 1 are recognised in every spelling after the upgrade",
           "[node][discharges]") {
-  Hospital hospital(test::NetworkOfTest::of_first_release());
+  Hospital hospital(test::NetworkOfTest::founded_on<1>());
   // A node of version 0.1.0 derived the tags from the numbers as an export program had padded them.
   const auto& subjects = hospital.services().subjects;
   const EncounterId stay = contracts::encounter_id(
@@ -83,18 +78,15 @@ TEST_CASE("a stay and an invoice of version 1 are recognised in every spelling a
   hospital.write(keys::encounter(stay), encounter);
   hospital.write(keys::invoice(invoice), contracts::InvoiceState{{}, stay, {}, {}, {}});
 
-  for (const bool is_upgraded : {false, true}) {
-    if (is_upgraded) hospital.upgrade(2);
-    REQUIRE(hospital.services().rules().has_corrections == is_upgraded);
-    for (const char* number : {"ZY-8401", " zy-8401", "ＺＹ-8401"}) {
-      CHECK(hospital.result_of({.stay = number}) == "rejected encounter_already_reported");
-    }
-    CHECK(hospital.result_of({.stay = "ZY-9"}) == "rejected invoice_already_reported");
+  hospital.upgrade();
+  for (const char* number : {"ZY-8401", " zy-8401", "ＺＹ-8401"}) {
+    CHECK(hospital.result_of({.stay = number}) == "rejected encounter_already_reported");
   }
+  CHECK(hospital.result_of({.stay = "ZY-9"}) == "rejected invoice_already_reported");
 }
 
 TEST_CASE("a number that is used for another stay corrects nothing", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   const Bill first{.stay = "000124", .invoice = "1"};
   const Bill next_person{.stay = "000124", .person = kWang, .invoice = "2"};
   const Bill next_stay{.stay = "000124", .invoice = "3", .day = "2025-12-20"};
@@ -110,7 +102,7 @@ TEST_CASE("a number that is used for another stay corrects nothing", "[node][dis
 }
 
 TEST_CASE("a bill with its invoice corrects the person and the days", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   CHECK(hospital.result_of({}) == "unfiled");
   CHECK(hospital.result_of({.person = kWang, .amount = 120}) == "unfiled corrected");
   CHECK(hospital.result_of({.person = kWang, .day = "2024-12-14"}) == "unfiled corrected");
@@ -127,7 +119,7 @@ TEST_CASE("invoice numbers without a code are those of one stay", "[node][discha
 
 TEST_CASE("a waiting stay that was lost with the local store is reported again",
           "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(hospital.result_of({}) == "unfiled");
   const UnfiledEncounter stay = hospital.stays.take_turn({}, 1).front();
   hospital.stays.forget(stay);
@@ -188,7 +180,7 @@ TEST_CASE("a discharge that meets a cut line is reported when the line is back",
 
 TEST_CASE("a kept file does not replace a bill that was sent again after it",
           "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   const Bill right;
   REQUIRE(hospital.result_of(right) == "unfiled");
   hospital.cut_line(true);
@@ -252,7 +244,7 @@ TEST_CASE("a kept file from a backup is listed, and not reported", "[node][disch
 }
 
 TEST_CASE("of calls that wait for one stay the last counts", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   hospital.cut_line(true);
   std::vector<std::future<Result<DischargeReport>>> calls;
   for (const double amount : {10.0, 20.0, 30.0, 40.0, 50.0, 60.0}) {
@@ -273,7 +265,7 @@ TEST_CASE("of calls that wait for one stay the last counts", "[node][discharges]
 
 TEST_CASE("a kept file does not take back a later correction of a decided stay",
           "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   const Bill first;
   const RecordId bill = hospital.report(first).payload;
   contracts::ClaimState paid;
@@ -302,7 +294,7 @@ TEST_CASE("a kept file does not take back a later correction of a decided stay",
 
 TEST_CASE("a further stay with one number is corrected to another person or day",
           "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(hospital.result_of({}) == "unfiled");
   Bill second{.person = kWang, .invoice = "0840000002", .day = "2025-11-03", .amount = 800};
   REQUIRE(hospital.result_of(second) == "unfiled");
@@ -319,11 +311,14 @@ TEST_CASE("a further stay with one number is corrected to another person or day"
 
 TEST_CASE("a corrected further stay is found by what it says now", "[node][discharges]") {
   constexpr const char* kZhao = "999999197003030038";
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(hospital.result_of({}) == "unfiled");
   const std::string code = GENERATE("33060126", "");
   Bill second{.person = kWang, .invoice = "2", .code = code, .day = "2025-11-03"};
   REQUIRE(hospital.result_of(second) == "unfiled");
+  TagScope tags(hospital.services());
+  tags.add_stay(hospital.self(), second.stay);
+  REQUIRE(tags.ask(/*is_own=*/true).has_value());
   const EncounterTag tag = newest_stay(hospital.services(), second.stay, kWang);
   CHECK(tag != stay_tag(hospital.services(), second.stay));
   second.person = kZhao;
@@ -358,7 +353,7 @@ TEST_CASE("a bill that fits two stays corrects neither", "[node][discharges]") {
 TEST_CASE("the person is corrected although the invoice lost or got its code",
           "[node][discharges]") {
   const bool had_code = GENERATE(false, true);
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   const std::string code = Bill().code;
   REQUIRE(hospital.result_of({.code = had_code ? code : ""}) == "unfiled");
   CHECK(hospital.result_of({.person = kWang, .code = had_code ? "" : code}) == "unfiled corrected");
@@ -367,7 +362,7 @@ TEST_CASE("the person is corrected although the invoice lost or got its code",
 }
 
 TEST_CASE("a replaced bill is not reported under another number", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(hospital.result_of({}) == "unfiled");
   REQUIRE(hospital.result_of({.invoice = "2", .amount = 90}) == "unfiled corrected");
   CHECK(hospital.result_of({.stay = "9"}) == "rejected encounter_already_reported");
@@ -378,7 +373,7 @@ TEST_CASE("a replaced bill is not reported under another number", "[node][discha
 
 TEST_CASE("a bill whose days were corrected is not reported under another number",
           "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(hospital.result_of({}) == "unfiled");
   REQUIRE(hospital.result_of({.day = "2025-12-10", .amount = 90}) == "unfiled corrected");
   CHECK(hospital.result_of({.stay = "9", .code = ""}) == "rejected encounter_already_reported");
@@ -389,7 +384,7 @@ TEST_CASE("a correction does not make a stay the copy of another", "[node][disch
   const Bill copy{.stay = "9", .code = ""};
   const Bill wrong = GENERATE(Bill{.stay = "9", .code = "", .amount = 2005},
                               Bill{.stay = "9", .person = kWang, .code = ""});
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(hospital.result_of({}) == "unfiled");
   REQUIRE(hospital.result_of(wrong) == "unfiled");
   CHECK(hospital.result_of(copy) == "rejected encounter_already_reported corrected");
@@ -398,7 +393,7 @@ TEST_CASE("a correction does not make a stay the copy of another", "[node][disch
 }
 
 TEST_CASE("a copy is refused beside the correction that frees its invoice", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(hospital.result_of({}) == "unfiled");
   std::vector<Bill> bills = {{.stay = "9"}, {.invoice = "2", .amount = 90}};
   const std::size_t copy = GENERATE(0U, 1U);
@@ -410,7 +405,7 @@ TEST_CASE("a copy is refused beside the correction that frees its invoice", "[no
 }
 
 TEST_CASE("a readmission on the day of the discharge is another stay", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   const Bill first{.admitted = "2025-12-12T08:00:00+08:00"};
   Bill next{.invoice = "2", .day = "2025-12-17", .admitted = "2025-12-14T15:00:00+08:00"};
   REQUIRE(hospital.result_of(first) == "unfiled");
@@ -432,7 +427,7 @@ TEST_CASE("two stays of one day count both", "[node][discharges]") {
 }
 
 TEST_CASE("a stay of one day without times overlaps that whole day", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   std::array versions = {Bill{.admitted = "2025-12-14", .hour = "00"},
                          Bill{.invoice = "2", .amount = 90}};
   if (GENERATE(false, true)) std::swap(versions[0], versions[1]);
@@ -448,7 +443,7 @@ TEST_CASE("a readmission with only a date follows a discharge with a time", "[no
 }
 
 TEST_CASE("a readmission that was taken for a correction can be sent again", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   Bill first{.admitted = GENERATE("2025-12-10", "2025-12-14"), .hour = "00"};
   Bill next{.invoice = "2", .amount = 90, .admitted = "2025-12-14", .hour = "00"};
   REQUIRE(hospital.result_of(first) == "unfiled");
@@ -468,7 +463,7 @@ TEST_CASE("a readmission that was taken for a correction can be sent again", "[n
 
 TEST_CASE("corrected days that share one day with the first are no readmission",
           "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   const bool is_reversed = GENERATE(false, true);
   Bill first{.code = "", .admitted = "2025-12-13T08:00:00+08:00"};
   Bill next{
@@ -495,7 +490,7 @@ TEST_CASE("corrected days that share one day with the first are no readmission",
 
 TEST_CASE("a readmission with a wrong time can be sent under its own number",
           "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   Bill first{.admitted = "2025-12-10T08:00:00+08:00"};
   const Bill next{.invoice = "2", .day = "2025-12-17", .admitted = "2025-12-14T08:00:00+08:00"};
   REQUIRE(hospital.result_of(first) == "unfiled");
@@ -508,7 +503,7 @@ TEST_CASE("a readmission with a wrong time can be sent under its own number",
 }
 
 TEST_CASE("a readmission may have an invoice that the first stay has lost", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   Bill first{.invoice = "2", .admitted = "2025-12-10T08:00:00+08:00"};
   REQUIRE(hospital.result_of(first) == "unfiled");
   first.invoice = "1";
@@ -519,7 +514,7 @@ TEST_CASE("a readmission may have an invoice that the first stay has lost", "[no
 }
 
 TEST_CASE("a stay that was corrected in two steps stays one stay", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   const std::vector<Bill> versions = {
       {}, {.day = "2025-12-01"}, {.invoice = "2", .day = "2025-12-01"}};
   const bool is_cut = GENERATE(false, true);
@@ -536,7 +531,7 @@ TEST_CASE("a stay that was corrected in two steps stays one stay", "[node][disch
 }
 
 TEST_CASE("a bill of an earlier release is recognised by its amounts", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(hospital.result_of({.invoice = "007001", .code = ""}) == "unfiled");
   const LocalStore& store = hospital.services().store;
   const UnfiledEncounter first = hospital.stays.take_turn({}, 1).front();
@@ -557,7 +552,7 @@ TEST_CASE("a bill of an earlier release is recognised by its amounts", "[node][d
 }
 
 TEST_CASE("equal bills of other days are no copies of lost stays", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   hospital.insure_with_consent(kLi);
   const Bill first{.stay = "1", .invoice = "1", .day = "2025-12-10"};
   const Bill next{.stay = "2", .invoice = "2", .day = "2025-12-11"};
@@ -575,7 +570,7 @@ TEST_CASE("equal bills of other days are no copies of lost stays", "[node][disch
 }
 
 TEST_CASE("a bill that may be a lost stay without a claim waits for it", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(hospital.result_of({}) == "unfiled");
   hospital.lose_bills();
   const Bill next{.invoice = "2", .day = "2025-12-20"};
@@ -586,7 +581,7 @@ TEST_CASE("a bill that may be a lost stay without a claim waits for it", "[node]
 
 TEST_CASE("a stay that may have been reported under another identifier is skipped",
           "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(hospital.result_of({.stay = "MR7"}) == "unfiled");
   const auto with_file_number = [&](const Bill& bill) {
     json bundle = json::parse(bill.text());
@@ -645,7 +640,7 @@ TEST_CASE("an unreadable version is found by any identifier", "[node][discharges
 }
 
 TEST_CASE("a stay is skipped if a reported one had its identifier", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(report_with_identifier(hospital, {{.stay = "8"}}));
   const Bill older{.stay = "MR7", .invoice = "2", .amount = 90};
   const Bill third{.stay = "6", .invoice = "3", .amount = 70};
@@ -701,7 +696,7 @@ TEST_CASE("an invoice code is the same without its leading zero", "[node][discha
 }
 
 TEST_CASE("a kept file gets the invoice that an older one gives up", "[node][discharges]") {
-  HospitalOfVersion2 hospital;
+  Hospital hospital;
   REQUIRE(hospital.result_of({.invoice = "777"}) == "unfiled");
   hospital.cut_line(true);
   const Bill owner{.stay = "2", .person = kWang, .invoice = "777"};

@@ -50,8 +50,7 @@ struct BeforeVote {};
 class SettledStay {
  public:
   explicit SettledStay(bool is_at_counter) { begin(is_at_counter); }
-  SettledStay(bool is_at_counter, BeforeVote) : node(test::NetworkOfTest::with_shared_keys()) {
-    node.upgrade(3);
+  SettledStay(bool is_at_counter, BeforeVote) : node(test::NetworkOfTest::founded_on<3>()) {
     begin(is_at_counter);
   }
 
@@ -192,8 +191,28 @@ class SettledStay {
     write(crypto::subtract(reported_, asked_.lines[0].payout).value());
   }
 
-  void decide(std::uint64_t on_invoice, PayeeKind payee, std::uint64_t kept = 0) {
-    REQUIRE(ask(on_invoice, payee, kept) == "signed");
+  /// A grant that is paid in full.
+  std::string ask_paid(std::uint64_t granted, PayeeKind payee) {
+    return ask_grant(granted, static_cast<std::int64_t>(granted), payee);
+  }
+
+  void decide(std::uint64_t granted, PayeeKind payee) {
+    REQUIRE(ask_paid(granted, payee) == "signed");
+    post();
+  }
+
+  /// A first decision without a grant, with the openings that an earlier release kept of it.
+  void decide_before_vote(std::uint64_t on_invoice, PayeeKind payee) {
+    ask(on_invoice, payee);
+    KeptDecision kept;
+    kept.escrow = body_.escrow;
+    kept.file.content = body_.content;
+    kept.file.payouts = body_.payouts;
+    const BalanceOpening before = node.services().openings.sum(reported_).value();
+    kept.file.balances = {
+        {before.amount - on_invoice, crypto::subtract(before.blinding, body_.payouts[0].blinding)}};
+    kept.file.settlement.emplace();
+    node.services().openings.keep(kept);
     post();
   }
 
@@ -254,20 +273,8 @@ Result<bool> let_patient_go(StayLedger& stays, const EncounterId& stay) {
 
 }  // namespace
 
-TEST_CASE("settlement: no money goes back for an unchanged bill", "[countersign]") {
-  const bool is_at_counter = GENERATE(false, true);
-  SettledStay stay(is_at_counter, BeforeVote{});
-  const PayeeKind first = is_at_counter ? kHospital : kPerson;
-  stay.decide(60'000, first);
-  CHECK_THAT(stay.ask(59'999, kHospital), Contains("unchanged bill"));
-  CHECK_THAT(stay.ask(59'999, kPerson), Contains("unchanged bill"));
-  CHECK_THAT(stay.ask(50'000, first, 10'000), Contains("unchanged bill"));
-  CHECK_THAT(stay.ask(100'001, first), Contains("above what remains"));
-  CHECK(stay.ask(60'001, first) == "signed");
-}
-
 TEST_CASE("settlement: a copied commitment does not hide a payout", "[countersign]") {
-  SettledStay stay(false, BeforeVote{});
+  SettledStay stay(false);
   const Services& services = stay.node.services();
   stay.decide(60'000, kPerson);
   const KeptDecision posted = find_posted(services.store, services.state(), stay.id(), 1).value();
@@ -286,7 +293,7 @@ TEST_CASE("settlement: a copied commitment does not hide a payout", "[countersig
 }
 
 TEST_CASE("settlement: an audit sees what the hospital was told", "[countersign]") {
-  SettledStay stay(false, BeforeVote{});
+  SettledStay stay(false);
   const Services& services = stay.node.services();
   stay.decide(60'000, kPerson);
   const KeptDecision posted = find_posted(services.store, services.state(), stay.id(), 1).value();
@@ -295,58 +302,45 @@ TEST_CASE("settlement: an audit sees what the hospital was told", "[countersign]
   CHECK(is_as_told(told, 1, sealed).value());
   CHECK_FALSE(is_as_told(told, 2, sealed).has_value());
   SECTION("another overpayment") { ++sealed.overpayment; }
-  SECTION("another cause") { sealed.facts.grant.emplace().cause.kind = contracts::CauseKind::year; }
+  SECTION("another cause") { sealed.facts.grant.value().cause.kind = contracts::CauseKind::year; }
   CHECK_FALSE(is_as_told(told, 1, sealed).value());
 }
 
 TEST_CASE("settlement: one version of a bill takes few large escrows", "[countersign]") {
-  SettledStay stay(false, BeforeVote{});
+  SettledStay stay(false);
   stay.escrow_bytes = 3U << 20U;
   for (int i = 0; i < 3; ++i) stay.decide(60'000, kPerson);
-  CHECK_THAT(stay.ask(60'000, kPerson), Contains("too many large decisions"));
+  CHECK_THAT(stay.ask_paid(60'000, kPerson), Contains("too many large decisions"));
   stay.report(110'000);
-  CHECK(stay.ask(60'000, kHospital) == "signed");
-}
-
-TEST_CASE("settlement: a payout falls no further than money is available", "[countersign]") {
-  SettledStay stay(false, BeforeVote{});
-  stay.decide(60'000, kPerson);
-  stay.report(50'000, 20'000);
-  CHECK_THAT(stay.ask(39'999, kHospital), Contains("further than money is available"));
-  CHECK_THAT(stay.ask(10'000, kHospital, 29'999), Contains("further than money is available"));
-  CHECK_THAT(stay.ask(10'000, kHospital, 50'001), Contains("more is kept than was paid"));
-  stay.decide(10'000, kHospital, 30'000);
-  // The refund is used up, so only the person can return what was kept.
-  CHECK_THAT(stay.ask(10'000, kHospital, 29'999), Contains("further than money is available"));
-  CHECK(stay.ask(10'000, kPerson, 29'999) == "signed");
+  CHECK(stay.ask_paid(60'000, kHospital) == "signed");
 }
 
 TEST_CASE("settlement: the hospital signs only for the right payee", "[countersign]") {
-  SettledStay stay(true, BeforeVote{});
-  CHECK_THAT(stay.ask(60'000, kPerson), Contains("goes to the hospital"));
+  SettledStay stay(true);
+  CHECK_THAT(stay.ask_paid(60'000, kPerson), Contains("goes to the hospital"));
   REQUIRE(let_patient_go(stay.countersigner.stays(), stay.encounter));
-  CHECK_THAT(stay.ask(60'000, kHospital), Contains("not at the counter"));
+  CHECK_THAT(stay.ask_paid(60'000, kHospital), Contains("not at the counter"));
   stay.decide(60'000, kPerson);
   stay.report(120'000);
-  CHECK_THAT(stay.ask(70'000, kPerson), Contains("goes to the hospital"));
-  CHECK(stay.ask(70'000, kHospital) == "signed");
+  CHECK_THAT(stay.ask_paid(70'000, kPerson), Contains("goes to the hospital"));
+  CHECK(stay.ask_paid(70'000, kHospital) == "signed");
 }
 
 TEST_CASE("settlement: a payer goes before an earlier one only after three days", "[countersign]") {
-  SettledStay stay(false, BeforeVote{});
+  SettledStay stay(false);
   stay.add_claim(numbered<ClaimId>(8), 30);
-  CHECK(stay.ask(60'000, kPerson) == "signed");
+  CHECK(stay.ask_paid(60'000, kPerson) == "signed");
   stay.add_claim(numbered<ClaimId>(9), 10);
-  CHECK_THAT(stay.ask(60'000, kPerson), Contains("earlier payer"));
+  CHECK_THAT(stay.ask_paid(60'000, kPerson), Contains("earlier payer"));
   stay.node.move_clock(3 * kDayMs - 600'000);
-  CHECK_THAT(stay.ask(60'000, kPerson), Contains("earlier payer"));
+  CHECK_THAT(stay.ask_paid(60'000, kPerson), Contains("earlier payer"));
   stay.node.move_clock(600'000);
-  CHECK(stay.ask(60'000, kPerson) == "signed");
+  CHECK(stay.ask_paid(60'000, kPerson) == "signed");
 }
 
 TEST_CASE("settlement: the patient leaves only when no signature is on its way", "[countersign]") {
-  SettledStay stay(true, BeforeVote{});
-  REQUIRE(stay.ask(60'000, kHospital) == "signed");
+  SettledStay stay(true);
+  REQUIRE(stay.ask_paid(60'000, kHospital) == "signed");
   auto left = std::async(std::launch::async, [&] {
     return let_patient_go(stay.countersigner.stays(), stay.encounter).has_value();
   });
@@ -400,7 +394,7 @@ TEST_CASE("grants: a set-off takes at most the grant, and the hospital sees it",
 TEST_CASE("grants: late openings state the grant, unless they precede the vote", "[countersign]") {
   const auto lacks_grant = Contains("another protocol version");
   SettledStay stay(false, BeforeVote{});
-  stay.decide(50'000, kPerson);
+  stay.decide_before_vote(50'000, kPerson);
   stay.node.upgrade();
   stay.node.move_clock(kDayMs);
   CHECK_THAT(stay.send_openings(false), !lacks_grant);
@@ -441,7 +435,7 @@ TEST_CASE("grants: a regulator signs only for the person, and nothing that falls
 
 TEST_CASE("grants: a stay from before the vote goes on", "[countersign]") {
   SettledStay stay(true, BeforeVote{});
-  stay.decide(60'000, kHospital);
+  stay.decide_before_vote(60'000, kHospital);
   REQUIRE(let_patient_go(stay.countersigner.stays(), stay.encounter));
   stay.node.upgrade();
   CHECK(stay.ask_grant(50'000, 60'000, kHospital, {}, 10'000) == "signed");

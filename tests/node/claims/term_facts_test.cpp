@@ -42,7 +42,7 @@ struct CaseWithTerms {
   contracts::PolicyState add_policy(std::uint64_t number, std::uint32_t from, std::uint32_t to,
                                     contracts::PolicyPhase phase = contracts::PolicyPhase::active) {
     contracts::PolicyState out;
-    out.subject = node.services().subjects.subject(node.insurer(), "999999200503120018").value();
+    out.subject = node.insured("999999200503120018");
     out.from_day = from;
     out.to_day = to;
     out.phase = phase;

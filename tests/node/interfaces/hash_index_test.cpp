@@ -8,7 +8,7 @@
 namespace baolian::node::explorer {
 
 TEST_CASE("the explorer's index rules out only blocks that it has read") {
-  test::HospitalNode node(test::NetworkOfTest::with_shared_keys());  // it has no block yet
+  test::HospitalNode node;  // it has no block yet
   const Services& services = node.services();
   const auto hash_at = [&](std::uint64_t height) {
     return ledger::header_hash(node.chain().header(Height{height}).value());

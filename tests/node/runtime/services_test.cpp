@@ -44,7 +44,7 @@ TEST_CASE("consents of a person: one institution's flood hides no other one", "[
 
 TEST_CASE("others seal to an institution's node, whatever programs it enrols", "[services]") {
   using ledger::Role;
-  const ledger::Genesis& genesis = test::NetworkOfTest::with_shared_keys().genesis;
+  const ledger::Genesis& genesis = test::NetworkOfTest::current().genesis;
   const auto member_of = [](std::vector<Role> roles, const EncryptionKey& key) {
     ledger::Member out;  // with the lowest id
     out.kind = ledger::MemberKind::system;

@@ -125,7 +125,6 @@ void dry_run(Context& context, const DischargeOptions& options) {
   fhir.currency = options.currency == "any" ? std::string() : options.currency;
   fhir.minor_digits = fhir::currency_minor_digits(options.currency);
   fhir.utc_offset_minutes = options.utc_offset_minutes;
-  fhir.has_settlement = true;
   if (options.base_cost_item) fhir.base_cost_item = fhir::BaseCostItem::add;
   const auto sources = read_files(options);
   if (!sources) return context.failed(sources.error());

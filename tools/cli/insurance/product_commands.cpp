@@ -386,7 +386,6 @@ Result<json> explain(const ExplainOptions& options) {
   fhir.person_id_systems = fhir::chain_person_id_systems(options.person_id_systems);
   fhir.currency = product.currency;
   fhir.minor_digits = product.minor_digits;
-  fhir.has_settlement = true;
   TRY(const std::string bundle, read_text(options.bill, fhir::kBundleBytesMax));
   TRY(fhir::DischargeFile file, fhir::read_discharges(bundle, fhir));
   TRY(const std::uint16_t engine, engine_of(product, file, options));

@@ -342,9 +342,6 @@ Result<std::string> national_bundle(const std::string& number, const NationalSta
     return fail_at(Errc::limit_exceeded, last.call->place(),
                    "a stay has at most " + std::to_string(kItemsMax) + " items");
   }
-  if (!options.has_settlement && (last.is_cancelled || last.is_interim)) {
-    return last.call->refuse("interim bills and reversals need protocol version 3");
-  }
   // A final settlement without further costs only ends the stay.
   if (valid.size() > 1 && last.lines.empty()) {
     TRY(const std::int64_t total, settled_fen(last, "medfee_sumamt"));

@@ -65,8 +65,6 @@ constexpr std::array<LineWords, kLineCodes> kLineWords{{
      "产品不支持该缴费方式"},
     {"no_premium", "the class has no premium that the bureau could debit",
      "该版本未设定保费，无法从个人账户扣费"},
-    {"needs_version_3", "premiums from personal accounts need protocol version 3",
-     "个人账户缴费需要协议版本3"},
     {"wrong_cover",
      "the cover is empty, shorter than the chain allows (28 days by default), or longer than 366 "
      "days",
@@ -154,7 +152,6 @@ LineNote EnrolmentTerms::check_source(contracts::PremiumSource source,
                                       const contracts::ProductClass& premium_class) const {
   if (!allows(source)) return {LineCode::wrong_source};
   if (!contracts::is_account(source)) return {};
-  if (!debits_accounts) return {LineCode::needs_version_3};
   return {premium_class.premium ? LineCode::none : LineCode::no_premium};
 }
 

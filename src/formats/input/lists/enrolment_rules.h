@@ -44,7 +44,6 @@ enum class LineCode : std::uint8_t {
   wrong_payer,
   wrong_source,
   no_premium,
-  needs_version_3,
   wrong_cover,
   outside_product,
   past,
@@ -80,7 +79,6 @@ struct EnrolmentTerms {
   std::uint32_t to_day = 0;
   unsigned minor_digits = 2;
   std::uint32_t earliest_day = 0;  ///< today, if cover in the past is refused
-  bool debits_accounts = true;     ///< since protocol version 3
 
   static EnrolmentTerms of(const contracts::Product& product);
   bool allows(contracts::PremiumSource source) const;

@@ -319,8 +319,7 @@ Result<void> try_bill(const ApiCall& call, const input::ProductFile& upload, Byt
       fhir::read_discharges(as_text(bill), {.person_id_systems = genesis.person_id_systems,
                                             .currency = product.currency,
                                             .minor_digits = product.minor_digits,
-                                            .utc_offset_minutes = genesis.utc_offset_minutes,
-                                            .has_settlement = true}));
+                                            .utc_offset_minutes = genesis.utc_offset_minutes}));
   const std::size_t count = file.discharges.size() + file.skipped.size();
   if (count == 0 || count > kTrialStaysMax) {
     return api::bad_body("a sample has 1 to 100 finished stays, this one " + std::to_string(count));

@@ -145,7 +145,6 @@ std::pair<std::string, Bytes> refund_key(const Bill& bill) {
 BillReader::BillReader(fhir::FhirOptions options, Workers workers,
                        const input::TableChoices& choices, std::size_t bills_max)
     : options_(std::move(options)), workers_(std::move(workers)), bills_max_(bills_max) {
-  options_.has_settlement = true;
   const std::size_t lines = std::min(bills_max, kTableBillsMax) + kOtherLinesMax;
   table_rules_ = {.choices = choices,
                   .meanings = BillColumns::meanings(),

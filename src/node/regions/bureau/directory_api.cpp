@@ -14,11 +14,6 @@ namespace {
 /// Validators would accept the file of another institution, but no node would use it.
 Result<void> check_directory_publisher(const ApiCall& call) {
   const Services& services = call.services;
-  if (!services.rules().has_public_files) {
-    return fail(
-        Errc::bad_argument,
-        "a directory of regions needs protocol version 4, and this chain has an earlier one");
-  }
   const InstitutionId bureau = directory_publisher(services);
   if (bureau.is_zero()) {
     return fail(Errc::not_authorized,

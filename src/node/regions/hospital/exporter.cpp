@@ -60,10 +60,6 @@ Result<std::optional<ExportTask>> Exporter::task_for(const v1::RegionInput& in,
   if (task && !is_marked && (task->person != person || task->policy == HomePolicy::none))
     task.reset();
   if (!in.is_given()) return task;
-  if (!services_.rules().has_exports) {
-    return refuse(Errc::rejected, contracts::Code::kind_reserved,
-                  "settlement across regions needs protocol version 4");
-  }
   // An export is final, and no office would take it.
   if (services_.epoch().consensus_kind != crypto::ConsensusKind::pbft)
     return fail(Errc::bad_argument, "other regions take bills only from a chain with PBFT");
@@ -184,7 +180,6 @@ Result<KeyPage<EncounterId>> Exporter::scan(const std::optional<EncounterId>& af
 }
 
 Result<Next> Exporter::await_report(const EncounterId& stay) const {
-  if (!services_.rules().has_exports) return Next::retry("this node lacks blocks");
   TRY(const auto task, find_export(services_, stay));
   const TimeMs now = services_.clock();
   if (task && now < task->changed_at + kUnreportedTaskMs) return Next::at(next_look(*task, now));
@@ -219,7 +214,7 @@ Result<Next> Exporter::reconcile(const EncounterId& stay) {
 
 Result<Next> Exporter::find_lost_tasks() const {
   TRY(const TimeMs lost_at, last_loss(services_.store));
-  if (lost_at == TimeMs{} || !services_.rules().has_exports) return Next::done();
+  if (lost_at == TimeMs{}) return Next::done();
   TRY(services_.store.find_key(kStaysOfRecords, std::nullopt, [&](const RecordId& record) {
     const auto stay = contracts::home_of_bill(services_.state(), record)
                           ? stay_of_bill(services_, record)

@@ -46,15 +46,22 @@ std::vector<contracts::InvoiceBalance> open_amounts(const contracts::ClaimPayloa
 }
 
 std::vector<BillFault> find_faults(const contracts::ClaimPayload& bill,
-                                   std::vector<contracts::Product> products, std::uint16_t engine) {
+                                   std::vector<contracts::Product> products) {
   if (products.empty()) products.push_back(any_product());
   std::map<contracts::DecisionReason, BillFault> found;
   // Engine 5 asks for no document about a stay without cover.
   contracts::PolicyFacts cover;
   cover.to_day = bill.discharged_day;
   for (const contracts::Product& product : products) {
-    const contracts::Decision decision = contracts::decide(
-        {product, cover, {}, bill, {}, open_amounts(bill), nullptr, std::nullopt, engine});
+    const contracts::Decision decision = contracts::decide({product,
+                                                            cover,
+                                                            {},
+                                                            bill,
+                                                            {},
+                                                            open_amounts(bill),
+                                                            nullptr,
+                                                            std::nullopt,
+                                                            contracts::kEngineVersionMax});
     if (decision.outcome != contracts::Outcome::needs_paper) continue;
     for (const contracts::DecisionReason& reason : decision.reasons) {
       found.emplace(reason, fault_of(product, bill, reason));

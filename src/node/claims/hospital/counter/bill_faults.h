@@ -14,7 +14,7 @@ std::vector<contracts::InvoiceBalance> open_amounts(const contracts::ClaimPayloa
 
 /// The faults under any of these products. Without a product: those that every product minds.
 std::vector<BillFault> find_faults(const contracts::ClaimPayload& bill,
-                                   std::vector<contracts::Product> products, std::uint16_t engine);
+                                   std::vector<contracts::Product> products);
 
 BillFault bureau_fault(SettlementPart part);
 

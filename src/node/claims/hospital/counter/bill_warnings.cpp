@@ -9,7 +9,6 @@ namespace baolian::node {
 std::vector<BillFault> bill_warnings(const Services& services,
                                      const contracts::ClaimPayload& bill) {
   std::vector<BillFault> out;
-  if (!services.rules().has_settlement) return out;
   const auto current = services.risk_rules.current();
   if (!current) {
     out.push_back({"rules_unreadable",

@@ -43,18 +43,7 @@ constexpr auto kReasonsWait = std::chrono::milliseconds(1'000);
 /// What is left of the five seconds that `leave` may take.
 constexpr auto kReasonsWaitAtLeaving = std::chrono::milliseconds(150);
 
-Result<void> check_settlement_rules(const Services& services) {
-  if (services.rules().has_settlement) return ok();
-  return refuse(Errc::rejected, contracts::Code::kind_reserved,
-                "settlement at the counter needs protocol version 3; report the stay with 'baolian "
-                "discharge', and the insurers pay the patient");
-}
-
-Result<void> check_preview_rules(const ApiCall& call) {
-  if (!call.services.rules().records_questions) {
-    return refuse(Errc::rejected, contracts::Code::kind_reserved,
-                  "cover and preview need protocol version 2, which records the question");
-  }
+Result<void> check_has_counter(const ApiCall& call) {
   if (call.node.discharges.can_report()) return ok();
   return fail(Errc::not_authorized, "only the node of a hospital or pharmacy has a counter");
 }
@@ -67,9 +56,7 @@ Result<Height> record_preview(const ApiCall& call, const std::string& person) {
   TRY(const Height own, services.access.record_question(call.member, "counter preview", person));
   if (own != Height{}) return own;
   const auto gateway = member_of_key(services.state(), services.gateway_key().public_key());
-  if (!gateway || !services.rules().records_staff_questions) {
-    return fail(Errc::not_authorized, "before protocol version 3 only a person gets a preview");
-  }
+  if (!gateway) return fail(Errc::not_authorized, "the gateway of this node is no member");
   return services.access.record_question(*gateway, "counter preview", person);
 }
 
@@ -88,7 +75,7 @@ void wait_for_payers(const SplitReader& splits, const EncounterId& stay, Steady:
     const auto split = splits.read(stay);
     if (split && split->two_persons && !split->wrong_person_paid_fen)
       return true;  // a clerk's turn
-    if (split && split->may_be_older && services.rules().replays_years)
+    if (split && split->may_be_older)
       return std::ranges::none_of(split->payers,
                                   [&](auto& one) { return is_agreed(one) && one.reason; });
     return !split || split->is_exported() || split->complete || split->receipt_missing ||
@@ -353,7 +340,6 @@ Result<v1::ListStays::Out> Counter::list_open(const ApiCall& call,
                                               const v1::ListStays::In& in) const {
   const Services& services = call.services;
   TRY(Roles{Role::data_officer}.require(call.member));
-  TRY(check_settlement_rules(services));
   const auto limit = std::min<std::size_t>(in.limit, api::kPageMax);
   TRY(const EncounterId after,
       in.after ? api::id_from<EncounterId>(*in.after, "'after'") : EncounterId());
@@ -381,7 +367,7 @@ Result<v1::ListStays::Out> Counter::list_open(const ApiCall& call,
 
 Result<Cover> Counter::cover(const ApiCall& call, const v1::AskCover::In& in) const {
   const Services& services = call.services;
-  TRY(check_preview_rules(call));
+  TRY(check_has_counter(call));
   UnfiledEncounter stay;
   TRY(stay.person, v1::number_of(services, in.person));
   TRY(stay.admitted_day, v1::day_of(in.day, "day", services.pseudonyms.today()));
@@ -409,7 +395,7 @@ Result<Cover> Counter::cover(const ApiCall& call, const v1::AskCover::In& in) co
 Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
                                           const v1::PreviewBill::In& in) const {
   const Services& services = call.services;
-  TRY(check_preview_rules(call));
+  TRY(check_has_counter(call));
   TRY(const BillFile file, bill_file_of(call, FileUse::preview));
   TagScope tags(services);
   TRY(const fhir::Discharge draft, only_bill(call, file, tags, kDraftDaysAhead));
@@ -429,7 +415,7 @@ Result<v1::NamedPreview> Counter::preview(const ApiCall& call,
     checked.faults = out.faults;
   }
   checked.faults.insert(checked.faults.end(), examined.faults.begin(), examined.faults.end());
-  if (auto fault = services.rules().has_settlement ? rejection_fault(examined) : std::nullopt) {
+  if (auto fault = rejection_fault(examined)) {
     checked.faults.push_back(*std::move(fault));
   }
   const bool corrects = examined.place.earlier.has_value();
@@ -551,7 +537,6 @@ Result<void> Counter::check_bill(const ApiCall& call, const v1::Settle::In& in,
 
 Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle::In& in) {
   const Services& services = call.services;
-  TRY(check_settlement_rules(services));
   const Steady::time_point end = end_of_waiting(in.wait_ms);
   ExportSender sender = clerk_of(call, in.wait_ms);
   sender.is_settling = true;
@@ -603,7 +588,6 @@ Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle:
 
 Result<v1::ReportedSplit> Counter::reverse(const ApiCall& call, const v1::Reverse::In& in) {
   const Services& services = call.services;
-  TRY(check_settlement_rules(services));
   const Steady::time_point end = end_of_waiting(in.wait_ms);
   const EncounterId& stay = in.stay;
   const ExportSender sender = clerk_of(call, in.wait_ms);
@@ -707,7 +691,6 @@ Result<bool> Counter::record_receipt(const ApiCall& call, const v1::Leave::In& i
 }
 
 Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
-  TRY(check_settlement_rules(call.services));
   const EncounterId& stay = in.stay;
   const ExportSender sender = clerk_of(call);
   TRY(const auto locked, lock_export(stay));
@@ -715,8 +698,6 @@ Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& 
   const Result<void> recorded = record_look(call, stay);
   if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
   TRY(const bool is_new, record_receipt(call, in));
-  if (is_new && call.member.member.kind != ledger::MemberKind::system)
-    TRY(confirm_bill_order(call.services, stay, call.member.member.id));
   TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
                       ""));
   if (locked) TRY(homes_.exchange(*locked, stay, sender));

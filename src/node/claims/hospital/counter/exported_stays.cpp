@@ -195,7 +195,6 @@ Result<std::optional<ExportReceipt>> export_receipt(const Services& services,
 }  // namespace
 
 Result<std::optional<ExportTask>> find_export(const Services& services, const EncounterId& stay) {
-  if (!services.rules().has_exports) return std::optional<ExportTask>();
   TRY(std::optional<ExportTask> task, services.store.get(kExportTasks, stay));
   if (const auto home = contracts::home_of_stay(services.state(), stay)) {
     if (!task || task->home != *home) task = ExportTask{.home = *home};

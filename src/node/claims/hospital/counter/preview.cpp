@@ -26,7 +26,7 @@ class PreviewRound {
                Height recorded, const EncounterId& corrects)
       : parts_(parts), recorded_(recorded), corrects_(corrects), left_(open_amounts(bill)) {
     file_.payload = bill;
-    file_.engine = contracts::engine_for(parts.services.rules());
+    file_.engine = contracts::kEngineVersionMax;
     // A draft has no public settlement yet.
     file_.settlement.is_confirmed = is_confirmed || bill.details.settlement_number.empty();
     choose_map(parts.services, parts.contents, file_);
@@ -109,7 +109,7 @@ class PreviewRound {
                            ? public_terms(services, parts_.contents, *payer.product, policy,
                                           file_.payload, services.self)
                            : Result<contracts::TermFacts>(fail(Errc::not_found, "no product"));
-    if (!terms || file_.missing_map || (payer.product->needs_version_3() && file_.engine < 4)) {
+    if (!terms || file_.missing_map) {
       return stop(out, {{"本节点尚无法使用该产品的条款",
                          "this node cannot use the terms of the product yet"}});
     }
@@ -141,7 +141,6 @@ class PreviewRound {
                   {{"须等待在先赔付的" + waits_for_, "waits for an earlier payer, " + waits_for_}});
     }
     ask(payer, *terms, contracts::expense_lines(decision), out);
-    if (file_.engine < 5) return decision;
     contracts::Accumulators& counted = stay_expenses_[policy.product];
     counted = contracts::stay_expenses_after(
         {{}, {}, std::make_shared<const contracts::Product>(file_.product), decision, {}, counted});
@@ -236,7 +235,7 @@ CheckedBill Previewer::check(const contracts::ClaimPayload& bill, const Encounte
   for (const Payer& payer : out.payers) {
     if (payer.product) products.push_back(*payer.product);
   }
-  out.faults = find_faults(bill, std::move(products), contracts::engine_for(services.rules()));
+  out.faults = find_faults(bill, std::move(products));
   const auto differences = bureaus.compare(bill);
   if (!differences) return out;
   out.is_confirmed = differences->empty();

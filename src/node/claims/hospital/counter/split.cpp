@@ -122,10 +122,8 @@ SplitPayer split_payer(const SplitReader& reader, const claims::ClaimOfStay& one
   }
   if (standing == nullptr) return out;
   // The standing payout still counts, but adjusters may change it.
-  if (money.replays_years && one.claim.phase == ClaimPhase::in_review)
-    out.state = PayerState::person_decides;
-  if (money.replays_years && one.claim.phase == ClaimPhase::waiting_paper)
-    out.state = PayerState::needs_paper;
+  if (one.claim.phase == ClaimPhase::in_review) out.state = PayerState::person_decides;
+  if (one.claim.phase == ClaimPhase::waiting_paper) out.state = PayerState::needs_paper;
   out.pays_fen = standing->payout;
   out.kept_fen = standing->kept;
   out.benefit_fen = standing->benefit;
@@ -145,11 +143,10 @@ SplitPayer split_payer(const SplitReader& reader, const claims::ClaimOfStay& one
 }
 
 /// Whether money has become available for a kept part, so that the insurer's node decides again.
-bool falls_again(const ledger::StateReader& state, const claims::ClaimOfStay& one,
-                 const claims::PatientAccount& account, const SplitPayer& payer) {
+bool falls_again(const claims::ClaimOfStay& one, const claims::PatientAccount& account,
+                 const SplitPayer& payer) {
   return payer.state == PayerState::agreed && payer.kept_fen > 0 &&
-         account.terms_of(one.id).available > 0 && contracts::is_decided(one.claim.phase) &&
-         (account.money.replays_years || may_program_read(state, one.claim));
+         account.terms_of(one.id).available > 0 && contracts::is_decided(one.claim.phase);
 }
 
 /// The policies that were ended since the report for a death before this day. The bill carries no
@@ -180,10 +177,8 @@ bool decided_before_death_record(const Services& services, const claims::ClaimOf
   if (!own) return false;
   const std::uint32_t day = std::min(
       own->to_day, contracts::civil_day(times.discharged, services.genesis.utc_offset_minutes));
-  if (services.rules().replays_years) {
-    const Result<bool> is_open = has_unanswered_warning(services, one.id, one.claim);
-    if (!is_open || *is_open) return true;
-  }
+  const Result<bool> is_open = has_unanswered_warning(services, one.id, one.claim);
+  if (!is_open || *is_open) return true;
   std::vector<PolicyId> ended = deaths_since_report(services, one.claim.encounter, times, day);
   for (const auto& other : claims::payers_of(state, one.claim.encounter)) {
     if (suggests_death_before(services, other.claim.policy, day))
@@ -202,9 +197,8 @@ std::optional<PayerDoubt> why_not_final(const Services& services, const claims::
                                         const SplitPayer& payer) {
   if (times && decided_before_death_record(services, one, *times, payer))
     return PayerDoubt::may_have_died;
-  if (falls_again(services.state(), one, account, payer)) return PayerDoubt::falls_again;
-  if (times || !services.rules().replays_years || payer.state != PayerState::agreed ||
-      payer.granted_fen.value_or(0) == 0)
+  if (falls_again(one, account, payer)) return PayerDoubt::falls_again;
+  if (times || payer.state != PayerState::agreed || payer.granted_fen.value_or(0) == 0)
     return std::nullopt;
   // Without the bill, this node cannot see a death that another insurer has recorded.
   const auto reported = contracts::find_encounter(services.state(), one.claim.encounter);
@@ -262,8 +256,7 @@ Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay,
       set_doubt(payer, PayerDoubt::facts_differ);
   }
   out.complete = out.complete && !waits && !out.file_refused.has_value() &&
-                 !conflicts.facts_may_differ &&
-                 !(conflicts.may_be_older && reader.services.rules().replays_years);
+                 !conflicts.facts_may_differ && !conflicts.may_be_older;
   return ok();
 }
 
@@ -289,19 +282,16 @@ void add_correction(const claims::StayMoney& money, Split& out) {
   const std::int64_t held = out.due_now_fen > 0
                                 ? -out.due_now_fen
                                 : std::max<std::int64_t>(out.paid_fen - money.due_to_hospital(), 0);
-  const std::int64_t back =
-      std::max(money.replays_years ? held : money.gets_back(), -static_cast<std::int64_t>(rise));
+  const std::int64_t back = std::max(held, -static_cast<std::int64_t>(rise));
   (back >= 0 ? out.patient_gets_back_fen : out.patient_pays_more_fen) =
       static_cast<std::uint64_t>(std::abs(back));
   // The fall of a bill gives back only what the hospital holds.
-  const auto limit = [](std::uint64_t amount, std::int64_t most) {
-    return std::min(amount, static_cast<std::uint64_t>(std::max<std::int64_t>(most, 0)));
-  };
   if (out.patient_gets_back_fen) {
+    const std::int64_t most = std::max<std::int64_t>(out.paid_fen - money.due_to_hospital(), 0);
     out.patient_gets_back_fen =
-        limit(*out.patient_gets_back_fen, out.paid_fen - money.due_to_hospital());
+        std::min(*out.patient_gets_back_fen, static_cast<std::uint64_t>(most));
   }
-  out.certain_fen = limit(money.replays_years ? UINT64_MAX : money.certain(), -out.due_now_fen);
+  out.certain_fen = static_cast<std::uint64_t>(std::max<std::int64_t>(-out.due_now_fen, 0));
 }
 
 }  // namespace
@@ -374,7 +364,7 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   }
   // The true receipt can make insurers restore money, which changes the share.
   TRY(const bool awaits_receipt, is_debt_in_doubt(services, stay, account));
-  if (awaits_receipt && money.replays_years) is_final = false;
+  if (awaits_receipt) is_final = false;
   out.complete = out.complete && is_final && !account.needs_next_version();
   const auto waiting = out.reversed ? std::nullopt : unfiled.waiting(reported->record_list);
   const ClaimFiler::Fileable left = waiting ? filer.find(*waiting) : ClaimFiler::Fileable{};

@@ -67,7 +67,7 @@ struct SplitPayer {
       FIELD(previewed_fen, "what the preview named for this bill, if that was another amount"),
       FIELD(reason, at_most(4096), "why it has not decided"),
       FIELD(reason_zh, at_most(4096), "the same in Chinese"),
-      FIELD(granted_fen, "what the terms give; since protocol version 4"),
+      FIELD(granted_fen, "what the terms give"),
       FIELD(set_off_fen, "the part of it that is withheld for an overpayment on other stays"),
       OMITTED_FIELD(
           untransferred_fen,
@@ -183,8 +183,7 @@ struct Split {
       FIELD(patient_gets_back_fen, "because of the correction, as the payouts stand"),
       FIELD(patient_pays_more_fen, "the same"),
       FIELD(certain_fen, "of what the patient gets back, the part that no insurer can claim"),
-      FIELD(patient_pays_at_most_fen,
-            "if payouts of open claims can fall; since protocol version 4"),
+      FIELD(patient_pays_at_most_fen, "if payouts of open claims can fall"),
       OMITTED_FIELD(region, "if the patient is insured in another region"),
       OMITTED_FIELD(draft_waits, "true if a different bill waits; the split is then not complete"),
       OMITTED_FIELD(two_persons, "true if a wrongly named person may have money in this stay too"),

@@ -217,7 +217,6 @@ Result<v1::FindStays::Out> find_by_sheet(const StayParts& parts, const ApiCall& 
   const auto code = document_code(typed);
   if (!code) return api::bad_body("'code' must look like 5f0c19a2b7d4-83e1c06a");
   v1::FindStays::Out out{.code_holds = false};
-  if (!services.rules().has_settlement) return out;
   for (const Hash& id : ids_beginning_with(services, IdKind::encounter, code->id)) {
     const auto report = parts.reported.report_of(contracts::id_cast<EncounterId>(id));
     if (!report || report->state.reporter != services.self) continue;
@@ -300,7 +299,7 @@ Result<v1::Stay> show_stay(const StayParts& parts, const ApiCall& call,
                            const v1::ShowStay::In& in) {
   TRY(const EarlierReport report, stay_in_path(parts, call, in.stay));
   v1::Stay out = stay_row(parts, call.services, report);
-  if (in.amounts && call.services.rules().has_settlement && call.member.has(Role::data_officer)) {
+  if (in.amounts && call.member.has(Role::data_officer)) {
     // Read first, so that the tag is never newer than the amounts. An empty tag allows no write.
     const auto tag = receipt_tag(call.services, report.encounter);
     out.receipt_tag = tag ? *tag : "";
@@ -400,11 +399,10 @@ Result<std::string> check_discharges(const ApiCall& call) {
       note_order_warning(call.services, one.payload, earlier, call.member.member.id);
     }
     bill["warnings"] = api::answer_json(bill_warnings(call.services, one.payload));
-    bill["report"] = !earlier                               ? "new"
-                     : is_repetition(*earlier, one.payload) ? "repeated"
-                     : earlier->has_decision || !takes_corrections(call.services, *earlier)
-                         ? "too_late"
-                         : "correction";
+    bill["report"] = !earlier                                                 ? "new"
+                     : is_repetition(*earlier, one.payload)                   ? "repeated"
+                     : earlier->has_decision || !earlier->takes_corrections() ? "too_late"
+                                                                              : "correction";
     out["bills"].push_back(std::move(bill));
   }
   for (const auto& stay : file.skipped) {

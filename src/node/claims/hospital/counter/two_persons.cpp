@@ -70,9 +70,7 @@ void advise_clerk(const Services& services, const claims::PatientAccount& accoun
   const auto share = claims::share_in_mixed_receipt(account);
   std::int64_t debt = 0;
   for (const SplitPayer& one : split.payers) debt += static_cast<std::int64_t>(one.kept_fen);
-  const bool is_due = split.two_persons
-                          ? split.is_open() || debt > 0
-                          : split.due_now_fen < 0 || (debt > 0 && account.money.replays_years);
+  const bool is_due = debt > 0 || (split.two_persons ? split.is_open() : split.due_now_fen < 0);
   if (!is_due && !share && refund <= 0) return;
   if (other) {
     say({"实际患者还应退款 {}", "The real patient still gets {}"}, split.paid_fen - *other);
@@ -88,7 +86,7 @@ void advise_clerk(const Services& services, const claims::PatientAccount& accoun
          "A second refund of {} belongs to whoever repaid the insurer, normally the wrongly named "
          "person. If it is paid out already, check who received it"},
         refund);
-    if (!split.two_persons && account.money.replays_years) say(kOwesInsurer, debt);
+    if (!split.two_persons) say(kOwesInsurer, debt);
     if (share || split.two_persons) {
       en +=
           ". The wrongly named person may have paid or collected money: check the cash records, "
@@ -193,7 +191,7 @@ bool is_debt_final_here(const Services& services, const InstitutionId& insurer, 
   const auto claim = contracts::find_claim(services.state(), id);
   if (!claim || claim->insurer() != insurer || claim->reporter != services.self) return false;
   const auto money = read_stay_money(services, claim->encounter);
-  if (!money || !money->replays_years) return false;
+  if (!money) return false;
   const auto account = patient_account(services, claim->encounter, *money);
   return account && claims::is_debt_final(*account, id);
 }

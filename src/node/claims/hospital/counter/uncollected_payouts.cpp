@@ -8,9 +8,6 @@ namespace baolian::node {
 namespace {
 
 bool has_uncollected_payout(const Services& services, const EncounterId& stay) {
-  const auto reported = contracts::find_encounter(services.state(), stay);
-  if (!reported || (reported->payload.version == 1 && !services.rules().replays_years))
-    return false;
   // Missing amounts have their own warning.
   const auto money = read_stay_money(services, stay);
   if (!money) return false;

@@ -135,10 +135,8 @@ std::optional<BalanceOpening> open_balance_before(const Services& services,
   if (!invoice) return std::nullopt;
   auto out = services.openings.sum(invoice->balance);
   if (!out) out = open_balance(services, tag, reporter, invoice->balance);
-  if (services.rules().reopens_later_payers) {
-    for (const claims::ClaimOfStay& later : claims::later_payers(services.state(), claim)) {
-      if (out) out = without_own_payout(services, later, tag, *out);
-    }
+  for (const claims::ClaimOfStay& later : claims::later_payers(services.state(), claim)) {
+    if (out) out = without_own_payout(services, later, tag, *out);
   }
   return out ? without_own_payout(services, claim, tag, *out) : std::nullopt;
 }
@@ -167,11 +165,11 @@ Result<BalanceOpening> check_line(const Services& services, const claims::ClaimO
   return BalanceOpening{before->amount - payout.amount, blinding};
 }
 
-Result<void> check_other_parts(const Services& services, const ClaimsDecide& content,
-                               const OpenedRequest& body, bool needs_grant) {
+Result<void> check_other_parts(const ClaimsDecide& content, const OpenedRequest& body,
+                               bool needs_grant) {
   if (!content.settlement) return ok();
   const bool has_grant = body.stated.facts.grant.has_value();
-  if (has_grant ? !services.rules().replays_years : needs_grant) {
+  if (needs_grant && !has_grant) {
     return fail(Errc::bad_argument, "the decision is for another protocol version");
   }
   const auto opens_kept = has_grant ? claims::opens_signed : claims::opens;
@@ -253,33 +251,17 @@ Result<claims::StayPayout> proposed_payout(const ClaimsDecide& content, const De
 /// replacement only if it pays at least as much for the same bill.
 Result<void> check_in_place_of_hospital(const Services& services, const ClaimsDecide& content,
                                         const DecisionFile& file) {
-  const Error refused = fail(Errc::not_authorized, "only the hospital can countersign this payout");
   TRY(const claims::StayPayout proposed, proposed_payout(content, file));
-  if (proposed.granted) {
-    return may_regulator_sign(services.state(), proposed, *file.settlement) ? ok() : refused;
-  }
-  if (content.settlement->payee != contracts::PayeeKind::person) return refused;
-  const auto earlier = contracts::find_payout(services.state(), content.claim);
-  if (!earlier) return ok();
-  GroupElement lines = earlier->benefit;
-  for (const contracts::InvoicePayout& line : earlier->lines) {
-    TRY(lines, crypto::add(lines, line.payout));
-  }
-  const SettlementFile& stated = *file.settlement;
-  const bool holds = earlier->payload_version == content.payload_version &&
-                     claims::opens(lines, stated.replaced_lines) &&
-                     claims::opens(earlier->kept, stated.replaced_kept) &&
-                     proposed.kept <= stated.replaced_kept.amount &&
-                     proposed.payout - proposed.kept >= stated.replaced_lines.amount &&
-                     proposed.payout >= stated.replaced_lines.amount + stated.replaced_kept.amount;
-  return holds ? ok() : refused;
+  if (proposed.granted && may_regulator_sign(services.state(), proposed, *file.settlement))
+    return ok();
+  return fail(Errc::not_authorized, "only the hospital can countersign this payout");
 }
 
 /// For a decision that is on the chain. No commitment binds its cause and overpayment, so the first
 /// statement stays.
 Result<void> check_late_grant(const Services& services, const contracts::DecisionState& decided,
                               const ClaimsDecide& content, const DecisionFile& file) {
-  if (!services.rules().replays_years || !decided.settled || !file.settlement) return ok();
+  if (!decided.settled || !file.settlement) return ok();
   const auto known = find_posted(services.store, services.state(), content.claim, content.number);
   if (known && known->file.content == file.content && known->file.settlement &&
       !states_same(*known->file.settlement, *file.settlement)) {
@@ -422,8 +404,7 @@ std::optional<BalanceOpening> balance_from_escrow(const Services& services,
 
 /// The openings of an encounter's balances. The hospital has all, unless a decision without
 /// countersignature changed one. A regulator has those for which it countersigned, and reads the
-/// others from escrows. Under Rules::reopens_later_payers they are those before `own`, which tell
-/// nothing about later payers.
+/// others from escrows. They are those before `own`, which tell nothing about later payers.
 Result<SumOpenings> known_balances(const Services& services, const claims::ClaimOfStay& own,
                                    const contracts::EncounterState& encounter,
                                    const FetchEscrow& fetch) {
@@ -431,10 +412,8 @@ Result<SumOpenings> known_balances(const Services& services, const claims::Claim
   for (const InvoiceTag& tag : encounter.invoices) {
     auto invoice = contracts::find_invoice(services.state(), tag, encounter.reporter);
     // With an uncountersigned decision, an insurer can make another stay's commitment the balance.
-    if (invoice && invoice->frozen && services.rules().has_settlement) invoice.reset();
-    const auto before = invoice && services.rules().reopens_later_payers
-                            ? claims::balance_before(services.state(), own, tag)
-                            : std::nullopt;
+    if (invoice && invoice->frozen) invoice.reset();
+    const auto before = invoice ? claims::balance_before(services.state(), own, tag) : std::nullopt;
     if (before) invoice->balance = *before;
     auto opening = invoice ? services.openings.sum(invoice->balance) : std::nullopt;
     if (invoice && !opening) {
@@ -498,9 +477,7 @@ Result<Bytes> seal_balances(const Services& services, StayLedger& stays, const I
   add_earlier_payouts(services, {claim, *state}, fetch, out);
   const auto vault = vault_key_of(services.members(), from);
   if (!vault) return fail(Errc::not_found, "that insurer has no vault");
-  if (!services.rules().has_settlement || state->reporter != services.self) {
-    return crypto::seal(*vault, encode(out));
-  }
+  if (state->reporter != services.self) return crypto::seal(*vault, encode(out));
   TRY(claims::PayoutTerms terms, stays.terms(state->encounter, claim));
   // More than its own payout would tell the insurer about those of others.
   const auto own = contracts::find_payout(services.state(), claim);
@@ -609,9 +586,8 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   }
   const auto decided = contracts::find_decision(services_.state(), content.claim, content.number);
   const bool is_on_chain = decided && decided->decision == content.decision;
-  const bool needs_grant = is_on_chain ? must_state_grant(services_, content, *decided)
-                                       : services_.rules().replays_years;
-  TRY(check_other_parts(services_, content, body, needs_grant));
+  const bool needs_grant = !is_on_chain || must_state_grant(services_, content, *decided);
+  TRY(check_other_parts(content, body, needs_grant));
   if (!is_on_chain) {
     TRY(check_awaited(services_, claim, content));
     TRY(check_payer_warned(services_, content.claim, claim));

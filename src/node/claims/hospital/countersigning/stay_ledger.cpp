@@ -318,14 +318,10 @@ Result<bool> was_due_amount_shown(const Services& services, const EncounterId& s
 /// Returns whether the statement divides the receipt in a new way.
 Result<bool> add_mark(const claims::PatientAccount& account, std::int64_t total,
                       const SeenReceipt& seen, CounterReceipt& receipt) {
-  const claims::StayMoney& money = account.money;
-  if (seen.wrong_person_paid &&
-      !(money.replays_years && money.versions.back().is_of_other_person)) {
-    return fail(
-        Errc::bad_argument,
-        "--wrong-person-paid is for a stay that named the wrong person, on protocol version 4");
+  if (seen.wrong_person_paid && !account.money.versions.back().is_of_other_person) {
+    return fail(Errc::bad_argument,
+                "--wrong-person-paid is for a stay that named the wrong person");
   }
-  if (!money.replays_years) return false;
   receipt.mark = account.mark_for(total);
   receipt.mark->wrong_person_paid = seen.wrong_person_paid;
   return account.receipt && account.receipt->wrong_person_paid != seen.wrong_person_paid;
@@ -335,7 +331,7 @@ Result<bool> add_mark(const claims::PatientAccount& account, std::int64_t total,
 
 bool needs_present_state(const Services& services) {
   // An office gets numbered messages, so none can be late.
-  return services.rules().replays_years && !services.config.region_office;
+  return !services.config.region_office;
 }
 
 Result<void> note_receipt_author(const Services& services, const EncounterId& stay,
@@ -433,10 +429,9 @@ std::vector<claims::BillVersion> bill_versions(const Services& services,
 
 Result<claims::StayMoney> read_stay_money(const Services& services, const EncounterId& stay) {
   claims::StayMoney out;
-  out.replays_years = services.rules().replays_years;
+  out.replays_years = true;
   const auto decisions = [&] {
-    const auto row =
-        out.replays_years ? contracts::find_encounter(services.state(), stay) : std::nullopt;
+    const auto row = contracts::find_encounter(services.state(), stay);
     return row ? row->settlement.decisions : 0;
   };
   // The payouts first: each of them is then on a version that is read below. A decision opens other
@@ -444,7 +439,7 @@ Result<claims::StayMoney> read_stay_money(const Services& services, const Encoun
   for (std::optional<std::uint32_t> read; read != decisions();) {
     read = decisions();
     TRY(out.payouts, payouts_of_stay(services, stay));
-    if (out.replays_years) read_payers(services.state(), stay, out);
+    read_payers(services.state(), stay, out);
   }
   const auto reported = contracts::find_encounter(services.state(), stay);
   if (!reported || reported->reporter != services.self) {
@@ -615,8 +610,8 @@ Result<bool> StayLedger::admit(const EncounterId& stay, const claims::StayPayout
     if (payout.payee == claims::PayeeKind::institution) watch_stay(services_, stay);
     // A claim can charge money that the counter is about to hand out.
     const claims::StayPayout* const before = money.standing(payout.claim);
-    const bool charges = money.replays_years && payout.payee == claims::PayeeKind::institution &&
-                         before != nullptr && payout.payout < before->payout;
+    const bool charges = payout.payee == claims::PayeeKind::institution && before != nullptr &&
+                         payout.payout < before->payout;
     if (!charges) return false;
   }
   const std::lock_guard lock(mutex_);
@@ -641,7 +636,6 @@ StayLedger::Held StayLedger::hold(const EncounterId& stay) {
     signatures.push_back(at->second);
   lock.unlock();
   for (const auto& [id, claim] : claims::claims_of_stay(services_.state(), stay)) {
-    if (!contracts::is_decidable(claim.phase) && !services_.rules().replays_years) continue;
     signatures.push_back({{id, claim.next_decision}, earlier_run_ends_});
   }
   wait_for(signatures);

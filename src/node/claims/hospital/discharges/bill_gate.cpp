@@ -380,8 +380,7 @@ Result<std::vector<BillFault>> version_faults(const Services& services,
                                               const std::optional<EarlierReport>& earlier,
                                               BillGate::Findings& found) {
   TRY(const BillOrder order, order_of_file(services, reported, discharge, sender, earlier));
-  found.may_be_older =
-      order != BillOrder::newer || (discharge.lacks_end_mark && services.rules().replays_years);
+  found.may_be_older = order != BillOrder::newer || discharge.lacks_end_mark;
   const contracts::ClaimPayload& bill = discharge.payload;
   std::vector<BillFault> out;
   std::optional<StayHistory> stay;
@@ -463,7 +462,7 @@ std::string faults_message(const std::vector<BillFault>& faults) {
 
 std::optional<BillFault> death_fault(const Services& services,
                                      const contracts::ClaimPayload& bill) {
-  if (!services.rules().replays_years || bill.invoices.empty()) return std::nullopt;
+  if (bill.invoices.empty()) return std::nullopt;
   UnfiledEncounter stay;
   stay.person = vault::normalize_person_id(bill.person.value);
   stay.admitted_day = bill.admitted_day;
@@ -502,7 +501,7 @@ Result<void> BillGate::index_once() {
 }
 
 Result<BillGate::Locked> BillGate::lock(const std::vector<fhir::Discharge>& discharges) {
-  if (services_.rules().has_settlement) TRY(index_once());
+  TRY(index_once());
   std::set<Hash> keys;
   const auto add = [&](const char* kind, const std::string& value) {
     keys.insert(crypto::sha256(as_bytes(kind + value)));
@@ -529,7 +528,6 @@ Result<BillGate::Findings> BillGate::check(const Locked&, const fhir::Discharge&
                                            const BillSender& sender,
                                            const ReportedStays::Place& place,
                                            const StaysOfFile& file) const {
-  if (!services_.rules().has_settlement) return Findings{};
   TRY(Findings out, compare_with_other_stays(services_, reported_, discharge, place, file));
   if (auto fault = place.earlier ? std::nullopt : death_fault(services_, discharge.payload))
     out.faults.push_back(*std::move(fault));
@@ -580,8 +578,7 @@ Result<std::optional<BillFault>> BillGate::check_cancelled(const Locked&,
   const auto is_cancelled = [&](const contracts::Invoice& one) {
     return is_invoice_cancelled(services_, bill, one.number);
   };
-  if (!services_.rules().has_settlement || std::ranges::all_of(bill.invoices, is_cancelled))
-    return std::optional<BillFault>();
+  if (std::ranges::all_of(bill.invoices, is_cancelled)) return std::optional<BillFault>();
   TRY(const bool is_covered,
       is_sent_as_newer(services_, cancellation_key(services_, bill), discharge, sender));
   return is_covered ? std::nullopt : std::optional(files_conflict_fault());

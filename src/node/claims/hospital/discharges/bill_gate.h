@@ -1,5 +1,5 @@
 /// The checks that a bill passes before it is reported, on every route: the counter, a hospital's
-/// system, and kept files (docs/spec/counter.md, "Faults of the bill"). Since protocol version 3.
+/// system, and kept files (docs/spec/counter.md, "Faults of the bill").
 ///
 /// Threads: safe for concurrent use.
 #pragma once

@@ -67,7 +67,7 @@ Result<void> add_refund(const Services& services, const EncounterId& stay,
   const std::uint64_t denied = std::min(
       fall - refund - std::min(fall - refund, not_negative(due - paid)), not_negative(paid));
   const bool is_exported = task && task->policy != HomePolicy::none;
-  const bool denies_receipt = money->replays_years && !account.is_assumed && denied > 0;
+  const bool denies_receipt = !account.is_assumed && denied > 0;
   if (counter.refund && !counter.is_refund_confirmed &&
       (is_exported ? refund < fall : denies_receipt)) {
     return refuse(ApiCode::refund_differs,

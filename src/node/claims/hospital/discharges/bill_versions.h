@@ -1,4 +1,4 @@
-/// What a hospital's node needs for the next version of a bill. Since protocol version 3.
+/// What a hospital's node needs for the next version of a bill.
 #pragma once
 
 #include <optional>

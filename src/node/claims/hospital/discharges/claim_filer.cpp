@@ -141,7 +141,7 @@ ClaimWithdrawal withdrawal_of(const Services& services, const ClaimId& id,
 /// Compares days, because the chain knows only the months of a stay. Otherwise an insurer would
 /// learn of a stay although its cover includes no day of it.
 UnfiledPolicies find_unfiled(const Services& services, const UnfiledEncounter& stay,
-                             const SubjectId& subject, bool is_correction) {
+                             const SubjectId& subject, bool with_filed) {
   const ledger::StateReader& state = services.state();
   UnfiledPolicies out;
   const auto rows = state.scan(keys::subject_policies(subject),
@@ -159,9 +159,7 @@ UnfiledPolicies find_unfiled(const Services& services, const UnfiledEncounter& s
         ledger::read_as<contracts::ClaimPointer>(state, keys::encounter_claim(stay.encounter, id));
     if (filed) {
       const auto claim = contracts::find_claim(state, filed->claim);
-      const bool can_be_again = services.rules().has_corrections && claim &&
-                                (is_correction || contracts::is_over(claim->phase));
-      if (!can_be_again) continue;
+      if (!claim || !(with_filed || contracts::is_over(claim->phase))) continue;
       if (claim->phase == contracts::ClaimPhase::withdrawn)
         out.withdrawals.push_back(withdrawal_of(services, filed->claim, *claim));
     }
@@ -202,7 +200,6 @@ RankedConsents consents_for(const Services& services, const UnfiledEncounter& st
   return out;
 }
 
-/// By the rule of protocol version 3, also on earlier chains, which would accept more.
 bool may_file_under(const Services& services, const contracts::ConsentState& consent,
                     const UnfiledPolicy& policy) {
   return (consent.terms.encounter || !policy.is_per_claim) &&
@@ -219,13 +216,9 @@ bool choose_filings(const Services& services, const RankedConsents& consents,
              return may_file_under(services, consent, one);
            }) > 0;
   };
-  // Before version 3 the first filing of a pseudonym takes all its policies.
-  const bool needs_several = services.rules().binds_consents_to_policies;
   std::map<ConsentId, const contracts::ConsentState*> chosen;
   for (const auto& [rank, consent] : consents) {
-    if (takes_some(consent) && (needs_several || chosen.empty())) {
-      chosen.emplace(consent.terms.id, &consent);
-    }
+    if (takes_some(consent)) chosen.emplace(consent.terms.id, &consent);
   }
   const bool has_all = left.empty();
   // The chain takes the filings in this order, and refuses one for which no policy is left.
@@ -282,7 +275,7 @@ std::vector<CoveringPolicy> covering_policies(const Services& services,
   std::vector<CoveringPolicy> out;
   for (const SubjectId& subject : person_of_stay(services, stay).lasting()) {
     if (subject.audience.is_zero()) continue;
-    const UnfiledPolicies found = find_unfiled(services, stay, subject, /*is_correction=*/true);
+    const UnfiledPolicies found = find_unfiled(services, stay, subject, /*with_filed=*/true);
     if (found.policies.empty()) continue;
     const RankedConsents consents = consents_for(services, stay, subject, found.withdrawals);
     for (const UnfiledPolicy& policy : found.policies) {
@@ -340,7 +333,7 @@ std::vector<PolicyId> last_policies_ended(const Services& services, const Unfile
 std::vector<PolicyId> pending_policies(const Services& services, const UnfiledEncounter& stay) {
   std::vector<PolicyId> out;
   for (const SubjectId& subject : person_of_stay(services, stay).lasting()) {
-    const auto found = find_unfiled(services, stay, subject, /*is_correction=*/true).pending;
+    const auto found = find_unfiled(services, stay, subject, /*with_filed=*/true).pending;
     out.insert(out.end(), found.begin(), found.end());
   }
   return out;
@@ -385,14 +378,14 @@ bool ClaimFiler::is_of_other_person(const UnfiledEncounter& stay) const {
   });
 }
 
-ClaimFiler::Fileable ClaimFiler::find(const UnfiledEncounter& stay, bool is_correction) const {
-  return find_for(person_of_stay(services_, stay), stay, is_correction);
+ClaimFiler::Fileable ClaimFiler::find(const UnfiledEncounter& stay) const {
+  return find_for(person_of_stay(services_, stay), stay);
 }
 
-ClaimFiler::Fileable ClaimFiler::find_for(const Person& person, const UnfiledEncounter& stay,
-                                          bool is_correction) const {
+ClaimFiler::Fileable ClaimFiler::find_for(const Person& person,
+                                          const UnfiledEncounter& stay) const {
   Fileable out;
-  if (!is_correction && is_of_other_person(stay)) return out;
+  if (is_of_other_person(stay)) return out;
   const auto reported = contracts::find_encounter(services_.state(), stay.encounter);
   if (reported && contracts::is_erased(services_.state(), reported->payload.record)) return out;
   if (reported && contracts::home_of_bill(services_.state(), reported->payload.record)) return out;
@@ -404,7 +397,7 @@ ClaimFiler::Fileable ClaimFiler::find_for(const Person& person, const UnfiledEnc
   for (const SubjectId& subject : person.lasting()) {
     const InstitutionId& audience = subject.audience;
     if (audience.is_zero()) continue;
-    UnfiledPolicies unfiled = find_unfiled(services_, stay, subject, is_correction);
+    UnfiledPolicies unfiled = find_unfiled(services_, stay, subject, /*with_filed=*/false);
     out.awaits_premium |= !unfiled.pending.empty();
     if (unfiled.policies.empty()) continue;
     const contracts::Standing standing = contracts::standing_of(services_.state(), audience);
@@ -618,8 +611,7 @@ Next ClaimFiler::check_filed() {
       continue;
     }
     // Asks no evaluators: after an insurer has joined, that would use up the day's limit.
-    const Fileable fileable =
-        find_for(services_.pseudonyms.known(stay.person), stay, /*is_correction=*/false);
+    const Fileable fileable = find_for(services_.pseudonyms.known(stay.person), stay);
     open_own_case(stay, fileable);
     if (fileable.policies == 0 && !fileable.awaits_premium) continue;
     stays_.bring_back(stay.encounter, encounter->lapses_at);

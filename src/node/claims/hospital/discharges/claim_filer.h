@@ -83,8 +83,7 @@ class ClaimFiler {
     std::vector<PolicyId> own_policies{};
     friend bool operator==(const Fileable&, const Fileable&) = default;
   };
-  /// `is_correction`: existing claims do not count, because a corrected report voids them.
-  Fileable find(const UnfiledEncounter& stay, bool is_correction = false) const;
+  Fileable find(const UnfiledEncounter& stay) const;
   Result<contracts::Disclosure> disclose(const UnfiledEncounter& stay) const;
   /// Operations that register those records of the disclosure which the chain does not have yet.
   std::vector<ledger::Operation> registrations(const UnfiledEncounter& stay) const;
@@ -104,7 +103,7 @@ class ClaimFiler {
     Fileable of;
     TimeMs until;
   };
-  Fileable find_for(const Person& person, const UnfiledEncounter& stay, bool is_correction) const;
+  Fileable find_for(const Person& person, const UnfiledEncounter& stay) const;
   KeyPage<Commitment> scan(const std::optional<Commitment>& after) const;
   Next reconcile(const Commitment& list);
   Next check_filed();

@@ -57,16 +57,14 @@ fhir::FhirOptions fhir_options(const Services& services, fhir::BaseCostItem base
   out.today = contracts::civil_day(services.clock(), genesis.utc_offset_minutes);
   out.base_cost_item = base_cost_item;
   out.may_skip_all = true;
-  out.has_settlement = services.rules().has_settlement;
   const auto own = contracts::find_institution(services.state(), services.self);
   out.may_sell = own && own->is(ledger::InstitutionKind::pharmacy);
   return out;
 }
 
 /// Whether the stay has a report that no bill can replace.
-bool is_final(const Services& services, const ReportedStays::Place& place) {
-  return place.earlier &&
-         (!takes_corrections(services, *place.earlier) || place.earlier->has_decision);
+bool is_final(const ReportedStays::Place& place) {
+  return place.earlier && (!place.earlier->takes_corrections() || place.earlier->has_decision);
 }
 
 /// Whether the stay has a valid bill that was lost with a disk. This node cannot tell a correction
@@ -154,15 +152,11 @@ std::vector<fhir::Discharge> skip_refused(std::vector<fhir::Discharge> discharge
 }  // namespace
 
 /// Refuses stays that cannot be reported at all. Other defects become problems of the bill.
-Result<void> DischargeReporter::check_reportable(fhir::Discharge& discharge,
-                                                 const fhir::NamedCodes& named) const {
+Result<void> DischargeReporter::check_reportable(fhir::Discharge& discharge) const {
   contracts::ClaimPayload& payload = discharge.payload;
   TRY(settle_person(services_, payload.person));
   TRY(services_.pseudonyms.known(payload.person.value).visit(payload.admitted_day));
-  if (services_.rules().has_second_formats) return ok();
-  // A copy: the hashes by which a report is recognised are those of the bill as it came.
-  contracts::ClaimPayload fitted = payload;
-  return fhir::fit_version1(fitted, named, version1_.products_of(payload));
+  return ok();
 }
 
 bool DischargeReporter::can_report() const {
@@ -219,8 +213,7 @@ DischargeOutcome DischargeReporter::first_result(const EarlierReport& earlier,
     add_to_message(out.message, wrong_person_note(/*is_at_counter=*/true));
   }
   out.problems = claims::problem_texts(payload);
-  const auto other =
-      services_.rules().has_settlement ? stores_.reported.find_other_person(payload) : std::nullopt;
+  const auto other = stores_.reported.find_other_person(payload);
   if (other) add_to_message(out.message, wrong_person_advice(*other));
   out.encounter_number = payload.encounter_number;
   out.encounter = earlier.encounter;
@@ -262,12 +255,15 @@ std::string DischargeReporter::copy_message(const contracts::ClaimPayload& bill,
   return "";
 }
 
-/// Tells the chain that the earlier report was wrong, and sends no new one.
-Result<DischargeReporter::Prepared> DischargeReporter::take_back(
+/// A payout from before protocol version 3 cannot be replaced. The chain only flags the claims of
+/// its stay, and gets no new bill.
+Result<DischargeReporter::Prepared> DischargeReporter::flag_late_correction(
     const EarlierReport& earlier, const contracts::ClaimPayload& bill, const Hash& hash) const {
   Prepared out;
   out.hashes.bill = hash;
-  out.take_back(earlier);
+  out.flags = earlier;
+  out.operations = {contracts::make_operation(
+      contracts::ClaimsAmendDischarge{{}, earlier.encounter}, crypto::random_id<RequestId>())};
   TRY(keep_earlier(earlier, vault::normalize_person_id(bill.person.value)));
   return out;
 }
@@ -328,7 +324,7 @@ Result<bool> DischargeReporter::pass_gate(const Locked& locked, const fhir::Disc
 
 Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked,
                                                             fhir::Discharge discharge,
-                                                            const fhir::NamedCodes& named,
+
                                                             const Source& source,
                                                             StaysOfFile& others) {
   const contracts::ClaimPayload& bill = discharge.payload;
@@ -347,7 +343,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
     TRY(out.prepared, prepare_same_bill(std::move(discharge), place, source));
     return out;
   }
-  if (earlier && !is_final(services_, place) && services_.rules().has_settlement && !source.relayed)
+  if (earlier && !is_final(place) && !source.relayed)
     out.correction.emplace(services_, earlier->encounter, discharge, source.gate.sender);
   TRY(keep_seen_calls(services_, discharge, /*is_accepted=*/false));
   // An arrival after the present time only shows that the clock was set back.
@@ -387,29 +383,27 @@ Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked
         "a refund goes with a corrected bill, and this stay is new or still waits for the network");
   }
   gate_.keep_cancelled(locked, discharge);
-  const bool can_correct = earlier && takes_corrections(services_, *earlier);
+  const bool can_correct = earlier && earlier->takes_corrections();
   // A decision may come before the correction. If the chain takes it, this row has no effect.
   if (earlier) stores_.reported.keep_version(place, bill, ReportedStays::kForEver);
   if (can_correct && earlier->has_decision) {
     stores_.reported.keep_repeated(*earlier, source.arrived);
-    TRY(out.prepared, take_back(*earlier, bill, hashes.bill));
+    TRY(out.prepared, flag_late_correction(*earlier, bill, hashes.bill));
     out.is_settled = stores_.reported.is_late_bill(*earlier, hashes.bill);
     if (out.is_settled) refuse_late(out.outcome);
     return out;
   }
-  return open_new_bill(std::move(out), std::move(discharge), place, hashes, named, source, others);
+  return open_new_bill(std::move(out), std::move(discharge), place, hashes, source, others);
 }
 
 /// For a bill that the stay has not had: refuses a copy, or prepares the report or the correction.
 Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
     Open out, fhir::Discharge discharge, const ReportedStays::Place& place,
-    const BillHashes& hashes, const fhir::NamedCodes& named, const Source& source,
-    StaysOfFile& others) {
+    const BillHashes& hashes, const Source& source, StaysOfFile& others) {
   const contracts::ClaimPayload& bill = discharge.payload;
   const std::string number = bill.encounter_number;
   const std::optional<EarlierReport>& earlier = place.earlier;
-  const bool can_correct = earlier && takes_corrections(services_, *earlier);
-  const bool amends = can_correct && services_.rules().has_settlement;
+  const bool can_correct = earlier && earlier->takes_corrections();
   const EncounterId stay = contracts::encounter_id(services_.self, place.tag);
   const std::vector<InvoiceTag> invoices = stores_.reported.tags_of(discharge, stay, others);
   // The chain refuses a known invoice by itself, and auditors find that there.
@@ -420,11 +414,8 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
   if (const auto why = may_be_copy ? copy_message(bill, hashes, stay, others) : ""; !why.empty()) {
     reject(out.outcome, contracts::Code::encounter_already_reported, why);
     if (has_lost_bill(place)) others.corrected.erase(stay);
-    if (!can_correct || has_lost_bill(place) || (amends && earlier->state.invoices.empty())) {
-      return out;
-    }
-    TRY(out.prepared,
-        amends ? reverse(bill, place, source) : take_back(*earlier, bill, hashes.bill));
+    if (!can_correct || has_lost_bill(place) || earlier->state.invoices.empty()) return out;
+    TRY(out.prepared, reverse(bill, place, source));
     out.prepared.is_copy = true;
     out.is_settled = false;
     return out;
@@ -435,7 +426,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
     return out;
   }
   out.is_settled = false;
-  if (amends && is_other_persons(*earlier, bill)) {
+  if (can_correct && is_other_persons(*earlier, bill)) {
     if (source.relayed) return fail(Errc::bad_argument, "the stay is of another person");
     Source of_other = source;
     of_other.counter.is_of_other_person = true;
@@ -449,12 +440,7 @@ Result<DischargeReporter::Open> DischargeReporter::open_new_bill(
   others.invoices.insert(invoices.begin(), invoices.end());
   others.bills.emplace(hashes.stripped, number);
   if (!invoices.empty()) others.compared.push_back(compared_stay(services_, discharge));
-  if (!services_.rules().has_second_formats) {
-    TRY(fhir::fit_version1(discharge.payload, named, version1_.products_of(bill)));
-  }
-  const auto other = !earlier && services_.rules().has_settlement
-                         ? stores_.reported.find_other_person(bill)
-                         : std::nullopt;
+  const auto other = earlier ? std::nullopt : stores_.reported.find_other_person(bill);
   TRY(out.prepared, prepare(std::move(discharge), place, hashes, invoices, source, out.note));
   if (other) add_to_message(out.prepared.note, wrong_person_advice(*other));
   out.is_new = !earlier && !is_known;
@@ -482,13 +468,12 @@ void DischargeReporter::send(const Locked&, Open& open) {
 
 /// The valid discharges. Skips the others before anything is sealed.
 std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeFile file,
-                                                                const fhir::NamedCodes& named,
+
                                                                 DischargeReport& out) const {
   out.skipped = std::move(file.skipped);
   out.passed_over = std::move(file.passed_over);
-  std::vector<fhir::Discharge> valid =
-      skip_refused(std::move(file.discharges), out,
-                   [&](fhir::Discharge& one) { return check_reportable(one, named); });
+  std::vector<fhir::Discharge> valid = skip_refused(
+      std::move(file.discharges), out, [&](fhir::Discharge& one) { return check_reportable(one); });
   // The order of a bundle's entries has no meaning, so it does not show which version is right.
   const std::set<std::size_t> versions = find_versions(services_, valid);
   const std::set<std::size_t> unread = find_unread_versions(valid, out.skipped);
@@ -521,7 +506,7 @@ std::vector<std::size_t> DischargeReporter::order_of(const std::vector<fhir::Dis
   std::set<std::pair<int, std::size_t>> ranked;
   for (std::size_t i = 0; i < discharges.size(); ++i) {
     const auto place = stores_.reported.place_of(discharges[i].payload, {}, arrived);
-    ranked.emplace(is_final(services_, place) ? 0 : place.earlier ? 1 : 2, i);
+    ranked.emplace(is_final(place) ? 0 : place.earlier ? 1 : 2, i);
   }
   std::vector<std::size_t> out;
   for (const auto& [rank, i] : ranked) out.push_back(i);
@@ -529,13 +514,12 @@ std::vector<std::size_t> DischargeReporter::order_of(const std::vector<fhir::Dis
 }
 
 Result<std::vector<DischargeReporter::Open>> DischargeReporter::prepare_all(
-    const Locked& locked, std::vector<fhir::Discharge> discharges, const fhir::NamedCodes& named,
-    const Source& source) {
+    const Locked& locked, std::vector<fhir::Discharge> discharges, const Source& source) {
   std::vector<Open> open(discharges.size());
   StaysOfFile others;
   for (const std::size_t i : order_of(discharges, source.arrived)) {
     std::vector<BillFault> warnings = bill_warnings(services_, discharges[i].payload);
-    TRY(open[i], open_one(locked, std::move(discharges[i]), named, source, others));
+    TRY(open[i], open_one(locked, std::move(discharges[i]), source, others));
     open[i].outcome.warnings = std::move(warnings);
   }
   return open;
@@ -548,7 +532,6 @@ DischargeReporter::DischargeReporter(const Services& services, const Stores& sto
       filings_(filings),
       confirm_(std::move(confirm)),
       compare_(std::move(compare)),
-      version1_(services, stores.contents),
       gate_(services, stores.reported),
       sender_(services.reconciler,
               {.name = "unsent_discharges", .backoff = {kUnsentEveryMs, kUnsentEveryMs}}, [this] {
@@ -569,9 +552,7 @@ Result<fhir::DischargeFile> DischargeReporter::check(std::string_view file,
   TRY(refuse_unread(services_, stores_.reported, file, read, sender));
   TRY(ask_for_stays(services_, read->discharges, tags));
   DischargeReport out;
-  const auto named =
-      services_.rules().has_second_formats ? fhir::NamedCodes{} : version1_.named_codes();
-  auto valid = skip_refused(take_reportable(*std::move(read), named, out), out,
+  auto valid = skip_refused(take_reportable(*std::move(read), out), out,
                             [&](const auto& one) { return stores_.reported.check_number(one); });
   read = fhir::DischargeFile{std::move(valid), std::move(out.skipped), std::move(out.passed_over)};
   if (sender != nullptr && !read->skipped.empty()) {
@@ -618,7 +599,7 @@ Result<std::vector<ExaminedBill>> DischargeReporter::examine(
     one.faults = std::move(found.faults);
     const EncounterId stay = contracts::encounter_id(services_.self, one.place.tag);
     if (earlier && one.faults.empty()) others.corrected.insert(stay);
-    if (bill.invoices.empty() || !services_.rules().has_settlement) continue;
+    if (bill.invoices.empty()) continue;
     const Hash stripped = hashes_of(bill).stripped;
     one.reported_as = reported.holder_of(reported.tags_of(discharges[i], stay, others), stay);
     if (!one.reported_as) one.reported_as = reported.find_copy(bill, stripped, stay, others);
@@ -650,9 +631,8 @@ Result<DischargeReporter::Reportable> DischargeReporter::read_reportable(const S
   if (read && source.made == nullptr) TRY(check_one_stay(source.counter, *read));
   TRY(refuse_unread(services_, stores_.reported, source.content, read, &source.gate.sender));
   TRY(ask_for_stays(services_, read->discharges, tags));
-  if (!services_.rules().has_second_formats) out.named = version1_.named_codes();
   const std::size_t count = read->discharges.size();
-  out.discharges = take_reportable(*std::move(read), out.named, out.report);
+  out.discharges = take_reportable(*std::move(read), out.report);
   if (out.discharges.size() < count) {
     const UnreportedFile file(services_, stores_.reported, source.content, source.gate.sender);
     TRY(file.note_passed_over(fhir::DischargeFile{out.discharges, {}, {}}));
@@ -676,7 +656,7 @@ Result<DischargeReport> DischargeReporter::report_once(const Locked& locked, Rep
   const UnreportedFile unreported(services_, stores_.reported, source.content, source.gate.sender);
   if (source.made == nullptr) TRY(unreported.note_skipped(out.skipped));
   if (discharges.empty()) return out.skipped.front().error;
-  TRY(std::vector<Open> open, prepare_all(locked, std::move(discharges), file.named, source));
+  TRY(std::vector<Open> open, prepare_all(locked, std::move(discharges), source));
   if (open.size() > 10) return_freed_memory(source.content.size());  // single bills come too often
   out.outcomes.reserve(open.size());
   const std::uint64_t sealed_ms = watch.ms();  // all are sealed before the first is sent

@@ -12,13 +12,11 @@
 #include "core/clock.h"
 #include "core/normalized_text.h"
 #include "formats/fhir/fhir.h"
-#include "node/claims/common/public_contents.h"
 #include "node/claims/hospital/discharges/bill_gate.h"
 #include "node/claims/hospital/discharges/bill_versions.h"
 #include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/claims/hospital/discharges/reported_stays.h"
 #include "node/claims/hospital/discharges/unsent_discharges.h"
-#include "node/claims/hospital/discharges/version1_bills.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/runtime/base/services.h"
 #include "node/runtime/scheduling/controller.h"
@@ -113,7 +111,6 @@ class DischargeReporter {
  public:
   /// All members outlive the reporter.
   struct Stores {
-    const PublicContents& contents;
     const ClaimantIndex& claimants;
     UnfiledEncounters& stays;
     const ReportedStays& reported;
@@ -191,7 +188,7 @@ class DischargeReporter {
  private:
   static constexpr std::uint64_t kUnsentEveryMs = 5'000;
   struct Prepared;
-  Result<void> check_reportable(fhir::Discharge& discharge, const fhir::NamedCodes& named) const;
+  Result<void> check_reportable(fhir::Discharge& discharge) const;
   struct Open;
   using Locked = BillGate::Locked;
   /// A file. While it waited, later files may have replaced what it says about a stay.
@@ -216,7 +213,6 @@ class DischargeReporter {
   /// The valid stays of a file. `report` has the others.
   struct Reportable {
     std::vector<fhir::Discharge> discharges;
-    fhir::NamedCodes named;
     DischargeReport report;
     TimeMs started;
     Stopwatch watch;
@@ -239,17 +235,18 @@ class DischargeReporter {
   std::vector<RejectedStay> note_result(const Source& source,
                                         const Result<DischargeReport>& report) const;
   std::vector<fhir::Discharge> take_reportable(fhir::DischargeFile file,
-                                               const fhir::NamedCodes& named,
+
                                                DischargeReport& out) const;
   std::vector<std::size_t> order_of(const std::vector<fhir::Discharge>& discharges,
                                     TimeMs arrived) const;
   Result<std::vector<Open>> prepare_all(const Locked& locked,
                                         std::vector<fhir::Discharge> discharges,
-                                        const fhir::NamedCodes& named, const Source& source);
+                                        const Source& source);
   std::string copy_message(const contracts::ClaimPayload& bill, const BillHashes& hashes,
                            const EncounterId& stay, const StaysOfFile& others) const;
-  Result<Prepared> take_back(const EarlierReport& earlier, const contracts::ClaimPayload& bill,
-                             const Hash& hash) const;
+  Result<Prepared> flag_late_correction(const EarlierReport& earlier,
+                                        const contracts::ClaimPayload& bill,
+                                        const Hash& hash) const;
   bool is_other_persons(const EarlierReport& earlier, const contracts::ClaimPayload& bill) const;
   Result<bool> pass_gate(const Locked& locked, const fhir::Discharge& discharge,
                          const ReportedStays::Place& place, const Source& source,
@@ -265,11 +262,10 @@ class DischargeReporter {
                             const Source& source) const;
   Result<bool> refuse_cancelled(const Locked& locked, const fhir::Discharge& discharge,
                                 const Source& source, TimeMs latest, DischargeOutcome& out) const;
-  Result<Open> open_one(const Locked& locked, fhir::Discharge discharge,
-                        const fhir::NamedCodes& named, const Source& source, StaysOfFile& others);
+  Result<Open> open_one(const Locked& locked, fhir::Discharge discharge, const Source& source,
+                        StaysOfFile& others);
   Result<Open> open_new_bill(Open out, fhir::Discharge discharge, const ReportedStays::Place& place,
-                             const BillHashes& hashes, const fhir::NamedCodes& named,
-                             const Source& source, StaysOfFile& others);
+                             const BillHashes& hashes, const Source& source, StaysOfFile& others);
   Result<Prepared> prepare(fhir::Discharge discharge, const ReportedStays::Place& place,
                            const BillHashes& hashes, const std::vector<InvoiceTag>& tags,
                            const Source& source, const std::string& note = "");
@@ -290,6 +286,8 @@ class DischargeReporter {
                                 const contracts::ClaimPayload& payload) const;
   void conclude(const Prepared& prepared, const std::vector<OperationOutcome>& outcomes,
                 DischargeOutcome& result);
+  void conclude_flag(const Prepared& prepared, const ledger::Receipt& receipt,
+                     DischargeOutcome& result) const;
   void conclude_amendment(const Prepared& prepared, const ledger::Receipt& receipt,
                           DischargeOutcome& result);
   std::string wait_for_keys() const;
@@ -299,7 +297,6 @@ class DischargeReporter {
   ClaimFiler& filings_;
   const Confirm confirm_;
   const Compare compare_;
-  Version1Bills version1_;
   BillGate gate_;
   const TimeMs started_ = services_.clock();
   Height failed_at_;     ///< certified height when the network last took no kept file; sender_ only

@@ -45,9 +45,6 @@ Result<PaymentStatement> read_payment_statement(const ApiCall& call) {
       return api::bad_body(std::string("'") + name + "' is above the highest amount of a bill");
     }
   }
-  if (!out.is_empty() && !call.services.rules().has_settlement) {
-    return api::bad_body("a receipt or refund needs protocol version 3; send the file without it");
-  }
   TRY(const std::uint64_t is_above_bill, api::query_number(call.http, "above_bill", 0));
   out.is_above_bill = is_above_bill == 1;
   out.at = call.services.clock();

@@ -10,6 +10,7 @@
 #include "crypto/commitment.h"
 #include "crypto/hash.h"
 #include "crypto/pedersen.h"
+#include "crypto/random.h"
 #include "formats/fhir/money.h"
 #include "node/claims/hospital/counter/exported_stays.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
@@ -17,6 +18,7 @@
 #include "node/claims/hospital/discharges/call_history.h"
 #include "node/claims/hospital/discharges/other_stays.h"
 #include "node/claims/hospital/discharges/stated_receipts.h"
+#include "node/claims/hospital/duplicates/bill_conflicts.h"
 #include "node/claims/hospital/duplicates/bill_order.h"
 #include "node/claims/hospital/duplicates/check_marks.h"
 #include "node/claims/hospital/duplicates/source_checks.h"
@@ -229,13 +231,11 @@ Result<void> DischargeReporter::seal(fhir::Discharge& discharge,
   // Before the files: if the chain refuses the report, only these rows lead an erasure to them.
   Changes notes;
   notes.put(kSealedReports, {out.stay.encounter, {bundle.record, report.record_list}}, bill);
-  if (amended == nullptr || services_.rules().has_settlement) {
-    // A transaction's life counts from the newest block if this node's clock is behind.
-    const TimeMs now =
-        std::max(services_.clock(), deletion_time(services_.chain, TimeMs{UINT64_MAX}));
-    notes.put(kUncheckedReports, {now, report.record_list},
-              UncheckedReport{{}, bill, sealed->commitment, bundle.record, out.stay.person});
-  }
+  // A transaction's life counts from the newest block if this node's clock is behind.
+  const TimeMs now =
+      std::max(services_.clock(), deletion_time(services_.chain, TimeMs{UINT64_MAX}));
+  notes.put(kUncheckedReports, {now, report.record_list},
+            UncheckedReport{{}, bill, sealed->commitment, bundle.record, out.stay.person});
   keep_patient_name(services_, out.stay.encounter, bill, sealed->commitment,
                     {{}, out.stay.person, discharge.patient_name}, notes);
   services_.store.commit(std::move(notes));
@@ -248,8 +248,7 @@ Result<void> DischargeReporter::seal(fhir::Discharge& discharge,
 Result<void> DischargeReporter::add_filings(const contracts::EncounterState* amended,
                                             Prepared& out) const {
   contracts::ClaimsReport& report = out.report;
-  if (!report.invoices.empty())
-    report.filings = filings_.find(out.stay, out.corrects.has_value()).filings;
+  if (!report.invoices.empty()) report.filings = filings_.find(out.stay).filings;
   const bool was_filed = amended != nullptr && amended->care_subject;
   if (report.filings.empty() && !was_filed) return ok();
   TRY(report.disclosure, filings_.disclose(out.stay));
@@ -294,26 +293,23 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(
   add_death_warning(services_, payload);
   out.problems = claims::problem_texts(payload);
   out.stay = stay_without_records(contracts::encounter_id(services_.self, place.tag), payload);
-  const bool is_correction = earlier && takes_corrections(services_, *earlier);
-  if (is_correction) (services_.rules().has_settlement ? out.amends : out.corrects) = earlier;
+  if (earlier && earlier->takes_corrections()) out.amends = earlier;
   const contracts::EncounterState* const amended = out.amends ? &out.amends->state : nullptr;
   if (payload.invoices.empty() && amended == nullptr) {
     return refuse(Errc::rejected, contracts::Code::encounter_already_reported,
                   "this node cannot reverse the stay, because it lacks "
                   "what it kept of the bill. Speak with the insurer");
   }
-  std::optional<StatedReceipt> receipt;
-  ReceiptOfCalls of_calls;
-  if (services_.rules().has_settlement) {
-    CounterOptions counter = source.counter;
-    // The refund of a kept file went with the reversal of a wrong person's stay.
-    if (source.was_queued() && !out.amends) counter.refund.reset();
-    TRY(out.totals, add_version(services_, out.amends, counter, payload));
-    out.totals->bills.push_back(hashes.bill);
-    TRY(of_calls, implied_receipt(services_, out.amends, *out.totals, discharge, counter));
-    if (!discharge.calls.empty()) state_implied_receipt(of_calls, source.arrived, counter);
-    TRY(receipt, next_receipt(services_, out.amends, *out.totals, counter, source.was_queued()));
-  }
+  CounterOptions counter = source.counter;
+  // The refund of a kept file went with the reversal of a wrong person's stay.
+  if (source.was_queued() && !out.amends) counter.refund.reset();
+  TRY(out.totals, add_version(services_, out.amends, counter, payload));
+  out.totals.bills.push_back(hashes.bill);
+  TRY(const ReceiptOfCalls of_calls,
+      implied_receipt(services_, out.amends, out.totals, discharge, counter));
+  if (!discharge.calls.empty()) state_implied_receipt(of_calls, source.arrived, counter);
+  TRY(const std::optional<StatedReceipt> receipt,
+      next_receipt(services_, out.amends, out.totals, counter, source.was_queued()));
   TRY(out.report, unsealed_report(services_, place.tag, tags, payload));
   TRY(seal(discharge, amended, out));
   if (out.amends) {
@@ -323,22 +319,20 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(
     stores_.reported.keep_corrected(*earlier);
   }
   TRY(add_filings(amended, out));
-  if (out.corrects) out.take_back(*earlier);
   add_report(payload, out.amends.has_value(), out);
   if (amended != nullptr) note_correction(services_, *amended, discharge, out.note);
   if (!note.empty()) add_to_message(out.note, note);
   if (amended != nullptr && amended->invoices.empty() && !payload.invoices.empty() &&
       source.gate.anyway && !source.relayed)
     add_to_message(out.note, "this stay was reversed, and insurers now decide on it again");
-  if (out.totals) note_partial_refund(services_, *out.totals, out.note);
+  note_partial_refund(services_, out.totals, out.note);
 
-  Changes changes =
-      out.totals ? rows_of_version(services_, discharge, out.stay, *out.totals) : Changes();
+  Changes changes = rows_of_version(services_, discharge, out.stay, out.totals);
   if (const BillSender& sender = source.gate.sender; !sender.member.is_zero())
     TRY(add_sender(services_, discharge, sender, senders_key(services_, out.stay.list()), changes));
   keep_doubts(of_calls, out.stay.encounter, source.seen(), changes);
-  if (out.totals && !out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
-  if (!earlier && out.totals) begin_receipt(out.stay.encounter, payload, *out.totals, changes);
+  if (!out.note.empty()) changes.put(kBillNotes, out.stay.list(), out.note);
+  if (!earlier) begin_receipt(out.stay.encounter, payload, out.totals, changes);
   if (amended != nullptr && payload.details.is_at_counter)
     TRY(keep_assumed_receipt(services_, *out.amends, changes));
   if (source.relayed) changes.put(kRelayedVersions, out.stay.list(), *source.relayed);
@@ -347,15 +341,14 @@ Result<DischargeReporter::Prepared> DischargeReporter::prepare(
       !payload.problems.empty()) {
     changes.put(kCounterStays, out.stay.encounter, Mark());
   }
-  if (out.totals) services_.store.commit_later(std::move(changes));
+  services_.store.commit_later(std::move(changes));
   stores_.reported.keep(out.stay.list(), payload, hashes, place, tags, source.arrived);
   if (const TimeMs drafted = source.gate.sender.drafted_at; drafted != TimeMs{})
     note_draft_arrival(services_, out.stay.list(), drafted);
   if (!earlier) stores_.claimants.keep_later(out.stay.encounter, out.stay.person);
   stores_.stays.keep(out.stay);  // its sync makes the rows above durable
-  if (out.corrects) TRY(keep_earlier(*earlier, out.stay.person));
   // The chain refuses this report if it corrects nothing, and the stay remains the first person's.
-  if (is_correction || !stores_.claimants.find(out.stay.encounter))
+  if (out.amends || !stores_.claimants.find(out.stay.encounter))
     stores_.claimants.keep(out.stay.encounter, out.stay.person);
   return out;
 }
@@ -373,17 +366,16 @@ Result<DischargeReporter::Prepared> DischargeReporter::reverse(const contracts::
 }
 
 void DischargeReporter::close_counter(const Prepared& prepared) const {
-  if (!prepared.totals || !prepared.totals->was_at_counter || prepared.amends) return;
+  if (!prepared.totals.was_at_counter || prepared.amends) return;
   services_.store.put(
       kCounterReceipts, prepared.stay.encounter,
-      receipt_without_answer(prepared.totals->versions.back(), /*is_waiting=*/false));
+      receipt_without_answer(prepared.totals.versions.back(), /*is_waiting=*/false));
 }
 
 /// A lowered receipt can show that the hospital returned money that it never
 /// got. The same bill as a next version opens the claims, so that the insurers restore that money.
 Result<Next> DischargeReporter::report_lowered_receipts() {
   constexpr std::uint64_t kEveryMs = 2'000;
-  if (!services_.rules().replays_years) return Next::within(kEveryMs);
   std::uint64_t watched = 0;
   std::vector<EncounterId> lacking;
   TRY(services_.store.find_key(kCounterStays, EncounterId(), [&](const EncounterId& stay) {

@@ -3,7 +3,6 @@
 
 #include "contracts/codes.h"
 #include "contracts/operations.h"
-#include "crypto/random.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 
 namespace baolian::node {
@@ -35,21 +34,13 @@ struct DischargeReporter::Prepared {
   contracts::ClaimsReport report;
   std::vector<ledger::Operation> operations;  // registrations first, the report last
   std::vector<std::string> problems;
-  std::string note;                       ///< for the clerk, once the bill is reported
-  std::optional<EarlierReport> corrects;  ///< the report that claims.amend_discharge takes back
-  std::optional<EarlierReport> amends;    ///< the report of which this is the next version
-  std::optional<BillTotals> totals;       ///< since protocol version 3
+  std::string note;                     ///< for the clerk, once the bill is reported
+  std::optional<EarlierReport> flags;   ///< its correction is late; no bill is sent
+  std::optional<EarlierReport> amends;  ///< the report of which this is the next version
+  BillTotals totals;
   BillHashes hashes;
-  bool is_copy = false;  ///< of another stay's bill: only the earlier report is taken back
+  bool is_copy = false;             ///< of another stay's bill: only the earlier bill is reversed
   bool is_of_other_person = false;  ///< it reverses the stay, and the bill follows as a new one
-
-  /// Puts the operation that takes back the earlier report before all others.
-  void take_back(const EarlierReport& earlier) {
-    corrects = earlier;
-    const contracts::ClaimsAmendDischarge amendment{{}, earlier.encounter};
-    operations.insert(operations.begin(),
-                      contracts::make_operation(amendment, crypto::random_id<RequestId>()));
-  }
 };
 
 void reject(DischargeOutcome& outcome, contracts::Code code, std::string message);

@@ -93,7 +93,7 @@ void reject_for_fault(DischargeOutcome& outcome, const BillFault& fault) {
 Result<void> DischargeReporter::keep_refused(const Locked& locked, const fhir::Discharge& discharge,
                                              const std::optional<EarlierReport>& earlier,
                                              const Source& source) const {
-  if (source.has_second_turn || !services_.rules().has_settlement) return ok();
+  if (source.has_second_turn) return ok();
   note_missing_file(services_, stores_.reported, discharge, earlier);
   return gate_.keep_refused(locked, discharge, source.gate.sender);
 }
@@ -169,9 +169,7 @@ Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
   if (is_same) note_missing_file(services_, stores_.reported, discharge, earlier);
   if (source.made == nullptr) gate_.keep_cancelled(locked, discharge);
   // A file that is only sent again must not overtake its correction, which may still be kept.
-  if (source.gate.anyway || !services_.rules().has_settlement) {
-    stores_.reported.keep_repeated(earlier, source.arrived);
-  }
+  if (source.gate.anyway) stores_.reported.keep_repeated(earlier, source.arrived);
   if (!is_newer) TRY(confirm_report(earlier, bill));
   TRY(check_repeated(earlier, source));
   TRY(restate_receipt(services_, earlier, source.counter, source.was_queued() || is_newer));
@@ -184,7 +182,7 @@ Result<DischargeOutcome> DischargeReporter::answer_again(const Locked& locked,
                              {discharge.patient_name, source.arrived, source.gate.anyway});
     if (!note.empty()) add_to_message(out.message, note);
   }
-  if (is_same && services_.rules().has_settlement && source.made == nullptr) {
+  if (is_same && source.made == nullptr) {
     Changes changes;
     TRY(raise_source_times(services_, discharge, changes));
     TRY(add_sender(services_, discharge, source.gate.sender,
@@ -256,7 +254,7 @@ Result<TimeMs> DischargeReporter::place_in_queue(const Source& source) const {
   TimeMs out = source.arrived;
   const auto file = read_source(source);
   TRY(const auto first, stores_.unsent.arrival_of(source.content, source.base_cost_item));
-  if (!file || first || !services_.rules().has_settlement) return out;
+  if (!file || first) return out;
   const std::vector<UnsentDischarges::File> kept = stores_.unsent.files();
   Changes changes;
   for (const fhir::Discharge& one : file->discharges) {
@@ -273,7 +271,7 @@ Result<TimeMs> DischargeReporter::place_in_queue(const Source& source) const {
 Result<DischargeReport> DischargeReporter::report_or_keep(Source source) {
   const GateOptions& gate = source.gate;
   if (gate.draft_arrived) source.picked = std::exchange(source.arrived, *gate.draft_arrived);
-  if (services_.rules().has_settlement && !gate.anyway && gate.anyway_for.empty()) {
+  if (!gate.anyway && gate.anyway_for.empty()) {
     // A kept file that is only sent again must not overtake the corrections that came after it.
     TRY(const auto first, stores_.unsent.arrival_of(source.content, source.base_cost_item));
     source.arrived = first.value_or(source.arrived);

@@ -41,8 +41,7 @@ void add_notes_on_claims(const Services& services, const EncounterId& stay,
                       "tell the person to ask that insurer";
   }
   if (!left.own_policies.empty()) add_to_message(result.message, kOwnPolicyNote);
-  if (result.claims.size() > 1 && services.rules().replays_years &&
-      has_equal_ranks(services.state(), stay)) {
+  if (result.claims.size() > 1 && has_equal_ranks(services.state(), stay)) {
     add_to_message(result.message,
                    "equal ranks: policy ids decide which of two policies pays first, and the other "
                    "order can give another total, so tell the insurers");
@@ -70,6 +69,20 @@ void refuse_late(DischargeOutcome& outcome) {
          "the stay was reported with other content, and an insurer has decided on it. The "
          "correction is not taken; the insurers see that there is one, and their staff speaks "
          "with you");
+}
+
+void DischargeReporter::conclude_flag(const Prepared& prepared, const ledger::Receipt& receipt,
+                                      DischargeOutcome& result) const {
+  if (receipt.status != ledger::ReceiptStatus::applied) {
+    return reject(result, contracts::Code{receipt.code}, rejection_message(receipt.code));
+  }
+  refuse_late(result);
+  // flag_late_correction() has named the person of the correction.
+  const EarlierReport& report = *prepared.flags;
+  if (const auto person = stores_.claimants.find(report.state.payload.record)) {
+    stores_.claimants.keep(report.encounter, *person);
+  }
+  stores_.reported.keep_late_bill(report.state.record_list, prepared.hashes.bill);
 }
 
 /// What differs for the next version of a bill.
@@ -103,42 +116,20 @@ void DischargeReporter::conclude(const Prepared& prepared,
   result.problems = prepared.problems;
   result.height = reported.height;
   result.leaf = reported.leaf;
-  const auto amended =
-      prepared.corrects
-          ? contracts::find_event<contracts::DischargeAmended>(outcomes.front().receipt)
-          : std::nullopt;
-  if (amended && !amended->taken_back) {
-    refuse_late(result);
-    // prepare() has given the stay to the person of the correction.
-    if (const auto person = stores_.claimants.find(prepared.corrects->state.payload.record)) {
-      stores_.claimants.keep(prepared.corrects->encounter, *person);
-    }
-    stores_.reported.keep_late_bill(prepared.corrects->state.record_list, prepared.hashes.bill);
-    stores_.stays.forget(prepared.stay);
-    return;
-  }
-  result.is_corrected = amended.has_value();
+  if (prepared.flags) return conclude_flag(prepared, reported.receipt, result);
   if (prepared.amends) conclude_amendment(prepared, reported.receipt, result);
   if (prepared.is_copy) {
-    if (result.is_corrected) {
-      result.message += amended ? "; the earlier report of this stay and its claims are void"
-                                : "; the earlier bill of this stay is reversed";
-    }
+    if (result.is_corrected) result.message += "; the earlier bill of this stay is reversed";
     return;
   }
   if (reported.receipt.status != ledger::ReceiptStatus::applied) {
     result.outcome = "rejected";
     result.code = std::string(contracts::code_name(reported.receipt.code));
-    if (result.is_corrected) {
-      result.message =
-          "the earlier report and its claims are void, and this one was not taken; correct the "
-          "cause and send the stay again";
-    } else if (contracts::Code{reported.receipt.code} ==
-               contracts::Code::encounter_already_reported) {
+    if (contracts::Code{reported.receipt.code} == contracts::Code::encounter_already_reported) {
       result.message =
           "a report with this number exists, and this bill cannot replace it. For a correction, "
           "speak with the insurer; give another stay a number of its own";
-    } else if (is_duplicate(result.code) && services_.rules().has_settlement) {
+    } else if (is_duplicate(result.code)) {
       for (const auto& one : prepared.report.invoices) result.taken_invoices.push_back(one.tag);
       result.message = holder_message(services_, stores_.reported, result);
     }

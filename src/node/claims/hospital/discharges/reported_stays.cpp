@@ -292,10 +292,6 @@ bool is_repetition(const EarlierReport& report, const contracts::ClaimPayload& b
          (report.has_decision && report.bill == hashes_of(without_format_3(as_before)).bill);
 }
 
-bool takes_corrections(const Services& services, const EarlierReport& report) {
-  return report.bill && services.rules().has_corrections;
-}
-
 void ReportedStays::keep(const Commitment& record_list, const contracts::ClaimPayload& bill,
                          const BillHashes& hashes, const Place& place,
                          const std::vector<InvoiceTag>& invoices, TimeMs arrived) const {
@@ -514,8 +510,7 @@ Likeness ReportedStays::likeness_to(const EncounterTag& tag, const EarlierReport
                                     TimeMs arrived) const {
   const StayFacts present = facts_of_report(report.encounter, report.state);
   // Nothing is left of a reversed stay that could have named the wrong person.
-  if (services_.rules().has_settlement && report.state.invoices.empty() &&
-      !present.person.empty() && facts.person != present.person) {
+  if (report.state.invoices.empty() && !present.person.empty() && facts.person != present.person) {
     return Likeness::none;
   }
   Likeness out = likeness(bill, facts, present);
@@ -683,9 +678,8 @@ std::optional<EarlierReport> ReportedStays::find_by_identifier(
 Result<void> ReportedStays::check_number(const fhir::Discharge& discharge) const {
   const contracts::ClaimPayload& bill = discharge.payload;
   const TimeMs now = services_.clock();
-  const auto to_correct = [&](const EarlierReport& earlier, const std::string& how) {
-    return "To correct it, " +
-           (takes_corrections(services_, earlier) ? how : "speak with the insurer");
+  const auto to_correct = [](const EarlierReport& earlier, const std::string& how) {
+    return "To correct it, " + (earlier.takes_corrections() ? how : "speak with the insurer");
   };
   for (const std::string& number : discharge.identifiers) {
     if (same_normalized(number, bill.encounter_number) || !reported_stay(services_, number))
@@ -744,9 +738,8 @@ InvoiceTag ReportedStays::tag_of(const contracts::ClaimPayload& bill,
       further_invoice_tags(services_, services_.self, invoice.number, stay).front();
   if (!reported) return file.invoices.contains(tag) ? further : tag;
   const auto owner = contracts::find_invoice(services_.state(), tag, services_.self);
-  const auto other =
-      owner ? contracts::find_encounter(services_.state(), owner->encounter) : std::nullopt;
-  if (!owner && services_.rules().keeps_invoices_by_reporter) return further;
+  if (!owner) return further;
+  const auto other = contracts::find_encounter(services_.state(), owner->encounter);
   if (!other || owner->encounter == stay) return tag;
   if (other->reporter != services_.self) return further;
   const StayFacts earlier = facts_of_report(owner->encounter, *other);

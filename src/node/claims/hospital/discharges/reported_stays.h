@@ -46,11 +46,10 @@ struct EarlierReport {
   std::optional<Hash> bill;   ///< hash of the reported bill; nullopt if not kept
   TimeMs arrived;  ///< the last file with this bill; the time of the report if that is not kept
   bool has_decision = false;  ///< a claim has a payout that cannot be replaced
-};
 
-/// Whether this node sends a correction of the report. Protocol version 1 has none. Without the
-/// hash of the first bill, the node cannot tell a correction from the same bill.
-bool takes_corrections(const Services& services, const EarlierReport& report);
+  /// Without the hash of the first bill, the node cannot tell a correction from the same bill.
+  bool takes_corrections() const { return bill.has_value(); }
+};
 
 /// Whether the bill is the reported one. A stay that was decided before protocol version 3 was read
 /// without the fields of format 3.

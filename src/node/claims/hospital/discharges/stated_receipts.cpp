@@ -154,9 +154,7 @@ Result<std::optional<StatedReceipt>> next_receipt(const Services& services,
   }
   const auto paid = static_cast<std::int64_t>(*counter.paid);
   StatedReceipt out{{}, paid + totals.never_paid, std::max(counter.paid_at, last + 1)};
-  if (services.rules().replays_years) {
-    TRY(out.mark, mark_of_statement(services, earlier, totals, paid));
-  }
+  TRY(out.mark, mark_of_statement(services, earlier, totals, paid));
   return std::optional(out);
 }
 

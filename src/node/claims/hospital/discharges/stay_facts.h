@@ -15,7 +15,7 @@
 
 namespace baolian::node {
 
-/// The bill as it is read below protocol version 3.
+/// The bill as it was read below protocol version 3, and so as the hashes of that time have it.
 contracts::ClaimPayload without_format_3(contracts::ClaimPayload bill);
 /// The bill as releases up to 0.4 read it, and so as their stored hashes have it: what the stated
 /// payments leave of the total is the rest.

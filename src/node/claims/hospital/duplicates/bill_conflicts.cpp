@@ -196,15 +196,4 @@ Result<StayConflicts> conflicts_of_stay(const Services& services, const Encounte
   return out;
 }
 
-Result<void> confirm_bill_order(const Services& services, const EncounterId& stay,
-                                const MemberId& clerk) {
-  if (services.rules().replays_years) return ok();
-  TRY(const auto rows, services.store.scan_of(kBillConflicts, stay));
-  for (const auto& [key, row] : rows) {
-    if (row.code == kMayBeOlderCode && row.sender == clerk)
-      services.store.erase(kBillConflicts, key);
-  }
-  return ok();
-}
-
 }  // namespace baolian::node

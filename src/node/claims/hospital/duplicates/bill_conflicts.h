@@ -75,9 +75,4 @@ struct StayConflicts {
 };
 Result<StayConflicts> conflicts_of_stay(const Services& services, const EncounterId& stay);
 
-/// A clerk has settled with the patient on the reported bill. Before protocol version 4, that ends
-/// `may_be_older` if this clerk sent the bill, and so got the warning.
-Result<void> confirm_bill_order(const Services& services, const EncounterId& stay,
-                                const MemberId& clerk);
-
 }  // namespace baolian::node

@@ -25,9 +25,9 @@ bool is_dated_later(TimeMs time, TimeMs than, bool is_one_sender) {
   return than != TimeMs{} && time > than + (is_one_sender ? 0 : kWholeDayMs);
 }
 
-/// A saved file keeps its times. Earlier protocol versions keep the behaviour of their releases.
+/// A saved file keeps its times.
 bool is_time_trusted(const Services& services, const BillSender& sender) {
-  return sender.is_selected || services.config.trust_bill_times || !services.rules().replays_years;
+  return sender.is_selected || services.config.trust_bill_times;
 }
 
 /// `is_file_next`: the question is whether the file is newer, and not whether the version is.
@@ -326,7 +326,7 @@ bool follows_interim(bool is_interim, TimeMs end, TimeMs interim_end) {
 
 Result<void> note_cancellation(const Services& services, const fhir::Discharge& file,
                                const BillSender& sender) {
-  if (!file.payload.invoices.empty() || !services.rules().has_settlement) return ok();
+  if (!file.payload.invoices.empty()) return ok();
   Changes changes;
   for (const Salt& key : keys_of_cancelled_days(services, file.payload, !file.calls.empty()))
     TRY(add_sender(services, file, sender, key, changes));

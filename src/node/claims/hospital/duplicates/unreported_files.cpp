@@ -207,7 +207,7 @@ Result<void> UnreportedFile::note_unassigned(Errc error) const {
 /// A correction that has lost its further invoice looks like the reported bill.
 Result<void> UnreportedFile::note_unmarked_copies(const fhir::DischargeFile& read) const {
   for (const fhir::Discharge& written : read.discharges) {
-    if (!written.lacks_end_mark || !services_->rules().replays_years) continue;
+    if (!written.lacks_end_mark) continue;
     fhir::Discharge one = written;
     (void)settle_person(*services_, one.payload.person);
     TRY(const Reports own,
@@ -236,7 +236,6 @@ Result<void> UnreportedFile::note_draft(fhir::Discharge draft) const {
 
 Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>& read) const {
   const Services& services = *services_;
-  if (!services.rules().has_settlement) return ok();
   if (read) TRY(note_unmarked_copies(*read));
   const bool is_too_large = !read && read.error().code == Errc::fhir_too_large;
   const bool is_damaged = !read && read.error().code == Errc::bad_json;
@@ -293,7 +292,7 @@ Result<void> UnreportedFile::note_passed_over(const Result<fhir::DischargeFile>&
 
 Result<void> UnreportedFile::note_skipped(const std::vector<fhir::SkippedStay>& skipped) const {
   const Services& services = *services_;
-  if (skipped.empty() || !services.rules().has_settlement) return ok();
+  if (skipped.empty()) return ok();
   const FileOrigin file = identity();
   Changes changes;
   std::optional<Errc> unassigned;
@@ -314,7 +313,6 @@ Result<void> UnreportedFile::note_skipped(const std::vector<fhir::SkippedStay>& 
 }
 
 Result<void> UnreportedFile::note_failed(fhir::DischargeFile read) const {
-  if (!services_->rules().has_settlement) return ok();
   for (fhir::Discharge& one : read.discharges) {
     (void)settle_person(*services_, one.payload.person);  // as a report does, for the same hash
     TRY(const Reports reports,
@@ -329,7 +327,6 @@ Result<void> UnreportedFile::note_failed(fhir::DischargeFile read) const {
 }
 
 Result<void> UnreportedFile::note_first_bills(fhir::DischargeFile read) const {
-  if (!services_->rules().has_settlement) return ok();
   for (fhir::Discharge& one : read.discharges) {
     (void)settle_person(*services_, one.payload.person);
     TRY(const Reports reports,
@@ -342,7 +339,6 @@ Result<void> UnreportedFile::note_first_bills(fhir::DischargeFile read) const {
 Result<void> UnreportedFile::note_outcomes(fhir::DischargeFile read,
                                            DischargeReport& report) const {
   const Services& services = *services_;
-  if (!services.rules().has_settlement) return ok();
   for (fhir::Discharge& one : read.discharges) {
     (void)settle_person(services, one.payload.person);
     const std::string number = one.payload.encounter_number;
