@@ -24,7 +24,7 @@ std::string example(const std::string& name) {
 
 Discharge read_one(const std::string& name) {
   INFO(name);
-  auto discharges = read_discharges(example(name));
+  auto discharges = read_discharges(example(name), {});
   INFO((discharges.has_value() ? "" : discharges.error().context));
   REQUIRE(discharges.has_value());
   REQUIRE(discharges->discharges.size() == 1);

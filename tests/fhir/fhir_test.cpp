@@ -117,9 +117,9 @@ TEST_CASE("fhir: a retired number is nobody's", "[gateway][fhir]") {
 }
 
 TEST_CASE("fhir: only finished inpatient encounters are discharges", "[gateway][fhir]") {
-  for (const auto& text : {with(small_bundle(), R"("IMP")", R"("AMB")"),
-                           with(small_bundle(), "finished", "in-progress"),
-                           with(small_bundle(), R"("class":{"code":"IMP"},)", "")}) {
+  for (const auto& text :
+       {with(small_bundle(), R"("IMP")", R"("AMB")"), with(small_bundle(), "finished", "planned"),
+        with(small_bundle(), R"("class":{"code":"IMP"},)", "")}) {
     CHECK(read_discharges(text, {}).error().code == Errc::fhir_no_encounter);
   }
 }
@@ -283,10 +283,11 @@ TEST_CASE("fhir: payment parts come from our extension, and must give the total"
   CHECK(problems(wrong_rest) == Texts{"payment_parts_mismatch 50"});
   CHECK(wrong_rest.payload.invoices[0].rest == 4000U);
 
-  // Funds that the payload does not distinguish: insurers pay for none of them again.
+  // Other funds: insurers pay for none of them again.
   const Discharge funds = read_parts(part("basic-pool", "60") + "," + part("aid", "10") + "," +
                                      part("other-funds", "25") + "," + part("cash", "5.50"));
-  CHECK(funds.payload.invoices[0].aid == 3500U);
+  CHECK(funds.payload.invoices[0].aid == 1000U);
+  CHECK(funds.payload.invoices[0].other_funds == 2500U);
   CHECK(*initial_balance(funds.payload.invoices[0]) == 550);
   CHECK(funds.payload.problems.empty());
   const Discharge unnamed = read_parts(part("basic-pool", "60") + "," + part("cash", "15.50"));

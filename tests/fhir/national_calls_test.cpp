@@ -34,7 +34,7 @@ Discharge stay_in(const std::string& text, bool is_draft = false) {
 }
 
 void check_refused(const json& file, const std::string& words) {
-  const auto read = read_discharges(file.dump());
+  const auto read = read_discharges(file.dump(), {});
   INFO(words << " in " << (read ? "" : read.error().context));
   REQUIRE_FALSE(read.has_value());
   CHECK(read.error().context.find(words) != std::string::npos);
@@ -238,7 +238,7 @@ TEST_CASE("national calls: fields that change nothing refuse nothing", "[nationa
   }
   json file = calls(4);
   file[3]["output"]["setlinfo"].erase("psn_cash_pay");
-  CHECK(read_discharges(file.dump())->discharges[0].payload.problems ==
+  CHECK(read_discharges(file.dump(), {})->discharges[0].payload.problems ==
         std::vector<Problem>{{ProblemCode::payment_parts_mismatch, 3'500'000}});
   file[3]["output"]["setlinfo"]["maf_pay"] = -1;
   check_refused(file, "maf_pay");
@@ -295,7 +295,7 @@ TEST_CASE("national calls: a diagnosis replaces only that of its stage and numbe
     CHECK(add("2403", {{"diag_srt_no", 1}, {"diag_code", code}}) ==
           "M16.900 E11.900 M25.400 O26.900 ");
   }
-  CHECK(read_discharges(file.dump())->passed_over.size() == 4);
+  CHECK(read_discharges(file.dump(), {})->passed_over.size() == 4);
   file.push_back(call("2405", {}));
   CHECK(add("2402", {{"diag_code", "A09.901"}}) == "A09.901 M25.400 O26.900 M16.900 ");
   file = calls(4);

@@ -104,9 +104,9 @@ TEST_CASE("real bills: old and deleted versions are refused", "[gateway][bills]"
 }
 
 TEST_CASE("real bills: a stay that has not ended is named by its status", "[gateway][bills]") {
-  const Error error = refusal(with(small_bundle(), "finished", "in-progress"));
+  const Error error = refusal(with(small_bundle(), "finished", "planned"));
   CHECK(error.code == Errc::fhir_no_encounter);
-  CHECK(error.context.find("with status in-progress: not finished") != std::string::npos);
+  CHECK(error.context.find("with status planned: not finished") != std::string::npos);
 }
 
 TEST_CASE("real bills: a bill does not count beside the one that replaces it", "[gateway][bills]") {
@@ -172,8 +172,7 @@ TEST_CASE("real bills: a relation that is not understood skips the stay", "[gate
   says(with_entries(numbered("x") + "," + numbered("y") + "," +
                     replacing("n", R"({"identifier":{"value":"7"}})")),
        "several bills");
-  const auto apart = read(with_entries(with(bill_entry("n", "5", "", ""), "urn:uuid:e", "x")));
-  CHECK(apart.passed_over.size() == 1);
+  says(with_entries(with(bill_entry("n", "5", "", ""), "urn:uuid:e", "x")), "names no Encounter");
 }
 
 TEST_CASE("real bills: a credit note does not cancel the new issue", "[gateway][bills]") {
@@ -444,9 +443,9 @@ TEST_CASE("real bills: moves between wards belong to their stay", "[gateway][bil
       encounter_entry("n", R"("class":{"code":"IMP"},"partOf":{"reference":"urn:uuid:e"},)"
                            R"("subject":{"reference":"urn:uuid:q"})");
   CHECK(read(with_entries(newborn)).skipped.size() == 1);  // it has no invoice yet
-  // While the stay goes on, a move is no discharge.
+  // While the stay is not finished, a move is no discharge.
   CHECK(refusal(with(with_entries(moves), R"("id":"e","status":"finished")",
-                     R"("id":"e","status":"in-progress")"))
+                     R"("id":"e","status":"planned")"))
             .code == Errc::fhir_no_encounter);
 }
 

@@ -51,8 +51,6 @@ struct FhirOptions {
   std::optional<std::uint32_t> today = std::nullopt;  ///< last civil day of a discharge; none = any
   std::size_t bytes_max = kBundleBytesMax;
   BaseCostItem base_cost_item = BaseCostItem::leave_out;
-  /// Whether bills may have format 3: all kinds, interim and reversed ones. Protocol version 3.
-  bool has_settlement = false;
   bool may_sell = true;       ///< false: pharmacy sales are passed over, as in a hospital's export
   bool is_draft = false;      ///< a 2303 (预结算) counts as the last settlement
   bool may_skip_all = false;  ///< a file whose stays are all skipped is no error
@@ -60,7 +58,7 @@ struct FhirOptions {
   std::vector<std::string> provider_codes = {};
 };
 
-/// An inpatient stay that has ended; with has_settlement, a bill of any kind.
+/// The bill of a stay, a special visit or a sale.
 struct Discharge {
   ClaimPayload payload;  ///< the report adds record list and openings
   /// Indices of invoices without a number. They have the id of their Claim instead, which another
@@ -73,7 +71,7 @@ struct Discharge {
   std::string discharged_text;
   std::vector<std::string> identifiers;  ///< of the Encounter, of any type
   bool has_bill = false;                 ///< in the file; it may be cancelled
-  bool is_reversed = false;              ///< all its bills are cancelled; only with has_settlement
+  bool is_reversed = false;              ///< all its bills are cancelled
   /// Numbers of the invoices that the file has as cancelled, credited or replaced.
   std::vector<std::string> void_invoices = {};
   /// Of a stay from the national interface: the calls that made its bill, such as "2305 SETL_ID",

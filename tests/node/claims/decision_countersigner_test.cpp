@@ -44,7 +44,7 @@ struct Countersigning {
     contracts::InvoiceState state;
     state.encounter = claim.encounter;
     state.reported = state.balance = balance;
-    node.write(keys::invoice(invoice), state);
+    node.write(keys::invoice(invoice, node.self()), state);
     node.write(keys::claim(id), claim);
     node.services().openings.keep(SumOpenings{{}, {{balance, opening}}});
   }
@@ -148,7 +148,7 @@ TEST_CASE("countersigning: a node refuses the balance of an unsigned decision", 
   CHECK_FALSE(holds());
   contracts::InvoiceState invoice;
   invoice.balance = crypto::subtract(of.balance, payout).value();
-  of.node.write(keys::invoice(of.invoice), invoice);
+  of.node.write(keys::invoice(of.invoice, of.node.self()), invoice);
   CHECK(holds());
 }
 

@@ -73,7 +73,7 @@ TEST_CASE("sums are opened after a decision was voided that was not the newest",
   CHECK_FALSE(open_policy_total(services, stay.policy, commitment_of(first)).has_value());
 
   const auto balance = *crypto::subtract(commitment_of(stay.reported), total);
-  stay.node.write(keys::invoice(stay.invoice),
+  stay.node.write(keys::invoice(stay.invoice, services.self),
                   contracts::InvoiceState{
                       {}, stay.encounter, commitment_of(stay.reported), balance, std::nullopt});
   CHECK_FALSE(open_balance(services, stay.invoice, services.self, balance)

@@ -429,7 +429,6 @@ std::vector<claims::BillVersion> bill_versions(const Services& services,
 
 Result<claims::StayMoney> read_stay_money(const Services& services, const EncounterId& stay) {
   claims::StayMoney out;
-  out.replays_years = true;
   const auto decisions = [&] {
     const auto row = contracts::find_encounter(services.state(), stay);
     return row ? row->settlement.decisions : 0;
