@@ -77,7 +77,6 @@ struct Services {
   vault::TrustRoot trust() const { return trust_root(chain); }
   /// Those of the next block.
   const crypto::EpochRecord& epoch() const { return chain.epoch_at(chain.height().next()); }
-  contracts::Rules rules() const { return {epoch().protocol_version}; }
   const crypto::Signer& gateway_key() const { return keys.member(key_name::kGateway); }
   const crypto::Signer& agent_key() const { return keys.member(key_name::kAgent); }
 };

@@ -26,7 +26,6 @@ class PreviewRound {
                Height recorded, const EncounterId& corrects)
       : parts_(parts), recorded_(recorded), corrects_(corrects), left_(open_amounts(bill)) {
     file_.payload = bill;
-    file_.engine = contracts::kEngineVersionMax;
     // A draft has no public settlement yet.
     file_.settlement.is_confirmed = is_confirmed || bill.details.settlement_number.empty();
     choose_map(parts.services, parts.contents, file_);
