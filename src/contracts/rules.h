@@ -1,4 +1,4 @@
-/// What differs between protocol versions, by name. For each operation, docs/spec/old-versions.md
+/// What differs between protocol versions, by name. For each operation, docs/spec/contracts.md
 /// says what a chain of version 1 does without the rule.
 #pragma once
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks the manual's links with their headings, and its word budgets."""
+"""Checks the manual's links with their headings, its word budgets, and that no guide names a version."""
 import pathlib
 import re
 import sys
@@ -9,7 +9,12 @@ from collections.abc import Iterator
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 # The pages that a user reads, as opposed to those in which one looks something up.
 MANUAL = ("README.md", "CHANGELOG.md", "docs/*.md", "docs/guides/*.md", "docs/operate/*.md", "docs/integrate/*.md")
-WORDS_MAX = {("README.md",): 600, ("CHANGELOG.md",): 1_500, ("docs/dev/architecture.md",): 3_500, MANUAL: 35_000}
+WORDS_MAX = {("README.md",): 600, ("CHANGELOG.md",): 1_500, ("docs/dev/architecture.md",): 3_500, MANUAL: 35_000,
+             ("docs/spec/old-versions.md", "docs/spec/releases.md"): 1_000}
+# A guide describes the present. Only these pages name a protocol version or a release, or link to the old ones.
+HISTORY = ("CHANGELOG.md", "docs/operate/upgrade.md")
+GUIDES = (*MANUAL, "README.zh.md", "docs/zh/**/*.md")
+VERSION = re.compile(r"(?i)\bversions?\s+[1-4]\b|\breleases?\s+0\.\d|第\s*[1-4]\s*版|old-versions\.md")
 PAGES = ("*.md", "web/*.md", *(f"{folder}/**/*.md" for folder in ("docs", "examples", "src", "tests", "tools")))
 
 
@@ -39,6 +44,8 @@ def faults_of(page: pathlib.Path) -> Iterator[str]:
 
 def main() -> int:
     findings = [f"{page.relative_to(ROOT)}: {fault}" for pattern in PAGES for page in sorted(ROOT.glob(pattern)) for fault in faults_of(page)]
+    guides = {page for pattern in GUIDES for page in ROOT.glob(pattern)} - {ROOT / name for name in HISTORY}
+    findings += [f"{page.relative_to(ROOT)}: a guide names \"{found}\"" for page in sorted(guides) for found in VERSION.findall(prose(page))]
     for patterns, most in WORDS_MAX.items():
         words = sum(len(page.read_text(encoding="utf-8").split()) for pattern in patterns for page in ROOT.glob(pattern))
         if not 0 < words <= most:

@@ -1,5 +1,5 @@
 /// What only bill format 3 has: kinds, sales, the end of an interim bill, the settlement number,
-/// registration and prescription (docs/spec/bills.md, section 9). Internal to fhir/.
+/// registration and prescription (docs/spec/bills.md, section 8). Internal to fhir/.
 #pragma once
 
 #include <optional>
