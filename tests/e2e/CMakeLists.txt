@@ -154,7 +154,7 @@ baolian_e2e(consortium/join)
 baolian_e2e(interfaces/interface)
 if(BAOLIAN_NPM)
   baolian_e2e(interfaces/console_stories)
-  set_tests_properties(e2e_console_stories PROPERTIES TIMEOUT 1800 COST 400 PROCESSORS 2)  # five networks at once
+  set_tests_properties(e2e_console_stories PROPERTIES TIMEOUT 1800 COST 400 PROCESSORS 2)  # four networks at once
 endif()
 foreach(subject operation package backup founding governance release)
   include(${CMAKE_CURRENT_SOURCE_DIR}/${subject}.cmake OPTIONAL)

@@ -83,7 +83,7 @@ def renew_node_key(consortium: Consortium, host: Host, reason: str, *options: ob
 
 def votes(host: Host) -> bool:
     status = host.status()
-    has_quorum = status.get("ready") or status.get("reason") == "no_evaluators"
+    has_quorum = status.get("ready") or status.get("reason") in ("no_evaluators", "upgrade_required")
     return status.get("role") == "validator" and bool(has_quorum) and not says_not_voting(status)
 
 

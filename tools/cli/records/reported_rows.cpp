@@ -141,11 +141,7 @@ void print_reported(const json& answer) {
     fmt::print("INCOMPLETE: more reported accesses follow: --from '{}'\n", table_time(from));
   }
   for (const json& one : answer.value("left_out", json::array())) {
-    if (one["what"] == "reported_elsewhere") {
-      fmt::print(
-          "NOT INCLUDED: what other institutions reported. No bureau's node answered; ask again "
-          "later, or at the bureau\n");
-    } else if (one["what"] == "reported_in_older_blocks") {
+    if (one["what"] == "reported_in_older_blocks") {
       fmt::print(
           "INCOMPLETE: the node lacks older blocks with reported accesses; ask a node that has all "
           "blocks\n");

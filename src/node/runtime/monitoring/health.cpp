@@ -142,7 +142,7 @@ Health judge_business(const NodeFacts& facts) {
   if (facts.lacks_keys) {
     return {false, "no_keys",
             "this hospital has no pseudonym keys yet and cannot report discharges",
-            "another hospital or the bureau passes them on: docs/spec/releases.md, Pass on the "
+            "another hospital or the bureau passes them on: docs/operate/upgrade.md, Old "
             "pseudonym keys"};
   }
   if (facts.disk.level == DiskGuard::Level::full) {

@@ -45,7 +45,6 @@ function leftOutTexts(all: LeftOut[]): string[] {
       case 'own_denials_of_version_1':
       case 'reads_of_copies':
         return gapWords[what];
-      case 'reported_elsewhere':
       case 'reported_in_older_blocks':
         return reportWords[what];
       case 'older_blocks':

@@ -58,10 +58,6 @@ export const reportWords = defineWords({
     `至少 ${n} 条日志缺失或未匹配到患者，可能涉及此人。`,
     `At least ${plural(n, 'log line')} missing or without a patient, possibly about this person.`,
   ],
-  reported_elsewhere: [
-    '其他机构上报的调阅。医保局节点未响应，请稍后再查，或向医保局查询。',
-    "What other institutions reported. No bureau's node answered; ask again later, or at the bureau.",
-  ],
   reported_in_older_blocks: [
     '早期区块中上报的调阅，该节点没有这些区块。',
     'Reported accesses in older blocks, which the node does not have.',
