@@ -208,8 +208,6 @@ void add_claims_options(CLI::App& app, ClaimsConfig& claims, Words& words) {
   auto* flag = app.add_flag(
       "--claims", words.plays_claims,
       "corrected bills, the counter and monthly accounts, with insurers that misbehave");
-  app.add_flag("--settlement", "with --claims: changes nothing, because each history settles")
-      ->needs(flag);
   app.add_option("--persons", claims.persons, "with --claims: insured persons")
       ->needs(flag)
       ->check(CLI::Range(1, 100));

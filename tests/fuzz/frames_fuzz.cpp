@@ -56,13 +56,11 @@ class QueueModel {
   }
 
   void gather() {
-    net::WriteBatch batch;
-    if (!queue_->gather(batch)) {
-      for (const auto& waiting : waiting_) ASSERT(waiting.empty());
+    Bytes wire;
+    if (!queue_->gather(wire)) {
+      for (std::size_t i = 0; i < net::kMessageClassCount; ++i) ASSERT(is_idle(i));
       return;
     }
-    Bytes wire = batch.small;
-    if (batch.large != nullptr) append(wire, *batch.large);
     BytesView rest = wire;
     while (!rest.empty()) {
       ASSERT(rest.size() >= net::kFrameHeaderBytes);
@@ -80,6 +78,7 @@ class QueueModel {
     queue_->close();
     is_closed_ = true;
     for (auto& waiting : waiting_) waiting.clear();
+    for (Bytes& unsent : unsent_) unsent.clear();
   }
 
   /// What was accepted is sent, dropped or still waits.
@@ -99,20 +98,35 @@ class QueueModel {
     for (const net::Frame& frame : waiting) out += frame->size() + net::kFrameOverheadBytes;
     return out;
   }
+  bool is_idle(std::size_t index) const {
+    return waiting_[index].empty() && unsent_[index].empty();
+  }
+
   void expect_next(const net::FrameHeader& header, BytesView content) {
-    const auto message_class = net::message_class(header.kind);
+    const bool is_piece = header.kind == net::FrameKind::piece;
+    const bool is_last = !is_piece || (content[0] & net::kLastPiece) != 0;
+    const auto message_class = net::message_class(
+        is_piece ? static_cast<net::FrameKind>(content[0] & ~net::kLastPiece) : header.kind);
     ASSERT(message_class.has_value());
-    for (std::size_t i = 0; i < net::class_index(*message_class); ++i) ASSERT(waiting_[i].empty());
-    Waiting& waiting = waiting_[net::class_index(*message_class)];
-    ASSERT(!waiting.empty());
-    ASSERT(std::equal(content.begin(), content.end(), waiting.front()->begin(),
-                      waiting.front()->end()));
-    waiting.pop_front();
+    if (is_piece) content = content.subspan(1);
+    const std::size_t index = net::class_index(*message_class);
+    for (std::size_t i = 0; i < index; ++i) ASSERT(is_idle(i));
+    Bytes& unsent = unsent_[index];
+    if (unsent.empty()) {
+      ASSERT(!waiting_[index].empty());
+      unsent = *waiting_[index].front();
+      waiting_[index].pop_front();
+    }
+    ASSERT(content.size() <= unsent.size());
+    ASSERT(std::equal(content.begin(), content.end(), unsent.begin()));
+    unsent.erase(unsent.begin(), unsent.begin() + std::ssize(content));
+    ASSERT(unsent.empty() == is_last);
   }
 
   net::QueueCaps caps_;
   std::optional<net::FrameQueue> queue_;
   std::array<Waiting, net::kMessageClassCount> waiting_;
+  std::array<Bytes, net::kMessageClassCount> unsent_;  ///< of a frame that is sent in pieces
   std::size_t next_ = 0;
   bool is_closed_ = false;
 };

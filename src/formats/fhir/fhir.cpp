@@ -368,7 +368,7 @@ Result<FhirOptions> with_currency(const FhirOptions& options, const std::vector<
   return out;
 }
 
-Result<void> check_count(const FoundStays& found, const FhirOptions& options) {
+Result<void> check_count(const FoundStays& found) {
   if (found.stays.size() > kDischargesMax) {
     return fail(Errc::limit_exceeded,
                 "a bundle has at most " + std::to_string(kDischargesMax) + " discharges; split it");
@@ -397,7 +397,7 @@ SkippedStay unread_stay(const Stay& stay, const FhirOptions& options, Error erro
 Result<DischargeFile> read_bundle(std::string_view text, const FhirOptions& options) {
   TRY(const Bundle bundle, Bundle::parse(text));
   FoundStays found = find_stays(bundle, options);
-  TRY(check_count(found, options));
+  TRY(check_count(found));
   TRY(const FhirOptions effective, with_currency(options, found.stays));
   DischargeFile out;
   out.passed_over = std::move(found.passed_over);
