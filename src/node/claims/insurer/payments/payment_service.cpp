@@ -29,8 +29,8 @@ std::string_view trimmed(std::string_view text) {
 }
 
 Result<EmbeddedPayment> read_payment(std::string_view text) {
-  TRY(const ledger::Json json, ledger::parse_json_text(text, kFileBounds));
-  return ledger::from_json_form<EmbeddedPayment>(json);
+  TRY(const ledger::Json parsed, ledger::parse_json_text(text, kFileBounds));
+  return ledger::from_json_form<EmbeddedPayment>(parsed);
 }
 
 PaymentAnswer answer_of(const EmbeddedPayment& payment) {
