@@ -81,7 +81,6 @@ def restore_older(net, made, passphrase):
     check(refused.returncode and "--passphrase-file" in refused.stderr and not (net.data(INSURER) / "local").exists(), refused.stderr)
     restore(net, made, *missing, "--passphrase-file", passphrase)
     net.start(INSURER)
-    net.cli(f"{INSURER}-adjuster", "payment", "resume", "--anyway")  # no other node runs
     finish(net, INSURER)
     net.stop()
     Verifier(net, INSURER).whole()
@@ -196,6 +195,7 @@ def test(make, options):
     remove_old_backups(net)
     stored_networks.start(net)
     stored_networks.upgrade(net)
+    net.cli(f"{INSURER}-adjuster", "payment", "resume", "--anyway")
     stored_work.pay_under_old_policy(net, known)
     stored_work.use_letter_and_code(net, known)
     return 0
