@@ -113,9 +113,11 @@ struct Hospital : test::HospitalNode {
   }
   /// A clerk looks at the bill's faults, and confirms it.
   std::string result_of(const Bill& bill) {
-    DischargeOutcome out = report(bill);
-    if (out.code == "bill_has_faults")
-      out = report(bill, {.anyway = true, .sender = {.is_selected = true}});
+    GateOptions clerk;
+    clerk.member = numbered<MemberId>(7);
+    DischargeOutcome out = report(bill, clerk);
+    clerk.anyway = clerk.sender.is_selected = true;
+    if (out.code == "bill_has_faults") out = report(bill, clerk);
     return out.outcome + (out.code.empty() ? "" : " " + out.code) +
            (out.is_repeated ? " repeated" : "") + (out.is_corrected ? " corrected" : "");
   }

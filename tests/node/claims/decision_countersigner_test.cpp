@@ -189,8 +189,7 @@ TEST_CASE("countersigning: a commitment belongs to one decision", "[countersign]
 
 TEST_CASE("countersigning: who refuses a decision that fits the chain is silent", "[countersign]") {
   Countersigning hospital;
-  const auto pending = PendingDecisions::open(hospital.node.services().store).value();
-  Countersignatures signatures(hospital.node.services(), *pending);
+  Countersignatures signatures(hospital.node.services());
   contracts::ClaimsDecide content;
   content.claim = hospital.id;
   content.number = 2;

@@ -10,6 +10,183 @@
 namespace baolian::node {
 namespace {
 
+TEST_CASE("a stay that was lost with the disk is reported again", "[node][discharges]") {
+  Hospital hospital;
+  const Bill bill;
+  REQUIRE(hospital.result_of(bill) == "unfiled");
+  CHECK(hospital.result_of(bill) == "unfiled repeated");
+  // The newest backup is older than the report.
+  const LocalStore& store = hospital.services().store;
+  const auto bills = store.scan(kBills, std::nullopt, 10).value();
+  for (const auto& row : bills) store.erase(kBills, row.key);
+  const auto stays = store.scan(kStaysOfBills, std::nullopt, 10).value();
+  for (const auto& row : stays) store.erase(kStaysOfBills, row.key);
+  for (const auto& file : std::filesystem::directory_iterator(hospital.path("vault/records"))) {
+    std::filesystem::remove(file);
+  }
+  CHECK(hospital.result_of(bill) == "unfiled corrected");
+  CHECK(hospital.result_of(bill) == "unfiled repeated");
+}
+
+TEST_CASE("a waiting stay that was lost with the local store is reported again",
+          "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  const UnfiledEncounter stay = hospital.stays.take_turn({}, 1).front();
+  hospital.stays.forget(stay);
+  hospital.services().store.erase(kBills, stay.list());
+  CHECK(hospital.result_of({}) == "unfiled corrected");
+  CHECK(hospital.stays.size() == 1);
+}
+
+TEST_CASE("a kept file does not replace a bill that was sent again after it",
+          "[node][discharges]") {
+  Hospital hospital;
+  const Bill right;
+  REQUIRE(hospital.result_of(right) == "unfiled");
+  hospital.cut_line(true);
+  hospital.move_clock(10);
+  REQUIRE_FALSE(hospital.reporter.report(Bill{.amount = 20}.text(), fhir::BaseCostItem::leave_out)
+                    .has_value());
+  // The correction may be in a block that this node lacks, so "repeated" could be wrong.
+  const auto open = hospital.reporter.report(right.text(), fhir::BaseCostItem::leave_out);
+  REQUIRE_FALSE(open.has_value());
+  CHECK(open.error().code == Errc::not_certified);
+  hospital.cut_line(false);
+  hospital.send_kept_files();
+  CHECK(hospital.unsent.files().empty());
+  CHECK(hospital.result_of(right) == "unfiled repeated");
+}
+
+TEST_CASE("of calls that wait for one stay the last counts", "[node][discharges]") {
+  Hospital hospital;
+  hospital.cut_line(true);
+  std::vector<std::future<Result<DischargeReport>>> calls;
+  for (const double amount : {10.0, 20.0, 30.0, 40.0, 50.0, 60.0}) {
+    const std::string text = Bill{.amount = amount}.text();
+    const auto arrived = std::make_shared<std::promise<void>>();
+    const std::future<void> arrival = arrived->get_future();
+    calls.push_back(std::async(std::launch::async, [&hospital, text, arrived] {
+      Hospital::on_clock = [arrived] { arrived->set_value(); };
+      return hospital.reporter.report(text, fhir::BaseCostItem::leave_out);
+    }));
+    arrival.wait();
+    hospital.move_clock(1);
+  }
+  hospital.cut_line(false);
+  for (auto& call : calls) call.wait();
+  CHECK(hospital.result_of({.amount = 60}) == "unfiled repeated");
+}
+
+TEST_CASE("a corrected further stay is found by what it says now", "[node][discharges]") {
+  constexpr const char* kZhao = "999999197003030038";
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  const std::string code = GENERATE("33060126", "");
+  Bill second{.person = kWang, .invoice = "2", .code = code, .day = "2025-11-03"};
+  REQUIRE(hospital.result_of(second) == "unfiled");
+  const EncounterTag tag = newest_stay(hospital.services(), second.stay, kWang);
+  CHECK(tag != stay_tag(hospital.services(), second.stay));
+  second.person = kZhao;
+  CHECK(hospital.result_of(second) == "unfiled corrected");
+  CHECK(newest_stay(hospital.services(), second.stay, kZhao) == tag);
+  second.invoice = "3";
+  second.admitted = "2025-11-02T08:00:00+08:00";
+  CHECK(hospital.result_of(second) == "unfiled corrected");
+
+  // Its tag was made of this person and day.
+  const Bill real{.person = kWang, .invoice = "4", .day = "2025-11-03", .amount = 70};
+  CHECK(hospital.result_of(real) == "unfiled");
+  for (const Bill& bill : {Bill(), second, real}) {
+    CHECK(hospital.result_of(bill) == "unfiled repeated");
+  }
+}
+
+TEST_CASE("a correction does not make a stay the copy of another", "[node][discharges]") {
+  const Bill copy{.stay = "9", .code = ""};
+  const Bill wrong = GENERATE(Bill{.stay = "9", .code = "", .amount = 2005},
+                              Bill{.stay = "9", .person = kWang, .code = ""});
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  REQUIRE(hospital.result_of(wrong) == "unfiled");
+  CHECK(hospital.result_of(copy) == "rejected encounter_already_reported corrected");
+  CHECK(hospital.result_of(copy) == "rejected encounter_already_reported");
+  CHECK(hospital.result_of({}) == "unfiled repeated");
+}
+
+TEST_CASE("a copy is refused beside the correction that frees its invoice", "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  std::vector<Bill> bills = {{.stay = "9"}, {.invoice = "2", .amount = 90}};
+  const std::size_t copy = GENERATE(0U, 1U);
+  std::swap(bills[0], bills[copy]);
+  const auto report = hospital.reporter.report(file_of(bills), fhir::BaseCostItem::leave_out);
+  REQUIRE(report.has_value());
+  CHECK(report->outcomes.at(copy).code == "encounter_already_reported");
+  CHECK(report->outcomes.at(1 - copy).is_corrected);
+}
+
+TEST_CASE("a readmission that was taken for a correction can be sent again", "[node][discharges]") {
+  Hospital hospital;
+  Bill first{.admitted = GENERATE("2025-12-10", "2025-12-14"), .hour = "00"};
+  Bill next{.invoice = "2", .amount = 90, .admitted = "2025-12-14", .hour = "00"};
+  REQUIRE(hospital.result_of(first) == "unfiled");
+  REQUIRE(hospital.result_of(next) == "unfiled corrected");
+  if (first.admitted == next.admitted) {
+    next.admitted = "2025-12-14T15:00:00+08:00";
+    next.hour = "18";
+    REQUIRE(hospital.result_of(next) == "unfiled corrected");
+    first.admitted = "2025-12-14T09:00:00+08:00";
+    first.hour = "11";
+  }
+  first.stay = "9";
+  CHECK(hospital.result_of(first) == "unfiled");
+  CHECK(hospital.result_of(first) == "unfiled repeated");
+  CHECK(hospital.result_of(next) == "unfiled repeated");
+}
+
+TEST_CASE("a stay that was corrected in two steps stays one stay", "[node][discharges]") {
+  Hospital hospital;
+  const std::vector<Bill> versions = {
+      {}, {.day = "2025-12-01"}, {.invoice = "2", .day = "2025-12-01"}};
+  const bool is_cut = GENERATE(false, true);
+  hospital.cut_line(is_cut);
+  for (const Bill& bill : versions) {
+    hospital.move_clock(10);
+    REQUIRE(hospital.reporter.report(bill.text(), fhir::BaseCostItem::leave_out).has_value() !=
+            is_cut);
+  }
+  hospital.cut_line(false);
+  hospital.send_kept_files();
+  CHECK(hospital.result_of(versions.back()) == "unfiled repeated");
+  CHECK(hospital.result_of(versions.front()) == "unfiled corrected");
+}
+
+TEST_CASE("a bill that may be a lost stay without a claim waits for it", "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({}) == "unfiled");
+  hospital.lose_bills();
+  const Bill next{.invoice = "2", .day = "2025-12-20"};
+  CHECK(hospital.report(next).message.find("cannot tell") != std::string::npos);
+  CHECK(hospital.result_of({}) == "unfiled corrected");
+  CHECK(hospital.result_of(next) == "unfiled");
+}
+
+TEST_CASE("a kept file gets the invoice that an older one gives up", "[node][discharges]") {
+  Hospital hospital;
+  REQUIRE(hospital.result_of({.invoice = "777"}) == "unfiled");
+  hospital.cut_line(true);
+  const Bill owner{.stay = "2", .person = kWang, .invoice = "777"};
+  for (const Bill& bill : {Bill{.invoice = "778"}, owner}) {
+    hospital.move_clock(10);
+    REQUIRE_FALSE(hospital.reporter.report(bill.text(), fhir::BaseCostItem::leave_out).has_value());
+  }
+  hospital.cut_line(false);
+  hospital.send_kept_files();
+  CHECK(hospital.unsent.files().empty());
+  CHECK(hospital.result_of(owner) == "unfiled repeated");
+}
+
 TEST_CASE("a file does not replace a lost bill unasked", "[node][discharges]") {
   Hospital hospital;
   REQUIRE(hospital.result_of({}) == "unfiled");
@@ -270,6 +447,9 @@ TEST_CASE("a replaced bill is not reported under another number", "[node][discha
   REQUIRE(hospital.result_of({}) == "unfiled");
   REQUIRE(hospital.result_of({.invoice = "2", .amount = 90}) == "unfiled corrected");
   CHECK(hospital.result_of({.stay = "9"}) == "rejected encounter_already_reported");
+  // That number is another person's stay now.
+  REQUIRE(hospital.result_of({.person = kWang, .invoice = "2"}) == "unfiled corrected");
+  CHECK(hospital.result_of({.stay = "9"}) == "unfiled");
 }
 
 TEST_CASE("a bill whose days were corrected is not reported under another number",
@@ -278,6 +458,7 @@ TEST_CASE("a bill whose days were corrected is not reported under another number
   REQUIRE(hospital.result_of({}) == "unfiled");
   REQUIRE(hospital.result_of({.day = "2025-12-10", .amount = 90}) == "unfiled corrected");
   CHECK(hospital.result_of({.stay = "9", .code = ""}) == "rejected encounter_already_reported");
+  CHECK(hospital.result_of({}) == "unfiled corrected");
 }
 
 TEST_CASE("a readmission on the day of the discharge is another stay", "[node][discharges]") {
@@ -404,6 +585,7 @@ TEST_CASE("equal bills of other days are no copies of lost stays", "[node][disch
   CHECK(hospital.result_of({.stay = "4", .invoice = "4", .day = first.day}) ==
         "rejected encounter_already_reported");
   CHECK(hospital.result_of({.stay = "4", .invoice = "4"}) == "filed repeated");
+  for (const Bill& bill : {twin, first, next}) CHECK(hospital.result_of(bill) == "filed corrected");
 }
 
 TEST_CASE("a stay that may have been reported under another identifier is skipped",
