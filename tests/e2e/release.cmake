@@ -27,3 +27,5 @@ baolian_e2e(consortium/release_dbe27630)
 set_tests_properties(e2e_release_dbe27630 PROPERTIES COST 100 RESOURCE_LOCK stored_dbe27630_pbft)
 set_tests_properties(e2e_storage_key e2e_pseudonym_years PROPERTIES COST 100 RESOURCE_LOCK stored_91201db_pbft)
 set_tests_properties(e2e_joining PROPERTIES RESOURCE_LOCK stored_91201db_raft)
+# The shared network of 91201db has a port of the golden one of version 3.
+set_property(TEST e2e_storage_key e2e_release_shared_91201db_pbft APPEND PROPERTY RESOURCE_LOCK stored_version3_pbft)

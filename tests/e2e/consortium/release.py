@@ -150,6 +150,8 @@ def end_open_claims(net):
             def is_in(*states, insurer=insurer, claim=claim):
                 return net.cli(f"{insurer}-adjuster", "claim", "show", claim)["state"] in states
 
+            if is_in("waiting_paper"):
+                net.cli(f"{insurer}-adjuster", "claim", "to-person", claim)
             wait_for(f"claim {claim} moves on", 90, lambda: is_in("in_review", *ENDED))
             if is_in("in_review"):
                 rule_on(net, insurer, claim)
