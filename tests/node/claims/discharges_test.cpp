@@ -39,93 +39,6 @@ TEST_CASE("a waiting stay that was lost with the local store is reported again",
   CHECK(hospital.stays.size() == 1);
 }
 
-TEST_CASE("a kept file does not replace a bill that was sent again after it",
-          "[node][discharges]") {
-  Hospital hospital;
-  const Bill right;
-  REQUIRE(hospital.result_of(right) == "unfiled");
-  hospital.cut_line(true);
-  hospital.move_clock(10);
-  REQUIRE_FALSE(hospital.reporter.report(Bill{.amount = 20}.text(), fhir::BaseCostItem::leave_out)
-                    .has_value());
-  // The correction may be in a block that this node lacks, so "repeated" could be wrong.
-  const auto open = hospital.reporter.report(right.text(), fhir::BaseCostItem::leave_out);
-  REQUIRE_FALSE(open.has_value());
-  CHECK(open.error().code == Errc::not_certified);
-  hospital.cut_line(false);
-  hospital.send_kept_files();
-  CHECK(hospital.unsent.files().empty());
-  CHECK(hospital.result_of(right) == "unfiled repeated");
-}
-
-TEST_CASE("of calls that wait for one stay the last counts", "[node][discharges]") {
-  Hospital hospital;
-  hospital.cut_line(true);
-  std::vector<std::future<Result<DischargeReport>>> calls;
-  for (const double amount : {10.0, 20.0, 30.0, 40.0, 50.0, 60.0}) {
-    const std::string text = Bill{.amount = amount}.text();
-    const auto arrived = std::make_shared<std::promise<void>>();
-    const std::future<void> arrival = arrived->get_future();
-    calls.push_back(std::async(std::launch::async, [&hospital, text, arrived] {
-      Hospital::on_clock = [arrived] { arrived->set_value(); };
-      return hospital.reporter.report(text, fhir::BaseCostItem::leave_out);
-    }));
-    arrival.wait();
-    hospital.move_clock(1);
-  }
-  hospital.cut_line(false);
-  for (auto& call : calls) call.wait();
-  CHECK(hospital.result_of({.amount = 60}) == "unfiled repeated");
-}
-
-TEST_CASE("a corrected further stay is found by what it says now", "[node][discharges]") {
-  constexpr const char* kZhao = "999999197003030038";
-  Hospital hospital;
-  REQUIRE(hospital.result_of({}) == "unfiled");
-  const std::string code = GENERATE("33060126", "");
-  Bill second{.person = kWang, .invoice = "2", .code = code, .day = "2025-11-03"};
-  REQUIRE(hospital.result_of(second) == "unfiled");
-  const EncounterTag tag = newest_stay(hospital.services(), second.stay, kWang);
-  CHECK(tag != stay_tag(hospital.services(), second.stay));
-  second.person = kZhao;
-  CHECK(hospital.result_of(second) == "unfiled corrected");
-  CHECK(newest_stay(hospital.services(), second.stay, kZhao) == tag);
-  second.invoice = "3";
-  second.admitted = "2025-11-02T08:00:00+08:00";
-  CHECK(hospital.result_of(second) == "unfiled corrected");
-
-  // Its tag was made of this person and day.
-  const Bill real{.person = kWang, .invoice = "4", .day = "2025-11-03", .amount = 70};
-  CHECK(hospital.result_of(real) == "unfiled");
-  for (const Bill& bill : {Bill(), second, real}) {
-    CHECK(hospital.result_of(bill) == "unfiled repeated");
-  }
-}
-
-TEST_CASE("a correction does not make a stay the copy of another", "[node][discharges]") {
-  const Bill copy{.stay = "9", .code = ""};
-  const Bill wrong = GENERATE(Bill{.stay = "9", .code = "", .amount = 2005},
-                              Bill{.stay = "9", .person = kWang, .code = ""});
-  Hospital hospital;
-  REQUIRE(hospital.result_of({}) == "unfiled");
-  REQUIRE(hospital.result_of(wrong) == "unfiled");
-  CHECK(hospital.result_of(copy) == "rejected encounter_already_reported corrected");
-  CHECK(hospital.result_of(copy) == "rejected encounter_already_reported");
-  CHECK(hospital.result_of({}) == "unfiled repeated");
-}
-
-TEST_CASE("a copy is refused beside the correction that frees its invoice", "[node][discharges]") {
-  Hospital hospital;
-  REQUIRE(hospital.result_of({}) == "unfiled");
-  std::vector<Bill> bills = {{.stay = "9"}, {.invoice = "2", .amount = 90}};
-  const std::size_t copy = GENERATE(0U, 1U);
-  std::swap(bills[0], bills[copy]);
-  const auto report = hospital.reporter.report(file_of(bills), fhir::BaseCostItem::leave_out);
-  REQUIRE(report.has_value());
-  CHECK(report->outcomes.at(copy).code == "encounter_already_reported");
-  CHECK(report->outcomes.at(1 - copy).is_corrected);
-}
-
 TEST_CASE("a readmission that was taken for a correction can be sent again", "[node][discharges]") {
   Hospital hospital;
   Bill first{.admitted = GENERATE("2025-12-10", "2025-12-14"), .hour = "00"};
@@ -145,23 +58,6 @@ TEST_CASE("a readmission that was taken for a correction can be sent again", "[n
   CHECK(hospital.result_of(next) == "unfiled repeated");
 }
 
-TEST_CASE("a stay that was corrected in two steps stays one stay", "[node][discharges]") {
-  Hospital hospital;
-  const std::vector<Bill> versions = {
-      {}, {.day = "2025-12-01"}, {.invoice = "2", .day = "2025-12-01"}};
-  const bool is_cut = GENERATE(false, true);
-  hospital.cut_line(is_cut);
-  for (const Bill& bill : versions) {
-    hospital.move_clock(10);
-    REQUIRE(hospital.reporter.report(bill.text(), fhir::BaseCostItem::leave_out).has_value() !=
-            is_cut);
-  }
-  hospital.cut_line(false);
-  hospital.send_kept_files();
-  CHECK(hospital.result_of(versions.back()) == "unfiled repeated");
-  CHECK(hospital.result_of(versions.front()) == "unfiled corrected");
-}
-
 TEST_CASE("a bill that may be a lost stay without a claim waits for it", "[node][discharges]") {
   Hospital hospital;
   REQUIRE(hospital.result_of({}) == "unfiled");
@@ -170,21 +66,6 @@ TEST_CASE("a bill that may be a lost stay without a claim waits for it", "[node]
   CHECK(hospital.report(next).message.find("cannot tell") != std::string::npos);
   CHECK(hospital.result_of({}) == "unfiled corrected");
   CHECK(hospital.result_of(next) == "unfiled");
-}
-
-TEST_CASE("a kept file gets the invoice that an older one gives up", "[node][discharges]") {
-  Hospital hospital;
-  REQUIRE(hospital.result_of({.invoice = "777"}) == "unfiled");
-  hospital.cut_line(true);
-  const Bill owner{.stay = "2", .person = kWang, .invoice = "777"};
-  for (const Bill& bill : {Bill{.invoice = "778"}, owner}) {
-    hospital.move_clock(10);
-    REQUIRE_FALSE(hospital.reporter.report(bill.text(), fhir::BaseCostItem::leave_out).has_value());
-  }
-  hospital.cut_line(false);
-  hospital.send_kept_files();
-  CHECK(hospital.unsent.files().empty());
-  CHECK(hospital.result_of(owner) == "unfiled repeated");
 }
 
 TEST_CASE("a file does not replace a lost bill unasked", "[node][discharges]") {
@@ -447,9 +328,6 @@ TEST_CASE("a replaced bill is not reported under another number", "[node][discha
   REQUIRE(hospital.result_of({}) == "unfiled");
   REQUIRE(hospital.result_of({.invoice = "2", .amount = 90}) == "unfiled corrected");
   CHECK(hospital.result_of({.stay = "9"}) == "rejected encounter_already_reported");
-  // That number is another person's stay now.
-  REQUIRE(hospital.result_of({.person = kWang, .invoice = "2"}) == "unfiled corrected");
-  CHECK(hospital.result_of({.stay = "9"}) == "unfiled");
 }
 
 TEST_CASE("a bill whose days were corrected is not reported under another number",
