@@ -30,7 +30,7 @@ TEST_CASE("a letter about money has the cause and computation of the one it repl
   const std::string before = money_lines(product, owed, Language::en) + "computation\n";
   const std::string text = claims::with_money_of(product, owed, before, now, Language::en).value();
   INFO(text);
-  for (const char* part : {"Another bill has changed", "for this bill instead of 17,600.00",
+  for (const char* part : {"with all bills of its year", "for this bill instead of 17,600.00",
                            "2,640.00 CNY was overpaid", "replaces this figure", "computation"}) {
     CHECK(text.find(part) != std::string::npos);
   }

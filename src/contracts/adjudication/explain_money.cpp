@@ -18,9 +18,9 @@ Words cause_words(CauseKind cause, bool is_reversed) {
       return {"您的保障期间有变动，本案因此重新计算。",
               "Your period of cover has changed, so this claim was computed again."};
     case CauseKind::year:
-      return {"同一保单年度的账单按出院先后共用免赔额和限额。因其他账单有变动，本案重新计算。",
+      return {"同一保单年度的账单按出院先后共用免赔额和限额。本案已结合该年度的全部账单重新计算。",
               "The bills of a policy year share deductibles and limits, in the order of discharge. "
-              "Another bill has changed this one's share, so this claim was computed again."};
+              "This claim was computed again, together with all bills of its year."};
     case CauseKind::money:
       return {"本次只调整款项结算，应赔金额与本案上一份决定相同。",
               "This decision only settles money. The grant is that of the previous decision."};
