@@ -362,8 +362,12 @@ void print_upgrade(const json& answer) {
              answer.at("approvals").size(), number_at(answer, "needed"),
              input::printable(listed(answer.at("missing"))));
   if (answer.contains("file")) {
+    if (answer.at("approvals").size() == 1)
+      print_filled(answer, "{file} is new. If others have signed before, use their file.\n");
     print_filled(answer,
                  "Pass {file} on to the next of them, who runs 'baolian gov upgrade {file}'.\n");
+  } else if (exact_text_at(answer, "step") == "evaluators") {
+    fmt::print("They run 'baolian gov upgrade' with the same --evaluators.\n");
   } else {
     print_filled(answer, "They run 'baolian gov upgrade', which votes for proposal {proposal}.\n");
   }

@@ -107,7 +107,7 @@ void PseudonymAgent::report_problems(std::size_t lacking_parts, bool is_stuck) c
   };
   warn("no evaluators", places.empty(),
        "the network has no evaluators, so it still uses the old pseudonym keys and reports no "
-       "accesses: `baolian gov propose --evaluators A,B,C`");
+       "accesses: `baolian gov upgrade`, or on version 4 `gov propose --evaluators A,B,C`");
   warn("few evaluators", evaluators.size() < places.size(),
        "one institution has several places of evaluators and can name all persons: use this "
        "network for trials only");
