@@ -182,7 +182,8 @@ def pay_refused_stay(net, bundle):
     def ask(profile, *arguments):
         return net.cli(profile.replace("registrar", "adjuster"), *arguments)  # the insurers of 90ad32a have no registrar
 
-    bundles.enrol(ask, net.root, "insurer-a", net.institution("insurer-a"), insured_stays.publish(net, "full-indemnity"), [NEWCOMER])
+    terms = bundles.product("full-indemnity") | {"name": {"zh": "升级后的产品", "en": "After the upgrade"}}
+    bundles.enrol(ask, net.root, "insurer-a", net.institution("insurer-a"), net.publish(terms, "insurer-a"), [NEWCOMER])
     net.equal_roots()
     report, = net.post(CLERK, "/v1/discharges", bundle)[1]["discharges"]
     check(not report["repeated"], f"the node has kept nothing of a refused file: {report}")

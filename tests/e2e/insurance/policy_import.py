@@ -70,7 +70,7 @@ def checked(options, folder, file, product):
 
 def check_workbooks(options, folder):
     product, file = folder / "product.json", folder / "list.xlsx"
-    product.write_text(json.dumps(product_of(2027, True)))
+    product.write_text(json.dumps(product_of(2027)))
     days = (datetime.date(2027, 1, 1) - datetime.date(1904, 1, 1)).days
     table = row("身份证号", "生效日期") + row(number(19800105, 1), f'<c s="1"><v>{days}</v></c>') + row("<c><v>9.99999198001050E+17</v></c>")
     for sheets, wanted in (([('name="说明"', row("请填写下一页")), ('name="名单"', table)], "sheet 1 说明: a note"),

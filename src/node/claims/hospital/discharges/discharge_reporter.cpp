@@ -324,7 +324,6 @@ Result<bool> DischargeReporter::pass_gate(const Locked& locked, const fhir::Disc
 
 Result<DischargeReporter::Open> DischargeReporter::open_one(const Locked& locked,
                                                             fhir::Discharge discharge,
-
                                                             const Source& source,
                                                             StaysOfFile& others) {
   const contracts::ClaimPayload& bill = discharge.payload;
@@ -468,7 +467,6 @@ void DischargeReporter::send(const Locked&, Open& open) {
 
 /// The valid discharges. Skips the others before anything is sealed.
 std::vector<fhir::Discharge> DischargeReporter::take_reportable(fhir::DischargeFile file,
-
                                                                 DischargeReport& out) const {
   out.skipped = std::move(file.skipped);
   out.passed_over = std::move(file.passed_over);

@@ -235,7 +235,6 @@ class DischargeReporter {
   std::vector<RejectedStay> note_result(const Source& source,
                                         const Result<DischargeReport>& report) const;
   std::vector<fhir::Discharge> take_reportable(fhir::DischargeFile file,
-
                                                DischargeReport& out) const;
   std::vector<std::size_t> order_of(const std::vector<fhir::Discharge>& discharges,
                                     TimeMs arrived) const;
