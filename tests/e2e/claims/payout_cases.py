@@ -123,6 +123,10 @@ class Scene:
         except network.Failed:
             check(False, f"{insurer} grants {name} {granted} and has overpaid {overpaid}: {amounts()} fen")
 
+    def audit_holds(self, claim, why):
+        """The audit rightly fails until the insurer has decided again after a change of cover."""
+        self.city.wait(why, lambda: self.net.cli(f"{TOWN}-compliance", "audit", "payout", claim, "--open", fine=(0, 5))["holds"])
+
     def close(self, insurer, claim, *options, fine=(0,)):
         return self.net.cli(f"{insurer}-adjuster", "claim", "close-case", claim, "--reason", "已线下结清", *options, fine=fine)
 
@@ -220,14 +224,12 @@ def unbroken_cover(scene):
     claim, = scene.settle("lapsed", 1, 3000, "2027-02-05")
     scene.end("lapsed", "death", "2027-01-20")
     scene.year(TOWN, "lapsed", 0, overpaid=3000)
-    audit = scene.net.cli(f"{TOWN}-compliance", "audit", "payout", claim, "--open")
-    check(audit["holds"], f"the decision was right before the earlier policy was ended: {audit}")
+    scene.audit_holds(claim, "the decision was right before the earlier policy was ended")
 
     scene.end("twice", "request", "2027-06-30")
     claim, = scene.settle("twice", 1, 30000, "2027-02-05")
     scene.end("twice", "death", "2027-01-20")
-    audit = scene.net.cli(f"{TOWN}-compliance", "audit", "payout", claim, "--open")
-    check(audit["holds"], f"the blocks have the days that the policy had between two ends: {audit}")
+    scene.audit_holds(claim, "the blocks have the days that the policy had between two ends")
 
 
 def second_policy(scene):
