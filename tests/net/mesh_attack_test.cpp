@@ -233,7 +233,8 @@ TEST_CASE("mesh attack: a peer that does not read fills its queue and no more",
   while (!has_vote) {
     const auto got = raw.read_frame();
     REQUIRE(got.has_value());
-    has_vote = got->kind == FrameKind::votes;
+    has_vote = got->kind == FrameKind::piece &&
+               (got->content.at(0) & ~net::kLastPiece) == static_cast<int>(MessageClass::votes);
   }
 }
 

@@ -106,7 +106,11 @@ TEST_CASE("a proposal leaves later proposals possible", "[governance]") {
   const auto with = [](std::uint16_t id, std::uint64_t value) {
     GovernanceChanges changes;
     changes.parameters = {{id, value}};
-    return check(changes);
+    // From version 3 on, the chain itself refuses such weights.
+    crypto::EpochRecord epoch = build_genesis(founders().cards(), {}).value().epoch;
+    epoch.protocol_version = 2;
+    epoch.parameters = contracts::default_parameters(2);
+    return check_proposal(changes, epoch);
   };
   const auto limit = static_cast<std::uint16_t>(contracts::ParameterId::transaction_weight_max);
   constexpr std::uint16_t kWeightOfPropose = 1010;
