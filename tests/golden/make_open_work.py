@@ -56,6 +56,14 @@ def report(city, work, clerk=CLERK):
     return city.ask(clerk, "/v1/discharges", bill_of(work))["discharges"][0]["claims"][0]["claim"]
 
 
+def close_kept_case(city):
+    claim = report(city, "collected")
+    city.wait("the claim is paid", lambda: city.claim(INSURER, claim).get("state") in ("paid", "closed"))
+    city.settle("hospital-a", bill_of("collected", less=500), wait_ms=30000, refund=0, anyway=True)
+    city.wait("money is kept", lambda: "money_kept" in [one["case"] for one in city.ask(ADJUSTER, f"/v1/cases?claim={claim}")["cases"]])
+    city.net.cli(ADJUSTER, "claim", "close-case", claim, "--case", "money_kept", "--reason", "collected")
+
+
 def leave_work_open(city, policies):
     """Stops one node after the other."""
     net = city.net
@@ -94,6 +102,7 @@ def write_network(rounds, out):
     known = pay_years_wrongly(rounds)
     check(rounds.days.today == open_work.DAY, "the histories end on the day of the open work")
     known["equal_ranks"] = equal_ranks(city, insured)
+    close_kept_case(city)
     known |= leave_work_open(city, dict(zip(open_work.YUAN, policies)))
     known["ended_ms"] = int((time.time() + rounds.days.clock.shift_s) * 1000)
     evaluators.stop(city.net, *city.net.processes)

@@ -15,7 +15,8 @@ DAY = date(2026, 3, 10)  # on which the stored network ended
 INSURER, CLERK = "insurer-0", "hospital-a-registrar"
 AWAY = "hospital-c"  # was down when an adjuster signed the ruling
 # Each has one person with one stay, which the product pays in full.
-YUAN = {"at the counter": 1100, "unpaid": 1200, "signed": 1300, "undecided": 1400, "on its way": 1500, "queued": 1600, "refused": 1700}
+YUAN = {"at the counter": 1100, "unpaid": 1200, "signed": 1300, "undecided": 1400, "on its way": 1500, "queued": 1600, "refused": 1700,
+        "collected": 1800}
 # Unlike a real bank, this one pays an order as often as it gets it.
 BANK = """import json, sys
 order = json.load(sys.stdin)
@@ -27,8 +28,8 @@ def person_of(work: str) -> str:
     return person_number(YUAN[work])
 
 
-def bill_of(work: str) -> Json:
-    invoice = {"number": 1, "public": "0", "items": [{"name": "surgery", "class": "A", "amount": str(YUAN[work])}]}
+def bill_of(work: str, less: int = 0) -> Json:
+    invoice = {"number": 1, "public": "0", "items": [{"name": "surgery", "class": "A", "amount": str(YUAN[work] - less)}]}
     return bill(f"ZY-{YUAN[work]}", person_of(work), {"from": "2026-03-01", "to": "2026-03-05", "invoices": [invoice]})
 
 
@@ -90,12 +91,20 @@ def keep_order_of_payers(city: City, splits: dict[str, Json]) -> None:
     check("equal ranks" in answer["discharges"][0]["message"], answer)
 
 
+def hold_collected_year(city: City) -> None:
+    """An adjuster has collected an overpayment outside baolian and closed its case. A later bill must not set it off again."""
+    claim = split_of(city, "collected")["payers"][0]["claim"]
+    cases = city.wait("the year is held", lambda: city.ask(f"{INSURER}-adjuster", f"/v1/cases?claim={claim}")["cases"])
+    check([one["case"] for one in cases] == ["year_differs"] and "settled_outside" in str(cases[0]["held_by"]), f"the closed case holds the year: {cases}")
+
+
 def finish(city: City, known: Json) -> None:
     leave_counter(city)
     sign_again(city, known["signed"])
     check(not split_of(city, "refused"), "the node has not kept the refused file")
     city.ask(CLERK, "/v1/discharges", bill_of("refused"))
-    by_bank = [work for work in YUAN if work != "at the counter"]
+    hold_collected_year(city)
+    by_bank = [work for work in YUAN if work not in ("at the counter", "collected")]
     for work in by_bank:
         payer, = city.wait(f"the stay '{work}' has a claim", lambda: split_of(city, work))["payers"]
         city.wait(f"the claim '{work}' is paid", lambda: city.claim(INSURER, payer["claim"]).get("state") in ("paid", "closed"))

@@ -12,8 +12,10 @@
 #include "node/claims/common/term_facts.h"
 #include "node/claims/years/owed_grants.h"
 #include "node/persons/pseudonyms/person_policies.h"
+#include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/policy_life.h"
+#include "node/runtime/store/tables.h"
 #include "node/runtime/tables/death_warning_tables.h"
 
 namespace baolian::node {
@@ -56,6 +58,16 @@ std::vector<Hash> possible_causes(const ledger::StateReader& state,
   return out;
 }
 
+/// Under protocol version 3, adjusters closed this case after they had collected the money.
+bool has_closed_kept_case(const Services& services, const contracts::YearBill& bill,
+                          std::uint16_t standing) {
+  if (bill.decision.engine >= 5) return false;
+  for (std::uint16_t number = standing; number > 0; --number) {
+    if (services.store.has(kClosedKeptCases, decision_id(bill.claim, number))) return true;
+  }
+  return false;
+}
+
 /// Earlier releases store only the cause of a closed case, and no mark for its policy.
 Result<bool> has_closed_case(const Services& services, const OpenedYear& year,
                              const PolicyId& policy) {
@@ -72,6 +84,7 @@ Result<bool> has_closed_case(const Services& services, const OpenedYear& year,
       TRY(periods, cover_periods_of(services, policy));
     }
     if (is_closed(cause_of(PayoutCaseKind::second_policy, policy, ++bills)) ||
+        has_closed_kept_case(services, bill, own.number) ||
         std::ranges::any_of(possible_causes(services.state(), periods, bill, own), is_closed)) {
       return true;
     }
