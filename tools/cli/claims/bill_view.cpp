@@ -245,7 +245,7 @@ std::string grant_text(const json& decision, const std::string& currency) {
   static const std::map<std::string, std::string> causes = {
       {"payer", "an earlier payer has decided"},
       {"cover", "the cover has changed"},
-      {"year", "another bill of the policy year has changed"},
+      {"year", "the policy year was recomputed"},
       {"money", "money was returned or set off"},
       {"repayment_cancelled", "a wrongly booked repayment was cancelled; no money moves"},
       {"review", "adjusters reviewed the claim"}};

@@ -32,7 +32,7 @@ story('an adjuster finds an overpaid year, books a part, and the next bill sets 
   await row.waitFor();
   await check(page, 'overpayments');
   await row.getByRole('link').click();
-  await see(page, 'another bill of the policy year has changed');
+  await see(page, 'the policy year was recomputed');
   const book = async (yuan: string, reference: string) => {
     await page.getByLabel('Amount that the person returned').fill(yuan);
     await page.getByLabel("The bank's reference").fill(reference);

@@ -97,7 +97,7 @@ export const kindWords = defineWords({
 export const causeWords = defineWords({
   payer: ['赔付顺序在前的保险公司已核定', 'an earlier payer has decided'],
   cover: ['保障期间有变化', 'the cover has changed'],
-  year: ['本保单年度的其他账单有变化', 'another bill of the policy year has changed'],
+  year: ['本保单年度已重新计算', 'the policy year was recomputed'],
   money: ['款项已退回或已抵扣', 'money was returned or set off'],
   repayment_cancelled: ['冲正登记有误的退款，不产生付款', 'a wrongly booked repayment was cancelled; no money moves'],
   review: ['理赔员复核', 'adjusters reviewed the claim'],
