@@ -35,7 +35,7 @@ class SettlementSimulation {
     }
     run_.play_round();
     while (scene_.round <= kLastClaimsRound && !run_.has_failed()) {
-      // Nobody waits for an earlier payer across a leap. The last one ends every month.
+      // Each leap outlasts the wait for an earlier payer. The last leap ends every open month.
       const std::uint64_t days = scene_.round == kLastClaimsRound ? 32 : run_.prng.between(4, 24);
       run_.leap(days * kLeapDayMs);
       ++scene_.round;

@@ -294,7 +294,7 @@ class UpgradeVote {
                             short_id(open.front().at("proposal"))));
   }
 
-  /// All vote for the oldest proposal. Whoever made a later one withdraws it.
+  /// Each institution votes for the oldest proposal, and withdraws its own later one.
   Result<void> vote_on_chain() {
     std::vector<json> open = open_proposals();
     if (!has_approved(open)) {
