@@ -93,6 +93,7 @@
 #include "node/runtime/store/store_copy.h"
 #include "node/runtime/store/store_history.h"
 #include "node/runtime/submit/readiness.h"
+#include "node/runtime/tasks/task_routes.h"
 #include "node/runtime/upgrade/plain_files.h"
 #include "replica/replica.h"
 
@@ -164,6 +165,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
                             std::bind_front(&Monitor::set_problem, &monitor)};
   Flags flags{*local};
   PublishedRules risk_rules{*local, genesis.minor_digits};
+  StaffTasks tasks{*local, keys, wall_clock, genesis.currency};
   Services services{config,
                     genesis,
                     config.institution,
@@ -187,7 +189,8 @@ struct InstitutionParts::State : Base, InstitutionStores {
                     reconciler,
                     peers,
                     flags,
-                    risk_rules};
+                    risk_rules,
+                    tasks};
   Presence presence{services};
   ConsentMatcher matcher{services};
   PreviewDesk preview_desk{services, *contents};
@@ -671,6 +674,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  my_routes(*all.phones, *all.letter_counter),
                  notice_routes(*all.notices, *all.phones),
                  search_routes(),
+                 task_routes(),
                  fhir_claim_routes(),
                  fhir_audit_routes(all.audit->routes(desk::bill_json))});
 }

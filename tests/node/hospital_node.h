@@ -35,6 +35,7 @@
 #include "node/runtime/submit/outbox.h"
 #include "node/runtime/submit/readiness.h"
 #include "node/runtime/submit/submitter.h"
+#include "node/runtime/tasks/staff_tasks.h"
 #include "support/catch.h"
 
 namespace baolian::node::test {
@@ -157,7 +158,8 @@ class HospitalNode {
                   reconciler_,
                   peers_,
                   flags_,
-                  risk_rules_} {
+                  risk_rules_,
+                  tasks_} {
     peers_.on_certified({});
     submitter_.start();
   }
@@ -321,6 +323,7 @@ class HospitalNode {
   Pseudonyms pseudonyms_{services_, evaluate};
   Flags flags_{*store_};
   PublishedRules risk_rules_{*store_, network_.genesis.minor_digits};
+  StaffTasks tasks_{*store_, keys_, [this] { return clock(); }, network_.genesis.currency};
   Services services_;
 };
 

@@ -17,6 +17,7 @@
 #include <mutex>
 #include <thread>
 
+#include "cli/runtime/stop_dialog.h"
 #include "core/clock.h"
 #include "core/file.h"
 #include "crypto/keystore.h"
@@ -56,6 +57,18 @@ std::string beside(const std::string& profile_path, const std::string& name) {
   return (std::filesystem::path(profile_path).parent_path() / name).lexically_normal().string();
 }
 
+/// The facts with which the node stopped the last request; null if it did not.
+json stopped_task;
+StopDialog stop_dialog;
+
+/// The fingerprint, if a person at a terminal accepts those facts.
+std::optional<std::string> accepted_at_terminal(const Error& stop) {
+  if (stopped_task.is_null() || !stop_dialog.facts) return std::nullopt;
+  const std::string cause = stop.context.substr(stop.context.find("\": ") + 3);
+  if (!stop_dialog.is_accepted(cause + "\n" + stop_dialog.facts(stopped_task))) return std::nullopt;
+  return stopped_task.value("fingerprint", "");
+}
+
 /// The API's error shape as an Error.
 Error api_error(unsigned status, const std::string& body) {
   const json parsed = json::parse(body, nullptr, false);
@@ -73,7 +86,9 @@ Error api_error(unsigned status, const std::string& body) {
                                                      : Errc::http_status;
   if (parsed.is_object() && parsed.contains("code") && parsed.contains("message")) {
     std::string text = parsed["code"].dump() + ": " + parsed["message"].get<std::string>();
-    if (parsed.contains("what_to_do") && parsed["what_to_do"].is_string() &&
+    stopped_task = parsed.value("task", json());
+    if (stopped_task.is_null() && parsed.contains("what_to_do") &&
+        parsed["what_to_do"].is_string() &&
         !parsed["what_to_do"].get_ref<const std::string&>().empty()) {
       text += " — " + parsed["what_to_do"].get<std::string>();
     }
@@ -353,8 +368,20 @@ Result<std::string> ApiClient::request_text(const std::string& method, const std
   const PatienceNote note(patience_ms_);
   TRY(net::HttpResponse response, http_.request(method, target, std::move(body), headers));
   learn_from(response.headers);
+  stopped_task = nullptr;
   if (response.status / 100 != 2) return api_error(response.status, response.body);
   return std::move(response.body);
+}
+
+void use_stop_dialog(StopDialog dialog) { stop_dialog = std::move(dialog); }
+
+Result<std::string> ApiClient::send_file(const std::string& target, const std::string& file,
+                                         const std::string& content_type) {
+  auto answer = request_text("POST", target, file, content_type);
+  const auto fingerprint = answer ? std::nullopt : accepted_at_terminal(answer.error());
+  if (!fingerprint) return answer;
+  const char* const joint = target.find('?') == std::string::npos ? "?" : "&";
+  return request_text("POST", target + joint + "accept=" + *fingerprint, file, content_type);
 }
 
 Result<json> ApiClient::request_json(const std::string& method, const std::string& target,
@@ -366,6 +393,11 @@ Result<json> ApiClient::request_json(const std::string& method, const std::strin
   auto answer = request_text(method, target, sent.is_null() ? std::string() : sent.dump());
   if (answer) return parse_json(*answer);
   Error error = std::move(answer).error();
+  if (const auto fingerprint = accepted_at_terminal(error)) {
+    sent = body;
+    sent["accept"] = *fingerprint;
+    return request_json(method, target, sent);
+  }
   if (sent.is_object() && is_open(error.code)) {
     error.context +=
         fmt::format("; to learn what became of it, repeat the command with --request-id {}",
@@ -434,11 +466,16 @@ void Context::failed(const Error& error) {
       exit = Exit::failed;
   }
   if (json) {
-    const nlohmann::json out = {{"code", std::string(errc_name(error.code))},
-                                {"message", error.context}};
+    nlohmann::json out = {{"code", std::string(errc_name(error.code))}, {"message", error.context}};
+    if (!stopped_task.is_null()) {
+      out.update({{"task", stopped_task}, {"fingerprint", stopped_task.at("fingerprint")}});
+    }
     fmt::print("{}\n", out.dump(1));
   } else {
     fmt::print(stderr, "baolian: {}\n", for_people(error));
+    if (stopped_task.is_null() || !stop_dialog.facts) return;
+    fmt::print(stderr, "{}To go on with these facts, add --accept {}\n",
+               stop_dialog.facts(stopped_task), stopped_task.value("fingerprint", ""));
   }
 }
 

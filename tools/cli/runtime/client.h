@@ -94,6 +94,9 @@ class ApiClient {
                                    std::string body = {},
                                    const std::string& content_type = "application/json",
                                    net::HttpHeaders headers = {});
+  /// A POST of a file. As in request_json(), a terminal shows the facts that stop it, and asks.
+  Result<std::string> send_file(const std::string& target, const std::string& file,
+                                const std::string& content_type);
 
  private:
   ApiClient(net::HttpsClient http, std::unique_ptr<crypto::Signer> signer, ChainId chain,

@@ -7,7 +7,8 @@ namespace {
 
 /// A comment names the function that writes the object.
 constexpr const char* kSharedObjects[] = {
-    "Error={code message what_to_do request_id faults?:[{code text text_zh invoice:int|null "
+    "Error={code message what_to_do request_id fingerprint? task?:Task faults?:[{code text text_zh "
+    "invoice:int|null "
     "item:int|null}]}",
     "Readiness={ready:bool reason message what_to_do}",
     // write_fields()

@@ -667,7 +667,9 @@ net::HttpResponse Api::answer_route(const ApiRoute& route, Job& job) {
 
 net::HttpResponse Api::route_response(const ApiRoute& route, Result<std::string> body,
                                       const ApiCall& call) const {
-  if (!body) return error_response(body.error(), call.request_id, {}, call.faults.get());
+  if (!body) {
+    return error_response(body.error(), call.request_id, {}, call.faults.get(), call.task.get());
+  }
   if (route.path == "/v1/accesses/*" && body->starts_with(R"({"resourceType":"Bundle")"))
     return {.content_type = "application/fhir+json", .body = *std::move(body)};
   if (description_.check_answer) description_.check_answer(route, *body);

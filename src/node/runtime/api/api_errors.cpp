@@ -49,7 +49,8 @@ std::string_view advice_for(const Error& error, bool has_request_id) {
 }  // namespace
 
 net::HttpResponse error_response(const Error& error, const std::optional<RequestId>& request_id,
-                                 std::string_view what_to_do, const nlohmann::json* faults) {
+                                 std::string_view what_to_do, const nlohmann::json* faults,
+                                 const nlohmann::json* task) {
   const ErrcEntry kind = errc_entry(error.code);
   net::HttpResponse out;
   out.status = kind.http_status;
@@ -66,6 +67,10 @@ net::HttpResponse error_response(const Error& error, const std::optional<Request
   if (error.code == Errc::rejected) show_rejection(error, shown);
   nlohmann::json body = {{"request_id", request_id ? request_id->hex() : ""}};
   if (faults != nullptr && is_refusal(error, ApiCode::bill_has_faults)) body["faults"] = *faults;
+  if (task != nullptr) {
+    body.update({{"task", *task}, {"fingerprint", task->at("fingerprint")}});
+    shown.advice = "show the facts to a person, and send their `fingerprint` as `accept`";
+  }
   body.update({{"code", shown.code}, {"message", shown.message}, {"what_to_do", shown.advice}});
   out.body = body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   return out;

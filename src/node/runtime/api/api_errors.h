@@ -16,11 +16,12 @@ inline constexpr const char* kBlockTimeHeader = "Baolian-Block-Time";
 /// Why the node may lack newer blocks; only in answers to questions, and only while it may.
 inline constexpr const char* kBehindHeader = "Baolian-Behind";
 
-/// `what_to_do` replaces the advice for the error's code. `faults`: as ApiCall::faults.
+/// `what_to_do` replaces the advice for the error's code. `faults`, `task`: as in ApiCall.
 net::HttpResponse error_response(const Error& error,
                                  const std::optional<RequestId>& request_id = {},
                                  std::string_view what_to_do = {},
-                                 const nlohmann::json* faults = nullptr);
+                                 const nlohmann::json* faults = nullptr,
+                                 const nlohmann::json* task = nullptr);
 
 /// 401: the request has no valid signature (RFC 9110, 15.5.2).
 net::HttpResponse unsigned_response(const Error& error);

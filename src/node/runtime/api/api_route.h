@@ -55,6 +55,8 @@ struct ApiCall {
   mutable bool is_signed_by_person = false;
   /// The list that the response gets if the handler returns ApiCode::bill_has_faults.
   mutable std::shared_ptr<const nlohmann::json> faults = nullptr;
+  /// The facts that stopped the request, for the response to an error (StaffTasks::confirm()).
+  mutable std::shared_ptr<const nlohmann::json> task = nullptr;
 };
 
 /// A member needs one of these roles.

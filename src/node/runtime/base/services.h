@@ -36,6 +36,7 @@ class Readiness;
 class Reconciler;
 class RecordAccess;
 class StaffLog;
+class StaffTasks;
 class Submitter;
 
 /// Sends a message to every node of an institution. Never blocks and may lose the message: the
@@ -70,6 +71,7 @@ struct Services {
   Peers& peers;            ///< for calls between nodes
   Flags& flags;
   PublishedRules& risk_rules;
+  StaffTasks& tasks;  ///< what waits for staff, and what it holds
 
   /// Members as of the next block.
   ledger::Members members() const { return directory.members(); }
