@@ -42,6 +42,8 @@
 #include "node/consortium/governance/governance_agent.h"
 #include "node/consortium/governance/governance_routes.h"
 #include "node/consortium/maintenance/backup_runner.h"
+#include "node/consortium/maintenance/old_pauses.h"
+#include "node/consortium/maintenance/recovering.h"
 #include "node/consortium/maintenance/required_files.h"
 #include "node/erasure/erasure_tasks.h"
 #include "node/erasure/record_destroyer.h"
@@ -91,7 +93,6 @@
 #include "node/runtime/store/old_files.h"
 #include "node/runtime/store/reencryption.h"
 #include "node/runtime/store/store_copy.h"
-#include "node/runtime/store/store_history.h"
 #include "node/runtime/submit/readiness.h"
 #include "node/runtime/tasks/task_routes.h"
 #include "node/runtime/upgrade/plain_files.h"
@@ -226,6 +227,9 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::optional<PaymentProgram> payment_program;
   ClaimWork work{reconciler, std::bind_front(&Readiness::since, &readiness)};
   ClaimIndex index{services};
+  Recovering recovering{
+      services,
+      [this] { return monitor.has_caught_up() && index.wait() && index.wait_for_records(); }};
   PayoutChecker payouts{services, *contents, index, work};
   std::optional<DeathWarnings> death_warnings;
   DeathWarningSender warning_sender{services, std::bind_front(&Monitor::has_caught_up, &monitor)};
@@ -290,6 +294,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
 
   Result<void> open_discharges();
   Result<void> open_claims();
+  void add_recovery_parts();
   void report_needs();
   Next update_warnings();
   Next warn_of_failures();
@@ -401,10 +406,7 @@ Result<void> InstitutionParts::State::open_claims() {
   monitor.set_problem("local", loss_warning(*local));
   recovery = std::make_unique<OpeningsRecovery>(
       services, *contents, claimants, std::bind_front(&Monitor::set_problem, &monitor, "openings"),
-      fetch_escrow, [this](const EncounterId& stay) {
-        watch_stay(services, stay);
-        return assume_lost_receipt(services, stay);
-      });
+      fetch_escrow, [this](const EncounterId& stay) { watch_stay(services, stay); });
   claims = std::make_unique<ClaimAgent>(
       services, ClaimAgent::Parts{work, index, *adjudication, *pending_decisions, *payments,
                                   claimants, *letters, *recovery});
@@ -413,6 +415,16 @@ Result<void> InstitutionParts::State::open_claims() {
   claim_notices.emplace(services, claimants, *notices);
   audit = std::make_unique<AuditRoutes>(services, *receiver, *contents);
   return ok();
+}
+
+void InstitutionParts::State::add_recovery_parts() {
+  recovering.add(recovery->recovery_part(work));
+  recovering.add(erasures->recovery_part());
+  recovering.add({.wake = [this] {
+    monitor.set_problem("recovering", std::nullopt);
+    payments->send_now();
+    destroyer->wake();
+  }});
 }
 
 EventDispatcher::Handlers InstitutionParts::State::event_handlers() {
@@ -531,9 +543,7 @@ void InstitutionParts::State::report_needs() {
   needs.unable = pseudonyms.unable_evaluators();
   monitor.set_needs(std::move(needs));
   const auto own = contracts::find_institution(chain.state(), config.institution);
-  const bool is_paused =
-      own && own->is(ledger::InstitutionKind::insurer) && are_payouts_paused(*local);
-  monitor.set_problem("payouts", is_paused ? std::optional(kPayoutsPaused) : std::nullopt);
+  monitor.set_problem("recovering", recovering.warning());
   monitor.set_lacks_keys(
       own &&
       (own->is(ledger::InstitutionKind::hospital) || own->is(ledger::InstitutionKind::pharmacy)) &&
@@ -547,8 +557,10 @@ InstitutionParts::~InstitutionParts() = default;
 Result<std::unique_ptr<InstitutionParts>> InstitutionParts::open(const Base& base) {
   TRY(InstitutionStores stores, InstitutionStores::open(base));
   auto state = std::make_unique<State>(base, std::move(stores));
+  TRY(migrate_pauses(state->services));
   TRY(state->open_discharges());
   TRY(state->open_claims());
+  state->add_recovery_parts();
   TRY(state->reports.logs().load());
   state->report_needs();
   return std::unique_ptr<InstitutionParts>(new InstitutionParts(std::move(state)));
@@ -675,6 +687,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  notice_routes(*all.notices, *all.phones),
                  search_routes(),
                  task_routes(),
+                 recovering_routes(),
                  fhir_claim_routes(),
                  fhir_audit_routes(all.audit->routes(desk::bill_json))});
 }

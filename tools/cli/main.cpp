@@ -7,6 +7,7 @@
 #include "cli/claims/counter_commands.h"
 #include "cli/claims/desk_commands.h"
 #include "cli/consortium/administration_commands.h"
+#include "cli/consortium/resume_commands.h"
 #include "cli/dashboard/dashboard_command.h"
 #include "cli/erasure/erasure_commands.h"
 #include "cli/explorer/chain_commands.h"
@@ -58,6 +59,7 @@ void add_all_commands(CLI::App& app, baolian::cli::Context& context) {
   baolian::cli::add_letter_commands(app, context);
   baolian::cli::add_notice_commands(app, context);
   baolian::cli::add_desk_commands(app, context);
+  baolian::cli::add_resume_commands(app, context);
   baolian::cli::add_catalog_commands(app, context);
   baolian::cli::add_lab_commands(app, context);
   baolian::cli::add_chain_commands(app, context);

@@ -63,7 +63,8 @@ Result<v1::ErasureList> list_with_gaps(const Services& services, const TasksOfPe
   auto lost_keys = api::json::array();
   if (services.pseudonyms.can_derive(kCare)) add_lost_keys(services, lost_keys);
   if (!lost_keys.empty()) out.left_out.push_back(ErasureGap::lost_keys);
-  if (person.last_loss != TimeMs{}) out.left_out.push_back(ErasureGap::lost_rows);
+  TRY(const TimeMs restored_at, last_restore(services.store));
+  if (restored_at != TimeMs{}) out.left_out.push_back(ErasureGap::lost_rows);
   return out;
 }
 

@@ -17,10 +17,10 @@
 #include "node/records/access/record_index.h"
 #include "node/runtime/mesh/peers.h"
 #include "node/runtime/store/deletion_time.h"
-#include "node/runtime/store/store_history.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/submitter.h"
 #include "node/runtime/tables/erasure_request_tables.h"
+#include "node/runtime/tasks/staff_tasks.h"
 #include "replica/message_kind.h"
 
 namespace baolian::node {
@@ -30,7 +30,6 @@ using v1::ErasureReason;
 using v1::ErasureStep;
 
 constexpr std::uint64_t kObjectionMs = 2 * kLapseDayMs;
-constexpr std::uint64_t kPauseAfterLossMs = 3 * kLapseDayMs;
 constexpr std::uint64_t kBetweenVisitsMs = 60'000;
 constexpr std::uint64_t kPostponedMaxMs = kLapseDayMs / 4;
 constexpr std::size_t kPersonsOfScan = 1'000;
@@ -155,14 +154,14 @@ bool has_open_money(const Services& services, const RecordId& bill) {
          (is_open_amount_known(services, *reported) && account->due_now() != 0);
 }
 
-Result<ErasureProgress> waiting_progress(const Services& services, const TasksOfPerson& person,
-                                         const ErasureTask& task) {
+Result<ErasureProgress> waiting_progress(const Services& services, const ErasureTask& task) {
   TRY(const auto receipt, services.store.get(kNoticeReceipts, task.notice));
   const TimeMs told = std::max(task.asked_at, receipt ? receipt->delivered_at : services.clock());
   const auto [time, reason] =
       std::max({std::pair(told + kObjectionMs, ErasureReason::objection),
-                std::pair(in_use_until(services, task.record), ErasureReason::in_use),
-                std::pair(person.paused_until, ErasureReason::restore)});
+                std::pair(in_use_until(services, task.record), ErasureReason::in_use)});
+  TRY(const bool is_held, services.tasks.holds(Held::erasure));
+  if (is_held) return ErasureProgress{ErasureStep::waits, ErasureReason::restore, time};
   const bool awaits_notice = !receipt && reason == ErasureReason::objection;
   if (!awaits_notice && has_open_money(services, task.record))
     return ErasureProgress{ErasureStep::waits, ErasureReason::counter, time};
@@ -226,7 +225,7 @@ Result<ErasureProgress> erasure_progress(const Services& services, const TasksOf
   if (!officer || !officer->is_valid_at(services.clock()) || !officer->has(Role::data_officer)) {
     return ErasureProgress{ErasureStep::stopped, ErasureReason::officer};
   }
-  return waiting_progress(services, person, *task);
+  return waiting_progress(services, *task);
 }
 
 struct ErasureTasks::Schedule {
@@ -255,17 +254,28 @@ Salt ErasureTasks::key_of(const std::string& number) const {
   return services_.keys.keyed_hash("erasure-person", as_bytes(number));
 }
 
-/// The pause begins when the node first sees the row after a loss, because `restore --missing` can
-/// bring it back long afterwards.
 Result<TasksOfPerson> ErasureTasks::read(const std::string& number) const {
-  TRY(const TimeMs loss, last_loss(services_.store));
   TRY(std::optional<TasksOfPerson> out, services_.store.get(kErasureTasks, key_of(number)));
-  if (!out) return TasksOfPerson{.number = number, .last_loss = loss};
-  if (std::exchange(out->last_loss, loss) != loss) {
-    const TimeMs block_time = services_.chain.header(services_.chain.height())->timestamp;
-    out->paused_until = std::max(services_.clock(), block_time) + kPauseAfterLossMs;
-  }
-  return *std::move(out);
+  return std::move(out).value_or(TasksOfPerson{.number = number});
+}
+
+RecoveryPart ErasureTasks::recovery_part() const {
+  const auto facts = [this](const Restore&) -> Result<std::vector<TaskFact>> {
+    TRY(const auto persons,
+        services_.store.scan(kErasureTasks, std::nullopt, LocalStore::kAllRows));
+    std::size_t records = 0;
+    for (const auto& person : persons) {
+      const std::vector<ErasureTask>& tasks = person.value.tasks;
+      const auto waiting = std::ranges::count_if(tasks, [&](const ErasureTask& one) {
+        return !one.is_cancelled && !contracts::is_erased(services_.state(), one.record);
+      });
+      records += static_cast<std::size_t>(waiting);
+    }
+    std::vector<TaskFact> out;
+    if (records > 0) out.push_back({.name = "erasure_requests", .text = std::to_string(records)});
+    return out;
+  };
+  return {.facts = facts, .wake = [this] { controller_.rescan(); }};
 }
 
 void ErasureTasks::write(const Locked&, const TasksOfPerson& person) const {
@@ -301,6 +311,8 @@ Result<ErasureTasks::Schedule> ErasureTasks::schedule(const Locked&, const std::
           notice_text(NoticeKind::erasure, name, {"", name + "的服务窗口", ""});
       TRY(notices_.post({{}, task.notice, NoticeKind::erasure, number, text}));
       if (!out.owed) out.owed = Next::retry("a notice is not delivered yet: `baolian notice list`");
+    } else if (progress.reason == ErasureReason::restore) {
+      if (!out.owed) out.owed = Next::retry(kRecoveringText);
     } else {
       const std::uint64_t delay = delay_of_visit(visit_key(services_, task.record));
       out.times.emplace(std::max(*progress.not_before + delay, task.postponed_to), i);
@@ -317,9 +329,6 @@ Result<Next> ErasureTasks::reconcile(const Salt& key) {
   {
     const Locked locked = lock(stored->number);
     TRY(const Schedule plan, schedule(locked, stored->number));
-    if (plan.person.last_loss != stored->last_loss) {
-      services_.store.put(kErasureTasks, key, plan.person);
-    }
     if (const TimeMs now = services_.clock(); !plan.is_due(now)) {
       if (plan.owed) return *plan.owed;
       if (plan.times.empty()) return Next::done();

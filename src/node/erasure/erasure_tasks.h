@@ -11,6 +11,7 @@
 #include "node/runtime/base/services.h"
 #include "node/runtime/scheduling/controller.h"
 #include "node/runtime/scheduling/key_locks.h"
+#include "node/runtime/tasks/recovery_part.h"
 
 namespace baolian::node {
 
@@ -49,16 +50,16 @@ struct TasksOfPerson {
   static constexpr std::uint32_t kTasksMax = 1U << 16U;
   Version<1> version{};
   std::string number{};
-  TimeMs last_loss{};
-  TimeMs paused_until{};
+  TimeMs old_loss{};
+  TimeMs old_pause_end{};
   std::vector<ErasureTask> tasks{};
 
   /// Null if the record has none.
   const ErasureTask* find(const RecordId& record) const;
   FIELDS(TasksOfPerson){
       FIELD(number, at_most(128), "normalized"),
-      FIELD(last_loss, "the newest loss of local rows for which it was paused"),
-      FIELD(paused_until, "ms"),
+      FIELD(old_loss, "only release 0.4 set it: the newest loss of rows for which it paused"),
+      FIELD(old_pause_end, "only release 0.4 set it, ms"),
       FIELD(tasks, at_most(kTasksMax), "one for each record"),
   };
 };
@@ -86,6 +87,7 @@ class ErasureTasks {
   Result<TasksOfPerson> read(const std::string& number) const;
   /// Durable when it returns.
   void write(const Locked& locked, const TasksOfPerson& person) const;
+  RecoveryPart recovery_part() const;
 
  private:
   struct Schedule;

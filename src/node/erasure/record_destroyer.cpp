@@ -26,10 +26,12 @@
 #include "node/records/access/record_index.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/store/deletion_time.h"
+#include "node/runtime/store/restores.h"
 #include "node/runtime/store/store_history.h"
 #include "node/runtime/submit/idempotent_submission.h"
 #include "node/runtime/submit/submitter.h"
 #include "node/runtime/tables/destruction_tables.h"
+#include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
 namespace {
@@ -165,6 +167,8 @@ Result<Next> RecordDestroyer::clear_reports() const {
   constexpr std::uint64_t kUntilReadyMs = 5'000;
   if (!parts_.monitor.has_caught_up() || !is_clock_confirmed(parts_.monitor.facts()))
     return Next::within(kUntilReadyMs);
+  TRY(const bool is_held, services_.tasks.holds(Held::destruction));
+  if (is_held) return Next::within(kUntilReadyMs);
   TRY(destroy_expired_reports(services_, parts_.stays));
   return Next::within(kClearEveryMs);
 }
@@ -326,6 +330,8 @@ Result<std::optional<Next>> RecordDestroyer::postpone(const Copy& copy) const {
       return std::optional(std::move(next));
     }
   }
+  TRY(const bool is_held, services_.tasks.holds(Held::destruction, as_subject(copy.id)));
+  if (is_held) return wait(kRecoveringText);
   // With several vaults, the answer may come from a node with other options and other rows.
   const bool is_own_answer = copy.is_stated_destroyed() && has_one_vault(services_);
   if (copy.has_files && !is_own_answer) TRY(check_doubts(copy, today));

@@ -34,6 +34,7 @@ class RecordDestroyer {
   RecordDestroyer(const Services& services, const Parts& parts);
 
   void on_event(const ledger::Event& event) const;
+  void wake() const { records_.rescan(); }
   /// A data officer has decided the doubt that kHeldDestructions has. Durable when it returns.
   void confirm(const RecordId& id, const std::string& doubt) const;
 

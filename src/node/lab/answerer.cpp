@@ -32,8 +32,8 @@ Result<void> check_budget(const Spending& spending, const Question& question) {
               : ""));
 }
 
-bool are_accepted(const Doubts& doubts, const std::string& anyway) {
-  const std::vector<std::string> keys = pricing::parts_of(anyway, ", ");
+bool are_accepted(const Doubts& doubts, const LabApproval& approval) {
+  const std::vector<std::string> keys = pricing::parts_of(approval.accepted, ", ");
   return std::ranges::all_of(
       doubts, [&](const Label& one) { return std::ranges::count(keys, one.key) > 0; });
 }
@@ -69,7 +69,7 @@ std::optional<contracts::CatalogState> Answerer::answer_on_chain(const CatalogId
   return found && found->publisher == services_.self ? found : std::nullopt;
 }
 
-/// Nobody can know such a key without having been shown its doubt.
+/// An approval stores these keys, so that it covers only the doubts that the officer saw.
 Doubts Answerer::with_keys(const CatalogId& id, Doubts doubts) const {
   for (Label& one : doubts) {
     const std::string text = id.hex() + one.key + one.en;
@@ -84,17 +84,13 @@ Doubts Answerer::privacy_doubts(const CatalogId& id, const Question& question) c
   return with_keys(id, small_cell_doubts(question, spending.on_small_cells(question.year)));
 }
 
-Result<void> Answerer::check_can_count(const CatalogId& id, const Question& question,
-                                       const std::string& anyway) const {
+Result<void> Answerer::check_can_count(const CatalogId& id, const Question& question) const {
   if (services_.config.lab_folder.empty())
     return fail(Errc::rejected, "this node has no bills to count; set its option lab_folder");
-  TRY(check_budget(published_.spending(services_.self, answer_id(services_, id)), question));
-  const Doubts doubts = privacy_doubts(id, question);
-  if (are_accepted(doubts, anyway)) return ok();
-  return fail(Errc::rejected, doubts_text(doubts));
+  return check_budget(published_.spending(services_.self, answer_id(services_, id)), question);
 }
 
-Result<void> Answerer::approve(const CatalogId& id, const LabApproval& approval) {
+Result<void> Answerer::approve(const CatalogId& id, const LabApproval& approval, Changes changes) {
   const MutexLock lock(mutex_);
   TRY(std::optional<LabApproval> before, services_.store.get(kLabApprovals, id));
   if (before) {
@@ -103,7 +99,8 @@ Result<void> Answerer::approve(const CatalogId& id, const LabApproval& approval)
     return fail(Errc::rejected, "the node is carrying out another decision about this question");
   }
   if (answer_on_chain(id)) return fail(Errc::rejected, kAnsweredBefore);
-  services_.store.put(kLabApprovals, id, approval);
+  changes.put(kLabApprovals, id, approval);
+  services_.store.commit(std::move(changes));
   progress_.erase(id);
   wake();
   return ok();
@@ -159,7 +156,9 @@ Result<std::string> Answerer::draw(const CatalogId& id, const LabApproval& appro
                 services_.config.lab_budget_hundredths,
                 crypto::random_id<Hash>()};
   if (!approval.refused.empty()) return file_of(answer).text;
-  TRY(check_can_count(id, *question, approval.anyway));
+  TRY(check_can_count(id, *question));
+  if (!are_accepted(privacy_doubts(id, *question), approval))
+    return fail(Errc::rejected, "other answers came first, and raise a new doubt");
   const auto report = [&](unsigned percent) -> Result<void> {
     if (services_.reconciler.stopping()) return fail(Errc::closed, "the node stops");
     const MutexLock lock(mutex_);
@@ -175,7 +174,7 @@ Result<std::string> Answerer::draw(const CatalogId& id, const LabApproval& appro
                 "the year's file must not use equal_persons: the noise hides only a person who "
                 "counts once");
   TRY(compare_control_totals(approval.totals, *question, exact->file, exact->doubts));
-  if (Doubts doubts = with_keys(id, exact->doubts); !are_accepted(doubts, approval.anyway)) {
+  if (Doubts doubts = with_keys(id, exact->doubts); !are_accepted(doubts, approval)) {
     const MutexLock lock(mutex_);
     progress_[id].doubts = std::move(doubts);
     return fail(Errc::rejected, "the year's file may give a wrong table");

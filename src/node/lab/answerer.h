@@ -12,18 +12,19 @@
 namespace baolian::node {
 
 struct LabApproval {
-  static constexpr std::uint32_t kAnywayBytesMax = 256;
+  static constexpr std::uint32_t kAcceptedBytesMax = 256;
   Version<1> version{};
   std::string question{};
   std::string refused{};
-  std::string anyway{};
+  std::string accepted{};
   lab::ControlTotals totals{};
   std::string answer{};
 
   FIELDS(LabApproval){
       FIELD(question, at_most(lab::kLabFileBytesMax), "the text of its file"),
       FIELD(refused, at_most(lab::kPublicReasonBytesMax), "the reason, if the officer refuses"),
-      FIELD(anyway, at_most(kAnywayBytesMax), "the keys of the doubts that the officer accepts"),
+      FIELD(accepted, at_most(kAcceptedBytesMax),
+            "the keys of the doubts that the officer accepts"),
       FIELD(totals, "from the bureau's accounts"),
       FIELD(answer, at_most(lab::kLabFileBytesMax),
             "the text of its file, once the noise is drawn"),
@@ -55,12 +56,12 @@ class Answerer {
         has_caught_up_(std::move(has_caught_up)) {}
 
   /// Returns: Errc::rejected if this node cannot answer with counts.
-  Result<void> check_can_count(const CatalogId& id, const Question& question,
-                               const std::string& anyway) const;
+  Result<void> check_can_count(const CatalogId& id, const Question& question) const;
   /// Those that follow from earlier answers.
   Doubts privacy_doubts(const CatalogId& id, const Question& question) const;
-  /// Durable. Returns: Errc::rejected if the question is answered, or another decision is in work.
-  Result<void> approve(const CatalogId& id, const LabApproval& approval);
+  /// Durable, together with `changes`. Returns: Errc::rejected if the question is answered, or
+  /// another decision is in work.
+  Result<void> approve(const CatalogId& id, const LabApproval& approval, Changes changes);
   AnswerProgress progress(const CatalogId& id) const;
   void wake() const { task_.wake(); }
 

@@ -185,14 +185,4 @@ Doubts small_cell_doubts(const Question& question, std::uint64_t spent_hundredth
                             question.year, text)}};
 }
 
-std::string doubts_text(const Doubts& doubts) {
-  std::string out;
-  std::vector<std::string> keys;
-  for (const Label& one : doubts) {
-    out += one.en + (doubts.size() == 1 && one.en.ends_with('.') ? " " : "\n");
-    keys.push_back(one.key);
-  }
-  return fmt::format("{}If you accept that, approve with --anyway {}", out, fmt::join(keys, ","));
-}
-
 }  // namespace baolian::node::lab

@@ -55,7 +55,4 @@ bool has_small_cells(const Question& question);
 /// `spent_hundredths`: by earlier answers with small cells about the question's year.
 Doubts small_cell_doubts(const Question& question, std::uint64_t spent_hundredths);
 
-/// The sentences, and the option that confirms them.
-std::string doubts_text(const Doubts& doubts);
-
 }  // namespace baolian::node::lab

@@ -4,6 +4,7 @@
 #include "contracts/adjudication/explain.h"
 #include "node/lab/answer_chart.h"
 #include "node/runtime/api/typed_route.h"
+#include "node/runtime/tasks/tasks_api.h"
 
 namespace baolian::node::v1 {
 
@@ -189,6 +190,7 @@ struct ShowLabQuestion {
   struct Out {
     LabQuestion question{};
     std::vector<lab::Label> doubts{};
+    std::optional<Hash> fingerprint{};
     std::optional<lab::AnswerTable> table{};
     std::optional<lab::AnswerBills> bills{};
     std::optional<std::string> csv{};
@@ -196,6 +198,7 @@ struct ShowLabQuestion {
     FIELDS(Out){
         INLINE_FIELDS(question),
         FIELD(doubts, kAnyLength, "what an approval must accept; only if the caller can approve"),
+        FIELD(fingerprint, "of the doubts, for `accept`; null without any"),
         FIELD(table, "if it is answered"),
         FIELD(bills, "of an answer by one amount, with or without age"),
         OMITTED_FIELD(csv, "the table as a file"),
@@ -214,14 +217,14 @@ struct ApproveLabQuestion {
   struct In {
     std::string question = {};
     std::optional<std::string> refuse = {};
-    std::string anyway = {};
+    std::optional<Hash> accept = {};
     std::string total = {};
     std::string paid_by_basic = {};
     std::string class_c = {};
     FIELDS(In){
         INPUT(question, "its id, or the first digits", .place = Place::path),
         INPUT(refuse, "the reason; all members can read it"),
-        INPUT(anyway, "the keys of the doubts that the officer accepts, with commas", .max = 256),
+        ACCEPT_INPUT,
         INPUT(total, "control total: the year's sum in the accounts, in yuan", .max = 64),
         INPUT(paid_by_basic, "control total: the year's sum in the accounts, in yuan", .max = 64),
         INPUT(class_c, "control total: the year's sum in the accounts, in yuan", .max = 64),

@@ -11,6 +11,7 @@
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/tables/lab_tables.h"
+#include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node::lab {
 namespace {
@@ -61,6 +62,22 @@ Question comparable(Question question) {
   return question;
 }
 
+constexpr const char* kDoubtsKind = "lab_doubts";
+
+std::string keys_of_doubts(const Doubts& doubts) {
+  std::string out;
+  for (const Label& one : doubts) out += (out.empty() ? "" : ",") + one.key;
+  return out;
+}
+
+/// The keys also change with facts of the file that no sentence names.
+StaffTask task_of_doubts(const CatalogId& id, const Doubts& doubts) {
+  StaffTask out{.kind = kDoubtsKind, .subject = as_subject(id)};
+  for (const Label& one : doubts) out.facts.push_back({.name = "doubt", .text = one.en});
+  out.facts.push_back({.name = "reference", .text = keys_of_doubts(doubts)});
+  return out;
+}
+
 struct LabRoutes {
   const Published& published;
   Answerer& answerer;
@@ -76,6 +93,35 @@ struct LabRoutes {
     if (found.empty())
       return fail(Errc::not_found, "this node has no such question; see 'baolian lab list'");
     return found.front();
+  }
+
+  /// Those about the file are from its last reading.
+  Doubts all_doubts(const PublishedQuestion& one) const {
+    Doubts out = answerer.privacy_doubts(one.file.id, *one.choices);
+    const AnswerProgress progress = answerer.progress(one.file.id);
+    out.insert(out.end(), progress.doubts.begin(), progress.doubts.end());
+    return out;
+  }
+
+  /// Notes in `approval` what the officer accepts, and returns the row of that answer. A doubt
+  /// about the file alone stops no request, because the officer may have corrected the file.
+  Result<Changes> accept_doubts(const ApiCall& call, const PublishedQuestion& one,
+                                const std::optional<Hash>& accept, LabApproval& approval) const {
+    const CatalogId& id = one.file.id;
+    TRY(const auto in_work, call.services.store.get(kLabApprovals, id));
+    TRY(const auto last, call.services.tasks.last_answer(kDoubtsKind, as_subject(id)));
+    if (in_work && last && accept == last->fingerprint) {
+      approval.accepted = in_work->accepted;
+      return Changes();
+    }
+    const Doubts doubts = all_doubts(one);
+    if (doubts.empty() || (!accept && answerer.privacy_doubts(id, *one.choices).empty())) {
+      return Changes();
+    }
+    approval.accepted = keys_of_doubts(doubts);
+    return call.services.tasks.confirm(
+        call, task_of_doubts(id, doubts), accept,
+        refuse(ApiCode::confirmation_needed, "the node has doubts about this answer"));
   }
 
   Result<v1::LabQuestion> described(const ApiCall& call, const PublishedQuestion& one) const {
@@ -183,10 +229,10 @@ struct LabRoutes {
     TRY(const PublishedQuestion one, find(in.question));
     v1::ShowLabQuestion::Out out;
     TRY(out.question, described(call, one));
-    if (out.question.may_approve) {
-      out.doubts = answerer.privacy_doubts(one.file.id, *one.choices);
-      const AnswerProgress progress = answerer.progress(one.file.id);
-      out.doubts.insert(out.doubts.end(), progress.doubts.begin(), progress.doubts.end());
+    if (out.question.may_approve) out.doubts = all_doubts(one);
+    if (!out.doubts.empty()) {
+      TRY(out.fingerprint,
+          call.services.tasks.fingerprint(task_of_doubts(one.file.id, out.doubts)));
     }
     if (out.question.state != LabState::answered) return out;
     TRY(const Counts counts, published.counts(*one.answered));
@@ -211,17 +257,19 @@ struct LabRoutes {
       return fail(Errc::rejected, "this question ended after 30 days; it must be asked again");
     const ControlTotals totals{in.total, in.paid_by_basic, in.class_c};
     TRY(check_control_totals(totals));
+    LabApproval approval{{}, file_of(*one.choices).text, in.refuse.value_or(""), "", totals};
+    Changes answer;
     if (in.refuse) {
       if (normalized(*in.refuse).empty()) return api::bad_body("'refuse' needs a reason");
       TRY(check_public_reason("refuse", *in.refuse));
     } else {
-      TRY(answerer.check_can_count(id, *one.choices, in.anyway));
+      TRY(answerer.check_can_count(id, *one.choices));
+      TRY(answer, accept_doubts(call, one, in.accept, approval));
     }
-    const char* const approval = in.anyway.empty() ? "lab approve" : "lab approve --anyway";
+    const char* const command = approval.accepted.empty() ? "lab approve" : "lab approve --accept";
     TRY(call.services.access.record_question(
-        call.member, in.refuse ? "lab approve --refuse" : approval, id.hex()));
-    TRY(answerer.approve(
-        id, {{}, file_of(*one.choices).text, in.refuse.value_or(""), in.anyway, totals}));
+        call.member, in.refuse ? "lab approve --refuse" : command, id.hex()));
+    TRY(answerer.approve(id, approval, std::move(answer)));
     return v1::ApproveLabQuestion::Out{id, *one.choices};
   }
 };

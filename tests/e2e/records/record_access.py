@@ -251,6 +251,7 @@ def person_routes(world):
         "GET /v1/proposals": Line("/v1/proposals"),
         "POST /v1/proposals/*": None,  # as POST /v1/claims/*/proposal; called by desk_requests.py
         "POST /v1/payments/send": Line("/v1/payments/send", {}),
+        "POST /v1/node/resume": Line("/v1/node/resume", {}),
         "POST /v1/payments/resume": Line("/v1/payments/resume", {}),
         "GET /v1/rejected-stays": Line("/v1/rejected-stays", profiles=(REGISTRAR,)),
         "POST /v1/rejected-stays/*/close": None,

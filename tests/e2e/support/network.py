@@ -111,6 +111,19 @@ class Network:
         for name in names:
             self.run(self.programs.node, "--config", self.data(name).with_name("node.toml"), "--accept-data-loss")
 
+    def resume(self, name, seconds=90):
+        """Accepts the task `recovering` as its staff would, once the node has caught up. Returns the task."""
+        profile = next(one for role in ("adjuster", "registrar", "officer", "security") if self.profile(one := f"{name}-{role}").exists())
+
+        def accepted():
+            shown = self.cli(profile, "node", "resume", fine=None)
+            check("was_paused" not in shown, f"{name} is not recovering")
+            if "fingerprint" in shown and self.cli(profile, "node", "resume", "--accept", shown["fingerprint"], fine=None).get("was_paused"):
+                return shown["task"]
+            return None
+
+        return wait_for(f"{name} can resume", seconds, accepted)
+
     def kill(self, *names):
         """kill -9, all signals before the first wait: at once as far as a program can."""
         for name in names:

@@ -293,22 +293,6 @@ void add_desk_commands(CLI::App& app, Context& context) {
     show(context, context.post("/v1/payments/send", json::object()),
          "payments sent: {sent:d}; 'payment list' shows the answers\n");
   });
-  auto* resume = app.get_subcommand("payment")->add_subcommand(
-      "resume", "Let the node decide and pay again after a restore or a repair");
-  resume->footer(
-      "The node has lost what staff entered since its backup. First name the payees again\n"
-      "('policy payee'), record the deaths ('policy end') and mark the policies that adjusters\n"
-      "decide ('policy manual-review').\n\nExample:\n  baolian payment resume");
-  const auto anyway = std::make_shared<bool>(false);
-  resume->add_flag(
-      "--anyway", *anyway,
-      "also if this node lacks blocks, or a hospital has not repeated its warnings of deaths");
-  resume->callback([&context, anyway] {
-    const json body = *anyway ? json{{"anyway", true}} : json::object();
-    show(context, context.post("/v1/payments/resume", body), [](const json& answer) {
-      fmt::print("{}\n", answer["was_paused"] ? "payouts go on" : "payouts were not paused");
-    });
-  });
 }
 
 }  // namespace baolian::cli

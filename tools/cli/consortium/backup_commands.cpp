@@ -166,18 +166,16 @@ void show_restored(Context& context, const RestoreArguments& arguments,
   if (!arguments.missing) print_next_steps(summary, arguments);
   if (arguments.missing) fmt::print("- Give the files to the node's user (chown -R).\n");
   fmt::print(
-      "- Only at a hospital: before you report new stays, send the newest bill of each stay\n"
-      "  since that backup again, as a new export; also of older stays that were corrected or\n"
-      "  reversed since. If the node stops a bill, check it, and then send it with --anyway.\n"
-      "- Only at an insurer: payouts are paused. Enter payees, deaths and marks for manual review\n"
-      "  since that backup again; then an adjuster runs 'baolian payment resume'.\n"
+      "- If the node has lost what staff entered, it is recovering: payments, erasures and "
+      "earlier\n"
+      "  stays wait. 'baolian node resume' lists what to enter again, and lets the node go on.\n"
       "- Marks, results of flags and risk rules since that backup are lost. Publish newer rules\n"
       "  again. A lost stop appears again when an adjuster opens its claim.\n"
       "- If the other nodes got new keys since that backup, set network_card: "
       "docs/operate/backup.md,\n"
       "  A lost disk.\n"
-      "- Requests for erasure and their cancellations since that backup are lost. The node sends\n"
-      "  no restored request for three days: a data officer repeats them from the forms.\n"
+      "- Requests for erasure and their cancellations since that backup are lost. A data officer\n"
+      "  repeats them from the forms before 'baolian node resume'.\n"
       "- Tasks to send stays to other regions since that backup are lost. Stays that were sent go\n"
       "  on; for the others a data officer runs 'baolian stay send'. Note transfers again with\n"
       "  'baolian region account --paid'.\n"

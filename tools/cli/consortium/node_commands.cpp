@@ -124,6 +124,7 @@ void print_status(const nlohmann::json& status) {
   if (number_at(status, "blocks_behind") > 0) {
     print_filled(status, "behind      {blocks_behind:d} blocks\n");
   }
+  if (status.value("recovering", false)) fmt::print("state       recovering\n");
   print_filled(status, "consensus   {trust}\n");
   fmt::print("{}\n", agreement_line(status));
   print_filled(status,

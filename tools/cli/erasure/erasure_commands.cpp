@@ -34,7 +34,9 @@ std::string erasure_note(const std::string& name) {
        "objection: the person can still object; 'record erase --cancel' records that."},
       {"in_use",
        "in_use: the bill can still be corrected. Consents and emergencies open it until that day."},
-      {"restore", "restore: repeat the cancellations since the backup before that time."},
+      {"restore",
+       "restore: the node is recovering. Repeat the cancellations since its backup;\n"
+       "  then 'baolian node resume' lets the other requests go on."},
       {"doubtful",
        "doubtful: NOT ERASED. The stay was reversed or corrected, so it may be another person's.\n"
        "  Its custodian checks that, and names the record with --record. Cancel a wrong task."},

@@ -9,6 +9,7 @@
 #include "cli/runtime/institutions.h"
 #include "cli/runtime/progress_line.h"
 #include "cli/runtime/table_options.h"
+#include "cli/runtime/task_commands.h"
 #include "core/normalized_text.h"
 #include "formats/input/table.h"
 #include "node/lab/control_totals.h"
@@ -32,7 +33,7 @@ struct LabOptions {
   bool again = false;
   std::optional<std::uint64_t> listed_year;
   std::optional<std::string> refuse;
-  std::string anyway;
+  std::optional<Hash> accept;
   lab::ControlTotals totals;
   std::string bills;
   input::TableChoices table;
@@ -248,7 +249,10 @@ Result<void> run_lab_show(Context& context, const LabOptions& options) {
       fmt::print("Counties: {}\n", fmt::join(one.choices.counties, ", "));
     if (one.refused) print_filled(shown, "Refused: {refused}\n");
     print_lab_error(one, "Correct that, and approve again.");
-    if (!out.doubts.empty()) print_printable(lab::doubts_text(out.doubts) + "\n");
+    for (const lab::Label& doubt : out.doubts) print_printable(doubt.en + "\n");
+    if (out.fingerprint) {
+      fmt::print("If you accept that, approve with --accept {}\n", out.fingerprint->hex());
+    }
     if (out.table) print_lab_table(options, *out.table);
     print_lab_files(shown);
   });
@@ -269,7 +273,7 @@ Result<void> run_lab_bills(Context& context, const LabOptions& options) {
 Result<void> run_lab_approve(Context& context, const LabOptions& options) {
   if (options.refuse) TRY(lab::check_public_reason("refuse", *options.refuse));
   show(context,
-       context.call<v1::ApproveLabQuestion>({options.question, options.refuse, options.anyway,
+       context.call<v1::ApproveLabQuestion>({options.question, options.refuse, options.accept,
                                              options.totals.total, options.totals.paid_by_basic,
                                              options.totals.class_c}),
        [&](const json& shown) {
@@ -369,8 +373,7 @@ void add_lab_commands(CLI::App& app, Context& context) {
       "--refuse", [options](const std::string& reason) { options->refuse = reason; },
       "refuse it with this public reason");
   add_control_totals(*approve, options->totals);
-  approve->add_option("--anyway", options->anyway,
-                      "accepts doubts: their keys, as 'lab show' prints them");
+  add_accept_option(*approve, options->accept);
   bills->add_option("--output", options->output, "the file to write (CSV)")->required();
 }
 

@@ -13,6 +13,7 @@
 #include "node/runtime/base/version.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/scheduling/reconciler.h"
+#include "node/runtime/store/restores.h"
 #include "replica/replica.h"
 
 namespace baolian::node {
@@ -194,6 +195,8 @@ Result<std::string> show_status(const ApiCall& call) {
   const bool has_bills = own && (own->is(ledger::InstitutionKind::hospital) ||
                                  own->is(ledger::InstitutionKind::pharmacy));
   out["lacks_provider_codes"] = has_bills && call.services.config.provider_codes.empty();
+  const auto restore = open_restore(call.services.store);
+  out["recovering"] = !restore || restore->has_value();
   // An error can quote another node or an outside program.
   return out.dump(-1, ' ', false, json::error_handler_t::replace);
 }
@@ -288,7 +291,7 @@ std::vector<ApiRoute> status_routes() {
            "clock_error_ms:int|null validators_reachable:int validators_voting:int reserve:int "
            "has_leader:bool no_vote_because blocks_behind:int disk:{state:'enough'|'low'|'full' "
            "path free_bytes:int size_bytes:int free_files:int size_files:int} "
-           "lacks_provider_codes:bool "
+           "lacks_provider_codes:bool recovering:bool "
            "certificate_expires_ms:int|null evaluators:int evaluators_answering:int "
            "evaluators_missing controllers:[{name waiting:int since_ms:int|null waits_for "
            "errors:int last_error last_error_ms:int|null}]",

@@ -9,6 +9,7 @@
 #include "node/consortium/maintenance/stopped_node.h"
 #include "node/interfaces/systems/tokens.h"
 #include "node/runtime/base/node_keys.h"
+#include "node/runtime/store/restores.h"
 #include "node/runtime/store/store_history.h"
 
 namespace baolian::node {
@@ -60,7 +61,7 @@ Result<std::optional<std::string>> repair_local_store(const Config& config,
   marks.erase(kStoreMade, made);
   marks.put(kStoreMade, now, Mark());
   marks.put(kLosses, now, Mark());
-  marks.put(kPayoutPauses, now, Mark());
+  note_restore(marks, {.restored_at = now});
   marks.put(kStoreGaps, {TimeMs{}, now}, Mark());  // the log does not say when it was damaged
   store->commit(std::move(marks));
   return std::optional(copy);

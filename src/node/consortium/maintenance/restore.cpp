@@ -25,7 +25,6 @@
 #include "node/runtime/store/table_list.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/destruction_tables.h"
-#include "node/runtime/tables/draft_tables.h"
 #include "vault/record_store.h"
 
 namespace baolian::node {
@@ -100,12 +99,11 @@ Result<void> change_store(const std::string& data, const std::vector<RowStore::C
   return ok();
 }
 
-/// No restore brings one-time codes, tokens or drafts back: nothing shows which have ended since.
+/// No restore brings one-time codes or tokens back: nothing shows which have ended since.
 Result<void> erase_credentials(const std::string& data) {
   std::vector<RowStore::Change> changes;
   TRY(auto store, RowStore::open(data + kLocal, RowStore::Access::read));
-  for (const std::uint8_t table :
-       {kCodes.number, kTokens.number, kDrafts.number, kDraftFiles.number}) {
+  for (const std::uint8_t table : {kCodes.number, kTokens.number}) {
     TRY(const auto rows, store->scan({Bytes{table}, {}, {}}, LocalStore::kAllRows));
     for (const ledger::KeyValue& row : rows) changes.push_back({row.key, std::nullopt});
   }
@@ -523,6 +521,10 @@ Result<RestoreSummary> restore_missing(const std::string& backup, const Config& 
   if (!had_store) {
     TRY(make_folders(data));
     TRY(files::replace_file(data + kOldTokensMark, {}));
+  }
+  const auto has_rows = [](const std::string& one) { return one == "local" || is_in_store(one); };
+  if (had_store && (recovery.lacks_until || std::ranges::any_of(named, has_rows))) {
+    TRY(note_restored_rows(data, TimeMs{run.info().started_ms}));
   }
   if (adds_rows) {
     compare_logs(backup, listed, run.summary());

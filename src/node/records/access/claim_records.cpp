@@ -6,7 +6,7 @@
 #include "contracts/operations.h"
 #include "crypto/hash.h"
 #include "node/records/access/record_access.h"
-#include "node/runtime/store/store_history.h"
+#include "node/runtime/store/restores.h"
 #include "node/runtime/submit/idempotent_submission.h"
 
 namespace baolian::node {
@@ -43,7 +43,8 @@ IdempotentSubmission step_of(const Services& services, const ClaimId& claim,
 /// Whether the first decision waits for nothing but the bill: no paper, other payer or adjuster.
 bool waits_only_for_bill(const Services& services, const contracts::ClaimState& claim) {
   if (claim.phase != contracts::ClaimPhase::filed || claim.next_decision != 1) return false;
-  if (!claim.supplements.empty() || are_payouts_paused(services.store)) return false;
+  if (!claim.supplements.empty()) return false;
+  if (const auto restore = open_restore(services.store); !restore || *restore) return false;
   const ledger::StateReader& state = services.state();
   const auto consent = contracts::find_consent(state, claim.consent);
   const auto product = contracts::find_product(state, claim.product, claim.product_version);

@@ -16,6 +16,7 @@
 #include "node/runtime/store/consent_forms.h"
 #include "node/runtime/store/letter.h"
 #include "node/runtime/store/payment_order.h"
+#include "node/runtime/store/restores.h"
 #include "node/runtime/store/store_history.h"
 #include "node/runtime/store/stored_bills.h"
 #include "node/runtime/store/tables.h"
@@ -377,10 +378,14 @@ Result<std::unique_ptr<LocalStore>> open_local_store(const std::string& data_dir
   const bool is_lost = is_store_lost(data_directory);
   const bool is_new = !ledger::RowStore::exists(data_directory + "/local");
   TRY(std::unique_ptr<LocalStore> store, LocalStore::open(data_directory + "/local", key));
-  if (is_new) store->put(kStoreMade, now, Mark());
+  Changes marks;
+  if (is_new) marks.put(kStoreMade, now, Mark());
+  if (is_lost) {
+    marks.put(kLosses, now, Mark());
+    note_restore(marks, {.restored_at = now});
+  }
+  if (marks.size() > 0) store->commit(std::move(marks));
   TRY(take_note_of_restore(data_directory, *store, now));
-  if (is_lost) store->put(kLosses, now, Mark());
-  if (is_lost) store->put(kPayoutPauses, now, Mark());
   TRY(import_old_files(data_directory, *store, key));
   return store;
 }

@@ -5,11 +5,13 @@
 #include <filesystem>
 
 #include "core/file.h"
+#include "node/runtime/store/restores.h"
 
 namespace baolian::node {
 namespace {
 
 constexpr const char* kRestoreNote = "/local.restored";
+constexpr const char* kRowsNote = "/local.rows-restored";
 constexpr const char* kUnconfirmedMark = "/local.unconfirmed";
 
 template <typename Key>
@@ -23,23 +25,18 @@ Result<std::vector<Key>> plain_keys(const ledger::RowStore& store, const Table<K
   return out;
 }
 
+/// nullopt: there is no such note.
+Result<std::optional<TimeMs>> time_in_note(const std::string& path) {
+  const auto note = files::read_file(path);
+  if (!note && note.error().code == Errc::not_found) return std::optional<TimeMs>();
+  if (!note) return note.error();
+  const std::string text(as_text(*note));
+  TimeMs out;
+  std::from_chars(text.data(), text.data() + text.size(), out.value);
+  return std::optional(out);
+}
+
 }  // namespace
-
-Result<std::vector<TimeMs>> open_pauses(const LocalStore& store) {
-  TRY(std::vector<TimeMs> out, store.keys(kPayoutPauses, std::nullopt, LocalStore::kAllRows));
-  std::erase_if(out, [&](TimeMs at) { return store.has(kEndedPauses, at); });
-  return out;
-}
-
-Result<TimeMs> last_loss(const LocalStore& store) {
-  TRY(const auto pauses, store.keys(kPayoutPauses, std::nullopt, LocalStore::kAllRows));
-  return pauses.empty() ? TimeMs{} : pauses.back();
-}
-
-bool are_payouts_paused(const LocalStore& store) {
-  const auto pauses = open_pauses(store);
-  return !pauses || !pauses->empty();
-}
 
 Result<TimeMs> store_made_at(const ledger::RowStore& store) {
   TRY(const std::vector<TimeMs> times, plain_keys(store, kStoreMade));
@@ -84,17 +81,27 @@ Result<void> note_restored_store(const std::string& data_directory, TimeMs copie
   return files::replace_file(data_directory + kRestoreNote, as_bytes(std::to_string(copied.value)));
 }
 
+Result<void> note_restored_rows(const std::string& data_directory, TimeMs copied) {
+  TRY(const auto earlier, time_in_note(data_directory + kRowsNote));
+  const TimeMs newest = std::max(copied, earlier.value_or(TimeMs{}));
+  return files::replace_file(data_directory + kRowsNote, as_bytes(std::to_string(newest.value)));
+}
+
 Result<void> take_note_of_restore(const std::string& data_directory, const LocalStore& store,
                                   TimeMs now) {
-  const auto note = files::read_file(data_directory + kRestoreNote);
-  if (!note && note.error().code == Errc::not_found) return ok();
-  if (!note) return note.error();
-  const std::string text(as_text(*note));
-  TimeMs copied;
-  std::from_chars(text.data(), text.data() + text.size(), copied.value);
-  store.put(kStoreGaps, {copied, now}, Mark());
-  store.put(kPayoutPauses, now, Mark());
-  return files::remove_file(data_directory + kRestoreNote);
+  TRY(const auto copied, time_in_note(data_directory + kRestoreNote));
+  if (copied) {
+    Changes changes;
+    changes.put(kStoreGaps, {*copied, now}, Mark());
+    note_restore(changes, {*copied, now});
+    store.commit(std::move(changes));
+    TRY(files::remove_file(data_directory + kRestoreNote));
+  }
+  TRY(const auto added, time_in_note(data_directory + kRowsNote));
+  if (!added) return ok();
+  TRY(Changes changes, note_added_rows(store, {*added, now}));
+  store.commit(std::move(changes));
+  return files::remove_file(data_directory + kRowsNote);
 }
 
 }  // namespace baolian::node

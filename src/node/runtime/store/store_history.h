@@ -16,22 +16,6 @@ inline constexpr Table<StoreGap, Mark> kStoreGaps{223, "store_gaps", TableClass:
 /// At most one row; a store that an earlier program made has none. A restore that
 /// brings the rows of an earlier store back replaces it.
 inline constexpr Table<TimeMs, Mark> kStoreMade{224, "store_made", TableClass::transient};
-/// When rows were lost that staff may have entered to steer money: payees, deaths, marks for manual
-/// review, receipts. An insurer pays nothing until staff have resumed after each of these times.
-/// A restore must not end a pause.
-inline constexpr Table<TimeMs, Mark> kPayoutPauses{193, "payout_pauses", TableClass::transient};
-inline constexpr Table<TimeMs, Mark> kEndedPauses{194, "ended_pauses", TableClass::transient};
-
-/// Those of kPayoutPauses that have not ended. Returns: as LocalStore::keys().
-Result<std::vector<TimeMs>> open_pauses(const LocalStore& store);
-/// Zero if the node has never lost such rows. Returns: as LocalStore::keys().
-Result<TimeMs> last_loss(const LocalStore& store);
-/// True also if the tables cannot be read.
-bool are_payouts_paused(const LocalStore& store);
-inline constexpr const char* kPayoutsPaused =
-    "payouts are paused, because this node has lost what staff entered since its backup. Enter "
-    "payees, deaths and marks for manual review again; then an adjuster runs `baolian payment "
-    "resume`";
 
 /// Zero if it is not known. Returns: as RowStore::scan().
 Result<TimeMs> store_made_at(const ledger::RowStore& store);
@@ -52,7 +36,9 @@ Result<void> accept_lost_directory(const std::string& data_directory, TimeMs cop
 
 /// For a restore: the store is the copy of this time.
 Result<void> note_restored_store(const std::string& data_directory, TimeMs copied);
-/// For the node's start: turns that note into a gap.
+/// For a restore that adds the open work of this time to a store, which may have ended it since.
+Result<void> note_restored_rows(const std::string& data_directory, TimeMs copied);
+/// For the node's start: turns these notes into rows (restores.h), and the first also into a gap.
 Result<void> take_note_of_restore(const std::string& data_directory, const LocalStore& store,
                                   TimeMs now);
 

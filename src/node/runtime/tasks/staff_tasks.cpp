@@ -47,6 +47,13 @@ Result<std::optional<StaffTask>> StaffTasks::open_task(const TaskKind& kind,
   return task;
 }
 
+Result<std::optional<StaffTask>> StaffTasks::detailed_task(const TaskKind& kind,
+                                                           const Hash& subject) const {
+  TRY(std::optional<StaffTask> task, open_task(kind, subject));
+  if (task && kind.details) TRY(kind.details(*task));
+  return task;
+}
+
 Result<std::vector<StaffTask>> StaffTasks::holding(Held action, const Hash& subject) const {
   std::vector<StaffTask> out;
   for (const TaskKind& kind : kinds_) {
@@ -129,7 +136,7 @@ Result<TaskAnswer> StaffTasks::store_answer(const ApiCall& call, const TaskKind&
     if (asked.choice.empty() || asked.choice == first->choice) return *first;
     return fail(Errc::request_conflict, "the task has the answer '" + first->choice + "' already");
   }
-  TRY(const std::optional<StaffTask> task, open_task(kind, subject));
+  TRY(const std::optional<StaffTask> task, detailed_task(kind, subject));
   if (!task) return fail(Errc::request_conflict, "the task has ended, so nothing was done");
   if (task->choices.empty()) {
     return fail(Errc::bad_argument,

@@ -35,6 +35,9 @@ struct TaskKind {
       subjects = {};
   /// Reads the state, and never waits.
   std::function<Result<std::optional<StaffTask>>(const Hash& subject)> find;
+  /// Adds facts that are costly to read. It runs only to show or answer the task, and may wait.
+  /// Requires: not `ends_with_answer`.
+  std::function<Result<void>(StaffTask&)> details = {};
   /// Only for a task that holds something else than its subject, as a claim's holds its orders: the
   /// subjects to ask about.
   std::function<Result<std::vector<Hash>>(Held, const Hash& held)> holders = {};
@@ -64,6 +67,8 @@ class StaffTasks {
   const TaskKind* kind_named(std::string_view name) const;
 
   Result<std::optional<StaffTask>> open_task(const TaskKind& kind, const Hash& subject) const;
+  /// The same with TaskKind::details.
+  Result<std::optional<StaffTask>> detailed_task(const TaskKind& kind, const Hash& subject) const;
   /// The open tasks that hold an action.
   Result<std::vector<StaffTask>> holding(Held action, const Hash& subject = {}) const;
   Result<bool> holds(Held action, const Hash& subject = {}) const;

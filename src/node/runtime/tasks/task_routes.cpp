@@ -94,7 +94,7 @@ Result<v1::ListTasks::Out> list_tasks(const ApiCall& call, const v1::ListTasks::
 
 Result<v1::ShownTask> show_task(const ApiCall& call, const v1::ShowTask::In& in) {
   TRY(const TaskPlace place, place_of_task(call, in.task));
-  TRY(const auto task, call.services.tasks.open_task(*place.kind, place.subject));
+  TRY(const auto task, call.services.tasks.detailed_task(*place.kind, place.subject));
   if (!task) return fail(Errc::not_found, "this task is not open");
   if (place.kind->on_show) TRY(place.kind->on_show(call, *task));
   return shown_task(call.services.tasks, *task);

@@ -11,6 +11,7 @@
 #include "contracts/policies/operations.h"
 #include "crypto/sealed_box.h"
 #include "formats/fhir/money.h"
+#include "node/claims/common/claim_work.h"
 #include "node/claims/years/grant_checks.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/consent_forms.h"
@@ -202,12 +203,24 @@ void OpeningsRecovery::report_missing(std::size_t count) const {
                           : "Restore local/ from a newer backup"));
 }
 
+RecoveryPart OpeningsRecovery::recovery_part(const ClaimWork& work) const {
+  return {.facts = [this, &work](const Restore&) -> Result<std::vector<TaskFact>> {
+    std::vector<TaskFact> out;
+    if (work.count(claims::StepKind::fetch_openings) == 0) return out;
+    const auto regulator = escrow_institution_of(services_.members());
+    out.push_back({.name = "owes_amounts",
+                   .text = regulator ? institution_name(services_.state(), *regulator) : ""});
+    return out;
+  }};
+}
+
 Result<void> OpeningsRecovery::fetch(const ClaimId& id, std::uint16_t number) {
   const auto claim = contracts::find_claim(services_.state(), id);
   if (!claim) return fail(Errc::not_found, "the claim is not on this chain");
   if (claim->insurer() != services_.self) {
     TRY(fetch_as_reporter(services_, id, number));
-    return on_own_stay_(claim->encounter);
+    on_own_stay_(claim->encounter);
+    return ok();
   }
   TRY(const contracts::ClaimsDecide content, posted_decision(services_, id, number));
   if (!find_posted(services_.store, services_.state(), id, number)) {

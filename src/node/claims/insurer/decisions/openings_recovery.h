@@ -15,8 +15,11 @@
 #include "node/claims/years/recompute.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/tasks/recovery_part.h"
 
 namespace baolian::node {
+
+class ClaimWork;
 
 /// Threads: any.
 class OpeningsRecovery {
@@ -24,7 +27,7 @@ class OpeningsRecovery {
   /// Gets a warning for the operator, or nothing once all openings are here.
   using Report = std::function<void(std::optional<std::string>)>;
   /// Tells the hospital's counter that the amounts of a decision on this stay have arrived.
-  using OnOwnStay = std::function<Result<void>(const EncounterId&)>;
+  using OnOwnStay = std::function<void(const EncounterId&)>;
 
   /// The references outlive this object. A regulator's node answers with `fetch_escrow`.
   OpeningsRecovery(const Services& services, const PublicContents& contents,
@@ -36,6 +39,8 @@ class OpeningsRecovery {
   Result<void> fetch(const ClaimId& id, std::uint16_t number);
   /// Tells the operator for how many decisions that is still to be done.
   void report_missing(std::size_t count) const;
+  /// Names the node that still owes amounts.
+  RecoveryPart recovery_part(const ClaimWork& work) const;
 
  private:
   Result<void> fetch_openings(const ClaimId& id, const contracts::ClaimState& claim,
