@@ -108,8 +108,9 @@ bool may_have_changed(const Error& error) {
 }
 
 /// Runs a new request, or an open one again.
-Result<std::string> run_kept_request(const ApiRoute& route, ApiCall call, const Salt& key,
+Result<std::string> run_kept_request(const ApiRoute& route, const ApiCall& asked, const Salt& key,
                                      const std::optional<KeptRequest>& open) {
+  ApiCall call = asked;
   const Services& services = call.services;
   KeptRequest request =
       open.value_or(KeptRequest{{}, content_of_request(route, call), services.clock(), 0});
@@ -132,6 +133,7 @@ Result<std::string> run_kept_request(const ApiRoute& route, ApiCall call, const 
     return ok();
   };
   Result<std::string> out = route.handler(call);
+  asked.task = call.task;
   Changes changes;
   if (out) {
     changes.put(kKeptAnswers, key, *out);
