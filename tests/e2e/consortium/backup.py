@@ -100,6 +100,7 @@ def lose_vault(net, made):
     network.check(restored["files"] > records and not restored["damaged"], f"restored: {restored}")
     victim.whole()
     net.start(HOSPITAL)
+    network.check(not net.status(HOSPITAL)["recovering"], "no row was lost")
 
 
 def lose_openings(net, older):
@@ -144,7 +145,7 @@ def lose_store(net, policy, older):
     def shown():
         return net.cli(f"{INSURER}-adjuster", "claim", "show", claim)
 
-    network.wait_for("without the marks, the program decides nothing", 90, lambda: "busy: payouts are paused" in net.tail(INSURER, 200))
+    network.wait_for("without the marks, the program decides nothing", 90, lambda: "this node is recovering" in net.tail(INSURER, 200))
     after = backup(net, INSURER, folder="backups-after-the-loss")
     for made, count in ((after, 1), (before, 0)):
         stop(net, INSURER)
@@ -164,8 +165,15 @@ def lose_store(net, policy, older):
         net.start(INSURER)
         network.check(len(warnings()) == count, f"{count} warnings after the restore of {made['backup']}: {warnings()}")
     network.check(net.cli(f"{INSURER}-adjuster", "policy", "manual-review")["policies"] == held, "the newest backup has the mark")
-    network.check(shown()["state"] == "opened" and "payment resume" in str(net.status(INSURER)["warnings"]), "a restore does not end the pause")
-    network.check(net.cli(f"{INSURER}-adjuster", "payment", "resume")["was_paused"], "an adjuster does")
+    status = net.status(INSURER)
+    network.check(shown()["state"] == "opened" and status["recovering"] and "node resume" in str(status["warnings"]), "a restore does not end the task")
+    network.check(net.cli(f"{INSURER}-registrar", "node", "resume", fine=None)["code"] == "not_authorized", "nor does another role")
+    stopped = network.wait_for("the facts", 60, lambda: net.cli(f"{INSURER}-adjuster", "payment", "resume", fine=(1, 3)).get("task"))
+    facts = {one["name"]: one for one in stopped["facts"]}
+    network.check(facts["backup"]["at_ms"] and "enter_payees" in facts and "enter_bills" not in facts, f"what an insurer enters again: {facts}")
+    net.resume(INSURER)
+    again = net.cli(f"{INSURER}-adjuster", "payment", "resume", "--accept", stopped["fingerprint"])
+    network.check(not again["was_paused"] and not net.status(INSURER)["recovering"], "an adjuster has ended it")
     network.wait_for("the claim of the marked policy goes to an adjuster", 60, lambda: shown()["state"] == "in_review")
 
 
@@ -207,6 +215,9 @@ def lose_disk(net, made):
     (home / "passphrase").write_text(passphrase)
     net.start(OBSERVER, options=["--join"])
     net.equal_roots()
+    printed = net.run(net.programs.cli, "--profile", net.profile(f"{OBSERVER}-auditor"), "node", "status").stdout
+    network.check("state       recovering" in printed, printed)
+    net.resume(OBSERVER)
     verifier = Verifier(net, OBSERVER)
     network.wait_for("the observer is whole", 30, lambda: verifier.run(code=0)["whole"], every=0.5)
 

@@ -194,8 +194,10 @@ def test(make, options):
     restore_older(net, older, added[INSURER]["old_passphrase_file"])
     remove_old_backups(net)
     stored_networks.start(net)
+    check("First finish the network's upgrade" in str(net.status(INSURER)["warnings"]), "in upgrade mode, staff can enter nothing again")
+    check("upgrade_required" in net.cli(f"{INSURER}-adjuster", "node", "resume", fine=(3,))["message"], "so they cannot accept")
     stored_networks.upgrade(net)
-    net.cli(f"{INSURER}-adjuster", "payment", "resume", "--anyway")
+    net.resume(INSURER)
     stored_work.pay_under_old_policy(net, known)
     stored_work.use_letter_and_code(net, known)
     return 0

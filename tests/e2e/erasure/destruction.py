@@ -243,8 +243,10 @@ def officer_answers_for_other_nodes(w):
 
 
 def restores(w):
-    def start_and_destroy():
+    def start_and_destroy(is_recovering=False):
         net.start("hospital-a")
+        if is_recovering:
+            net.resume("hospital-a")
         network.wait_for("only the record that is not erased stays", 60, lambda: w.files("hospital-a") == w.not_erased)
 
     net = w.net
@@ -263,7 +265,7 @@ def restores(w):
     for record in (w.unfiled, w.bill):
         (w.vault("hospital-a") / f"{record}.1.erased").touch()
     (w.vault("hospital-a") / f"{w.bill}.1.sealed").unlink()
-    start_and_destroy()
+    start_and_destroy(is_recovering=True)
     check(secret_files(w.backup() / "data" / "vault" / "records") == w.not_erased, "a new backup has no erased record")
 
 

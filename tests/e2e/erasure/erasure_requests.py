@@ -221,8 +221,14 @@ def restore_and_proof(w):
     check("cancellations since that backup are lost" in net.run(net.programs.cli, "restore", w.backup, "--to", w.home).stdout, "restore warns")
     shutil.copy(next((net.root / "lost-disk").glob("*passphrase*")), w.home / "passphrase")
     net.start("hospital-b")
+    wait_for("the restored node has the chain", 60, lambda: net.cli(CLERK_B, "node", "resume", fine=None).get("fingerprint"))
+    w.clock.move(4 * DAY_S)
+    check([(row["state"], row["reason"]) for row in w.rows(CLERK_B, RESTORED).values()] == [("waits", "restore")], "no time ends the wait")
+    check(w.rows(BUREAU, ASKS)[w.note]["copies"][1]["state"] != "destroyed", "a recovering node destroys nothing")
+    check(w.erase(CLERK_B, RESTORED, "--cancel")["changed"] == 1, "the officer repeats the cancellation")
+    net.resume("hospital-b")
     wait_for("both answers", 40, lambda: [copy["state"] for copy in w.rows(BUREAU, ASKS)[w.note]["copies"]] == ["kept", "destroyed"], every=0.3)
-    check([(row["state"], row["reason"]) for row in w.rows(CLERK_B, RESTORED).values()] == [("waits", "restore")], "a restored task pauses")
+    check(w.states(CLERK_B, RESTORED) == ["cancelled"] and w.ask(CLERK_B, RESTORED) == 1, "the cancelled request was not carried out")
     files = net.cli(BUREAU, "audit", "erasure", "--person", ASKS, "--prove", net.root / "proof.json")["evidence"]
     check(len(files) == 4, f"a file for each record: {files}")
     for file in files:

@@ -120,15 +120,16 @@ def first_answer(lab):
     choices = lab.file.with_suffix(".choices.json")
     check(choices.name in lab.wait(OFFICER, question, "open")["error"], "the error names the place for choices")
     choices.write_text('{"columns": "total=E"}')
-    key = "yes"
-    for repeated in (50, 100):  # the key of one file's doubt does not serve for the next file
+    accept = ()
+    for repeated in (50, 100):  # the fingerprint of one file's doubt does not serve for the next file
         lab.write((table(200) + table(repeated)).replace("total", "gross"))
-        lab.approve(question, "--anyway", key)
-        doubt, = lab.wait(OFFICER, question, "open")["doubts"]
+        lab.approve(question, *accept)
+        shown = lab.wait(OFFICER, question, "open")
+        doubt, = shown["doubts"]
         check("repeat another line" in doubt["en"] and lab.get("bureau-compliance", f"/{question}")["doubts"] == [], f"only for the officer: {doubt}")
-        key = doubt["key"]
-    check(f"--anyway {key}" in lab.text("show", question, by=OFFICER), "the command shows the way on")
-    check("by outside_catalogue, noise fine" in lab.text("approve", question, "--anyway", key, "--class-c", "2,086,434", by=OFFICER), "the officer sees the choices")
+        accept = ("--accept", shown["fingerprint"])
+    check(" ".join(accept) in lab.text("show", question, by=OFFICER), "the command shows the way on")
+    check("by outside_catalogue, noise fine" in lab.text("approve", question, *accept, "--class-c", "2,086,434", by=OFFICER), "the officer sees the choices")
     counts = lab.wait(ACTUARY, question, "answered")["table"]["counts"]
     noise = [count - 200 * (row == ROW) for row, count in enumerate(counts)]
     check(len(noise) == 82 and 0 < max(map(abs, noise)) <= NOISE_MAX, f"counts with noise: {counts}")
@@ -288,13 +289,14 @@ def small_cells(lab):
     lab.approve(first, persons=5)
     second = lab.ask("sex", "--only", "C50", year=year)
     lab.wait(OFFICER, first, "answered")
-    refusal = lab.approve(second, "--anyway", "yes", fine=(3,))
-    check("would cost 3 together" in refusal, refusal)
-    key = re.search(r"--anyway (\w+)", refusal)[1]
-    lab.approve(second, "--anyway", key, persons=None)
-    _, doubt = lab.wait(OFFICER, second, "open")["doubts"]
+    refusal = lab.net.cli(OFFICER, "lab", "approve", second, fine=(3,))
+    check("would cost 3 together" in str(refusal["task"]["facts"]), refusal)
+    lab.approve(second, "--accept", refusal["fingerprint"], persons=None)
+    shown = lab.wait(OFFICER, second, "open")
+    _, doubt = shown["doubts"]
     check("Nobody has compared" in doubt["en"], f"without control totals: {doubt}")
-    lab.approve(second, "--anyway", f"{key},{doubt['key']}", persons=None)
+    check("request_conflict" in lab.approve(second, "--accept", refusal["fingerprint"], persons=None, fine=None), "the first fingerprint lacks that doubt")
+    lab.approve(second, "--accept", shown["fingerprint"], persons=None)
     lab.wait(OFFICER, second, "answered")
 
 

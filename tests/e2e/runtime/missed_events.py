@@ -69,7 +69,7 @@ class Gaps:
         scene.failure.unlink()
         start(scene, INSURER, "--join")
         scene.expect(policy, state="active")
-        net.cli(ADJUSTER, "payment", "resume")
+        net.resume(INSURER)
         self.expect_payment(patient, 81_237)
 
     def kill(self) -> None:

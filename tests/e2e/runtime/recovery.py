@@ -173,6 +173,7 @@ def damaged_log(scene):
     net.start(INSURER)
     scene.city.wait("the node asks for a restore", lambda: "restore BACKUP --missing" in warnings(scene, INSURER))
     check(scene.policy("manual-review", profile=ADJUSTER)["policies"] == held["policies"] != [], "the rows from before the damage stay")
+    net.resume(INSURER)
 
 
 def unreadable_row(scene):

@@ -157,6 +157,7 @@ def restore(region, name, backup):
     shutil.copy(lost / "passphrase", folder)
     region.start(name)
     region.follow(name, "bureau")
+    net.resume(name)
     return printed
 
 
