@@ -2,7 +2,7 @@
 written down, and both verifiers accept its evidence. An old one refuses business, and reaches protocol version 4 by `gov upgrade`.
 Then its open claims end, nothing is paid twice, and a new claim is paid.
 
---release NAME names a folder of tests/golden, or with --shared 1 of the shared test data. --kills 1 kills nodes at each step."""
+--release NAME names a folder of tests/golden, or with --shared 1 of the shared test data. --kills 1 kills nodes during their migrations, and at each step of the upgrade."""
 
 import datetime
 import json
@@ -209,6 +209,8 @@ def test(make, options):
     name = f"{'shared' if options.shared else 'golden'} {options.release} {options.consensus}"
     if name in stored_work.BEFORE_THE_START:
         stored_work.BEFORE_THE_START[name](net, known)
+    if options.kills:
+        stored_networks.kill_during_migration(net)
     open_completely(net, known)
     recompute_payouts(net)
     answers = known.get("answers", [])

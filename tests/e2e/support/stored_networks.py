@@ -4,10 +4,13 @@ Their ports stand in the genesis, so two tests of one network need a RESOURCE_LO
 
 import datetime
 import json
+import os
 import pathlib
+import shutil
+import signal
 import time
 
-from support import network
+from support import local_rows, network
 from support import shifted_clock
 from support.network import bundles, check, wait_for
 
@@ -50,6 +53,46 @@ def start(net, *names):
             names = [name for name in names if net.processes[name].poll() is not None]
             check(names, str(failed))
     raise network.Failed(f"the stored node does not start: {net.tail(names[0])}")
+
+
+def kill_during_migration(net, nodes=network.NODES):
+    """Starts each node alone, and kills it after each commit that its start makes (crash_points.cpp), until it answers. Leaves the
+    nodes stopped. Returns how often each was killed with new rows."""
+    library = shutil.copy(pathlib.Path(net.programs.load).resolve().parent / "libbaolian-crash-points.so", net.root / "crash.so")
+    usual, kills = net.node_environment, dict.fromkeys(nodes, 0)
+
+    def keys(node):
+        if not (net.data(node) / "local" / "CURRENT").exists():
+            return set()
+        rows = local_rows.Rows(net.data(node) / "local")
+        try:
+            return rows.keys(*range(256))
+        finally:
+            rows.call("close", rows.database)
+
+    def answers(node, commit):
+        net.node_environment = usual | {"LD_PRELOAD": f"{os.environ.get('LD_PRELOAD', '')} {library}", "BAOLIAN_CRASH_COMMIT": str(commit)}
+        try:
+            net.start(node)
+        except network.Failed:
+            if net.processes[node].poll() != -signal.SIGKILL:
+                raise
+            del net.processes[node]
+            return False
+        net.kill(node)
+        return True
+
+    for node in nodes:
+        commit, before = 1, keys(node)
+        while not answers(node, commit):
+            check(commit + kills[node] < 100, f"the migration of {node} does not end")
+            if (now := keys(node)) == before:
+                commit += 1  # each start makes this commit
+            else:
+                before, kills[node] = now, kills[node] + 1
+    net.node_environment = usual
+    print("kills during the migration:", kills, flush=True)
+    return kills
 
 
 def stop_cleanly(net):
