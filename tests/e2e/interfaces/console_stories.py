@@ -24,7 +24,7 @@ NETWORKS = [
     ["administration", "counter", "live", "shell_harness", "shell_login", "verify", "with_portal"],
     ["audit", "desk", "products", "shell_headers", "shell_safeguards", "welcome"],
     ["access_logs", "pseudonyms", "publishing", "recoding", "settlement"],
-    ["corrections", "emergency", "flags", "laboratory", "erasure"],
+    ["corrections", "emergency", "flags", "laboratory", "tasks", "erasure"],
 ]
 PLAYED_ELSEWHERE = {"regions_counter"}  # by demo_regions.py
 

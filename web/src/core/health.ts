@@ -20,11 +20,14 @@ export const health = new Store<{ freshMs?: number; message?: string }>({});
 /** The network's protocol version, while it is older than the needed one. */
 export const outdatedVersion = new Store<number | undefined>(undefined);
 
+/** The node was restored, and staff have not yet accepted its task `recovering`. */
+export const isRecovering = new Store(false);
+
 export async function loadConfig() {
   Object.assign(config, JSON.parse(await sender()({ method: 'GET', target: '/console/config.json', timeoutMs: TIMEOUT_MS })));
 }
 
-async function askNode(): Promise<{ reason: string; message?: string }> {
+async function askNode(): Promise<{ reason: string; message?: string; recovering?: boolean }> {
   if (session.value) return api.get('/v1/status', { timeoutMs: TIMEOUT_MS });
   return JSON.parse((await exchange({ method: 'GET', target: '/readyz', timeoutMs: TIMEOUT_MS })).text);
 }
@@ -32,7 +35,7 @@ async function askNode(): Promise<{ reason: string; message?: string }> {
 export async function probe() {
   const asker = session.value;
   try {
-    const { reason: given, message } = await askNode();
+    const { reason: given, message, recovering = false } = await askNode();
     if (config.protocol_version < NEEDED_VERSION) await loadConfig();
     // A node that catches up executes old blocks, whatever version the network has.
     const isOutdated = config.protocol_version < NEEDED_VERSION && !['behind', 'joining'].includes(given);
@@ -40,6 +43,7 @@ export async function probe() {
     // In upgrade mode members still vote and audit. The node itself refuses the rest.
     const reason = given === 'upgrade_required' ? 'ok' : given;
     health.set({ message, freshMs: reason === 'ok' ? now() : health.value.freshMs });
+    isRecovering.set(recovering);
     readiness.set(reason);
   } catch (error) {
     if (session.value !== asker) return;

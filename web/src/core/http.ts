@@ -39,8 +39,8 @@ export async function exchange(call: Call, key?: KeyWorker): Promise<{ status: n
 
 export function problemOf(status: number, text: string): Problem {
   try {
-    const { code = 'http_status', message, what_to_do } = JSON.parse(text);
-    return new Problem(code, message, what_to_do, status);
+    const { code = 'http_status', message, what_to_do, task } = JSON.parse(text);
+    return new Problem(code, message, what_to_do, status, task);
   } catch {
     // Only a proxy in front of the node answers without JSON.
     return new Problem(status >= 500 ? 'offline' : 'http_status', `HTTP ${status}`, '', status);

@@ -1,3 +1,8 @@
+import type { GetAnswer } from './api';
+
+/** Facts that a person must see, with their fingerprint. */
+export type StaffTask = GetAnswer<'/v1/tasks/{id}'>;
+
 /** An error with a code: of the node (docs/reference/errors.md) or of the console (ui/problem_words.ts). */
 export class Problem extends Error {
   constructor(
@@ -6,6 +11,8 @@ export class Problem extends Error {
     readonly whatToDo = '',
     /** Of HTTP; 0 if the node did not answer. */
     readonly status = 0,
+    /** Of a request that stopped for a person. */
+    readonly task?: StaffTask,
   ) {
     super(message);
   }

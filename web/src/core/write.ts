@@ -9,8 +9,12 @@ import { Store, useStore } from './store';
 
 const REPEAT_MS = 1000;
 
-/** `open`: sent, not confirmed yet. */
-type State = { state: 'idle' | 'sending' | 'open' | 'done' | 'failed'; error?: Problem };
+/** `open`: sent, not confirmed yet. `stopped`: the request waits until the user gives `answer` to the facts in `error`. */
+type State = {
+  state: 'idle' | 'sending' | 'open' | 'stopped' | 'done' | 'failed';
+  error?: Problem;
+  answer?: (isAccepted: boolean) => void;
+};
 type Task = (client: Client) => Promise<unknown>;
 export type Write = State & { busy: boolean; run: (task: Task) => Promise<void>; retry: () => void; reset: () => void };
 
@@ -20,6 +24,11 @@ export const randomHex = (bytes: number) =>
 const isOpen = ({ code }: Problem) => code === 'not_certified' || code === 'offline';
 const needsNewId = ({ status, code, message }: Problem) =>
   status === 409 || (code === 'timed_out' && message.includes('expired'));
+
+function withAccept(call: Call, accept: string): Call {
+  if (!(call.body instanceof Uint8Array)) return { ...call, body: { ...call.body, accept } };
+  return { ...call, target: `${call.target}${call.target.includes('?') ? '&' : '?'}accept=${accept}` };
+}
 
 export class Writer extends Store<State> {
   /** By request, until the task has succeeded. */
@@ -43,11 +52,27 @@ export class Writer extends Store<State> {
     this.#task = task;
     this.set({ state: 'sending' });
     try {
-      await task(createClient((call) => (call.method === 'POST' ? this.#post(call) : this.send(call))));
+      await task(createClient((call) => (call.method === 'POST' ? this.#postOrAsk(call) : this.send(call))));
       this.#ids.clear();
       this.set({ state: 'done' });
     } catch (error) {
       this.set({ state: 'failed', error: asProblem(error) });
+    }
+  }
+
+  /** Repeats exactly the stopped request, and only for the facts that the user has accepted. */
+  async #postOrAsk(call: Call): Promise<string> {
+    for (let next = call; ; ) {
+      try {
+        return await this.#post(next);
+      } catch (error) {
+        const problem = asProblem(error);
+        // A page that sends a fingerprint shows the facts itself.
+        if (!problem.task || (call.body as { accept?: string } | undefined)?.accept) throw problem;
+        if (!(await new Promise((answer) => this.set({ state: 'stopped', error: problem, answer })))) throw problem;
+        this.set({ state: 'sending' });
+        next = withAccept(call, problem.task.fingerprint);
+      }
     }
   }
 

@@ -18,7 +18,7 @@ import {
 import { ErrorNote, Head, Loaded, watchPrinting } from '../ui';
 import { HealthBar, TopBar } from './bars';
 import { Login } from './login';
-import { allPages, firstPage, isForMember, Menu } from './menu';
+import { firstPage, Menu, pageAt } from './menu';
 import { onShortcut } from './shortcuts';
 import { words } from './words';
 
@@ -50,9 +50,7 @@ function UnseenLock() {
 function Screen() {
   const member = useStore(session);
   const { page: path } = useStore(route);
-  const page = path
-    ? allPages.find((one) => one.path === path && isForMember(one))
-    : firstPage(Boolean(config.demo) && !demoName);
+  const page = path ? pageAt(path) : firstPage(Boolean(config.demo) && !demoName);
   const title = member || page?.layout === 'alone' ? (page?.title() ?? words.noPage) : words.signIn;
   useEffect(() => {
     document.title = `${title} · 保链`;

@@ -3,6 +3,8 @@ import {
   count,
   dayTime,
   health,
+  isRecovering,
+  link,
   lock,
   NEEDED_VERSION,
   outdatedVersion,
@@ -23,7 +25,8 @@ export function HealthBar() {
   const reason = useStore(readiness);
   const { freshMs, message } = useStore(health);
   const version = useStore(outdatedVersion);
-  if (reason === 'ok' && !version) return null;
+  const recovers = useStore(isRecovering);
+  if (reason === 'ok' && !version && !recovers) return null;
   return (
     <div class="health-bar" role="alert">
       {reason !== 'ok' && (
@@ -33,6 +36,11 @@ export function HealthBar() {
           {freshMs && words.asOf(dayTime(freshMs))}
           <Original text={message} />
         </div>
+      )}
+      {recovers && (
+        <p>
+          <b class="warn">{words.recovering}</b> {words.whileRecovering} <a href={link('todo')}>{words.toTasks}</a>
+        </p>
       )}
       {version && (
         <p>

@@ -2,17 +2,22 @@ import { Fragment } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { count, countsChanged, GROUPS, hasRole, isKind, link, type Page, session, useLoad, useReloadOn } from '../core';
 import * as areas from '../pages';
+import { hasDesk } from '../pages/desk/cases';
 import { groupWords, words } from './words';
 
-export const allPages = [...new Set([areas.cityPages, ...Object.values<Page[]>(areas)].flat())];
-export const isForMember = ({ roles, kinds }: Page) => (!roles || hasRole(...roles)) && (!kinds || isKind(...kinds));
-const pagesOf = (group: Page['group']) => allPages.filter((page) => page.group === group && isForMember(page));
+const allPages = [...new Set([areas.cityPages, areas.todoPages, ...Object.values<Page[]>(areas)].flat())];
+const isForMember = ({ roles, kinds }: Page) => (!roles || hasRole(...roles)) && (!kinds || isKind(...kinds));
+export const pageAt = (path: string) => allPages.find((page) => page.path === path && isForMember(page));
+const pagesOf = (group: Page['group']) => allPages.filter((page) => page.group === group && page === pageAt(page.path));
 const isClerk = () => isKind('hospital', 'pharmacy') && session.value?.roles.every((role) => role === 'data_officer');
 const dailyPages = () => (isClerk() ? pagesOf('work').filter((page) => page.isDaily) : []);
 
+/** Only at the claims desk does the day begin with the tasks. */
+const ownPages = () => [...dailyPages(), ...GROUPS.flatMap(pagesOf)].filter((page) => page.path !== 'todo' || hasDesk());
+
 /** The first entry of the menu. A demonstration begins with the city's dashboard, or else with the network. */
 export const firstPage = (isDemonstration: boolean) =>
-  areas.cityPages.find(isForMember) ?? (isDemonstration ? pagesOf('network') : [...dailyPages(), ...GROUPS.flatMap(pagesOf)])[0];
+  areas.cityPages.find(isForMember) ?? (isDemonstration ? pagesOf('network') : ownPages())[0];
 
 function Count({ ask }: { ask: () => Promise<number | string> }) {
   const { data, reload } = useLoad(ask, []);

@@ -36,6 +36,12 @@ export const words = defineWords({
     `本网络的协议版本为 ${present}，须升级到版本 ${needed} 才能办理业务。`,
     `This network has protocol version ${present}, and this release needs version ${needed} for business.`,
   ],
+  recovering: ['本节点数据已恢复，尚待确认。', 'This node was restored.'],
+  whileRecovering: [
+    '补录并确认之前，赔付、资料删除，以及此前出院患者的上报和退款暂停。',
+    'Payouts, erasures, and the reports and refunds of earlier stays wait until staff have entered what was lost.',
+  ],
+  toTasks: ['查看待办', 'See the tasks'],
   worksBeforeUpgrade: [
     '查询、审计、备份和表决不受影响，各项时限照常计算。请安全管理员运行：',
     'Lists, audits, backups and votes still work, and deadlines keep running. A security administrator continues with:',

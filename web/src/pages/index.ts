@@ -9,15 +9,19 @@ export { auditPages } from './audit';
 // Counter and the insured person's phone
 export { counterPages } from './counter';
 export { cityPages, ownDashboardPages } from './dashboard';
+export { deathPages } from './deaths';
 // Claims desk
 export { deskPages } from './desk';
 export { emergencyPages } from './emergency';
 export { erasurePages } from './erasure';
 export { networkPages } from './explorer';
 export { flagPages } from './flags';
+export { journalPages } from './journal';
 export { labPages } from './lab';
 export { livePages } from './live';
 export { noticePages } from './notices';
 export { personPages } from './person';
 export { coverPages } from './products';
 export { regionPages } from './regions';
+export { senderPages } from './senders';
+export { todoPages } from './todo';

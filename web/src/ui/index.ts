@@ -1,5 +1,6 @@
 export * from './brand';
 export * from './chain_links';
+export * from './fact_words';
 export * from './fields';
 export * from './first_rows';
 export * from './id_number';
@@ -11,4 +12,7 @@ export * from './problem_words';
 export * from './states';
 export * from './table_choices';
 export * from './table_doubts';
+export * from './task';
+export * from './task_facts';
+export * from './task_words';
 export * from './words';

@@ -90,7 +90,7 @@ type TableProps<T> = ListProps<T> & {
 /** On a phone, each row becomes a card with labels. */
 export function Table<T>({ columns, rowKey, onOpen, rowClass, ...source }: TableProps<T>) {
   const open = (event: Event, row: T) => {
-    if (!onOpen || (event.target as Element).closest('a, button, input, label, select, summary')) return;
+    if (!onOpen || (event.target as Element).closest('a, button, input, label, select, summary, dialog')) return;
     // Otherwise the same Enter would press the first button of a dialog that opens.
     event.preventDefault();
     onOpen(row);

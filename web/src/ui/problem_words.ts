@@ -1,11 +1,12 @@
 // What an error says to the user: what happened, and what to do.
 
-import { defineWords, language } from '../core/language';
+import { defineWords, language, wordFor } from '../core/language';
 import type { Problem } from '../core/problem';
 import { CLAIM_REFUSALS } from './chinese/claim_refusals';
 import { FILE_REFUSALS } from './chinese/file_refusals';
 import { OTHER_REFUSALS } from './chinese/other_refusals';
 import { hasEnglishSentence, type Phrase, patternOf, valuesIn } from './chinese/phrases';
+import { kindWords, todoWords } from './task_words';
 
 const ofConsole: Record<string, string> = defineWords({
   offline: ['无法连接节点。请检查网络后重试。', 'The node cannot be reached. Check the network and try again.'],
@@ -282,9 +283,12 @@ const OF_NODE: [codes: RegExp, text: string][] = [
   [/^last_day_wrong$/, '截止日须为今天或以后，且早于原终保日期。只有身故可以追溯终止。'],
   [/^end_not_allowed$/, '保险公司不能单方终止此保单，须经被保险人或见证人员签字。'],
   [/^balances_exist$/, '该保单已有理赔决定或期初累计金额，不能再录入。'],
-  [/^payout_in_doubt$/, '据其他保险公司登记，被保险人可能已身故，赔款可能减少，尚未登记收款。请核实后勾选确认。'],
+  [/^confirmation_needed$/, '须先核对并确认，本次未办理。'],
+  [/^task_open$/, '有待办尚未办结，本次未办理。请先处理待办。'],
+  [/^bill_has_faults$/, '账单有疑点，尚未上报。'],
+  [/^receipt_above_bill$/, '金额高于账单，尚未登记。请核对收费记录。'],
   [/^facts_elsewhere$/, '其他保险公司可能已按不同的内容核定，本次未提交。请在医院系统中补全后重新上报账单，各保险公司都会收到。'],
-  [/^refund_differs$/, '退款金额与应退金额不符，尚未登记。请核对收费记录后修改金额，或勾选确认。'],
+  [/^refund_differs$/, '退款金额与应退金额不符，尚未登记。请核对收费记录。'],
   [/^already_voted$/, '本机构已表决，不能更改。'],
   [/^proposal_(closed|expired)$/, '该提案已结束或已过期。如有需要，请重新提案。'],
   [/^no_vote$/, '本机构没有验证节点，不参与表决。'],
@@ -317,6 +321,11 @@ function describeInChinese({ code, message, whatToDo }: Problem): Description {
 }
 
 export function describeProblem(problem: Problem): Description {
+  // The user has seen its facts. Its message speaks of fingerprints.
+  if (problem.task) {
+    const text = problem.code === 'request_conflict' ? todoWords.factsChanged : todoWords.notAccepted;
+    return { text, detail: wordFor(kindWords, problem.task.kind) };
+  }
   if (language.value === 'zh') return describeInChinese(problem);
   const { code, message, whatToDo } = problem;
   if (code === 'input') return { text: message, detail: '' };

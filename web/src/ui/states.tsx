@@ -5,6 +5,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { type Load, type Problem, readiness, useStore, type Write, wordFor } from '../core';
 import { NodeText, Original } from './node_text';
 import { describeProblem } from './problem_words';
+import { StoppedRequest } from './task';
 import { common, readinessWords } from './words';
 
 const SLOW_MS = 5000;
@@ -106,7 +107,8 @@ export function WriteButton({ write, onClick, disabled, class: look = 'main', ch
 export const canWrite = (reason: string) => ['ok', 'no_keys', 'no_evaluators', 'disk_full'].includes(reason);
 
 export function WriteState({ write, done }: { write: Write; done?: ComponentChildren }) {
-  const { state, error } = write;
+  const { state, error, answer } = write;
+  if (error?.task && answer) return <StoppedRequest problem={error} task={error.task} onAnswer={answer} />;
   if (state === 'sending') return <WhySlow />;
   if (state === 'open')
     return (

@@ -1,13 +1,13 @@
 // What a user says about a table: its sheet, what a column means, and which rows count.
 
-import { defineWords, type Problem, wordFor } from '../core';
-import { TextField } from './fields';
+import { api, defineWords, type Problem, useLoad, wordFor } from '../core';
+import { Select, TextField } from './fields';
 import { NodeText } from './node_text';
-import { Notice } from './states';
-import { type Choices, doubtsIn, noteInChinese, type Way, wayForAll, withWay } from './table_doubts';
+import { ErrorNote, Notice } from './states';
+import { type Choices, doubtsIn, noteInChinese, type Way, withWay } from './table_doubts';
 
 const words = defineWords({
-  choose: ['指定工作表、列和行', 'Choose the sheet, columns and rows'],
+  choose: ['指定工作表、列、行和编码', 'Choose the sheet, columns, rows and encoding'],
   columns: ['指定或忽略列', 'Columns to use or ignore'],
   rows: ['筛选或忽略行', 'Rows to use or ignore'],
   rowsHint: [
@@ -15,6 +15,9 @@ const words = defineWords({
     'D=paid takes only such rows; ignore=5-9 leaves lines out; heading=3 names the heading',
   ],
   sheet: ['工作表（序号或名称）', 'Sheet (number or title)'],
+  encoding: ['文件编码', 'Encoding of the file'],
+  usual: ['默认', 'as usual'],
+  sender: ['已保存的来源设置', 'Saved sender'],
   doubts: [
     '尚未提交任何数据。请确认以下内容如何处理，或修改文件后重新选择。',
     'Nothing was sent. Say how to read these parts, or correct the file.',
@@ -25,10 +28,18 @@ const words = defineWords({
   ignoreRows: ['忽略这些行', 'Leave these rows out'],
   useRows: ['照常读取这些行', 'Read them like the others'],
   harmless: ['已核对，不影响办理', 'It changes nothing'],
-  allHarmless: ['以上均已核对，不影响办理', 'I have checked: none of this matters'],
   heading: (lines: string) => [`以第 ${lines} 行为表头`, `The heading is in line ${lines}`],
   only: (text: string) => [`只读取为“${text}”的行`, `Only rows that say ${text}`],
 });
+
+export const ENCODINGS = ['UTF-8', 'GB18030', 'UTF-16LE', 'UTF-16BE', 'BIG5'];
+
+function SenderField(field: { value: string; onChange: (name: string) => void }) {
+  const { data, error } = useLoad(() => api.get('/v1/senders'), []);
+  const names = data?.senders.map(({ name }) => [name, name] as const) ?? [];
+  if (error) return <ErrorNote error={error} />;
+  return names.length ? <Select label={words.sender} {...field} options={[['', words.usual], ...names]} /> : null;
+}
 
 type Meanings = Readonly<Record<string, string>>;
 
@@ -50,18 +61,20 @@ type Props = {
   /** Of the request that had the table. */
   problem?: Problem | null;
   meanings?: Meanings;
+  /** The route applies the choices that are saved for a sender. */
+  hasSenders?: boolean;
 };
 
-export function TableChoices({ value, onChange, onAnswer = onChange, problem, meanings = {} }: Props) {
+export function TableChoices({ value, onChange, onAnswer = onChange, problem, meanings = {}, hasSenders }: Props) {
   const isChosen = (way: Way) => `,${value[way.field]},`.includes(`,${way.value},`);
   const doubts = doubtsIn(problem?.message);
-  const forAll = wayForAll(problem?.message);
   const field = (name: keyof Choices) => ({
     label: words[name],
     value: value[name],
     onChange: (text: string) => onChange({ ...value, [name]: text }),
   });
   const names = Object.entries(meanings);
+  const isOpen = doubts.length > 0 || problem?.message.includes('--encoding') || Object.values(value).some(Boolean);
   return (
     <>
       {doubts.length > 0 && (
@@ -86,22 +99,17 @@ export function TableChoices({ value, onChange, onAnswer = onChange, problem, me
                 ))}
               </div>
             ))}
-            {forAll && (
-              <div>
-                <button type="button" class="button small" onClick={() => onAnswer(withWay(value, forAll))}>
-                  {words.allHarmless}
-                </button>
-              </div>
-            )}
           </div>
         </Notice>
       )}
-      <details open={doubts.length > 0 || Object.values(value).some(Boolean) || undefined}>
+      <details open={isOpen || undefined}>
         <summary class="soft">{words.choose}</summary>
         <div class="fields">
           <TextField {...field('columns')} placeholder={names[0] ? `${names[0][0]}=C,ignore=F` : 'ignore=F'} />
           <TextField {...field('rows')} />
           <TextField {...field('sheet')} />
+          <Select {...field('encoding')} options={[['', words.usual], ...ENCODINGS.map((one) => [one, one] as const)]} />
+          {hasSenders && <SenderField {...field('sender')} />}
         </div>
         <p class="small soft">{names.map((one) => one.join(': ')).join(', ')}</p>
         <p class="small soft">{words.rowsHint}</p>

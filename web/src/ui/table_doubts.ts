@@ -1,11 +1,11 @@
 // Finds the places and the ways on in a message about a table (src/formats/input/table_notes.cpp).
 
-export type Choices = { columns: string; rows: string; sheet: string };
-export type Way = { field: keyof Choices; value: string };
+export type Choices = { columns: string; rows: string; sheet: string; encoding: string; sender: string };
+export type Way = { field: 'columns' | 'rows' | 'sheet'; value: string };
 /** `remedy`: how to correct the file. */
 export type Doubt = { text: string; remedy: string; ways: Way[] };
 
-export const NO_CHOICES: Choices = { columns: '', rows: '', sheet: '' };
+export const NO_CHOICES: Choices = { columns: '', rows: '', sheet: '', encoding: '', sender: '' };
 
 export const givenChoices = (choices: Choices): Partial<Choices> =>
   Object.fromEntries(Object.entries(choices).filter(([, value]) => value.trim()));
@@ -18,7 +18,7 @@ export const withWay = (choices: Choices, { field, value }: Way): Choices => ({
 function waysIn(advice: string): Way[] {
   return [...advice.matchAll(/--(columns|rows|sheet) ([^ )]+(?: or \w+=\w+)*)/g)]
     .flatMap(([, field, values = '']) =>
-      values.split(' or ').map((value) => ({ field: field as keyof Choices, value: value.replace(/,$/, '') })),
+      values.split(' or ').map((value) => ({ field: field as Way['field'], value: value.replace(/,$/, '') })),
     )
     .filter(({ value }) => !value.endsWith('=TEXT'));
 }
@@ -40,19 +40,6 @@ export function doubtsIn(message = ''): Doubt[] {
     };
   });
 }
-
-/** The one answer to all doubts of a message, if it has one. */
-export const wayForAll = (message = ''): Way | undefined =>
-  waysIn(/^[^;]*\(if none of this matters: (.*?)\)/.exec(message)?.[1] ?? '')[0];
-
-/** Other days raise other questions, which that answer was not meant for. */
-export const askingAgain = (choices: Choices): Choices => ({
-  ...choices,
-  rows: choices.rows
-    .split(',')
-    .filter((one) => one !== 'unread=ignore')
-    .join(','),
-});
 
 /** In this order. NodeText deals with what remains English. */
 const CHINESE: [RegExp, string][] = [

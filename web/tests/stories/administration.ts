@@ -178,3 +178,25 @@ story('an administrator issues a token for a system and ends it', async () => {
   const [{ routes, networks, state }] = (await net.get(SECURITY, '/v1/tokens')).tokens;
   assert.deepEqual([routes, networks.length, state], [['POST /v1/discharges'], 2, 'ended']);
 });
+
+story('a parameter is proposed in its unit, and an older proposal for it says that it is replaced', async () => {
+  const { parameters } = await net.get(SECURITY, '/v1/governance');
+  const { id, value } = parameters.find((one: Json) => one.name === 'insurer_pay_ms');
+  const days = value / 86_400_000;
+  const page = await signIn(SECURITY, '#/votes');
+  for (const more of [1, 2]) {
+    await press(page, 'New proposal');
+    const form = page.getByRole('dialog');
+    await form.getByLabel('What changes').selectOption('parameter');
+    await form.getByLabel('Parameter and').selectOption(String(id));
+    await form.getByLabel('New value').fill(String(days + more));
+    await form.getByLabel('Reason').fill(`延长付款期限${more}`);
+    await press(page, 'Review');
+    await form.getByText(`insurer_pay_ms: ${days} days → ${days + more} days`).waitFor();
+    if (more === 2) await see(page, 'sets this parameter too, and stays open');
+    await press(page, 'Sign: propose');
+    await page.getByRole('link', { name: `延长付款期限${more}` }).waitFor();
+  }
+  await page.getByRole('link', { name: /延长付款期限1 replaced/ }).click();
+  await see(page, 'it undoes that value');
+});

@@ -50,7 +50,7 @@ story('an adjuster finds an overpaid year, books a part, and the next bill sets 
     .locator('dl', { hasText: /14,400.00/ })
     .first()
     .waitFor();
-  expectError(page, /409/);
+  expectError(page, /409|422/);
   await book('1600', 'BANK-0522');
   await press(page, 'It is another transfer');
   await page
@@ -97,8 +97,7 @@ story('after a wrong person, a clerk records the refund of each person', async (
   await page.getByLabel('Paid by the wrongly named person').fill('3000');
   expectError(page, /40[09]|422/);
   await press(page, 'Record the receipt');
-  await page.getByLabel('I have checked both amounts').check();
-  await press(page, 'Record the receipt');
+  await press(page, 'I have checked it: record the amount');
   await see(page, 'The real patient still gets 20,000.00');
   await page.getByLabel('Paid by the real patient').fill('0');
   await press(page, 'Record the receipt');

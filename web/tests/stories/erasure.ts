@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { check, net, press, saveBy, see, signIn, story } from '../harness';
 
-async function openErasure(person: string) {
-  const page = await signIn('bureau-officer', '#/counter');
+async function openErasure(person: string, clerk = 'bureau-officer') {
+  const page = await signIn(clerk, '#/counter');
   await page.getByLabel('ID number').fill(person);
   await page.keyboard.press('Enter');
   await press(page, /^Erasure$/);
@@ -19,6 +19,13 @@ story('a person asks for an erasure, objects, asks again, and gets the proof', a
     content_base64: btoa('image'),
   });
 
+  const hospital = await openErasure(person, 'hospital-a-registrar');
+  const stay = /hospital bill · stay ZY-\S+ · \d{4}-/;
+  await hospital.getByRole('checkbox', { name: stay }).check();
+  await press(hospital, 'Erase 1 record');
+  await hospital.getByRole('dialog').getByRole('listitem').filter({ hasText: stay }).waitFor();
+  await hospital.close();
+
   const page = await openErasure(person);
   const ask = async (button: string, form: string) => {
     await press(page, button);
@@ -31,6 +38,8 @@ story('a person asks for an erasure, objects, asks again, and gets the proof', a
   await page.getByRole('checkbox', { name: 'images' }).check();
   await ask('Erase 1 record', 'SC-1');
   await press(page, 'Cancel all that wait');
+  await page.getByRole('dialog').getByRole('listitem').filter({ hasText: 'images' }).waitFor();
+  await press(page, 'Cancel these erasures');
   await see(page, '1 task cancelled');
   await press(page, 'Show all records');
   await press(page, 'Choose all');

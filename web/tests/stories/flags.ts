@@ -34,19 +34,8 @@ story('an officer publishes rules, an adjuster works on their flags, and the mon
     .click();
   await see(page, 'Amount at risk CNY 1,000.00');
   await check(page, 'claim-flags');
-  await net.cli(
-    ADJUSTER,
-    'claim',
-    'review',
-    stopped,
-    '--verdict',
-    'accept',
-    '--reason',
-    '无适应症',
-    '--refuse-item',
-    '2=无适应症',
-    '--anyway',
-  );
+  const review = ['claim', 'review', stopped, '--verdict', 'accept', '--reason', '无适应症', '--refuse-item', '2=无适应症'];
+  await net.call('interfaces.console_stories.confirmed', ADJUSTER, ...review);
   await waitFor('the saved money', async () => (await net.get(COMPLIANCE, '/v1/risk/report')).total.saved_fen === 80_000);
 
   await press(officer, 'Check the staff now');

@@ -155,12 +155,8 @@ story("an officer imports an employer's list, and changes its policies", async (
 
   const page = await signIn(OFFICER, `#/import/${product}/1`);
   await fill(page, 'Employer or school (optional)', 'Harbour Works');
-  expectError(page, /400/);
   await select(page, SELECT, 'asked.csv', `身份证号,是否参加\n${leaves},是\n${dies},否`);
-  await see(page, 'column B 是否参加 has a status in line 3');
-  await check(page, 'import-doubts');
-  await press(page, 'Only rows that say 是');
-  await see(page, 'Left out: line 3 (by column B)');
+  await row(page, /^3 refused/).waitFor();
   await select(page, SELECT, 'staff.csv', list);
   await see(page, 'nobody is enrolled yet: 3 persons can be insured, 1 line refused');
   assert.deepEqual((await net.get(OFFICER, `/v1/policies?product=${product}`)).policies, []);
@@ -220,7 +216,6 @@ story("a bureau records agreements, and an insurer a bank's list", async () => {
   const product = await publishForEmployees(31);
   const [paid, short, failed] = [net.newPerson(), net.newPerson(), net.newPerson()];
   const bureau = await signIn('bureau-officer', '#/agreed');
-  expectError(bureau, /400/);
   await bureau.getByLabel('Insurer', { exact: true }).selectOption(await net.institution('insurer-a'));
   await fill(bureau, 'Last day of the consent', dayIn(1200));
   await select(
@@ -229,30 +224,26 @@ story("a bureau records agreements, and an insurer a bank's list", async () => {
     'agreed.csv',
     `姓名,身份证号,是否同意\n张一,${paid},是\n李二,${short},是\n王三,${failed},否\n赵四,9.99999E+17,是`,
   );
-  await press(bureau, 'Only rows that say 是');
-  await see(bureau, 'left out: line 4 (by column C)');
+  await row(bureau, /^4 refused.*王三/).waitFor();
   await check(bureau, 'agreed');
   await press(bureau, 'Record 2 lines');
-  await see(bureau, '2 lines recorded, 1 refused.');
+  await see(bureau, '2 lines recorded, 2 refused.');
 
   const page = await signIn(OFFICER, `#/import/${product}/1`);
-  expectError(page, /400/);
   await fill(page, 'Last day of cover', dayIn(40));
   const lines = [paid, short, failed].map((person) => `${person},个人账户,蓝色`);
   await select(page, SELECT, 'staff.csv', ['待老王过目,,', '身份证号,缴费方式,标签', ...lines].join('\n'));
-  await press(page, 'none of this matters');
+  await see(page, '蓝色');
+  assert.ok(await page.getByRole('button', { name: 'Enrol 3 persons' }).isDisabled());
+  await check(page, 'import-doubts');
+  await page.getByLabel('I have checked the unknown columns').check();
   await press(page, 'Enrol 3 persons');
   await see(page, 'Consents without effect so far: 1.');
 
   await menu(page, 'Premiums received');
   await page.getByRole('heading', { name: 'Premiums received' }).waitFor();
   const debits = `身份证号,实缴金额,交易状态\n${failed},100,失败\n${short},60,成功\n${paid},100,成功`;
-  await select(page, SELECT, 'later.csv', `保险期间：${dayIn(100)}至${dayIn(300)},,\n${debits}`);
-  await press(page, 'Only rows that say 成功');
-  await press(page, 'Record 2 lines');
-  await row(page, /^5 refused.*no policy in the period/).waitFor();
   await select(page, SELECT, 'bank.csv', debits);
-  await press(page, 'Only rows that say 成功');
   await press(page, 'Record 2 lines');
   await row(page, /^3 refused.*60.00.*not the premium/).waitFor();
   await row(page, /^4 recorded/).waitFor();

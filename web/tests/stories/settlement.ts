@@ -78,7 +78,7 @@ story('a clerk checks the cover, settles with three insurers, prints, and correc
   ];
   await selectBill(page, 311, person, [...items, ['自费药品', 3000, null]], FUNDS);
   await row(page, /city cover.*Needs a document/).waitFor();
-  await see(page, 'Settle anyway');
+  await see(page, 'you confirm its faults first');
   await selectBill(page, 311, person, [...items, ['自费药品', 3000, 'C']], FUNDS);
   await row(page, /Patient.*16,200.00/).waitFor();
 
@@ -159,8 +159,10 @@ story('an open page does not replace a bill that was settled meanwhile, and its 
   await row(page, /^Patient/).waitFor();
   const newer = await net.call('support.insured_stays.settled_bundle', 318, person, [['自费材料', 30000, 'C']], {});
   const [, { stay, payers }] = await net.post(clerk, '/v1/counter/settle?wait_ms=30000', newer);
+  expectError(page, /409|422/);
   await press(page, /^Settle$/);
-  await see(page, 'reported or corrected elsewhere');
+  await page.getByRole('dialog', { name: 'Which bill is the newest?' }).getByText('CNY 30,000.00').first().waitFor();
+  await press(page, 'Not now');
   assert.equal((await net.get(clerk, `/v1/stays/${stay}`)).total, 3_000_000);
 
   const desk = await signIn(ADJUSTER, '#/payments');
@@ -251,10 +253,15 @@ story('a clerk previews, settles and corrects with calls of the national interfa
 story('an adjuster resumes the payouts after a restore', async () => {
   await net.call('interfaces.console_stories.mark_as_restored', 'insurer-b');
   const page = await signIn('insurer-b-adjuster', '#/payments');
-  await heading(page, /Payouts are paused/);
-  await press(page, 'All is entered; resume payouts');
-  await see(page, 'Payouts go on.');
-  await waitFor('no warning', async () => !/paused/.test((await net.get('insurer-b-adjuster', '/v1/status')).warnings));
+  await see(page, 'This node was restored');
+  await page.getByRole('link', { name: 'See the tasks' }).click();
+  await page.getByRole('link', { name: 'Enter what the restore has lost' }).click();
+  await see(page, 'The payees that you named');
+  await check(page, 'recovering');
+  await press(page, 'All is entered: resume');
+  await see(page, 'The task is answered');
+  await page.getByText('This node was restored').waitFor({ state: 'detached' });
+  assert.equal((await net.get('insurer-b-adjuster', '/v1/status')).recovering, false);
 });
 
 // It uses the payouts of the first story. It is the last one of its network, because commands keep the old time.

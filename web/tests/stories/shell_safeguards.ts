@@ -71,7 +71,7 @@ story('without a network each screen says what is wrong, and goes on afterwards'
     await signIn(profile, '', page);
     await see(page, 'up to date');
     if (profile === 'hospital-a-registrar') {
-      assert.equal(await page.locator('nav.tasks a').count(), 4);
+      assert.equal(await page.locator('nav.tasks a').count(), 5);
       await press(page, /^More$/);
       await page.getByRole('link', { name: 'Unproven keys' }).waitFor();
     }

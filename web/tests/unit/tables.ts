@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { errorInChinese } from '../../src/pages/lab/file_errors';
-import { askingAgain, doubtsIn, NO_CHOICES, noteInChinese, wayForAll } from '../../src/ui/table_doubts';
+import { doubtsIn, noteInChinese } from '../../src/ui/table_doubts';
 
 test('each doubt about a table has its ways on, and Chinese words', () => {
   const doubts = doubtsIn(
@@ -21,12 +21,8 @@ test('each doubt about a table has its ways on, and Chinese words', () => {
   assert.deepEqual(doubtsIn('the list names no person'), []);
 });
 
-test('questions keep their quotes, and only they have one answer for all', () => {
-  const rest = 'the table may mean something else than is read; sheet “hidden line 3”: a note that may matter (--rows sheet=use)';
-  assert.equal(wayForAll(`nothing was sent (if none of this matters: --rows unread=ignore): ${rest}`)?.value, 'unread=ignore');
-  assert.equal(wayForAll(`nothing was sent: ${rest}`), undefined);
-  assert.match(noteInChinese(doubtsIn(rest)[0]?.text ?? ''), /^工作表 “hidden line 3”：[^a-z]+$/);
-  assert.equal(askingAgain({ ...NO_CHOICES, rows: 'C=是,unread=ignore' }).rows, 'C=是');
+test('quoted cells stay as they are', () => {
+  assert.match(noteInChinese('sheet “hidden line 3”: hidden'), /^工作表 “hidden line 3”：[^a-z]+$/);
 });
 
 test("errors about the laboratory's file are Chinese, and keep their places", () => {

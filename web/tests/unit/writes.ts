@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Client, Problem, Writer } from '../../src/core';
+import { type Call, type Client, Problem, type StaffTask, Writer } from '../../src/core';
 
 /** A writer whose node first answers with these errors. */
 function failing(...problems: Problem[]) {
@@ -49,4 +49,38 @@ test('locking ends an open write', async () => {
   const { writer } = failing(new Problem('offline'), new Problem('locked'));
   await writer.run(post('a'));
   assert.equal(writer.value.error?.code, 'locked');
+});
+
+/** A node that stops a request once for each of these fingerprints, and a user who gives these answers. */
+async function stopping(fingerprints: string[], answers: boolean[], body: object) {
+  const calls: Call[] = [];
+  const writer = new Writer(async (call) => {
+    calls.push(call);
+    const fingerprint = fingerprints.shift();
+    if (fingerprint) throw new Problem('confirmation_needed', '', '', 422, { fingerprint } as StaffTask);
+    return '{}';
+  }, 0);
+  writer.subscribe(() => writer.value.answer?.(answers.shift() ?? assert.fail('an unexpected question')));
+  await writer.run((client) => client.send({ method: 'POST', target: '/v1/x?a=1', body }));
+  return { calls, bodies: calls.map((one) => one.body as Record<string, string>), state: writer.value.state };
+}
+
+test('a stopped request is repeated with the fingerprint that the user saw last, and with a new id', async () => {
+  const { bodies, state } = await stopping(['f1', 'f2'], [true, true], { form: 'a' });
+  assert.deepEqual(
+    bodies.map(({ form, accept }) => `${form} ${accept}`),
+    ['a undefined', 'a f1', 'a f2'],
+  );
+  assert.equal(new Set(bodies.map((one) => one.request_id)).size, 3);
+  assert.equal(state, 'done');
+});
+
+test('a file takes the fingerprint in its address', async () => {
+  const { calls } = await stopping(['f1', 'f2'], [true, true], new Uint8Array(1));
+  assert.equal(calls.at(-1)?.target, '/v1/x?a=1&accept=f2');
+});
+
+test('nothing is repeated that the user declines, or for which the page sent its own fingerprint', async () => {
+  for (const { calls, state } of [await stopping(['f1'], [false], {}), await stopping(['f2'], [], { accept: 'f1' })])
+    assert.deepEqual([calls.length, state], [1, 'failed']);
 });

@@ -38,10 +38,16 @@ export function ObjectionNote({ of, ...box }: { of: Objection; value: boolean; o
   );
 }
 
-export const Changes = ({ told }: { told: { changes: Sentence[] } }) => (
-  <ul class="changes">
-    {told.changes.map((change) => (
-      <li>{said(change)}</li>
+/** `settings`: its parameters in their units. The node's sentences have the numbers that are signed. */
+export const Changes = ({ told, settings = [] }: { told: { changes: Sentence[] }; settings?: string[] }) => (
+  <>
+    {settings.map((text) => (
+      <b>{text}</b>
     ))}
-  </ul>
+    <ul class={settings.length === told.changes.length ? 'small soft' : 'changes'}>
+      {told.changes.map((change) => (
+        <li>{said(change)}</li>
+      ))}
+    </ul>
+  </>
 );

@@ -3,13 +3,14 @@ import { api, badInput, type GetAnswer, memberKey, readTextFile, shortId, useWri
 import { ranked } from '../../core/order';
 import { Dialog, Facts, FileButton, Form, Notice, Select, TextField, WriteButton, WriteState } from '../../ui';
 import type { Change } from '../../worker/proposal';
+import { inMs, isTime, parametersOf, rivalsOf, settingTexts, type Unit, unitOf, unitWords, valueText } from './parameters';
 import { Changes, forbids, ObjectionNote, Said, said } from './parts';
 import { useSigning } from './transaction';
 import { changeWords, proposeWords, words } from './words';
 
 type Network = GetAnswer<'/v1/governance'>;
 type Kind = keyof typeof changeWords;
-type Entered = { kind: Kind; target: string; value: string; cards?: File[] };
+type Entered = { kind: Kind; target: string; value: string; unit?: Unit; cards?: File[] };
 type Checked = Awaited<ReturnType<typeof check>>;
 
 const REASON_BYTES_MAX = 200;
@@ -20,7 +21,9 @@ function targetsOf(kind: Kind, network: Network): [label: string, options: [stri
   if (kind === 'parameter')
     return [
       proposeWords.parameterName,
-      network.parameters.filter((one) => one.name).map((one) => [String(one.id), `${one.name} = ${one.value}`]),
+      parametersOf(network)
+        .filter((one) => one.name)
+        .map((one) => [String(one.id), `${one.name} = ${valueText(one.name, one.value)}`]),
     ];
   if (['move', 'validator', 'observer', 'removeNode'].includes(kind))
     return [
@@ -35,11 +38,11 @@ function targetsOf(kind: Kind, network: Network): [label: string, options: [stri
   ];
 }
 
-async function changeOf({ kind, target, value, cards }: Entered, network: Network): Promise<Change> {
+async function changeOf({ kind, target, value, unit, cards }: Entered, network: Network): Promise<Change> {
   if (kind === 'version') return { protocol_version: network.protocol_version + 1 };
   if (cards && cards.length > CARDS_MAX) throw badInput(proposeWords.manyCards);
   if (kind === 'add' && cards) return { cards: await Promise.all(cards.map((card) => readTextFile(card, 1))) };
-  if (kind === 'parameter' && target) return { parameters: [{ id: Number(target), value: value.trim() }] };
+  if (kind === 'parameter' && target) return { parameters: [{ id: Number(target), value: inMs(value, unit ?? 'ms') }] };
   const node = network.nodes.find((one) => one.node === target);
   if (node && kind === 'removeNode') return { nodes_removed: [target] };
   if (node && kind === 'move')
@@ -62,7 +65,17 @@ async function check(reason: string, change: Change) {
   return { draft, content, told: await api.post('/v1/governance/check', { body: { content, cards } }) };
 }
 
-function Review({ draft, content, told, onBack, onDone }: Checked & { onBack: () => void; onDone: () => void }) {
+/** A time is typed in the unit of its present value, unless the user selects another. */
+function withTarget(entered: Entered, target: string, network: Network): Entered {
+  const now = entered.kind === 'parameter' ? parametersOf(network).find((one) => String(one.id) === target) : undefined;
+  return { ...entered, target, unit: now && isTime(now.name) ? unitOf(now.value) : undefined };
+}
+
+type ReviewProps = Checked & { network: Network; onBack: () => void; onDone: () => void };
+
+function Review({ draft, content, told, network, onBack, onDone }: ReviewProps) {
+  const settings = 'parameters' in draft.change ? draft.change.parameters : [];
+  const rivals = rivalsOf(network, settings).filter((one) => one.outcome === 'open');
   const [isConfirmed, setConfirmed] = useState(false);
   const { write, sign } = useSigning();
   // Another administrator may have voted, or a validator may have failed, in the meantime.
@@ -73,7 +86,10 @@ function Review({ draft, content, told, onBack, onDone }: Checked & { onBack: ()
   return (
     <>
       <p class="soft">{proposeWords.ifAccepted}</p>
-      <Changes told={told} />
+      <Changes told={told} settings={settingTexts(network, settings, true)} />
+      {rivals.map((one) => (
+        <Notice tone="warn">{proposeWords.rival(shortId(one.proposal), one.by_name)}</Notice>
+      ))}
       <Facts
         rows={[
           [proposeWords.reason, draft.reason],
@@ -120,7 +136,7 @@ export function NewProposal({ network, onClose, onDone }: { network: Network; on
   return (
     <Dialog title={proposeWords.title} onClose={onClose}>
       {checked ? (
-        <Review {...checked} onBack={() => setChecked(null)} onDone={onDone} />
+        <Review {...checked} network={network} onBack={() => setChecked(null)} onDone={onDone} />
       ) : (
         <Form onSubmit={review}>
           <Select
@@ -137,7 +153,7 @@ export function NewProposal({ network, onClose, onDone }: { network: Network; on
               label={targets[0]}
               value={entered.target}
               options={[['', '–'], ...ranked(targets[1], ([, text]) => text)]}
-              onChange={(target) => setEntered({ ...entered, target })}
+              onChange={(target) => setEntered(withTarget(entered, target, network))}
             />
           )}
           {(kind === 'rename' || kind === 'move' || kind === 'parameter') && (
@@ -146,6 +162,14 @@ export function NewProposal({ network, onClose, onDone }: { network: Network; on
               required
               value={entered.value}
               onChange={(value) => setEntered({ ...entered, value })}
+            />
+          )}
+          {entered.unit && (
+            <Select
+              label={proposeWords.unit}
+              value={entered.unit}
+              options={Object.entries(unitWords) as [Unit, string][]}
+              onChange={(unit) => setEntered({ ...entered, unit })}
             />
           )}
           <TextField label={proposeWords.reason} hint={proposeWords.isPublic} required value={reason} onChange={setReason} />

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import {
   api,
@@ -10,11 +11,13 @@ import {
   link,
   type PageProps,
   refreshCounts,
+  shortId,
   useLoad,
   useReloadOn,
   wordFor,
 } from '../../core';
 import { Dialog, Empty, Head, Id, LinkList, Loaded, Notice, Panel, SearchField, WriteButton, WriteState } from '../../ui';
+import { replacementOf, settingsOf, settingTexts } from './parameters';
 import { Changes, forbids, ObjectionNote, Said, said, useRefresh } from './parts';
 import { NewProposal } from './propose';
 import { useSigning } from './transaction';
@@ -75,11 +78,13 @@ function Voters({ proposal, network }: { proposal: Proposal; network: Governance
 function Ballot({
   proposal,
   told,
+  terms,
   isVoter,
   onSigned,
 }: {
   proposal: Proposal;
   told: InWords;
+  terms: ComponentChildren;
   isVoter: boolean;
   onSigned: () => void;
 }) {
@@ -117,7 +122,7 @@ function Ballot({
       </div>
       {vote && (
         <Dialog title={voteWords[vote]} onClose={close}>
-          <Changes told={told} />
+          {terms}
           <p class="soft">{words.voteIsFinal}</p>
           <WriteButton
             write={write}
@@ -136,6 +141,13 @@ function Ballot({
 function OneProposal({ proposal, network, reload }: { proposal: Proposal; network: Governance; reload: () => void }) {
   const inWords = useLoad(() => api.get('/v1/governance/{id}', { path: { id: proposal.proposal } }), []);
   useRefresh(inWords.reload, GOVERNANCE_MS);
+  const newer = replacementOf(network, proposal);
+  const termsOf = (told: InWords) => (
+    <>
+      <Changes told={told} settings={settingTexts(network, settingsOf(proposal), isOpen(proposal))} />
+      {newer && <Notice tone="warn">{proposeWords.replacedBy(shortId(newer.proposal))}</Notice>}
+    </>
+  );
   const onSigned = () => {
     inWords.reload();
     reload();
@@ -155,7 +167,7 @@ function OneProposal({ proposal, network, reload }: { proposal: Proposal; networ
         <Loaded of={inWords}>
           {(told) => (
             <>
-              <Changes told={told} />
+              {termsOf(told)}
               <p class="soft">{words.proposedBy(proposal.by_name, proposal.reason || '–')}</p>
               {isOpen(proposal) && (
                 <>
@@ -168,6 +180,7 @@ function OneProposal({ proposal, network, reload }: { proposal: Proposal; networ
                   <Ballot
                     proposal={proposal}
                     told={told}
+                    terms={termsOf(told)}
                     isVoter={network.voters.includes(ownName(network))}
                     onSigned={onSigned}
                   />
@@ -229,6 +242,7 @@ export function Votes({ route }: PageProps) {
                     <>
                       <span class="row">
                         <b class="grow">{one.reason || words.proposal}</b>
+                        {replacementOf(network, one) && <span class="chip warn">{proposeWords.replaced}</span>}
                         <OutcomeChip of={one} />
                       </span>
                       <span class="small soft">

@@ -165,6 +165,16 @@ export const proposeWords = defineWords({
   move: ['新地址（主机:端口）', 'New address (host:port)'],
   parameter: ['新值（整数）', 'New value (a whole number)'],
   reason: ['理由', 'Reason'],
+  unit: ['单位', 'Unit'],
+  rival: (id: string, by: string) => [
+    `${by}的提案 ${id} 也在调整该参数，且仍在表决中。两项都通过的，以后通过的为准。`,
+    `Proposal ${id} of ${by} sets this parameter too, and stays open. If both pass, the one that passes last counts.`,
+  ],
+  replaced: ['已有新提案', 'replaced'],
+  replacedBy: (id: string) => [
+    `较新的提案 ${id} 也调整了该参数。本提案如在其后通过，会覆盖它的取值；不再需要的，请反对或撤回。`,
+    `The newer proposal ${id} sets this parameter too. If this one passes after it, it undoes that value. Reject or withdraw it if it is not needed.`,
+  ],
   isPublic: ['所有机构均可查看，请勿填写个人信息。', 'All institutions can read it. Write nothing about persons.'],
   incomplete: ['请先选择变更对象。', 'First select what the change applies to.'],
   longReason: ['理由过长，最多 66 个汉字。', 'The reason is too long: at most 200 bytes.'],

@@ -129,7 +129,7 @@ function useTask(onDone: () => void) {
       {done && <UnreadableLines done={done} />}
       {reading && !write.busy && (!done || Boolean(done.unreadable)) && (
         <>
-          <TableChoices value={choices} onChange={setChoices} problem={write.error} meanings={reading.meanings} />
+          <TableChoices value={choices} onChange={setChoices} problem={write.error} meanings={reading.meanings} hasSenders />
           <WriteButton write={write} class="" onClick={() => read(reading, choices)}>
             {words.readAgain}
           </WriteButton>

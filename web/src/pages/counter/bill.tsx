@@ -22,14 +22,7 @@ const PAID_TWICE = [
   'number_of_other_person',
   'given_to_other_person',
 ];
-const OUTDATED = [
-  'earlier_version',
-  'time_in_future',
-  'order_unknown',
-  'invoice_reversed',
-  'interim_after_final',
-  'versions_unknown',
-];
+const OUTDATED = ['earlier_version', 'order_unknown', 'invoice_reversed', 'interim_after_final', 'from_backup', 'bill_missing'];
 const WITH_AMOUNT = ['items_total_mismatch', 'payment_parts_mismatch', 'base_cost_item_added'];
 
 export const fundsOf = (bill: Bill) => bill.basic_pool_fen + bill.serious_illness_fen + bill.aid_fen;

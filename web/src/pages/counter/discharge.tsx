@@ -5,7 +5,6 @@ import {
   amount,
   api,
   asProblem,
-  badInput,
   type Client,
   hasRole,
   inLanguage,
@@ -27,6 +26,7 @@ import {
   NodeText,
   Notice,
   nodeText,
+  OpenTask,
   Original,
   Panel,
   Table,
@@ -39,6 +39,7 @@ import { BillHead, Faults, faultsOf, type Step, Warnings } from './bill';
 import { draftWords, type SentBill, SentBillActions, SentBills } from './drafts';
 import { FILE_MIB_MAX } from './papers';
 import { type Content, PatientsShare, PreviewNote, Settle, type Settled, sendFile } from './preview';
+import { Superseded } from './reported_bill';
 import { settleWords } from './settle_words';
 import { Settlement } from './settlement';
 import { Bar, PayerTable } from './shares';
@@ -105,13 +106,6 @@ async function checkSent(sent: SentBill): Promise<Checked[]> {
   return [sent.preview_only ? { ...checked, bills: [], draft: checked } : checked];
 }
 
-/** A page can stay open while another window reports the stay. This file would then replace a bill that its clerk never saw. */
-async function checkUnchanged({ content, bills: shown }: Checked) {
-  const { bills }: Checked = await sendFile(api, '/v1/discharges/check', content);
-  if (bills.some((now, i) => now.report !== 'repeated' && now.bill_version !== shown[i]?.bill_version))
-    throw badInput(settleWords.stayChanged);
-}
-
 const OtherBill = ({ sent, isNext, onFiles }: OnFiles & { sent?: SentBill; isNext: boolean }) =>
   sent ? (
     <SentBillActions bill={sent} onBack={() => onFiles()} />
@@ -149,11 +143,8 @@ function Refusal({ of, code, message }: { of: string; code: string; message: str
   );
 }
 
-type ReportAnyway = (client: Client, row: Row) => Promise<void>;
-
-/** A bill that may be outdated, or may repeat another stay. */
-function Stopped({ row, reportAnyway }: { row: Row; reportAnyway: ReportAnyway }) {
-  const write = useWrite();
+/** A bill that waits for a clerk, or is outdated. */
+function Stopped({ row }: { row: Row }) {
   return (
     <Notice tone="bad">
       <p>
@@ -162,11 +153,19 @@ function Stopped({ row, reportAnyway }: { row: Row; reportAnyway: ReportAnyway }
       {row.faults.map((one) => (
         <p>{inLanguage([one.text_zh, one.text])}</p>
       ))}
-      <WriteState write={write} />
-      <WriteButton write={write} class="small" onClick={() => write.run((client) => reportAnyway(client, row))}>
-        {words.checkedReportAnyway}
-      </WriteButton>
     </Notice>
+  );
+}
+
+/** Several stays of a file can wait for one task. */
+function TasksOf({ rows }: { rows: Row[] }) {
+  const tasks = new Map(rows.flatMap(({ task }) => (task ? [[task.id, task] as const] : [])));
+  return (
+    <>
+      {[...tasks].map(([id, task]) => (
+        <OpenTask key={id} task={task} onlyShows={!maySettle()} />
+      ))}
+    </>
   );
 }
 
@@ -218,16 +217,7 @@ function Bills({ bills }: Pick<Checked, 'bills'>) {
 }
 
 function Reported({ reports }: { reports: Map<Checked, Report> }) {
-  const [replaced, setReplaced] = useState(new Map<Row, Row>());
-  const discharges = [...reports.values()].flatMap((one) => one.discharges).map((one) => replaced.get(one) ?? one);
-  const reportAnyway: ReportAnyway = async (client, row) => {
-    for (const [file, first] of reports) {
-      if (!first.discharges.includes(row)) continue;
-      const again: Report = await sendFile(client, withQuery('/v1/discharges', { anyway_for: row.encounter }), file.content);
-      const result = again.discharges[first.discharges.indexOf(row)];
-      if (result) setReplaced((before) => new Map(before).set(row, result));
-    }
-  };
+  const discharges = [...reports.values()].flatMap((one) => one.discharges);
   const taken = discharges.filter(({ outcome }) => outcome !== 'rejected');
   const [open, setOpen] = useState(discharges.length === 1 ? taken[0] : undefined);
   const remark = (row: Row) =>
@@ -252,11 +242,12 @@ function Reported({ reports }: { reports: Map<Checked, Report> }) {
       </Head>
       {discharges.map((one) =>
         one.code === 'bill_has_faults' ? (
-          <Stopped row={one} reportAnyway={reportAnyway} />
+          <Stopped row={one} />
         ) : (
           one.outcome === 'rejected' && <Refusal of={one.encounter} code={one.code} message={one.message} />
         ),
       )}
+      <TasksOf rows={discharges} />
       {taken.length > 0 && (
         <Panel>
           <Table
@@ -339,7 +330,7 @@ function usePreview(content: Content | undefined, { home, isPending }: HomeChoic
 }
 
 function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
-  // Kept across attempts: a file that is sent again would contradict the correction in a later one.
+  // Kept across attempts, so that the next one goes on with the files that are left.
   const [reports] = useState(new Map<Checked, Report>());
   const [settled, setSettled] = useState<Settled>();
   const write = useWrite();
@@ -357,16 +348,13 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
   const faults = found.length + skipped;
   const waits = preview.data ? preview.data.faults.length > 0 : found.some((one) => one.waits);
   useFocusOnMain(settles && !preview.loading && !waits);
-  const checkAgain = async () => {
-    // After a first file, the versions differ by this page's own doing.
-    if (reports.size === 0) for (const file of files) if (file.bills.length) await checkUnchanged(file);
-  };
   const report = async (client: Client) => {
-    await checkAgain();
     for (const file of files) {
       if (file.bills.length && !reports.has(file)) reports.set(file, await sendFile(client, '/v1/discharges', file.content));
     }
   };
+  if (only && [...only.faults, ...(preview.data?.faults ?? [])].some(({ code }) => code === 'earlier_version'))
+    return <Superseded bill={only} next={<OtherBill sent={files[0]?.sent} isNext onFiles={onFiles} />} />;
   if (settled)
     return (
       <Settlement
@@ -412,7 +400,6 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
               isCorrection={isCorrection}
               hasFaults={waits}
               write={write}
-              checkAgain={checkAgain}
               onSettled={setSettled}
             />
           )}
@@ -422,7 +409,7 @@ function Review({ files, onFiles }: OnFiles & { files: Checked[] }) {
             </WriteButton>
           )}
           {bills.length > 0 && faults > 0 && !settles && !bills.some((one) => one.faults.length) && (
-            <p class="small soft">{words.reportAnyway}</p>
+            <p class="small soft">{words.reportAsItIs}</p>
           )}
           {!write.busy && <OtherBill sent={files[0]?.sent} isNext={settles && waits} onFiles={onFiles} />}
         </Panel>

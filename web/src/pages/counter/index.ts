@@ -1,6 +1,7 @@
 import type { Page } from '../../core';
 import { atCounter, FindPerson } from './counter';
 import { Discharge, dischargeTitle } from './discharge';
+import { Inbox, inboxWords } from './inbox';
 import { UnprovenKeys } from './keys';
 import { settleWords } from './settle_words';
 import { Stays, staysTitle } from './stays';
@@ -34,6 +35,7 @@ export const counterPages: Page[] = [
   },
   { ...forClerks, path: 'discharge', guide: 'guides/counter', title: dischargeTitle, component: atCounter(Discharge) },
   { ...forClerks, path: 'stays', guide: 'guides/counter', title: staysTitle, component: atCounter(Stays) },
+  { ...forClerks, isDaily: false, path: 'inbox', guide: 'guides/counter', title: () => inboxWords.title, component: Inbox },
   {
     path: 'erasure',
     guide: 'guides/erasure',

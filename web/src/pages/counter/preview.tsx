@@ -1,6 +1,5 @@
 // One bill before it is sent: what insurers would pay, and the settlement.
 
-import { useState } from 'preact/hooks';
 import { amount, type Client, type Load, type PostAnswer, type Write, withQuery } from '../../core';
 import { ErrorNote, Form, WriteButton } from '../../ui';
 import { LargeSum } from '../person/parts';
@@ -16,7 +15,7 @@ import { words } from './words';
 export type Settled = PostAnswer<'/v1/counter/settle'>;
 
 /** The page that follows shows later answers as they come. */
-const WAIT_MS = 1000;
+export const WAIT_MS = 1000;
 /** That page asks another region less often. */
 const HOME_WAIT_MS = 2000;
 
@@ -79,35 +78,23 @@ type SettleProps = {
   isCorrection: boolean;
   hasFaults: boolean;
   write: Write;
-  checkAgain: () => Promise<void>;
   onSettled: (answer: Settled) => void;
 };
 
-export function Settle({ content, home, isCorrection, hasFaults: known, write, checkAgain, onSettled }: SettleProps) {
+/** It names no version of the bill: whoever selects a file here has not seen the reported one. */
+export function Settle({ content, home, isCorrection, hasFaults, write, onSettled }: SettleProps) {
   const { send, field } = useRefund();
-  // Without a preview, only the refusal tells that the bureau has other figures.
-  const [wasRefused, setRefused] = useState(false);
-  if (!wasRefused && write.error?.code === 'bill_has_faults') setRefused(true);
-  const hasFaults = known || wasRefused;
   const settle = (client: Client) =>
     send(async (refund, isConfirmed) => {
-      await checkAgain();
-      const query = {
-        wait_ms: home ? HOME_WAIT_MS : WAIT_MS,
-        refund,
-        confirm_refund: isConfirmed ? 1 : undefined,
-        anyway: hasFaults ? 1 : undefined,
-        ...home,
-      };
+      const query = { wait_ms: home ? HOME_WAIT_MS : WAIT_MS, refund, confirm_refund: isConfirmed ? 1 : undefined, ...home };
       onSettled(await sendFile(client, withQuery('/v1/counter/settle', query), content));
     });
-  const label = isCorrection ? settleWords.correct : settleWords.settle;
   return (
     <Form onSubmit={() => write.run(settle)}>
       {isCorrection && field}
-      {hasFaults && <p class="small soft">{settleWords.anywayAdvice}</p>}
+      {hasFaults && <p class="small soft">{settleWords.faultsAdvice}</p>}
       <WriteButton write={write} class={hasFaults ? '' : 'main'}>
-        {hasFaults ? settleWords.settleAnyway : label}
+        {isCorrection ? settleWords.correct : settleWords.settle}
       </WriteButton>
     </Form>
   );

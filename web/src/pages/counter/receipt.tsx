@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { badInput, type Client, parseAmount, useWrite } from '../../core';
-import { Checkbox, Form, TextField, WriteButton, WriteState } from '../../ui';
+import { Form, TextField, WriteButton, WriteState } from '../../ui';
 import { settleWords } from './settle_words';
 import type { Split } from './split';
 
@@ -10,39 +10,10 @@ import type { Split } from './split';
 export const needsReceipt = (split: Split) =>
   split.receipt_missing || split.refund_unconfirmed || (split.share_is_unknown && split.paid_is_assumed);
 
-/** Offers a confirmation only after the node has refused the amount, and only for that amount. */
-export function useConfirmation(isRefused: boolean, typed: string | undefined, label: string) {
-  const [confirmed, setConfirmed] = useState<string>();
-  const isGiven = typed !== undefined && confirmed === typed;
-  const question = (isRefused || isGiven) && (
-    <Checkbox label={label} value={isGiven} onChange={(is) => setConfirmed(is ? typed : undefined)} />
-  );
-  return { isGiven, question };
-}
-
-export function useReceiptQuestions(code: string | undefined, typed: string | undefined, checked = settleWords.aboveBill) {
-  const above = useConfirmation(code === 'receipt_above_bill', typed, checked);
-  const refund = useConfirmation(code === 'refund_differs', typed, settleWords.excessRefund);
-  const death = useConfirmation(code === 'payout_in_doubt', '', settleWords.leaveAnyway);
-  return {
-    answers: { above_bill: above.isGiven, confirm_refund: refund.isGiven, anyway: death.isGiven },
-    question: (
-      <>
-        {above.question}
-        {refund.question}
-        {death.question}
-      </>
-    ),
-  };
-}
-
 export type RecordReceipt = (
   client: Client,
   fen: number,
-  answers: ReturnType<typeof useReceiptQuestions>['answers'] & {
-    wrong_person_paid_fen?: number;
-    wrong_person_paid_out_fen?: number;
-  },
+  part?: { wrong_person_paid_fen?: number; wrong_person_paid_out_fen?: number },
 ) => Promise<void>;
 
 /** Each write names the receipt on the screen. `hasChanged` outlives the forms, which a new receipt replaces. */
@@ -54,8 +25,8 @@ export function useReceipt(split: Split, reload: () => void) {
     if (known.current.tag !== receipt_tag && known.current.sentFen !== split.paid_fen) setChanged(true);
     known.current = { tag: receipt_tag };
   }, [receipt_tag]);
-  const record: RecordReceipt = async (client, fen, answers) => {
-    const body = { ...(fen < 0 ? { paid_out_fen: -fen } : { paid_fen: fen }), receipt_tag, ...answers };
+  const record: RecordReceipt = async (client, fen, part) => {
+    const body = { ...(fen < 0 ? { paid_out_fen: -fen } : { paid_fen: fen }), receipt_tag, ...part };
     known.current.sentFen = fen;
     setChanged(false);
     try {
@@ -76,11 +47,10 @@ export function Receipt({ split, record }: { split: Split; record: RecordReceipt
   const isNeeded = needsReceipt(split);
   const [typed, setTyped] = useState(isNeeded ? '' : undefined);
   const write = useWrite();
-  const { answers, question } = useReceiptQuestions(write.error?.code, typed);
   const send = async (client: Client) => {
     const paid_fen = parseAmount(typed ?? '');
     if (paid_fen === null) throw badInput(settleWords.badAmount);
-    await record(client, paid_fen, answers);
+    await record(client, paid_fen);
     setTyped(undefined);
   };
   if (typed === undefined)
@@ -94,7 +64,6 @@ export function Receipt({ split, record }: { split: Split; record: RecordReceipt
       {isNeeded && <p>{split.refund_unconfirmed ? settleWords.refundAdvice : settleWords.receiptAdvice}</p>}
       <TextField label={settleWords.paidInAll} inputMode="decimal" value={typed} onChange={setTyped} focus />
       <WriteState write={write} />
-      {question}
       <WriteButton write={write}>{settleWords.recordReceipt}</WriteButton>
     </Form>
   );

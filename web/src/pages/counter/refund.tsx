@@ -3,7 +3,7 @@
 import { useState } from 'preact/hooks';
 import { badInput, Problem, parseAmount } from '../../core';
 import { Checkbox, TextField } from '../../ui';
-import { useConfirmation } from './receipt';
+import { ReportedBill } from './reported_bill';
 import { settleWords } from './settle_words';
 import type { Split } from './split';
 import { FormAction } from './visit';
@@ -12,7 +12,9 @@ import { FormAction } from './visit';
 export function useRefund() {
   const [typed, setTyped] = useState('');
   const [refused, setRefused] = useState<string>();
-  const { isGiven, question } = useConfirmation(refused === typed, typed, settleWords.partialRefund);
+  // A confirmation holds only for the amount that the node has refused.
+  const [confirmed, setConfirmed] = useState<string>();
+  const isGiven = confirmed === typed;
   async function send<T>(request: (fen: number | undefined, isConfirmed: boolean) => Promise<T>) {
     const fen = typed.trim() ? parseAmount(typed) : undefined;
     if (fen === null) throw badInput(settleWords.badAmount);
@@ -26,7 +28,9 @@ export function useRefund() {
   const field = (
     <>
       <TextField label={settleWords.refund} hint={settleWords.refundHint} inputMode="decimal" value={typed} onChange={setTyped} />
-      {question}
+      {refused === typed && (
+        <Checkbox label={settleWords.partialRefund} value={isGiven} onChange={(is) => setConfirmed(is ? typed : undefined)} />
+      )}
     </>
   );
   return { send, field };
@@ -52,6 +56,7 @@ export function Reverse({ split, onDone }: { split: Split; onDone: () => void })
       }}
     >
       <p>{settleWords.reverseEffect}</p>
+      <ReportedBill split={split} />
       {refund.field}
       <Checkbox label={settleWords.wrongPerson} value={wrong_person} onChange={setWrongPerson} />
     </FormAction>

@@ -26,8 +26,8 @@ export const settleWords = defineWords({
   draftWaits: ['另有账单待结算', 'Another bill is waiting'],
   checkBill: ['账单待核对', 'The bill needs a check'],
   checkBillAdvice: [
-    '本账单可能不完整，或不是最新版本。请与收费系统核对，并在“待核对的账单”中处理。',
-    'This bill may be old or incomplete. Compare it with the billing system, and see “Bills to check” under Stays.',
+    '本账单可能不完整，或不是最新版本。请与收费系统核对，并在“待办”中处理。',
+    'This bill may be old or incomplete. Compare it with the billing system, and answer its task under To do.',
   ],
   draftWaitsAdvice: [
     '本次就诊另有一份不同的账单待结算，金额尚未确定。请先结算或移除该账单。',
@@ -49,15 +49,28 @@ export const settleWords = defineWords({
   expected: ['预计赔付', 'Expected'],
   ready: ['账单核对无误，可以结算', 'No fault found. Ready to settle'],
   otherPatient: ['患者与原账单不同，请先核实身份', 'The earlier bill names another patient. Check who this is'],
-  stayChanged: [
-    '未作任何处理：打开本页后，该次就诊已在别处上报或更正。请先查看该次就诊；如本账单仍是最新的，请重新选择。',
-    'Nothing was done: this stay was reported or corrected elsewhere after you opened this page. Look at the stay. If this bill is still the newest, select it again.',
-  ],
   settle: ['结算', 'Settle'],
-  settleAnyway: ['不更正，仍然结算', 'Settle anyway'],
-  anywayAdvice: [
-    '请在医院系统中更正后重新选择文件。仍然结算会有上述后果；保险公司要求补材料时，患者要先垫付。',
-    'Correct the bill and select it again, or accept what the faults say. If insurers ask for documents, the patient pays first.',
+  faultsAdvice: [
+    '请在医院系统中更正后重新选择文件。不更正而结算的，须先确认这些问题；保险公司要求补材料时，患者要先垫付。',
+    'Correct the bill and select it again. To settle it as it is, you confirm its faults first. If insurers ask for documents, the patient pays first.',
+  ],
+  superseded: ['这是已被取代的旧账单', 'This bill is superseded'],
+  supersededAdvice: [
+    '本次就诊已有更新的账单，该文件不会上报。确需改回的，请在就诊页面选择“替换账单”。',
+    "The stay has a newer bill, so this file is not reported. To go back to it, use “Replace the bill” on the stay's page.",
+  ],
+  reportedBill: ['已上报的账单', 'Reported bill'],
+  selectedBill: ['所选文件', 'Selected file'],
+  replace: ['替换账单', 'Replace the bill'],
+  confirmReplace: (n: number) => [`替换第 ${n} 版账单`, `Replace version ${n}`],
+  replaceEffect: [
+    '所选文件将取代已上报的账单，即使它更早。保险公司会重新核定，只结算差额。',
+    'The selected file takes the place of the reported bill, even if it is older. Insurers decide again, and only the difference moves.',
+  ],
+  selectBill: ['选择账单文件', 'Select the file'],
+  notThisStay: (number: string) => [
+    `请选择只含 ${number} 一份账单的文件。`,
+    `Select a file that has only the bill of ${number}.`,
   ],
   reportOnly: ['仅上报，赔款付给患者', 'Only report: insurers pay the patient'],
   correct: ['更正账单', 'Correct the bill'],
@@ -93,6 +106,7 @@ export const settleWords = defineWords({
   patientPaysMore: (sum: string) => [`患者应补交 ${sum}`, `The patient pays ${sum} more`],
   patientGets: (sum: string) => [`应退患者 ${sum}`, `The patient gets ${sum} back`],
   done: ['已结清', 'Settled. Nothing is open'],
+  reportedOnly: ['已上报，尚未登记收款', 'Reported. No payment is recorded'],
   claimMissing: ['费用已收清，另有保单尚未理赔', 'Paid. A further policy has no claim yet'],
   reversed: ['账单已冲红：所有票据均已作废。', 'The bill is reversed: all its invoices are cancelled.'],
   interim: ['这是中途结算，住院尚未结束。', 'This is an interim bill. The stay goes on.'],
@@ -126,7 +140,7 @@ export const settleWords = defineWords({
   ownShare: ['个人承担', 'Own share'],
   advanceFor: (name: string) => [`替${name}垫付`, `Advance for ${name}`],
   comesByBank: ['保险公司汇给患者', 'Comes back by bank'],
-  paidAssumed: ['推定已付（尚未登记收款）', 'Assumed as paid (nothing is recorded)'],
+  noReceipt: ['尚未登记收款', 'no payment is recorded'],
   paidBefore: ['患者已付', 'Paid so far'],
   paidEarlier: ['原实收', 'Earlier receipt'],
   paidBack: ['已退款或调减', 'Refunded or corrected'],
@@ -166,23 +180,13 @@ export const settleWords = defineWords({
     `请先填写已登记的 ${total} 中两人各占多少，再登记新的收退款。`,
     `First enter how the recorded ${total} is divided. Then record further money.`,
   ],
-  partsChecked: ['两人的金额已与收退款记录核对无误', 'I have checked both amounts in the cash records'],
   paidByRealPatient: ['实际患者累计实付', 'Paid by the real patient'],
   paidByWrongPerson: ['被记错的参保人累计实付', 'Paid by the wrongly named person'],
   recordReceipt: ['登记实收金额', 'Record the receipt'],
   correctReceipt: ['更正实收金额', 'Correct the receipt'],
-  leaveAnyway: ['已核实患者身份，仍按此金额结算', 'I have checked who the patient is; settle with these amounts'],
-  excessRefund: [
-    '退款多于应退金额，患者可能须退回多退部分；已核对收费记录，确认无误',
-    'More was paid back than was due, and the patient can owe it. I have checked the cash records',
-  ],
   partialRefund: [
     '退费（含保险公司部分）少于账单减少额；已核对，差额确实从未收取',
     "The refund, with the insurers' part, is below the fall of the bill. I have checked that the rest was never paid",
-  ],
-  aboveBill: [
-    '金额高于账单，已核对无误（如预交金）',
-    'The amount is above the bill, and I have checked it (a deposit, for example)',
   ],
   laterByBank: (names: string) => [
     `${names}以后赔付的钱，直接汇到患者的银行卡。`,

@@ -7,6 +7,7 @@ import {
   badInput,
   type Client,
   language,
+  link,
   listed,
   money,
   parseAmount,
@@ -16,6 +17,7 @@ import {
   useWrite,
 } from '../../core';
 import { Form, Loaded, NodeText, Notice, Panel, printOnly, TextField, WriteButton, WriteState } from '../../ui';
+import { journalWords } from '../journal/words';
 import { LargeSum } from '../person/parts';
 import { HomeNotice, homeLetters, isExported, officeDelay, regionNote } from '../regions/exported';
 import { maySend, SendStay } from '../regions/insured_in';
@@ -24,8 +26,9 @@ import { type Bill, BillHead, Faults, faultsOf, NoStay, type Step } from './bill
 import { CoverButton } from './cover';
 import { LetterSheet, SettlementFoot, SettlementHeading } from './documents';
 import { EnterClasses } from './papers';
-import { needsReceipt, Receipt, type RecordReceipt, useReceipt, useReceiptQuestions } from './receipt';
+import { needsReceipt, Receipt, type RecordReceipt, useReceipt } from './receipt';
 import { Reverse } from './refund';
+import { ReplaceBill } from './reported_bill';
 import { settleWords } from './settle_words';
 import { Bar, PayerTable, unbroken } from './shares';
 import { advancesOf, isAgreed, type Preview, type Split, splitShares, withPreview } from './split';
@@ -54,13 +57,15 @@ function headline(split: Split): string {
   if (!split.complete) return officeDelay(split) || (missing ? settleWords.missing(missing) : settleWords.notFinal);
   if (needsReceipt(split)) return settleWords.receiptMissing;
   if (split.at_counter && due >= 0) return settleWords.patientPays(unbroken(due));
+  if (split.paid_is_assumed) return settleWords.reportedOnly;
   if (due === 0) return split.consent_missing || split.premium_pending ? settleWords.claimMissing : settleWords.done;
   return due < 0 ? settleWords.patientGets(unbroken(-due)) : settleWords.patientPaysMore(unbroken(due));
 }
 
 function stepsOf({ split, bill }: Props, isPrinted: boolean): Step[] {
   const { payers, complete } = split;
-  const isPaid = !split.at_counter && !needsReceipt(split) && split.due_now_fen === 0;
+  const isPaid = !split.at_counter && !needsReceipt(split) && !split.paid_is_assumed && split.due_now_fen === 0;
+  const paid = split.paid_is_assumed ? settleWords.noReceipt : settleWords.paidSoFar(amount(split.paid_fen));
   const next = (isNext: boolean) => (isNext ? 'open' : undefined);
   return [
     { name: words.billCheck, note: words.faultCount(faultsOf(bill).length), state: 'done' },
@@ -72,7 +77,7 @@ function stepsOf({ split, bill }: Props, isPrinted: boolean): Step[] {
     },
     {
       name: settleWords.payment,
-      note: split.at_counter || needsReceipt(split) ? '' : settleWords.paidSoFar(amount(split.paid_fen)),
+      note: split.at_counter || needsReceipt(split) ? '' : paid,
       state: isPaid ? 'done' : next(complete),
     },
     { name: settleWords.printout, note: isPrinted ? settleWords.printed : '', state: isPrinted ? 'done' : next(isPaid) },
@@ -94,10 +99,7 @@ function Sums({ split }: { split: Split }) {
     [settleWords.comesByBank, byBank || null],
     [settleWords.paidEarlier, split.paid_back_fen && split.paid_fen + split.paid_back_fen],
     [settleWords.paidBack, split.paid_back_fen],
-    [
-      split.paid_is_assumed ? settleWords.paidAssumed : settleWords.paidBefore,
-      split.at_counter && !split.paid_fen ? null : split.paid_fen,
-    ],
+    [settleWords.paidBefore, split.paid_is_assumed || (split.at_counter && !split.paid_fen) ? null : split.paid_fen],
     [settleWords.paysMore, split.patient_pays_more_fen],
     [settleWords.getsBack, split.patient_gets_back_fen || null],
     [settleWords.certain, split.patient_gets_back_fen ? split.certain_fen : null],
@@ -128,14 +130,13 @@ function TakePayment({ split, record }: { split: Split; record: RecordReceipt })
   // No amount is offered while the share can rise.
   const typed = entered ?? (split.at_counter && split.patient_pays_at_most_fen ? '' : undefined);
   const write = useWrite();
-  const { answers, question } = useReceiptQuestions(write.error?.code, typed);
   const isRefund = split.due_now_fen < 0;
   const fen = typed === undefined ? Math.abs(split.due_now_fen) : parseAmount(typed);
   const leave = async (client: Client) => {
     if (fen === null) throw badInput(settleWords.badAmount);
     const paid_fen = split.paid_fen + (isRefund ? -fen : fen);
     if (isRefund && paid_fen < 0 && fen > -split.due_now_fen) throw badInput(settleWords.aboveReceived);
-    await record(client, paid_fen, answers);
+    await record(client, paid_fen);
   };
   const leaves = split.at_counter && !split.interim && split.kind === 'inpatient_discharge';
   const label = isRefund ? settleWords.paidOut : leaves ? settleWords.letGo : settleWords.taken;
@@ -145,7 +146,6 @@ function TakePayment({ split, record }: { split: Split; record: RecordReceipt })
         <TextField label={settleWords.actualAmount} inputMode="decimal" value={typed} onChange={setTyped} focus />
       )}
       <WriteState write={write} />
-      {question}
       <WriteButton write={write} disabled={write.state === 'done'}>
         {label(fen === null ? '…' : money(fen))}
       </WriteButton>
@@ -268,12 +268,23 @@ const MissingConsent = ({ split, bill }: Props) => (
   </Notice>
 );
 
+/** Its key is the version, so that a dialog never names a bill that has changed behind it. */
+const BillActions = (props: { split: Split; onDone: () => void }) => (
+  <div class="row">
+    <a class="button small" href={link('journal', { stay: props.split.stay })}>
+      {journalWords.title}
+    </a>
+    <ReplaceBill {...props} />
+    {!props.split.reversed && <Reverse {...props} />}
+  </div>
+);
+
 function Settled({ split, bill, remark, reload }: Props & { remark?: string; reload: () => void }) {
   const { serve } = useContext(Visit);
   const [isPrinted, setPrinted] = useState(false);
   const { record, hasChanged } = useReceipt(split, reload);
   const isUnknown = needsReceipt(split) || split.share_is_unknown || split.two_persons;
-  const showsDue = !isUnknown && !(officeDelay(split) && split.due_now_fen === 0);
+  const showsDue = !isUnknown && !split.paid_is_assumed && !(officeDelay(split) && split.due_now_fen === 0);
   const isDue = !isUnknown && (split.at_counter || split.due_now_fen !== 0);
   const waiting = split.payers.filter(({ state }) => state === 'needs_paper').map(({ claim }) => claim);
   // While an insurer is missing, Enter must not let the patient go.
@@ -293,7 +304,7 @@ function Settled({ split, bill, remark, reload }: Props & { remark?: string; rel
       {split.premium_pending && <Notice tone="warn">{settleWords.lacksPremium}</Notice>}
       {split.consent_missing && <MissingConsent split={split} bill={bill} />}
       <div class="counter-columns">
-        <Bar {...sharesOf(split)} aside={!split.reversed && <Reverse key={split.bill_version} split={split} onDone={reload} />} />
+        <Bar {...sharesOf(split)} aside={<BillActions key={split.bill_version} split={split} onDone={reload} />} />
         <div class="stack">
           <PayerTable bill={bill} {...sharesOf(split)} />
           {waiting.length > 0 && !isExported(split) && bill.items_without_class.length > 0 && (

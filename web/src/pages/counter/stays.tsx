@@ -20,7 +20,6 @@ import { claimStateWords, common, Head, Notice, Panel, SearchField, Table, Tabs 
 import { officeDelay, regionNote } from '../regions/exported';
 import { regionWords } from '../regions/words';
 import { documentWords } from './documents';
-import { RejectedStays } from './rejected_stays';
 import { payerWords, settleWords } from './settle_words';
 import { isAgreed } from './split';
 import { maySettle, StayOnce, waitText, withdrawnFrom } from './stay';
@@ -177,7 +176,6 @@ function List() {
       <Head title={staysTitle()} note={words.openingIsRecorded}>
         <SearchField label={words.searchStays} value={text} onSearch={setText} />
       </Head>
-      <RejectedStays />
       {codeHolds !== undefined && (
         <Notice tone={codeHolds ? 'ok' : 'bad'}>{codeHolds ? documentWords.codeHolds : documentWords.codeFails}</Notice>
       )}

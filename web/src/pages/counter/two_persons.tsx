@@ -3,7 +3,7 @@
 import { useState } from 'preact/hooks';
 import { amount, badInput, type Client, parseAmount, useWrite } from '../../core';
 import { Form, TextField, WriteButton, WriteState } from '../../ui';
-import { type RecordReceipt, useReceiptQuestions } from './receipt';
+import type { RecordReceipt } from './receipt';
 import { settleWords } from './settle_words';
 import type { Split } from './split';
 
@@ -23,11 +23,10 @@ export function TwoReceipts({ split, record }: { split: Split; record: RecordRec
   const [patient, setPatient] = useState(known === undefined ? '' : amount(split.paid_fen - known));
   const [other, setOther] = useState(known === undefined ? '' : amount(known));
   const write = useWrite();
-  const { answers, question } = useReceiptQuestions(write.error?.code, `${patient} ${other}`, settleWords.partsChecked);
   const send = async (client: Client) => {
     const fen = signedAmount(other);
     const part = fen < 0 ? { wrong_person_paid_out_fen: -fen } : { wrong_person_paid_fen: fen };
-    await record(client, signedAmount(patient) + fen, { ...answers, ...part });
+    await record(client, signedAmount(patient) + fen, part);
   };
   return (
     <Form onSubmit={() => write.run(send)}>
@@ -36,7 +35,6 @@ export function TwoReceipts({ split, record }: { split: Split; record: RecordRec
       <TextField label={settleWords.paidByRealPatient} value={patient} onChange={setPatient} />
       <TextField label={settleWords.paidByWrongPerson} value={other} onChange={setOther} />
       <WriteState write={write} />
-      {question}
       <WriteButton write={write}>{settleWords.recordReceipt}</WriteButton>
     </Form>
   );

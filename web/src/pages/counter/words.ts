@@ -157,14 +157,6 @@ export const words = defineWords({
     '这里不显示涉及其他医院的授权。如有需要，请到医保局查询。',
     'Consents that concern other hospitals are not listed. Ask the bureau for them.',
   ],
-  rejectedStays: ['待核对的账单', 'Bills to check'],
-  rejectedAdvice: [
-    '以下就诊的最新文件可能尚未上报。请与收费系统核对后上报正确的账单；如无需重报，请点“已处理”。没有就诊号的条目表示自该时间起有文件无法读取，请重新发送或联系信息科。facts_differ 表示各保险公司认定的医保类别或明细可能不同，请更正账单或向保险公司核实。',
-    'The newest file of these stays may not be reported. Compare them with the billing system. Send the right bill, or press Done if none is needed. An entry without a number stands for unreadable files since that time: have them sent again. For facts_differ, the insurers may have used different classes or items: correct the bill, or ask the insurer.',
-  ],
-  fileArrived: ['文件接收时间', 'File arrived'],
-  rejectionCode: ['原因代码', 'Code'],
-  needsNoReport: ['已处理', 'Done'],
   noStayFound: [
     '本院没有上报过相符的住院。请核对完整的号码或姓名。',
     'This hospital has reported no such stay. Check the whole number or name.',
@@ -181,14 +173,13 @@ export const words = defineWords({
   readyToReport: ['账单核对无误，可以上报', 'No fault found. Ready to report'],
   report: (n: number) => (n === 1 ? ['上报出院', 'Report the discharge'] : [`上报 ${n} 次住院`, `Report ${n} stays`]),
   numberTwice: [
-    '此住院号出现多次，后面的账单可能替换前面的。',
-    'This stay number occurs more than once. A later bill may replace an earlier one.',
+    '此住院号出现多次，只有最新的账单会上报。',
+    'This stay number occurs more than once. Only its newest bill is reported.',
   ],
-  reportAnyway: [
+  reportAsItIs: [
     '不更正也可以上报，但保险公司可能要求补材料，赔付会推迟。',
     'You can report it as it is. Insurers may then ask for documents and pay later.',
   ],
-  checkedReportAnyway: ['已核实无误，仍然上报', 'I have checked it: report anyway'],
   notReported: (what: string) => [`${what} 未上报。`, `${what} is not reported.`],
   reportedCount: (n: number) =>
     n ? [`已上报 ${n} 次住院`, `${plural(n, 'stay')} reported`] : ['未能上报', 'Nothing was reported'],
@@ -381,6 +372,6 @@ export const problemWords = defineWords({
   currency_absent: ['金额未注明币种', 'amounts have no currency'],
   catalogue_class_unreadable: ['医保类别无法识别', 'a class cannot be read'],
   base_cost_item_added: ['差额已补记为基础费用', 'the difference was added as base cost'],
-  possible_death: ['被保险人可能在出院日前已身故', 'the person may have died before the discharge'],
+  possible_death: ['账单注明患者已身故', 'the bill says that the patient has died'],
   item_date_incomplete: ['项目日期不完整', 'the date of an item has no day'],
 });

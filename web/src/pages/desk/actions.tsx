@@ -1,13 +1,13 @@
 // Work on a claim besides deciding it.
 
 import { useState } from 'preact/hooks';
-import { api, badInput, downloadRecord, hasRole, readBase64, refreshCounts, shortId, useWrite } from '../../core';
-import { FileButton, Notice, Panel, storedReason, TextArea, WriteButton, WriteState } from '../../ui';
+import { api, badInput, downloadRecord, hasRole, link, readBase64, refreshCounts, shortId, useWrite } from '../../core';
+import { FileButton, kindWords, Notice, Panel, storedReason, TextArea, WriteButton, WriteState } from '../../ui';
 import { checkText, claimWords } from '../audit/claim_words';
+import { journalWords } from '../journal/words';
 import { Button } from './claim_list';
 import { words } from './claim_words';
 import { HandOver } from './letters';
-import { workWords } from './list_words';
 import { ListPolicy } from './manual_review';
 import { type Claim, checkedReason, type Look } from './model';
 
@@ -51,7 +51,7 @@ export function Correction({ look }: { look: Look }) {
       refreshCounts();
     });
   return (
-    <Panel title={workWords.bill_corrected} padded>
+    <Panel title={kindWords.bill_corrected} padded>
       {state === 'open' ? (
         <>
           <p>{words.correctionAdvice}</p>
@@ -142,6 +142,11 @@ export function OtherActions({ claim, policyNote }: { claim: Claim; policyNote?:
           <WriteButton write={check} class="small" onClick={recompute}>
             {words.recompute}
           </WriteButton>
+        )}
+        {isDecided && hasRole('claims_adjuster') && (
+          <a class="button small" href={link('journal', { claim: claim.claim })}>
+            {journalWords.title}
+          </a>
         )}
         {!note && hasRole('claims_adjuster', 'compliance') && <ListPolicy policy={claim.policy} onListed={setNote} />}
       </div>

@@ -2,13 +2,13 @@
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { api, csvText, currency, dayTime, download, type GetQuery, plainAmount, today, useWrite, wordFor } from '../../core';
-import { claimStateWords, WriteButton, WriteState } from '../../ui';
+import { WriteButton, WriteState } from '../../ui';
 import { allProducts, type Product } from '../products/data';
 import { productOf } from './claim_list';
 import { detailWords, outcomeWords } from './detail_words';
 import { DETAILS_MAX, type Details, maySeeDetails, personOf, readDetails, reasonsOf } from './details';
 import { listWords } from './list_words';
-import { allRows, type Claim } from './model';
+import { allRows, type Claim, stateOfClaim } from './model';
 
 const heading = (hasDetails: boolean) => [
   ...(['claim', 'state', 'hospital', 'product', 'policy', 'filed', 'deadline'] as const).map((name) => listWords[name]),
@@ -17,7 +17,7 @@ const heading = (hasDetails: boolean) => [
 
 const cellsOf = (row: Claim, products: Product[], one?: Details) => [
   row.claim,
-  wordFor(claimStateWords, row.state),
+  stateOfClaim(row),
   row.reporter_name,
   productOf(row, products) ?? row.product,
   row.policy,

@@ -17,12 +17,12 @@ import {
   usePages,
   wordFor,
 } from '../../core';
-import { type Column, claimStateWords, Head, Id, Notice, Panel, SearchField, searchClaims, Table } from '../../ui';
+import { type Column, Head, Id, Notice, Panel, SearchField, searchClaims, Table } from '../../ui';
 import { allProducts, nameOf, type Product } from '../products/data';
 import { detailWords, outcomeWords } from './detail_words';
 import { type Details, personOf, reasonsOf, useDetails } from './details';
 import { listWords } from './list_words';
-import type { Claim } from './model';
+import { type Claim, stateOfClaim } from './model';
 
 export const openClaim = (row: { claim: string }) => go(`claims/${row.claim}`);
 
@@ -86,7 +86,7 @@ export function ClaimTable({ claims, empty, action }: { claims: Pages<Claim>; em
     { title: listWords.claim, cell: (row) => <Id of={row.claim} /> },
     {
       title: listWords.state,
-      cell: (row) => <span class={`chip ${STATE_TONES[row.state] ?? ''}`}>{wordFor(claimStateWords, row.state)}</span>,
+      cell: (row) => <span class={`chip ${row.unpaid ? 'warn' : (STATE_TONES[row.state] ?? '')}`}>{stateOfClaim(row)}</span>,
     },
     { title: listWords.hospital, cell: (row) => row.reporter_name },
     { title: listWords.product, cell: (row) => productOf(row, products.data) ?? <Id of={row.product} /> },

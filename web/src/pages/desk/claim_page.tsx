@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { api, countsChanged, hasRole, inLanguage, outdatedVersion, useFeed, useLoad, wordFor } from '../../core';
-import { claimStateWords, Id, Loaded, NodeText, Notice, Panel } from '../../ui';
+import { claimStateWords, Id, kindWords, Loaded, NodeText, Notice, Panel } from '../../ui';
 import { ClaimFlags } from '../flags/claim_flags';
 import { Correction, OtherActions, Papers, WaitingActions } from './actions';
 import { Bill, Dotted, Shares } from './bill';
@@ -10,8 +10,8 @@ import { KeptMoney, Versions } from './corrections';
 import { Decide, type OnSigned, proposalWork, SignedProposal, useTrial } from './decide';
 import { Decisions, Explanations, Verdict } from './decisions';
 import { maySend } from './letters';
-import { workWords } from './list_words';
-import { type Claim, type Look, liabilityMark, nameOf, onNewestBill, otherDoubts, type Timeline } from './model';
+import { signingWords } from './list_words';
+import { type Claim, type Look, liabilityMark, nameOf, onNewestBill, otherDoubts, stateOfClaim, type Timeline } from './model';
 import { PayoutCases } from './payout_cases';
 import { SimilarBills } from './similar_bills';
 import { Steps } from './steps';
@@ -24,11 +24,11 @@ type Signed = Parameters<OnSigned>[0];
 const isSettled = ({ state }: Claim) => state === 'paid' || state === 'closed';
 
 function titleOf(claim: Claim, look?: Look, signed?: Signed) {
-  if (claim.state !== 'in_review' || look?.state !== 'in_review' || signed) return wordFor(claimStateWords, claim.state);
+  if (claim.state !== 'in_review' || look?.state !== 'in_review' || signed) return stateOfClaim(claim);
   const [proposal] = look.proposals;
   const [question] = look.questions;
-  if (proposal) return workWords[proposalWork(proposal)];
-  const work = look.review_requested ? workWords.review_requested : workWords.decision;
+  if (proposal) return signingWords[proposalWork(proposal)];
+  const work = look.review_requested ? kindWords.review_requested : kindWords.decision;
   const doubts = look.questions.filter((one) => one.what !== 'bill').length + otherDoubts(look).length;
   if (doubts > 1) return words.titled(work, words.doubts(doubts));
   if (!question || question.what === 'bill') return work;
@@ -47,8 +47,8 @@ function Heading({ claim, timeline, letterWaits, look, signed }: Facts & { look?
   const payouts = [...(look?.decisions ?? []), ...(signed ? [signed.payout] : [])].filter((one) => one.outcome === 'payable');
   const paysNothing = payouts.length > 0 && payouts.reduce((sum, one) => sum + one.difference_fen, 0) === 0;
   // The chain closes a claim without waiting for every letter.
-  const state = letterWaits ? claimStateWords.paid : titleOf(claim, look, signed);
-  const text = isSettled(claim) && paysNothing ? words.nothingPaid : state;
+  const state = letterWaits && !claim.unpaid ? claimStateWords.paid : titleOf(claim, look, signed);
+  const text = isSettled(claim) && paysNothing && !claim.unpaid ? words.nothingPaid : state;
   const id = (
     <>
       {words.claim} <Id of={claim.claim} />

@@ -30,7 +30,6 @@ export const correctionWords = defineWords({
   reporter: ['医院', 'Hospital'],
   yearPolicies: ['合并计算的保单数', 'Policies that share this year'],
   recompute: ['重新核定本年度', 'Recompute the year'],
-  recomputeAnyway: ['已核实，仍重新核定', 'I have checked it: recompute'],
   paidOutside: ['线下已付、尚未登记的金额（没有填 0）', 'Paid outside and not booked (0 for nothing)'],
   collectedOutside: ['线下已收、尚未登记的金额（没有填 0）', 'Collected outside and not booked (0 for nothing)'],
   outsideCorrection: ['无需登记的原因（已原路退回或申报有误）', 'Why it needs no booking (undone, or stated wrongly)'],
@@ -73,13 +72,7 @@ export const correctionWords = defineWords({
   whyCancelled: ['冲正原因', 'What was wrong'],
   cancelRepayment: ['冲正', 'Cancel the excess'],
   cancelled: ['已冲正', 'cancelled'],
-  bookAnyway: ['确为另一笔，仍然登记', 'It is another transfer'],
   lowerPayment: ['扣除后付款', 'Lower the payment'],
-  payInFull: ['仍全额付款', 'Pay in full anyway'],
-  leaveKept: ['不再追回', 'Do not ask for it'],
-  whyKept: ['不再追回的原因', 'Why the money stays with the person'],
-  closeCase: ['办结', 'Close the case'],
-  closed: ['已办结。以后收到退款仍可登记。', 'The case is closed. Money that comes later can still be booked.'],
 });
 
 export const changeWords = defineWords({

@@ -17,12 +17,11 @@ import {
   useWrite,
   wordFor,
 } from '../../core';
-import { Loaded, Notice, Panel, Select, TextArea, TextField, WriteButton, WriteState } from '../../ui';
+import { Loaded, Notice, Panel, Select, TextField, WriteButton, WriteState } from '../../ui';
 import { Button } from './claim_list';
 import { words as claimWords, classWords } from './claim_words';
 import { changeWords, correctionWords as words } from './correction_words';
-import { workWords } from './list_words';
-import { type Claim, checkedReason } from './model';
+import type { Claim } from './model';
 import { PaymentOutcome } from './payment_outcome';
 
 const ROWS_SHOWN = 20;
@@ -160,9 +159,7 @@ export function KeptMoney({ claim: { claim: id }, fen, hasYearCase, reopen }: Ke
   const advice = hasYearCase ? words.overpaidAdvice : words.keptAdvice;
   const [typed, setTyped] = useState('');
   const [reference, setReference] = useState('');
-  const [reason, setReason] = useState<string>();
   const booking = useWrite();
-  const closing = useWrite();
   const orders = useLoad(() => api.get('/v1/payments', { query: { claim: id, amounts: 0 } }), [id]);
   const isHeld = orders.data?.payments.some((one) => one.held === 'money_kept') ?? false;
   const unanswered = orders.data?.payments.find((one) => one.may_be_paid);
@@ -171,69 +168,40 @@ export function KeptMoney({ claim: { claim: id }, fen, hasYearCase, reopen }: Ke
     refreshCounts();
     reopen();
   };
-  const book = (anyway: boolean) => async (client: Client) => {
+  const book = async (client: Client) => {
     const amount_fen = parseAmount(typed);
     if (!amount_fen) throw badInput(claimWords.badAmount);
     if (amount_fen > fen) throw badInput(words.aboveKept(money(fen)));
     if (!normalized(reference)) throw badInput(words.referenceMissing);
     await client.post('/v1/claims/{id}/money-back', {
       path: { id },
-      body: { amount_fen, reference: normalized(reference), anyway },
+      body: { amount_fen, reference: normalized(reference) },
     });
     refreshCounts();
     reopen();
   };
-  // A confirmation holds only for what the node has refused.
-  const retype = (set: (text: string) => void) => (text: string) => {
-    if (booking.error?.message.includes('--anyway')) booking.reset();
-    set(text);
-  };
-  const close = async (client: Client) => {
-    await client.post('/v1/claims/{id}/close-case', {
-      path: { id },
-      body: { reason: checkedReason(reason ?? ''), pay_in_full: isHeld },
-    });
-    refreshCounts();
-  };
   const sum = <span class="desk-sum warn">{money(fen)}</span>;
   if (unanswered)
     return (
-      <Panel title={workWords.money_kept} aside={sum} padded>
+      <Panel title={words.overpaid} aside={sum} padded>
         <PaymentOutcome order={unanswered} onDone={orders.reload} />
       </Panel>
     );
   return (
-    <Panel title={workWords.money_kept} aside={sum} padded>
+    <Panel title={words.overpaid} aside={sum} padded>
       <p>{isHeld ? words.heldAdvice : advice}</p>
       {!isHeld && (
         <div class="fields">
-          <TextField label={words.returned} inputMode="decimal" value={typed} onChange={retype(setTyped)} />
-          <TextField label={words.reference} value={reference} onChange={retype(setReference)} />
+          <TextField label={words.returned} inputMode="decimal" value={typed} onChange={setTyped} />
+          <TextField label={words.reference} value={reference} onChange={setReference} />
         </div>
       )}
       <div class="row desk-buttons">
-        <WriteButton write={booking} onClick={() => booking.run(isHeld ? lower : book(false))}>
+        <WriteButton write={booking} onClick={() => booking.run(isHeld ? lower : book)}>
           {isHeld ? words.lowerPayment : words.book}
         </WriteButton>
-        {booking.error?.message.includes('--anyway') && (
-          <Button onClick={() => booking.run(book(true))}>{words.bookAnyway}</Button>
-        )}
-        {reason === undefined && (isHeld || !hasYearCase) && (
-          <Button onClick={() => setReason('')}>{isHeld ? words.payInFull : words.leaveKept}</Button>
-        )}
       </div>
       <WriteState write={booking} />
-      {reason !== undefined && closing.state !== 'done' && (
-        <>
-          <TextArea label={words.whyKept} rows={2} value={reason} onChange={setReason} />
-          <div>
-            <WriteButton write={closing} class="" onClick={() => closing.run(close)}>
-              {words.closeCase}
-            </WriteButton>
-          </div>
-        </>
-      )}
-      <WriteState write={closing} done={words.closed} />
     </Panel>
   );
 }

@@ -7,7 +7,6 @@ import { listWords } from './list_words';
 import { ManualReview } from './manual_review';
 import { Overpayments } from './overpayments';
 import { Payments } from './payments';
-import { ToDo } from './todo';
 
 const query = { limit: 100 };
 const counted = (rows: unknown[]) => (rows.length < query.limit ? rows.length : '99+');
@@ -15,17 +14,6 @@ const kinds = ['insurer'];
 const staff = ['claims_adjuster', 'compliance'];
 
 export const deskPages: Page[] = [
-  {
-    path: 'todo',
-    guide: 'guides/claims',
-    title: () => listWords.todo,
-    component: ToDo,
-    group: 'work',
-    roles: staff,
-    kinds,
-    layout: 'flush',
-    count: async () => counted((await api.get('/v1/cases', { query })).cases),
-  },
   {
     path: 'claims',
     guide: 'guides/claims',

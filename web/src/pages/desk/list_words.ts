@@ -1,7 +1,6 @@
 import { defineWords, plural } from '../../core';
 
 export const listWords = defineWords({
-  todo: ['待办', 'To do'],
   allClaims: ['全部理赔', 'All claims'],
   letters: ['理赔通知书', 'Letters'],
   payments: ['赔付', 'Payments'],
@@ -106,10 +105,20 @@ export const listWords = defineWords({
     '这笔款项如已在线下全额支付，请登记银行流水号。',
     'If you have paid this whole order outside the network, record the reference of that payment.',
   ],
+  paidByHand: ['登记线下付款', 'Paid by hand'],
+  cameBack: ['登记退汇', 'It came back'],
+  cameBackAdvice: [
+    '登记后，这笔付款即被冲销，不再显示为已支付。重新付款须在待办中确认。',
+    'This reverses the payment in the journal, and it no longer shows as paid. A task then asks whether to send it again.',
+  ],
+  whyBack: ['退汇原因（选填）', "The bank's reason (optional)"],
+  recordCameBack: ['登记：汇款已退回', 'Record: the transfer came back'],
+  testBank: ['测试账户，无实际资金', 'test bank, no real money'],
+  toTask: ['查看待办', 'Open the task'],
   recordPaid: ['登记：银行已付款', 'Record: the bank has paid'],
   recordUnpaid: ['登记：银行未付款', 'Record: the bank has not paid'],
   referenceMissing: ['请填写银行凭证号。', "Type the bank's reference."],
-  lastReason: ['最近退回原因', 'Last reason'],
+  lastReason: ['最近失败原因', 'Last reason'],
   amountIn: (unit: string) => [`金额（${unit}）`, `Amount (${unit})`],
   showAmounts: ['显示金额', 'Show amounts'],
   amountsAdvice: ['显示金额会为每笔理赔记录一次调阅。', 'Showing amounts records an access to each claim.'],
@@ -159,47 +168,21 @@ export const listWords = defineWords({
   unlist: ['恢复自动理算', 'Decide automatically again'],
 });
 
-export const workWords = defineWords({
-  decision: ['待审核', 'Decide'],
-  review_requested: ['被保险人申请复核', 'The person asked for a review'],
+/** How far the signing of a decision is. */
+export const signingWords = defineWords({
   second_signature: ['等您复签', 'Waits for your second signature'],
   waits_for_colleague: ['您已签字，等同事复签', 'Signed; waits for a colleague'],
   waits_for_hospital: ['已签字，等医院会签', 'Signed; waits for the hospital'],
   paper_arrived: ['材料已补齐', 'The document has arrived'],
-  bill_corrected: ['医院更正了已核定的账单', 'A decided bill was corrected'],
-  money_kept: ['多付款未退回', 'Overpayment not returned'],
-  overpayment: ['本保单年度有多付款', 'The policy year is overpaid'],
-  year_differs: ['年度赔款与条款不符', 'The policy year differs from the terms'],
-  decided_late: ['顺序在后的公司已先赔付', 'A later payer decided first'],
-  earlier_payer_late: ['顺序在前的公司核定在后', 'An earlier payer decided after us'],
-  earlier_payer_kept: ['顺序在前的公司可能已抵扣多付款', 'An earlier payer may have set off an overpayment'],
-  paid_without_cover: ['已赔付，但已不在保障期内', 'Paid for days without cover'],
-  cover_ends_in_stay: ['住院期间保障终止', 'Cover ended during the stay'],
-  gap_closed: ['补办投保后保障连续', 'A gap in the cover was closed'],
-  second_policy: ['同一年度内再次投保', 'A second policy in one year'],
-  paid_duplicate: ['更正后疑似重复账单', 'A probable duplicate after a correction'],
-  possible_death: ['被保险人可能已身故', 'The person may have died'],
-  duplicate_gone: ['因重复被拒，另一账单已撤销', 'Declined as a duplicate; the other bill is gone'],
-  own_stay: ['本院住院，本机构承保', 'Own stay under own policy'],
-});
-
-export const holdWords = defineWords({
-  bill_corrected: ['账单已更正，等待重新核定', 'The bill was corrected and is not decided again yet'],
-  money_kept: ['账单更正后付款金额过高，请在待办中处理', 'The order is too high after a correction; see the case'],
-  payee_dead: ['收款人已身故，请指定继承人为收款人', 'The payee has died; name the heir as payee'],
-  payee_minor: ['收款人未满 18 岁，请指定监护人为收款人', 'The payee is under 18; name the guardian as payee'],
-  payee_changed: ['收款人已变更', 'Another payee was named'],
-  paused: ['节点数据恢复后赔付已暂停', 'Payouts are paused after a loss of data'],
-  overpayment: ['本案可能多付，请在待办中处理', 'The claim may pay too much; see the case'],
-  possible_death: ['被保险人可能已身故，请在待办中核实', 'The insured person may have died; see the case'],
-  unreadable: ['节点无法读取收款人或赔付金额，请联系运维人员', 'The node cannot read payee or payout; tell its operator'],
 });
 
 export const paymentWords = defineWords({
   ordered: ['已下指令', 'Ordered'],
-  refused: ['被退回', 'Refused'],
+  refused: ['银行拒付', 'Refused'],
   paid: ['已支付，待上链', 'Paid, not posted yet'],
   posted: ['已支付', 'Paid'],
+  cancelled: ['已取消，未付款', 'Cancelled, not paid'],
+  came_back: ['汇款被退回', 'Transfer came back'],
   return_cancelled: ['退款冲正', 'Repayment cancelled'],
   returned: ['被保险人退回', 'Returned by the person'],
 });

@@ -10,8 +10,11 @@ import {
   notAfter,
   type PostAnswer,
   refreshCounts,
+  wordFor,
 } from '../../core';
+import { claimStateWords } from '../../ui/words';
 import { words } from './claim_words';
+import { paymentWords } from './list_words';
 
 export type Claim = GetAnswer<'/v1/claims'>['claims'][number];
 export type Timeline = GetAnswer<'/v1/claims/{id}/timeline'>;
@@ -24,6 +27,12 @@ export type Entries = Pick<Ruling, 'item_classes' | 'refused_items' | 'expenses'
 export type Selection = Entries & { verdict: string; answers: string[]; diagnoses?: string[] };
 
 export const NOTHING_SELECTED: Selection = { verdict: 'accept', answers: [], item_classes: [], refused_items: [], expenses: [] };
+
+/** On the chain, `paid` only means that the order is closed. */
+export function stateOfClaim({ state, unpaid }: Pick<Claim, 'state' | 'unpaid'>) {
+  if (!unpaid) return wordFor(claimStateWords, state);
+  return unpaid === 'returned' ? paymentWords.came_back : paymentWords.cancelled;
+}
 
 /** Whether the payout takes the place of an earlier one. Before protocol version 3 decisions add up. */
 export const replaces = (payout: Payout) => payout.difference_fen !== payout.payable_fen;

@@ -19,7 +19,6 @@ export function Recompute({ policy }: { policy: string }) {
   const [correction, setCorrection] = useState('');
   const [isHeld, setHeld] = useState(false);
   if (!hasRole('claims_adjuster')) return null;
-  const anyway = write.error?.message.includes('--anyway') ?? false;
   const typed = outside ?? (write.error?.message.includes('--paid-outside') ? { paid: '', collected: '' } : undefined);
   const ask = () =>
     write.run(async (client) => {
@@ -29,7 +28,7 @@ export function Recompute({ policy }: { policy: string }) {
         collected_outside_fen: statedAmount(typed.collected),
         ...(correction ? { correction } : {}),
       };
-      setHeld((await client.post('/v1/policies/{id}/recompute', { path: { id: policy }, body: { anyway, ...stated } })).held);
+      setHeld((await client.post('/v1/policies/{id}/recompute', { path: { id: policy }, body: { ...stated } })).held);
       setCorrection('');
     });
   return (
@@ -54,7 +53,7 @@ export function Recompute({ policy }: { policy: string }) {
         </div>
       )}
       <WriteButton write={write} class="" onClick={ask}>
-        {anyway ? words.recomputeAnyway : words.recompute}
+        {words.recompute}
       </WriteButton>
       <WriteState write={write} done={isHeld ? words.staysHeld : words.recomputing} />
     </div>

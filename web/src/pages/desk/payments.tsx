@@ -8,8 +8,8 @@ import {
   currency,
   dayTime,
   download,
-  type GetAnswer,
   hasRole,
+  link,
   money,
   type Pages,
   plainAmount,
@@ -31,6 +31,7 @@ import {
   Loaded,
   NodeText,
   Notice,
+  orderHoldWords,
   Panel,
   PrintButton,
   Select,
@@ -39,19 +40,21 @@ import {
   WriteState,
 } from '../../ui';
 import { Button, ListPage, openClaim, useFilters, useFound } from './claim_list';
-import { holdWords, listWords, paymentWords } from './list_words';
+import { listWords, paymentWords } from './list_words';
 import { allRows, type Claim } from './model';
 import { differences, monthAfter, sumOf } from './month_end';
-import { PausedPayouts } from './paused_payouts';
-import { PaymentOutcome } from './payment_outcome';
+import { OutcomeButton, type Payment } from './payment_outcome';
 
 const MONTHS_OFFERED = 60;
-const TONES: Record<string, string> = { refused: 'bad', posted: 'ok', returned: 'accent' };
-
-type Payment = GetAnswer<'/v1/payments'>['payments'][number];
+const STATES = ['ordered', 'refused', 'paid', 'posted', 'cancelled'] as const;
+const TONES: Record<string, string> = { refused: 'bad', came_back: 'bad', posted: 'ok', returned: 'accent' };
 
 const periodOf = (month: string) => ({ from_ms: startOfDay(`${month}-01`), to_ms: startOfDay(`${monthAfter(month, 1)}-01`) });
 const cursor = (after?: string) => (after ? Number(after) : undefined);
+/** Money that a person has returned has no order. */
+const stateOf = (row: Payment) => (row.state === 'returned' && row.order ? 'came_back' : row.state);
+const stateText = (row: Payment) =>
+  wordFor(paymentWords, stateOf(row)) + (row.account === 'test_bank' ? ` · ${listWords.testBank}` : '');
 const amountOrDash = (fen?: number) => (fen === undefined ? '–' : amount(fen));
 
 async function withAmounts(month: string, payees?: 1) {
@@ -98,7 +101,7 @@ async function saveCsv(month: string, rows: Payment[]) {
     row.claim,
     claims.get(row.claim)?.policy ?? '',
     claims.get(row.claim)?.reporter_name ?? '',
-    wordFor(paymentWords, row.state),
+    stateText(row),
     row.reference,
     row.reason,
     row.amount_fen === undefined ? '–' : plainAmount(row.amount_fen),
@@ -106,6 +109,15 @@ async function saveCsv(month: string, rows: Payment[]) {
     ...(hasPayees ? [`${row.payee ?? ''}\t`] : []),
   ]);
   download(`payments-${month}.csv`, csvText([heading, ...cells]), 'text/csv');
+}
+
+function Reason({ of: { held, reason, task } }: { of: Payment }) {
+  return (
+    <>
+      {held ? wordFor(orderHoldWords, held) : <NodeText of={reason} />}{' '}
+      {task && hasRole('claims_adjuster') && <a href={link(`todo/${task}`)}>{listWords.toTask}</a>}
+    </>
+  );
 }
 
 function PaymentTable({ rows, empty = listWords.noPayments }: { rows: Payment[] | Pages<Payment>; empty?: string }) {
@@ -118,44 +130,23 @@ function PaymentTable({ rows, empty = listWords.noPayments }: { rows: Payment[] 
         row.held ? (
           <span class="chip warn">{listWords.heldOrder}</span>
         ) : (
-          <span class={`chip ${TONES[row.state] ?? ''}`}>{wordFor(paymentWords, row.state)}</span>
+          <span class={`chip ${TONES[stateOf(row)] ?? ''}`}>{stateText(row)}</span>
         ),
     },
     { title: listWords.reference, cell: (row) => <span class="mono">{row.reference}</span> },
-    { title: listWords.lastReason, cell: (row) => (row.held ? wordFor(holdWords, row.held) : <NodeText of={row.reason} />) },
+    { title: listWords.lastReason, cell: (row) => <Reason of={row} /> },
   ];
   if (Array.isArray(rows))
     columns.push({ title: listWords.amountIn(currency()), class: 'num strong', cell: (row) => amountOrDash(row.amount_fen) });
+  else columns.push({ title: '', class: 'no-print', cell: (row) => <OutcomeButton order={row} onDone={rows.reload} /> });
   return (
-    <Table rows={rows} rowKey={(row) => `${row.claim}.${row.decision}`} empty={empty} onOpen={openClaim} columns={columns} />
-  );
-}
-
-/** Of all months, because a held order can wait for long. */
-function HeldPayments({ onChange }: { onChange: () => void }) {
-  const load = useLoad(async () => {
-    const pages = await Promise.all(
-      ['ordered', 'refused'].map((state) => api.get('/v1/payments', { query: { amounts: 0, state } })),
-    );
-    return pages.flatMap((page) => page.payments).filter((one) => one.held);
-  }, []);
-  useReloadOn(['claim.'], load.reload);
-  const changed = () => {
-    load.reload();
-    onChange();
-  };
-  if (!load.data?.length) return null;
-  return (
-    <Panel title={listWords.heldOrder} padded>
-      {load.data.map((one) => (
-        <div class="stack" key={`${one.claim}.${one.decision}`}>
-          <p>
-            <Id of={one.claim} /> {wordFor(holdWords, one.held ?? '')}
-          </p>
-          {(one.may_be_paid || one.may_be_paid_outside) && <PaymentOutcome order={one} onDone={changed} />}
-        </div>
-      ))}
-    </Panel>
+    <Table
+      rows={rows}
+      rowKey={(row) => `${row.claim}.${row.order ?? row.decision}`}
+      empty={empty}
+      onOpen={openClaim}
+      columns={columns}
+    />
   );
 }
 
@@ -293,14 +284,17 @@ export function Payments() {
         )
       }
     >
-      <PausedPayouts />
       <WriteState write={write} done={listWords.paymentsSent(sent)} />
       <div class="fields">
         <Select label={listWords.month} {...field('month')} options={months.map((one) => [one, one])} />
         <Select
           label={listWords.state}
           {...field('state')}
-          options={[['', common.all], ...Object.entries(paymentWords).filter(([one]) => !one.startsWith('return'))]}
+          options={[
+            ['', common.all],
+            ...STATES.map((one) => [one, paymentWords[one]] as const),
+            ['returned', paymentWords.came_back],
+          ]}
         />
         {!hasAmounts && (
           <div class="row no-print">
@@ -312,7 +306,6 @@ export function Payments() {
         )}
       </div>
       {note}
-      <HeldPayments onChange={payments.reload} />
       {hasAmounts ? (
         <MonthWithAmounts month={month} state={state} />
       ) : (

@@ -1,7 +1,7 @@
 // Records with their tasks and the answers of their holders.
 
 import type { ComponentChildren } from 'preact';
-import { day, dayTime, type PostAnswer, wordFor } from '../../core';
+import { day, dayRange, dayTime, type PostAnswer, wordFor } from '../../core';
 import { Id, Notice, Table } from '../../ui';
 import { classWords } from '../person/words';
 import { copyWords, gapWords, reasonWords, stepWords, words } from './words';
@@ -14,7 +14,10 @@ const COPY_TONES = { destroyed: 'ok', kept: '', waits: 'warn', overdue: 'bad', u
 
 export function nameOf(row: Erasure) {
   const kind = row.source_of ? words.source : wordFor(classWords, row.record_class);
-  return `${day(row.registered_ms)} ${kind}${row.lacks_claim ? ` · ${words.noClaim}` : ''}`;
+  const { stay_number: stay, admitted, discharged = '' } = row;
+  const days = admitted && dayRange(admitted, discharged);
+  const parts = [`${day(row.registered_ms)} ${kind}`, stay && words.stay(stay), days, row.lacks_claim && words.noClaim];
+  return parts.filter(Boolean).join(' · ');
 }
 
 const stateOf = (row: Erasure) => (

@@ -1,15 +1,29 @@
 // The counter's tab: a person asks for an erasure, objects to one, or wants its proof.
 
 import { useState } from 'preact/hooks';
-import { api, type Client, useLoad, useWrite } from '../../core';
-import { Checkbox, Loaded, Notice, Panel, PrintButton, WriteState } from '../../ui';
+import { api, badInput, type Client, type Problem, useLoad } from '../../core';
+import { Checkbox, Id, Loaded, Notice, Panel, PrintButton } from '../../ui';
 import { TakeEvidence } from '../audit/evidence';
-import { FormAction, type ForPerson } from '../counter/visit';
+import { FormAction, type ForPerson, masked } from '../counter/visit';
 import { HeldDestructions } from './held';
 import { type Erasure, type Erasures, ErasureTable, LeftOut, nameOf } from './list';
 import { remainWords, words } from './words';
 
 const isDoubtful = (row: Erasure) => row.reason === 'doubtful';
+
+/** Whose records a dialog changes, and which. */
+const Concerned = ({ person, rows }: ForPerson & { rows: Erasure[] }) => (
+  <>
+    <b>{masked(person.value)}</b>
+    <ul>
+      {rows.map((row) => (
+        <li key={row.record}>
+          {nameOf(row)} · {row.custodian_name} · <Id of={row.record} plain />
+        </li>
+      ))}
+    </ul>
+  </>
+);
 
 function Drafts({ person, count, onDeleted }: ForPerson & { count: number; onDeleted: () => void }) {
   const erase = (client: Client, form: string) =>
@@ -54,6 +68,7 @@ function Records({ person, list, onTaken }: ForPerson & { list: Erasures; onTake
           )}
           {chosen.length > 0 && (
             <FormAction class="main" label={words.erase(chosen.length)} confirm={words.take} act={take}>
+              <Concerned person={person} rows={chosen} />
               <p>{words.isFinal}</p>
               {chosen.some(isDoubtful) && <Notice tone="bad">{words.confirmsPerson}</Notice>}
             </FormAction>
@@ -81,22 +96,24 @@ type Cancelled = Erasures & { changed: number };
 
 function Request({ person, onCancelled }: ForPerson & { onCancelled: (answer: Cancelled) => void }) {
   const list = useLoad(() => api.post('/v1/audit/erasure', { body: { person } }), []);
-  const write = useWrite();
-  const cancel = (client: Client) => client.post('/v1/records/erase', { body: { person, cancel: true } }).then(onCancelled);
+  const cancel = (client: Client) =>
+    client.post('/v1/records/erase', { body: { person, cancel: true } }).then(onCancelled, (error: Problem) => {
+      throw error.status === 404 ? badInput(words.noRequest) : error;
+    });
+  const waiting = list.data?.records.filter((row) => ['waits', 'stopped', 'sent'].includes(row.state));
   const isUnknown = list.error?.status === 404;
   // The list needs the network and a cancellation does not, so the button does not wait for the list.
-  const mayWait =
-    !isUnknown && (list.error || (list.data?.records.some((row) => ['waits', 'stopped', 'sent'].includes(row.state)) ?? true));
+  const mayWait = !isUnknown && (list.error || waiting?.length !== 0);
   return (
     <>
       {mayWait && (
         <div class="no-print">
-          <button type="button" class="button" aria-busy={write.busy} onClick={() => write.run(cancel)}>
-            {words.cancel}
-          </button>
+          <FormAction label={words.cancel} confirm={words.confirmCancel} needsNoForm act={cancel}>
+            <Concerned person={person} rows={waiting ?? []} />
+            <p>{words.cancelEffect}</p>
+          </FormAction>
         </div>
       )}
-      {write.error?.status === 404 ? <Notice tone="bad">{words.noRequest}</Notice> : <WriteState write={write} />}
       {!isUnknown && !!list.data?.drafts && <Drafts person={person} count={list.data.drafts} onDeleted={list.reload} />}
       {isUnknown ? (
         <Notice tone="warn">{words.noRecord}</Notice>

@@ -8,6 +8,7 @@ export const words = defineWords({
   answers: ['各机构答复', 'Answers of the holders'],
   source: ['上述账单的原始文件', 'source document of that bill'],
   noClaim: ['未理赔', 'no claim'],
+  stay: (number: string) => [`住院号 ${number}`, `stay ${number}`],
   form: (number: string) => [`申请表 ${number}`, `Form ${number}`],
   notBefore: (time: string) => [`不早于 ${time}`, `Not before ${time}`],
   keptUntil: (day: string) => [`保存至 ${day}`, `kept until ${day}`],
@@ -33,6 +34,11 @@ export const words = defineWords({
     "A chosen record may be another person's. Take the request only if you have checked whose it is.",
   ],
   cancel: ['撤销全部未执行的删除', 'Cancel all that wait'],
+  confirmCancel: ['确认撤销', 'Cancel these erasures'],
+  cancelEffect: [
+    '此人在本机构提出、尚未执行的删除申请将全部撤销。如仍需删除，须重新申请。',
+    'This cancels each request of this person that waits at this institution. An erasure then needs a new request.',
+  ],
   cancelled: (n: number) => [`已撤销 ${n} 项。`, `${plural(n, 'task')} cancelled.`],
   noRequest: [
     '未撤销：本机构没有该证件号码的删除申请。请核对号码，或到通知所列机构办理。',

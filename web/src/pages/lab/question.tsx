@@ -28,12 +28,12 @@ function Decision({ lab, of, reload }: { lab: Lab; of: Shown; reload: () => void
   useRefresh(reload, PROGRESS_MS);
   if (!of.may_approve) return null;
   const left = budgetLeft(lab, of.choices.to, of.choices.year);
-  const keys = of.doubts.map(({ key }) => key).filter((key) => accepted[key]);
+  const accept = of.doubts.every(({ key }) => accepted[key]) ? (of.fingerprint ?? undefined) : undefined;
   // An officer who has corrected the file approves again without accepting its doubts.
-  const mustAccept = !of.error && keys.length < of.doubts.length;
+  const mustAccept = !of.error && of.doubts.length > 0 && !accept;
   const decide = (isApproved: boolean) =>
     write.run(async (client) => {
-      const body = isApproved ? { ...totals, anyway: keys.join() || undefined } : { refuse: publicReason(reason) };
+      const body = isApproved ? { ...totals, accept } : { refuse: publicReason(reason) };
       await client.post('/v1/lab/questions/{id}/approval', { path: { id: of.question }, body });
       reload();
     });

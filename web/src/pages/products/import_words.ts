@@ -3,10 +3,6 @@ import { count, defineWords, plural } from '../../core';
 export const importWords = defineWords({
   holder: ['投保单位或学校（选填）', 'Employer or school (optional)'],
   more: ['更多选项', 'More options'],
-  columnsUsed: (used: string, leftOut: string) => [
-    `已读取的列：${used}。未读取的列：${leftOut || '无'}。`,
-    `Columns used: ${used}. Left out: ${leftOut || 'none'}.`,
-  ],
   notChecked: [
     '检查不包括已有保单、已登记的死亡和医保部门的授权名单，这些在参保时核对。',
     'The check does not look at existing policies, recorded deaths or the list of the bureau; enrolling does.',
@@ -66,5 +62,6 @@ export const columnWords = defineWords({
   source: ['缴费方式', 'source of the premium'],
   payer: ['缴费人证件号码', 'number of the payer'],
   change: ['增减类型', 'joins or leaves'],
+  status: ['是否办理', 'whether the row counts'],
   county: ['区县', 'county or district'],
 });

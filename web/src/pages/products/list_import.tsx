@@ -1,16 +1,15 @@
 // A list of persons goes in as it is, and comes back with a result for each line.
 
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { api, count, download, go, type PageProps, type PostAnswer, readBase64, today, useLoad, useWrite } from '../../core';
 import {
-  askingAgain,
   Checkbox,
   doubtsIn,
   Empty,
   FileButton,
   givenChoices,
   Head,
-  LeftOut,
   Loaded,
   NO_CHOICES,
   NodeText,
@@ -28,6 +27,7 @@ import { allProducts, type Choice, choicesOf, keyOf, optionOf } from './data';
 import { endOfYearFrom, firstDayOf } from './enrol_form';
 import { enrolWords } from './enrol_words';
 import { columnWords, resultWords, importWords as words } from './import_words';
+import { PreviewOfList, useAcceptance } from './list_preview';
 import { words as termWords } from './words';
 
 type Answer = PostAnswer<'/v1/policies/import'>;
@@ -88,16 +88,7 @@ function Lines({ answer }: { answer: Answer }) {
   );
 }
 
-function titlesOf({ heading, columns }: Answer, used: boolean) {
-  const letters = (at: number): string => (at < 26 ? '' : letters(Math.floor(at / 26) - 1)) + String.fromCharCode(65 + (at % 26));
-  return heading
-    .flatMap((title, at) =>
-      title && columns.some(({ letter }) => letter === letters(at)) === used ? `${letters(at)} ${title}` : [],
-    )
-    .join(', ');
-}
-
-function Result({ file, answer }: { file: File; answer: Answer }) {
+function Result({ file, answer, children }: { file: File; answer: Answer; children: ComponentChildren }) {
   const { refused_base64: refused, counts } = answer;
   const save = () =>
     download(
@@ -118,10 +109,9 @@ function Result({ file, answer }: { file: File; answer: Answer }) {
       <Notice tone={counts.refused ? 'warn' : 'ok'}>
         <b>{(answer.checked ? words.checked : words.imported)(newPersons(answer), counts.refused)}</b>
         {counts.without_consent > 0 && <p>{words.withoutConsent(counts.without_consent)}</p>}
-        {answer.heading.length > 1 && <p>{words.columnsUsed(titlesOf(answer, true), titlesOf(answer, false))}</p>}
-        <LeftOut notes={answer.left_out} />
         {answer.checked && <p>{words.notChecked}</p>}
       </Notice>
+      {children}
       <Lines key={String(answer.checked)} answer={answer} />
     </Panel>
   );
@@ -150,12 +140,13 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
   const [imported, setImported] = useState<Answer>();
   const write = useWrite();
   // Sending a list again is safe, so it needs no request id.
-  const send = async ({ file: list, entry: { holder, table, ...rest } }: NonNullable<typeof asked>, check: boolean) => {
+  const send = async ({ file: list, entry: { holder, table, ...rest } }: NonNullable<typeof asked>, accept?: string) => {
     const named = { from: rest.from || undefined, holder: holder.trim() || undefined, ...givenChoices(table) };
-    const body = { ...rest, ...named, product: chosen.product, version: chosen.version.version, check };
+    const body = { ...rest, ...named, product: chosen.product, version: chosen.version.version, check: !accept, accept };
     return api.post('/v1/policies/import', { body: { ...body, file_name: list.name, file_base64: await readBase64(list, 2) } });
   };
-  const checked = useLoad(asked ? () => send(asked, true) : null, [asked]);
+  const checked = useLoad(asked ? () => send(asked) : null, [asked]);
+  const acceptance = useAcceptance(checked.data?.preview);
   const check = (list: File, table: typeof entry.table) => {
     const next = { ...entry, table };
     setEntry(next);
@@ -170,8 +161,9 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
     value: entry[name],
     onChange: (value: (typeof entry)[K]) => setEntry({ ...entry, [name]: value }),
   });
-  const setDays = (first: string, to: string) => setEntry({ ...entry, from: first, to, table: askingAgain(entry.table) });
+  const setDays = (first: string, to: string) => setEntry({ ...entry, from: first, to });
   const setFrom = (day: string) => setDays(day, entry.to === endOfYearFrom(entry.from) ? endOfYearFrom(day) : entry.to);
+  const enrol = async () => asked && setImported(await send(asked, checked.data?.preview.fingerprint));
   const isCurrent = asked?.entry === entry;
   const persons = checked.data ? newPersons(checked.data) : 0;
   return (
@@ -203,6 +195,7 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
           onAnswer={(table) => file && check(file, table)}
           problem={checked.error}
           meanings={columnWords}
+          hasSenders
         />
         <div class="row">
           <FileButton class={file ? '' : 'main'} label={words.selectList} onFile={select} />
@@ -212,7 +205,7 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
             </button>
           )}
           {isCurrent && persons > 0 && !imported && (
-            <WriteButton write={write} onClick={() => write.run(async () => setImported(await send(asked, false)))}>
+            <WriteButton write={write} disabled={acceptance.isMissing} onClick={() => write.run(enrol)}>
               {words.enrol(persons)}
             </WriteButton>
           )}
@@ -225,7 +218,13 @@ function Import({ chosen, choices }: { chosen: Choice; choices: Choice[] }) {
       <WriteState write={write} />
       {write.busy && <Progress text={words.enrolling(persons)} />}
       {asked && doubtsIn(checked.error?.message).length === 0 && (
-        <Loaded of={checked}>{(answer) => <Result file={asked.file} answer={imported ?? answer} />}</Loaded>
+        <Loaded of={checked}>
+          {(answer) => (
+            <Result file={asked.file} answer={imported ?? answer}>
+              <PreviewOfList of={answer.preview} choices={asked.entry.table} meanings={columnWords} acceptance={acceptance} />
+            </Result>
+          )}
+        </Loaded>
       )}
     </>
   );

@@ -30,6 +30,10 @@ export const listWords = defineWords({
     `${count(n)} 份保单此前已生效，本次未作变更。`,
     `Policies that were in force already and did not change: ${count(n)}.`,
   ],
+  asked: (n: number) => [
+    `其中 ${count(n)} 行与现有登记不一致，暂未更改，请在待办中核实。`,
+    `Lines that differ from the register and wait under To do: ${count(n)}.`,
+  ],
   laterAgreed: ['监护人信息在登记时核对。', 'Guardians are checked when the lines are recorded.'],
   laterReceived: ['保单和保费金额在登记时核对。', 'Policies and premiums are compared when the lines are recorded.'],
   fieldsMissing: ['请先选择保险公司并填写授权截止日。', 'Select the insurer and the last day of the consent.'],

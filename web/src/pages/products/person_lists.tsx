@@ -1,7 +1,7 @@
-// Lists of agreements and of premiums: the node reads the file, and the page sends the lines that the user has seen.
+// Lists of agreements, premiums and deaths: the node reads the file, and the page sends the lines that the user has seen.
 
 import type { ComponentChildren } from 'preact';
-import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import {
   amount,
   api,
@@ -16,11 +16,12 @@ import {
   useWrite,
 } from '../../core';
 import {
-  askingAgain,
+  type Choices,
   causeOf,
   doubtsIn,
   ErrorNote,
   FileButton,
+  factWords,
   givenChoices,
   Head,
   Loaded,
@@ -39,20 +40,22 @@ import {
 import { allProducts, isOwn, nameOf } from './data';
 import { enrolWords } from './enrol_words';
 import { columnWords, importWords } from './import_words';
+import { PreviewOfList, useAcceptance } from './list_preview';
 import { lineStateWords, listWords as words } from './person_list_words';
-import { TableNotes } from './table_review';
 import { words as termWords } from './words';
 
 type List = PostAnswer<'/v1/lists/check'>;
 type Line = List['lines'][number];
 type Row = Line & { state: keyof typeof lineStateWords };
-type Task = {
+export type Task = {
   linesOfCall: number;
+  /** `asked`: lines that staff must answer under To do. */
   send: (
     client: Client,
     lines: Line[],
-    period: List['period'],
-  ) => Promise<{ refused: { index: number; reason: string }[]; unchanged?: number }>;
+  ) => Promise<{ refused: { index: number; reason: string }[]; unchanged?: number; asked?: number }>;
+  /** The sentence about lines that changed nothing. */
+  unchanged?: (n: number) => string;
   /** What the reading does not check. */
   later: string;
 };
@@ -66,11 +69,12 @@ function Rows({ rows }: { rows: Row[] }) {
   const tabs = Object.entries({ '': importWords.allLines, ...lineStateWords }).filter(([state]) => of(state).length);
   const optional = [
     { title: words.guardian, cell: (row: Row) => row.guardian },
+    { title: factWords.died_on, cell: (row: Row) => row.to },
     { title: words.paid, class: 'num', cell: (row: Row) => (row.paid_fen === undefined ? '' : amount(row.paid_fen)) },
     {
       title: enrolWords.reason,
       class: 'why',
-      cell: (row: Row) => row.reason && <NodeText of={causeOf(row.reason) ?? row.reason} />,
+      cell: (row: Row) => row.reason && <NodeText of={row.reason} zh={row.reason_zh || causeOf(row.reason)} />,
     },
   ];
   return (
@@ -104,19 +108,31 @@ function Rows({ rows }: { rows: Row[] }) {
   );
 }
 
-function Preview({ name, list, task, onBusy }: { name: string; list: List; task: Task; onBusy: (isBusy: boolean) => void }) {
+type PreviewProps = Pick<UploadProps, 'task' | 'meanings'> & {
+  name: string;
+  list: List;
+  choices: Choices;
+  onBusy: (isBusy: boolean) => void;
+};
+
+function Preview({ name, list, task, onBusy, ...read }: PreviewProps) {
+  const acceptance = useAcceptance(list.preview);
   // Kept across attempts, so that the next one goes on with the open lines.
   const [rows] = useState(() => list.lines.map((line): Row => ({ ...line, state: line.person ? 'open' : 'refused' })));
-  const [sent, setSent] = useState({ lines: 0, unchanged: 0 });
+  const [sent, setSent] = useState({ lines: 0, unchanged: 0, asked: 0 });
   const write = useWrite();
   const of = (state: Row['state']) => rows.filter((row) => row.state === state);
   const record = async (client: Client) => {
     while (of('open').length) {
       const part = of('open').slice(0, task.linesOfCall);
-      const { refused, unchanged = 0 } = await task.send(client, part, list.period);
+      const { refused, unchanged = 0, asked = 0 } = await task.send(client, part);
       for (const row of part) row.state = 'recorded';
       for (const { index, reason } of refused) Object.assign(part[index] ?? {}, { state: 'refused', reason });
-      setSent((before) => ({ lines: before.lines + part.length, unchanged: before.unchanged + unchanged }));
+      setSent((before) => ({
+        lines: before.lines + part.length,
+        unchanged: before.unchanged + unchanged,
+        asked: before.asked + asked,
+      }));
     }
   };
   useEffect(() => onBusy(write.busy), [write.busy]);
@@ -127,20 +143,21 @@ function Preview({ name, list, task, onBusy }: { name: string; list: List; task:
       title={name}
       aside={
         open > 0 && (
-          <WriteButton write={write} onClick={() => write.run(record)}>
+          <WriteButton write={write} disabled={acceptance.isMissing} onClick={() => write.run(record)}>
             {words.record(open)}
           </WriteButton>
         )
       }
     >
-      <Notice tone={refused || sent.unchanged || write.error ? 'warn' : 'ok'}>
+      <Notice tone={refused || sent.unchanged || sent.asked || write.error ? 'warn' : 'ok'}>
         <b>{isIdle ? words.checked(open, refused) : words.recorded(of('recorded').length, refused, open)}</b>
-        {sent.unchanged > 0 && <p>{words.unchanged(sent.unchanged)}</p>}
+        {sent.unchanged > 0 && <p>{task.unchanged?.(sent.unchanged)}</p>}
+        {sent.asked > 0 && <p class="strong">{words.asked(sent.asked)}</p>}
         {isIdle && <p>{task.later}</p>}
-        <TableNotes notes={list.notes} />
         {write.busy && <progress aria-label={words.recording} value={sent.lines} max={sent.lines + open} />}
       </Notice>
       <WriteState write={write} />
+      <PreviewOfList of={list.preview} acceptance={acceptance} {...read} />
       <Rows rows={rows} />
     </Panel>
   );
@@ -154,10 +171,10 @@ type UploadProps = {
   about: string;
   meanings: Record<string, string>;
   task: Task;
-  children: ComponentChildren;
+  children?: ComponentChildren;
 };
 
-function Upload({ reading, inputs, about, meanings, task, children }: UploadProps) {
+export function Upload({ reading, inputs, about, meanings, task, children }: UploadProps) {
   const [file, setFile] = useState<File>();
   const [choices, setChoices] = useState(NO_CHOICES);
   const [typed, setTyped] = useState(choices);
@@ -165,14 +182,19 @@ function Upload({ reading, inputs, about, meanings, task, children }: UploadProp
     setTyped(next);
     setChoices(next);
   };
-  useLayoutEffect(() => choose(askingAgain(typed)), inputs);
   const [isBusy, setBusy] = useState(false);
   const read =
     file &&
     reading &&
     (async () =>
       api.post('/v1/lists/check', {
-        body: { ...reading, ...givenChoices(choices), file_name: file.name, file_base64: await readBase64(file, 2) },
+        body: {
+          ...reading,
+          ...givenChoices(choices),
+          preview: true,
+          file_name: file.name,
+          file_base64: await readBase64(file, 2),
+        },
       }));
   const list = useLoad(read ?? null, [file, choices, ...inputs]);
   const select = (next: File) => {
@@ -184,7 +206,9 @@ function Upload({ reading, inputs, about, meanings, task, children }: UploadProp
     <>
       <fieldset class="panel padded stack" disabled={isBusy}>
         <div class="fields">{children}</div>
-        {file && <TableChoices value={typed} onChange={setTyped} onAnswer={choose} problem={list.error} meanings={meanings} />}
+        {file && (
+          <TableChoices value={typed} onChange={setTyped} onAnswer={choose} problem={list.error} meanings={meanings} hasSenders />
+        )}
         <div class="row">
           <FileButton class={file ? '' : 'main'} label={importWords.selectList} onFile={select} />
           {typed !== choices && (
@@ -197,7 +221,9 @@ function Upload({ reading, inputs, about, meanings, task, children }: UploadProp
       </fieldset>
       {file && !reading && <Notice tone="warn">{words.fieldsMissing}</Notice>}
       {read && typed === choices && doubtsIn(list.error?.message).length === 0 && (
-        <Loaded of={list}>{(data) => <Preview name={file.name} list={data} task={task} onBusy={setBusy} />}</Loaded>
+        <Loaded of={list}>
+          {(data) => <Preview name={file.name} list={data} task={task} choices={choices} meanings={meanings} onBusy={setBusy} />}
+        </Loaded>
       )}
     </>
   );
@@ -222,7 +248,7 @@ export function AgreedLists() {
         reading={grantee && to ? { purpose: 'agreed', to } : null}
         inputs={[grantee, to, agreedOn]}
         about={words.aboutAgreed}
-        meanings={{ number: columnWords.number, guardian: columnWords.guardian }}
+        meanings={{ number: columnWords.number, guardian: columnWords.guardian, status: columnWords.status }}
         task={{ linesOfCall: 10_000, send, later: words.laterAgreed }}
       >
         <Select
@@ -245,9 +271,9 @@ export function ReceivedPremiums() {
     products.data
       ?.filter(isOwn)
       .map((one) => [one.product, `${nameOf(one.versions[0]?.name)} · ${shortId(one.product)}`] as const) ?? [];
-  const send: Task['send'] = (client, part, period) => {
+  const send: Task['send'] = (client, part) => {
     const lines = part.map(({ person, paid_fen }) => ({ person: { value: person }, paid_fen }));
-    return client.post('/v1/policies/received', { body: { ...period, product: product || undefined, lines } });
+    return client.post('/v1/policies/received', { body: { product: product || undefined, lines } });
   };
   return (
     <div class="products stack">
@@ -257,8 +283,8 @@ export function ReceivedPremiums() {
         reading={{ purpose: 'received' }}
         inputs={[product]}
         about={words.aboutReceived}
-        meanings={{ number: columnWords.number }}
-        task={{ linesOfCall: 200, send, later: words.laterReceived }}
+        meanings={{ number: columnWords.number, amount: words.paid, status: columnWords.status }}
+        task={{ linesOfCall: 200, send, unchanged: words.unchanged, later: words.laterReceived }}
       >
         <Select label={termWords.product} value={product} onChange={setProduct} options={[['', words.allProducts], ...own]} />
       </Upload>

@@ -13,7 +13,21 @@ import {
   useWrite,
   wordFor,
 } from '../../core';
-import { Facts, Form, Head, Height, Id, Loaded, Notice, Panel, SearchField, TextField, WriteButton, WriteState } from '../../ui';
+import {
+  Facts,
+  Form,
+  factWords,
+  Head,
+  Height,
+  Id,
+  Loaded,
+  Notice,
+  Panel,
+  SearchField,
+  TextField,
+  WriteButton,
+  WriteState,
+} from '../../ui';
 import { FoundClaims } from '../desk/claim_list';
 import { correctionWords } from '../desk/correction_words';
 import { listWords } from '../desk/list_words';
@@ -26,13 +40,18 @@ import { words as termWords } from './words';
 
 type Policy = PostAnswer<'/v1/policies/query'>['policies'][number];
 
-function totalRows({ year, paid_fen: paid }: GetAnswer<'/v1/policies/{id}'>, limit?: number) {
-  if (!year) return [[words.paid, paid != null && <b>{money(paid)}</b>]] as const;
+function totalRows({ year, paid_fen: paid, unpaid_fen: unpaid }: GetAnswer<'/v1/policies/{id}'>, limit?: number) {
+  if (!year)
+    return [
+      [words.paid, paid != null && <b>{money(paid)}</b>],
+      [factWords.unpaid, Boolean(unpaid) && money(unpaid ?? 0)],
+    ] as const;
   const used = year.limit_used_fen;
   return [
     [correctionWords.yearPolicies, year.policies.length > 1 && year.policies.length],
     [correctionWords.granted, money(year.granted_fen)],
     [correctionWords.paid, <b>{money(year.paid_fen)}</b>],
+    [factWords.unpaid, year.unpaid_fen > 0 && money(year.unpaid_fen)],
     [correctionWords.setOff, year.set_off_fen > 0 && money(year.set_off_fen)],
     [correctionWords.overpaid, year.overpayment_fen > 0 && <b class="warn">{money(year.overpayment_fen)}</b>],
     [words.limitLeft, limit != null && used != null && money(Math.max(limit - used, 0))],

@@ -113,7 +113,11 @@ export function ChangesApproval({ file, changes, parts }: Awaited<ReturnType<typ
   const write = useWrite();
   const lifeMs = parts[0]?.checked.signature_ms ?? 0;
   const sign = () =>
-    write.run(async () => {
+    write.run(async (client) => {
+      for (const { checked } of parts) {
+        const lines = checked.lines.flatMap(({ person, died_on }) => (died_on ? { person, died_on } : []));
+        if (lines.length) carriedOut(await client.post('/v1/deaths', { body: { lines, stops_at_change: true } }));
+      }
       const signed = parts.map(async ({ part, checked: { lines } }) => ({
         ...part,
         cosignature: await memberKey.sign('policyChanges', { ...part, lines, notAfterMs: notAfter(lifeMs) }),

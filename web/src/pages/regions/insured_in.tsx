@@ -82,15 +82,14 @@ export const maySend = ({ region, payers, reversed }: Split) =>
 export function SendStay({ split, onDone }: { split: Split; onDone: () => void }) {
   const { options } = useHomeOptions();
   const [region, setRegion] = useState(split.region?.code ?? '');
-  const anyway = split.region?.note.includes('--anyway') ?? false;
   if (options.length === 0) return null;
   return (
     <FormAction
       label={regionWords.send}
-      confirm={anyway ? regionWords.sendAnyway : regionWords.confirmSend}
+      confirm={regionWords.confirmSend}
       act={async (client, form) => {
         if (!region) throw badInput(regionWords.regionMissing);
-        await client.post('/v1/stays/{id}/send', { path: { id: split.stay }, body: { region, form, anyway } });
+        await client.post('/v1/stays/{id}/send', { path: { id: split.stay }, body: { region, form } });
         onDone();
       }}
     >

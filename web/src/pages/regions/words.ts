@@ -24,7 +24,6 @@ export const regionWords = defineWords({
   saveAnswer: ['保存签名答复', 'Save the signed answer'],
   sentTo: (name: string) => [`已发往${name || '参保地'}`, `Sent to ${name || 'another region'}`],
   send: ['发往参保地', 'Send to the home region'],
-  sendAnyway: ['不更正，仍然发送', 'Send anyway'],
   confirmSend: ['发送账单', 'Send the bill'],
   sendEffect: [
     '参保地的保险公司将把赔款转账给患者。发送后不能撤回，本次就诊也不能再在本地理赔。',

@@ -1,0 +1,131 @@
+// The names of facts (TaskFact in the node), and the names that stand as their text.
+
+import { defineWords } from '../core/language';
+
+export const factWords = defineWords({
+  fault: ['问题', 'Fault'],
+  faults: ['问题', 'Faults'],
+  error: ['错误', 'Error'],
+  doubt: ['疑点', 'Doubt'],
+  cause: ['原因', 'Cause'],
+  reason: ['原因', 'Reason'],
+  state: ['状态', 'State'],
+  person: ['证件号码', 'ID number'],
+
+  reported_version: ['已上报版本', 'Reported version'],
+  bill_version: ['账单版本', 'Version of the bill'],
+  version: ['账单标识', 'Mark of the bill'],
+  total: ['合计', 'Total'],
+  arrived: ['收到时间', 'Arrived'],
+  days: ['就诊日期', 'Days'],
+  invoice: ['票据', 'Invoice'],
+  cancelled_invoice: ['已作废票据', 'Cancelled invoice'],
+  item: ['不同的项目', 'Item that differs'],
+  stay: ['住院号', 'Stay'],
+  stays: ['就诊数', 'Stays'],
+
+  open: ['基金支付后的金额', 'Open after public funds'],
+  paid: ['已付', 'Paid so far'],
+  due: ['应收（负数为应退）', 'Due; minus: to pay back'],
+  due_total: ['应付总额', 'Due in all'],
+  collect: ['本次登记收款', 'Records as collected'],
+  pay_back: ['本次登记退款', 'Records as paid back'],
+  at_counter: ['尚未办理离院', 'At the counter'],
+  wrong_person_paid: ['被记错的参保人已付', 'Paid by the wrongly named person'],
+  wrong_person_total: ['被记错的参保人实付总额', "That person's new total"],
+  recorded: ['上次登记', 'Last recorded by'],
+
+  claim: ['理赔号', 'Claim'],
+  policy: ['保单号', 'Policy'],
+  decision: ['核定序号', 'Decision'],
+  decision_number: ['核定序号', 'Decision'],
+  corrections: ['更正次数', 'Corrections'],
+  kept: ['未退回金额', 'Not returned'],
+  by_terms: ['按条款应赔', 'By the terms'],
+  overpayment: ['多付金额', 'Overpaid'],
+  held_because: ['暂停原因', 'Held because'],
+  amount: ['金额', 'Amount'],
+  reference: ['银行流水号', "The bank's reference"],
+  similar_booking: ['相似的记录', 'Similar booking'],
+  payable: ['赔付金额', 'Payout'],
+  stop: ['拦截原因', 'Stopped by'],
+  payee: ['收款人', 'Payee'],
+  held: ['暂停原因', 'Held because'],
+  orders: ['待付款笔数', 'Waiting orders'],
+
+  died_on: ['身故日期', 'Died on'],
+  source: ['信息来源', 'Source'],
+  discharged_on: ['出院日期', 'Discharged on'],
+  granted: ['应赔金额', 'Granted'],
+  unpaid: ['尚未支付', 'Not paid yet'],
+  next: ['下一步', 'Next'],
+  bureau: ['医保局', 'Bureau'],
+  death_recorded: ['链上最新身故记录', 'Newest death on the chain'],
+  reported: ['报送内容', 'Reported'],
+  registered: ['现有登记', 'In the register'],
+  reported_by: ['报送方', 'Reported by'],
+  change: ['变更', 'Change'],
+
+  backup: ['备份时间', 'Backup'],
+  restored: ['恢复时间', 'Restored'],
+  enter: ['须补录', 'Enter again'],
+  owes_amounts: ['尚未补发金额的机构', 'Still owes amounts'],
+  owes_deaths: ['尚未补发身故登记的机构', 'Still owes deaths'],
+  erasure_requests: ['待执行的删除申请', 'Waiting erasures'],
+  missing_bill: ['缺少最新账单', 'Newest bill is missing'],
+  resent_bill: ['已重发的账单', 'Bill sent again'],
+  queued_bill: ['备份中未上报的账单', 'Waiting bill of the backup'],
+  money_due: ['未结清（负数为应退）', 'Due; minus: to pay back'],
+});
+
+/** Facts whose name says all. */
+export const sentenceWords = defineWords({
+  enter_bills: ['重新发送备份之后有变动的最新账单。', 'Send the newest bill of each stay that changed since the backup.'],
+  enter_cash_book: ['按收费记录补录收款和退款。', 'Payments and refunds, from the cash book.'],
+  enter_payees: ['指定的收款人。', 'The payees that you named.'],
+  enter_deaths: ['身故登记及其撤销。', 'Deaths, and persons who were found alive.'],
+  enter_returned_transfers: ['被银行退回的汇款。', 'Transfers that came back.'],
+  enter_review_marks: ['人工审核名单。', 'The policies that you listed for manual review.'],
+  enter_erasures: ['资料删除申请及其撤销。', 'Requests for erasure, and their cancellations.'],
+  enter_tokens: ['重新吊销备份之后吊销过的令牌。', 'Revoke the tokens again that you revoked since the backup.'],
+  facts_differ: [
+    '各保险公司认定的医保类别或明细可能不同。请更正账单，或向保险公司核实。',
+    'The insurers may have used different classes or items. Correct the bill, or ask them.',
+  ],
+});
+
+export const valueWords = defineWords({
+  yes: ['是', 'yes'],
+  reported: ['已上报', 'reported'],
+  draft: ['待结算', 'waits for a clerk'],
+  waiting: ['未上报', 'not reported'],
+
+  no_entry: ['患者已离院或账单已减少，但未登记收款', 'The patient left or the bill fell, and no payment is recorded'],
+  not_booked: ['随账单发来的金额与记录不符，未予登记', 'The amount that came with a bill did not fit, and is not recorded'],
+  cancelled_settlement: [
+    '医院系统撤销了结算，可能已经退款',
+    "The hospital's system cancelled a settlement, and may have paid back",
+  ],
+  office: ['参保地需要患者实付金额', 'The home region needs what the patient has paid'],
+
+  alive: ['健在', 'alive'],
+  register: ['医保局身故登记', "the bureau's register"],
+  policy: ['本公司保单', 'one of our policies'],
+  bill: ['医院账单', 'a bill'],
+  warning: ['医院此前的提醒', 'an earlier warning of a hospital'],
+});
+
+export const orderHoldWords = defineWords({
+  bill_corrected: ['账单已更正，等待重新核定', 'The bill was corrected and is not decided again yet'],
+  money_kept: ['账单更正后付款金额过高，请在待办中处理', 'The order is too high after a correction; see the case'],
+  payee_dead: ['收款人已身故，请指定继承人为收款人', 'The payee has died; name the heir as payee'],
+  payee_minor: ['收款人未满 18 岁，请指定监护人为收款人', 'The payee is under 18; name the guardian as payee'],
+  payee_changed: ['收款人已变更', 'Another payee was named'],
+  paused: ['节点数据恢复后赔付已暂停', 'Payouts wait after a restore'],
+  returned: ['汇款被退回，确认后重新付款', 'The transfer came back; staff decide when to send it again'],
+  no_bank: ['尚未接入银行', 'No bank is connected'],
+  task: ['有待办尚未办结', 'A task is open'],
+  overpayment: ['本案可能多付，请在待办中处理', 'The claim may pay too much; see the case'],
+  possible_death: ['被保险人可能已身故，请在待办中核实', 'The insured person may have died; see the case'],
+  unreadable: ['节点无法读取收款人或赔付金额，请联系运维人员', 'The node cannot read payee or payout; tell its operator'],
+});
