@@ -35,6 +35,11 @@ def get(net, profile, target):
     return answer
 
 
+def confirmed(net, profile, *arguments):
+    """Runs a command that stops, and repeats it with its fingerprint."""
+    return net.cli(profile, *arguments, "--accept", net.cli(profile, *arguments, fine=None)["fingerprint"])
+
+
 def publish_example(net, insurer, changes):
     terms = network.bundles.product("tyynb-demo-2026") | changes
     if "person_above" in changes:

@@ -33,21 +33,24 @@ export const factWords = defineWords({
   at_counter: ['尚未办理离院', 'At the counter'],
   wrong_person_paid: ['被记错的参保人已付', 'Paid by the wrongly named person'],
   wrong_person_total: ['被记错的参保人实付总额', "That person's new total"],
+  region: ['参保地', 'Home region'],
   recorded: ['上次登记', 'Last recorded by'],
 
   claim: ['理赔号', 'Claim'],
   policy: ['保单号', 'Policy'],
   decision: ['核定序号', 'Decision'],
   decision_number: ['核定序号', 'Decision'],
-  corrections: ['更正次数', 'Corrections'],
+  decisions: ['已核定次数', 'Decisions so far'],
+  deadline: ['期限', 'Deadline'],
+  corrected: ['更正时间', 'Corrected'],
+  held_by: ['暂停原因', 'Held because'],
   kept: ['未退回金额', 'Not returned'],
   by_terms: ['按条款应赔', 'By the terms'],
   overpayment: ['多付金额', 'Overpaid'],
-  held_because: ['暂停原因', 'Held because'],
+  held_because: ['详情', 'In detail'],
   amount: ['金额', 'Amount'],
   reference: ['银行流水号', "The bank's reference"],
   similar_booking: ['相似的记录', 'Similar booking'],
-  payable: ['赔付金额', 'Payout'],
   stop: ['拦截原因', 'Stopped by'],
   payee: ['收款人', 'Payee'],
   held: ['暂停原因', 'Held because'],
@@ -55,7 +58,6 @@ export const factWords = defineWords({
 
   died_on: ['身故日期', 'Died on'],
   source: ['信息来源', 'Source'],
-  discharged_on: ['出院日期', 'Discharged on'],
   granted: ['应赔金额', 'Granted'],
   unpaid: ['尚未支付', 'Not paid yet'],
   next: ['下一步', 'Next'],
@@ -68,6 +70,7 @@ export const factWords = defineWords({
 
   backup: ['备份时间', 'Backup'],
   restored: ['恢复时间', 'Restored'],
+  behind: ['节点状态', 'This node'],
   enter: ['须补录', 'Enter again'],
   owes_amounts: ['尚未补发金额的机构', 'Still owes amounts'],
   owes_deaths: ['尚未补发身故登记的机构', 'Still owes deaths'],
@@ -87,7 +90,14 @@ export const sentenceWords = defineWords({
   enter_returned_transfers: ['被银行退回的汇款。', 'Transfers that came back.'],
   enter_review_marks: ['人工审核名单。', 'The policies that you listed for manual review.'],
   enter_erasures: ['资料删除申请及其撤销。', 'Requests for erasure, and their cancellations.'],
-  enter_tokens: ['重新吊销备份之后吊销过的令牌。', 'Revoke the tokens again that you revoked since the backup.'],
+  enter_tokens: [
+    '重新签发系统令牌和一次性授权码，原有的均已失效。',
+    'New tokens and one-time codes, because no restore has the old ones.',
+  ],
+  behind: [
+    '尚未同步完毕，暂不能列出全部缺失内容。请稍后重新打开。',
+    'It is catching up, and cannot yet list all that it lacks. Open this task again later.',
+  ],
   facts_differ: [
     '各保险公司认定的医保类别或明细可能不同。请更正账单，或向保险公司核实。',
     'The insurers may have used different classes or items. Correct the bill, or ask them.',
@@ -108,6 +118,11 @@ export const valueWords = defineWords({
   ],
   office: ['参保地需要患者实付金额', 'The home region needs what the patient has paid'],
 
+  'none is known': ['不详', 'none is known'],
+  'no entry': ['未登记', 'no entry'],
+  'not stated': ['未注明', 'not stated'],
+  'death import': ['导入的名单', 'an imported list'],
+  "before the bill's day of discharge": ['早于账单的出院日', "before the bill's day of discharge"],
   alive: ['健在', 'alive'],
   register: ['医保局身故登记', "the bureau's register"],
   policy: ['本公司保单', 'one of our policies'],
@@ -128,4 +143,35 @@ export const orderHoldWords = defineWords({
   overpayment: ['本案可能多付，请在待办中处理', 'The claim may pay too much; see the case'],
   possible_death: ['被保险人可能已身故，请在待办中核实', 'The insured person may have died; see the case'],
   unreadable: ['节点无法读取收款人或赔付金额，请联系运维人员', 'The node cannot read payee or payout; tell its operator'],
+});
+
+export const yearHoldWords = defineWords({
+  settled_outside: [
+    '本年度有差额已线下结清，重新核定可能重复收付，自动核定已暂停。核实后重新核定本年度即可恢复。',
+    'A difference of this year was settled outside the network, and could be paid or collected twice. Automatic decisions have stopped until you recompute the year.',
+  ],
+  paid_outside: [
+    '有线下已付款项尚未登记。请在暂停的付款上登记流水号，无法登记的须线下收回，然后将两项金额填 0 重新核定。',
+    'Money that you paid outside is not booked. Record its reference on the held order, or get it back if there is no order. Then recompute with both amounts 0.',
+  ],
+  collected_outside: [
+    '有线下已收款项尚未登记。请在多付的理赔上登记退款，无法登记的须线下退还，然后将两项金额填 0 重新核定。',
+    'Money that you collected outside is not booked. Book it on the overpaid claim, and return any rest. Then recompute with both amounts 0.',
+  ],
+  new_policy_year: [
+    '再次投保时约定免赔额和限额重新计算，重新核定会将两张保单合并累计，自动核定已暂停。核实后重新核定本年度即可恢复。',
+    'A second policy began with new deductibles and limits, but new decisions count both as one year. Automatic decisions have stopped until you recompute the year.',
+  ],
+  destroyed_bill_underpaid: [
+    '有一笔账单已销毁的理赔存在少赔，自动核定已暂停。重新核定不会补付差额：请先复核该案；医院也已销毁账单的，请线下补付。之后再重新核定本年度。',
+    'A claim whose bill is destroyed is underpaid, and no recomputation pays it. Have it reviewed, or pay outside the network if its hospital has no bill either. Then recompute the year to resume automatic decisions.',
+  ],
+  bill_destroyed: [
+    '有一笔理赔的账单已销毁，其核定金额与本年度重算结果不符，差额可能在其他理赔中抵扣，自动核定已暂停。核实后重新核定本年度即可恢复。',
+    'The year gives another grant to a claim whose bill is destroyed, and other claims could set off the difference. Automatic decisions have stopped until you recompute the year.',
+  ],
+  sums_carried_over: [
+    '后一张保单录有期初累计，重新核定只计入超出原保单当前累计的部分，自动核定已暂停。核实后重新核定本年度即可恢复。',
+    'A second policy has opening balances, which count only above the current sums of the first. Automatic decisions have stopped until you recompute the year.',
+  ],
 });

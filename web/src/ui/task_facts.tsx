@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { dayTime, money, type StaffTask, shortId, wordFor } from '../core';
-import { factWords, orderHoldWords, sentenceWords, valueWords } from './fact_words';
+import { factWords, orderHoldWords, sentenceWords, valueWords, yearHoldWords } from './fact_words';
 import { NodeText } from './node_text';
 import './task.css';
 
@@ -12,7 +12,7 @@ type Line = Fact & { zh?: string };
 /** Their text is a sentence of the node. Other texts come from a bill, a list or a bank, and stay as they are. */
 const SENTENCES = new Set(['error', 'faults', 'doubt', 'held_because', 'next', 'similar_booking', 'change']);
 /** Their text can be a name of the API. */
-const NAMES = new Set(['state', 'cause', 'source', 'at_counter', 'died_on', 'reported', 'registered']);
+const NAMES = new Set(['state', 'cause', 'source', 'at_counter', 'died_on', 'reported', 'reported_by', 'registered', 'backup']);
 
 /** A fact whose name ends in `_zh` is the Chinese form of the one before it. */
 const linesOf = (facts: Fact[]): Line[] =>
@@ -24,12 +24,14 @@ const linesOf = (facts: Fact[]): Line[] =>
 function textOf({ name, text, zh }: Line): ComponentChildren {
   if (name in sentenceWords) return wordFor(sentenceWords, name);
   if (name === 'held') return wordFor(orderHoldWords, text);
+  if (name === 'held_by') return wordFor(yearHoldWords, text);
   if (NAMES.has(name) && text in valueWords) return wordFor(valueWords, text);
   if (zh || SENTENCES.has(name)) return <NodeText of={text} zh={zh} />;
   return <span translate={false}>{text.replace(/\b[0-9a-f]{64}\b/g, shortId)}</span>;
 }
 
-function nameOf({ name, zh }: Line) {
+function nameOf({ name, zh, at_ms }: Line) {
+  if (name === 'due' && at_ms != null) return factWords.deadline;
   if (name in factWords) return wordFor(factWords, name);
   if (name.startsWith('enter_')) return factWords.enter;
   return zh || name in sentenceWords ? factWords.fault : name;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { check, expectError, net, type Page, press, saveBy, search, see, signIn, story, waitFor } from '../harness';
+import { check, net, type Page, press, saveBy, search, see, signIn, story, waitFor } from '../harness';
 
 const OFFICER = 'insurer-a-registrar';
 const ADJUSTER = 'insurer-a-adjuster';
