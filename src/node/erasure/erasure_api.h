@@ -86,6 +86,9 @@ struct ErasureOfRecord {
   std::optional<std::string> form{};
   std::optional<TimeMs> erased_ms{};
   std::vector<ErasedCopy> copies{};
+  std::optional<std::string> stay_number{};
+  std::optional<std::string> admitted{};
+  std::optional<std::string> discharged{};
 
   FIELDS(ErasureOfRecord){
       FIELD(record, "its id"),
@@ -103,6 +106,10 @@ struct ErasureOfRecord {
             "number of the request's form; for an erased record, only if that request erased it"),
       FIELD(erased_ms, "block time of the erasure"),
       FIELD(copies, kAnyLength, "of an erased record, the custodian's first"),
+      OMITTED_FIELD(stay_number,
+                    "of a bill that is not erased, in a person's list at its hospital"),
+      OMITTED_FIELD(admitted, "civil date, with `stay_number`"),
+      OMITTED_FIELD(discharged, "the same"),
   };
 };
 

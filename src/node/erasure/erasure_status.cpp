@@ -8,6 +8,7 @@
 #include "contracts/membership/membership.h"
 #include "node/audit/access_rows.h"
 #include "node/audit/ask.h"
+#include "node/claims/hospital/discharges/reported_stays.h"
 #include "node/erasure/erasable_records.h"
 #include "node/runtime/submit/submitter.h"
 #include "node/runtime/tables/erasure_request_tables.h"
@@ -156,6 +157,24 @@ v1::ErasureOfRecord row_of_task(const TasksOfPerson& person, const RecordId& id,
   return out;
 }
 
+/// A person can have several bills, and the clerk must see which one is erased.
+Result<void> name_stay_of_bill(const Services& services, v1::ErasureOfRecord& row) {
+  // The stay of a doubtful bill can be another person's by now.
+  if (row.reason == v1::ErasureReason::doubtful ||
+      contracts::is_erased(services.state(), row.record))
+    return ok();
+  TRY(const auto id, services.store.get(kStaysOfRecords, row.record));
+  const auto stay = id ? contracts::find_encounter(services.state(), *id) : std::nullopt;
+  if (!stay || stay->payload.record != row.record) return ok();
+  row.stay_number = stay_number(services, *id, stay->record_list);
+  TRY(const auto times, services.store.get(kStayTimes, stay->record_list));
+  if (!times) return ok();
+  const auto offset = services.genesis.utc_offset_minutes;
+  row.admitted = contracts::civil_date_text(contracts::civil_day(times->admitted, offset));
+  row.discharged = contracts::civil_date_text(contracts::civil_day(times->discharged, offset));
+  return ok();
+}
+
 Result<void> append_stopped_tasks(const Services& services, v1::ErasureList& out) {
   for (std::optional<Salt> after;;) {
     TRY(const auto page, services.store.scan(kErasureTasks, after, kPersonsOfLatePage));
@@ -198,6 +217,7 @@ Result<v1::ErasureList> list_erasures(const Services& services, const TasksOfPer
         row.form.reset();
       if (part != id) row.source_of = id;
       row.can_ask = part == id && found.contains(id) && can_take_request(services, id, progress);
+      TRY(name_stay_of_bill(services, row));
       append_erasure_row(services, std::move(row), out);
     }
   }

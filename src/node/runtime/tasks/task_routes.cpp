@@ -83,6 +83,8 @@ Result<v1::ListTasks::Out> list_tasks(const ApiCall& call, const v1::ListTasks::
     const auto after = from.kind != nullptr ? std::optional(from.subject) : std::nullopt;
     from = {};
     if (!kind.roles.allow(call.member) || (!in.kind.empty() && in.kind != kind.name)) continue;
+    if (("," + in.without + ",").find("," + std::string(kind.name) + ",") != std::string::npos)
+      continue;
     TRY(add_open_tasks(tasks, kind, after, in.limit, out.tasks));
   }
   if (out.tasks.size() > in.limit) {

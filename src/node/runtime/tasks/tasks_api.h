@@ -56,11 +56,13 @@ struct ListTasks {
   };
   struct In {
     std::string kind = {};
+    std::string without = {};
     std::string after = {};
     std::uint64_t limit = 100;
 
     FIELDS(In){
         INPUT(kind, "only this kind"),
+        INPUT(without, "kinds to leave out, with commas", .max = 1000),
         INPUT(after, "`next` of the page before"),
         INPUT(limit, "rows; default 100", .is_positive = true, .max = 1000),
     };
