@@ -1,0 +1,200 @@
+#include "node/claims/common/deaths.h"
+
+#include <algorithm>
+#include <tuple>
+#include <vector>
+
+#include "contracts/calendar.h"
+#include "contracts/operations.h"
+#include "node/claims/common/term_facts.h"
+#include "node/persons/correspondence/claimant_index.h"
+#include "node/persons/pseudonyms/person_policies.h"
+#include "node/persons/pseudonyms/pseudonyms.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/enrolled_policies.h"
+#include "node/runtime/tasks/staff_tasks.h"
+
+namespace baolian::node {
+namespace {
+
+/// The number of problem 15 if the stated day is before the day of discharge.
+constexpr std::int64_t kDiedBeforeDischarge = 1;
+
+/// The bureau's entry, else this insurer's old note.
+Result<std::optional<DeathEntry>> known_entry(const Services& services, const std::string& person) {
+  const Salt key = death_key(services, person);
+  TRY(auto fetched, services.store.get(kDeaths, {DeathList::fetched, key}));
+  if (fetched) return fetched;
+  return services.store.get(kDeaths, {DeathList::noted, key});
+}
+
+/// Policies of early releases have no row with their person. Their claims have one.
+Result<std::optional<DeathEntry>> entry_of_insured(const Services& services, const PolicyId& policy,
+                                                   const ClaimId& claim) {
+  TRY(const auto enrolled, services.store.get(kEnrolledPolicies, policy));
+  if (enrolled) return known_entry(services, enrolled->person);
+  const Result<std::string> claimant = ClaimantIndex(services.store).get(claim);
+  if (claimant) return known_entry(services, vault::normalize_person_id(*claimant));
+  if (claimant.error().code != Errc::not_found) return claimant.error();
+  return std::optional<DeathEntry>();
+}
+
+Result<std::optional<DeathEntry>> entry_of_claim(const Services& services, const ClaimId& id) {
+  const auto claim = contracts::find_claim(services.state(), id);
+  if (!claim) return std::optional<DeathEntry>();
+  return entry_of_insured(services, claim->policy, id);
+}
+
+/// A statement lapses with its claim, and when an officer or an adjuster later says "alive".
+Result<bool> statement_stands(const Services& services, const ClaimId& id,
+                              const StatedDeath& stated, const std::optional<DeathEntry>& entry) {
+  const auto claim = contracts::find_claim(services.state(), id);
+  if (!claim || contracts::is_over(claim->phase)) return false;
+  if (entry && entry->died_on == kNoDeath && entry->entered_at > stated.known_at) return false;
+  TRY(const std::vector<TaskAnswer> answers, services.tasks.answers(as_subject(id)));
+  return std::ranges::none_of(answers, [&](const TaskAnswer& one) {
+    return one.kind == kPossibleDeath && one.choice == kPersonIsAlive && one.at >= stated.known_at;
+  });
+}
+
+std::optional<Death> earliest_death(const std::vector<Death>& all) {
+  if (all.empty()) return std::nullopt;
+  Death out = *std::ranges::min_element(
+      all, {}, [](const Death& one) { return std::tuple(one.day, one.known_at); });
+  out.is_confirmed = std::ranges::any_of(all, &Death::is_confirmed);
+  return out;
+}
+
+/// `claim`: zeros if there is none.
+Result<std::optional<Death>> death_by_all_sources(const Services& services, const PolicyId& policy,
+                                                  const ClaimId& claim) {
+  std::vector<Death> all;
+  TRY(const auto entry, entry_of_insured(services, policy, claim));
+  if (entry && entry->died_on != kNoDeath) {
+    const DeathSource source = entry->policy ? DeathSource::policy : DeathSource::of_register;
+    all.push_back({entry->died_on, source, entry->known_at, true});
+  }
+  TRY(const auto policies, policies_of_same_person(services, policy));
+  for (const auto& one : policies) {
+    const auto own = contracts::find_death(services.state(), one.first);
+    if (own && own->died_on != kNoDeath)
+      all.push_back({own->died_on, DeathSource::policy, own->recorded_at, true});
+    TRY(const auto statements, services.store.scan_of(kStatedDeaths, one.first));
+    for (const auto& [key, stated] : statements) {
+      if (stated.source == DeathSource::warning && key.second != claim) continue;
+      TRY(const bool stands, statement_stands(services, key.second, stated, entry));
+      if (stands) all.push_back({stated.day, stated.source, stated.known_at, false});
+    }
+  }
+  return earliest_death(all);
+}
+
+}  // namespace
+
+Result<std::optional<Death>> death_of(const Services& services, const ClaimId& claim) {
+  const auto row = contracts::find_claim(services.state(), claim);
+  if (!row) return std::optional<Death>();
+  return death_by_all_sources(services, row->policy, claim);
+}
+
+Result<std::optional<Death>> death_of_insured(const Services& services, const PolicyId& policy) {
+  return death_by_all_sources(services, policy, ClaimId{});
+}
+
+Result<bool> died_before(const Services& services, const ClaimId& claim,
+                         std::uint32_t discharged_day) {
+  TRY(const auto death, death_of(services, claim));
+  return death && death->is_before(discharged_day);
+}
+
+Result<bool> is_dead(const Services& services, const std::string& person) {
+  TRY(const auto entry, known_entry(services, person));
+  if (entry && entry->died_on != kNoDeath) return true;
+  const ledger::StateReader& state = services.state();
+  const auto has_record = [&](const ledger::KeyValue& row) {
+    return recorded_death(state, contracts::keys::last_id<PolicyId>(row.key)) != kNoDeath;
+  };
+  return std::ranges::any_of(
+      services.pseudonyms.known(person).lasting(services.self), [&](const auto& subject) {
+        return ledger::find_row(state, contracts::keys::subject_policies(subject), has_record);
+      });
+}
+
+Result<void> note_stated_death(const Services& services, const ClaimId& claim,
+                               const contracts::ClaimPayload& bill) {
+  const auto row = contracts::find_claim(services.state(), claim);
+  if (!row || row->insurer() != services.self) return ok();
+  const std::pair key{row->policy, claim};
+  TRY(const auto noted, services.store.get(kStatedDeaths, key));
+  const bool was_stated = noted && noted->source == DeathSource::bill;
+  if (std::ranges::count(bill.problems, contracts::ProblemCode::possible_death,
+                         &contracts::Problem::code) == 0) {
+    if (was_stated) services.store.erase(kStatedDeaths, key);
+    return ok();
+  }
+  const std::uint32_t day =
+      states_death_before_discharge(bill) ? std::max(bill.discharged_day, 1U) - 1 : kDayNotStated;
+  if (was_stated && noted->day == day) return ok();
+  const TimeMs since = row->payload.version == 1 ? row->filed_at : newest_block_time(services);
+  services.store.put(kStatedDeaths, key, {.day = day, .known_at = since});
+  return ok();
+}
+
+bool states_death_before_discharge(const contracts::ClaimPayload& bill) {
+  return std::ranges::any_of(bill.problems, [](const contracts::Problem& one) {
+    return one.code == contracts::ProblemCode::possible_death && one.detail == kDiedBeforeDischarge;
+  });
+}
+
+Result<TimeMs> death_changed_at(const Services& services, const ClaimId& claim) {
+  TRY(const auto entry, entry_of_claim(services, claim));
+  return entry ? entry->known_at : TimeMs{};
+}
+
+Result<bool> is_death_withdrawn(const Services& services, const ClaimId& claim,
+                                std::uint32_t discharged_day) {
+  TRY(const auto entry, entry_of_claim(services, claim));
+  if (!entry || !entry->replaced || entry->replaced->died_on >= discharged_day) return false;
+  TRY(const bool is_still_dead, died_before(services, claim, discharged_day));
+  return !is_still_dead &&
+         have_adjusters_decided_after(services, claim, entry->replaced->known_at) &&
+         !have_adjusters_decided_after(services, claim, entry->known_at);
+}
+
+bool have_adjusters_decided_after(const Services& services, const ClaimId& claim, TimeMs time) {
+  // Not decisions_of(), which fails for a claim that is older than this node's first block.
+  bool out = false;
+  const auto is_ruling = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
+    const auto content = contracts::content_of<contracts::ClaimsDecide>(operation);
+    if (!content || std::ranges::count(operation.cosignatures, ledger::Capacity::second_approver,
+                                       &ledger::Cosignature::capacity) == 0)
+      return false;
+    // A decision that only moves money does not judge the cover.
+    const auto amounts = services.openings.amounts(services.state(), claim, content->number);
+    out = !amounts || amounts->cause != contracts::CauseKind::money;
+    return out;
+  };
+  find_entry(services.chain, {ledger::LogKind::claim, contracts::id_cast<Hash>(claim)},
+             contracts::ClaimsDecide::kKind, is_ruling, time + 1);
+  return out;
+}
+
+Salt death_key(const Services& services, std::string_view person) {
+  return services.keys.keyed_hash("death", as_bytes(person));
+}
+
+std::uint32_t recorded_death(const ledger::StateReader& state, const PolicyId& policy) {
+  const auto row = contracts::find_death(state, policy);
+  return row ? row->died_on : kNoDeath;
+}
+
+std::string death_day_text(std::uint32_t died_on) {
+  return died_on == kNoDeath ? std::string(kPersonIsAlive) : contracts::civil_date_text(died_on);
+}
+
+TimeMs newest_block_time(const Services& services) {
+  const auto header = services.chain.header(services.chain.height());
+  return header ? header->timestamp : TimeMs{};
+}
+
+}  // namespace baolian::node

@@ -1,0 +1,62 @@
+/// What an insurer knows about the death of a person: from the bureau's register, from its own
+/// records on the chain, and from the person's bills. An end of cover is never a death.
+///
+/// The functions never wait. They return the errors of LocalStore::get().
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "contracts/claims/payload.h"
+#include "node/runtime/base/services.h"
+#include "node/runtime/tables/death_tables.h"
+
+namespace baolian::node {
+
+/// The kind of task, and the answer with which an adjuster denies what a bill has stated.
+inline constexpr std::string_view kPossibleDeath = "possible_death";
+inline constexpr std::string_view kPersonIsAlive = "alive";
+
+/// Of several sources, the one with the earliest day.
+struct Death {
+  std::uint32_t day = kDayNotStated;
+  DeathSource source = DeathSource::bill;
+  TimeMs known_at = {};       ///< block time
+  bool is_confirmed = false;  ///< by an officer, in any of the sources
+
+  bool is_before(std::uint32_t other) const { return day < other; }
+};
+
+Result<std::optional<Death>> death_of(const Services& services, const ClaimId& claim);
+/// For a stay that has no claim yet.
+Result<std::optional<Death>> death_of_insured(const Services& services, const PolicyId& policy);
+/// Only adjusters make or raise the claim's grant then.
+Result<bool> died_before(const Services& services, const ClaimId& claim,
+                         std::uint32_t discharged_day);
+/// Whether an officer has confirmed the death of the person with this normalized number.
+Result<bool> is_dead(const Services& services, const std::string& person);
+
+/// Remembers what the claim's present bill says, because reading a bill is a recorded access.
+Result<void> note_stated_death(const Services& services, const ClaimId& claim,
+                               const contracts::ClaimPayload& bill);
+bool states_death_before_discharge(const contracts::ClaimPayload& bill);
+
+/// The block time at which the register last changed for the claim's person; 0: never.
+Result<TimeMs> death_changed_at(const Services& services, const ClaimId& claim);
+/// Whether adjusters last ruled on the claim while the register had a death before the discharge,
+/// which it no longer has.
+Result<bool> is_death_withdrawn(const Services& services, const ClaimId& claim,
+                                std::uint32_t discharged_day);
+/// A program repeats a standing grant without asking, so only adjusters end a doubt.
+bool have_adjusters_decided_after(const Services& services, const ClaimId& claim, TimeMs time);
+
+/// The key of a normalized number in kDeaths.
+Salt death_key(const Services& services, std::string_view person);
+/// The day that an officer has confirmed for this policy; kNoDeath if none stands.
+std::uint32_t recorded_death(const ledger::StateReader& state, const PolicyId& policy);
+/// A date, or "alive".
+std::string death_day_text(std::uint32_t died_on);
+TimeMs newest_block_time(const Services& services);
+
+}  // namespace baolian::node

@@ -1,0 +1,153 @@
+#include "node/claims/insurer/cases/death_task.h"
+
+#include <algorithm>
+
+#include "node/claims/common/judged_days.h"
+#include "node/claims/insurer/payments/payee.h"
+#include "node/claims/years/held_years.h"
+#include "node/persons/correspondence/claimant_index.h"
+#include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/store/posted_openings.h"
+
+namespace baolian::node {
+namespace {
+
+/// Leaves the facts as they are while this node lacks the decision.
+Result<void> add_standing_grant(const Services& services, const ClaimId& id,
+                                const contracts::ClaimState& claim, DeathFacts& out) {
+  const auto payout = contracts::find_payout(services.state(), id);
+  const auto policy = contracts::find_policy(services.state(), claim.policy);
+  if (!payout || !policy) return ok();
+  const auto kept = find_posted(services.store, services.state(), id, payout->number);
+  if (!kept && kept.error().code == Errc::not_found) return ok();
+  if (!kept) return kept.error();
+  TRY(const auto decision, decode<contracts::Decision>(kept->file.decision));
+  out.granted = decision.granted();
+  if (kept->file.settlement && kept->file.settlement->facts.grant) {
+    out.discharged_day = kept->file.settlement->facts.grant->order.discharged_day;
+  } else if (const auto days =
+                 judged_days(decision, contracts::CoverBasis::discharge, policy->from_day)) {
+    out.discharged_day = static_cast<std::uint32_t>(days->discharged);
+  }
+  return ok();
+}
+
+Result<bool> is_grant_checked(const Services& services, const ClaimId& id, const Death& death) {
+  TRY(const auto answer, services.tasks.last_answer(kPossibleDeath, as_subject(id)));
+  if (answer && answer->choice == kGrantStands && answer->at >= death.known_at) return true;
+  // Release 0.4 named a closed case by the insurer that had recorded the death.
+  const auto was_closed = [&](const InstitutionId& recorder) {
+    return services.store.has(kClosedPayoutCases,
+                              cause_of(PayoutCaseKind::possible_death, id, recorder, true));
+  };
+  return (death.is_confirmed &&
+          std::ranges::any_of(all_institutions(services.state()), was_closed)) ||
+         have_adjusters_decided_after(services, id, death.known_at);
+}
+
+Result<std::uint64_t> owed_to_insured(const Services& services, const ClaimId& id,
+                                      const contracts::ClaimState& claim) {
+  std::uint64_t unpaid = 0;
+  for (std::uint16_t number = 1; number < claim.next_decision; ++number) {
+    const auto decided = contracts::find_decision(services.state(), id, number);
+    if (!decided || decided->paid_at != TimeMs{}) continue;
+    if (const auto amounts = services.openings.amounts(services.state(), id, number))
+      unpaid += amounts->by_bank();
+  }
+  if (unpaid == 0) return unpaid;
+  const Result<std::string> insured = ClaimantIndex(services.store).get(id);
+  if (!insured && insured.error().code == Errc::not_found) return unpaid;
+  if (!insured) return insured.error();
+  TRY(const std::string payee, payee_of_claim(services, claim, *insured));
+  return payee == *insured ? unpaid : 0;
+}
+
+Result<std::optional<DeathFacts>> read_death_facts(const Services& services, const ClaimId& id) {
+  const auto claim = contracts::find_claim(services.state(), id);
+  if (!claim || claim->insurer() != services.self) return std::optional<DeathFacts>();
+  TRY(const auto death, death_of(services, id));
+  if (!death) return std::optional<DeathFacts>();
+  DeathFacts out{.death = *death, .is_in_review = claim->phase == contracts::ClaimPhase::in_review};
+  TRY(add_standing_grant(services, id, *claim, out));
+  if (out.granted > 0 && death->is_before(out.discharged_day)) {
+    TRY(out.is_grant_checked, is_grant_checked(services, id, *death));
+  }
+  TRY(out.owed_to_the_dead, owed_to_insured(services, id, *claim));
+  return std::optional(out);
+}
+
+std::string stated_day_text(const Death& death) {
+  if (death.day == kDayNotStated || death.source == DeathSource::warning) return "not stated";
+  // The day would show that of the discharge, which only a recorded access may.
+  if (death.source == DeathSource::bill) return "before the bill's day of discharge";
+  return death_day_text(death.day);
+}
+
+std::optional<StaffTask> death_task(const ClaimId& id, const contracts::ClaimState& claim,
+                                    const DeathFacts& facts) {
+  constexpr auto kSteps = std::to_array<const char*>({
+      "",
+      "Decide the claim with 'claim review'. If the person died before the discharge, first end "
+      "the policy with 'policy end --reason death'.",
+      "The stay ended after the death. End the policy with 'policy end --reason death', or let the "
+      "grant stand.",
+      "A bank order would go to the dead person. Name the heir with 'policy payee'.",
+  });
+  const DeathStep step = next_death_step(facts);
+  if (step == DeathStep::none) return std::nullopt;
+  StaffTask out{.label = id.hex().substr(0, 12), .choices = {}, .holds = {Held::bank_order}};
+  out.facts = {{"policy", claim.policy.hex()},
+               {"decision_number", std::to_string(claim.next_decision - 1)},
+               {"died_on", stated_day_text(facts.death)},
+               {"source", std::string(enum_name(facts.death.source))},
+               {"next", kSteps.at(static_cast<std::size_t>(step))}};
+  if (step == DeathStep::check_grant) out.choices.emplace_back(kGrantStands);
+  // Only an officer takes back what an officer has confirmed.
+  if (!facts.death.is_confirmed) out.choices.emplace_back(kPersonIsAlive);
+  return out;
+}
+
+}  // namespace
+
+DeathStep next_death_step(const DeathFacts& facts) {
+  if (facts.death.is_before(facts.discharged_day)) {
+    if (facts.is_in_review) return DeathStep::decide;
+    if (facts.granted > 0 && !facts.is_grant_checked) return DeathStep::check_grant;
+  }
+  return facts.owed_to_the_dead > 0 ? DeathStep::name_heir : DeathStep::none;
+}
+
+Result<std::optional<PayoutCase>> find_death_case(const Services& services, const ClaimId& claim) {
+  constexpr auto kKind = PayoutCaseKind::possible_death;
+  TRY(const auto facts, read_death_facts(services, claim));
+  const DeathStep step = facts ? next_death_step(*facts) : DeathStep::none;
+  if (!facts || step == DeathStep::none) return std::optional<PayoutCase>();
+  return std::optional(
+      PayoutCase{kKind, cause_of(kKind, claim),
+                 step == DeathStep::name_heir ? facts->owed_to_the_dead : facts->granted});
+}
+
+TaskKind death_task_kind(const Services& services, std::function<void(const PolicyId&)> on_answer) {
+  const auto find = [&services](const Hash& subject) -> Result<std::optional<StaffTask>> {
+    const auto id = contracts::id_cast<ClaimId>(subject);
+    TRY(const auto facts, read_death_facts(services, id));
+    const auto claim = facts ? contracts::find_claim(services.state(), id) : std::nullopt;
+    return facts && claim ? death_task(id, *claim, *facts) : std::nullopt;
+  };
+  const auto wake = [&services, check = std::move(on_answer)](const Hash& subject) {
+    const auto id = contracts::id_cast<ClaimId>(subject);
+    if (const auto claim = contracts::find_claim(services.state(), id)) check(claim->policy);
+  };
+  return {.name = kPossibleDeath,
+          .summary =
+              "The insured person has died, or a bill says so: check the grant, and name the heir. "
+              "'policy end --reason alive' takes a wrong record back.",
+          .roles = {ledger::Role::claims_adjuster},
+          .may_hold = {Held::bank_order},
+          .subjects = subjects_in(services.store, kPayoutCases),
+          .find = find,
+          .ends_with_answer = false,
+          .on_answer = wake};
+}
+
+}  // namespace baolian::node
