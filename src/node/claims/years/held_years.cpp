@@ -4,19 +4,15 @@
 #include <set>
 
 #include "claims/claim_rows.h"
-#include "contracts/calendar.h"
 #include "contracts/claims/payers.h"
-#include "contracts/operations.h"
 #include "formats/fhir/money.h"
 #include "node/claims/common/claim_index.h"
 #include "node/claims/common/term_facts.h"
 #include "node/claims/years/owed_grants.h"
-#include "node/persons/pseudonyms/person_policies.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/policy_life.h"
 #include "node/runtime/store/tables.h"
-#include "node/runtime/tables/death_warning_tables.h"
 
 namespace baolian::node {
 namespace {
@@ -131,46 +127,7 @@ void add_destroyed_bills(const Services& services, const OpenedYear& year,
   }
 }
 
-/// When the policy's death was taken back or moved to another day; 0: never.
-TimeMs last_correction_of(const Services& services, const PolicyId& id) {
-  const auto death = contracts::find_death(services.state(), id);
-  if (!death) return {};
-  Bytes lines = contracts::keys::death_evidence(id, {});
-  lines.resize(lines.size() - Commitment::kSize);
-  const bool is_corrected =
-      death->died_on == 0 || services.state().scan(lines, lines, 2).size() > 1;
-  return is_corrected ? death->recorded_at : TimeMs{};
-}
-
 }  // namespace
-
-Result<std::set<PolicyId>> policies_at_other_insurers(const Services& services,
-                                                      const contracts::ClaimState& own) {
-  const ledger::StateReader& state = services.state();
-  std::set<EncounterId> stays = {own.encounter};
-  TRY(const auto policies, policies_of_same_person(services, own.policy));
-  for (const auto& policy : policies) {
-    TRY(const auto indexed, services.store.keys_of(kClaimsOfPolicies, {policy.first}));
-    for (const auto& row : indexed) {
-      if (const auto claim = contracts::find_claim(state, row.second))
-        stays.insert(claim->encounter);
-    }
-  }
-  std::set<PolicyId> out;
-  for (const EncounterId& stay : stays) {
-    for (const auto& other : contracts::claims_of_stay(state, stay)) {
-      if (other.claim.insurer() == own.insurer() || !out.insert(other.claim.policy).second)
-        continue;
-      const auto policy = contracts::find_policy(state, other.claim.policy);
-      if (!policy) continue;
-      ledger::for_each_row(state, contracts::keys::subject_policies(policy->subject),
-                           [&](const ledger::KeyValue& row) {
-                             out.insert(contracts::keys::last_id<PolicyId>(row.key));
-                           });
-    }
-  }
-  return out;
-}
 
 Result<std::vector<YearHold>> holds_of_year(const Services& services, const OpenedYear& year) {
   std::vector<YearHold> out;
@@ -245,132 +202,6 @@ Result<void> check_outside_money(const std::vector<YearHold>& holds,
       Errc::bad_argument,
       "this decision could move money that was settled outside the network. First book that money "
       "or undo the settlement, then run 'baolian policy recompute' with both amounts 0");
-}
-
-std::optional<std::uint32_t> recorded_death(const ledger::StateReader& state, const PolicyId& id) {
-  const auto row = contracts::find_death(state, id);
-  return row ? std::optional(row->died_on) : std::nullopt;
-}
-
-DeathPrecedence death_precedence(const ledger::StateReader& state, const PolicyId& id,
-                                 const contracts::PolicyState& policy) {
-  return {recorded_death(state, id) > 0U, policy.holds_its_days(), policy.to_day};
-}
-
-std::optional<SignOfDeath> sign_of_death(const Services& services, const PolicyId& id) {
-  const auto row = contracts::find_death(services.state(), id);
-  if (row && row->died_on > 0) return SignOfDeath{row->recorded_at, row->died_on, true};
-  // Before protocol version 4, a death left only an end.
-  const auto policy = contracts::find_policy(services.state(), id);
-  if (!policy || !policy->holds_its_days()) return std::nullopt;
-  const TimeMs at = policy->life.ended_at;
-  const std::uint32_t recorded = contracts::civil_day(at, services.genesis.utc_offset_minutes);
-  if (at <= (row ? row->recorded_at : TimeMs{}) || policy->to_day > recorded) return std::nullopt;
-  return SignOfDeath{at, policy->to_day, policy->to_day < recorded};
-}
-
-bool suggests_death_before(const Services& services, const PolicyId& id, std::uint32_t day) {
-  const auto sign = sign_of_death(services, id);
-  return sign && sign->is_probable && sign->day < day;
-}
-
-bool may_be_death_before(const Services& services, const PolicyId& id, std::uint32_t day) {
-  const auto sign = sign_of_death(services, id);
-  return sign && sign->day < day;
-}
-
-TimeMs end_recorded_at(const Services& services, const PolicyId& id) {
-  const auto sign = sign_of_death(services, id);
-  const auto policy = contracts::find_policy(services.state(), id);
-  return sign ? sign->recorded_at : policy ? policy->life.ended_at : TimeMs{};
-}
-
-bool have_adjusters_decided_after(const Services& services, const ClaimId& claim, TimeMs time) {
-  if (time == TimeMs{UINT64_MAX}) return false;  // no ruling answers a refused warning
-  // Not decisions_of(), which fails for a claim that is older than this node's first block.
-  bool out = false;
-  const auto is_ruling = [&](const ledger::LogEntry&, const ledger::Operation& operation) {
-    const auto content = contracts::content_of<contracts::ClaimsDecide>(operation);
-    if (!content || std::ranges::count(operation.cosignatures, ledger::Capacity::second_approver,
-                                       &ledger::Cosignature::capacity) == 0)
-      return false;
-    // A decision that only moves money does not judge the cover.
-    const auto amounts = services.openings.amounts(services.state(), claim, content->number);
-    out = !amounts || amounts->cause != contracts::CauseKind::money;
-    return out;
-  };
-  find_entry(services.chain, {ledger::LogKind::claim, contracts::id_cast<Hash>(claim)},
-             contracts::ClaimsDecide::kKind, is_ruling, time + 1);
-  return out;
-}
-
-Result<std::optional<TimeMs>> newest_sign_of_death(const Services& services, const ClaimId& claim,
-                                                   std::uint32_t day) {
-  std::optional<TimeMs> out;
-  const auto own = contracts::find_claim(services.state(), claim);
-  if (!own) return out;
-  TRY(const auto warning, services.store.get(kDeathWarnings, claim));
-  // At the limit this node refuses further warnings, so it can never rule a death out again.
-  if (warning && (warning->ended.backdated > 0 || warning->changes >= kWarningChangesMax))
-    out = warning->at;
-  TRY(std::set<PolicyId> others, policies_at_other_insurers(services, *own));
-  // An earlier payer can also be another policy of this insurer.
-  for (const auto& other : claims::payers_of(services.state(), own->encounter)) {
-    if (other.id == claim) break;
-    others.insert(other.claim.policy);
-  }
-  for (const PolicyId& id : others) {
-    if (!suggests_death_before(services, id, day)) continue;
-    out = std::max(out.value_or(TimeMs{}), end_recorded_at(services, id));
-  }
-  return out;
-}
-
-Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
-                                  std::uint32_t day) {
-  TRY(const auto sign, newest_sign_of_death(services, claim, day));
-  return sign.has_value();
-}
-
-Result<TimeMs> death_corrected_at(const Services& services, const ClaimId& claim) {
-  const auto own = contracts::find_claim(services.state(), claim);
-  if (!own) return TimeMs{};
-  TRY(const auto warning, services.store.get(kDeathWarnings, claim));
-  TimeMs out = warning ? warning->withdrawn_at.value_or(TimeMs{}) : TimeMs{};
-  TRY(const std::set<PolicyId> others, policies_at_other_insurers(services, *own));
-  for (const PolicyId& id : others) {
-    const TimeMs at = last_correction_of(services, id);
-    if (at >= own->filed_at) out = std::max(out, at);
-  }
-  return out;
-}
-
-Result<bool> is_death_withdrawn(const Services& services, const ClaimId& claim, std::uint32_t day) {
-  TRY(const TimeMs corrected, death_corrected_at(services, claim));
-  if (corrected == TimeMs{} || have_adjusters_decided_after(services, claim, corrected))
-    return false;
-  // The hospital also drops its warning once this insurer has recorded the same death.
-  const auto own = contracts::find_claim(services.state(), claim);
-  if (own && suggests_death_before(services, own->policy, day)) return false;
-  TRY(const bool is_still_dead, may_have_died_before(services, claim, day));
-  return !is_still_dead;
-}
-
-bool warns_of_death(const contracts::ClaimPayload& bill) {
-  return std::ranges::count(bill.problems, contracts::ProblemCode::possible_death,
-                            &contracts::Problem::code) > 0;
-}
-
-Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
-                                  const contracts::ClaimPayload& bill) {
-  if (warns_of_death(bill)) {
-    // The bill keeps its problem, but the hospital warns again of any death that still stands.
-    TRY(const TimeMs corrected, death_corrected_at(services, claim));
-    const auto own = contracts::find_claim(services.state(), claim);
-    if (corrected == TimeMs{} && (!own || last_correction_of(services, own->policy) == TimeMs{}))
-      return true;
-  }
-  return may_have_died_before(services, claim, bill.discharged_day);
 }
 
 }  // namespace baolian::node

@@ -2,9 +2,6 @@
 /// then decides no payout in it until an adjuster confirms the replay (docs/guides/corrections.md).
 #pragma once
 
-#include <set>
-#include <tuple>
-
 #include "contracts/claims/payload.h"
 #include "crypto/hash.h"
 #include "node/claims/years/policy_years.h"
@@ -58,55 +55,5 @@ Result<bool> has_unbooked_payment(const Services& services, const PolicyId& poli
 /// Refuses a decision that could move money again which was settled outside the network.
 Result<void> check_outside_money(const std::vector<YearHold>& holds,
                                  const contracts::Decision& decision, bool is_with_hospital);
-
-/// Each insurer has its own pseudonym for a person. Only a stay with claims at both links the two.
-Result<std::set<PolicyId>> policies_at_other_insurers(const Services& services,
-                                                      const contracts::ClaimState& own);
-
-/// A recorded death, or an end of a policy that may stand for one.
-struct SignOfDeath {
-  TimeMs recorded_at;
-  std::uint32_t day = 0;
-  bool is_probable = false;  ///< otherwise the person may only have left
-};
-std::optional<SignOfDeath> sign_of_death(const Services& services, const PolicyId& id);
-/// The day that an officer has confirmed; 0: the death was taken back. Since protocol version 4.
-std::optional<std::uint32_t> recorded_death(const ledger::StateReader& state, const PolicyId& id);
-/// Of the newest end or death. 0: there is none.
-TimeMs end_recorded_at(const Services& services, const PolicyId& id);
-/// Of a person's policies at one insurer, the highest tells whether the person may have died. A
-/// later policy explains an early end, but no recorded death.
-using DeathPrecedence = std::tuple<bool, bool, std::uint32_t>;
-DeathPrecedence death_precedence(const ledger::StateReader& state, const PolicyId& id,
-                                 const contracts::PolicyState& policy);
-/// Whether a death is recorded, or the cover was ended afterwards, on a day before this one.
-bool suggests_death_before(const Services& services, const PolicyId& id, std::uint32_t day);
-/// Also true for an end that was recorded on its last day. A person who leaves looks the same.
-bool may_be_death_before(const Services& services, const PolicyId& id, std::uint32_t day);
-
-/// A program repeats a standing grant without asking, so only adjusters end a doubt.
-bool have_adjusters_decided_after(const Services& services, const ClaimId& claim, TimeMs time);
-
-/// Whether another payer's cover was ended afterwards, on a day before this one. Only a death
-/// does that, and the person's other insurers are not told of it.
-/// True for any day if the hospital has warned of such an end.
-Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
-                                  std::uint32_t day);
-/// The block time at which this node learned of the last such end.
-Result<std::optional<TimeMs>> newest_sign_of_death(const Services& services, const ClaimId& claim,
-                                                   std::uint32_t day);
-
-/// When another insurer last corrected a death that this claim's adjusters may have seen; 0: never.
-Result<TimeMs> death_corrected_at(const Services& services, const ClaimId& claim);
-/// Whether such a correction is newer than the adjusters' last ruling, and leaves no sign of a
-/// death before this day of discharge.
-Result<bool> is_death_withdrawn(const Services& services, const ClaimId& claim, std::uint32_t day);
-
-/// Whether the hospital's node has found such an end at any insurer of the person.
-bool warns_of_death(const contracts::ClaimPayload& bill);
-
-/// Before the bill's discharge, by either source.
-Result<bool> may_have_died_before(const Services& services, const ClaimId& claim,
-                                  const contracts::ClaimPayload& bill);
 
 }  // namespace baolian::node

@@ -23,10 +23,7 @@ enum WrappedMessageKind : std::uint8_t {
   kPersonListReply = 0x41,
   kPersonAnswerRequest = 0x42,
   kPersonAnswerReply = 0x43,
-  kDeathWarningRequest = 0x44,
-  kDeathWarningReply = 0x45,
-  kWarningQuestion = 0x46,
-  kWarningAnswer = 0x47,
+  // 0x44 to 0x47: release 0.4 sends warnings of deaths with these.
   kMisreportedRequest = 0x48,
   kMisreportedReply = 0x49,
   kFormQuestion = 0x4A,
@@ -35,6 +32,11 @@ enum WrappedMessageKind : std::uint8_t {
   kDeathFileAnswer = 0x4D,
   kDebtQuestion = 0x4E,
   kDebtAnswer = 0x4F,
+  kDeathsQuestion = 0x50,
+  kDeathsAnswer = 0x51,
+  kDeathsChanged = 0x52,
+  kDeathReports = 0x53,
+  kDeathReportsTaken = 0x54,
   kNameOfBill = 0x70,
 };
 constexpr bool is_wrapped_kind(std::uint8_t kind) { return kind >= 0x40 && kind <= 0xBF; }

@@ -13,7 +13,6 @@
 #include "contracts/policies/life.h"
 #include "contracts/policies/policies.h"
 #include "crypto/random.h"
-#include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/service_counters.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/attested_consents.h"
@@ -286,46 +285,6 @@ std::vector<CoveringPolicy> covering_policies(const Services& services,
           has_consent && best->second.terms.automatic != contracts::AutomaticReading::refused;
       out.push_back({policy.id, policy.state, has_consent, may_program_read});
     }
-  }
-  return out;
-}
-
-std::vector<PolicyId> policies_ended_by_death(const Services& services,
-                                              const UnfiledEncounter& stay) {
-  auto out = last_policies_ended(services, stay, person_of_stay(services, stay).lasting());
-  std::erase_if(out, [&](const PolicyId& id) {
-    return !suggests_death_before(services, id, stay.discharged_day);
-  });
-  return out;
-}
-
-std::vector<PolicyId> last_policies_ended(const Services& services, const UnfiledEncounter& stay,
-                                          const Subjects& subjects, bool on_any_day) {
-  std::map<InstitutionId, std::pair<DeathPrecedence, PolicyId>> last_of_insurer;
-  std::uint32_t covered_to = 0;
-  for (const SubjectId& subject : subjects) {
-    if (subject.audience.is_zero()) continue;
-    const auto rows = services.state().scan(keys::subject_policies(subject),
-                                            keys::subject_policies_from(subject, 0),
-                                            contracts::kPoliciesScannedMax);
-    for (const ledger::KeyValue& row : rows) {
-      const auto id = keys::last_id<PolicyId>(row.key);
-      const auto policy = contracts::find_policy(services.state(), id);
-      if (!policy) continue;
-      auto& last = last_of_insurer[subject.audience];
-      const DeathPrecedence rank = death_precedence(services.state(), id, *policy);
-      if (rank > last.first ||
-          (rank == last.first && suggests_death_before(services, id, UINT32_MAX)))
-        last = {rank, id};
-      if (policy->holds_its_days() && policy->from_day <= stay.discharged_day &&
-          policy->to_day >= stay.admitted_day)
-        covered_to = std::max(covered_to, policy->to_day);
-    }
-  }
-  std::vector<PolicyId> out;
-  const std::uint32_t day = on_any_day ? UINT32_MAX : std::min(covered_to, stay.discharged_day);
-  for (const auto& [insurer, last] : last_of_insurer) {
-    if (may_be_death_before(services, last.second, day)) out.push_back(last.second);
   }
   return out;
 }

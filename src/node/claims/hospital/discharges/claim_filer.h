@@ -49,14 +49,6 @@ std::vector<CoveringPolicy> covering_policies(const Services& services,
                                               const UnfiledEncounter& stay);
 /// Those that would cover a day of the stay if their premium were paid.
 std::vector<PolicyId> pending_policies(const Services& services, const UnfiledEncounter& stay);
-/// Each insurer's last policy, if it suggests a death before the discharge while another policy
-/// covers the stay beyond that day.
-std::vector<PolicyId> policies_ended_by_death(const Services& services,
-                                              const UnfiledEncounter& stay);
-/// The same with ends that were recorded on their last day. `on_any_day`: also after the discharge
-/// or the cover. It asks no evaluator.
-std::vector<PolicyId> last_policies_ended(const Services& services, const UnfiledEncounter& stay,
-                                          const Subjects& subjects, bool on_any_day = false);
 
 class ClaimFiler {
  public:
