@@ -164,6 +164,9 @@ std::optional<ClaimRows> read_claim(const StateReader& state, const crypto::Epoc
   }
   if (contracts::is_decidable(out.claim.phase) || out.payout) {
     out.is_asked = question_time(state, id, out.claim.next_decision).has_value();
+  }
+  if (out.claim.phase == ClaimPhase::filed || contracts::is_decidable(out.claim.phase) ||
+      out.payout) {
     const auto consent = contracts::find_consent(state, out.claim.consent);
     out.may_program_read =
         !consent || consent->terms.automatic != contracts::AutomaticReading::refused;

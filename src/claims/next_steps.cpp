@@ -176,26 +176,37 @@ bool goes_on_unread(const ClaimRows& rows) {
          rows.payout->payload_version == rows.claim.payload.version;
 }
 
-std::vector<Step> staff_steps(const ClaimRows& rows, bool is_case_closed, bool has_kept_money) {
+std::vector<Step> staff_steps(const ClaimRows& rows, const StaffFacts& facts) {
   const contracts::ClaimState& claim = rows.claim;
   const TimeMs due = claim.due_kind == contracts::DeadlineKind::none ? kNever : claim.due;
   Steps out;
-  if (rows.is_corrected_too_late && !contracts::is_over(claim.phase) && !is_case_closed) {
+  if (rows.is_corrected_too_late && !contracts::is_over(claim.phase) && !facts.is_case_closed) {
     out.push_back({.kind = StepKind::check_correction, .due = due});
   }
-  if (has_kept_money) out.push_back({.kind = StepKind::check_kept_money});
+  if (facts.has_kept_money) out.push_back({.kind = StepKind::check_kept_money});
   if (claim.phase == ClaimPhase::in_review) out.push_back({.kind = StepKind::review, .due = due});
+  const bool is_new = claim.phase == ClaimPhase::filed || claim.phase == ClaimPhase::opened;
+  if (is_new && !rows.may_program_read && !goes_on_unread(rows)) {
+    out.push_back({.kind = StepKind::take_over, .due = due});
+  }
+  if (facts.waits_for_doubted_bill)
+    out.push_back({.kind = StepKind::check_doubted_bill, .due = due});
   return out;
 }
 
 std::vector<Step> next_steps(const ClaimRows& rows, const LocalFacts& facts, TimeMs now) {
   Steps out;
   if (rows.claim.insurer() == facts.self) {
-    out = staff_steps(rows, facts.is_case_closed, facts.has_kept_money);
     request_records(rows, facts, out);
     report_missing(rows, facts, out);
     decide(rows, facts, out);
     post_signed(rows, facts, out);
+    const bool is_decision_owed = std::ranges::any_of(out, [](const Step& one) {
+      return one.kind == StepKind::decide || one.kind == StepKind::post_signed;
+    });
+    const Steps of_staff = staff_steps(rows, {facts.is_case_closed, facts.has_kept_money,
+                                              facts.is_bill_doubted && is_decision_owed});
+    out.insert(out.begin(), of_staff.begin(), of_staff.end());
     ask_reporter(rows, facts, out);
     for (const DecisionRow& one : rows.decisions) follow_decision(rows, one, facts, now, out);
   }

@@ -59,6 +59,7 @@ struct LocalFacts {
   bool is_unanswered = false;      ///< the hospital did not sign the next decision when it was sent
   bool is_case_closed = false;     ///< an adjuster has looked at the last correction
   bool has_kept_money = false;     ///< and no adjuster has closed that case
+  bool is_bill_doubted = false;    ///< by its hospital, and no adjuster has chosen to ask
   bool may_pay_otherwise = false;  ///< another decision has changed what its payout rests on
 };
 
@@ -82,6 +83,8 @@ enum class StepKind : std::uint8_t {
   review,
   check_correction,
   check_kept_money,
+  take_over,
+  check_doubted_bill,
   // Other institutions.
   countersign_late,
   challenge,
@@ -89,15 +92,17 @@ enum class StepKind : std::uint8_t {
 };
 constexpr auto enum_names(StepKind) {
   return std::to_array<std::string_view>(
-      {"request_record",   "report_missing",   "decide",        "post_signed",
-       "ask_reporter",     "fetch_openings",   "send_openings", "order_payment",
-       "post_payment",     "close_payment",    "write_letter",  "send_letter",
-       "post_letter",      "close_letter",     "review",        "check_correction",
-       "check_kept_money", "countersign_late", "challenge",     "void_decision"});
+      {"request_record",     "report_missing",   "decide",
+       "post_signed",        "ask_reporter",     "fetch_openings",
+       "send_openings",      "order_payment",    "post_payment",
+       "close_payment",      "write_letter",     "send_letter",
+       "post_letter",        "close_letter",     "review",
+       "check_correction",   "check_kept_money", "take_over",
+       "check_doubted_bill", "countersign_late", "challenge",
+       "void_decision"});
 }
 constexpr bool is_for_staff(StepKind kind) {
-  return kind == StepKind::review || kind == StepKind::check_correction ||
-         kind == StepKind::check_kept_money;
+  return kind >= StepKind::review && kind <= StepKind::check_doubted_bill;
 }
 
 inline constexpr TimeMs kNever{UINT64_MAX};
@@ -121,8 +126,13 @@ bool goes_on_unread(const ClaimRows& rows);
 /// In the order in which they are to begin.
 std::vector<Step> next_steps(const ClaimRows& rows, const LocalFacts& facts, TimeMs now);
 
-/// Those of them that the insurer's staff has to do.
-std::vector<Step> staff_steps(const ClaimRows& rows, bool is_case_closed,
-                              bool has_kept_money = false);
+/// Of LocalFacts, those that give the staff work.
+struct StaffFacts {
+  bool is_case_closed = false;
+  bool has_kept_money = false;
+  bool waits_for_doubted_bill = false;  ///< a decision is owed, and the hospital doubts the bill
+};
+/// The steps that the insurer's staff has to do.
+std::vector<Step> staff_steps(const ClaimRows& rows, const StaffFacts& facts);
 
 }  // namespace baolian::claims

@@ -26,6 +26,7 @@
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 #include "node/claims/hospital/drafts/draft_bills.h"
 #include "node/claims/hospital/duplicates/rejected_files.h"
+#include "node/claims/insurer/cases/case_tasks.h"
 #include "node/claims/insurer/cases/death_warnings.h"
 #include "node/claims/insurer/cases/payout_checker.h"
 #include "node/claims/insurer/decisions/claim_agent.h"
@@ -88,6 +89,7 @@
 #include "node/runtime/mesh/presence.h"
 #include "node/runtime/monitoring/monitor.h"
 #include "node/runtime/scheduling/event_dispatcher.h"
+#include "node/runtime/store/case_answers.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/deletion_time.h"
 #include "node/runtime/store/old_files.h"
@@ -129,6 +131,7 @@ Result<InstitutionStores> InstitutionStores::open(const InstitutionParts::Base& 
   }
   InstitutionStores out{std::move(store), member->member.id};
   TRY(out.local, open_local_store(data, key, wall_clock()));
+  TRY(move_closed_cases(*out.local));
   remove_expired_files(data, deletion_time(base.replica.chain(), wall_clock()));
   TRY(out.staff_log, StaffLog::open(data + "/staff-log", key));
   TRY(out.staff_log->begin(out.vault_member, wall_clock(),
@@ -234,6 +237,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::optional<DeathWarnings> death_warnings;
   DeathWarningSender warning_sender{services, std::bind_front(&Monitor::has_caught_up, &monitor)};
   std::unique_ptr<ClaimAdjudicator> adjudication;
+  std::optional<CaseTasks> case_tasks;
   std::unique_ptr<DecisionCountersigner> countersign;
   regions::DirectoryInForce region_directory{services, *contents};
   regions::Exporter exporter{services, region_directory, monitor};
@@ -383,6 +387,8 @@ Result<void> InstitutionParts::State::open_claims() {
       ClaimAdjudicator::Stores{*contents, claimants, *pending_decisions, work, index,
                                std::bind_front(&PreExistingQuery::ask, &history)},
       kAdjudicationThreads);
+  case_tasks.emplace(services,
+                     CaseTasks::Parts{*contents, index, adjudication->grants(), work, payouts});
   TRY(deposits, BillDeposits::open(services, *sender, data + "/deposits"));
   const auto fetch_escrow = [this](const auto&... what) { return audit->escrows().fetch(what...); };
   countersign = std::make_unique<DecisionCountersigner>(
@@ -635,8 +641,7 @@ ApiParts InstitutionParts::api_parts() const {
 std::vector<ApiRoute> InstitutionParts::routes() const {
   State& all = *state_;
   const auto governance = governance_routes(all.services, all.connected);
-  const auto cases =
-      case_routes(all.services, *all.contents, *all.pending_decisions, all.work, all.payouts);
+  const auto cases = case_routes(all.services, *all.case_tasks, *all.pending_decisions);
   return joined({all.attestation_api->routes(),
                  all.attestation_api->enrolment_routes(),
                  all.letter_routes->routes(),

@@ -10,6 +10,7 @@
 #include "node/records/access/record_index.h"
 #include "node/risk/flags.h"
 #include "node/risk/staff_activity.h"
+#include "node/runtime/store/case_answers.h"
 #include "node/runtime/store/payout_cases.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/tables/emergency_tables.h"
@@ -61,7 +62,8 @@ bool waited_for_adjuster(const Services& services, const contracts::ClaimOfStay&
         [&](const auto&, const auto&) { return is_found = true; }, since, read.time + 1);
     return is_found;
   };
-  if (services.store.has(kPayoutCases, one.id) || services.store.has(kClosedCases, one.id))
+  if (services.store.has(kPayoutCases, one.id) ||
+      is_answered(services.store, correction_cause(one.id)))
     return true;
   if (one.claim.filed_at > read.time || happened(OperationKind::claims_withdraw, {})) return false;
   const auto later = std::ranges::lower_bound(decisions, read.time, {}, &PostedDecision::at);

@@ -16,7 +16,8 @@ CASHIER = "hospital-a-cashier"
 
 
 def refused(net, text, member, *command):
-    message = net.cli(member, *command, fine=(1, 2, 3))["message"]
+    refusal = net.cli(member, *command, fine=(1, 2, 3))
+    message = " ".join([refusal["message"], *(one["text"] for one in refusal.get("task", {}).get("facts", []))])
     check(text in message, f"{command}: {message}")
     return message
 
@@ -90,10 +91,10 @@ def repayments(net):
         refused(net, first.claim[:12], "insurer-a-adjuster", *book, spelling, second.claim)
     check(second.adjuster(*book, "BANK-71/2", second.claim)["kept_fen"] == 2_500_000, "a further part is booked")
     with ThreadPoolExecutor() as pool:
-        answers = list(pool.map(lambda stay: stay.adjuster(*book, "BANK-72", "--anyway", stay.claim, fine=None), (first, second)))
+        answers = list(pool.map(lambda stay: stay.adjuster(*book, "BANK-72", network.ACCEPT, stay.claim, fine=None), (first, second)))
     check(sum("kept_fen" in one for one in answers) == 1, f"one of two at the same time: {answers}")
-    refused(net, "--anyway", "insurer-a-adjuster", *book, "工行 20270102-71", first.claim)
-    first.adjuster(*book, "20270102-71", "--anyway", first.claim)
+    refused(net, "confirmation_needed", "insurer-a-adjuster", *book, "工行 20270102-71", first.claim)
+    first.adjuster(*book, "20270102-71", network.ACCEPT, first.claim)
     check("BANK-71 (" in refused(net, "20270102-71 (", "insurer-a-adjuster", *book, "20270102-17", first.claim), "all candidates are named")
     refused(net, "20270102-71 (", "insurer-a-adjuster", *book, "No.20270102-71", second.claim)
     refused(net, "20270102-71 (", "insurer-a-adjuster", "claim", "money-back", "--amount", "900.00", "--reference", "20270102 071", second.claim)
@@ -113,7 +114,7 @@ def cancelled_repayment(net):
     check((done["payable_fen"], done["kept_fen"]) == (2_420_000, 2_340_000), f"the rest of the debt is back: {done}")
     letter = stay.adjuster("letter", "deliver", stay.claim)["letter"]
     check("误登记的退款 23,400.00" in letter and "转入您的银行账户" not in letter, letter)
-    refused(net, "was cancelled", adjuster, *book, "26000.00", "--anyway")
+    refused(net, "was cancelled", adjuster, *book, "26000.00", network.ACCEPT)
     check(stay.adjuster(*book, "2600.00") == stay.adjuster(*cancel, wrong, "--right-amount", "2600.00") == done, "a repetition changes nothing")
     for number in (1, done["decision"], 99):
         refused(net, "booked no repayment", adjuster, *cancel, number, "--right-amount", "0")

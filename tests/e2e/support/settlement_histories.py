@@ -14,7 +14,7 @@ from pathlib import Path
 from random import Random
 from typing import Any, Callable, Iterator
 
-from support.network import Failed, bundles, check
+from support.network import ACCEPT, Failed, bundles, check
 from support.settlement_files import Case, Json, Played, fen, open_amount, text, years_of
 from support.settlement_network import CONSENT_TERMS, Calendar, City, bill, calendar, person_number, programs_in
 from support.settlement_site import Site, Stay
@@ -179,9 +179,9 @@ class Person:
         for payer in self.split(step["stay"])["payers"]:
             amount = fen(step["amount"]) if "amount" in step else payer["kept_fen"] * (payer["state"] == "agreed")
             if payer["policy"] == self.policies[step["policy"]] and amount:
-                ask = self.city.try_to_ask if self.case.is_rushed else self.city.ask  # the overpayment may just have changed
-                ask(f"{self.node(step['policy'])}-adjuster", f"/v1/claims/{payer['claim']}/money-back",
-                    {"amount_fen": amount, "anyway": True, "reference": f"BANK-{next(self.site.numbers)}"})
+                self.city.net.cli(f"{self.node(step['policy'])}-adjuster", "claim", "money-back", payer["claim"], ACCEPT,
+                                  "--amount", f"{amount // 100}.{amount % 100:02}", "--reference", f"BANK-{next(self.site.numbers)}",
+                                  fine=None if self.case.is_rushed else (0,))  # the overpayment may just have changed
 
     def split(self, name: str) -> Json:
         stay = self.stays[name]
@@ -200,11 +200,11 @@ class Person:
         options = self.city.try_to_ask(adjuster, f"/v1/claims/{claim}/options", {})[0]
         if options and self.city.claim(self.node(policy), claim).get("state") == "in_review":
             doubts = {one["code"] for one in options["doubts"]}
-            anyway = ["--anyway"] if "possible_death" in doubts else []
+            accept = [ACCEPT] if "possible_death" in doubts else []
             if any(step["do"] == "end" and step["last_day"] < self.today.isoformat() for step in self.case.steps[:self.done]):
                 doubts -= {"policy_under_review", "possible_death"}  # such an end looks like a death to other insurers
             check(doubts <= {"probable_duplicate", "stays_overlap"}, f"{policy} asks an adjuster: {sorted(doubts)}")
-            self.city.net.cli(adjuster, "claim", "review", claim, "--reason", "both stays are real", "--pay-nothing", *anyway, fine=None)
+            self.city.net.cli(adjuster, "claim", "review", claim, "--reason", "both stays are real", "--pay-nothing", *accept, fine=None)
 
     def undecided(self) -> list[str]:
         out = []

@@ -5,6 +5,7 @@
 
 #include "cli/claims/bill_view.h"
 #include "cli/claims/desk_commands.h"
+#include "cli/runtime/task_commands.h"
 #include "formats/fhir/money.h"
 #include "formats/input/table.h"
 #include "node/claims/insurer/cases/years_api.h"
@@ -90,16 +91,16 @@ void add_money_back(CLI::App& group, Context& context) {
   const auto amount =
       add_required(*command, "--amount", "what arrived, at most the claim's overpayment");
   const auto reference = add_required(*command, "--reference", "the bank's reference");
-  const auto anyway = std::make_shared<bool>();
-  command->add_flag("--anyway", *anyway, "a similar booking is another transfer");
-  on_run(*command, context, [id, amount, reference, anyway, &context]() -> Result<void> {
+  const auto accept = std::make_shared<std::optional<Hash>>();
+  add_accept_option(*command, *accept);
+  on_run(*command, context, [id, amount, reference, accept, &context]() -> Result<void> {
     const auto minor = fhir::parse_amount(*amount, bill_money(context).minor_digits);
     if (!minor || *minor == 0) {
       return fail(Errc::bad_argument, "--amount must be above 0 and written as 1250.00");
     }
     show(context,
          context.call<v1::BookMoneyBack>(
-             *id, {.amount_fen = *minor, .reference = *reference, .anyway = *anyway}),
+             *id, {.amount_fen = *minor, .reference = *reference, .accept = *accept}),
          print_money_back);
     return ok();
   });

@@ -12,6 +12,7 @@
 #include "cli/claims/bill_view.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/task_commands.h"
 #include "contracts/claims/decision_operations.h"
 #include "crypto/hash.h"
 #include "formats/fhir/money.h"
@@ -42,7 +43,7 @@ struct ReviewOptions {
   std::string language = "zh";
   bool is_preview = false;
   bool may_pay_nothing = false;
-  bool anyway = false;
+  std::optional<Hash> accept;
 };
 
 /// "3=C" as a number and a text.
@@ -180,16 +181,19 @@ Result<std::string> sign_proposal(const Context& context, const json& proposal,
 }
 
 Result<json> prepare(const Context& context, ApiClient& client, const ReviewOptions& options) {
+  v1::ProposeDecision::In in{
+      .with_bill = true, .stops_at_doubt = !options.is_preview, .accept = options.accept};
   if (options.proposal.empty()) {
-    TRY(const v1::RulingInput ruling, ruling_body(options, bill_money(context)));
-    return client.call<v1::ProposeDecision>(options.claim, {.ruling = ruling, .with_bill = true});
+    TRY(in.ruling, ruling_body(options, bill_money(context)));
+    return client.call<v1::ProposeDecision>(options.claim, in);
   }
   if (!std::filesystem::exists(options.proposal) && options.proposal.size() >= 8) {
     TRY(const json waiting, client.request_list("/v1/proposals", "proposals"));
     for (const json& one : waiting["proposals"]) {
       const std::string hash = exact_text_at(one, "content_hash");
       if (one["claim"] != options.claim || !hash.starts_with(options.proposal)) continue;
-      return client.request_json("POST", "/v1/proposals/" + hash, {{"with_bill", true}});
+      TRY(in.content_hash, Hash::from_hex_text(hash));
+      return client.call<v1::ProposeDecision>(options.claim, in);
     }
   }
   TRY(const std::string text, read_json_file(options.proposal, kProposalBytesMax));
@@ -198,8 +202,8 @@ Result<json> prepare(const Context& context, ApiClient& client, const ReviewOpti
   // Only its name is taken from the file. What is shown and signed comes from the node.
   const auto hash = Hash::from_hex_text(exact_text_at(proposal, "content_hash"));
   if (!hash) return fail(Errc::bad_argument, "'content_hash' must be hexadecimal digits of an id");
-  return client.call<v1::ProposeDecision>(options.claim,
-                                          {.content_hash = *hash, .with_bill = true});
+  in.content_hash = *hash;
+  return client.call<v1::ProposeDecision>(options.claim, in);
 }
 
 /// Items may belong to a liability that persons decide. Plain acceptance pays them under the other
@@ -256,36 +260,10 @@ void print_objections(const json& answer, const BillMoney& money) {
   }
 }
 
-/// Accepting a bill ends its stops, so the first signer must have seen them.
-std::string doubts_before_signing(const ReviewOptions& options, const json& proposal) {
-  std::string out;
-  for (const json& one : proposal.value("doubts", json::array()))
-    out += text_at(one, "text_en") + ". ";
-  if (options.verdict != "accept" || !options.proposal.empty()) return out;
-  for (const json& flag : proposal.value("flags", json::array())) {
-    const std::string state = text_at(flag, "state");
-    const bool is_this_bill =
-        number_at(flag, "bill_version") == number_at(proposal, "bill_version");
-    if (text_at(flag, "act") == "stop" &&
-        (state == "open" || (state == "confirmed" && is_this_bill)))
-      out += fmt::format("Rule {} stopped the bill. {} ", text_at(flag, "rule"),
-                         text_at(flag, "text_en"));
-  }
-  return out;
-}
-
-/// Only a person at a terminal is asked. A program has `other_payouts`, and a doubt stops it.
-Result<void> confirm_payout(const Context& context, const ReviewOptions& options,
-                            const json& proposal) {
+/// Only a person at a terminal is asked. A program has `other_payouts`.
+Result<void> confirm_payout(const Context& context, const json& proposal) {
   const bool can_ask = !context.json && ::isatty(STDIN_FILENO) != 0;
-  const std::string doubts = doubts_before_signing(options, proposal);
-  const bool has_doubts = !options.anyway && !doubts.empty();
-  if (has_doubts && !can_ask) {
-    return fail(Errc::bad_argument,
-                "nothing was signed: " + doubts +
-                    "'claim options' shows the facts; --anyway signs in spite of the doubt");
-  }
-  if (!can_ask || (proposal["other_payouts"].empty() && !has_doubts)) return ok();
+  if (!can_ask || proposal["other_payouts"].empty()) return ok();
   const BillMoney money = bill_money(context);
   print_objections(proposal, money);
   fmt::print("Sign the decision that pays {}? [y/N]\n", money_text(proposal, "payable_fen", money));
@@ -293,7 +271,6 @@ Result<void> confirm_payout(const Context& context, const ReviewOptions& options
   std::string typed;
   std::getline(std::cin, typed);
   if (typed == "y" || typed == "Y" || typed == "yes") return ok();
-  if (has_doubts) return fail(Errc::bad_argument, "nothing was signed; see 'claim options'");
   return fail(
       Errc::bad_argument,
       "nothing was signed; decide again, with --expense if the items belong to that liability");
@@ -310,7 +287,7 @@ Result<json> review(Context& context, const ReviewOptions& options) {
     return proposal;
   }
   TRY(check_pays(options, proposal));
-  TRY(confirm_payout(context, options, proposal));
+  TRY(confirm_payout(context, proposal));
   v1::SignDecision::In in;
   TRY(in.content_hash, Hash::from_hex_text(exact_text_at(proposal, "content_hash")));
   TRY(in.cosignature, sign_proposal(context, proposal, options, "content"));
@@ -406,7 +383,8 @@ void add_review(CLI::App& group, Context& context) {
       "proposal (--proposal, the first one's JSON answer). Whoever enrolled the person cannot "
       "sign.\n"
       "--preview shows the bill and what the ruling would pay, and why; nothing is signed. Items\n"
-      "count from 1, as it shows them.\n\n"
+      "count from 1, as it shows them. A doubt about the bill, such as a duplicate, stops the\n"
+      "command until you accept it.\n\n"
       "Examples:\n"
       "  baolian claim review 41d0… --reason 诊断已人工核对 --preview\n"
       "  baolian claim review 41d0… --reason 已核对病历 --diagnosis K80.200=K80.500\n"
@@ -427,8 +405,7 @@ void add_review(CLI::App& group, Context& context) {
   command->add_flag("--preview", options->is_preview, "show the decision and sign nothing");
   command->add_flag("--pay-nothing", options->may_pay_nothing,
                     "sign also a decision that accepts the claim and pays 0.00");
-  command->add_flag("--anyway", options->anyway,
-                    "sign in spite of a doubt about the bill, such as a duplicate or a stop");
+  add_accept_option(*command, options->accept);
   command->callback([options, &context] {
     show(context, review(context, *options),
          [&](const json& answer) { print_review(context, *options, answer); });
@@ -448,6 +425,7 @@ void add_ask_paper(CLI::App& group, Context& context) {
   options->verdict = kAskPaper;
   command->add_option("claim", options->claim, "claim id")->required();
   command->add_option("--reason", options->reason, "which paper, and what for")->required();
+  add_accept_option(*command, options->accept);
 }
 
 void add_to_person(CLI::App& group, Context& context) {
@@ -479,10 +457,7 @@ std::optional<std::string> payout_case_text(const json& one, const std::string& 
       {"gap_closed", "a later enrolment made the cover unbroken; a review corrects it"},
       {"second_policy", "deductibles and limits began anew in the year of an ended policy"},
       {"paid_duplicate", "a correction made the bill a probable duplicate of another one"},
-      {"possible_death",
-       "an insurer recorded a death or ended its cover early, or the hospital's node cannot rule "
-       "that out; if "
-       "the person has died, end our policy first"},
+      {"possible_death", "the insured person may have died; 'task list' has the facts"},
       {"duplicate_gone",
        "declined as a duplicate, but the other bill is gone; a review corrects it"},
       {"own_stay", "own stay under own policy: settle it outside the network"}};
@@ -525,6 +500,9 @@ std::string case_text(const json& one, const std::string& currency) {
            " is owed: another bill takes over the rest of the kept " + amount;
   }
   if (name == "bill_corrected") return "the hospital corrected the bill after the decision";
+  if (name == "staff_only")
+    return "no program may read the bill: 'record request', 'claim to-person'";
+  if (name == "bill_doubted") return "the hospital is checking its bill: see 'task list'";
   if (is_signed) return "signed; waits for the hospital";
   if (name == "second_signature") return "waits for a second signature: see 'claim proposals'";
   if (name == "waits_for_colleague") return "you signed; waits for another adjuster";

@@ -12,6 +12,7 @@
 #include "cli/insurance/list_commands.h"
 #include "cli/runtime/commands.h"
 #include "cli/runtime/output.h"
+#include "cli/runtime/task_commands.h"
 #include "crypto/base64.h"
 #include "formats/fhir/money.h"
 #include "formats/input/code_map_json.h"
@@ -289,7 +290,7 @@ void add_policy_show_command(CLI::App& policy_group, Context& context) {
       "Example:\n  baolian policy recompute 5c…");
   const auto policy = add_required(*again, "policy", "policy id");
   const auto in = std::make_shared<v1::RecomputePolicy::In>();
-  again->add_flag("--anyway", in->anyway, "also if the year is held for a second policy");
+  add_accept_option(*again, in->accept);
   const auto paid = std::make_shared<std::string>();
   const auto collected = std::make_shared<std::string>();
   again->add_option("--paid-outside", *paid,

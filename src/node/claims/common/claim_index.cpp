@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "node/claims/common/case_names.h"
 #include "node/records/access/record_index.h"
 #include "node/records/access/search_words.h"
 #include "node/runtime/base/decision_id.h"
@@ -13,7 +14,7 @@ namespace baolian::node {
 namespace {
 
 /// Raise it when index_keys() or record_index.cpp changes. Each node then reads all claims once.
-constexpr Height kIndexVersion{7};
+constexpr Height kIndexVersion{8};
 constexpr auto kLagMax = std::chrono::seconds(2);
 
 void add_letter_keys(const claims::ClaimRows& rows, std::set<Bytes>& out) {
@@ -27,14 +28,28 @@ void add_letter_keys(const claims::ClaimRows& rows, std::set<Bytes>& out) {
   out.insert(row_key(kLettersByDue, {claims::kNever, decision_id(rows.id, asking)}));
 }
 
+void add_payout_case_keys(const Services& services, const ClaimId& id, std::set<Bytes>& out) {
+  if (!services.store.has(kPayoutCases, id)) return;
+  out.insert(row_key(kCases, {claims::kNever, id}));
+  // The checker writes a row again that cannot be read.
+  const auto stored = services.store.get(kPayoutCases, id);
+  if (!stored || !*stored) return;
+  for (const PayoutCase& one : (*stored)->cases)
+    out.insert(row_key(kClaimsByCase, {key_of_case_name(case_name(one)), id}));
+}
+
 std::set<Bytes> index_keys(const Services& services, const claims::ClaimRows& rows,
                            const std::vector<claims::Step>& steps) {
   const contracts::ClaimState& claim = rows.claim;
   const ClaimId& id = rows.id;
   std::set<Bytes> out;
   for (const claims::Step& step : steps) {
-    out.insert(claims::is_for_staff(step.kind) ? row_key(kCases, {step.due, id})
-                                               : row_key(kOpenWork, {claim.reporter, id}));
+    if (claims::is_for_staff(step.kind)) {
+      out.insert(row_key(kCases, {step.due, id}));
+      out.insert(row_key(kClaimsByCase, {key_of_case_name(case_name(step, claim)), id}));
+    } else {
+      out.insert(row_key(kOpenWork, {claim.reporter, id}));
+    }
   }
   if (!may_see(services, claim)) return out;
   out.insert(row_key(kClaimsByPhase, {claim.phase, id}));
@@ -47,7 +62,7 @@ std::set<Bytes> index_keys(const Services& services, const claims::ClaimRows& ro
   }
   if (claim.insurer() == services.self) {
     add_letter_keys(rows, out);
-    if (services.store.has(kPayoutCases, id)) out.insert(row_key(kCases, {claims::kNever, id}));
+    add_payout_case_keys(services, id, out);
   }
   out.insert(row_key(kClaimsOfPolicies, {claim.policy, id}));
   return out;

@@ -10,6 +10,7 @@
 #include "node/claims/common/term_facts.h"
 #include "node/claims/years/owed_grants.h"
 #include "node/runtime/base/decision_id.h"
+#include "node/runtime/store/case_answers.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/policy_life.h"
 #include "node/runtime/store/tables.h"
@@ -59,7 +60,7 @@ bool has_closed_kept_case(const Services& services, const contracts::YearBill& b
                           std::uint16_t standing) {
   if (bill.decision.engine >= 5) return false;
   for (std::uint16_t number = standing; number > 0; --number) {
-    if (services.store.has(kClosedKeptCases, decision_id(bill.claim, number))) return true;
+    if (is_answered(services.store, decision_id(bill.claim, number))) return true;
   }
   return false;
 }
@@ -67,10 +68,7 @@ bool has_closed_kept_case(const Services& services, const contracts::YearBill& b
 /// Earlier releases store only the cause of a closed case, and no mark for its policy.
 Result<bool> has_closed_case(const Services& services, const OpenedYear& year,
                              const PolicyId& policy) {
-  const auto is_closed = [&](const Hash& key) {
-    return services.store.has(kClosedPayoutCases, key);
-  };
-  if (is_closed(settled_outside_mark(policy))) return true;
+  if (is_answered(services.store, settled_outside_mark(policy))) return true;
   claims::CoverPeriods periods;
   std::uint64_t bills = 0;
   for (const contracts::YearBill& bill : year.year.bills) {
@@ -79,13 +77,20 @@ Result<bool> has_closed_case(const Services& services, const OpenedYear& year,
     if (periods.empty()) {
       TRY(periods, cover_periods_of(services, policy));
     }
-    if (is_closed(cause_of(PayoutCaseKind::second_policy, policy, ++bills)) ||
+    if (is_answered(services.store, cause_of(PayoutCaseKind::second_policy, policy, ++bills)) ||
         has_closed_kept_case(services, bill, own.number) ||
-        std::ranges::any_of(possible_causes(services.state(), periods, bill, own), is_closed)) {
+        is_any_answered(services.store, possible_causes(services.state(), periods, bill, own))) {
       return true;
     }
   }
   return false;
+}
+
+/// What an adjuster has stated to be settled outside the network, and not booked since.
+Result<std::optional<std::string>> stated_amount(const Services& services, HoldKind kind,
+                                                 const PolicyId& policy) {
+  TRY(const auto last, last_answer_to(services.store, cause_of(kind, policy)));
+  return last && last->choice != kNothingToBook ? std::optional(last->note) : std::nullopt;
 }
 
 /// Such a claim is not decided again. The year's balance counts a lower replayed grant, and a
@@ -106,7 +111,7 @@ void add_destroyed_bills(const Services& services, const OpenedYear& year,
         payers.back().id == bill.claim)
       continue;
     const Hash key = cause_of(HoldKind::bill_destroyed, bill.claim, replayed, counted);
-    if (services.store.has(kClosedPayoutCases, key)) continue;
+    if (is_answered(services.store, key)) continue;
     const auto money = [&](std::uint64_t amount) {
       return fhir::format_money(amount, services.genesis.minor_digits, services.genesis.currency);
     };
@@ -136,16 +141,15 @@ Result<std::vector<YearHold>> holds_of_year(const Services& services, const Open
     TRY(const auto outside, services.store.get(kSettledOutside, policy));
     const auto add = [&](HoldKind kind, std::string_view name, std::string_view fact) {
       const Hash key = cause_of(kind, policy, outside.value_or(0));
-      if (!services.store.has(kClosedPayoutCases, key))
-        out.push_back({name, key, std::string(fact)});
+      if (!is_answered(services.store, key)) out.push_back({name, key, std::string(fact)});
     };
     for (const HoldKind kind : {HoldKind::paid_outside, HoldKind::collected_outside}) {
-      TRY(const auto stated, services.store.get(kClosedPayoutCases, cause_of(kind, policy)));
+      TRY(const auto stated, stated_amount(services, kind, policy));
       if (!stated) continue;
       const bool is_paid = kind == HoldKind::paid_outside;
       out.push_back(
           {is_paid ? "paid_outside" : "collected_outside", Hash{},
-           stated->reason +
+           *stated +
                (is_paid
                     ? " were paid outside the network: book them on the held bank order with "
                       "'payment outcome --reference'"
@@ -176,9 +180,11 @@ Result<std::vector<YearHold>> holds_of_year(const Services& services, const Open
 
 Result<bool> has_unbooked_payment(const Services& services, const PolicyId& policy) {
   TRY(const auto policies, policies_of_year(services, policy));
-  return std::ranges::any_of(policies, [&](const PolicyId& one) {
-    return services.store.has(kClosedPayoutCases, cause_of(HoldKind::paid_outside, one));
-  });
+  for (const PolicyId& one : policies) {
+    TRY(const auto stated, stated_amount(services, HoldKind::paid_outside, one));
+    if (stated) return true;
+  }
+  return false;
 }
 
 Result<void> check_outside_money(const std::vector<YearHold>& holds,

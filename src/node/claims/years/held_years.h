@@ -2,14 +2,13 @@
 /// then decides no payout in it until an adjuster confirms the replay (docs/guides/corrections.md).
 #pragma once
 
-#include "contracts/claims/payload.h"
 #include "crypto/hash.h"
 #include "node/claims/years/policy_years.h"
 #include "node/runtime/store/payout_cases.h"
 
 namespace baolian::node {
 
-/// Numbered apart from PayoutCaseKind, because both are hashed into keys of kClosedPayoutCases.
+/// Numbered apart from PayoutCaseKind, because both are hashed into causes (case_answers.h).
 enum class HoldKind : std::uint8_t {
   settled_outside = 101,
   new_policy_year,
@@ -26,19 +25,18 @@ Hash cause_of(Kind kind, const Id& id, const Facts&... facts) {
       "case", {encode(static_cast<std::uint8_t>(kind)), id.view(), encode(facts)...});
 }
 
-/// In kClosedPayoutCases: a case of the policy was closed that version 3 could not correct.
+/// It has an answer if a case of the policy was closed that version 3 could not correct.
 inline Hash settled_outside_mark(const PolicyId& policy) {
   return cause_of(HoldKind::settled_outside, policy);
 }
 
-/// The task of a held year is a case `year_differs` without an amount by the terms.
-inline bool is_hold(const PayoutCase& one) {
-  return one.kind == PayoutCaseKind::year_differs && !one.due;
-}
+/// An answer to the cause of `paid_outside` or `collected_outside` states the amount in its note.
+/// This choice takes the statement back.
+inline constexpr const char* kNothingToBook = "nothing_to_book";
 
 struct YearHold {
   std::string_view name;  ///< of its HoldKind
-  Hash confirmation;      ///< this key in kClosedPayoutCases ends the hold; zero: none does
+  Hash confirmation;      ///< an answer to this cause ends the hold; zero: none does
   std::string fact;
 
   bool is_about_money() const { return name == "settled_outside" || awaits_booking(); }

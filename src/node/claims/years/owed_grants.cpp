@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "claims/kept_parts.h"
+#include "node/claims/common/deaths.h"
 #include "node/claims/common/term_facts.h"
 #include "node/claims/years/held_years.h"
 #include "node/persons/pseudonyms/policy_days.h"

@@ -26,7 +26,7 @@ enum class PayoutCaseKind : std::uint8_t {
   duplicate_gone = 10,     ///< an adjuster paid nothing for a copy whose original is gone
   earlier_payer_kept = 11,  ///< an earlier payer may have set kept money off against this bill
   overpayment = 12,         ///< engine 5: the policy year has paid more than it grants
-  possible_death = 13,      ///< another insurer has ended its cover on a past day
+  possible_death = 13,      ///< see insurer/cases/death_task.h
 };
 constexpr auto enum_names(PayoutCaseKind) {
   return std::to_array<std::string_view>(
@@ -85,7 +85,7 @@ struct OwnStay {
 
 /// claims/cases/payout_checker.h computes its rows.
 inline constexpr Table<ClaimId, PayoutCases> kPayoutCases{202, "payout_cases", TableClass::index};
-/// By PayoutCase::cause.
+/// Of earlier releases, by PayoutCase::cause. Only move_closed_cases() reads it.
 inline constexpr Table<Hash, StaffNote> kClosedPayoutCases{203, "closed_payout_cases",
                                                            TableClass::work};
 /// What adjusters have paid (plus) or collected (minus) outside the network: the differences of a
@@ -93,7 +93,7 @@ inline constexpr Table<Hash, StaffNote> kClosedPayoutCases{203, "closed_payout_c
 inline constexpr Table<PolicyId, std::int64_t> kSettledOutside{199, "settled_outside",
                                                                TableClass::permanent};
 /// The sum that a year's bookings reach once the money that an adjuster has stated is booked. The
-/// key is that of the statement in kClosedPayoutCases.
+/// key is that of the statement's cause.
 inline constexpr Table<Hash, std::int64_t> kBookingsDue{206, "bookings_due", TableClass::work};
 /// The reader checks a row against the chain's state.
 inline constexpr Table<EncounterId, OwnStay> kOwnStays{204, "own_stays", TableClass::permanent};

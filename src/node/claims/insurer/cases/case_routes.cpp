@@ -1,33 +1,30 @@
-/// Routes by which an insurer's staff finds work that needs a person: open cases, and the policies
+/// Routes by which an insurer's staff sees its tasks as cases, by deadline, and names the policies
 /// whose claims are never decided automatically.
 #include <algorithm>
 #include <charconv>
 
 #include "contracts/claims/state.h"
 #include "node/claims/common/claim_index.h"
-#include "node/claims/common/claim_work.h"
 #include "node/claims/common/public_contents.h"
+#include "node/claims/insurer/cases/case_tasks.h"
 #include "node/claims/insurer/cases/overpayments.h"
 #include "node/claims/insurer/cases/payout_checker.h"
 #include "node/claims/insurer/cases/payout_checks.h"
 #include "node/claims/insurer/cases/ruling_json.h"
 #include "node/claims/insurer/cases/year_routes.h"
 #include "node/claims/insurer/decisions/claim_adjudicator.h"
-#include "node/claims/insurer/decisions/held_payments.h"
 #include "node/claims/insurer/decisions/pending_decisions.h"
 #include "node/claims/insurer/desk/claims_api.h"
-#include "node/claims/years/held_years.h"
-#include "node/claims/years/policy_years.h"
 #include "node/persons/consents/consent_request.h"
-#include "node/persons/correspondence/corrected_cases.h"
 #include "node/persons/pseudonyms/person_policies.h"
 #include "node/records/access/record_access.h"
-#include "node/risk/flags.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/decision_id.h"
+#include "node/runtime/store/case_answers.h"
 #include "node/runtime/store/staff_note.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/tasks/task_routes.h"
 
 namespace baolian::node {
 namespace {
@@ -40,29 +37,30 @@ constexpr std::size_t kPoliciesMax = 1'000;
 
 struct Staff {
   const Services& services;
-  const PublicContents& contents;
+  const CaseTasks& cases;
   const PendingDecisions& pending;
-  ClaimWork& work;
-  PayoutChecker& payouts;
 };
 
-/// What a person has to do with a claim: to decide it, to look at its corrected bill, or both.
-std::vector<claims::Step> cases_of(const Staff& staff, const claims::ClaimRows& rows) {
-  return claims::staff_steps(rows,
-                             rows.is_corrected_too_late && is_case_closed(staff.services, rows.id),
-                             kept_case_amount(staff.services, rows) > 0);
+/// The open tasks of a claim or an own stay.
+Result<std::vector<ClaimCase>> all_cases(const Staff& staff, const Hash& subject) {
+  TRY(std::vector<ClaimCase> out, staff.cases.open_cases(subject));
+  const StaffTasks& tasks = staff.services.tasks;
+  TRY(const auto stored, open_payout_cases(staff.services, contracts::id_cast<ClaimId>(subject)));
+  for (const PayoutCase& one : stored) {
+    if (one.kind != PayoutCaseKind::possible_death) continue;
+    TRY(auto task, tasks.open_task(*tasks.kind_named(enum_name(one.kind)), subject));
+    if (task) out.push_back({.task = *std::move(task), .payout = one});
+  }
+  return out;
 }
 
-const char* case_name(const claims::Step& step, const ClaimState& claim) {
-  if (step.kind == claims::StepKind::check_correction) return "bill_corrected";
-  if (step.kind == claims::StepKind::check_kept_money) return "money_kept";
-  return claim.reviews > 0 ? "review_requested" : "decision";
+/// In these routes, a held year is a case `year_differs`.
+std::string_view listed_name(const ClaimCase& one) {
+  return one.payout ? enum_name(one.payout->kind) : std::string_view(one.task.kind);
 }
 
-/// What the case asks of this member now.
-const char* work_name(const Staff& staff, const claims::Step& step, const claims::ClaimRows& rows,
-                      const MemberId& member) {
-  if (step.kind != claims::StepKind::review) return case_name(step, rows.claim);
+/// What a claim in review asks of this member now; null: the decision.
+const char* review_work(const Staff& staff, const claims::ClaimRows& rows, const MemberId& member) {
   const char* signed_work = nullptr;
   for (const auto& [name, proposal] :
        open_proposals(staff.services, staff.pending, rows.id, rows.claim)) {
@@ -73,27 +71,15 @@ const char* work_name(const Staff& staff, const claims::Step& step, const claims
   }
   if (signed_work != nullptr) return signed_work;
   const bool has_paper = rows.claim.reviews == 0 && !rows.claim.supplements.empty();
-  return has_paper ? "paper_arrived" : case_name(step, rows.claim);
+  return has_paper ? "paper_arrived" : nullptr;
 }
 
 contracts::BothLanguages product_name(const Staff& staff, const ProductId& id,
                                       std::uint32_t version) {
   const auto state = contracts::find_product(staff.services.state(), id, version);
-  const auto product = state ? staff.contents.product(state->content)
+  const auto product = state ? staff.cases.parts().contents.product(state->content)
                              : Result<contracts::Product>(fail(Errc::not_found, "no such product"));
   return product ? product->name : contracts::BothLanguages();
-}
-
-/// A stop can be due before the review, because a later payer waits.
-Result<TimeMs> due_of_case(const Services& services, const claims::Step& step,
-                           const claims::ClaimRows& rows) {
-  TimeMs due = step.due;
-  if (step.kind != claims::StepKind::review) return due;
-  TRY(const std::vector<Flag> flags, services.flags.of_stay(rows.claim.encounter));
-  for (const Flag& flag : flags) {
-    if (flag.is_stop && flag.state == FlagState::open) due = std::min(due, flag.due_at);
-  }
-  return due;
 }
 
 /// Stays without a claim follow all claims. Their cursor is this text and the stay.
@@ -120,38 +106,16 @@ class CaseList {
     const auto rows = claims::read_claim(services_.state(), services_.epoch(), id);
     // The index can change meanwhile.
     if (!rows || rows->claim.insurer() != services_.self || !listed_.insert(id).second) return ok();
-    const ClaimState& claim = rows->claim;
-    for (const claims::Step& step : cases_of(staff_, *rows)) {
-      json& row = add_row(*rows, case_name(step, claim));
-      row["work"] = work_name(staff_, step, *rows, call_.member.member.id);
-      TRY(const TimeMs due, due_of_case(services_, step, *rows));
-      if (due != claims::kNever) row["due_ms"] = due.value;
-      if (step.kind != claims::StepKind::check_kept_money) continue;
-      amounts_[cases_.size() - 1] = {id, {{"kept_fen", open_kept_money(services_, *rows)}}};
-    }
-    TRY(const std::vector<PayoutCase> open, open_payout_cases(services_, id));
-    for (const PayoutCase& one : open) {
-      json& row = add_row(*rows, enum_name(one.kind));
-      if (ends_by_recomputing(one.kind)) {
-        row["recompute"] = true;
-        add_holds(claim.policy, row);
-      }
-      if (one.kind == PayoutCaseKind::own_stay) continue;
-      json amounts = {{"paid_fen", one.paid}};
-      if (one.due) amounts["by_terms_fen"] = *one.due;
-      if (one.due && one.kind == PayoutCaseKind::overpayment) {
-        amounts["overpayment_fen"] = one.paid - *one.due;
-      }
-      amounts_[cases_.size() - 1] = {id, std::move(amounts)};
-    }
+    TRY(const std::vector<ClaimCase> open, all_cases(staff_, as_subject(id)));
+    for (const ClaimCase& one : open) add_case(*rows, one);
     return ok();
   }
 
   Result<void> add_own_stay(const EncounterId& stay) {
-    TRY(const auto open, open_own_stay(services_, stay));
-    if (!open) return ok();
-    add_row(enum_name(PayoutCaseKind::own_stay), open->policy, stay, services_.self,
-            open->reported_at);
+    TRY(const std::vector<ClaimCase> open, staff_.cases.open_cases(as_subject(stay)));
+    const auto report = contracts::find_encounter(services_.state(), stay);
+    if (report && !open.empty())
+      add_row(open.front(), open.front().policy, stay, services_.self, report->reported_at);
     return ok();
   }
 
@@ -176,7 +140,8 @@ class CaseList {
 
   /// The amounts of a case are shown once the access to its claim is recorded.
   Result<json> answer(bool with_amounts) {
-    json out = {{"next", next_}, {"payouts_checked", staff_.payouts.has_checked_all()}};
+    json out = {{"next", next_},
+                {"payouts_checked", staff_.cases.parts().payouts.has_checked_all()}};
     if (with_amounts) out["currency"] = services_.genesis.currency;
     if (with_amounts && !amounts_.empty()) {
       TRY(out["access_height"], add_amounts());
@@ -186,30 +151,21 @@ class CaseList {
   }
 
  private:
-  /// A year that cannot be read just now must not hide the list.
-  void add_holds(const PolicyId& policy, json& row) const {
-    const auto year = call_.node.adjudication.grants().year_of(policy);
-    if (!year) return;
-    const auto holds = holds_of_year(services_, **year);
-    if (!holds || holds->empty()) return;
-    row["held_by"] = holds->front().name;
-    row["held_because"] = holds->front().fact;
-  }
-
   bool is_full(std::string cursor) {
     if (cases_.size() >= limit_) next_ = std::move(cursor);
     return !next_.is_null();
   }
 
-  json& add_row(std::string_view name, const PolicyId& policy, const EncounterId& stay,
+  json& add_row(const ClaimCase& one, const PolicyId& policy, const EncounterId& stay,
                 const InstitutionId& reporter, TimeMs filed_at) {
     const auto terms =
         contracts::find_policy(services_.state(), policy).value_or(contracts::PolicyState{});
     contracts::BothLanguages& product = products_[{terms.product, terms.product_version}];
     if (product.zh.empty()) product = product_name(staff_, terms.product, terms.product_version);
     cases_.push_back({{"claim", ""},
-                      {"case", name},
-                      {"work", name},
+                      {"task", task_id(one.task)},
+                      {"case", listed_name(one)},
+                      {"work", listed_name(one)},
                       {"signed", false},
                       {"policy", policy.hex()},
                       {"stay", stay.hex()},
@@ -220,13 +176,24 @@ class CaseList {
     return cases_.back();
   }
 
-  json& add_row(const claims::ClaimRows& rows, std::string_view name) {
+  void add_case(const claims::ClaimRows& rows, const ClaimCase& one) {
     const ClaimState& claim = rows.claim;
-    json& row = add_row(name, claim.policy, claim.encounter, claim.reporter, claim.filed_at);
+    json& row = add_row(one, claim.policy, claim.encounter, claim.reporter, claim.filed_at);
     row["claim"] = rows.id.hex();
     row["state"] = enum_name(claim.phase);
     row["signed"] = !staff_.pending.approved_for(rows.id, claim.next_decision).empty();
-    return row;
+    if (one.task.kind == "decision" || one.task.kind == "review_requested") {
+      if (const char* work = review_work(staff_, rows, call_.member.member.id)) row["work"] = work;
+    }
+    if (one.payout && ends_by_recomputing(one.payout->kind)) row["recompute"] = true;
+    json amounts;
+    if (one.task.kind == "possible_death") amounts["paid_fen"] = one.payout->paid;
+    for (const TaskFact& fact : one.task.facts) {
+      if (fact.name == "due" && fact.at_ms) row["due_ms"] = fact.at_ms->value;
+      if (fact.name.starts_with("held_") && !row.contains(fact.name)) row[fact.name] = fact.text;
+      if (fact.fen && one.task.kind != "possible_death") amounts[fact.name + "_fen"] = *fact.fen;
+    }
+    if (!amounts.is_null()) amounts_[cases_.size() - 1] = {rows.id, std::move(amounts)};
   }
 
   /// Returns the height of the recorded accesses.
@@ -240,7 +207,7 @@ class CaseList {
       if (!view.shows(id)) continue;
       cases_[place].update(amounts);
       if (!amounts.contains("kept_fen")) continue;
-      const auto taken_over = kept_not_owed(services_, staff_.contents, id);
+      const auto taken_over = kept_not_owed(services_, call_.node.contents, id);
       if (taken_over) cases_[place]["taken_over_fen"] = *taken_over;
     }
     return view.height.value;
@@ -294,164 +261,80 @@ Result<StaffNote> note_of(const ApiCall& call, std::string reason) {
   return StaffNote{{}, std::move(reason), call.member.member.id, call.services.clock()};
 }
 
-/// The case comes back with the next decision that keeps money.
-Result<v1::CloseCase::Out> close_kept_case(const Staff& staff, const ApiCall& call,
-                                           const v1::CloseCase::In& in,
-                                           const claims::ClaimRows& rows) {
-  TRY(const StaffNote note, note_of(call, in.reason));
-  if (!in.pay_in_full && has_held_order(staff.services, call.node.payments, rows)) {
-    return fail(Errc::bad_argument,
-                "the kept money has not left yet: a bank order of this claim is held. Lower it "
-                "with 'baolian claim lower-payment', or close the case with --pay-in-full");
+/// The first of the claim's cases that `close-case` can mean. Null: there is none.
+Result<const ClaimCase*> case_to_close(const std::vector<ClaimCase>& open,
+                                       const std::string& named) {
+  const bool is_of_payout = !named.empty() && named != "bill_corrected" && named != "money_kept";
+  std::vector<const ClaimCase*> of_payouts;
+  std::string names;
+  for (const ClaimCase& one : open) {
+    const std::string_view name = listed_name(one);
+    const bool is_first = name == "bill_corrected" || name == "money_kept";
+    if (is_first && !is_of_payout && (named.empty() || named == name)) return &one;
+    if (!one.payout && name != "own_stay") continue;
+    if (named == name || named == one.task.kind) return &one;
+    of_payouts.push_back(&one);
+    names.append(names.empty() ? "" : ", ").append(name);
   }
-  TRY(api::log_action(staff.services, call.member, "claim close-case",
-                      contracts::id_cast<Hash>(rows.id), "money stays kept"));
-  staff.services.store.put(kClosedKeptCases, decision_id(rows.id, rows.payout->number), note);
-  staff.work.enqueue(rows.id);
-  return v1::CloseCase::Out{.claim = rows.id};
+  if (of_payouts.empty()) return static_cast<const ClaimCase*>(nullptr);
+  if (named.empty() && of_payouts.size() == 1) return of_payouts.front();
+  return api::bad_body("name one of the claim's cases with --case ('case' in a request): " + names);
 }
 
-/// The path may name a stay that has no claim. The case comes back with another cause.
-Result<v1::CloseCase::Out> close_cause(const Staff& staff, const ApiCall& call,
-                                       const v1::CloseCase::In& in, PayoutCaseKind kind,
-                                       const Hash& cause, Changes changes = {}) {
-  TRY(const StaffNote note, note_of(call, in.reason));
-  const auto id = contracts::id_cast<Hash>(in.claim);
-  const std::string name(enum_name(kind));
-  TRY(api::log_action(staff.services, call.member, "claim close-case", id, name));
-  changes.put(kClosedPayoutCases, cause, note);
-  staff.services.store.commit(std::move(changes));
-  return v1::CloseCase::Out{.claim = in.claim, .closed = name};
-}
-
-Result<v1::CloseCase::Out> close_own_stay(const Staff& staff, const ApiCall& call,
-                                          const v1::CloseCase::In& in) {
-  TRY(const auto open, open_own_stay(staff.services, contracts::id_cast<EncounterId>(in.claim)));
-  if (!open) return fail(Errc::not_found, "this insurer has no such claim");
-  return close_cause(staff, call, in, PayoutCaseKind::own_stay, open->cause);
-}
-
-/// The overpayment holds the bank orders of all claims of the year.
-Result<v1::CloseCase::Out> close_overpayment(const Staff& staff, const ApiCall& call,
-                                             const v1::CloseCase::In& in, const PolicyId& policy,
-                                             const PayoutCase& open) {
-  const Services& services = staff.services;
-  TRY(const StaffNote note, note_of(call, in.reason));
-  TRY(const OpenedYear opened, open_policy_year(services, staff.contents, policy));
-  if (opened.replayed.paid != open.paid || opened.replayed.granted != open.due) {
-    return fail(Errc::bad_argument, "the year has just changed; see 'baolian claim cases' again");
+Result<v1::CloseCase::Out> answer_case(const ApiCall& call, const v1::CloseCase::In& in,
+                                       const ClaimCase& open) {
+  StaffTasks& tasks = call.services.tasks;
+  const StaffTask& task = open.task;
+  TaskAnswer asked{.choice = task.choices.empty() ? "" : task.choices.front(), .note = in.reason};
+  for (const std::string& choice : task.choices) {
+    if ((in.pay_in_full && choice == kPayInFullChoice) ||
+        (in.same_person && choice == kSamePersonChoice))
+      asked.choice = choice;
   }
-  Changes changes;
-  for (const contracts::YearBill& bill : opened.year.bills) {
-    const auto rows = claims::read_claim(services.state(), services.epoch(), bill.claim);
-    if (!in.pay_in_full && bill.decision.kept() == 0 && rows &&
-        has_open_order(call.node.payments, *rows)) {
-      return fail(Errc::bad_argument,
-                  "a bank order of claim " + bill.claim.hex() +
-                      " in this year is not paid yet. Leave the case open until the money is back, "
-                      "or close it with --pay-in-full");
-    }
-    if (bill.decision.kept() == 0 || !rows || !rows->payout) continue;
-    if (!in.pay_in_full && has_held_order(services, call.node.payments, *rows)) {
-      return fail(Errc::bad_argument,
-                  "the money has not left yet: a bank order is held. Lower it with 'baolian claim "
-                  "lower-payment " +
-                      bill.claim.hex() + "', or close the case with --pay-in-full");
-    }
-    changes.put(kClosedKeptCases, decision_id(bill.claim, rows->payout->number), note);
+  TRY(asked.fingerprint, tasks.fingerprint(task));
+  TRY(tasks.answer(call, *tasks.kind_named(task.kind), task.subject, std::move(asked)));
+  v1::CloseCase::Out out{.claim = in.claim};
+  if (task.kind == "bill_corrected") {
+    out.same_person = in.same_person;
+  } else if (task.kind != "money_kept") {
+    out.closed = listed_name(open);
   }
-  auto out = close_cause(staff, call, in, open.kind, open.cause, std::move(changes));
-  for (const contracts::YearBill& bill : opened.year.bills) staff.work.enqueue(bill.claim);
-  staff.payouts.enqueue(policy);
   return out;
 }
 
-/// `named`: empty for the claim's only case.
-Result<v1::CloseCase::Out> close_payout_case(const Staff& staff, const ApiCall& call,
-                                             const v1::CloseCase::In& in,
-                                             const claims::ClaimRows& rows,
-                                             const std::string& named) {
-  // Read first, so that two adjusters who close one case at once write the same sum.
-  TRY(const auto outside, staff.services.store.get(kSettledOutside, rows.claim.policy));
-  TRY(const std::vector<PayoutCase> open, open_payout_cases(staff.services, rows.id));
-  std::string names;
-  for (const PayoutCase& one : open) {
-    names += (names.empty() ? "" : ", ") + std::string(enum_name(one.kind));
-    if (named.empty() ? open.size() > 1 : named != enum_name(one.kind)) continue;
-    if (one.kind == PayoutCaseKind::overpayment) {
-      return close_overpayment(staff, call, in, rows.claim.policy, one);
-    }
-    // Cancelling the order is no way out: hospital and policy year would still count it as paid.
-    if (holds_orders(one.kind) && !in.pay_in_full && has_open_order(call.node.payments, rows)) {
-      return fail(Errc::bad_argument,
-                  "the money has not left yet: this case holds a bank order. Leave the case open "
-                  "until the hospital corrects the bill, or close it with --pay-in-full");
-    }
-    Changes changes;
-    if (one.kind == PayoutCaseKind::year_differs && one.due) {
-      changes.put(kSettledOutside, rows.claim.policy,
-                  outside.value_or(0) + static_cast<std::int64_t>(*one.due) -
-                      static_cast<std::int64_t>(one.paid));
-    }
-    TRY(const bool is_replayed, is_year_replayed(staff.services, rows.claim.policy));
-    if (!is_hold(one) && one.kind != PayoutCaseKind::own_stay &&
-        one.kind != PayoutCaseKind::possible_death &&
-        (!is_replayed || ends_by_recomputing(one.kind))) {
-      TRY(const StaffNote note, note_of(call, in.reason));
-      changes.put(kClosedPayoutCases, settled_outside_mark(rows.claim.policy), note);
-    }
-    staff.payouts.enqueue(rows.claim.policy);
-    return close_cause(staff, call, in, one.kind, one.cause, std::move(changes));
-  }
-  if (!open.empty()) {
-    return api::bad_body("name one of the claim's cases with --case ('case' in a request): " +
-                         names);
-  }
-  return fail(Errc::bad_argument,
-              named.empty() ? "the claim has no corrected bill to look at, no kept money and no "
-                              "case of its payout; a claim in review ends with a decision"
-                            : "the claim has no such case; 'baolian claim cases' lists them");
-}
-
+/// The path may name a stay that has no claim.
 Result<v1::CloseCase::Out> close_case(const Staff& staff, const ApiCall& call,
                                       const v1::CloseCase::In& in) {
+  const Services& services = staff.services;
   const ClaimId& id = in.claim;
-  const auto rows = claims::read_claim(staff.services.state(), staff.services.epoch(), id);
-  if (!rows || rows->claim.insurer() != staff.services.self) {
-    return close_own_stay(staff, call, in);
-  }
-  const std::string& named = in.name;
-  if (!named.empty() && named != "bill_corrected" && named != "money_kept") {
-    return close_payout_case(staff, call, in, *rows, named);
-  }
-  const bool is_same_person = in.same_person;
+  TRY(const std::vector<ClaimCase> open, all_cases(staff, as_subject(id)));
+  const auto rows = claims::read_claim(services.state(), services.epoch(), id);
+  if (open.empty() && (!rows || rows->claim.insurer() != services.self))
+    return fail(Errc::not_found, "this insurer has no such claim");
+  TRY(const StaffNote note, note_of(call, in.reason));
+  TaskAnswer answer{.note = note.reason, .member = note.by, .at = note.since};
   // The hospital's answer may come after the case was closed, and an adjuster may have erred.
-  const LocalStore& store = staff.services.store;
-  const bool changes_answer =
-      store.has(kClosedCases, id) && (is_same_person || store.has(kSamePersons, id));
-  const bool is_corrected =
-      std::ranges::count(cases_of(staff, *rows), claims::StepKind::check_correction,
-                         &claims::Step::kind) > 0;
-  if (!changes_answer && !is_corrected) {
-    if (kept_case_amount(staff.services, *rows) > 0) return close_kept_case(staff, call, in, *rows);
-    if (named.empty() && open_kept_money(staff.services, *rows) > 0) {
-      TRY(const std::vector<PayoutCase> open, open_payout_cases(staff.services, id));
-      // The year's case stands on another claim. This frees only the orders of this one.
-      if (open.empty() && in.pay_in_full) return close_kept_case(staff, call, in, *rows);
-    }
-    return close_payout_case(staff, call, in, *rows, named);
+  TRY(const auto earlier, last_answer_to(services.store, correction_cause(id)));
+  if (earlier && (in.same_person || earlier->choice == kSamePersonChoice) &&
+      (in.name.empty() || in.name == "bill_corrected")) {
+    answer.kind = "bill_corrected";
+    answer.choice = in.same_person ? kSamePersonChoice : kCloseChoice;
+    TRY(staff.cases.answer_cause(id, correction_cause(id), answer));
+    return v1::CloseCase::Out{.claim = id, .same_person = in.same_person};
   }
-  TRY(StaffNote note, note_of(call, in.reason));
-  // is_case_closed() compares it with the times of blocks.
-  note.since = staff.services.chain.header(staff.services.chain.height())->timestamp;
-  TRY(api::log_action(staff.services, call.member, "claim close-case", contracts::id_cast<Hash>(id),
-                      is_same_person ? "same person" : ""));
-  Changes changes;
-  changes.put(kClosedCases, id, note);
-  is_same_person ? changes.put(kSamePersons, id, Mark()) : changes.erase(kSamePersons, id);
-  store.commit(std::move(changes));
-  staff.work.enqueue(id);
-  return v1::CloseCase::Out{.claim = id, .same_person = is_same_person};
+  TRY(const ClaimCase* const meant, case_to_close(open, in.name));
+  if (meant != nullptr) return answer_case(call, in, *meant);
+  // The year's case stands on another claim. This frees only the orders of this one.
+  if (rows && in.name.empty() && in.pay_in_full && open_kept_money(services, *rows) > 0) {
+    answer.kind = "money_kept";
+    answer.choice = kPayInFullChoice;
+    TRY(staff.cases.answer_cause(id, decision_id(id, rows->payout->number), answer));
+    return v1::CloseCase::Out{.claim = id};
+  }
+  return fail(Errc::bad_argument,
+              in.name.empty() ? "the claim has no corrected bill to look at, no kept money and no "
+                                "case of its payout; a claim in review ends with a decision"
+                              : "the claim has no such case; 'baolian claim cases' lists them");
 }
 
 Result<std::string> list_policies(const Staff& staff, const ApiCall& call) {
@@ -528,10 +411,9 @@ Result<std::string> change_policies(const Staff& staff, const ApiCall& call) {
 
 }  // namespace
 
-std::vector<ApiRoute> case_routes(const Services& services, const PublicContents& contents,
-                                  const PendingDecisions& pending, ClaimWork& work,
-                                  PayoutChecker& payouts) {
-  const Staff staff{services, contents, pending, work, payouts};
+std::vector<ApiRoute> case_routes(const Services& services, const CaseTasks& cases,
+                                  const PendingDecisions& pending) {
+  const Staff staff{services, cases, pending};
   return {
       {.method = "GET",
        .path = "/v1/cases",
@@ -540,15 +422,15 @@ std::vector<ApiRoute> case_routes(const Services& services, const PublicContents
        .retry = Retry::runs_again,
        .parameters = {{"limit", Field::count}, {"after"}, {"amounts", Field::flag}, {"claim"}},
        .records_access = true,
-       .answer = "cases:[Case={claim case state?:ClaimState signed:bool work product_name "
+       .answer = "cases:[Case={claim task case state?:ClaimState signed:bool work product_name "
                  "product_name_en reporter_name filed_ms:int due_ms?:int policy stay kept_fen?:int "
                  "taken_over_fen?:int paid_fen?:int by_terms_fen?:int overpayment_fen?:int "
                  "recompute?:bool held_by? held_because?}] next:text|null "
                  "payouts_checked:bool currency? access_height?:int",
        .handler = std::bind_front(list_cases, staff)},
       v1::route<v1::CloseCase>(std::bind_front(close_case, staff)),
-      overpayments_route(payouts),
-      recompute_route(payouts),
+      overpayments_route(cases),
+      recompute_route(cases.parts().payouts),
       {.method = "GET",
        .path = "/v1/manual-reviews",
        .summary = "The policies whose claims only adjusters decide.",

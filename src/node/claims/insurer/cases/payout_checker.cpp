@@ -11,9 +11,10 @@
 #include "node/claims/common/changed_policies.h"
 #include "node/claims/common/claim_index.h"
 #include "node/claims/common/claim_work.h"
+#include "node/claims/common/deaths.h"
 #include "node/claims/insurer/cases/payout_checks.h"
 #include "node/persons/pseudonyms/person_policies.h"
-#include "node/runtime/tables/death_warning_tables.h"
+#include "node/runtime/store/case_answers.h"
 
 namespace baolian::node {
 namespace {
@@ -64,11 +65,6 @@ void PayoutChecker::on_event(const ledger::Event& event, const ledger::Operation
   for (const PolicyId& policy : changed_policies(services_.self, event, leaf)) {
     enqueue_person_of(policy);
   }
-  const auto ended = contracts::event_as<contracts::PoliciesEnded>(event);
-  if (ended && !linked_.empty()) {
-    for (const PolicyId& other : changed_policies(ended->insurer, event, leaf))
-      enqueue_linked_to(other);
-  }
   if (!may_change_cases(event)) return;
   const auto own = contracts::find_institution(services_.state(), services_.self);
   if (!own || !own->is(ledger::InstitutionKind::insurer)) return;
@@ -103,20 +99,6 @@ void PayoutChecker::enqueue_stay_of(const ClaimId& claim) {
   for (const auto& one : claims::claims_of_stay(services_.state(), named->encounter)) {
     if (one.claim.insurer() == services_.self) enqueue(one.claim.policy);
   }
-}
-
-void PayoutChecker::enqueue_linked_to(const PolicyId& other) {
-  const auto policy = contracts::find_policy(services_.state(), other);
-  if (!policy) return;
-  // The policy may be younger than our last check, which then knew another one of its pseudonym.
-  ledger::for_each_row(services_.state(), contracts::keys::subject_policies(policy->subject),
-                       [&](const ledger::KeyValue& row) {
-                         const auto id = contracts::keys::last_id<PolicyId>(row.key);
-                         for (auto one = linked_.lower_bound({id, PolicyId{}});
-                              one != linked_.end() && one->first == id; ++one) {
-                           enqueue_person_of(one->second);
-                         }
-                       });
 }
 
 Next PayoutChecker::reconcile_person(const PolicyId& policy) {
@@ -154,15 +136,11 @@ KeyPage<PolicyId> PayoutChecker::scan(const std::optional<PolicyId>& after) {
 Result<void> PayoutChecker::update_cases(const PolicyId& policy) {
   const LocalStore& store = services_.store;
   TRY(PolicyCases found, check_policy(services_, contents_, policy));
-  for (const PolicyId& other : found.linked) linked_.emplace(other, policy);
-  const bool has_linked_death = std::ranges::any_of(found.linked, [&](const PolicyId& other) {
-    return contracts::find_death(services_.state(), other).has_value();
-  });
   for (auto& [claim, cases] : found.of_claims) {
-    std::erase_if(cases,
-                  [&](const PayoutCase& one) { return store.has(kClosedPayoutCases, one.cause); });
+    std::erase_if(cases, [&](const PayoutCase& one) { return is_answered(store, one.cause); });
     // A corrected death can end a ruling, which no case shows.
-    if (store.has(kDeathWarnings, claim) || has_linked_death) work_.enqueue(claim);
+    TRY(const TimeMs death_changed, death_changed_at(services_, claim));
+    if (death_changed != TimeMs{}) work_.enqueue(claim);
     const auto stored = store.get(kPayoutCases, claim);
     if (stored && (*stored ? (*stored)->cases == cases : cases.empty())) continue;
     Changes changes;

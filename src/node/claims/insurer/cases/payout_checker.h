@@ -3,13 +3,12 @@
 /// The cases follow from the state. After each start, also that from a snapshot, a round checks all
 /// policies with claims. An event only makes the check of its policies come sooner.
 ///
-/// Threads:     enqueue() and has_checked_all() on any thread; the rest on the event loop.
+/// Threads:     on_event() on the event loop; the other public functions on any thread.
 /// Persistence: without syncs, because the next round writes lost rows again.
 #pragma once
 
 #include <optional>
 #include <set>
-#include <utility>
 
 #include "core/mutex.h"
 #include "ledger/transaction.h"
@@ -30,6 +29,8 @@ class PayoutChecker {
 
   void on_event(const ledger::Event& event, const ledger::OperationLeaf& leaf);
   void enqueue(const PolicyId& policy);
+  /// All policies of the same person.
+  void enqueue_person_of(const PolicyId& policy);
   /// False during a round, and while the check of a policy waits or fails: cases may then be
   /// missing.
   bool has_checked_all() const;
@@ -37,8 +38,6 @@ class PayoutChecker {
  private:
   void enqueue_at(const PolicyId& policy, TimeMs time);
   void enqueue_stay_of(const ClaimId& claim);
-  void enqueue_person_of(const PolicyId& policy);
-  void enqueue_linked_to(const PolicyId& other);
   Next reconcile_person(const PolicyId& policy);
   KeyPage<PolicyId> scan(const std::optional<PolicyId>& after);
   Next reconcile(const PolicyId& policy);
@@ -51,8 +50,6 @@ class PayoutChecker {
   ClaimWork& work_;
   std::set<PolicyId> failed_;  ///< their last check
   Bytes round_;                ///< the state's key at which the scan goes on
-  /// Another insurer's policy, and ours of the same person. The first round fills it.
-  std::set<std::pair<PolicyId, PolicyId>> linked_;
   mutable Mutex mutex_;
   std::set<PolicyId> unchecked_ GUARDED_BY(mutex_);
   /// Their cover changed, which concerns the person's other ones.

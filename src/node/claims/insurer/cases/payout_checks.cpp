@@ -9,25 +9,23 @@
 #include "crypto/hash.h"
 #include "node/claims/common/judged_days.h"
 #include "node/claims/common/term_facts.h"
+#include "node/claims/insurer/cases/death_task.h"
 #include "node/claims/insurer/cases/overpayments.h"
 #include "node/claims/insurer/duplicates/duplicate_check.h"
-#include "node/claims/insurer/payments/payee.h"
 #include "node/claims/years/held_years.h"
 #include "node/claims/years/policy_years.h"
-#include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/pseudonyms/person_policies.h"
+#include "node/runtime/store/case_answers.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/compared_bills.h"
 #include "node/runtime/store/policy_life.h"
 #include "node/runtime/store/posted_openings.h"
 #include "node/runtime/store/tables.h"
-#include "node/runtime/tables/death_warning_tables.h"
 
 namespace baolian::node {
 namespace {
 
 using claims::ClaimOfStay;
-using contracts::CoverBasis;
 using contracts::ReasonCode;
 
 /// A claim with a payout.
@@ -59,12 +57,6 @@ struct PolicyYear {
   std::vector<PaidClaim> paid{};
   contracts::Product product{};
 };
-
-Result<contracts::Decision> posted_decision_of(const Services& services, const ClaimId& claim,
-                                               std::uint16_t number) {
-  TRY(const KeptDecision kept, find_posted(services.store, services.state(), claim, number));
-  return decode<contracts::Decision>(kept.file.decision);
-}
 
 // Cover -------------------------------------------------------------------------------------------
 
@@ -237,156 +229,11 @@ Result<void> check_holds(const PolicyYear& year, PolicyCases& out) {
     if (!claim || (!is_last && claim->phase != contracts::ClaimPhase::in_review)) continue;
     // A case with an amount names the holds too.
     const auto is_open = [&](const PayoutCase& one) {
-      return one.kind == kKind && !services.store.has(kClosedPayoutCases, one.cause);
+      return one.kind == kKind && !is_answered(services.store, one.cause);
     };
     if (std::ranges::any_of(cases, is_open)) continue;
     cases.push_back(
         {kKind, cause_of(kKind, id, cover, claim->next_decision), opened.replayed.paid});
-  }
-  return ok();
-}
-
-/// False also if this node lacks the blocks, so that it asks once more.
-bool has_ruling_after(const Services& services, const ClaimId& claim, TimeMs time) {
-  const auto posted = decisions_of(services.chain, claim);
-  return posted && std::ranges::any_of(*posted, [&](const PostedDecision& one) {
-           if (one.at <= time || one.adjusters.empty()) return false;
-           const auto decision = posted_decision_of(services, claim, one.content.number);
-           return decision && decision->cause() != contracts::CauseKind::money;
-         });
-}
-
-struct GrantedStay {
-  std::uint64_t granted = 0;
-  JudgedDays days;
-};
-
-Result<GrantedStay> granted_stay(const Services& services, const ClaimId& claim,
-                                 std::uint16_t number, std::uint32_t cover_from) {
-  TRY(const KeptDecision kept, find_posted(services.store, services.state(), claim, number));
-  TRY(const auto decision, decode<contracts::Decision>(kept.file.decision));
-  JudgedDays days = judged_days(decision, CoverBasis::discharge, cover_from)
-                        .value_or(JudgedDays{.discharged = UINT32_MAX});
-  if (kept.file.settlement && kept.file.settlement->facts.grant) {
-    days.admitted = kept.file.settlement->facts.grant->admitted_day;
-    days.discharged = kept.file.settlement->facts.grant->order.discharged_day;
-  }
-  return GrantedStay{decision.granted(), days};
-}
-
-/// Whether the hospital's warning counts this end too. It counts the last policy of each insurer
-/// that has no claim on the stay.
-bool is_in_warning(const ledger::StateReader& state, const ClaimOfStay& own, const PolicyId& id,
-                   const contracts::PolicyState& ended, const std::set<PolicyId>& others) {
-  const auto has_claim = [&](const auto& one) { return one.claim.policy == id; };
-  const auto is_not_earlier = [&](const PolicyId& other) {
-    const auto policy = other == id ? std::nullopt : contracts::find_policy(state, other);
-    return policy && policy->insurer() == ended.insurer() &&
-           death_precedence(state, other, *policy) >= death_precedence(state, id, ended);
-  };
-  return std::ranges::none_of(contracts::claims_of_stay(state, own.claim.encounter), has_claim) &&
-         std::ranges::none_of(others, is_not_earlier);
-}
-
-/// Asks about a standing grant after the hospital's warning, once for each set of ends. `answered`
-/// counts those of them whose own case an adjuster has closed.
-Result<std::optional<PayoutCase>> find_warned_case(const Services& services, const ClaimOfStay& own,
-                                                   const EndedCovers& answered) {
-  constexpr auto kKind = PayoutCaseKind::possible_death;
-  std::optional<PayoutCase> out;
-  TRY(const auto warning, services.store.get(kDeathWarnings, own.id));
-  if (!warning) return out;
-  const EndedCovers& ended = warning->ended;
-  if (ended.all <= answered.all && ended.backdated <= answered.backdated) return out;
-  // The person may just have left, so one answer serves all later stays at that hospital.
-  const Hash cause = ended.backdated == 0 ? cause_of(kKind, own.claim.policy, ended.tag)
-                                          : cause_of(kKind, own.id, ended.tag);
-  const auto policy = contracts::find_policy(services.state(), own.claim.policy);
-  const auto payout = contracts::find_payout(services.state(), own.id);
-  if (!policy || !payout || !policy->holds_its_days() ||
-      services.store.has(kClosedPayoutCases, cause))
-    return out;
-  TRY(const GrantedStay stay, granted_stay(services, own.id, payout->number, policy->from_day));
-  if (stay.granted == 0 || (ended.backdated > 0 && has_ruling_after(services, own.id, warning->at)))
-    return out;
-  return std::optional(PayoutCase{kKind, cause, stay.granted});
-}
-
-/// After a death from the discharge on, the grant is right, but an heir must get an unpaid order.
-/// Nor does an order leave while the reporter cannot say whether there was a death.
-Result<std::optional<PayoutCase>> find_order_case(const Services& services, const ClaimOfStay& own,
-                                                  std::uint32_t later_ends) {
-  constexpr auto kKind = PayoutCaseKind::possible_death;
-  std::optional<PayoutCase> out;
-  TRY(const auto since, services.store.get(kUnconfirmedWarnings, own.id));
-  TimeMs unconfirmed;
-  if (since && !has_ruling_after(services, own.id, *since)) unconfirmed = *since;
-  if (later_ends == 0 && unconfirmed == TimeMs{}) return out;
-  if (const auto insured = ClaimantIndex(services.store).find(own.id)) {
-    TRY(const bool is_recorded, is_dead(services, *insured));
-    if (is_recorded) return out;
-  }
-  for (std::uint16_t number = 1; number < own.claim.next_decision; ++number) {
-    const auto decided = contracts::find_decision(services.state(), own.id, number);
-    if (!decided || decided->paid_at != TimeMs{}) continue;
-    const auto amounts = services.openings.amounts(services.state(), own.id, number);
-    const Hash cause = cause_of(kKind, own.id, decided->decision, later_ends, unconfirmed);
-    if (amounts && amounts->by_bank() > 0 && !services.store.has(kClosedPayoutCases, cause))
-      return std::optional(PayoutCase{kKind, cause, amounts->by_bank()});
-  }
-  return out;
-}
-
-/// Asks about a standing grant whose stay or bank order outlasts another insurer's ended policy.
-Result<std::optional<PayoutCase>> find_death_case(const Services& services, const ClaimOfStay& own,
-                                                  const std::set<PolicyId>& others) {
-  constexpr auto kKind = PayoutCaseKind::possible_death;
-  const ledger::StateReader& state = services.state();
-  EndedCovers answered;
-  TRY(const auto warning, services.store.get(kDeathWarnings, own.id));
-  std::uint32_t later_ends = warning ? warning->ended.later : 0U;
-  if (warning && warning->changes >= kWarningChangesMax) ++later_ends;  // it may have refused one
-  for (const PolicyId& other : others) {
-    const auto ended = contracts::find_policy(state, other);
-    const auto sign = sign_of_death(services, other);
-    if (!ended || !sign) continue;
-    const auto [ended_at, last, is_backdated] = *sign;
-    const auto policy = contracts::find_policy(state, own.claim.policy);
-    const auto payout = contracts::find_payout(state, own.id);
-    if (!policy || !payout) continue;
-    TRY(const GrantedStay stay, granted_stay(services, own.id, payout->number, policy->from_day));
-    const bool is_later = policy->to_day <= last || stay.days.discharged <= last;
-    if (is_later && is_backdated) ++later_ends;
-    if (is_later || stay.granted == 0) continue;
-    // Adjusters who decide a claim are told only of an end on a past day.
-    if (is_backdated && has_ruling_after(services, own.id, ended_at)) continue;
-    // Persons who leave have an end on its own day too, so one answer serves all later stays.
-    // A claim's answer holds for each earlier day, or a rival could hold its order again and again.
-    const Hash cause = !is_backdated && stay.days.admitted > last
-                           ? cause_of(kKind, own.claim.policy, other, last)
-                           : cause_of(kKind, own.id, ended->insurer(), is_backdated);
-    if (!services.store.has(kClosedPayoutCases, cause))
-      return std::optional(PayoutCase{kKind, cause, stay.granted});
-    if (!is_in_warning(state, own, other, *ended, others)) continue;
-    ++answered.all;
-    if (is_backdated) ++answered.backdated;
-  }
-  TRY(const auto warned, find_warned_case(services, own, answered));
-  if (warned) return warned;
-  return find_order_case(services, own, later_ends);
-}
-
-Result<void> check_death(const PolicyYear& year, PolicyCases& out) {
-  TRY(out.linked, policies_at_other_insurers(year.services, year.paid.front().own.claim));
-  for (const PaidClaim& one : year.paid) {
-    std::vector<PayoutCase>& cases = out.of_claims[one.own.id];
-    const auto asks_already = [&](const PayoutCase& open) {
-      return open.kind == PayoutCaseKind::possible_death &&
-             !year.services.store.has(kClosedPayoutCases, open.cause);
-    };
-    if (std::ranges::any_of(cases, asks_already)) continue;
-    TRY(const auto found, find_death_case(year.services, one.own, out.linked));
-    if (found) cases.push_back(*found);
   }
   return ok();
 }
@@ -399,7 +246,6 @@ Result<void> check_payouts(PolicyYear& year, PolicyCases& out) {
   for (const PaidClaim& one : year.paid) {
     TRY(check_duplicate(year, one, out.of_claims[one.own.id]));
   }
-  TRY(check_death(year, out));
   TRY(keep_stored_cases(year, out));
   if (is_plain(year)) return ok();
   const auto row =
@@ -439,17 +285,8 @@ Result<PolicyCases> check_policy(const Services& services, const PublicContents&
       constexpr auto kKind = PayoutCaseKind::own_stay;
       cases.push_back({kKind, cause_of(kKind, row.second, claim->payload.version)});
     }
-    TRY(const bool may_have_died, claim->phase == contracts::ClaimPhase::in_review
-                                      ? may_have_died_before(services, row.second, UINT32_MAX)
-                                      : Result<bool>(false));
-    if (may_have_died) {
-      constexpr auto kKind = PayoutCaseKind::possible_death;
-      const auto payout = contracts::find_payout(state, row.second);
-      const auto amounts =
-          payout ? services.openings.amounts(state, row.second, payout->number) : std::nullopt;
-      cases.push_back({kKind, cause_of(kKind, row.second, claim->next_decision),
-                       amounts ? amounts->payout : 0});
-    }
+    TRY(const auto death, find_death_case(services, row.second));
+    if (death) cases.push_back(*death);
     if (auto paid = read_paid_claim(state, {row.second, *claim})) {
       year.paid.push_back(*std::move(paid));
     }
@@ -460,19 +297,10 @@ Result<PolicyCases> check_policy(const Services& services, const PublicContents&
   return fail(Errc::busy, "the policy has just got a decision");
 }
 
-Result<bool> has_death_case(const Services& services, const ClaimId& id,
-                            const contracts::ClaimState& claim) {
-  TRY(const auto others, policies_at_other_insurers(services, claim));
-  TRY(const auto found, find_death_case(services, {id, claim}, others));
-  return found.has_value();
-}
-
 Result<std::vector<PayoutCase>> open_payout_cases(const Services& services, const ClaimId& claim) {
   TRY(const auto stored, services.store.get(kPayoutCases, claim));
   std::vector<PayoutCase> out = stored ? stored->cases : std::vector<PayoutCase>();
-  std::erase_if(out, [&](const PayoutCase& one) {
-    return services.store.has(kClosedPayoutCases, one.cause);
-  });
+  std::erase_if(out, [&](const PayoutCase& one) { return is_answered(services.store, one.cause); });
   return out;
 }
 
@@ -483,7 +311,7 @@ Result<std::optional<OwnStayCase>> open_own_stay(const Services& services,
   const auto report = row ? contracts::find_encounter(services.state(), stay) : std::nullopt;
   if (!report || report->record_list != row->record_list || report->invoices.empty()) return out;
   const Hash cause = cause_of(PayoutCaseKind::own_stay, stay, report->payload.version);
-  if (services.store.has(kClosedPayoutCases, cause)) return out;
+  if (is_answered(services.store, cause)) return out;
   for (const PolicyId& id : row->policies) {
     const auto policy = contracts::find_policy(services.state(), id);
     if (!policy || !policy->holds_its_days() || policy->to_day < row->admitted_day) continue;

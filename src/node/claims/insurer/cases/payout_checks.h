@@ -6,7 +6,6 @@
 
 #include <map>
 #include <optional>
-#include <set>
 #include <vector>
 
 #include "node/claims/common/public_contents.h"
@@ -22,19 +21,13 @@ bool may_be_of_ended_year(const contracts::PolicyState& ended, std::uint32_t fro
 struct PolicyCases {
   /// For each claim of the policy, also those without a case. Closed cases are included.
   std::map<ClaimId, std::vector<PayoutCase>> of_claims{};
-  /// The person's policies at other insurers. Their end can open a case.
-  std::set<PolicyId> linked{};
+};
 };
 
 /// Requires: the index of claims is complete. Returns: Errc::busy if the policy got a decision
 /// meanwhile; the errors of the local store and of PublicContents::product().
 Result<PolicyCases> check_policy(const Services& services, const PublicContents& contents,
                                  const PolicyId& id);
-
-/// Whether the claim's payout has an open case `possible_death`, stored or not: a bank order is
-/// sent before the next check. Returns: the errors of the local store.
-Result<bool> has_death_case(const Services& services, const ClaimId& id,
-                            const contracts::ClaimState& claim);
 
 /// The stored cases of a claim that no adjuster has closed. Returns: as LocalStore::get().
 Result<std::vector<PayoutCase>> open_payout_cases(const Services& services, const ClaimId& claim);

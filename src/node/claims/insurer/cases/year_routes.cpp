@@ -4,9 +4,9 @@
 
 #include "formats/fhir/money.h"
 #include "node/claims/common/claim_index.h"
+#include "node/claims/insurer/cases/case_tasks.h"
 #include "node/claims/insurer/cases/overpayments.h"
 #include "node/claims/insurer/cases/payout_checker.h"
-#include "node/claims/insurer/cases/payout_checks.h"
 #include "node/claims/insurer/cases/years_api.h"
 #include "node/claims/insurer/decisions/claim_adjudicator.h"
 #include "node/claims/insurer/duplicates/repeated_repayments.h"
@@ -17,12 +17,15 @@
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/base/decision_id.h"
+#include "node/runtime/base/refusal.h"
+#include "node/runtime/store/case_answers.h"
 #include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
 namespace {
 
-Result<void> add_overpayments(const ApiCall& call, const ClaimId& id,
+Result<void> add_overpayments(const CaseTasks& cases, const ApiCall& call, const ClaimId& id,
                               std::vector<v1::Overpayment>& out) {
   const Services& services = call.services;
   const auto rows = claims::read_claim(services.state(), services.epoch(), id);
@@ -31,36 +34,36 @@ Result<void> add_overpayments(const ApiCall& call, const ClaimId& id,
     out.push_back({id, rows->claim.policy, std::string(kind),
                    institution_name(services.state(), rows->claim.reporter), amounts});
   };
-  TRY(const std::vector<PayoutCase> open, open_payout_cases(services, id));
-  for (const PayoutCase& one : open) {
-    const bool is_of_year =
-        one.kind == PayoutCaseKind::overpayment || one.kind == PayoutCaseKind::year_differs;
-    if (is_of_year && one.due && one.paid > *one.due) {
-      add(enum_name(one.kind), {*one.due, one.paid, one.paid - *one.due});
+  TRY(const std::vector<ClaimCase> open, cases.open_cases(as_subject(id)));
+  for (const ClaimCase& one : open) {
+    const std::string& kind = one.task.kind;
+    if (kind == "overpayment" || kind == "year_differs") {
+      const std::uint64_t paid = one.payout->paid;
+      const std::uint64_t due = one.payout->due.value_or(paid);
+      if (paid > due) add(kind, {due, paid, paid - due});
     }
+    if (kind != "money_kept") continue;
+    const std::uint64_t kept = kept_case_amount(services, *rows);
+    const auto standing = services.openings.amounts(services.state(), id, rows->payout->number);
+    TRY(const std::uint64_t taken_over, kept_not_owed(services, call.node.contents, id));
+    if (standing && kept > taken_over)
+      add(kind, {standing->payout - kept, standing->payout, kept - taken_over});
   }
-  const std::uint64_t kept = kept_case_amount(services, *rows);
-  const auto standing = services.openings.amounts(services.state(), id, rows->payout->number);
-  if (kept == 0 || !standing) return ok();
-  TRY(const std::uint64_t taken_over, kept_not_owed(services, call.node.contents, id));
-  if (kept > taken_over)
-    add("money_kept", {standing->payout - kept, standing->payout, kept - taken_over});
   return ok();
 }
 
-Result<v1::ListOverpayments::Out> list_overpayments(const PayoutChecker& payouts,
-                                                    const ApiCall& call,
+Result<v1::ListOverpayments::Out> list_overpayments(const CaseTasks& cases, const ApiCall& call,
                                                     const v1::ListOverpayments::In& in) {
   const Services& services = call.services;
   TRY(call.node.index.wait());
   v1::ListOverpayments::Out out{.currency = services.genesis.currency,
-                                .payouts_checked = payouts.has_checked_all()};
+                                .payouts_checked = cases.parts().payouts.has_checked_all()};
   const std::uint64_t limit = std::min<std::uint64_t>(in.limit, api::kPageMax);
   Result<void> added = ok();
   // These cases have no deadline, so they are the last ones of the index.
   const std::pair after(claims::kNever, in.after.value_or(ClaimId()));
   TRY(services.store.find_key(kCases, after, [&](const auto& key) {
-    added = add_overpayments(call, key.second, out.overpayments);
+    added = add_overpayments(cases, call, key.second, out.overpayments);
     if (out.overpayments.size() >= limit) out.next = key.second;
     return !added || out.next.has_value();
   }));
@@ -125,6 +128,29 @@ Result<std::int64_t> check_bookings(const ApiCall& call, const OpenedYear& year,
   return due;
 }
 
+TaskAnswer recompute_answer(const ApiCall& call, const char* choice, std::string note) {
+  return {.kind = "held_year",
+          .choice = choice,
+          .note = std::move(note),
+          .member = call.member.member.id,
+          .at = call.services.clock()};
+}
+
+/// An amount is the answer to a hold about money. A person must accept each other hold.
+Result<Changes> confirm_holds(const ApiCall& call, const v1::RecomputePolicy::In& in,
+                              const std::vector<YearHold>& holds) {
+  StaffTask task{.kind = "recompute_held_year", .subject = as_subject(in.policy)};
+  std::string reasons;
+  for (const YearHold& one : holds) {
+    if (one.is_about_money()) continue;
+    task.facts.push_back({.name = "held_because", .text = one.fact});
+    reasons.append(reasons.empty() ? "" : ", ").append(one.name);
+  }
+  if (task.facts.empty()) return Changes();
+  return call.services.tasks.confirm(
+      call, task, in.accept, refuse(ApiCode::confirmation_needed, "the year is held: " + reasons));
+}
+
 /// Replaces the year's earlier statement. Returns whether there is money to book.
 Result<bool> state_outside_money(const ApiCall& call, const v1::RecomputePolicy::In& in,
                                  const OpenedYear& year, Changes& changes) {
@@ -143,17 +169,17 @@ Result<bool> state_outside_money(const ApiCall& call, const v1::RecomputePolicy:
         std::pair(HoldKind::collected_outside, *in.collected_outside_fen)}) {
     TRY(const std::int64_t due,
         check_bookings(call, year, kind, amount, in.correction.has_value()));
-    const StaffNote note{{},
-                         fhir::format_money(amount, call.services.genesis.minor_digits, currency),
-                         call.member.member.id,
-                         call.services.clock()};
+    const TaskAnswer stated =
+        recompute_answer(call, kCloseChoice,
+                         fhir::format_money(amount, call.services.genesis.minor_digits, currency));
+    const LocalStore& store = call.services.store;
     for (const PolicyId& one : year.policies) {
       const Hash key = cause_of(kind, one);
       if (amount > 0 && one == in.policy) {
-        changes.put(kClosedPayoutCases, key, note);
+        TRY(add_answer_to(store, key, stated, changes));
         changes.put(kBookingsDue, key, due);
-      } else {
-        changes.erase(kClosedPayoutCases, key);
+      } else if (is_answered(store, key)) {
+        TRY(add_answer_to(store, key, recompute_answer(call, kNothingToBook, ""), changes));
         changes.erase(kBookingsDue, key);
       }
     }
@@ -171,7 +197,6 @@ Result<v1::RecomputePolicy::Out> ask_to_recompute(PayoutChecker& payouts, const 
   TRY(call.node.index.wait());
   TRY(const OpenedYear year, open_policy_year(services, call.node.contents, in.policy));
   TRY(const auto holds, holds_of_year(services, year));
-  std::string facts;
   Changes confirmations;
   const bool is_stated = in.paid_outside_fen || in.collected_outside_fen || in.correction;
   bool stays_held = false;
@@ -180,21 +205,20 @@ Result<v1::RecomputePolicy::Out> ask_to_recompute(PayoutChecker& payouts, const 
   }
   for (const YearHold& one : holds) {
     if (one.awaits_booking()) continue;
-    if (!one.is_about_money()) facts.append(one.fact).append("; ");
-    confirmations.put(
-        kClosedPayoutCases, one.confirmation,
-        StaffNote{{}, std::string(one.name), call.member.member.id, services.clock()});
+    TRY(add_answer_to(services.store, one.confirmation,
+                      recompute_answer(call, kCloseChoice, std::string(one.name)), confirmations));
   }
-  if (!facts.empty() && !in.anyway)
-    return fail(Errc::bad_argument, facts + "--anyway recomputes all the same");
-  std::string confirmed = in.anyway ? "anyway" : "";
-  if (is_stated)
-    confirmed +=
-        std::string(in.anyway ? ", " : "") + (stays_held ? "money to book" : "no money to book");
+  TRY(Changes accepted, confirm_holds(call, in, holds));
+  std::string confirmed = accepted.size() > 0 ? "holds accepted" : "";
+  confirmations.add(std::move(accepted));
+  if (is_stated) {
+    confirmed.append(confirmed.empty() ? "" : ", ");
+    confirmed.append(stays_held ? "money to book" : "no money to book");
+  }
   if (in.correction) confirmed += ", corrected: " + *in.correction;
   TRY(api::log_action(services, call.member, "policy recompute",
                       contracts::id_cast<Hash>(in.policy), confirmed));
-  if (is_stated || !holds.empty()) services.store.commit(std::move(confirmations));
+  if (confirmations.size() > 0) services.store.commit(std::move(confirmations));
   for (const PolicyId& one : year.policies) payouts.enqueue(one);
   TRY(const auto queued, call.node.adjudication.recompute_year(in.policy));
   return v1::RecomputePolicy::Out{.policy = in.policy, .claims = queued.size(), .held = stays_held};
@@ -202,8 +226,8 @@ Result<v1::RecomputePolicy::Out> ask_to_recompute(PayoutChecker& payouts, const 
 
 }  // namespace
 
-ApiRoute overpayments_route(const PayoutChecker& payouts) {
-  return v1::route<v1::ListOverpayments>(std::bind_front(list_overpayments, std::cref(payouts)));
+ApiRoute overpayments_route(const CaseTasks& cases) {
+  return v1::route<v1::ListOverpayments>(std::bind_front(list_overpayments, std::cref(cases)));
 }
 
 ApiRoute recompute_route(PayoutChecker& payouts) {

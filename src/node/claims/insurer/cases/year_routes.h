@@ -5,8 +5,10 @@
 
 namespace baolian::node {
 
-/// `payouts` outlives the route.
-ApiRoute overpayments_route(const PayoutChecker& payouts);
+class CaseTasks;
+
+/// The arguments outlive the routes.
+ApiRoute overpayments_route(const CaseTasks& cases);
 ApiRoute recompute_route(PayoutChecker& payouts);
 
 }  // namespace baolian::node

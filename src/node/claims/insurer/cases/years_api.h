@@ -2,6 +2,7 @@
 #pragma once
 
 #include "node/runtime/api/typed_route.h"
+#include "node/runtime/tasks/tasks_api.h"
 
 namespace baolian::node::v1 {
 
@@ -80,14 +81,14 @@ struct RecomputePolicy {
   };
   struct In {
     PolicyId policy = {};
-    bool anyway = false;
+    std::optional<Hash> accept = {};
     std::optional<std::uint64_t> paid_outside_fen = {};
     std::optional<std::uint64_t> collected_outside_fen = {};
     std::optional<std::string> correction = {};
 
     FIELDS(In){
         INPUT(policy, "id of the policy", .place = Place::path),
-        INPUT(anyway, "also if the year is held for a second policy"),
+        ACCEPT_INPUT,
         INPUT(paid_outside_fen,
               "paid outside the network and not booked yet; a year with a closed case needs it"),
         INPUT(collected_outside_fen, "the same for money that was collected"),

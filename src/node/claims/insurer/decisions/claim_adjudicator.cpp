@@ -13,6 +13,7 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/claims/common/claim_index.h"
+#include "node/claims/common/deaths.h"
 #include "node/claims/common/term_facts.h"
 #include "node/claims/insurer/desk/missing_contents.h"
 #include "node/claims/insurer/desk/missing_facts.h"
@@ -22,9 +23,9 @@
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/old_files.h"
 #include "node/runtime/store/staff_note.h"
-#include "node/runtime/store/store_history.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/readiness.h"
+#include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
 namespace {
@@ -223,6 +224,14 @@ Result<bool> rises_after_death(const Services& services, const CaseFile& file,
 
 }  // namespace
 
+Result<void> check_decision_free(const Services& services, const ClaimId& id) {
+  TRY(const auto tasks, services.tasks.holding(Held::decision, as_subject(id)));
+  if (tasks.empty()) return ok();
+  return refuse(
+      Errc::busy, NodeReason::payouts_paused,
+      "the task '" + tasks.front().kind + "' holds the decision: see 'baolian task list'");
+}
+
 ClaimAdjudicator::ClaimAdjudicator(const Services& services, const Stores& stores,
                                    std::size_t threads)
     : services_(services),
@@ -334,9 +343,14 @@ void ClaimAdjudicator::conclude(const ClaimId& id, int attempt, const Result<Sta
 /// While the hospital's node is away, nothing changes before another one may sign.
 void ClaimAdjudicator::end_attempt(const StepId& step, const Result<void>& result) {
   constexpr std::uint64_t kPausedMs = 2'000;
+  constexpr std::uint64_t kDoubtedMs = 60'000;  // the hospital does not say when its doubt ends
   if (step.kind == claims::StepKind::decide) leave_line(step.claim);
   if (!result && is_refusal(result.error(), NodeReason::payouts_paused)) {
     return work_.end(step, result, services_.clock() + kPausedMs);
+  }
+  if (!result && is_refusal(result.error(), ApiCode::task_open)) {
+    return work_.end(step, result,
+                     std::min(work_.after_pause(step), services_.clock() + kDoubtedMs));
   }
   const bool is_unsigned = !result && result.error().code == kNotSignedYet;
   std::optional<TimeMs> again = is_unsigned ? signatures_.next_step_at(step.claim) : std::nullopt;
@@ -358,8 +372,7 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::adjudicate(const ClaimId& id, 
   if (!rows || services_.clock() < rows->earlier_payer_until) return Stage::done;
   if (contracts::is_decided(rows->claim.phase)) return decide_again(*rows, attempt);
   if (rows->claim.phase != ClaimPhase::opened) return Stage::done;
-  if (are_payouts_paused(services_.store))
-    return refuse(Errc::busy, NodeReason::payouts_paused, kPayoutsPaused);
+  TRY(check_decision_free(services_, id));
   if (!index_.is_complete()) TRY(index_.wait());
   if (grants_.awaits_correction(*rows))
     return fail(Errc::busy, "a corrected bill of this policy year is decided first");
@@ -496,6 +509,7 @@ Result<ClaimAdjudicator::Draft> ClaimAdjudicator::draft(
     return out;
   }
   claimants_.keep_later(id, out.file.payload.person.value);  // complete() syncs
+  TRY(note_stated_death(services_, id, out.file.payload));
   TRY(contracts::Accumulators accumulators, open_all(out));
   if (!ruling) TRY(await_contents(out.file, services_.clock()));
   out.kept.file.ruling = ruling;
@@ -547,6 +561,7 @@ Result<void> ClaimAdjudicator::complete(Draft& draft) const {
 Result<void> ClaimAdjudicator::open_sums(CaseLook& look, const contracts::MemberState& adjuster) {
   TRY(check_reported(look.file));
   choose_map(services_, contents_, look.file);
+  TRY(note_stated_death(services_, look.file.id, look.file.payload));
   Draft drafted;
   drafted.file = look.file;
   TRY(look.accumulators, open_all(drafted));
@@ -658,6 +673,7 @@ Result<OperationOutcome> ClaimAdjudicator::pass_to_person(const ClaimId& id,
   TRY(check_reported(drafted.file));
   choose_map(services_, contents_, drafted.file);
   claimants_.keep(id, drafted.file.payload.person.value);
+  TRY(note_stated_death(services_, id, drafted.file.payload));
   // The letter says why a person decides, and that depends on the terms.
   if (auto terms = terms_of_case(services_, contents_, drafted.file)) {
     drafted.file.settlement.terms = *std::move(terms);

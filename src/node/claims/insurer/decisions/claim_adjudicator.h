@@ -109,8 +109,10 @@ struct Approval {
   std::string waits_for;                    ///< why it is not posted yet, as text
 };
 
-/// Why adjusters must check that the person was alive at the discharge. It may wait for the
-/// hospital's node.
+/// Returns: Errc::busy while a task holds the decision.
+Result<void> check_decision_free(const Services& services, const ClaimId& id);
+
+/// Why adjusters must check that the person was alive at the discharge.
 Result<std::optional<BillDoubt>> doubt_of_death(const Services& services, const CaseFile& file);
 
 class ClaimAdjudicator {

@@ -128,6 +128,7 @@ void ClaimAgent::add_insurer_facts(const claims::ClaimRows& rows, claims::LocalF
   facts.has_signed_decision = !parts_.pending.approved_for(id).empty();
   facts.is_unanswered = store.has(kUnanswered, decision_id(id, rows.claim.next_decision));
   facts.is_case_closed = rows.is_corrected_too_late && is_case_closed(services_, id);
+  facts.is_bill_doubted = is_bill_doubted(services_, id, rows.claim);
   facts.may_pay_otherwise = parts_.adjudication.may_decide_again(rows);
   facts.has_kept_money = open_kept_money(services_, rows) > 0;
   for (const claims::RecordRow& one : rows.records) {
@@ -203,7 +204,9 @@ void ClaimAgent::perform(const ClaimSnapshot& snapshot, const claims::Step& step
     case StepKind::review:
     case StepKind::check_correction:
     case StepKind::check_kept_money:
-      return;  // GET /v1/cases shows them
+    case StepKind::take_over:
+    case StepKind::check_doubted_bill:
+      return;  // they are tasks (cases/claim_cases.h)
   }
 }
 

@@ -7,10 +7,12 @@
 #include "contracts/claims/claims.h"
 #include "contracts/membership/membership.h"
 #include "contracts/parameters.h"
+#include "crypto/hash.h"
 #include "crypto/sealed_box.h"
 #include "node/claims/common/standing_decisions.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/refusal.h"
+#include "node/runtime/store/case_answers.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/readiness.h"
@@ -36,6 +38,17 @@ Result<ledger::Cosignature> cosignature_in(const Result<CountersignReply>& reply
 }
 
 }  // namespace
+
+Hash doubted_bill_cause(const ClaimId& id, const ClaimState& claim) {
+  return crypto::hash_in_domain("case",
+                                {as_bytes("bill_doubted"), id.view(), encode(claim.next_decision),
+                                 encode(claim.payload.version)});
+}
+
+bool is_bill_doubted(const Services& services, const ClaimId& id, const ClaimState& claim) {
+  return services.store.has(kDoubtedBills, id) &&
+         !is_answered(services.store, doubted_bill_cause(id, claim));
+}
 
 /// The later of clock and block time: on an idle chain the last block is old.
 TimeMs Countersignatures::now() const {
@@ -65,6 +78,7 @@ std::optional<TimeMs> Countersignatures::ask_on_chain(const ClaimId& id, const C
 void Countersignatures::forget_question(const ClaimId& id, std::uint16_t number) const {
   const Hash decision = decision_id(id, number);
   if (services_.store.has(kUnanswered, decision)) services_.store.erase(kUnanswered, decision);
+  if (services_.store.has(kDoubtedBills, id)) services_.store.erase(kDoubtedBills, id);
 }
 
 std::optional<TimeMs> Countersignatures::next_step_at(const ClaimId& id) const {
@@ -131,7 +145,7 @@ Result<std::optional<ledger::Cosignature>> Countersignatures::ask(const ClaimId&
   // hospital from answering so for ever.
   TRY(const ClaimsDecide content, decode<ClaimsDecide>(decision.file.content));
   if (!answer && refusal_code(answer.error()) == contracts::Code::payee_wrong) {
-    ask_on_chain(id, *claim, content.decision);
+    if (!is_bill_doubted(services_, id, *claim)) ask_on_chain(id, *claim, content.decision);
     if (!is_silence_over(id, *claim)) return answer.error();
   }
   return conclude(id, decision, height, answer);
@@ -193,6 +207,13 @@ Result<std::optional<ledger::Cosignature>> Countersignatures::conclude(
   if (has_refused && !is_current(*claim, content)) {
     return rewrap(signature.error(), signature.error().code,
                   "the reporter refused to countersign: " + signature.error().context);
+  }
+  // The doubt also stands while the hospital's node is away, or a regulator would sign.
+  if (is_refusal(signature.error(), ApiCode::task_open) && !services_.store.has(kDoubtedBills, id))
+    services_.store.put(kDoubtedBills, id, Mark());
+  if (is_bill_doubted(services_, id, *claim)) {
+    return rewrap(refuse(ApiCode::task_open, {}), kNotSignedYet,
+                  "the hospital is checking its bill; see 'baolian task list'");
   }
   // A hospital that refuses a decision which fits the chain counts as silent. Otherwise it could
   // keep a claim from being decided, and the regulator would not be asked.

@@ -3,18 +3,28 @@
 /// may decide alone (docs/spec/contracts.md, claims.decide and claims.ask). Also requests balances
 /// that other insurers' decisions changed, and sends openings to those who sign later.
 ///
-/// The time for an answer begins with the question on the chain.
+/// The time for an answer begins with the question on the chain. A hospital that doubts its own
+/// bill says so, and is then not asked there unless an adjuster chooses that.
 #pragma once
 
 #include <optional>
 
 #include "node/claims/common/claim_messages.h"
 #include "node/runtime/base/services.h"
+#include "node/runtime/store/tables.h"
 
 namespace baolian::node {
 
 /// The error while an institution that was asked for a signature still has time to answer.
 inline constexpr Errc kNotSignedYet = Errc::connect_failed;
+
+/// Claims whose hospital has answered ApiCode::task_open since their last payable decision.
+inline constexpr Table<ClaimId, Mark> kDoubtedBills{124, "doubted_bills", TableClass::work};
+/// Of the case `bill_doubted`. Its answer holds for one decision on one version of the bill.
+Hash doubted_bill_cause(const ClaimId& id, const contracts::ClaimState& claim);
+/// False after that answer.
+bool is_bill_doubted(const Services& services, const ClaimId& id,
+                     const contracts::ClaimState& claim);
 
 class Countersignatures {
  public:

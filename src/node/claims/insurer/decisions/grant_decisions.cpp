@@ -11,7 +11,6 @@
 #include "node/claims/years/held_years.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/commitment_openings.h"
-#include "node/runtime/store/store_history.h"
 #include "node/runtime/submit/readiness.h"
 
 namespace baolian::node {
@@ -131,8 +130,7 @@ Result<ClaimAdjudicator::Stage> ClaimAdjudicator::decide_again(const claims::Cla
   const ClaimId& id = rows.id;
   TRY(const auto year, whole_year(rows.claim.policy));
   if (year->find(id) == nullptr) return Stage::done;
-  if (are_payouts_paused(services_.store))
-    return refuse(Errc::busy, NodeReason::payouts_paused, kPayoutsPaused);
+  TRY(check_decision_free(services_, id));
   if (gives_way(id, *year)) return Stage::waits;
   TRY(const OwedDecision asked, grants_.owed(rows));
   bool lacks_money = false;

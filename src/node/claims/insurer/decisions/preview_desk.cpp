@@ -8,6 +8,7 @@
 #include "contracts/parameters.h"
 #include "contracts/policies/policies.h"
 #include "node/claims/common/bill_consent.h"
+#include "node/claims/common/deaths.h"
 #include "node/claims/years/held_years.h"
 #include "node/runtime/base/attested_consents.h"
 #include "node/runtime/store/tables.h"
@@ -71,6 +72,9 @@ Result<PreviewAnswer> preview_grant(const Services& services, const PublicConten
   TRY(const auto sums, contracts::sums_before_bill(year, bill.claim, bill.order));
   TRY(bill.decision, contracts::pay_expenses(terms, contracts::kEngineVersionMax, sums,
                                              bill.invoices, question.expenses, bill.stay_expenses));
+  TRY(const auto death, death_of_insured(services, question.policy));
+  if (death && death->is_before(question.last_day) && bill.decision.granted() > before.granted())
+    return PreviewAnswer{{}, true, {}};
   const auto& above = terms.additions.person_above;
   if (above && bill.decision.granted() > std::max(*above, before.granted()))
     return PreviewAnswer{{}, true, {}};

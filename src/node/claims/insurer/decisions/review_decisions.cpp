@@ -11,17 +11,15 @@
 #include "contracts/operations.h"
 #include "formats/fhir/dates.h"
 #include "node/claims/common/claim_index.h"
+#include "node/claims/common/deaths.h"
 #include "node/claims/common/term_facts.h"
-#include "node/claims/insurer/cases/death_warnings.h"
 #include "node/claims/insurer/decisions/claim_adjudicator.h"
 #include "node/claims/insurer/desk/missing_contents.h"
 #include "node/claims/insurer/desk/missing_facts.h"
-#include "node/claims/years/held_years.h"
 #include "node/runtime/base/decision_id.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/consent_forms.h"
-#include "node/runtime/store/store_history.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/idempotent_submission.h"
 
@@ -136,29 +134,14 @@ Result<void> check_current(const Services& services, const contracts::ClaimState
   return ok();
 }
 
-/// A posted ruling answers each earlier sign of a death and each correction of one, so its
+/// A posted ruling answers each earlier record of a death and each correction of one, so its
 /// adjusters must have seen them all.
 Result<void> check_no_new_death(const Services& services, const ClaimId& id, Height proposed) {
-  // The node may have lost a hospital's warning. It has them again when the pause ends.
-  if (are_payouts_paused(services.store))
-    return refuse(Errc::busy, NodeReason::payouts_paused, kPayoutsPaused);
-  TRY(const auto sign, newest_sign_of_death(services, id, UINT32_MAX));
-  TRY(const TimeMs corrected, death_corrected_at(services, id));
-  if (!sign && corrected == TimeMs{}) return ok();
+  TRY(const TimeMs changed, death_changed_at(services, id));
+  if (changed == TimeMs{}) return ok();
   const auto header = services.chain.header(proposed);
-  if (header && std::max(sign.value_or(TimeMs{}), corrected) < header->timestamp) return ok();
-  return fail(Errc::request_conflict, "another payer's cover" + std::string(kChanged));
-}
-
-/// The hospital may have come back from a backup while the ruling waited for it.
-Result<void> check_no_new_loss(const Services& services, const ClaimId& id,
-                               const contracts::ClaimState& claim, Height proposed) {
-  const bool was_known = services.store.has(kUnconfirmedWarnings, id);
-  TRY(may_lack_warning(services, id, claim));
-  TRY(const auto since, services.store.get(kUnconfirmedWarnings, id));
-  const auto header = since ? services.chain.header(proposed) : std::nullopt;
-  if (!since || (was_known && header && *since <= header->timestamp)) return ok();
-  return fail(Errc::request_conflict, "the hospital's data" + std::string(kChanged));
+  if (header && changed < header->timestamp) return ok();
+  return fail(Errc::request_conflict, "the record of a death" + std::string(kChanged));
 }
 
 /// The hospital would not countersign, and the payout depends on the earlier one.
@@ -211,11 +194,8 @@ bool is_current(const Services& services, const contracts::ClaimState& claim,
 }
 
 Result<std::optional<BillDoubt>> doubt_of_death(const Services& services, const CaseFile& file) {
-  // In this order, because a warning can arrive between the two checks.
-  TRY(const bool is_unchecked, may_lack_warning(services, file.id, file.claim));
-  TRY(const bool may_have_died, may_have_died_before(services, file.id, file.payload));
-  if (may_have_died) return std::optional(death_doubt());
-  return is_unchecked ? std::optional(unchecked_death_doubt()) : std::nullopt;
+  TRY(const bool has_died, died_before(services, file.id, file.payload.discharged_day));
+  return has_died ? std::optional(death_doubt()) : std::nullopt;
 }
 
 std::uint16_t persons_needed(const CaseFile& file, const contracts::Decision& decision) {
@@ -261,7 +241,7 @@ Result<bool> ClaimAdjudicator::has_bill_doubt(const Draft& draft,
 Result<Proposal> ClaimAdjudicator::with_doubts(Proposal proposal, const CaseFile& file,
                                                const contracts::DecisionInput& input) {
   const bool accepts = input.ruling && input.ruling->verdict == contracts::ReviewDecision::accept;
-  // Also a verdict that upholds a grant can raise it, and counts as the answer to a warning.
+  // Also a verdict that upholds a grant can raise it, and counts as the answer to a death.
   if (accepts || proposal.decision.granted() > 0) {
     TRY(const auto death, doubt_of_death(services_, file));
     if (death) proposal.doubts.push_back(*death);
@@ -336,7 +316,6 @@ Result<Proposal> ClaimAdjudicator::propose(const ClaimId& id, const contracts::R
     TRY(check_undecided(services_, id, *claim));
   }
   if (ruling.verdict != contracts::ReviewDecision::ask_paper) TRY(check_turn(services_, id));
-  TRY(may_lack_warning(services_, id, *claim));  // its finding must be older than the proposal
   TRY(const LockedPolicy locked, lock_policy(claim->policy));
   TRY(Draft drafted, draft(id, ruling, &adjuster, look, diagnoses));
   const contracts::Ruling ruled = drafted.kept.file.ruling.value_or(ruling);
@@ -492,6 +471,7 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
   if (content.outcome == Outcome::needs_paper) return post_applied(content, proposal.approvals);
   TRY(const KeptDecision kept, services_.openings.find(content.decision));
   const auto check_facts = [&]() -> Result<void> {
+    TRY(check_decision_free(services_, content.claim));
     TRY(check_no_new_death(services_, content.claim, proposal.height));
     return check_year(claim->policy, kept, proposal.height);
   };
@@ -511,7 +491,6 @@ Result<OperationOutcome> ClaimAdjudicator::try_to_post(const Hash& name) {
                 "neither the reporter nor a regulator countersigned, and the decision was signed "
                 "by a program that does not sign for this case; review the claim again");
   }
-  TRY(check_no_new_loss(services_, content.claim, *claim, proposal.height));
   TRY(check_current(services_, *claim, content));  // the answer can take seconds
   TRY(check_facts());
   auto cosignatures = signature ? proposal.approvals : proposal.approvals_alone;

@@ -10,14 +10,15 @@
 #include "contracts/calendar.h"
 #include "contracts/claims/claims.h"
 #include "core/normalized_text.h"
+#include "node/claims/common/deaths.h"
 #include "node/claims/common/standing_decisions.h"
 #include "node/claims/common/term_facts.h"
 #include "node/claims/insurer/decisions/claim_adjudicator.h"
 #include "node/claims/insurer/duplicates/duplicate_check.h"
-#include "node/claims/years/held_years.h"
 #include "node/claims/years/policy_years.h"
 #include "node/persons/pseudonyms/pseudonyms.h"
 #include "node/runtime/base/decision_id.h"
+#include "node/runtime/store/case_answers.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/letter.h"
 #include "node/runtime/store/tables.h"
@@ -163,10 +164,8 @@ contracts::EarlierPayer payer_of(const Services& services, const PublicContents&
 
 std::uint64_t open_kept_money(const Services& services, const claims::ClaimRows& rows) {
   const std::uint64_t kept = kept_of(services, rows);
-  return kept > 0 &&
-                 !services.store.has(kClosedKeptCases, decision_id(rows.id, rows.payout->number))
-             ? kept
-             : 0;
+  return kept > 0 && !is_answered(services.store, decision_id(rows.id, rows.payout->number)) ? kept
+                                                                                             : 0;
 }
 
 void ClaimAdjudicator::keep_checked(const ClaimId& id, const Hash& grounds) const {

@@ -7,6 +7,7 @@
 #include "node/runtime/api/typed_route.h"
 #include "node/runtime/api/write_receipt.h"
 #include "node/runtime/store/consent_forms.h"
+#include "node/runtime/tasks/tasks_api.h"
 
 namespace baolian::node::v1 {
 
@@ -421,14 +422,14 @@ struct BookMoneyBack {
     ClaimId claim = {};
     std::uint64_t amount_fen = 0;
     std::string reference = {};
-    bool anyway = false;
+    std::optional<Hash> accept = {};
 
     FIELDS(In){
         INPUT(claim, "id of the claim", .place = Place::path),
         INPUT(amount_fen, "what arrived", .is_required = true, .is_positive = true,
               .max = contracts::kAmountMax),
         INPUT(reference, "the bank's reference, 1 to 128 bytes", .is_required = true),
-        INPUT(anyway, "a similar booking is another transfer"),
+        ACCEPT_INPUT,
     };
   };
   using Out = LoweredPayout;
@@ -637,6 +638,8 @@ struct ProposeDecision {
     std::uint64_t access = 0;
     std::optional<Hash> content_hash = {};
     bool with_bill = false;
+    bool stops_at_doubt = false;
+    std::optional<Hash> accept = {};
 
     FIELDS(In){
         INPUT(claim, "id of the claim", .place = Place::path),
@@ -644,6 +647,8 @@ struct ProposeDecision {
         INPUT(access, "`access_height` of an earlier answer, to go on under that access"),
         INPUT(content_hash, "of an earlier proposal, in place of a ruling"),
         INPUT(with_bill, "adds the bill and the ids of its papers"),
+        INPUT(stops_at_doubt, "for a caller who will sign: a doubt or a stop needs `accept`"),
+        ACCEPT_INPUT,
     };
   };
   using Out = ProposedDecision;

@@ -10,7 +10,9 @@
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/store/commitment_openings.h"
+#include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
 namespace {
@@ -122,10 +124,29 @@ Result<v1::LoweredPayout> take_money_back(const ApiCall& call, const v1::BookMon
   if (reference.empty() || reference.size() > kBankReferenceBytesMax) {
     return api::bad_body("'reference' must be the bank's reference of the payment, 1 to 128 bytes");
   }
-  return change_kept_part(call, in.claim, "claim money-back", reference, [&](const ClaimId& id) {
-    return call.node.adjudication.book_money_back(id, {in.amount_fen, reference, in.anyway},
-                                                  call.member);
-  });
+  Changes answer;
+  const auto confirm = [&](const std::set<std::string>& similar) -> Result<void> {
+    StaffTask task{.kind = "similar_repayment",
+                   .subject = as_subject(in.claim),
+                   .facts = {{.name = "amount", .fen = static_cast<std::int64_t>(in.amount_fen)},
+                             {.name = "reference", .text = reference}}};
+    for (const std::string& one : similar)
+      task.facts.push_back({.name = "similar_booking", .text = one});
+    TRY(answer, call.services.tasks.confirm(
+                    call, task, in.accept,
+                    refuse(ApiCode::confirmation_needed,
+                           "this transfer may be booked already. Accept only if the bank's "
+                           "statement shows that it is none of the similar bookings")));
+    return ok();
+  };
+  auto out =
+      change_kept_part(call, in.claim, "claim money-back", reference, [&](const ClaimId& id) {
+        return call.node.adjudication.book_money_back(id, {in.amount_fen, reference, confirm},
+                                                      call.member);
+      });
+  // After the booking, so that the fingerprint still holds if the hospital's node was away.
+  if (out && answer.size() > 0) call.services.store.commit(std::move(answer));
+  return out;
 }
 
 Result<v1::LoweredPayout> cancel_money_back(const ApiCall& call,

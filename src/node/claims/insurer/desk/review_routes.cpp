@@ -11,8 +11,10 @@
 #include "node/records/access/record_access.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/resources.h"
+#include "node/runtime/base/refusal.h"
 #include "node/runtime/store/staff_note.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
 namespace {
@@ -32,6 +34,33 @@ Result<ledger::Cosignature> approval_of(const ApiCall& call, const std::optional
   return out;
 }
 
+/// Accepting a bill ends its stops, so the first signer must have seen them. No answer is stored:
+/// the signature is the answer, and these facts never return after a decision.
+Result<void> confirm_doubts(const ApiCall& call, const v1::ProposeDecision::In& in,
+                            const Proposal& proposal, const std::vector<v1::ClaimFlag>& flags) {
+  TRY(const auto content, decode<contracts::ClaimsDecide>(proposal.content));
+  StaffTask task{.kind = "doubted_decision", .subject = as_subject(in.claim)};
+  for (const BillDoubt& one : proposal.doubts)
+    task.facts.push_back({.name = "doubt", .text = one.text_en});
+  for (const v1::ClaimFlag& flag : flags) {
+    const bool stands = flag.state == "open" ||
+                        (flag.state == "confirmed" && flag.bill_version == content.payload_version);
+    if (in.content_hash || in.ruling.verdict != "accept" || flag.act != "stop" || !stands) continue;
+    task.facts.push_back(
+        {.name = "stop", .text = "Rule " + flag.rule + " stopped the bill. " + flag.text_en});
+  }
+  if (task.facts.empty()) return ok();
+  const auto granted = static_cast<std::int64_t>(amount_to_approve(proposal.decision));
+  task.facts.push_back({.name = "granted", .fen = granted});
+  task.facts.push_back({.name = "bill_version", .text = std::to_string(content.payload_version)});
+  task.facts.push_back({.name = "decisions", .text = std::to_string(content.number - 1)});
+  TRY(call.services.tasks.confirm(
+      call, task, in.accept,
+      refuse(ApiCode::confirmation_needed,
+             "nothing was signed, because the node has doubts; 'claim options' has more")));
+  return ok();
+}
+
 Result<v1::ProposedDecision> propose(ClaimAdjudicator& adjudicator, const ApiCall& call,
                                      const v1::ProposeDecision::In& in) {
   const ClaimId& id = in.claim;
@@ -43,7 +72,9 @@ Result<v1::ProposedDecision> propose(ClaimAdjudicator& adjudicator, const ApiCal
     TRY(proposal,
         adjudicator.propose(id, ruling, call.member, Height{in.access}, in.ruling.diagnoses));
   }
-  return proposal_answer(call, id, proposal, in.with_bill);
+  TRY(v1::ProposedDecision out, proposal_answer(call, id, proposal, in.with_bill));
+  if (in.stops_at_doubt) TRY(confirm_doubts(call, in, proposal, out.flags));
+  return out;
 }
 
 Result<v1::SignDecision::Out> approve(ClaimAdjudicator& adjudicator, const ApiCall& call,

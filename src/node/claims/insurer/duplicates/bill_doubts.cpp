@@ -193,25 +193,14 @@ std::optional<BillDoubt> diagnosis_doubt(const contracts::DecisionInput& input,
 }  // namespace
 
 BillDoubt death_doubt() {
-  return {"possible_death", "其他赔付方已追溯终止保障，被保险人可能在出院日前已身故",
-          "the insured person may have died before the discharge: another payer has ended its "
-          "cover on a past day"};
+  return {"possible_death", "登记或账单显示被保险人可能在出院日前已身故",
+          "the insured person may have died before the discharge: a record or a bill says so"};
 }
 
 BillDoubt withdrawn_death_doubt() {
-  return {"death_withdrawn",
-          "其他保险公司已撤销或更正身故登记，被保险人出院时在世。请勿再以身故为由拒赔或减赔",
-          "another insurer has corrected its record of a death, so the person was alive at the "
+  return {"death_withdrawn", "身故登记已撤销或更正，被保险人出院时在世。请勿再以身故为由拒赔或减赔",
+          "the record of a death was corrected, so the person was alive at the "
           "discharge; do not decline or lower the claim for that death"};
-}
-
-BillDoubt unchecked_death_doubt() {
-  return {"death_unchecked",
-          "因节点离线或数据丢失，无法排除其他保险公司已登记身故。"
-          "请核实被保险人出院时是否在世，或请医院重新发送账单",
-          "after an outage or a loss of data, the hospital's node cannot rule out that another "
-          "insurer has recorded a death; check that the person was alive, or ask the hospital to "
-          "send the bill again"};
 }
 
 std::vector<BillDoubt> ruling_doubts(const contracts::DecisionInput& input,

@@ -22,7 +22,6 @@ struct BillDoubt {
 };
 
 BillDoubt death_doubt();
-BillDoubt unchecked_death_doubt();
 BillDoubt withdrawn_death_doubt();
 std::vector<BillDoubt> duplicate_doubts(const Comparison& comparison);
 

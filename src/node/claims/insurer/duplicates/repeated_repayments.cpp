@@ -1,8 +1,5 @@
 #include "node/claims/insurer/duplicates/repeated_repayments.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <set>
 
 #include "node/claims/common/reference_numbers.h"
@@ -61,11 +58,8 @@ Result<KeyLocks<std::string>::Locked> reserve_repayment(const Services& services
         (is_same_amount && (is_same_person || have_same_digits(booked.reference, reference)));
     if (is_similar) similar.insert(booked.reference + " (" + name + ")");
   }
-  if (similar.empty() || repayment.is_confirmed) return locked;
-  return fail(Errc::request_conflict,
-              fmt::format("this transfer may be booked already: {}. If the bank's statement shows "
-                          "that it is none of these, add --anyway",
-                          fmt::join(similar, ", ")));
+  if (!similar.empty() && repayment.confirm) TRY(repayment.confirm(similar));
+  return locked;
 }
 
 }  // namespace baolian::node

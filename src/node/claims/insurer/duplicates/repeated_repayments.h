@@ -2,6 +2,8 @@
 /// which the year's case has moved.
 #pragma once
 
+#include <functional>
+#include <set>
 #include <string>
 
 #include "node/runtime/base/services.h"
@@ -12,7 +14,8 @@ namespace baolian::node {
 struct Repayment {
   std::uint64_t amount = 0;
   std::string reference;
-  bool is_confirmed = false;  ///< the adjuster knows that a similar booking is another transfer
+  /// Gets the bookings that may be the same transfer, if there are any. Its error is the result.
+  std::function<Result<void>(const std::set<std::string>& similar)> confirm = {};
 };
 
 struct Cancelled {
@@ -24,7 +27,7 @@ struct Cancelled {
 Cancelled cancelled_of(const Services& services, const ClaimId& id, std::uint16_t booking);
 
 /// Other bookings of the reference wait while the result exists. Requires: the policy is locked.
-/// Returns: Errc::request_conflict if the transfer may be booked already.
+/// Returns: Errc::request_conflict if the reference is booked already.
 Result<KeyLocks<std::string>::Locked> reserve_repayment(const Services& services,
                                                         const PolicyId& policy,
                                                         const Repayment& repayment);

@@ -49,8 +49,8 @@ Result<std::uint16_t> ClaimAdjudicator::book_money_back(const ClaimId& id,
     const std::uint64_t left = booking.facts.returned - cancelled.amount;
     if (left == amount) return std::max(number, cancelled.last);
     if (booking.facts.returned == amount) {
-      if (left == 0) TRY(reserve_repayment(services_, policy, {amount, reference, true}));
-      // This may be a late copy of the wrong request, which can have --anyway too.
+      if (left == 0) TRY(reserve_repayment(services_, policy, {amount, reference}));
+      // This may be a late copy of the wrong request, which can have --accept too.
       return fail(Errc::request_conflict,
                   "this booking was cancelled. If it was right after all, book the cancelled "
                   "part and add a number to the reference, as in BANK-71/2");
