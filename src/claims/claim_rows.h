@@ -40,7 +40,7 @@ struct ClaimRows {
 
   // Only while the claim can get a decision.
   bool has_product = false;      ///< a claim under a product without content is never decided
-  bool may_program_read = true;  ///< the bill, by the person's consent; also while it is filed
+  bool may_program_read = true;  ///< the bill, by the person's consent
   /// The claim waits until this time for those before it in payers_of(); 0: all of them are
   /// decided.
   TimeMs earlier_payer_until;

@@ -26,6 +26,7 @@
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 #include "node/claims/hospital/drafts/draft_bills.h"
 #include "node/claims/hospital/duplicates/rejected_files.h"
+#include "node/claims/insurer/cases/case_routes.h"
 #include "node/claims/insurer/cases/case_tasks.h"
 #include "node/claims/insurer/cases/death_warnings.h"
 #include "node/claims/insurer/cases/payout_checker.h"

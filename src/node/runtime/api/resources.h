@@ -10,7 +10,6 @@
 namespace baolian::node {
 
 class AttestationClient;
-class CaseTasks;
 class ClaimAdjudicator;
 class ClaimFiler;
 class ClaimIndex;
@@ -64,8 +63,9 @@ std::vector<ApiRoute> discharge_routes();
 std::vector<ApiRoute> stay_routes(const ReportedStays& reported, const UnfiledEncounters& unfiled,
                                   const ClaimFiler& filer, Counter& counter);
 std::vector<ApiRoute> claim_routes();
-std::vector<ApiRoute> case_routes(const Services& services, const CaseTasks& cases,
-                                  const PendingDecisions& pending);
+std::vector<ApiRoute> case_routes(const Services& services, const PublicContents& contents,
+                                  const PendingDecisions& pending, ClaimWork& work,
+                                  PayoutChecker& payouts);
 std::vector<ApiRoute> review_routes(ClaimAdjudicator& adjudicator);
 std::vector<ApiRoute> payment_routes();
 std::vector<ApiRoute> evidence_routes();

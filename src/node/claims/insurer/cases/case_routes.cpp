@@ -1,5 +1,5 @@
-/// Routes by which an insurer's staff sees its tasks as cases, by deadline, and names the policies
-/// whose claims are never decided automatically.
+#include "node/claims/insurer/cases/case_routes.h"
+
 #include <algorithm>
 #include <charconv>
 

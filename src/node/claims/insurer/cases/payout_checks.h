@@ -22,7 +22,6 @@ struct PolicyCases {
   /// For each claim of the policy, also those without a case. Closed cases are included.
   std::map<ClaimId, std::vector<PayoutCase>> of_claims{};
 };
-};
 
 /// Requires: the index of claims is complete. Returns: Errc::busy if the policy got a decision
 /// meanwhile; the errors of the local store and of PublicContents::product().
