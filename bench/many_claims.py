@@ -21,7 +21,7 @@ CLAIMS = int(os.environ.get("BAOLIAN_CLAIMS", "1000000"))
 INSURER, ADJUSTER = "insurer-a", "insurer-a-adjuster"
 INSTITUTIONS = ["hospital-a:Hospital:hospital:observe", "insurer-a:Insurer:insurer:vote",
                 "bureau:Bureau:regulator+medical_insurance:observe"]
-LISTS = ["claims?", "claims?newest=1&", "claims?state=in_review&", "cases?", "payments?amounts=0&", "records?", "letters?"]
+LISTS = ["claims?", "claims?newest=1&", "claims?state=in_review&", "cases?", "tasks?", "payments?amounts=0&", "records?", "letters?"]
 PAGE = 100
 
 
@@ -71,6 +71,22 @@ def measure_dashboard(net: network.Network) -> None:
     print(f"/v1/dashboard: median {statistics.median(times):.0f} ms, slowest {max(times):.0f} ms", flush=True)
 
 
+def measure_tasks(net: network.Network) -> None:
+    def listed(*options: object) -> tuple[dict, float]:
+        begin = time.monotonic()
+        page = net.cli(ADJUSTER, "task", "list", *options)
+        return page, 1000 * (time.monotonic() - begin)
+
+    times = [listed()[1] for _ in range(9)]
+    print(f"baolian task list: median {statistics.median(times):.0f} ms, slowest {max(times):.0f} ms")
+    pages = [listed("--limit", 1000)]
+    while pages[-1][0]["next"]:
+        pages.append(listed("--limit", 1000, "--after", pages[-1][0]["next"]))
+    count = sum(len(page["tasks"]) for page, _ in pages)
+    print(f"{count} open tasks in {len(pages)} pages: slowest page {max(ms for _, ms in pages):.0f} ms", flush=True)
+    network.check(count >= CLAIMS // 100, "each copy of the claim in review is a task")
+
+
 def measure(net: network.Network) -> None:
     for _ in range(3):
         net.stop()
@@ -78,6 +94,7 @@ def measure(net: network.Network) -> None:
     for name in LISTS:
         times = [1000 * seconds_until(net, f"/v1/{name}limit={PAGE}") for _ in range(9)]
         print(f"/v1/{name}limit={PAGE}: first {times[0]:.0f} ms, median {statistics.median(times):.0f} ms", flush=True)
+    measure_tasks(net)
     print(f"after the lists: {peak_mib(net)} MiB")
     net.kill(INSURER)
     start(net, "start after kill -9")

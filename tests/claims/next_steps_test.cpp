@@ -101,6 +101,7 @@ TEST_CASE("the program decides when it may read, has the records and is the next
   }
   SECTION("no program may read") {
     claim.rows.may_program_read = false;
+    CHECK(claim.steps() == "take_over decide");
     CHECK(claim.last().from == kNever);
     CHECK(claim.last().waits_for.find("to-person") != std::string_view::npos);
   }
@@ -346,6 +347,14 @@ TEST_CASE("an unchanged bill that no program may read does not wait unseen", "[c
   CHECK(claim.last().from == TimeMs{});
   ++claim.rows.claim.payload.version;
   CHECK(claim.last().from == kNever);
+}
+
+TEST_CASE("a doubted bill is a case for the staff while a decision is owed", "[claims]") {
+  Claim claim = with_payout();
+  claim.facts.is_bill_doubted = true;
+  CHECK(claim.steps().empty());
+  claim.rows.has_product = claim.facts.may_pay_otherwise = true;
+  CHECK(claim.steps() == "check_doubted_bill decide");
 }
 
 TEST_CASE("kept money is a case for the staff", "[claims]") {

@@ -49,7 +49,7 @@ def paper_and_part(net):
     facts.write_text('{"items": [{"item": 0, "class": "A"}]}', encoding="utf-8")
     net.cli(HOSPITAL, "claim", "supplement", claim, "--facts", facts)
     wait(net, claim, "in_review")  # the program leaves it to who asked
-    review = ["claim", "review", claim, "--reason", "已核对说明", "--set-class", "1=C", "--refuse-item", "2=整形项目", "--anyway"]
+    review = ["claim", "review", claim, "--reason", "已核对说明", "--set-class", "1=C", "--refuse-item", "2=整形项目", network.ACCEPT]
     printed = net.run(net.programs.cli, "--profile", net.profile(ADJUSTER), "claim", "bill", claim).stdout
     network.check([row.split()[0] for row in printed.splitlines() if "cosmetics" in row] == ["2"], f"items count from 1: {printed}")
     for item, words in ((0, "count from 1"), (3, "no item 3")):

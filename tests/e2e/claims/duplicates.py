@@ -140,7 +140,7 @@ def copy_from_another_hospital(scene: Scene) -> None:
     shown = city.net.run(city.net.programs.cli, "--profile", city.net.profile(ADJUSTER), "claim", "options", copy.claims[0]).stdout
     check(all(part in shown for part in (first.number, copy.number, "the same invoice number", "days in common: 30")), shown)
     check(codes(copy.review("--preview")) == ["probable_duplicate"], "who signs without a look at the options is told")
-    check("--anyway" in copy.review(fine=(2,))["message"], "a script does not sign in spite of the doubt")
+    check(copy.review(fine=(3,))["task"]["kind"] == "doubted_decision", "a script does not sign in spite of the doubt")
     payer, = city.ask(f"{B}-registrar", f"/v1/stays/{copy.id}")["payers"]
     check(not payer.get("reason"), f"the hospital learns nothing of the other stay: {payer}")
     first.change(1, 30, 51000).paid("a correction of the first bill, while the copy waits")
@@ -220,7 +220,7 @@ def stay_of_another_insurer(scene: Scene) -> None:
     first = Stay(city, scene.twice_insured, 2, 18).paid("the first stay")
     second = Stay(city, scene.twice_insured, 15, 25, 9000, at=B)
     check(not second.send().is_paid() and len(second.claims) == 2, "the second stay goes to an adjuster")
-    check(second.review("--anyway")["payable_fen"] == 675000, "the first payer's adjuster accepts it, and it pays what the program would")
+    check(second.review(network.ACCEPT)["payable_fen"] == 675000, "the first payer's adjuster accepts it, and it pays what the program would")
     second.claims.reverse()
     city.wait("the second payer answers", lambda: city.claim(INDEMNITY, second.claims[0]).get("state") == "in_review")
     look = second.options(INDEMNITY)
@@ -241,7 +241,7 @@ def doubts_that_come_and_go(scene: Scene) -> None:
     visits = [Stay(city, first.person, number, number, 6000, number="MZ-1", kind="special_outpatient") for number in (30, 33, 36)]
     visits[0].paid("the first dialysis")
     visits[1].stopped("the second one with the same number and items")
-    visits[1].review("--anyway")
+    visits[1].review(network.ACCEPT)
     visits[2].paid("the third one")
 
 

@@ -55,7 +55,7 @@ def facts_after_ruling(one):
     one.is_granted(FIRST, 6, 2800)
     supply(one, SECOND, "B", is_refused=True)
     one.report(6, "B", 20000)
-    one.review(FIRST, 6, "--pay-nothing", "--anyway")
+    one.review(FIRST, 6, "--pay-nothing", network.ACCEPT)
     one.is_granted(FIRST, 6, 0)
     one.is_granted(SECOND, 6, 12600)
 
@@ -112,7 +112,7 @@ def other_facts_at_once(one):
     one.city.wait("the first insurer decides or stops", lambda: one.payer(FIRST, 6)["state"] in ("agreed", "person_decides"))
     if one.payer(FIRST, 6)["state"] == "person_decides":  # unless its facts were a block ahead
         one.review(FIRST, 6, doubt="another insurer has got a supplement")
-        one.review(FIRST, 6, "--anyway")
+        one.review(FIRST, 6, network.ACCEPT)
     one.review(SECOND, 6, doubt="another insurer has got a supplement")
 
 
@@ -124,7 +124,7 @@ def same_facts_at_once(one):
 def facts_before_confirmed_ruling(one):
     supply(one, SECOND, "B")
     take_over(one, FIRST)
-    one.review(FIRST, 6, "--set-class=1=C", "--anyway")
+    one.review(FIRST, 6, "--set-class=1=C", network.ACCEPT)
     one.is_granted(FIRST, 6, 2800)
     one.review(SECOND, 6, doubt="or made a ruling")
     claim = one.payer(SECOND, 6)["claim"]
@@ -137,7 +137,7 @@ def ruling_after_facts(one):
     one.is_granted(FIRST, 6, 2800)
     take_over(one, SECOND)
     one.review(SECOND, 6, "--set-class=1=B", doubt="another insurer has got a supplement")
-    one.review(SECOND, 6, "--set-class=1=C", "--pay-nothing", "--anyway")
+    one.review(SECOND, 6, "--set-class=1=C", "--pay-nothing", network.ACCEPT)
     one.is_granted(SECOND, 6, 0)
     is_listed(one, True)
     one.city.net.cli("hospital-a-registrar", "stay", "rejected", "--close", one.stays[6]["number"])
@@ -151,12 +151,12 @@ def entered_expense(one):
 def confirmed_override(one, entry="--set-class=1=C"):
     one.city.ask(f"{FIRST}-adjuster", "/v1/manual-reviews", {"policies": [one.policies[FIRST]], "reason": "sample"})
     one.report(6, "B", 20000)
-    one.review(FIRST, 6, entry, "--anyway")
+    one.review(FIRST, 6, entry, network.ACCEPT)
     one.is_granted(FIRST, 6, 2800)
     one.city.wait("the second insurer pays on class B", lambda: one.payer(SECOND, 6).get("granted_fen"))
     is_listed(one, True)
     one.report(6, "C", 20000)
-    one.review(FIRST, 6, "--anyway")
+    one.review(FIRST, 6, network.ACCEPT)
     one.is_granted(SECOND, 6, 0)
     is_listed(one, False)
 
@@ -172,10 +172,10 @@ def old_entry_after_newer_ruling(one):
     take_over(one, FIRST)
     one.review(FIRST, 6, "--set-class=1=B", "--pay-nothing")
     take_over(one, SECOND)
-    one.review(SECOND, 6, "--set-class=1=B", "--anyway")
+    one.review(SECOND, 6, "--set-class=1=B", network.ACCEPT)
     one.is_granted(SECOND, 6, 12600)
     one.report(6, "", 20000, days=("01", "06"))
-    one.review(FIRST, 6, "--set-class=1=C", "--anyway")
+    one.review(FIRST, 6, "--set-class=1=C", network.ACCEPT)
     one.is_granted(FIRST, 6, 2800)
     one.review(SECOND, 6, "--set-class=1=B", doubt="or made a ruling")
 
@@ -209,7 +209,7 @@ def facts_that_were_not_applied(one):
 
 def facts_that_were_overridden(one):
     hold_with_facts(one, "B")
-    one.review(FIRST, 6, "--set-class=1=C", "--anyway")
+    one.review(FIRST, 6, "--set-class=1=C", network.ACCEPT)
     one.is_granted(FIRST, 6, 2800)
     supply(one, SECOND, "B")
     one.review(SECOND, 6, doubt="or made a ruling")

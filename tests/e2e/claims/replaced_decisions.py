@@ -282,11 +282,11 @@ def rulings(net):
     check("ruling_outdated" in json.dumps(net.cli(ADJUSTER, "claim", "options", claim)["doubts"]), "its item has changed")
     check("waits for a new decision" in net.cli(CLERK, "letter", "deliver", claim, fine=None)["message"], "no letter holds now")
     check(claim not in json.dumps(net.cli(ADJUSTER, "letter", "list")), "and none waits")
-    net.cli(ADJUSTER, "claim", "review", claim, "--reason", "已核对", "--refuse-item", "3=整形项目", "--anyway")
+    net.cli(ADJUSTER, "claim", "review", claim, "--reason", "已核对", "--refuse-item", "3=整形项目", network.ACCEPT)
     wait(net, claim, 3)
 
     net.cli(OFFICER, "claim", "request-review", claim, "--reference", "R-2")
-    more = sign_twice(net, claim, "--anyway")  # it drops the refusal
+    more = sign_twice(net, claim, network.ACCEPT)  # it drops the refusal
     check(figures(more) == (380000, 60000, 0, 3, "person"), f"a review pays more: {more}")
     wait(net, claim, 3)
     check(payments(net, claim) == [300000, 60000], f"the bank gets the difference: {payments(net, claim)}")

@@ -84,9 +84,9 @@ def refuse_to_pay_nothing(net):
     wait(net, claim, "waiting_paper")
     net.cli(ADJUSTER, "claim", "to-person", claim)
     accept = ["claim", "review", claim, "--verdict", "accept", "--reason", "a letter says so"]
-    refused = net.cli(ADJUSTER, *accept, fine=(1, 2))
+    refused = net.cli(ADJUSTER, *accept, network.ACCEPT, fine=(1, 2))
     network.check("0.00" in refused["message"] and state(net, claim) == "in_review", f"nothing is signed: {refused}")
-    net.cli(ADJUSTER, *accept, "--pay-nothing", "--anyway")
+    net.cli(ADJUSTER, *accept, "--pay-nothing", network.ACCEPT)
     network.check(payable(net, claim) == [0], "who wants it may decide it so")
 
 
@@ -116,7 +116,7 @@ def test(make, _):
     network.check(state(net, claim) == "in_review", "a requested review opens the claim again")
     proposal = net.root / "proposal.json"
     proposal.write_text(json.dumps(net.cli(ADJUSTER, "claim", "review", claim, "--verdict", "decline", "--reason", "by mistake")))
-    first = net.cli(ADJUSTER, "claim", "review", claim, "--verdict", "accept", "--reason", "the record says which", "--anyway")
+    first = net.cli(ADJUSTER, "claim", "review", claim, "--verdict", "accept", "--reason", "the record says which", network.ACCEPT)
     refused = net.cli(REVIEWER, "claim", "review", claim, "--proposal", proposal, fine=(1, 2, 3))
     network.check("no such proposal" in refused["message"], f"the later verdict took the first one back: {refused}")
     network.check(first["outcome"] == "another_person_must_sign", f"one person is not enough: {first}")

@@ -96,12 +96,12 @@ def state_outside(person: Person, paid: int, collected: int, *more: str) -> None
 
 
 def stays_held(person: Person, advice: str) -> None:
-    refusal = adjuster(person, "policy", "recompute", person.policies["town"], "--paid-outside=0", "--collected-outside=0", "--anyway", fine=None)
+    refusal = adjuster(person, "policy", "recompute", person.policies["town"], "--paid-outside=0", "--collected-outside=0", network.ACCEPT, fine=None)
     check(advice in refusal.get("message", ""), f"stated money must be booked first: {refusal}")
 
 
 def book_collected(person: Person, collected: int) -> None:
-    refusal = adjuster(person, "policy", "recompute", person.policies["town"], "--anyway", fine=None)
+    refusal = adjuster(person, "policy", "recompute", person.policies["town"], network.ACCEPT, fine=None)
     check("--collected-outside" in refusal.get("message", ""), f"the node asks for the amounts: {refusal}")
     state_outside(person, 0, collected * 10)
     state_outside(person, 0, collected, "--correction=mistyped")

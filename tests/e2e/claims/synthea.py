@@ -98,7 +98,7 @@ def accept_overlaps(net):
     claims = net.cli("insurer-a-adjuster", "claim", "list")["claims"]
     for one in claims:
         if one["state"] == "in_review":
-            doubts = net.cli("insurer-a-adjuster", "claim", "review", one["claim"], "--reason", "two stays", "--anyway", "--pay-nothing")["doubts"]
+            doubts = net.cli("insurer-a-adjuster", "claim", "review", one["claim"], "--reason", "two stays", network.ACCEPT, "--pay-nothing")["doubts"]
             network.check({doubt["code"] for doubt in doubts} == {"probable_duplicate"}, f"only an overlap needs a person: {doubts}")
     return len(claims) == CLAIMS and all(one["state"] in ("paid", "closed") for one in claims)
 

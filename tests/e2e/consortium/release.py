@@ -137,11 +137,11 @@ def upgrade(net, version, kills):
 def rule_on(net, insurer, claim):
     """Adjusters accept the claim, two of them if it needs two."""
     review = ["claim", "review", claim]
-    signed = net.cli(f"{insurer}-adjuster", *review, "--reason", "已核对病历", "--anyway", "--pay-nothing")
+    signed = net.cli(f"{insurer}-adjuster", *review, "--reason", "已核对病历", network.ACCEPT, "--pay-nothing")
     if signed["outcome"] == "another_person_must_sign":
         file = net.root / "first-signature.json"
         file.write_text(json.dumps(signed), encoding="utf-8")
-        net.cli(f"{insurer}-reviewer", *review, "--proposal", file, "--anyway", "--pay-nothing")
+        net.cli(f"{insurer}-reviewer", *review, "--proposal", file, network.ACCEPT, "--pay-nothing")
 
 
 def end_open_claims(net):

@@ -64,7 +64,7 @@ def double_invoices(net):
     wait(net, double, "in_review")
     told = json.dumps(net.cli(ADJUSTER, "claim", "explain", double))
     network.check("another institution reported the same invoice" in told, f"the adjuster learns why: {told}")
-    decided = net.cli(ADJUSTER, "claim", "review", double, "--verdict", "accept", "--reason", "the bills differ", "--anyway")
+    decided = net.cli(ADJUSTER, "claim", "review", double, "--verdict", "accept", "--reason", "the bills differ", network.ACCEPT)
     network.check(decided["payable_fen"] == 42000, f"an adjuster can pay it: {decided}")
     wait(net, double, "paid", "closed")
 

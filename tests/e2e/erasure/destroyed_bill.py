@@ -46,7 +46,7 @@ def late_first_bill(w, first_yuan, returned=0):
         check(booked["kept_fen"] == 1_320_000 - 100 * returned, f"a repayment needs no bill: {booked}")
     first, *_ = net.cli(CLERK, "counter", "settle", files[0], "--anyway", "--wait-ms", 30000)["payers"]
     # Nobody can compare it with the destroyed bill of the same day.
-    net.cli(ADJUSTER, "claim", "review", first["claim"], "--verdict", "accept", "--reason", "another stay", "--anyway")
+    net.cli(ADJUSTER, "claim", "review", first["claim"], "--verdict", "accept", "--reason", "another stay", network.ACCEPT)
     return payer
 
 

@@ -152,7 +152,7 @@ def missing_list(scene: Scene, person: str) -> None:
     scene.payer(stay, "person_decides")
     check(scene.doubt(claim)["code"] == "content_missing", "the adjuster is told")
     check("has not arrived" in scene.review(claim, "--expense=1=1000.00", fine=(1, 2))["message"], "and must confirm it")
-    check(scene.review(claim, "--expense=1=1000.00", "--anyway")["payable_fen"] == 1000_00, "the adjuster can pay")
+    check(scene.review(claim, "--expense=1=1000.00", network.ACCEPT)["payable_fen"] == 1000_00, "the adjuster can pay")
     scene.payer(stay, "agreed")
     scene.recomputes(claim)
 

@@ -90,7 +90,7 @@ def check_closing(net, flags):
     calls = [net.begin_post(one, f"/v1/risk/flags/{right['flag']}/close", body) for one in (ADJUSTER, "insurer-a-reviewer")]
     check(sorted(net.answer_of(one)[0] for one in calls) == [200, 400], "one of two adjusters closes it")
     check(any(one["action"] == "risk close" for one in get(net, "/v1/audit/staff")["entries"]), "closing is recorded")
-    net.cli(ADJUSTER, "claim", "review", stop["claim"], "--verdict", "accept", "--reason", "无适应症", "--refuse-item", "2=无适应症", "--anyway")
+    net.cli(ADJUSTER, "claim", "review", stop["claim"], "--verdict", "accept", "--reason", "无适应症", "--refuse-item", "2=无适应症", network.ACCEPT)
     wait_for("the end of the stops", 30, lambda: [one["state"] for one in listed(net)] == ["open", "confirmed"])
     before = net.cli(COMPLIANCE, "risk", "list", "--state", "all")
     net.kill("insurer-a")

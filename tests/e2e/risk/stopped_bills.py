@@ -94,7 +94,7 @@ class Stay:
         return flags
 
     def review(self, *options: str, payer: int = 0) -> int:
-        return self.city.net.cli(ADJUSTER, "claim", "review", self.claims[payer], "--reason", "已核对", "--anyway", *options)["payable_fen"]
+        return self.city.net.cli(ADJUSTER, "claim", "review", self.claims[payer], "--reason", "已核对", network.ACCEPT, *options)["payable_fen"]
 
     def closes(self, flag: Json, state: str, saved: int) -> Json:
         def shown() -> Json | None:
@@ -220,8 +220,8 @@ def recoded_diagnoses(scene: Scene) -> None:
 def accepted_bill(scene: Scene) -> None:
     stay = Stay(scene, beds(8))
     flag, = stay.has("a stop", "beds stop open")
-    unseen = stay.city.net.cli(ADJUSTER, "claim", "review", stay.claims[0], "--reason", "已核对", fine=(1, 2))["message"]
-    check("200.00 of 320.00" in unseen and "--anyway" in unseen, f"nobody accepts a stop unseen: {unseen}")
+    unseen = stay.city.net.cli(ADJUSTER, "claim", "review", stay.claims[0], "--reason", "已核对", fine=(3,))["task"]
+    check(any("200.00 of 320.00" in one["text"] for one in unseen["facts"] if one["name"] == "stop"), f"nobody accepts a stop unseen: {unseen}")
     check(stay.review() == 82000, "the adjuster pays what the program would")
     check(stay.closes(flag, "unfounded", 0)["closed_by"], "the flag names the adjuster")
     check(not stay.send(beds(8), item("检查费", 300)).waits(), "the same doubt stops no later version")

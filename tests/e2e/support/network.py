@@ -26,6 +26,7 @@ NODES = ["hospital-a", "hospital-b", "insurer-a", "insurer-b", "bureau"]
 SKIPPED = 77
 READY_S = 60
 FOLLOW_S = 10  # within which every running node has executed what one of them has certified
+ACCEPT = "--accept what is shown"  # an argument of Network.cli(): a person accepts the facts with which the command stops
 
 
 class Failed(Exception):
@@ -172,6 +173,13 @@ class Network:
     def cli(self, profile, *arguments, fine=(0,), timeout=180):
         """The CLI's answer as JSON. A refusal is JSON too (code, message). A node learns of a claim a moment after the
         node that filed it, so a question about an unknown claim is repeated."""
+        if ACCEPT in arguments:
+            arguments = [one for one in arguments if one != ACCEPT]
+            answer = self.cli(profile, *arguments, fine=fine and (*fine, 3), timeout=timeout)
+            if "code" in answer and "fingerprint" in answer:
+                return self.cli(profile, *arguments, "--accept", answer["fingerprint"], fine=fine, timeout=timeout)
+            check(fine is None or 3 in fine or "message" not in answer, f"{arguments}: {answer}")
+            return answer
         self.follow(next((name for name in self.processes if profile.startswith(name)), None))
         command = [self.programs.cli, "--profile", self.profile(profile), "--json", *arguments]
         deadline = time.monotonic() + FOLLOW_S
