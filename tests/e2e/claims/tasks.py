@@ -2,6 +2,7 @@
 that no program may read, and a bill that its hospital doubts."""
 
 import concurrent.futures
+import datetime
 import http.client
 import json
 import pathlib
@@ -64,15 +65,17 @@ def token_of_adjuster(net):
                     ["enrol", "to-do.request.json"]):
         net.run(net.programs.cli, "--profile", net.profile(ADMIN), "member", *command, cwd=net.root)
     member = json.loads((net.root / "to-do.json").read_text())["member"]
-    terms = {"member": member, "name": "to do", "to": bundles.today().isoformat()}
-    check(net.post(ADMIN, "/v1/tokens", terms | {"routes": ["POST /v1/tasks/*/answer"]})[0] == 400, "no token is made for answers")
-    token = net.post(ADMIN, "/v1/tokens", terms | {"routes": ["GET /v1/tasks"]})[1]["token"]
+    terms = {"member": member, "name": "to do", "networks": ["127.0.0.0/8"], "to": (bundles.today() + datetime.timedelta(days=1)).isoformat()}
+    status, refusal = net.post(ADMIN, "/v1/tokens", terms | {"routes": ["POST /v1/tasks/*/answer"]})
+    check(status == 400 and "'routes[0]'" in refusal["message"], f"no token is made for answers: {refusal}")
+    status, made = net.post(ADMIN, "/v1/tokens", terms | {"routes": ["GET /v1/tasks"]})
+    check(status == 200, made)
 
     def call(method, target, body=None):
         host, port = operator_view.address_of(net, INSURER)
         tls = ssl.create_default_context(cadata=ssl.get_server_certificate((host, port)))
         connection = http.client.HTTPSConnection(host, port, context=tls, timeout=70)
-        connection.request(method, target, body and json.dumps(body), {"Authorization": f"Bearer {token}"})
+        connection.request(method, target, body and json.dumps(body), {"Authorization": f"Bearer {made['token']}"})
         response = connection.getresponse()
         return response.status, json.loads(response.read())
 

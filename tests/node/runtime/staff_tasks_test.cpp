@@ -163,8 +163,9 @@ TEST_CASE("clerks who answer one task at once have one effect", "[node][tasks]")
   std::vector<json> answers(kClerks);
   std::vector<std::thread> clerks;
   for (std::size_t i = 0; i < kClerks; ++i) {
-    clerks.emplace_back(
-        [&, i] { answers[i] = desk.answer(shown, choice_of(i), i + 1).value_or(json()); });
+    clerks.emplace_back([&, i] {
+      if (const auto given = desk.answer(shown, choice_of(i), i + 1)) answers[i] = *given;
+    });
   }
   for (std::thread& one : clerks) one.join();
   REQUIRE(desk.effects.size() == 1);

@@ -110,8 +110,9 @@ Result<CaseFacts> CaseTasks::facts_of(claims::ClaimRows of_claim) const {
   TRY(out.payouts, open_payout_cases(services_, rows.id));
   if (std::ranges::none_of(out.payouts, ends_by_recomputing, &PayoutCase::kind)) return out;
   // A year that cannot be read just now must not hide the task.
-  if (const auto year = parts_.grants.year_of(rows.claim.policy))
-    out.holds = holds_of_year(services_, **year).value_or(std::vector<YearHold>());
+  const auto year = parts_.grants.year_of(rows.claim.policy);
+  if (!year) return out;
+  if (auto holds = holds_of_year(services_, **year)) out.holds = *std::move(holds);
   return out;
 }
 
