@@ -1,0 +1,53 @@
+#include "node/claims/common/journal.h"
+
+#include <algorithm>
+
+#include "core/assert.h"
+#include "crypto/hash.h"
+
+namespace baolian::node {
+
+Result<std::vector<JournalEntry>> journal_of(const LocalStore& store, const Hash& subject) {
+  TRY(auto rows, store.scan_of(kJournal, subject));
+  std::vector<JournalEntry> out;
+  out.reserve(rows.size());
+  for (auto& row : rows) out.push_back(std::move(row.value));
+  std::ranges::stable_sort(out, {}, &JournalEntry::at);
+  return out;
+}
+
+Result<std::optional<JournalEntry>> find_entry_of(const LocalStore& store, const Hash& subject,
+                                                  const Hash& id) {
+  return store.get(kJournal, {subject, id});
+}
+
+bool book(const LocalStore& store, const JournalEntry& entry, Changes& changes) {
+  ASSERT(entry.debit != entry.credit);
+  const JournalKey key{entry.subject, entry.id};
+  if (store.has(kJournal, key)) return false;
+  changes.put(kJournal, key, entry);
+  changes.put(kJournalByTime, {entry.at, key}, Mark());
+  return true;
+}
+
+JournalEntry reversing(const JournalEntry& wrong, TimeMs at, const MemberId& member) {
+  JournalEntry out = wrong;
+  out.id = crypto::sha256({as_bytes("reversal"), wrong.id.view()});
+  out.at = std::max(at, wrong.at + 1);
+  out.member = member;
+  std::swap(out.debit, out.credit);
+  out.reverses = wrong.id;
+  return out;
+}
+
+std::int64_t credit_balance(const std::vector<JournalEntry>& entries, JournalAccount account) {
+  std::int64_t out = 0;
+  for (const JournalEntry& one : entries) {
+    const auto amount = static_cast<std::int64_t>(one.amount);
+    if (one.credit == account) out += amount;
+    if (one.debit == account) out -= amount;
+  }
+  return out;
+}
+
+}  // namespace baolian::node
