@@ -19,12 +19,7 @@ ReceiptMark mark_of(const PatientAccount& account) {
   const StayMoney& money = account.money;
   if (account.receipt) return *account.receipt;
   if (money.departure) return {money.departure->version, money.departure->decisions};
-  const std::uint32_t first = money.versions.front().number;
-  if (!money.is_departure_lost) return {first, 0};
-  // The counter may have deducted each of these from what the patient paid.
-  const auto deducted = std::ranges::count_if(
-      money.payouts, [&](const StayPayout& one) { return one.version <= first; });
-  return {first, static_cast<std::uint32_t>(deducted)};
+  return {money.versions.front().number, 0};
 }
 
 std::int64_t open_amount_at(const StayMoney& money, std::uint32_t version) {
@@ -37,7 +32,7 @@ struct NetCredits {
   std::int64_t before = 0;  ///< the receipt; with what was restored, which undoes such charges
   std::int64_t since = 0;
   std::int64_t lack = 0;              ///< that is not restored yet
-  std::int64_t unconfirmed_lack = 0;  ///< in its place while the receipt is only assumed
+  std::int64_t unconfirmed_lack = 0;  ///< in its place while the account is unconfirmed
   bool covers_lack = false;           ///< other money stands in for some of what was to be restored
   std::map<ClaimId, std::int64_t> by_claim{};  ///< has each claim with a decision
 };
@@ -63,7 +58,7 @@ NetCredits net_credits(const PatientAccount& account) {
   const std::int64_t unpaid = positive_part(account.money.due_to_hospital() - account.paid);
   out.covers_lack = unpaid < out.lack;
   out.lack = std::min(out.lack, unpaid);
-  if (account.is_assumed) std::swap(out.lack, out.unconfirmed_lack);
+  if (account.is_unconfirmed) std::swap(out.lack, out.unconfirmed_lack);
   return out;
 }
 
@@ -72,12 +67,12 @@ std::int64_t available_money(const PatientAccount& account, const NetCredits& cr
   const std::int64_t then = open_amount_at(account.money, mark_of(account).version);
   const std::int64_t lower = std::min(then, with_sign(account.money.versions.back().open));
   std::int64_t freed = std::min(then - lower, credits.before);
-  if (!account.is_unconfirmed()) freed = std::max(freed, account.paid + credits.before - lower);
+  if (!account.is_unconfirmed) freed = std::max(freed, account.paid + credits.before - lower);
   std::int64_t out = positive_part(freed) + credits.since;
   // An insurer restores only once for a version, so no charge may bring a lack back.
   if (credits.covers_lack) out = std::min(out, account.paid - account.money.due_to_hospital());
-  return positive_part(account.is_unconfirmed() ? std::min(out, credits.before + credits.since)
-                                                : out);
+  return positive_part(account.is_unconfirmed ? std::min(out, credits.before + credits.since)
+                                              : out);
 }
 
 /// Requires: the claim has a decision.
@@ -273,7 +268,7 @@ PayoutTerms PatientAccount::terms_of(const ClaimId& claim) const {
 
 std::int64_t due_under_grants(const PatientAccount& account) {
   const NetCredits credits = net_credits(account);
-  std::int64_t due = account.money.due_to_hospital() - account.counted();
+  std::int64_t due = account.money.due_to_hospital() - account.paid;
   if (due >= 0) return due - credits.lack;  // which insurers owe, and not the patient
   const bool is_repaid_here = is_of_two_persons(account) && paid_by_wrong_person(account) > 0;
   for (const auto& [claim, credited] : credits.by_claim) {

@@ -1,7 +1,7 @@
 /// The money of a stay together with what the counter has taken from the patient or paid out.
 ///
 /// Only recorded money moves. An insurer can take back what it credited to the hospital, and what
-/// the hospital holds for the patient by a recorded receipt or a stated refund.
+/// the hospital holds for the patient by the journal.
 #pragma once
 
 #include <cstdint>
@@ -12,10 +12,8 @@ namespace baolian::claims {
 
 struct PatientAccount {
   const StayMoney& money;
-  std::int64_t paid = 0;         ///< by the patient in all; negative: the hospital paid out more
-  bool is_assumed = false;       ///< no clerk has recorded it, so refunds may have been paid too
-  bool refunds_assumed = false;  ///< the hospital has chosen to refund each fall of a bill
-  bool is_in_doubt = false;      ///< another receipt was left out or lost; implies is_assumed
+  std::int64_t paid = 0;        ///< by the patient in all; negative: the hospital paid out more
+  bool is_unconfirmed = false;  ///< the journal has no entry, or may lack one
   /// mark_for() of the last receipt. None: it counts from the departure, or from the first report.
   std::optional<ReceiptMark> receipt{};
 
@@ -24,12 +22,6 @@ struct PatientAccount {
   /// Whether the hospital must report the same bill again, so that insurers restore its lack.
   bool needs_next_version() const;
 
-  /// An assumed receipt counts once the hospital has stated the refund for each fall of the bill.
-  bool is_unconfirmed() const;
-  /// Whether the receipt is in doubt, or money would go back if the assumed one were true.
-  bool lacks_receipt() const;
-  /// `paid`, less the part of an assumed receipt that a correction has put in doubt.
-  std::int64_t counted() const;
   /// Whether a receipt of this amount may be a typing error.
   bool is_above_bill(std::int64_t amount) const;
 
@@ -39,7 +31,7 @@ struct PatientAccount {
   /// patient may not have got it.
   bool has_uncollected_payout() const;
   /// What the patient still pays; negative: gets. The hospital pays out nothing that an insurer may
-  /// take back with its decision on this bill.
+  /// take back with its decision on this bill. 0 while the account is unconfirmed.
   std::int64_t due_now() const;
   /// The hospital's check of a decision on the newest bill; `difference` is not read. The causes
   /// `year` and `cover` pass, because only the chain can confirm them. Returns: Errc::bad_amount;

@@ -65,46 +65,17 @@ std::int64_t StayMoney::due_to_hospital() const {
   return out;
 }
 
-bool PatientAccount::is_unconfirmed() const {
-  if (is_in_doubt) return true;
-  if (!is_assumed || refunds_assumed) return false;
-  const std::vector<BillVersion>& versions = money.versions;
-  bool has_refund = false;
-  for (std::size_t v = 1; v < versions.size(); ++v) {
-    if (versions[v].open >= versions[v - 1].open) continue;
-    if (!versions[v].refund || versions[v].is_of_other_person) return true;
-    has_refund = true;
-  }
-  return !has_refund;
-}
-
-bool PatientAccount::lacks_receipt() const {
-  return is_in_doubt || (is_unconfirmed() && paid > money.due_to_hospital());
-}
-
-std::int64_t PatientAccount::counted() const {
-  if (!lacks_receipt()) return paid;
-  const std::uint32_t paid_for = money.departure ? money.departure->version : 0;
-  std::uint64_t fall = 0;
-  for (const BillVersion& one : money.versions) {
-    if (one.number < paid_for) continue;
-    fall = one.open - std::min(one.open, money.versions.back().open);
-    break;
-  }
-  return std::max(paid - signed_amount(fall), money.due_to_hospital());
-}
-
 bool PatientAccount::is_above_bill(std::int64_t amount) const {
   const auto is_open_amount = [&](const BillVersion& one) {
     return signed_amount(one.open) == amount;
   };
-  return amount > std::max({counted(), money.due_to_hospital(),
-                            signed_amount(money.versions.back().open)}) &&
+  return amount >
+             std::max({paid, money.due_to_hospital(), signed_amount(money.versions.back().open)}) &&
          std::ranges::none_of(money.versions, is_open_amount);
 }
 
 bool PatientAccount::has_uncollected_payout() const {
-  if (money.is_at_counter || (!is_in_doubt && paid <= money.due_to_hospital())) return false;
+  if (money.is_at_counter || paid <= money.due_to_hospital()) return false;
   const std::size_t left = money.departure ? money.departure->decisions : 0;
   const auto is_credit = [](const StayPayout& one) {
     return one.payee == PayeeKind::institution && one.difference > 0;
@@ -115,6 +86,7 @@ bool PatientAccount::has_uncollected_payout() const {
 }
 
 std::int64_t PatientAccount::due_now() const {
+  if (is_unconfirmed) return 0;
   const BillVersion& bill = money.versions.back();
   std::int64_t due = due_under_grants(*this);
   if (is_of_two_persons(*this)) {
@@ -127,7 +99,7 @@ std::int64_t PatientAccount::due_now() const {
     return debt > 0 && std::ranges::none_of(standing_payouts(money), is_open) ? debt : due;
   }
   // Anything beyond the receipt is what the wrong person has repaid. It is a refund of its own.
-  if (bill.is_of_other_person && counted() > 0) due = std::max(due, -counted());
+  if (bill.is_of_other_person && paid > 0) due = std::max(due, -paid);
   return due;
 }
 

@@ -24,7 +24,8 @@ inline std::uint32_t reversing_version(const StayMoney& money) {
 inline std::optional<std::int64_t> share_in_mixed_receipt(const PatientAccount& account) {
   const StayMoney& money = account.money;
   const BillVersion& bill = money.versions.back();
-  if (!bill.is_of_other_person || money.is_at_counter || account.is_assumed) return std::nullopt;
+  if (!bill.is_of_other_person || money.is_at_counter || account.is_unconfirmed)
+    return std::nullopt;
   if (account.receipt && account.receipt->wrong_person_paid) return std::nullopt;
   const Departure left = money.departure.value_or(Departure{money.versions.front().number, 0});
   const auto settled = std::ranges::find(money.versions, left.version, &BillVersion::number);
@@ -41,7 +42,7 @@ inline std::optional<std::int64_t> share_in_mixed_receipt(const PatientAccount& 
 /// The wrongly named person's part of the receipt; negative: collected. nullopt: not known.
 /// Requires: the newest bill reverses a stay of a wrong person.
 inline std::optional<std::int64_t> paid_by_wrong_person(const PatientAccount& account) {
-  if (account.is_assumed || share_in_mixed_receipt(account)) return std::nullopt;
+  if (account.is_unconfirmed || share_in_mixed_receipt(account)) return std::nullopt;
   if (account.receipt && (account.receipt->wrong_person_paid ||
                           account.receipt->version >= reversing_version(account.money)))
     return account.receipt->wrong_person_paid;

@@ -15,11 +15,13 @@
 #include "node/claims/access/revoked_forms.h"
 #include "node/claims/accounts/account_agent.h"
 #include "node/claims/accounts/account_routes.h"
+#include "node/claims/accounts/journal_routes.h"
 #include "node/claims/common/bureau_desk.h"
 #include "node/claims/common/claim_notices.h"
 #include "node/claims/hospital/counter/counter_routes.h"
+#include "node/claims/hospital/counter/money_tasks.h"
+#include "node/claims/hospital/counter/old_receipts.h"
 #include "node/claims/hospital/counter/two_persons.h"
-#include "node/claims/hospital/counter/uncollected_payouts.h"
 #include "node/claims/hospital/counter/waiting_reasons.h"
 #include "node/claims/hospital/countersigning/death_warning_sender.h"
 #include "node/claims/hospital/countersigning/decision_countersigner.h"
@@ -246,8 +248,7 @@ struct InstitutionParts::State : Base, InstitutionStores {
   std::optional<Counter> counter;
   std::optional<DraftBills> drafts;
   std::optional<regions::Office> office;
-  UncollectedPayouts uncollected{
-      services, std::bind_front(&Monitor::set_problem, &monitor, "uncollected payouts")};
+  std::optional<MoneyTasks> money_tasks;
   std::unique_ptr<BillDeposits> deposits;
   std::unique_ptr<ContentExchange> content_exchange;
   std::unique_ptr<OpeningsRecovery> recovery;
@@ -399,6 +400,8 @@ Result<void> InstitutionParts::State::open_claims() {
   counter.emplace(SplitReader{services, *contents, *stays, *filings},
                   Previewer{services, *contents, counter_exchange, bureaus}, *reported,
                   countersign->stays(), exporter);
+  TRY(move_old_receipts(services, ChainState::may_be_behind));
+  money_tasks.emplace(SplitReader{services, *contents, *stays, *filings}, *counter, monitor);
   content_exchange = std::make_unique<ContentExchange>(
       services, *contents, std::bind_front(&Monitor::set_problem, &monitor, "contents"));
   letters = std::make_unique<LetterOutbox>(
@@ -484,6 +487,7 @@ void InstitutionParts::State::on_event(const ChainEvent& one) {
   claim_notices->on_event(event, one.height);
   destroyer->on_event(event);
   exporter.on_event(event);
+  money_tasks->on_event(event);
   filings->on_event(event, leaf);
   emergencies->on_event(event);
   statistics.on_event(event, leaf, one.height);
@@ -687,6 +691,7 @@ std::vector<ApiRoute> InstitutionParts::routes() const {
                  act_routes(),
                  stay_routes(*all.reported, *all.stays, *all.filings, *all.counter),
                  all.counter->routes(),
+                 journal_routes(*all.counter),
                  all.drafts->routes(),
                  phone_routes(*all.phones),
                  my_routes(*all.phones, *all.letter_counter),

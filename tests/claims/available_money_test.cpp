@@ -188,17 +188,14 @@ TEST_CASE("grants: a restored backup neither frees restored money nor forgets a 
   stay.report(20'000);
   REQUIRE(stay.decide(1, 2'800, 2'800));
   stay.record(20'000);
-  stay.account.is_assumed = true;
+  stay.account.is_unconfirmed = true;
   CHECK(!stay.account.needs_next_version());
   stay.record(20'000);
-  stay.account.is_assumed = false;
+  stay.account.is_unconfirmed = false;
   stay.report(20'000);
   REQUIRE(stay.decide(1, 2'800, 18'800));
-  stay.account.is_assumed = true;
-  for (const bool refunds : {true, false}) {
-    stay.account.refunds_assumed = refunds;
-    CHECK(stay.terms(1).available == 0);
-  }
+  stay.account.is_unconfirmed = true;
+  CHECK(stay.terms(1).available == 0);
   stay.account.receipt->lack = 0;
   CHECK(stay.terms(1).available == 0);
 }
@@ -220,7 +217,7 @@ TEST_CASE("grants: the share can rise while a claim with a payout is open", "[mo
 
 TEST_CASE("grants: a fall of the bill frees no money without a receipt", "[money]") {
   PaidStay stay(50'000);
-  stay.account.is_assumed = true;
+  stay.account.is_unconfirmed = true;
   stay.report(50'000);
   CHECK(!stay.terms(1).rise_goes_to_hospital);
   REQUIRE(stay.decide(1, 26'800, 26'800));

@@ -82,13 +82,12 @@ TEST_CASE("money: the fall of a bill is refunded only as far as its receipt goes
   Stay stay(50'000, false);
   stay.pay(1, kPatient, 26'800);
   stay.correct(10'000);
-  const PatientAccount assumed{stay, 50'000, /*is_assumed=*/true};
-  CHECK(assumed.lacks_receipt());
-  CHECK(assumed.due_now() == 0);
-  CHECK(assumed.terms_of(Stay::payer(1)).available == 0);
+  const PatientAccount unconfirmed{stay, 0, /*is_unconfirmed=*/true};
+  CHECK(unconfirmed.due_now() == 0);
+  CHECK(unconfirmed.terms_of(Stay::payer(1)).available == 0);
   CHECK(PatientAccount{stay, 15'000}.terms_of(Stay::payer(1)).available == 5'000);
-  CHECK(!assumed.is_above_bill(50'000));
-  CHECK(assumed.is_above_bill(10'001));
+  CHECK(!unconfirmed.is_above_bill(50'000));
+  CHECK(unconfirmed.is_above_bill(10'001));
 }
 
 }  // namespace baolian::claims::money

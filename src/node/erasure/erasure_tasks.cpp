@@ -134,24 +134,19 @@ bool has_open_money(const Services& services, const RecordId& bill) {
     return false;
   const auto money = read_stay_money(services, *stay);
   if (!money || money->is_at_counter) return true;
-  const auto account = patient_account(services, *stay, *money);
-  const auto is_unconfirmed = is_refund_unconfirmed(services, *stay, *money);
+  Split local;
+  local.stay = *stay;
+  local.bill_version = reported->payload.version;
+  local.share_is_unknown = !is_open_amount_known(services, *reported);
   const auto exported = read_export(services, *stay);
-  if (!account || !is_unconfirmed || !exported) return true;
+  if (!add_receipt(services, *money, local) || !exported) return true;
   if (const auto& sent = *exported; sent && (sent->owes_message() || sent->task.split)) {
     if (sent->owes_message() || sent->task.office_version != sent->newest.version) return true;
     // As the counter shows it: the office's word alone does not close a stay.
-    Split local;
-    local.stay = *stay;
-    local.bill_version = sent->newest.version;
-    local.paid_fen = account->counted();
-    local.paid_is_assumed = account->is_assumed;
-    local.refund_unconfirmed = *is_unconfirmed;
     const Result<Split> shown = with_home_split(services, std::move(local));
     return !shown || shown->is_open();
   }
-  return *is_unconfirmed || account->lacks_receipt() ||
-         (is_open_amount_known(services, *reported) && account->due_now() != 0);
+  return local.receipt_missing || local.refund_unconfirmed || local.due_now_fen != 0;
 }
 
 Result<ErasureProgress> waiting_progress(const Services& services, const ErasureTask& task) {

@@ -5,6 +5,7 @@
 #include <CLI/CLI.hpp>
 
 #include "cli/audit/audit_query.h"
+#include "cli/claims/journal_commands.h"
 #include "cli/claims/settlement_commands.h"
 #include "cli/claims/split_screen.h"
 #include "cli/persons/person_file.h"
@@ -376,6 +377,7 @@ void add_my_command(CLI::App& group, Context& context, const std::string& name, 
 
 void add_counter_commands(CLI::App& app, Context& context) {
   add_settlement_commands(app, context);
+  add_journal_commands(app, context);
   add_stay_commands(*add_group(app, "stay", "Stays that this hospital reported"), context);
   add_phone_commands(*add_group(app, "phone", "Phones of insured persons"), context);
   CLI::App& my = *add_group(app, "my", "What an insured person sees with an own key");

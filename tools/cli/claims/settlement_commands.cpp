@@ -13,6 +13,7 @@
 #include "cli/claims/split_screen.h"
 #include "cli/persons/person_file.h"
 #include "cli/runtime/short_ids.h"
+#include "cli/runtime/task_commands.h"
 #include "core/normalized_text.h"
 #include "formats/fhir/fhir.h"
 #include "formats/fhir/money.h"
@@ -44,6 +45,7 @@ struct SettleOptions {
   v1::RegionInput home;
   std::uint32_t wait_ms = 2'000;
   bool anyway = false;
+  std::optional<Hash> accept;
   bool wrong_person = false;
   bool above_bill = false;
   bool confirm_refund = false;
@@ -248,7 +250,7 @@ void print_split(const json& answer) {
   // Another stay may have the same number, or get it before the command is run.
   const std::string stay = split.stay.hex().substr(0, 12);
   const std::int64_t due = split.due_now_fen;
-  const std::string paid = split.is_exported() ? receipt_options(split) : "";
+  const std::string paid = receipt_options(split);
   if (split.region && !split.region->failure.empty())
     fmt::print("the node tries again: {}\n", input::printable(split.region->failure));
   if (split.two_persons && split.is_open()) {
@@ -299,7 +301,7 @@ void print_splits(const json& answer) {
 Result<json> let_leave(Context& context, const SettleOptions& options) {
   v1::Leave::In in{.above_bill = options.above_bill,
                    .confirm_refund = options.confirm_refund,
-                   .anyway = options.anyway};
+                   .accept = options.accept};
   const auto read = [&](const std::string& typed, const char* option, auto& paid,
                         auto& paid_out) -> Result<void> {
     if (typed.empty()) return ok();
@@ -316,8 +318,8 @@ Result<json> let_leave(Context& context, const SettleOptions& options) {
   TRY(json out, context.call<v1::Leave>(id, in));
   if (options.paid.empty() && out.value("receipt_missing", false)) {
     fmt::print(stderr,
-               "warning: the amount due has changed since you saw it, so the node does not know "
-               "what changed hands. Check your cash records\n");
+               "warning: the amount due is not the one that 'counter settle' answered, so the "
+               "node does not know what changed hands. Check your cash records\n");
   }
   return out;
 }
@@ -414,7 +416,7 @@ void print_printout(const json& answer) {
 Result<json> send_stay_home(Context& context, const SettleOptions& options) {
   TRY(const std::string id, named_stay(context, options.stay, StayUse::hand_over));
   return context.call<v1::SendStay>(
-      id, {.region = options.home.region, .form = options.home.form, .anyway = options.anyway});
+      id, {.region = options.home.region, .form = options.home.form, .accept = options.accept});
 }
 
 void add_region_options(CLI::App& command, SettleOptions& options) {
@@ -548,16 +550,19 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
       "Insurers that decide later pay the patient by bank. An insurer may have decided since your\n"
       "last look: with --paid the answer says what to pay back. After a correction, run the "
       "command\n"
-      "again when the refund is paid. A new --paid corrects a wrong one.\n\nExamples:\n"
+      "again when the refund is paid. A new --paid corrects a wrong one; a total that is not due\n"
+      "stops until you accept it.\n\nExamples:\n"
       "  baolian counter leave ZY-2026-0311 --paid 26200.00\n  baolian counter leave ZY-2026-0311");
   options = add_action<SettleOptions>(*leave, context, let_leave, print_split);
   leave->add_option("stay", options->stay, "its number or id")->required();
   leave
-      ->add_option("--paid", options->paid,
-                   "what the patient has paid in all, less refunds; default: exactly what is due.\n"
-                   "Needed at the counter while the split says that the share can rise.\n"
-                   "Always needed for a stay that another region settles.\n"
-                   "Negative, as in --paid=-150.00, if the hospital has paid out more than it took")
+      ->add_option(
+          "--paid", options->paid,
+          "what the patient has paid in all, less refunds; default: what 'counter settle'\n"
+          "answered, if that is still due.\n"
+          "Needed at the counter while the split says that the share can rise.\n"
+          "Always needed for a stay that another region settles.\n"
+          "Negative, as in --paid=-150.00, if the hospital has paid out more than it took")
       ->check(
           [](const std::string& amount) { return amount.empty() ? "the amount is empty" : ""; });
   leave->add_option("--wrong-person-paid", options->wrong_person_paid,
@@ -570,8 +575,7 @@ void add_commands_about_stays(CLI::App& group, Context& context) {
                   "confirm an amount above the bill, such as a deposit");
   leave->add_flag("--confirm-refund", options->confirm_refund,
                   "confirm a refund above what is due, for a stay that another region settles");
-  leave->add_flag("--anyway", options->anyway,
-                  "let the patient go although the insured person may have died");
+  add_accept_option(*leave, options->accept);
 
   auto* print =
       group.add_subcommand("print", "The split and the insurers' letters, for the patient");
@@ -653,7 +657,7 @@ void add_send_command(CLI::App& stay_group, Context& context) {
   auto* options = add_action<SettleOptions>(*send, context, send_stay_home, print_split);
   send->add_option("stay", options->stay, "its number or id")->required();
   add_region_options(*send, *options);
-  send->add_flag("--anyway", options->anyway, "send a bill in which the office finds faults");
+  add_accept_option(*send, options->accept);
   send->get_option("--region")->required();
 }
 

@@ -42,7 +42,7 @@ struct StayReceipt {
       FIELD(total, "paid for the stay in all, less refunds, minor units"),
       FIELD(bill_version, "for which it was stated"),
       FIELD(came_with_bill, "otherwise with `counter leave`"),
-      FIELD(mark, "none: available money counts from the departure, or the first report"),
+      FIELD(mark, "none: no total was stated since protocol version 4"),
   };
 };
 

@@ -5,6 +5,7 @@
 #include "node/claims/hospital/counter/preview.h"
 #include "node/claims/hospital/counter/split.h"
 #include "node/runtime/api/typed_route.h"
+#include "node/runtime/tasks/tasks_api.h"
 
 namespace baolian::node::v1 {
 
@@ -284,9 +285,9 @@ struct Leave {
   static constexpr Route kRoute{
       .method = "POST",
       .path = "/v1/stays/*/leave",
-      /// The receipt is `paid_fen` less `paid_out_fen`; without both, exactly what is due. The node
-      /// can refuse with `receipt_above_bill`, `receipt_missing`, `refund_differs` or
-      /// `payout_in_doubt`.
+      /// The total is `paid_fen` less `paid_out_fen`; without both, what `settle` answered. The
+      /// node can refuse with `receipt_missing`, and stop with `confirmation_needed`,
+      /// `receipt_above_bill` or `refund_differs`.
       .summary = "Lets the patient go, and records what the patient paid or got back.",
       .roles = {Role::data_officer},
       .retry = Retry::kept_answer,
@@ -299,7 +300,7 @@ struct Leave {
     std::optional<std::uint64_t> paid_out_fen = {};
     bool above_bill = false;
     bool confirm_refund = false;
-    bool anyway = false;
+    std::optional<Hash> accept = {};
     std::optional<std::string> receipt_tag = {};
     std::optional<std::uint64_t> wrong_person_paid_fen = {};
     std::optional<std::uint64_t> wrong_person_paid_out_fen = {};
@@ -312,7 +313,7 @@ struct Leave {
               .max = contracts::kExpenseMax),
         INPUT(above_bill, "confirms a payment above the bill"),
         INPUT(confirm_refund, "confirms a refund above what is due for a stay of another region"),
-        INPUT(anyway, "lets the patient go although the insured person may have died"),
+        ACCEPT_INPUT,
         INPUT(receipt_tag, "as the clerk saw it; `request_conflict` if the receipt has changed"),
         INPUT(wrong_person_paid_fen, "the part of the total that a wrongly named person has paid",
               .max = contracts::kExpenseMax),

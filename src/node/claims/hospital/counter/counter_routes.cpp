@@ -14,7 +14,7 @@
 #include "node/claims/common/tag_scope.h"
 #include "node/claims/hospital/counter/bill_warnings.h"
 #include "node/claims/hospital/counter/kept_previews.h"
-#include "node/claims/hospital/counter/leave_checks.h"
+#include "node/claims/hospital/counter/leave.h"
 #include "node/claims/hospital/counter/looks.h"
 #include "node/claims/hospital/counter/waiting_reasons.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
@@ -29,7 +29,6 @@
 #include "node/runtime/api/resources.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/monitoring/monitor.h"
-#include "node/runtime/store/receipts.h"
 #include "node/runtime/store/tables.h"
 
 namespace baolian::node {
@@ -40,8 +39,6 @@ using Steady = std::chrono::steady_clock;
 constexpr std::uint64_t kLookMs = 15 * 60'000;
 constexpr std::size_t kLooksAtOnce = 1'000;  // limit of a transaction
 constexpr auto kReasonsWait = std::chrono::milliseconds(1'000);
-/// What is left of the five seconds that `leave` may take.
-constexpr auto kReasonsWaitAtLeaving = std::chrono::milliseconds(150);
 
 Result<void> check_has_counter(const ApiCall& call) {
   if (call.node.discharges.can_report()) return ok();
@@ -148,34 +145,6 @@ Error refuse_for_faults(const ApiCall& call, const std::vector<BillFault>& fault
 
 BillFault region_note(const char* code, const contracts::Words& words) {
   return {code, std::string(words.en), std::string(words.zh)};
-}
-
-/// A correction or a late consent can change even a final split before the clerk records it.
-std::optional<std::int64_t> open_total_of(const Split& split) {
-  if (!split.at_counter && split.due_now_fen == 0) return std::nullopt;
-  return split.paid_fen + split.due_now_fen;
-}
-
-Result<void> record_opened(const ApiCall& call, const Split& split,
-                           std::initializer_list<MemberId> members) {
-  Changes shown;
-  for (const MemberId& member : members)
-    TRY(record_shown(call.services, split.stay, member, open_total_of(split), shown));
-  if (!split.paid_is_assumed)
-    TRY(record_seen_receipt(call.services, split.stay, call.member.member.id, split.paid_fen,
-                            shown));
-  if (shown.size() > 0) call.services.store.commit(std::move(shown));
-  return ok();
-}
-
-/// A clerk may act on a list, or overlook a change in it. So it replaces no earlier amount.
-Result<void> record_listed(const ApiCall& call, const Split& split, Changes& changes) {
-  const MemberId& member = call.member.member.id;
-  if (!split.at_counter && needs_present_state(call.services)) return ok();
-  if (call.services.store.has(kShownAmounts, {split.stay, member})) return ok();
-  TRY(const auto earlier, call.services.store.get(kShownAmounts, {split.stay, MemberId{}}));
-  return record_shown(call.services, split.stay, member,
-                      earlier ? earlier->in_all : open_total_of(split), changes);
 }
 
 /// Whether the stay has a claim on this chain, or gets one with this bill.
@@ -304,8 +273,6 @@ Result<Split> Counter::certified_split(const ApiCall& call, const EncounterId& s
   if (!out) return amounts_error(out.error());
   TRY(call.reach_certified(call.services.chain.height(), std::chrono::seconds(2)));
   add_reasons(*out, Steady::now() + kReasonsWait);
-  // The second row is for a clerk who reads the amount in the hospital's system.
-  TRY(record_opened(call, *out, {call.member.member.id, MemberId{}}));
   note_known_version(call.services, stay, out->bill_version, call.member.member.id);
   return out;
 }
@@ -359,9 +326,6 @@ Result<v1::ListStays::Out> Counter::list_open(const ApiCall& call,
     return true;
   }));
   splits_.unlist(finished);
-  Changes done;
-  for (const auto& one : out.stays) TRY(record_listed(call, *one.split, done));
-  services.store.commit_later(std::move(done));
   return out;
 }
 
@@ -573,15 +537,7 @@ Result<v1::ReportedSplit> Counter::settle(const ApiCall& call, const v1::Settle:
     TRY(const std::string note, homes_.exchange(*bill.locked, outcome.encounter, sender));
     if (!note.empty()) add_to_message(outcome.message, note);
   }
-  if (outcome.is_repeated && !is_rejected)
-    TRY(note_unanswered_settlement(services, outcome.encounter));
   TRY(v1::ReportedSplit out, answer_report(call, outcome, end, bill.bill));
-  if (outcome.is_repeated && out.split.paid_is_assumed && out.split.receipt_missing) {
-    add_to_message(out.message,
-                   "no payment is recorded for this stay. If the patient has not paid, collect the "
-                   "amount that is shown as paid. Then record it with 'baolian counter leave "
-                   "--paid'");
-  }
   out.patient_name = name_of_split(services, out.split);
   return out;
 }
@@ -653,8 +609,8 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
         "the bill is reported, but the split cannot be shown: " + cause_of(recorded.error()));
   }
   wait_for_payers(splits_, outcome.encounter, end);
-  stays_.answered(outcome.encounter);
   TRY(const Split split, certified_split(call, outcome.encounter));
+  TRY(note_answered_total(call.services, split));
   const auto newest = sent ? reported_.report_of(outcome.encounter) : std::nullopt;
   std::string message = outcome.message;
   if (newest && !newest->has_decision && newest->bill != sent) {
@@ -676,40 +632,6 @@ Result<v1::ReportedSplit> Counter::answer_report(const ApiCall& call,
                            .corrected = outcome.is_corrected,
                            .message = message,
                            .warnings = outcome.warnings};
-}
-
-Result<bool> Counter::record_receipt(const ApiCall& call, const v1::Leave::In& in) {
-  const StayLedger::Held held = stays_.hold(in.stay);
-  const Result<Split> before = splits_.read(in.stay);
-  if (!before) return amounts_error(before.error());
-  TRY(const StatedPayment payment, check_leave(held, call, in, *before));
-  const auto reported = contracts::find_encounter(call.services.state(), in.stay);
-  if (reported) TRY(call.begin_change(reported->payload.version));
-  Result<bool> is_new = stays_.leave(held, in.stay, payment);
-  if (!is_new) return amounts_error(is_new.error());
-  return is_new;
-}
-
-Result<v1::Leave::Out> Counter::leave(const ApiCall& call, const v1::Leave::In& in) {
-  const EncounterId& stay = in.stay;
-  const ExportSender sender = clerk_of(call);
-  TRY(const auto locked, lock_export(stay));
-  // Also without the network the patient must be able to leave.
-  const Result<void> recorded = record_look(call, stay);
-  if (!recorded && recorded.error().code == Errc::not_found) return recorded.error();
-  TRY(const bool is_new, record_receipt(call, in));
-  TRY(api::log_action(call.services, call.member, "counter leave", contracts::id_cast<Hash>(stay),
-                      ""));
-  if (locked) TRY(homes_.exchange(*locked, stay, sender));
-  Result<Split> split = recorded ? splits_.read(stay) : Result<Split>(recorded.error());
-  if (!split) {
-    return rewrap(
-        split.error(), split.error().code,
-        "the patient has left, but the split cannot be shown: " + cause_of(split.error()));
-  }
-  add_reasons(*split, Steady::now() + kReasonsWaitAtLeaving);
-  TRY(record_opened(call, *split, {call.member.member.id}));
-  return v1::Leave::Out{*std::move(split), is_new ? std::nullopt : std::optional(true)};
 }
 
 std::vector<ApiRoute> Counter::routes() {

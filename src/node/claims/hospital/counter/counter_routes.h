@@ -63,8 +63,6 @@ class Counter {
   Result<v1::NamedPreview> preview(const ApiCall& call, const v1::PreviewBill::In& in) const;
   Result<v1::ReportedSplit> settle(const ApiCall& call, const v1::Settle::In& in);
   Result<v1::ReportedSplit> reverse(const ApiCall& call, const v1::Reverse::In& in);
-  /// Checks and writes under one lock. Returns: as StayLedger::leave().
-  Result<bool> record_receipt(const ApiCall& call, const v1::Leave::In& in);
   struct Settling;
   /// Finds the faults that only the counter stops for.
   Result<void> check_bill(const ApiCall& call, const v1::Settle::In& in, Settling& out) const;

@@ -5,10 +5,10 @@
 
 #include "claims/claim_rows.h"
 #include "contracts/adjudication/explain_words.h"
+#include "node/claims/hospital/counter/stay_journal.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
 #include "node/persons/correspondence/claimant_index.h"
-#include "node/runtime/store/receipts.h"
-#include "node/runtime/store/store_history.h"
+#include "node/runtime/store/restores.h"
 
 namespace baolian::node {
 namespace {
@@ -68,7 +68,7 @@ Split without_refund(Split split) {
 }
 
 /// For a bill on which the office has named no payouts.
-Result<Split> unanswered_split(const Services& services, const ExportedBill& bill, Split local) {
+Split unanswered_split(const ExportedBill& bill, Split local) {
   const ExportTask& task = bill.task;
   const bool is_rejected = task.rejected_version == local.bill_version;
   if (is_rejected && !task.split) {
@@ -77,9 +77,7 @@ Result<Split> unanswered_split(const Services& services, const ExportedBill& bil
   }
   Split out = bill.is_marked ? without_refund(std::move(local)) : std::move(local);
   out.complete = false;
-  const auto reported = contracts::find_encounter(services.state(), bill.stay);
-  TRY(const bool may_be_lost, reported ? may_have_left(services, *reported) : Result<bool>(true));
-  if (!out.at_counter && (task.split || (bill.is_marked && may_be_lost))) {
+  if (!out.at_counter && (task.split || (bill.is_marked && bill.may_lack_answer))) {
     out.share_is_unknown = true;
     out.patient_pays_fen = 0;
     out.due_now_fen = 0;
@@ -106,12 +104,11 @@ std::int64_t claimable_in(const Split& split, bool is_of_other_person) {
 }
 
 /// The payouts are the office's. Only the hospital knows who is at its counter, and what was paid.
-Result<Split> answered_split(const Services& services, const ExportedBill& bill, const Split& local,
-                             Split out) {
+Split answered_split(const ExportedBill& bill, const Split& local, Split out) {
   read_doubts(out);
+  const bool is_waiting_at_office = out.at_counter;
   const bool is_paid_by_bank = local.at_counter && !out.at_counter;
-  const bool has_newer_receipt = bill.has_unsent_receipt() && !bill.receipt->is_assumed;
-  const bool has_own_payment = local.at_counter || has_newer_receipt || bill.owes_receipt();
+  const bool has_own_payment = local.at_counter || !bill.receipt || bill.has_unsent_receipt();
   const claims::BillVersion& own = bill.money.versions.back();
   const auto open =
       static_cast<std::int64_t>(bill.is_amount_known ? own.open : out.total - out.public_funds);
@@ -133,19 +130,11 @@ Result<Split> answered_split(const Services& services, const ExportedBill& bill,
     out.due_now_fen = std::min<std::int64_t>(std::max(due, due_at_office), 0);
     if (out.due_now_fen != due_at_office) drop_correction(out);
   }
-  TRY(const bool is_in_doubt, has_unrecorded_statement(services, bill.stay));
-  // The node stopped or lost rows, and the office still waits for the patient.
-  const bool may_be_gone = out.at_counter && !local.at_counter;
-  if (is_in_doubt || may_be_gone || (bill.has_unsent_receipt() && bill.receipt->is_assumed)) {
-    out.receipt_missing = true;
-    out.due_now_fen = std::max<std::int64_t>(out.due_now_fen, 0);
-    drop_correction(out);
-  } else if (!has_own_payment && !bill.supports_payment(out, local.paid_fen)) {
-    out.receipt_missing = true;
-    out.paid_fen = local.paid_fen;
-    out.paid_is_assumed = local.paid_is_assumed;
+  if (!bill.receipt && (!local.at_counter || local.receipt_missing)) {
+    // The office may still wait for a patient whom this node has lost.
+    out.receipt_missing = local.receipt_missing || is_waiting_at_office ||
+                          (local.paid_is_assumed && credited_in(out) != 0);
     out.due_now_fen = 0;
-    drop_correction(out);
   }
   // Only the office's word would stand behind this refund.
   if (!bill.is_amount_known && out.due_now_fen < 0) {
@@ -178,18 +167,16 @@ Result<Split> answered_split(const Services& services, const ExportedBill& bill,
 }
 
 Result<std::optional<ExportReceipt>> export_receipt(const Services& services,
-                                                    const ExportedBill& bill,
-                                                    const Commitment& record_list) {
-  TRY(const auto stated, services.store.get(kStatedReceipts, record_list));
-  TRY(const auto recorded, services.store.get(kReceiptTimes, bill.stay));
-  if (!stated && !recorded) return std::optional<ExportReceipt>();
+                                                    const ExportedBill& bill) {
   TRY(const claims::PatientAccount account, patient_account(services, bill.stay, bill.money));
+  TRY(const StayJournal journal, read_stay_journal(services, bill.stay));
+  if (account.is_unconfirmed || journal.entries.empty()) return std::optional<ExportReceipt>();
+  const StayReceipt last = journal.receipt();
   return std::optional(ExportReceipt{
-      .paid = account.paid,
-      .bill_version = account.receipt ? account.receipt->version : 0,
-      .at = std::max(stated ? stated->at : TimeMs{}, recorded ? recorded->at : TimeMs{}),
-      .is_assumed = account.is_assumed,
-      .wrong_person_paid = account.receipt ? account.receipt->wrong_person_paid : std::nullopt});
+      .paid = last.total,
+      .bill_version = last.bill_version,
+      .at = journal.entries.back().at,
+      .wrong_person_paid = last.mark.value_or(claims::ReceiptMark{}).wrong_person_paid});
 }
 
 }  // namespace
@@ -216,28 +203,6 @@ std::uint32_t ExportedBill::next_version() const {
   if (done >= newest.version) return 0;
   // Insurers could pay an old, wrong version by bank.
   return task.office_version == 0 ? newest.version : done + 1;
-}
-
-std::int64_t ExportedBill::denied_by_refunds() const {
-  std::uint64_t out = 0;
-  for (std::size_t v = 1; v < money.versions.size(); ++v) {
-    const claims::BillVersion& one = money.versions[v];
-    if (!one.refund || (receipt && one.number <= receipt->bill_version)) continue;
-    const std::uint64_t before = money.versions[v - 1].open;
-    out += before - std::min(before, one.open + *one.refund);
-  }
-  return static_cast<std::int64_t>(out);
-}
-
-bool ExportedBill::supports_payment(const Split& split, std::int64_t assumed) const {
-  const std::int64_t paid = split.paid_fen;
-  if (receipt && !receipt->is_assumed)
-    return receipt->paid - denied_by_refunds() <= paid && paid <= receipt->paid;
-  if (split.due_now_fen < 0) return paid <= assumed;
-  // The office assumes that the first version which it got was paid.
-  const std::uint64_t lowest =
-      std::ranges::min(money.versions, {}, &claims::BillVersion::open).open;
-  return split.due_now_fen == 0 || static_cast<std::int64_t>(lowest) - denied_by_refunds() <= paid;
 }
 
 std::int64_t ExportedBill::missing_credit() const {
@@ -272,8 +237,8 @@ void ExportedBill::take_split(Split split, std::string signed_answer) {
   std::optional<ReceiptBasis>& basis = task.basis;
   if (money.is_at_counter) {
     basis.reset();  // here a charge has no bound
-  } else if (receipt && !receipt->is_assumed && task.split &&
-             (!basis || basis->receipt_at != receipt->at) && missing_credit() == 0) {
+  } else if (receipt && task.split && (!basis || basis->receipt_at != receipt->at) &&
+             missing_credit() == 0) {
     basis = ReceiptBasis{receipt->at, receipt->paid, task.split->bill_version,
                          credited_in(*task.split), task.signed_answer};
   }
@@ -285,20 +250,21 @@ void ExportedBill::take_split(Split split, std::string signed_answer) {
 }
 
 bool ExportedBill::owes_receipt() const {
-  if (!receipt || receipt->is_assumed || !task.split ||
-      task.split->bill_version != task.office_version ||
+  if (!receipt || !task.split || task.split->bill_version != task.office_version ||
       receipt->bill_version > task.office_version) {
     return false;
   }
   // The receipt of an interim bill must not end the patient's visit for the last one.
-  if (money.is_at_counter && task.split->at_counter) return false;
-  if (has_unsent_receipt()) return true;
-  // The office has lost it. A refund that was stated since then has changed the amount.
-  const auto changes_it = [&](const claims::BillVersion& one) {
-    return one.refund && one.number > receipt->bill_version && one.number <= task.office_version;
-  };
-  return (task.split->at_counter || task.split->paid_is_assumed) &&
-         std::ranges::none_of(money.versions, changes_it);
+  if (task.split->at_counter) return !money.is_at_counter;
+  return has_unsent_receipt();
+}
+
+bool ExportedBill::has_unsent_receipt() const {
+  if (!receipt) return false;
+  const std::optional<Split>& split = task.split;
+  return receipt->at != task.sent_receipt ||
+         (split &&
+          (split->at_counter || split->paid_is_assumed || split->paid_fen != receipt->paid));
 }
 
 bool ExportedBill::owes_message() const {
@@ -317,7 +283,7 @@ Result<std::optional<ExportedBill>> read_export(const Services& services, const 
                    .newest = {reported->payload.record, reported->payload.version},
                    .is_marked = contracts::home_of_stay(services.state(), stay).has_value()};
   TRY(out.money, read_stay_money(services, stay));
-  TRY(out.receipt, export_receipt(services, out, reported->record_list));
+  TRY(out.receipt, export_receipt(services, out));
   out.is_amount_known = is_open_amount_known(services, *reported);
   // A policy may cover the days of the corrected bill.
   if (out.task.policy == HomePolicy::none && out.task.previewed_version < out.newest.version &&
@@ -328,9 +294,10 @@ Result<std::optional<ExportedBill>> read_export(const Services& services, const 
       contracts::is_erased(services.state(), out.newest.record) ||
       out.task.policy == HomePolicy::none ||
       (!out.is_marked && (reported->invoices.empty() || has_local_claim(services, stay)));
-  TRY(const TimeMs lost_at, last_loss(services.store));
+  TRY(const TimeMs restored_at, last_restore(services.store));
+  out.may_lack_answer = reported->reported_at < restored_at;
   out.must_ask =
-      out.is_marked && (out.task.waits_since != TimeMs{} || out.task.answered_at <= lost_at);
+      out.is_marked && (out.task.waits_since != TimeMs{} || out.task.answered_at <= restored_at);
   return std::optional(std::move(out));
 }
 
@@ -355,12 +322,12 @@ Result<Split> with_home_split(const Services& services, Split local) {
   local.consent_missing = local.premium_pending = false;
   if (task.split && task.split->bill_version == local.bill_version &&
       task.rejected_version != local.bill_version) {
-    return answered_split(services, *bill, local, *task.split);
+    return answered_split(*bill, local, *task.split);
   }
   // The office has only seen the reversal, so no insurer has paid.
   if (!task.split && task.office_version == local.bill_version && local.reversed)
     return with_region(std::move(local), task, RegionState::answered);
-  return unanswered_split(services, *bill, std::move(local));
+  return unanswered_split(*bill, std::move(local));
 }
 
 }  // namespace baolian::node

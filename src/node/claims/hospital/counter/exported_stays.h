@@ -81,7 +81,7 @@ struct ExportTask {
       FIELD(failed_at, "the end of the last attempt, if it failed"),
       FIELD(failure, at_most(kReasonBytesMax), "its reason"),
       FIELD(previewed_version, "of the bill for which the home had no policy"),
-      FIELD(anyway_version, "a clerk lets this one travel with faults; 0: none"),
+      FIELD(anyway_version, "a clerk has accepted the faults of this one; 0: none"),
       FIELD(credited_at, "when a split last changed the sum of the credits"),
       FIELD(basis, "of the last receipt, or of an earlier one whose credits are missing"),
   };
@@ -94,12 +94,11 @@ Result<std::optional<ExportTask>> find_export(const Services& services, const En
 /// Whether the stay has a claim on this chain that prevents its export.
 bool has_local_claim(const Services& services, const EncounterId& stay);
 
-/// What a clerk or the hospital's system has recorded as paid in all.
+/// The journal's total.
 struct ExportReceipt {
   std::int64_t paid = 0;
   std::uint32_t bill_version = 0;
   TimeMs at{};
-  bool is_assumed = false;  ///< a later receipt may be lost, so this one must not travel
   std::optional<std::int64_t> wrong_person_paid{};
 };
 
@@ -107,22 +106,18 @@ struct ExportedBill {
   EncounterId stay{};
   ExportTask task{};
   contracts::RecordRef newest{};
-  claims::StayMoney money{};  ///< as this chain has it: without payouts
-  std::optional<ExportReceipt> receipt{};
+  claims::StayMoney money{};               ///< as this chain has it: without payouts
+  std::optional<ExportReceipt> receipt{};  ///< none while the account is unconfirmed
   bool is_marked = false;
   bool is_amount_known = true;  ///< of the newest bill; a restore can lose it
   /// Whether nothing travels: for a local claim, no policy, an erasure, or a reversal before the
   /// first export.
   bool is_closed = false;
-  bool must_ask = false;  ///< what the task says about the office may be outdated
+  bool may_lack_answer = false;  ///< a restore may have lost the office's split
+  bool must_ask = false;         ///< what the task says about the office may be outdated
 
   /// The version that the office must get next; 0: none.
   std::uint32_t next_version() const;
-  /// The most that refunds which were stated after the receipt can take off it.
-  std::int64_t denied_by_refunds() const;
-  /// Whether this hospital's records support the payment from which the office has computed.
-  /// `assumed`: what counts as paid here without a receipt.
-  bool supports_payment(const Split& split, std::int64_t assumed) const;
   /// By how much the credits have fallen further than money was available since the receipt.
   std::int64_t missing_credit() const;
   /// By how much the split asks for more than the unpaid part of the bill and its rise.
@@ -131,7 +126,8 @@ struct ExportedBill {
   void take_split(Split split, std::string signed_answer);
   bool owes_receipt() const;
   bool owes_message() const;
-  bool has_unsent_receipt() const { return receipt && receipt->at != task.sent_receipt; }
+  /// Also if the office has lost it.
+  bool has_unsent_receipt() const;
 };
 
 /// nullopt if the stay has no task, or is not reported yet.

@@ -10,20 +10,20 @@
 #include "formats/fhir/money.h"
 #include "node/claims/hospital/counter/exported_stays.h"
 #include "node/claims/hospital/counter/kept_previews.h"
+#include "node/claims/hospital/counter/stay_journal.h"
 #include "node/claims/hospital/counter/two_persons.h"
 #include "node/claims/hospital/counter/waiting_reasons.h"
-#include "node/claims/hospital/countersigning/death_warning_sender.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
 #include "node/claims/hospital/discharges/reported_stays.h"
 #include "node/claims/hospital/drafts/draft_conflicts.h"
 #include "node/claims/hospital/duplicates/bill_conflicts.h"
-#include "node/claims/years/held_years.h"
 #include "node/persons/correspondence/claimant_index.h"
 #include "node/persons/correspondence/notice_channel.h"
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/stored_bills.h"
 #include "node/runtime/store/tables.h"
 #include "node/runtime/submit/readiness.h"
+#include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node {
 namespace {
@@ -149,63 +149,6 @@ bool falls_again(const claims::ClaimOfStay& one, const claims::PatientAccount& a
          account.terms_of(one.id).available > 0 && contracts::is_decided(one.claim.phase);
 }
 
-/// The policies that were ended since the report for a death before this day. The bill carries no
-/// warning of them.
-std::vector<PolicyId> deaths_since_report(const Services& services, const EncounterId& id,
-                                          const StayTimes& times, std::uint32_t day) {
-  const ledger::StateReader& state = services.state();
-  const auto reported = contracts::find_encounter(state, id);
-  const auto person = ClaimantIndex(services.store).find(id);
-  if (!reported || !person) return {};
-  UnfiledEncounter stay;
-  stay.person = vault::normalize_person_id(*person);
-  stay.admitted_day = contracts::civil_day(times.admitted, services.genesis.utc_offset_minutes);
-  stay.discharged_day = std::max(day, stay.admitted_day);
-  std::vector<PolicyId> out = policies_ended_by_death(services, stay);
-  std::erase_if(out, [&](const PolicyId& ended) {
-    return end_recorded_at(services, ended) < reported->reported_at;
-  });
-  return out;
-}
-
-/// Whether this payer may have decided without knowing of a death before the discharge.
-bool decided_before_death_record(const Services& services, const claims::ClaimOfStay& one,
-                                 const StayTimes& times, const SplitPayer& payer) {
-  if (payer.state != PayerState::agreed || payer.granted_fen.value_or(0) == 0) return false;
-  const ledger::StateReader& state = services.state();
-  const auto own = contracts::find_policy(state, one.claim.policy);
-  if (!own) return false;
-  const std::uint32_t day = std::min(
-      own->to_day, contracts::civil_day(times.discharged, services.genesis.utc_offset_minutes));
-  const Result<bool> is_open = has_unanswered_warning(services, one.id, one.claim);
-  if (!is_open || *is_open) return true;
-  std::vector<PolicyId> ended = deaths_since_report(services, one.claim.encounter, times, day);
-  for (const auto& other : claims::payers_of(state, one.claim.encounter)) {
-    if (suggests_death_before(services, other.claim.policy, day))
-      ended.push_back(other.claim.policy);
-  }
-  return std::ranges::any_of(ended, [&](const PolicyId& other) {
-    const TimeMs recorded = end_recorded_at(services, other);
-    return !have_adjusters_decided_after(services, one.id, recorded);
-  });
-}
-
-/// nullopt if nothing suggests that the payer's amount will change.
-std::optional<PayerDoubt> why_not_final(const Services& services, const claims::ClaimOfStay& one,
-                                        const std::optional<StayTimes>& times,
-                                        const claims::PatientAccount& account,
-                                        const SplitPayer& payer) {
-  if (times && decided_before_death_record(services, one, *times, payer))
-    return PayerDoubt::may_have_died;
-  if (falls_again(one, account, payer)) return PayerDoubt::falls_again;
-  if (times || payer.state != PayerState::agreed || payer.granted_fen.value_or(0) == 0)
-    return std::nullopt;
-  // Without the bill, this node cannot see a death that another insurer has recorded.
-  const auto reported = contracts::find_encounter(services.state(), one.claim.encounter);
-  if (reported && or_throw(may_have_left(services, *reported))) return PayerDoubt::bill_lost;
-  return std::nullopt;
-}
-
 /// Tells two policies of one product apart, and says why one of them pays nothing.
 void add_days_of_policy(const Services& services, const StayTimes& times, SplitPayer& payer) {
   const auto policy = contracts::find_policy(services.state(), payer.policy);
@@ -251,11 +194,11 @@ Result<void> add_other_bills(const SplitReader& reader, const EncounterId& stay,
   if (conflicts.has_refused_file || has_unassigned) out.file_refused = true;
   if (conflicts.may_be_older) out.may_be_older = true;
   for (SplitPayer& payer : out.payers) {
-    if (conflicts.facts_may_differ && payer.state == PayerState::agreed &&
-        payer.doubt != PayerDoubt::may_have_died)
+    if (conflicts.facts_may_differ && payer.state == PayerState::agreed)
       set_doubt(payer, PayerDoubt::facts_differ);
   }
-  out.complete = out.complete && !waits && !out.file_refused.has_value() &&
+  TRY(const bool is_held, reader.services.tasks.holds(Held::split, as_subject(stay)));
+  out.complete = out.complete && !is_held && !waits && !out.file_refused.has_value() &&
                  !conflicts.facts_may_differ && !conflicts.may_be_older;
   return ok();
 }
@@ -313,6 +256,21 @@ bool has_equal_ranks(const ledger::StateReader& state, const EncounterId& stay) 
   });
 }
 
+Result<claims::PatientAccount> add_receipt(const Services& services, const claims::StayMoney& money,
+                                           Split& split) {
+  TRY(const StayJournal journal, read_stay_journal(services, split.stay));
+  TRY(const bool is_held, services.tasks.holds(Held::refund, as_subject(split.stay)));
+  claims::PatientAccount out = journal.account(money);
+  split.paid_fen = out.paid;
+  split.paid_is_assumed = out.is_unconfirmed && journal.entries.empty();
+  split.receipt_missing = journal.lacks_receipt(money) || (is_held && out.due_now() != 0);
+  split.refund_unconfirmed =
+      !split.receipt_missing && journal.visit.question == ReceiptQuestion::cancelled_settlement;
+  out.is_unconfirmed = out.is_unconfirmed || is_held;
+  split.due_now_fen = split.share_is_unknown ? 0 : out.due_now();
+  return out;
+}
+
 void SplitReader::unlist(const std::vector<EncounterId>& stays) const {
   Changes finished;
   for (const EncounterId& stay : stays) finished.erase(kCounterStays, stay);
@@ -343,7 +301,8 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   out.complete = true;
   bool is_final = true;
   bool is_earlier_open = false;
-  TRY(const claims::PatientAccount account, patient_account(services, stay, money));
+  out.share_is_unknown = !is_open_amount_known(services, *reported);
+  TRY(const claims::PatientAccount account, add_receipt(services, money, out));
   TRY(const auto times, services.store.get(kStayTimes, reported->record_list));
   add_person_and_days(services, times, out);
   for (const claims::ClaimOfStay& one : claims::payers_of(services.state(), stay)) {
@@ -354,17 +313,14 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
     }
     add_known_reason(services, one.claim, payer);
     if (times) add_days_of_policy(services, *times, payer);
-    if (const auto doubt = why_not_final(services, one, times, account, payer)) {
-      set_doubt(payer, *doubt);
+    if (falls_again(one, account, payer)) {
+      set_doubt(payer, PayerDoubt::falls_again);
       is_final = false;
     }
     out.complete = out.complete && payer.state == PayerState::agreed;
     const claims::StayPayout* const standing = money.standing(one.id);
     is_earlier_open = is_earlier_open || standing == nullptr || money.is_open(*standing);
   }
-  // The true receipt can make insurers restore money, which changes the share.
-  TRY(const bool awaits_receipt, is_debt_in_doubt(services, stay, account));
-  if (awaits_receipt) is_final = false;
   out.complete = out.complete && is_final && !account.needs_next_version();
   const auto waiting = out.reversed ? std::nullopt : unfiled.waiting(reported->record_list);
   const ClaimFiler::Fileable left = waiting ? filer.find(*waiting) : ClaimFiler::Fileable{};
@@ -373,16 +329,9 @@ Result<Split> SplitReader::read(const EncounterId& stay) const {
   out.patient_pays_fen = money.patients_share();
   if (out.payers.size() > 1 && out.patient_pays_fen > 0 && has_equal_ranks(services.state(), stay))
     out.equal_ranks = true;
-  out.share_is_unknown = !is_open_amount_known(services, *reported);
   if (!out.share_is_unknown) out.patient_pays_at_most_fen = claims::highest_share(money);
-  out.paid_fen = account.counted();
-  out.paid_is_assumed = account.is_assumed;
-  TRY(const bool is_unanswered, is_settlement_unanswered(services, stay));
-  out.receipt_missing = account.lacks_receipt() || is_unanswered;
-  TRY(out.refund_unconfirmed, is_refund_unconfirmed(services, stay, money));
-  out.due_now_fen = out.share_is_unknown ? 0 : account.due_now();
-  if (!out.receipt_missing && !out.share_is_unknown) add_correction(money, out);
-  if (bill.is_of_other_person) add_owners_of_money(services, account, out);
+  if (!account.is_unconfirmed && !out.share_is_unknown) add_correction(money, out);
+  if (bill.is_of_other_person) add_owners_of_money(account, out);
   TRY(out, with_home_split(services, std::move(out)));
   add_previewed(services, out);
   TRY(add_other_bills(*this, stay, reported->record_list, out));

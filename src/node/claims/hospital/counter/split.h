@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "claims/patient_account.h"
 #include "node/claims/common/public_contents.h"
 #include "node/claims/hospital/discharges/claim_filer.h"
 #include "node/runtime/api/api_answer.h"
@@ -23,7 +24,8 @@ constexpr auto enum_names(PayerState) {
       {"", "agreed", "no_answer", "waits_for_earlier", "needs_paper", "person_decides"});
 }
 
-/// Why the amount of a payer that has agreed can still change.
+/// Why the amount of a payer that has agreed can still change. Only offices of release 0.4 name the
+/// first and the last.
 enum class PayerDoubt : std::uint8_t { may_have_died = 1, falls_again, facts_differ, bill_lost };
 constexpr auto enum_names(PayerDoubt) {
   return std::to_array<std::string_view>(
@@ -173,8 +175,8 @@ struct Split {
       field("public", &Split::public_funds, "paid by public funds, minor units"),
       FIELD(payers, at_most(256), "in the order of payers"),
       FIELD(patient_pays_fen, "the open amount less all payouts"),
-      FIELD(paid_fen, "by the patient to the hospital so far"),
-      FIELD(paid_is_assumed, "no clerk has recorded a payment, so the first bill counts as paid"),
+      FIELD(paid_fen, "by the patient to the hospital so far, as the journal has it"),
+      FIELD(paid_is_assumed, "the journal has no entry, so paid_fen and due_now_fen are 0"),
       FIELD(receipt_missing, "nothing is paid back until the patient's payment is recorded"),
       FIELD(refund_unconfirmed, "the hospital's own cashier may have paid the refund already"),
       FIELD(share_is_unknown,
@@ -200,6 +202,11 @@ struct Split {
 /// For a split that an office has sent. Its format has no field for a doubt, so offices of all
 /// releases write one of four fixed sentences as the reason.
 void read_doubts(Split& of_office);
+
+/// Sets what the patient has paid and what is due, by the journal. Returns the account behind that,
+/// which `money` outlives. Requires: `stay` and `share_is_unknown` are set.
+Result<claims::PatientAccount> add_receipt(const Services& services, const claims::StayMoney& money,
+                                           Split& split);
 
 /// All members outlive this object.
 struct SplitReader {

@@ -17,6 +17,7 @@
 #include "node/claims/hospital/counter/counter_routes.h"
 #include "node/claims/hospital/counter/exported_stays.h"
 #include "node/claims/hospital/counter/looks.h"
+#include "node/claims/hospital/counter/stay_journal.h"
 #include "node/claims/hospital/discharges/discharge_reporter.h"
 #include "node/claims/hospital/drafts/bill_file.h"
 #include "node/claims/hospital/duplicates/late_files.h"
@@ -106,7 +107,7 @@ std::string sheet_code_of(const Services& services, const Split& split) {
 void add_split(const Services& services, Split split, v1::Stay& row) {
   row.patient_name = name_of_split(services, split);
   row.sheet_code = sheet_code_of(services, split);
-  if (const std::int64_t back = or_throw(paid_back(services, split.stay, split.paid_fen)); back > 0)
+  if (const std::int64_t back = or_throw(paid_back(services, split.stay)); back > 0)
     row.paid_back_fen = back;
   row.split = std::move(split);
 }

@@ -20,11 +20,6 @@ constexpr contracts::Words kOwesInsurer{
     "被记错的参保人尚欠保险公司 {}，与实际患者无关",
     "The wrongly named person, not the patient, owes the insurer {}"};
 
-std::string signed_money(const Services& services, std::int64_t amount) {
-  return (amount < 0 ? "-" : "") + fhir::format_money(static_cast<std::uint64_t>(std::abs(amount)),
-                                                      services.genesis.minor_digits, "");
-}
-
 std::uint64_t claimable_of(const SplitPayer& payer) {
   return payer.state == PayerState::agreed ? payer.kept_fen : payer.pays_fen.value_or(0);
 }
@@ -57,13 +52,13 @@ std::int64_t refund_of_wrong_person(const Split& split, std::int64_t paid) {
   return held - std::clamp<std::int64_t>(held, 0, held_for_insurers(split));
 }
 
-void advise_clerk(const Services& services, const claims::PatientAccount& account, Split& split) {
+void advise_clerk(const claims::PatientAccount& account, Split& split) {
   std::string en = "the bill named the wrong person: refund the receipt only to whoever paid it";
   std::string zh = "该账单记错了患者，已收款只能退给实际付款人";
   const auto say = [&](const contracts::Words& words, std::int64_t amount) {
     if (amount <= 0) return;
-    en += ". " + contracts::filled(words.en, {signed_money(services, amount)});
-    zh += "。" + contracts::filled(words.zh, {signed_money(services, amount)});
+    en += ". " + contracts::filled(words.en, {signed_money(amount, split.currency)});
+    zh += "。" + contracts::filled(words.zh, {signed_money(amount, split.currency)});
   };
   const auto other = split.wrong_person_paid_fen;
   const std::int64_t refund = refund_of_wrong_person(split, other.value_or(0));
@@ -102,10 +97,10 @@ void advise_clerk(const Services& services, const claims::PatientAccount& accoun
 }
 
 /// Names the whole options for the two usual cases, so that no clerk must compute a total.
-Error ask_for_part(const Services& services, const Split& split, const std::string& tag) {
+Error ask_for_part(const Split& split, const std::string& tag) {
   const auto options = [&](std::int64_t total, std::int64_t part) {
-    std::string out = "--paid=" + signed_money(services, total) +
-                      " --wrong-person-paid=" + signed_money(services, part);
+    std::string out = "--paid=" + signed_money(total, split.currency) +
+                      " --wrong-person-paid=" + signed_money(part, split.currency);
     std::erase(out, ',');
     return out + " --receipt-tag " + tag;
   };
@@ -128,65 +123,6 @@ Error ask_for_part(const Services& services, const Split& split, const std::stri
   return refuse(ApiCode::receipt_missing, out + ". Record only money that has changed hands");
 }
 
-/// The recorded total is the real patient's until a clerk divides it. That is a step of its own,
-/// because a new payment with an old total looks the same.
-Result<void> check_division(const Services& services, const Split& before, std::int64_t total,
-                            std::int64_t others, bool is_confirmed) {
-  const std::string recorded = signed_money(services, before.paid_fen);
-  if (total != before.paid_fen) {
-    return fail(Errc::bad_argument,
-                "nothing was done. First divide the recorded total of " + recorded +
-                    ": give it as --paid, with the wrongly named person's part of it, which can be "
-                    "0. Then record further money");
-  }
-  if (is_confirmed) return ok();
-  return refuse(
-      ApiCode::receipt_above_bill,
-      "nothing was done. This divides the recorded total of " + recorded +
-          ", and leaves the real patient " + signed_money(services, total - others) +
-          ". If that is right, confirm it with --above-bill (above_bill in a request). If "
-          "the wrongly named person's money is new, the total is " +
-          signed_money(services, total + others));
-}
-
-/// Stands in for the check of a receipt against the bill, whose open amount is now 0.
-Result<void> check_parts(const Services& services, const Split& before, std::int64_t total,
-                         std::int64_t others, bool is_confirmed) {
-  const auto known = before.two_persons ? before.wrong_person_paid_fen : 0;
-  const std::int64_t was = before.paid_fen - known.value_or(0);
-  const std::int64_t patients = total - others;
-  // A forgotten minus sign or an old total would move money from one person to the other. No option
-  // passes this, because clerks add options by habit.
-  if (known && others != *known && patients != was) {
-    return fail(Errc::bad_argument,
-                "nothing was done. This also changes the real patient's part, from " +
-                    signed_money(services, was) + " to " + signed_money(services, patients) +
-                    ". Record one person at a time. --paid is the total of both, so it would be " +
-                    signed_money(services, was + others) + ". Collected money is negative");
-  }
-  if (!known && others != 0 && patients != was)
-    return check_division(services, before, total, others, is_confirmed);
-  if (is_confirmed) return ok();
-  const bool is_usual =
-      std::min<std::int64_t>(was, 0) <= patients && patients <= std::max<std::int64_t>(was, 0);
-  if (!is_usual || (!known && others < 0)) {
-    return refuse(ApiCode::receipt_above_bill,
-                  "nothing was done. The real patient would then have paid " +
-                      signed_money(services, patients) +
-                      ", less refunds. A part is all that a person has paid, less all that this "
-                      "person has collected. Check the signs, or confirm it with --above-bill "
-                      "(above_bill in a request)");
-  }
-  std::int64_t due = -credited_in(before);
-  for (const SplitPayer& one : before.payers) due += static_cast<std::int64_t>(claimable_of(one));
-  if (others <= std::max(known.value_or(0), due) || total <= before.paid_fen) return ok();
-  return refuse(ApiCode::receipt_above_bill,
-                "nothing was done. The wrongly named person would then have paid " +
-                    signed_money(services, others) +
-                    ", more than is due here. Collected money is negative. Confirm a payment "
-                    "with --above-bill (above_bill in a request)");
-}
-
 bool is_debt_final_here(const Services& services, const InstitutionId& insurer, const ClaimId& id) {
   const auto claim = contracts::find_claim(services.state(), id);
   if (!claim || claim->insurer() != insurer || claim->reporter != services.self) return false;
@@ -207,8 +143,7 @@ void serve_debt_questions(const Services& services) {
       });
 }
 
-void add_owners_of_money(const Services& services, const claims::PatientAccount& account,
-                         Split& split) {
+void add_owners_of_money(const claims::PatientAccount& account, Split& split) {
   if (claims::is_of_two_persons(account)) {
     const auto other = claims::paid_by_wrong_person(account);
     split.two_persons = true;
@@ -220,42 +155,38 @@ void add_owners_of_money(const Services& services, const claims::PatientAccount&
     // Refunds, an insurer's charge and its letter about a debt wait for the clerk's answer.
     if (!other && (split.due_now_fen != 0 || awaits_parts(split))) split.complete = false;
   }
-  if (!split.payers.empty() && have_all_agreed(split)) advise_clerk(services, account, split);
+  if (!split.payers.empty() && have_all_agreed(split)) advise_clerk(account, split);
 }
 
-std::optional<std::int64_t> net_amount(std::optional<std::uint64_t> paid,
-                                       std::optional<std::uint64_t> paid_out) {
-  if (!paid && !paid_out) return std::nullopt;
-  return static_cast<std::int64_t>(paid.value_or(0)) -
-         static_cast<std::int64_t>(paid_out.value_or(0));
+std::string signed_money(std::int64_t amount, const std::string& currency) {
+  return (amount < 0 ? "-" : "") + fhir::format_money(static_cast<std::uint64_t>(std::abs(amount)),
+                                                      fhir::currency_minor_digits(currency), "");
 }
 
-Result<std::optional<std::int64_t>> wrong_persons_part(const Services& services,
-                                                       const Split& before,
-                                                       const v1::Leave::In& in) {
-  const auto total = net_amount(in.paid_fen, in.paid_out_fen);
-  const auto stated = net_amount(in.wrong_person_paid_fen, in.wrong_person_paid_out_fen);
-  if (!needs_present_state(services) || (!before.two_persons && !stated)) return stated;
+Result<std::optional<std::int64_t>> wrong_persons_part(const Split& before,
+                                                       std::optional<std::int64_t> total,
+                                                       std::optional<std::int64_t> stated,
+                                                       const std::string& tag) {
+  if ((stated && total) || (!stated && !before.two_persons)) return stated;
   const auto known = before.wrong_person_paid_fen;
   const bool is_same_total =
       total.value_or(before.paid_fen + before.due_now_fen) == before.paid_fen;
   if (!stated && is_same_total && (total || !before.is_open())) return known;
-  TRY(const std::string tag, receipt_tag(services, before.stay));
   // The last refund has only one possible owner, so a script need not know the option.
   const bool has_one_owner = known ? known == before.paid_fen || known == total : total == 0;
   const bool is_final = known ? before.complete : have_all_agreed(before) && !awaits_parts(before);
   if (!stated && is_final && has_one_owner && total == -credited_in(before) &&
       total < before.paid_fen)
     return total;
-  if (!stated || !total) return ask_for_part(services, before, tag);
-  TRY(check_parts(services, before, *total, *stated, in.above_bill));
-  if (is_same_total && known && stated != known && !in.receipt_tag) {
-    return fail(Errc::request_conflict,
-                "nothing was done. This total is recorded with other parts. If yours are right, "
-                "repeat them with --receipt-tag " +
-                    tag + " (receipt_tag in a request)");
-  }
-  return stated;
+  return ask_for_part(before, tag);
+}
+
+bool settles_one_person(const Split& before, std::int64_t total, std::int64_t part) {
+  const auto other = before.wrong_person_paid_fen;
+  if (!other) return false;
+  const std::int64_t refund = before.complete ? refund_of_wrong_person(before, *other) : 0;
+  return (total == *other && part == *other) ||
+         (total == before.paid_fen - refund && part == *other - refund);
 }
 
 }  // namespace baolian::node

@@ -17,7 +17,6 @@
 #include "crypto/sealed_box.h"
 #include "node/claims/common/standing_decisions.h"
 #include "node/claims/common/term_facts.h"
-#include "node/claims/hospital/countersigning/death_warning_sender.h"
 #include "node/claims/hospital/duplicates/bill_conflicts.h"
 #include "node/claims/years/grant_checks.h"
 #include "node/runtime/base/decision_id.h"
@@ -26,6 +25,7 @@
 #include "node/runtime/store/commitment_openings.h"
 #include "node/runtime/store/posted_openings.h"
 #include "node/runtime/store/tables.h"
+#include "node/runtime/tasks/staff_tasks.h"
 #include "replica/chain_clock.h"
 
 namespace baolian::node {
@@ -255,6 +255,21 @@ Result<void> check_in_place_of_hospital(const Services& services, const ClaimsDe
   if (proposed.granted && may_regulator_sign(services.state(), proposed, *file.settlement))
     return ok();
   return fail(Errc::not_authorized, "only the hospital can countersign this payout");
+}
+
+/// A lower payout is right whichever bill stands. The code task_open tells the insurer not to ask on
+/// the chain, where a regulator would sign in the hospital's place.
+Result<void> check_bill_undoubted(const Services& services, const contracts::ClaimState& claim,
+                                  const ClaimsDecide& content, const DecisionFile& file) {
+  if (claim.reporter != services.self || !content.settlement) return ok();
+  TRY(const bool is_held,
+      services.tasks.holds(Held::countersignature, as_subject(claim.encounter)));
+  if (!is_held) return ok();
+  TRY(const claims::StayPayout proposed, proposed_payout(content, file));
+  TRY(const claims::StayMoney money, read_stay_money(services, claim.encounter));
+  const claims::StayPayout* const standing = money.standing(content.claim);
+  if (proposed.payout <= (standing != nullptr ? standing->payout : 0)) return ok();
+  return refuse(ApiCode::task_open, "the hospital's staff are checking whether this bill is right");
 }
 
 /// For a decision that is on the chain. No commitment binds its cause and overpayment, so the first
@@ -590,7 +605,6 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   TRY(check_other_parts(content, body, needs_grant));
   if (!is_on_chain) {
     TRY(check_awaited(services_, claim, content));
-    TRY(check_payer_warned(services_, content.claim, claim));
     TRY(check_escrow_size(services_, content, body.escrow.size()));
   } else if (!is_as_posted(services_, *decided, content)) {
     return fail(Errc::bad_argument, "the decision on the chain is another one");
@@ -611,6 +625,7 @@ Result<ledger::Cosignature> DecisionCountersigner::judge(const InstitutionId& fr
   TRY(kept.file, claim.reporter == services_.self
                      ? open_by_balances(services_, claim, content, body)
                      : open_from_escrow(services_, content, body));
+  if (!is_on_chain) TRY(check_bill_undoubted(services_, claim, content, kept.file));
   TRY(take_room(from, body.escrow.size()));
   if (body.facts_may_differ && content.payload_version == claim.payload.version)
     list_other_facts(services_, claim.encounter, content.decision);

@@ -8,6 +8,7 @@
 #include "contracts/adjudication/payout.h"
 #include "formats/fhir/money.h"
 #include "node/claims/hospital/counter/exported_stays.h"
+#include "node/claims/hospital/counter/stated_money.h"
 #include "node/claims/hospital/countersigning/stay_ledger.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/store/tables.h"
@@ -62,12 +63,9 @@ Result<void> add_refund(const Services& services, const EncounterId& stay,
                     "with 'baolian counter leave --paid'");
   }
   // A clerk can take the refund for the patient's part alone, or for what was handed out so far.
-  TRY(const claims::PatientAccount account, patient_account(services, stay, *money));
-  const std::int64_t paid = account.paid;
-  const std::uint64_t denied = std::min(
-      fall - refund - std::min(fall - refund, not_negative(due - paid)), not_negative(paid));
+  TRY(const auto paid, booked_total(services, stay));
   const bool is_exported = task && task->policy != HomePolicy::none;
-  const bool denies_receipt = !account.is_assumed && denied > 0;
+  const bool denies_receipt = paid && total_for_refund(*paid, due, fall, refund) < *paid;
   if (counter.refund && !counter.is_refund_confirmed &&
       (is_exported ? refund < fall : denies_receipt)) {
     return refuse(ApiCode::refund_differs,
@@ -77,15 +75,6 @@ Result<void> add_refund(const Services& services, const EncounterId& stay,
                       "--confirm-refund (confirm_refund in a request)");
   }
   out.versions.back().refund = counter.is_of_other_person ? credited : refund;
-  // The office gets what was stated, and applies these rules with the payouts that stand.
-  if (contracts::home_of_stay(services.state(), stay)) {
-    out.versions.back().refund = counter.refund;
-    if (counter.refund) return ok();
-  }
-  if (has_home_split) return ok();
-  // Only an assumed payment moves to the right person's stay, and only if that assumes it too.
-  if (!counter.refund && (counter.is_present || !account.is_assumed)) return ok();
-  out.never_paid += static_cast<std::int64_t>(denied);
   return ok();
 }
 
@@ -116,19 +105,15 @@ Result<BillTotals> add_version(const Services& services,
   bool has_left = false;
   if (earlier) {
     TRY(const auto before, services.store.get(kBillTotals, earlier->state.record_list));
-    TRY(const auto receipt, find_receipt(services, earlier->encounter));
+    TRY(const auto visit, services.store.get(kCounterVisits, earlier->encounter));
     out.versions = bill_versions(services, earlier->state);
     if (!before && earlier->bill == Hash{}) {
       TRY(fill_lost_version(services, *earlier, next, out.versions.back()));
     }
     out.was_at_counter =
         before && (before->was_at_counter || (before->is_interim && counter.is_present));
-    if (before) {
-      out.never_paid = before->never_paid;
-      out.bills = before->bills;
-    }
-    TRY(has_left, may_have_left(services, earlier->state));
-    has_left = has_left || (receipt && receipt->departure);
+    if (before) out.bills = before->bills;
+    has_left = visit && visit->departure;
     next.number = earlier->state.payload.version + 1;
   }
   if (counter.refund && !earlier) {

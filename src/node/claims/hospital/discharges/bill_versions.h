@@ -18,7 +18,7 @@ struct CounterOptions {
   bool is_present = false;  ///< the request comes from the counter
   std::optional<std::uint64_t> refund{};
   bool is_of_other_person = false;  ///< the version reverses a stay that named the wrong person
-  /// The receipt that came with the report: as in PaymentStatement.
+  /// By the patient in all, less refunds that were handed out.
   std::optional<std::uint64_t> paid{};
   bool is_above_bill = false;
   TimeMs paid_at{};
