@@ -13,7 +13,7 @@
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/base/refusal.h"
 #include "node/runtime/monitoring/monitor.h"
-#include "node/runtime/store/store_history.h"
+#include "node/runtime/store/restores.h"
 
 namespace baolian::node::regions {
 namespace {
@@ -213,8 +213,8 @@ Result<Next> Exporter::reconcile(const EncounterId& stay) {
 }
 
 Result<Next> Exporter::find_lost_tasks() const {
-  TRY(const TimeMs lost_at, last_loss(services_.store));
-  if (lost_at == TimeMs{}) return Next::done();
+  TRY(const TimeMs restored_at, last_restore(services_.store));
+  if (restored_at == TimeMs{}) return Next::done();
   TRY(services_.store.find_key(kStaysOfRecords, std::nullopt, [&](const RecordId& record) {
     const auto stay = contracts::home_of_bill(services_.state(), record)
                           ? stay_of_bill(services_, record)

@@ -14,6 +14,9 @@
 #include "node/regions/office/office_accounts.h"
 #include "node/runtime/api/api_json.h"
 #include "node/runtime/api/log_action.h"
+#include "node/runtime/base/refusal.h"
+#include "node/runtime/store/restores.h"
+#include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node::regions {
 namespace {
@@ -265,6 +268,8 @@ Result<std::vector<RegionAccounts::Entry>> RegionAccounts::entries(const ApiCall
                                                                    std::uint16_t month) {
   if (month > contracts::civil_month(day_of(services_.clock())))
     return api::bad_body("this month has not begun");
+  TRY(const bool is_held, services_.tasks.holds(Held::region_account));
+  if (is_held) return refuse(ApiCode::task_open, kRecoveringText);
   return services_.config.region_office ? at_office(call, month) : at_hospital(call, month);
 }
 

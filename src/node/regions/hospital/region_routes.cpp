@@ -5,8 +5,10 @@
 
 #include "node/claims/hospital/counter/counter_routes.h"
 #include "node/claims/hospital/counter/looks.h"
+#include "node/regions/hospital/stay_exchange.h"
 #include "node/runtime/api/log_action.h"
 #include "node/runtime/base/refusal.h"
+#include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node::regions {
 namespace {
@@ -30,6 +32,33 @@ Result<std::string> check_sendable(const Services& services, const EncounterId& 
   return *person;
 }
 
+/// After an exchange. If its preview had faults, the bill travels once a person has accepted them.
+Result<void> send_with_faults(Exporter& exporter, const HomeRegions::Locked& locked,
+                              const ApiCall& call, const v1::SendStay::In& in,
+                              const ExportSender& sender) {
+  TRY(auto bill, read_export(call.services, in.stay));
+  if (!bill || bill->task.rejected_version != bill->newest.version ||
+      !bill->task.rejection.starts_with(kFaultsAtHome)) {
+    return ok();
+  }
+  ExportTask& task = bill->task;
+  const StaffTask faults{
+      .kind = "faults_at_home",
+      .subject = as_subject(in.stay),
+      .facts = {{.name = "bill_version", .text = std::to_string(bill->newest.version)},
+                {.name = "region", .text = task.region},
+                {.name = "faults", .text = task.rejection.substr(kFaultsAtHome.size())}}};
+  TRY(Changes answer,
+      call.services.tasks.confirm(call, faults, in.accept,
+                                  refuse(ApiCode::confirmation_needed,
+                                         "nothing was sent: the office's preview has faults")));
+  call.services.store.commit_later(std::move(answer));  // keep() syncs
+  task.anyway_version = std::exchange(task.rejected_version, 0);
+  exporter.keep(locked, in.stay, task);
+  TRY(exporter.exchange(locked, in.stay, sender));
+  return ok();
+}
+
 Result<Split> send_stay(const RegionRouteParts& parts, const ApiCall& call,
                         const v1::SendStay::In& in) {
   const Services& services = call.services;
@@ -43,10 +72,9 @@ Result<Split> send_stay(const RegionRouteParts& parts, const ApiCall& call,
   TRY(api::log_action(services, call.member, "stay send " + task->region, in.stay.hex(),
                       api::logged_form(task->form)));
   task->rejected_version = task->first_version = 0;
-  const auto reported = contracts::find_encounter(services.state(), in.stay);
-  if (reported && in.anyway) task->anyway_version = reported->payload.version;
   parts.exporter.keep(locked, in.stay, *task);
   TRY(parts.exporter.exchange(locked, in.stay, sender));
+  TRY(send_with_faults(parts.exporter, locked, call, in, sender));
   TRY(Split split, parts.counter.certified_split(call, in.stay));
   if (split.region && split.region->state == RegionState::not_sent)
     return fail(Errc::rejected, split.region->name + ": " + split.region->note);

@@ -3,6 +3,7 @@
 
 #include "node/claims/hospital/counter/counter_api.h"
 #include "node/regions/protocol/messages.h"
+#include "node/runtime/tasks/tasks_api.h"
 
 namespace baolian::node::v1 {
 
@@ -11,7 +12,8 @@ struct SendStay {
       .method = "POST",
       .path = "/v1/stays/*/send",
       /// Insurers pay the patient by bank. If the office does not answer, the node goes on by
-      /// itself. A bill that the office has rejected is sent again.
+      /// itself. A bill that the office has rejected is sent again. Faults in the office's preview
+      /// stop the request with `confirmation_needed`.
       .summary = "Sends a reported stay to the region in which the patient is insured.",
       .roles = {Role::data_officer},
       .retry = Retry::runs_again,
@@ -22,14 +24,14 @@ struct SendStay {
     EncounterId stay = {};
     std::string region = {};
     std::string form = {};
-    bool anyway = false;
+    std::optional<Hash> accept = {};
 
     FIELDS(In){
         INPUT(stay, "id of the stay", .place = Place::path),
         INPUT(region, "its code of six digits", .is_required = true),
         INPUT(form, "number of the form that allows the hospital to send the bill",
               .is_required = true, .max = regions::kFormBytesMax),
-        INPUT(anyway, "sends the bill also if the office's preview has faults"),
+        ACCEPT_INPUT,
     };
   };
   using Out = Split;

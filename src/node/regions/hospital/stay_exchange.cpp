@@ -10,7 +10,6 @@
 #include "node/records/access/record_access.h"
 #include "node/regions/hospital/amount_checks.h"
 #include "node/runtime/scheduling/reconciler.h"
-#include "node/runtime/store/receipts.h"
 #include "node/runtime/store/stored_bills.h"
 
 namespace baolian::node::regions {
@@ -19,20 +18,9 @@ namespace {
 Error unfit_answer() { return fail(Errc::busy, "the office's answer does not fit this stay"); }
 
 Error faults_at_home(const std::vector<BillFault>& faults) {
-  std::string text =
-      "its preview has faults. Correct the bill, or send it as it is with 'baolian stay send "
-      "--anyway'.";
+  std::string text(kFaultsAtHome);
   for (const BillFault& one : faults) text += " " + one.code + ": " + one.text + ".";
   return fail(Errc::rejected, text);
-}
-
-/// Whether this node has lowered the receipt for a stated refund. It does so until the stay's first
-/// export is in a block.
-Result<bool> has_applied_refund(const Services& services, const EncounterId& stay) {
-  const auto reported = contracts::find_encounter(services.state(), stay);
-  if (!reported) return false;
-  TRY(const auto totals, services.store.get(kBillTotals, reported->record_list));
-  return totals && totals->never_paid != 0;
 }
 
 }  // namespace
@@ -136,14 +124,11 @@ Message StayExchange::bill_message(std::uint32_t version,
     out.wait_ms = static_cast<std::uint32_t>(sender.wait_ms);
   }
   const auto own = std::ranges::find(bill.money.versions, version, &claims::BillVersion::number);
-  if (own != bill.money.versions.end()) {
-    if (corrects) out.refund_fen = own->refund;
-    out.is_wrong_person = own->is_of_other_person;
-  }
+  if (own != bill.money.versions.end()) out.is_wrong_person = own->is_of_other_person;
   // Insurers must know of a refund that was handed out before they decide on this version.
   const std::optional<ExportReceipt>& receipt = bill.receipt;
-  if (receipt && bill.has_unsent_receipt() && !receipt->is_assumed && receipt->paid >= 0 &&
-      !receipt->wrong_person_paid && receipt->bill_version <= version && !out.is_waiting &&
+  if (receipt && bill.has_unsent_receipt() && receipt->paid >= 0 && !receipt->wrong_person_paid &&
+      receipt->bill_version <= version && !out.is_waiting &&
       !(task.split && task.split->at_counter)) {
     out.paid_fen = receipt->paid;
     out.is_above_bill = true;  // this node has checked it
@@ -177,28 +162,11 @@ Result<void> StayExchange::send_bill(std::uint32_t version) {
       return end_if_rejected(faults_at_home(preview->faults));
     task.policy = HomePolicy::found;
   }
-  // Only the office applies refunds of an exported stay, and it cannot without the earlier bill.
-  if (bill.is_marked && task.office_version == 0 && bill.denied_by_refunds() > 0) {
-    services.store.put(kUnrecordedStatements, bill.stay, services.clock());
-    if (bill.receipt) bill.receipt->is_assumed = true;
-  }
   Message message = bill_message(version, *payload);
-  TRY(const bool may_count_twice, has_applied_refund(services, bill.stay));
-  if (message.refund_fen && may_count_twice) {
-    message.refund_fen.reset();
-    if (!bill.receipt || bill.receipt->bill_version < version)
-      services.store.put(kUnrecordedStatements, bill.stay, services.clock());
-  }
   Result<void> sent = ask(message);
   if (!sent && sent.error().code == Errc::rejected && message.paid_fen) {
     // A delayed message can have brought the patient to the office's counter. Then `leave` follows.
     message.paid_fen.reset();
-    sent = ask(message);
-  }
-  if (!sent && sent.error().code == Errc::rejected && message.refund_fen) {
-    // Payouts that this node did not know can rule out the refund. A clerk must say what was paid.
-    services.store.put(kUnrecordedStatements, bill.stay, services.clock());
-    message.refund_fen.reset();
     sent = ask(message);
   }
   if (!sent) return end_if_rejected(sent.error());

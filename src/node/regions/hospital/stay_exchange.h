@@ -8,6 +8,10 @@
 
 namespace baolian::node::regions {
 
+/// Begins the rejection of a bill that a clerk can send in spite of the faults that follow.
+inline constexpr std::string_view kFaultsAtHome =
+    "its preview has faults. Correct the bill, or accept them with 'baolian stay send'.";
+
 /// `stay`: it is named only if it has the mark.
 Result<Preview> ask_home_preview(const Services& services, OfficeClient& client,
                                  const ExportTask& task, const EncounterId& stay,

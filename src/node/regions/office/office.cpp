@@ -15,7 +15,7 @@
 #include "node/regions/office/office_limits.h"
 #include "node/runtime/api/api_errors.h"
 #include "node/runtime/api/open_route.h"
-#include "node/runtime/store/store_history.h"
+#include "node/runtime/store/restores.h"
 
 namespace baolian::node::regions {
 namespace {
@@ -175,8 +175,8 @@ Result<std::optional<Answer>> Office::State::check_age(const AdmittedMessage& se
                                  "the block is more than 24 hours from the office's clock"));
   }
   // The lost rows may have shown that a later message has replaced this one.
-  TRY(const TimeMs lost_at, last_loss(services.store));
-  if (sent.at >= lost_at) return std::optional<Answer>();
+  TRY(const TimeMs restored_at, last_restore(services.store));
+  if (sent.at >= restored_at) return std::optional<Answer>();
   return std::optional(
       refused(Refusal::evidence_expired, "the office was restored from a backup after this block"));
 }

@@ -11,7 +11,8 @@
 #include "node/records/access/record_access.h"
 #include "node/regions/office/office_stays.h"
 #include "node/runtime/store/commitment_openings.h"
-#include "node/runtime/store/store_history.h"
+#include "node/runtime/store/restores.h"
+#include "node/runtime/tasks/staff_tasks.h"
 
 namespace baolian::node::regions {
 namespace {
@@ -92,8 +93,8 @@ Result<void> record_office_view(const Services& services, const contracts::Membe
 
 /// Whether the month has a stay whose hospital a restore may have lost.
 Result<bool> has_lost_hospital(const Services& services, std::uint16_t month) {
-  TRY(const TimeMs lost_at, last_loss(services.store));
-  if (lost_at == TimeMs{}) return false;
+  TRY(const TimeMs restored_at, last_restore(services.store));
+  if (restored_at == TimeMs{}) return false;
   TRY(const auto entries, office_entries(services, month));
   return std::ranges::any_of(
       entries, [&](const OfficeEntry& one) { return !services.store.has(kOfficeStays, one.stay); });
@@ -133,6 +134,8 @@ Result<std::vector<HospitalAccount>> office_accounts(const Services& services, s
 Result<Account> account_of(const Services& services, const Hospital& hospital, std::uint16_t month,
                            const contracts::MemberState& gateway) {
   const ledger::StateReader& state = services.state();
+  TRY(const bool is_held, services.tasks.holds(Held::region_account));
+  if (is_held) return fail(Errc::busy, "its staff have not yet accepted a restore");
   Account out{.month = month};
   Account by_bank;
   TRY(out.may_lack_stays, has_lost_hospital(services, month));

@@ -111,7 +111,6 @@ CounterOptions relayed_options(const AdmittedMessage& sent, const OfficeStay& st
   if (message.paid_fen && sent.height > stay.receipt_height) {
     out.paid = static_cast<std::uint64_t>(*message.paid_fen);
     out.is_above_bill = message.is_above_bill;
-    out.paid_at = now;
   }
   return out;
 }
@@ -192,8 +191,6 @@ Result<Answer> OfficeCounter::preview(const ApiCall& call, const AdmittedMessage
     checked.faults.push_back({"invoice_already_reported", kInvoiceOfOther,
                               "该账单的票据已随其他就诊上报；请核对票据代码和号码"});
   }
-  if (auto fault = corrects ? std::nullopt : death_fault(services_, bill))
-    checked.faults.push_back(*std::move(fault));
   Preview out = previews_.preview(bill, checked, recorded, corrected);
   keep_preview(services_, previewed_as(services_, sent.hospital, bill.encounter_number), out);
   return Answer{.preview = std::move(out)};
@@ -282,8 +279,7 @@ Result<Answer> OfficeCounter::leave(const ApiCall& call, const AdmittedMessage& 
     return show(call, stay);
   }
   const std::int64_t paid = message.paid_fen.value_or(0);
-  // The patient has left already.
-  v1::Leave::In in{.stay = stay.id, .above_bill = message.is_above_bill, .anyway = true};
+  v1::Leave::In in{.stay = stay.id, .above_bill = message.is_above_bill};
   (paid < 0 ? in.paid_out_fen : in.paid_fen) = static_cast<std::uint64_t>(std::abs(paid));
   if (const auto part = message.wrong_person_paid_fen) {
     (*part < 0 ? in.wrong_person_paid_out_fen : in.wrong_person_paid_fen) =
@@ -353,6 +349,13 @@ Answer OfficeCounter::with_split(const OfficeStay& stay, std::uint32_t version, 
     Changes done;
     done.erase(kCounterStays, stay.id);
     services_.store.commit_later(std::move(done));
+  }
+  // A hospital checks that payment and amount due add up to the bill. It takes no figure from a split
+  // with `paid_is_assumed`, and sends its own receipt.
+  if (split.paid_is_assumed || split.receipt_missing) {
+    const auto money = read_stay_money(services_, stay.id);
+    split.paid_is_assumed = true;
+    split.paid_fen = money ? money->due_to_hospital() : 0;
   }
   split.stay = previewed_as(services_, stay.hospital, stay.sent_number);
   add_previewed(services_, split);

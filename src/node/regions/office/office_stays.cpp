@@ -10,7 +10,7 @@
 #include "core/normalized_text.h"
 #include "node/claims/common/reported_numbers.h"
 #include "node/claims/common/tag_scope.h"
-#include "node/runtime/store/store_history.h"
+#include "node/runtime/store/restores.h"
 
 namespace baolian::node::regions {
 namespace {
@@ -86,8 +86,8 @@ Result<OfficeStay> find_office_stay(const Services& services, const Hospital& ho
   OfficeStay out{.hospital = hospital,
                  .sent_id = sent_id,
                  .number = claims::relayed_stay_number(hospital.region, hidden)};
-  TRY(const TimeMs lost_at, last_loss(services.store));
-  if (lost_at == TimeMs{}) return out;
+  TRY(const TimeMs restored_at, last_restore(services.store));
+  if (restored_at == TimeMs{}) return out;
   TagScope tags(services);
   tags.add_stay(services.self, out.number);
   TRY(tags.ask(/*is_own=*/true));
