@@ -99,7 +99,7 @@ class SplitScreen {
                         "have paid the refund. Pay nothing back until the patient's total, less "
                         "refunds, is recorded\n"});
     }
-    return out + surplus() + correction() + cash() + bank_reason() + deposit() + assumption();
+    return out + surplus() + correction() + cash() + bank_reason() + deposit() + without_entry();
   }
 
   std::string points() const {
@@ -357,9 +357,7 @@ class SplitScreen {
       by_bank += signed_at(payer, "by_bank_fen");
       has_grant = has_grant || is_given(payer, "granted_fen");
     }
-    const bool may_collect =
-        signed_at(split_, "due_now_fen") > 0 || split_.value("paid_is_assumed", false);
-    if (!has_grant || deducts_nothing() || by_bank <= 0 || !may_collect ||
+    if (!has_grant || deducts_nothing() || by_bank <= 0 || signed_at(split_, "due_now_fen") <= 0 ||
         split_.value("two_persons", false))
       return "";
     return say({"保险公司转账给患者的 {} 不在窗口抵扣，因此应交医院的总额可能高于自付金额\n",
@@ -383,11 +381,11 @@ class SplitScreen {
                {amount(due)});
   }
 
-  std::string assumption() const {
+  std::string without_entry() const {
     if (!split_.value("paid_is_assumed", false)) return "";
-    return say({"窗口尚未登记收款，上述已付金额按账单推定；请以实际收款为准\n",
-                "no payment is recorded, so this is assumed; if the patient paid another amount, "
-                "run 'baolian counter leave --paid'\n"});
+    return say({"本次就诊尚未登记收款\n",
+                "no payment is recorded; 'baolian counter leave --paid' records one\n"}) +
+           total_at_counter();
   }
 
   /// Left out once it differs from the cash that is due, because a part of it has changed hands.
@@ -421,7 +419,8 @@ class SplitScreen {
   /// While the patient is at the counter, the last row says it.
   std::string cash() const {
     const std::int64_t due = signed_at(split_, "due_now_fen");
-    if (!split_.contains("stay") || (row_shows_cash() && signed_at(split_, "paid_fen") == 0) ||
+    if (!split_.contains("stay") || split_.value("paid_is_assumed", false) ||
+        (row_shows_cash() && signed_at(split_, "paid_fen") == 0) ||
         (split_.value("at_counter", false) && due == signed_at(split_, "patient_pays_fen"))) {
       return "";
     }
@@ -438,9 +437,6 @@ class SplitScreen {
                   {amount(signed_at(split_, "paid_back_fen"))});
     }
     if (due == 0 && awaits_office()) return say({"患者已付 {}\n", "paid {}\n"}, {paid});
-    if (due == 0 && split_.value("paid_is_assumed", false))
-      return say({"患者如已付 {}，即已结清\n", "if the patient has paid {}, nothing is due now\n"},
-                 {paid});
     if (due == 0) return say({"患者已付 {}，已结清\n", "paid {}; nothing is due now\n"}, {paid});
     if (due > 0) {
       return say({"患者已付 {}，现应补交 {}\n", "paid {}; the patient now pays {}\n"},
