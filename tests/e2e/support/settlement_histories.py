@@ -143,34 +143,27 @@ class Person:
             stay.id = self.settle_first(stay.reporter, self.bundle(step))["stay"]
             return
         clerk = f"{stay.reporter}-registrar"
-        report, = self.city.ask(clerk, f"/v1/discharges?anyway=1&paid={open_amount(step['invoices'])}", self.bundle(step))["discharges"]
+        report, = self.city.confirm(clerk, f"/v1/discharges?paid={open_amount(step['invoices'])}", self.bundle(step))["discharges"]
         check(report["outcome"] != "rejected" and report.get("record"), f"the bill is not reported: {report}")
         stay.id = self.city.ask(clerk, f"/v1/stays/{report['record']}")["id"]
 
     def amend(self, step: Json) -> None:
-        refund = None
+        refund, split = None, self.split(step["stay"])
         if "refund" in step:
-            split = self.split(step["stay"])
             refund = max(fen(step["refund"]), sum(one["to_hospital_fen"] for one in split["payers"]))
             refund = refund if refund < split["total"] - split["public"] - open_amount(step["invoices"]) else None
-        self.city.settle(self.stays[step["stay"]].reporter, self.bundle(step), refund=refund, anyway=True)
+        self.city.settle(self.stays[step["stay"]].reporter, self.bundle(step), refund=refund, anyway=True, bill_version=split["bill_version"])
 
     def leave(self, step: Json) -> None:
-        """If an insurer decides between the clerk's look and the receipt, or the share can still rise, the node asks for the amount."""
         stay = self.stays[step["stay"]]
-        clerk, target = f"{stay.reporter}-registrar", f"/v1/stays/{stay.id}/leave"
 
         def receipt(paid: int) -> Json:
-            return self.city.ask(clerk, target, {"paid_fen": max(paid, 0), "paid_out_fen": max(-paid, 0), "above_bill": True, "confirm_refund": True,
-                                                 "anyway": True, "receipt_tag": self.split(step["stay"])["receipt_tag"]})
+            return self.city.confirm(f"{stay.reporter}-registrar", f"/v1/stays/{stay.id}/leave", {"paid_fen": max(paid, 0), "paid_out_fen": max(-paid, 0)})
 
         if "paid" in step:
             receipt(fen(step["paid"]))
             return
         shown = self.split(step["stay"])
-        left, _ = self.city.try_to_ask(clerk, target, {})
-        if left and not left["receipt_missing"]:
-            return
         left = receipt(shown["paid_fen"] + shown["due_now_fen"])
         if shown["at_counter"] and left["due_now_fen"] > 0:  # the share rose after the look, and the patient is still there
             receipt(left["paid_fen"] + left["due_now_fen"])
@@ -179,9 +172,9 @@ class Person:
         for payer in self.split(step["stay"])["payers"]:
             amount = fen(step["amount"]) if "amount" in step else payer["kept_fen"] * (payer["state"] == "agreed")
             if payer["policy"] == self.policies[step["policy"]] and amount:
-                self.city.net.cli(f"{self.node(step['policy'])}-adjuster", "claim", "money-back", payer["claim"], ACCEPT,
-                                  "--amount", f"{amount // 100}.{amount % 100:02}", "--reference", f"BANK-{next(self.site.numbers)}",
-                                  fine=None if self.case.is_rushed else (0,))  # the overpayment may just have changed
+                with contextlib.suppress(*[Failed] * self.case.is_rushed):  # the overpayment may just have changed
+                    self.city.confirm(f"{self.node(step['policy'])}-adjuster", f"/v1/claims/{payer['claim']}/money-back",
+                                      {"amount_fen": amount, "reference": f"BANK-{next(self.site.numbers)}"})
 
     def split(self, name: str) -> Json:
         stay = self.stays[name]
@@ -223,7 +216,7 @@ class Person:
             return out
         right, found = self.case.grants(self.done), {f"{policy} {stay}": granted(payer) for policy, stay, payer in self.claims()}
         return [f"granted {key} {text(found.get(key, 0))}, right: {text(right.get(key, 0))}" for key in right | found
-                if right.get(key, 0) != found.get(key, 0)] + [f"the split of {name} is not final" for name, one in self.splits.items() if not is_at_rest(one)]
+                if right.get(key, 0) != found.get(key, 0)] + [f"the split of {name} is not final" for name, one in self.splits.items() if not one["complete"]]
 
     def wait(self) -> None:
         try:
@@ -254,7 +247,16 @@ class Person:
         return read()
 
     def by_bank(self, policy: str, claim: str) -> int:
-        return sum(row["amount_fen"] for row in self.city.ask(f"{self.node(policy)}-adjuster", f"/v1/payments?claim={claim}")["payments"])
+        """What the insurer's journal shows as moved."""
+        entries = self.city.ask(f"{self.node(policy)}-adjuster", f"/v1/journal?claim={claim}")["entries"]
+        check(balance(entries, "payee") == -balance(entries, "bank", "test_bank"), f"the journal of {policy} does not balance: {entries}")
+        return -balance(entries, "payee")
+
+    def check_cash(self, name: str) -> None:
+        stay = self.stays[name]
+        entries = self.city.ask(f"{stay.reporter}-registrar", f"/v1/journal?stay={stay.id}")["entries"]
+        check(balance(entries, "patient", "wrong_person") == -balance(entries, "cash") == self.split(name)["paid_fen"],
+              f"the journal of {name} does not have what the patient has paid: {entries}")
 
     def overpayment(self, year: str) -> int:
         own = {self.policies[name] for name, first in years_of(self.case.policies).items() if first == year}
@@ -272,21 +274,23 @@ class Person:
             totals["policies"][policy] += decisions[-1]["payable_fen"]
             totals["bank"][policy] += self.eventually(lambda: self.by_bank(policy, payer["claim"]), payer["by_bank_fen"])
             balances[years[policy]] += payer["pays_fen"] - granted(payer)
-        for year, balance in balances.items():
-            totals["overpayments"][year] = self.eventually(lambda: self.overpayment(year), max(0, balance))
+        for year, excess in balances.items():
+            totals["overpayments"][year] = self.eventually(lambda: self.overpayment(year), max(0, excess))
         for (insurer, reporter, month), payouts in self.site.accounts.items():
             for payout in payouts:
                 if payout["claim"] in self.decisions:
                     totals["accounts"][f"{names[insurer]} {names[reporter]} {month}"] += payout["difference_fen"]
         self.played.totals = totals
+        for name in self.stays:
+            self.check_cash(name)
         for policy, stay, payer in claims[::self.audit_step]:
             audit = self.city.net.cli(f"{self.node(policy)}-compliance", "audit", "payout", payer["claim"], "--open", fine=None)
             check(audit.get("holds"), f"the audit of {policy} {stay} fails: {failed_checks(audit) or audit}")
 
 
-def is_at_rest(split: Json) -> bool:
-    """A suspected death keeps the split open until adjusters decide."""
-    return split["complete"] or {one["doubt"] for one in split["payers"] if "doubt" in one} == {"may_have_died"}
+def balance(entries: list[Json], *accounts: str) -> int:
+    """Their credits less their debits."""
+    return sum(one["amount_fen"] * ((one["credit"] in accounts) - (one["debit"] in accounts)) for one in entries)
 
 
 def granted(payer: Json) -> int:

@@ -148,17 +148,26 @@ class City:
         check(answer["attested"], f"the consents are not confirmed: {answer['lines']}")
         return answer["policies"]
 
-    def settle(self, reporter: str, bundle: Json, wait_ms: int = 0, refund: int | None = None, anyway: bool = False) -> Json:
-        query = f"wait_ms={wait_ms}&anyway={anyway:d}" + ("" if refund is None else f"&refund={refund}&confirm_refund=1")
-        clerk, target = f"{reporter}-registrar", f"/v1/counter/settle?{query}"
-        try:
-            return self.ask(clerk, target, bundle)
-        except Failed as refusal:
-            if "confirmed before" not in str(refusal):
-                raise
-        # A history can return to an earlier bill on purpose.
-        self.ask(clerk, "/v1/discharges/check", bundle)
-        return self.ask(clerk, target, bundle)
+    def confirm(self, profile: str, target: str, body: Json) -> Json:
+        """As ask(), but a person accepts the facts with which the request stops."""
+        answer, error = self.try_to_ask(profile, target, body)
+        if error is None:
+            rows = answer.get("discharges", [{}])
+            fingerprint = rows[0].get("fingerprint") if len(rows) == 1 else None
+        else:
+            status, answer = self.net.post(profile, target, body)  # only this answer has the fingerprint
+            fingerprint = answer.get("fingerprint")
+            check(fingerprint or status == 200, f"{target.split('?')[0]} at {profile}: {error}")
+        if not fingerprint:
+            return answer
+        if "resourceType" in body:
+            return self.ask(profile, f"{target}{'&' if '?' in target else '?'}accept={fingerprint}", body)
+        return self.ask(profile, target, body | {"accept": fingerprint})
+
+    def settle(self, reporter: str, bundle: Json, wait_ms: int = 0, refund: int | None = None, anyway: bool = False, bill_version: int | None = None) -> Json:
+        """`anyway`: the clerk accepts the bill's faults, and that it is the newest."""
+        query = f"wait_ms={wait_ms}" + ("" if refund is None else f"&refund={refund}&confirm_refund=1") + (f"&bill_version={bill_version}" if bill_version else "")
+        return (self.confirm if anyway else self.ask)(f"{reporter}-registrar", f"/v1/counter/settle?{query}", bundle)
 
     def claim(self, node: str, claim: str) -> Json:
         """Empty while the node does not have it."""

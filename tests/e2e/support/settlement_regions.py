@@ -78,7 +78,7 @@ class Traveller(Person):
 
     def settle_first(self, reporter: str, bundle: Json) -> Json:
         wait_ms = 0 if self.city.paused & set(self.nodes.values()) else FIRST_SPLIT_MS
-        split = self.city.ask(f"{reporter}-registrar", f"/v1/counter/settle?wait_ms={wait_ms}&anyway=1&region={HOME}&form={FORM}", bundle)
+        split = self.city.confirm(f"{reporter}-registrar", f"/v1/counter/settle?wait_ms={wait_ms}&region={HOME}&form={FORM}", bundle)
         check(split["region"]["state"] == "answered", f"the office does not answer at the counter: {split['region']['failure'] or split['region']['note']}")
         return split
 
@@ -86,7 +86,7 @@ class Traveller(Person):
         super().report(step)
         if not step.get("at_counter"):
             stay = self.stays[step["stay"]]
-            self.city.ask(f"{stay.reporter}-registrar", f"/v1/stays/{stay.id}/send", {"region": HOME, "form": FORM, "anyway": any(one["do"] == "end" for one in self.case.steps)})
+            self.city.confirm(f"{stay.reporter}-registrar", f"/v1/stays/{stay.id}/send", {"region": HOME, "form": FORM})
 
     def split(self, name: str) -> Json:
         """With the claims of the home chain, which show whether an adjuster must act."""

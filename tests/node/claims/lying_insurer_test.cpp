@@ -10,6 +10,8 @@
 #include "crypto/random.h"
 #include "crypto/sealed_box.h"
 #include "node/audit/escrow_exchange.h"
+#include "node/claims/hospital/counter/old_receipts.h"
+#include "node/claims/hospital/counter/stay_journal.h"
 #include "node/claims/hospital/countersigning/decision_countersigner.h"
 #include "node/claims/years/grant_checks.h"
 #include "node/hospital_node.h"
@@ -267,8 +269,18 @@ class SettledStay {
 
 using Catch::Contains;
 
-Result<bool> let_patient_go(StayLedger& stays, const EncounterId& stay) {
-  return stays.leave(stays.hold(stay), stay, {});
+/// Books what is due once no signature is on its way.
+Result<std::int64_t> let_patient_go(SettledStay& stay) {
+  const Services& services = stay.node.services();
+  const StayLedger::Held held = stay.countersigner.stays().hold(stay.encounter);
+  TRY(const claims::StayMoney money, read_stay_money(services, stay.encounter));
+  StayJournal journal{stay.encounter};
+  const std::int64_t total = journal.due_total(money);
+  const claims::ReceiptMark mark = journal.as_booked(money).mark_for(total);
+  journal.book_total({.receipt = {total, mark.version, false, mark}});
+  journal.visit.departure = {mark.version, mark.decisions};
+  services.store.commit(changes_of_journal(lock_stay_journal(stay.encounter), services, journal));
+  return total;
 }
 
 }  // namespace
@@ -318,7 +330,7 @@ TEST_CASE("settlement: one version of a bill takes few large escrows", "[counter
 TEST_CASE("settlement: the hospital signs only for the right payee", "[countersign]") {
   SettledStay stay(true);
   CHECK_THAT(stay.ask_paid(60'000, kPerson), Contains("goes to the hospital"));
-  REQUIRE(let_patient_go(stay.countersigner.stays(), stay.encounter));
+  REQUIRE(let_patient_go(stay));
   CHECK_THAT(stay.ask_paid(60'000, kHospital), Contains("not at the counter"));
   stay.decide(60'000, kPerson);
   stay.report(120'000);
@@ -341,9 +353,7 @@ TEST_CASE("settlement: a payer goes before an earlier one only after three days"
 TEST_CASE("settlement: the patient leaves only when no signature is on its way", "[countersign]") {
   SettledStay stay(true);
   REQUIRE(stay.ask_paid(60'000, kHospital) == "signed");
-  auto left = std::async(std::launch::async, [&] {
-    return let_patient_go(stay.countersigner.stays(), stay.encounter).has_value();
-  });
+  auto left = std::async(std::launch::async, [&] { return let_patient_go(stay); });
   CHECK(left.wait_for(200ms) == std::future_status::timeout);
   const bool is_posted = GENERATE(true, false);
   if (is_posted) {
@@ -351,9 +361,47 @@ TEST_CASE("settlement: the patient leaves only when no signature is on its way",
   } else {
     stay.node.move_clock(2 * StayLedger::kCounterSignatureMs);
   }
-  REQUIRE(left.get());
-  const auto receipt = stay.node.services().store.get(kCounterReceipts, stay.encounter).value();
-  CHECK(receipt.value().paid == (is_posted ? 40'000 : 100'000));
+  CHECK(left.get().value() == (is_posted ? 40'000 : 100'000));
+}
+
+TEST_CASE("settlement: a doubt about the bill holds only a higher payout", "[countersign]") {
+  SettledStay stay(true);
+  stay.decide(60'000, kHospital);
+  stay.report(110'000);
+  bool is_open = true;
+  const auto find = [&](const Hash&) -> Result<std::optional<StaffTask>> {
+    return is_open ? std::optional(StaffTask{.holds = {Held::countersignature}}) : std::nullopt;
+  };
+  stay.node.services().tasks.add({.name = "doubt",
+                                  .summary = "",
+                                  .roles = {Role::data_officer},
+                                  .may_hold = {Held::countersignature},
+                                  .find = find});
+  CHECK_THAT(stay.ask_paid(60'001, kHospital), Catch::StartsWith("task_open: "));
+  CHECK(stay.ask_paid(60'000, kHospital) == "signed");
+  CHECK(stay.ask_paid(50'000, kHospital) == "signed");
+  is_open = false;
+  CHECK(stay.ask_paid(60'001, kHospital) == "signed");
+}
+
+TEST_CASE("settlement: a receipt of release 0.4 becomes an entry once", "[countersign]") {
+  SettledStay stay(true);
+  const Services& services = stay.node.services();
+  const bool is_assumed = GENERATE(false, true);
+  // The second round is a backup that brings the rows back.
+  for (const ChainState chain : {ChainState::may_be_behind, ChainState::current}) {
+    services.store.put(kCounterReceipts, stay.encounter,
+                       {{}, claims::Departure{1, 0}, 40'000, Salt{}, is_assumed});
+    services.store.put(kReceiptTimes, stay.encounter, {{}, TimeMs{7}, 1});
+    REQUIRE(move_old_receipts(services, chain));
+    const StayJournal journal = read_stay_journal(services, stay.encounter).value();
+    const claims::StayMoney money = read_stay_money(services, stay.encounter).value();
+    CHECK(journal.entries.size() == (is_assumed ? 0U : 1U));
+    CHECK(journal.total() == (is_assumed ? 0 : 40'000));
+    CHECK(journal.lacks_receipt(money) == is_assumed);
+    CHECK(!money.is_at_counter);
+    CHECK(!services.store.has(kCounterReceipts, stay.encounter));
+  }
 }
 
 TEST_CASE("grants: a grant falls only with a cause that the chain has", "[countersign]") {
@@ -436,7 +484,7 @@ TEST_CASE("grants: a regulator signs only for the person, and nothing that falls
 TEST_CASE("grants: a stay from before the vote goes on", "[countersign]") {
   SettledStay stay(true, BeforeVote{});
   stay.decide_before_vote(60'000, kHospital);
-  REQUIRE(let_patient_go(stay.countersigner.stays(), stay.encounter));
+  REQUIRE(let_patient_go(stay));
   stay.node.upgrade();
   CHECK(stay.ask_grant(50'000, 60'000, kHospital, {}, 10'000) == "signed");
   stay.report(95'000);

@@ -112,20 +112,15 @@ TEST_CASE("credits fall after a receipt only by the available money", "[regions]
 
 TEST_CASE("an office cannot invent a receipt", "[regions]") {
   ExportedBill bill;
-  bill.money.versions = {{1, 1200, 1200}, {2, 1000, 1000, 150}};
-  const auto supports = [&](std::int64_t paid) {
-    return bill.supports_payment(office_split(0, 0, paid, 1000 - paid), 1200);
-  };
-  CHECK(supports(1150));
-  CHECK(!supports(1201));
-  CHECK(!supports(0));
   bill.receipt = ExportReceipt{.paid = 900, .bill_version = 1};
-  CHECK(supports(850));
-  CHECK(!supports(849));
-  CHECK(!supports(901));
-  bill.receipt->bill_version = 2;
-  CHECK(supports(900));
-  CHECK(!supports(850));
+  bill.task.office_version = 1;
+  const auto corrects = [&](std::int64_t paid) {
+    bill.task.split = office_split(0, 0, paid, 1000 - paid);
+    return bill.owes_receipt();
+  };
+  CHECK(!corrects(900));
+  CHECK(corrects(899));
+  CHECK(corrects(901));
 }
 
 TEST_CASE("a credit that the accounts lack is a difference", "[regions]") {

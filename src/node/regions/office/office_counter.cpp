@@ -350,8 +350,8 @@ Answer OfficeCounter::with_split(const OfficeStay& stay, std::uint32_t version, 
     done.erase(kCounterStays, stay.id);
     services_.store.commit_later(std::move(done));
   }
-  // A hospital checks that payment and amount due add up to the bill. It takes no figure from a split
-  // with `paid_is_assumed`, and sends its own receipt.
+  // A hospital checks that payment and amount due add up to the bill. It takes no figure from a
+  // split with `paid_is_assumed`, and sends its own receipt.
   if (split.paid_is_assumed || split.receipt_missing) {
     const auto money = read_stay_money(services_, stay.id);
     split.paid_is_assumed = true;

@@ -257,8 +257,8 @@ Result<void> check_in_place_of_hospital(const Services& services, const ClaimsDe
   return fail(Errc::not_authorized, "only the hospital can countersign this payout");
 }
 
-/// A lower payout is right whichever bill stands. The code task_open tells the insurer not to ask on
-/// the chain, where a regulator would sign in the hospital's place.
+/// A lower payout is right whichever bill stands. The code task_open tells the insurer not to ask
+/// on the chain, where a regulator would sign in the hospital's place.
 Result<void> check_bill_undoubted(const Services& services, const contracts::ClaimState& claim,
                                   const ClaimsDecide& content, const DecisionFile& file) {
   if (claim.reporter != services.self || !content.settlement) return ok();

@@ -27,8 +27,8 @@ Result<claims::StayMoney> read_stay_money(const Services& services, const Encoun
 /// False if the newest bill was lost with a disk, and no insurer has decided on it.
 bool is_open_amount_known(const Services& services, const contracts::EncounterState& stay);
 
-/// By the journal. It is unconfirmed also while a task holds the stay's refunds. `money` outlives the
-/// result. Returns: the errors of LocalStore::get().
+/// By the journal. It is unconfirmed also while a task holds the stay's refunds. `money` outlives
+/// the result. Returns: the errors of LocalStore::get().
 Result<claims::PatientAccount> patient_account(const Services& services, const EncounterId& stay,
                                                const claims::StayMoney& money);
 
