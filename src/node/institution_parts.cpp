@@ -20,7 +20,6 @@
 #include "node/claims/common/claim_notices.h"
 #include "node/claims/hospital/counter/counter_routes.h"
 #include "node/claims/hospital/counter/money_tasks.h"
-#include "node/claims/hospital/counter/old_receipts.h"
 #include "node/claims/hospital/counter/two_persons.h"
 #include "node/claims/hospital/counter/waiting_reasons.h"
 #include "node/claims/hospital/countersigning/death_warning_sender.h"
@@ -400,7 +399,6 @@ Result<void> InstitutionParts::State::open_claims() {
   counter.emplace(SplitReader{services, *contents, *stays, *filings},
                   Previewer{services, *contents, counter_exchange, bureaus}, *reported,
                   countersign->stays(), exporter);
-  TRY(move_old_receipts(services, ChainState::may_be_behind));
   money_tasks.emplace(SplitReader{services, *contents, *stays, *filings}, *counter, monitor);
   content_exchange = std::make_unique<ContentExchange>(
       services, *contents, std::bind_front(&Monitor::set_problem, &monitor, "contents"));

@@ -7,6 +7,7 @@
 #include "node/claims/hospital/counter/looks.h"
 #include "node/claims/hospital/counter/old_receipts.h"
 #include "node/runtime/monitoring/monitor.h"
+#include "node/runtime/submit/submitter.h"
 #include "node/runtime/tables/office_tables.h"
 #include "node/runtime/tasks/staff_tasks.h"
 
@@ -114,6 +115,8 @@ MoneyTasks::MoneyTasks(const SplitReader& splits, Counter& counter, Monitor& mon
     : services_(splits.services),
       splits_(splits),
       monitor_(monitor),
+      mover_(services_.reconciler, {.name = "old_receipts", .in_upgrade_mode = true},
+             [this] { return move_receipts(); }),
       sweeper_(services_.reconciler, {.name = "counter_list"}, [this] { return sweep(); }) {
   // The hospitals of other regions have the patients, and their own tasks.
   if (services_.config.region_office) return;
@@ -148,7 +151,8 @@ Result<std::optional<Split>> MoneyTasks::split_for_task(const EncounterId& stay)
   if (is_held) return std::optional<Split>();
   Result<Split> split = splits_.read(stay);
   if (split) return std::optional(*std::move(split));
-  if (split.error().code == Errc::not_found) return std::optional<Split>();
+  if (split.error().code == Errc::not_found || split.error().code == Errc::busy)
+    return std::optional<Split>();
   return split.error();
 }
 
@@ -185,10 +189,16 @@ RecoveryPart MoneyTasks::recovery_part() const {
           .wake = [this] { sweeper_.wake(); }};
 }
 
-Result<Next> MoneyTasks::sweep() {
-  if (!monitor_.has_caught_up()) return Next::within(1'000);
-  if (!has_moved_receipts_) TRY(move_old_receipts(services_, ChainState::current));
+/// Not in a constructor: after a crash, the chain's state is then older than the rows.
+Result<Next> MoneyTasks::move_receipts() {
+  const bool is_current = monitor_.has_caught_up() && !services_.submitter.has_unanswered();
+  if (is_current || !has_moved_receipts_)
+    TRY(move_old_receipts(services_, is_current ? ChainState::current : ChainState::may_be_behind));
   has_moved_receipts_ = true;
+  return is_current ? Next::done() : Next::within(200);
+}
+
+Result<Next> MoneyTasks::sweep() {
   if (services_.config.region_office) return Next::done();
   const Stopwatch spent;
   std::vector<EncounterId> finished;

@@ -33,12 +33,14 @@ class MoneyTasks {
   Result<std::optional<Split>> split_for_task(const EncounterId& stay) const;
   Result<std::optional<StaffTask>> find_missing_receipt(const Hash& subject) const;
   Result<std::optional<StaffTask>> find_due_money(const Hash& subject) const;
+  Result<Next> move_receipts();
   Result<Next> sweep();
 
   const Services& services_;
   const SplitReader splits_;
   Monitor& monitor_;
   bool has_moved_receipts_ = false;
+  Task mover_;
   Task sweeper_;
 };
 

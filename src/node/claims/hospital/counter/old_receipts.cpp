@@ -188,6 +188,12 @@ Result<void> for_old_receipt_tables(const Visit& visit) {
 
 }  // namespace
 
+Result<void> check_receipt_is_moved(const LocalStore& store, const EncounterId& stay,
+                                    const Commitment& record_list) {
+  if (!store.has(kCounterReceipts, stay) && !store.has(kStatedReceipts, record_list)) return ok();
+  return fail(Errc::busy, "this node is moving the receipts of an earlier release to its journal");
+}
+
 Result<void> move_old_receipts(const Services& services, ChainState chain) {
   const LocalStore& store = services.store;
   bool has_work = false;
@@ -203,8 +209,8 @@ Result<void> move_old_receipts(const Services& services, ChainState chain) {
     TRY(move_receipts_in(services, kCounterReceipts));
     TRY(move_receipts_in(services, kPersons));  // has each stay
   }
-  if (has_work && chain == ChainState::current)
-    TRY(for_old_receipt_tables([&](const auto& table) { return erase_old_rows(store, table); }));
+  if (chain != ChainState::current) return ok();
+  TRY(for_old_receipt_tables([&](const auto& table) { return erase_old_rows(store, table); }));
   if (has_work || !store.has(kCounterVisits, EncounterId{}))
     store.put(kCounterVisits, EncounterId{}, CounterVisit{});
   return ok();

@@ -93,6 +93,10 @@ enum class ChainState : std::uint8_t {
   current,        ///< such rows are of reports that the chain never took, or has replaced
 };
 
+/// Returns: Errc::busy while the stay has a receipt that is not in the journal yet.
+Result<void> check_receipt_is_moved(const LocalStore& store, const EncounterId& stay,
+                                    const Commitment& record_list);
+
 /// Each stay is one commit, which also erases its old rows. Does nothing if no such row is left.
 /// Returns: the errors of the store.
 Result<void> move_old_receipts(const Services& services, ChainState chain);

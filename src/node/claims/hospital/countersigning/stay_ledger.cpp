@@ -5,6 +5,7 @@
 
 #include "claims/claim_rows.h"
 #include "contracts/adjudication/payout.h"
+#include "node/claims/hospital/counter/old_receipts.h"
 #include "node/claims/hospital/counter/stay_journal.h"
 #include "node/claims/years/grant_checks.h"
 #include "node/runtime/base/refusal.h"
@@ -108,6 +109,7 @@ Result<claims::StayMoney> read_stay_money(const Services& services, const Encoun
   }
   TRY(const auto totals, services.store.get(kBillTotals, reported->record_list));
   out.versions = totals ? totals->versions : bill_versions(services, *reported);
+  TRY(check_receipt_is_moved(services.store, stay, reported->record_list));
   TRY(const auto visit, services.store.get(kCounterVisits, stay));
   if (visit) out.departure = visit->departure;
   out.is_at_counter = totals && totals->was_at_counter && !out.departure;

@@ -21,7 +21,8 @@ namespace baolian::node {
 std::vector<claims::BillVersion> bill_versions(const Services& services,
                                                const contracts::EncounterState& stay);
 
-/// Returns: Errc::not_found if this hospital has no such stay, or lacks the openings of a payout.
+/// Returns: Errc::not_found if this hospital has no such stay, or lacks the openings of a payout;
+/// as check_receipt_is_moved().
 Result<claims::StayMoney> read_stay_money(const Services& services, const EncounterId& stay);
 
 /// False if the newest bill was lost with a disk, and no insurer has decided on it.
